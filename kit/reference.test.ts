@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 
 import { expect, it } from 'vitest'
 
-const document = 'kit/README.md'
+const document = 'docs/reference/playwright-kit.md'
 const heading = '## Reference\n'
 
 /** The parts of the reference: a title, and the members of an interface or an object in a file. */

@@ -1,7 +1,7 @@
 /**
  * Shows the Raft playground inside other pages. Load it with `<script src="…/raft-playground.js" defer></script>`.
  * Then `<raft-run src="#/learn/split-vote/3"></raft-run>` is a frame with that link, and so is a code block of the
- * language `raft`, as Markdown makes it, with the scenario in it. See LINKS.md. The block keeps its names from the
+ * language `raft`, as Markdown makes it, with the scenario in it. See docs/guide/sharing-and-embedding.md. The block keeps its names from the
  * page around it.
  */
 {

@@ -168,8 +168,8 @@ describe('every file keeps the rules', () => {
 
   it('documents name files that are there', () => {
     const names = filesIn('.').flatMap((path) => [path, basename(path)])
-    const documents = names.filter((name) => /^(README|CONTRIBUTING|src\/[^/]+)\.md$/.test(name))
-    expect(documents).toContain('src/ARCHITECTURE.md')
+    const documents = names.filter((name) => /^(README|CONTRIBUTING|docs\/.+)\.md$/.test(name))
+    expect(documents).toContain('docs/internals/architecture.md')
     for (const path of documents) {
       const named = readFileSync(join(root, path), 'utf8').matchAll(
         /`([\w./-]+\.(?:tsx?|mjs|css))`/g,
@@ -326,6 +326,7 @@ function judgeImport(path: string, { from, isType }: Import): readonly string[] 
   const target = join(dirname(path), from)
   if (target.startsWith('workers/'))
     return isType ? [] : ['imports a worker otherwise than by type']
+  if (target.startsWith('docs/')) return []
   if (isTest(target) && !isTest(path)) return ['imports what is there for tests']
   const [own, other] = [folderOf(path), folderOf(target)]
   const isAllowed = own === null || own === other || layers[own]?.includes(other ?? '') === true

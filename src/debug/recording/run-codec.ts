@@ -18,7 +18,7 @@ import type { BesideBranch, SharedRun, Progress } from './shared-run'
 import { readHeader } from './state-schemas'
 
 /**
- * The versions of the bytes in a link: see RECORDING.md. Version 1 has a single branch, and is still
+ * The versions of the bytes in a link: see docs/reference/run-format.md. Version 1 has a single branch, and is still
  * written if there is only one. Version 3 leaves out what happens by itself, and is written if a link
  * would be too long otherwise.
  */

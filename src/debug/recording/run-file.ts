@@ -19,7 +19,7 @@ import { readHeader } from './state-schemas'
 import { readBeside, readBreakpoints, readSelection, readStage, readStood } from './view-schema'
 
 /**
- * The latest version of `.raftrun.json`: see RECORDING.md. Version 1 has a single branch, and is
+ * The latest version of `.raftrun.json`: see docs/reference/run-format.md. Version 1 has a single branch, and is
  * still written if there is only one.
  */
 const fileFormat = 2

@@ -10,7 +10,7 @@ import { parseScenario, statementParsers } from './parse'
 import { printScenario } from './print'
 import { limits } from './words'
 
-const path = 'src/scenario/LANGUAGE.md'
+const path = 'docs/reference/scenarios.md'
 
 /** The content of a document's fenced code blocks. */
 function blocksOf(document: string): string {

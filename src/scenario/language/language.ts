@@ -5,7 +5,7 @@ import type { NamedOptions } from './options'
 import type { MessageCode } from './pattern'
 
 /**
- * The language reference for people who write scenarios. The document `LANGUAGE.md` and the page's
+ * The language reference for people who write scenarios. The document `scenarios.md` and the page's
  * help are both made from it. In sentences, text between backticks is scenario language. The
  * example lines of all sections together are one scenario, which a test runs.
  */

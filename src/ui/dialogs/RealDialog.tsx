@@ -1,6 +1,6 @@
 import { Dialog } from '../parts/Dialog'
 import styles from '../parts/Dialog.module.css'
-import text from './REAL.md?raw'
+import text from '../../../docs/guide/what-is-real.md?raw'
 
 interface RealDialogProps {
   readonly isOpen: boolean
@@ -9,7 +9,7 @@ interface RealDialogProps {
 
 const [title = '', intro, ...blocks] = text.trim().split('\n\n')
 
-/** Shows REAL.md, which the README links to, too. */
+/** Shows a page of the manual. */
 export function RealDialog({ isOpen, onClose }: RealDialogProps) {
   return (
     <Dialog title={title.replace('# ', '')} isOpen={isOpen} onClose={onClose}>

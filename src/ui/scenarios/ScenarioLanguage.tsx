@@ -3,7 +3,7 @@ import { Fragment } from 'react'
 import { language } from '../../scenario/language/language'
 import type { LanguageSection } from '../../scenario/language/language'
 
-/** Shows LANGUAGE.md, the description of the scenario language. */
+/** Shows the description of the scenario language. */
 export function ScenarioLanguage() {
   return language.map((section) => <Part key={section.title} {...section} />)
 }
