@@ -30,6 +30,9 @@ const layers: Readonly<Record<string, readonly string[]>> = {
 /** Tests, the contracts that adapters share, and code that only those use. */
 const tests = /\.(test|contract)\.ts$|\/testing\//
 
+/** Shows the tests' sample states under `npm run dev`. It is not part of the built site. */
+const preview = 'src/ui/page/preview.tsx'
+
 /** The files that may import each package. Packages that are not listed may not be imported at all. */
 const packages: Readonly<Record<string, RegExp>> = {
   ...Object.fromEntries(
@@ -327,7 +330,8 @@ function judgeImport(path: string, { from, isType }: Import): readonly string[] 
   if (target.startsWith('workers/'))
     return isType ? [] : ['imports a worker otherwise than by type']
   if (target.startsWith('docs/')) return []
-  if (isTest(target) && !isTest(path)) return ['imports what is there for tests']
+  if (isTest(target) && !isTest(path) && path !== preview)
+    return ['imports what is there for tests']
   const [own, other] = [folderOf(path), folderOf(target)]
   const isAllowed = own === null || own === other || layers[own]?.includes(other ?? '') === true
   if (!isAllowed) return [`${own} may not import ${other ?? target.replace(/^src\//, '')}`]

@@ -17,7 +17,7 @@ import {
 import { emptyClusterState } from '../store/cluster-store'
 import { withSlot } from '../world/applied'
 import { newWorld } from '../world/new-world'
-import { sampleChange } from '../world/samples/sample-change'
+import { sampleChange } from '../world/testing/sample-change'
 import { plainHeader } from '../world/testing/header'
 import type { ServerSlot, World } from '../world/world'
 import { snapshotOf } from './snapshot'

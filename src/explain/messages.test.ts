@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 
-import { sampleMessages } from '../world/samples/sample-messages'
+import { sampleMessages } from '../world/testing/sample-messages'
 import { captionOf, spokenFlight } from './messages'
 
 it('messages are named for those who do not see them', () => {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import { serverId } from '../raft/index'
 import { changeSide, partitionOf } from './partition'
-import { sampleWorld } from './samples/sample-world'
+import { sampleWorld } from './testing/sample-world'
 import type { World } from './world'
 
 /** A world in which exactly these groups are cut off from each other, and `more` besides. */

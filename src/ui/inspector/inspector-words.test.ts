@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { messageFields, messagePurpose } from '../../explain/message-fields'
 import { entries } from '../../lib/persistent-map'
 import { serverId } from '../../raft/index'
-import { sampleWorld } from '../../world/samples/sample-world'
+import { sampleWorld } from '../../world/testing/sample-world'
 import { pictured } from '../sandbox/Legend'
 import { serverWhy } from './server-words'
 

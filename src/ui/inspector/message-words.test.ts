@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { messageFields, messagePurpose } from '../../explain/message-fields'
 import { captionOf, messageShape, spokenFlight } from '../../explain/messages'
 import { entries } from '../../lib/persistent-map'
-import { sampleChange } from '../../world/samples/sample-change'
+import { sampleChange } from '../../world/testing/sample-change'
 
 const flights = [...entries(sampleChange().inFlight)]
   .map(([, flight]) => flight)

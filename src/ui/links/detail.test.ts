@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 
 import { micros, serverId } from '../../raft/index'
-import { sampleMessages } from '../../world/samples/sample-messages'
-import { sampleWorld } from '../../world/samples/sample-world'
+import { sampleMessages } from '../../world/testing/sample-messages'
+import { sampleWorld } from '../../world/testing/sample-world'
 import type { InFlight } from '../../world/world'
 import { chooseFlights, detailOf, isDead, partGone } from './detail'
 

@@ -5,7 +5,7 @@ import { lastIndex, logAfter, logIndex, serverId, term } from '../../raft/index'
 import type { DiskFault } from '../../server/disk-fault'
 import { apply } from '../../world/apply'
 import { newWorld } from '../../world/new-world'
-import { sampleWorld } from '../../world/samples/sample-world'
+import { sampleWorld } from '../../world/testing/sample-world'
 import { entryWords } from './entry-words'
 import { cellOf, disksOf, logsView, rowView, storedOn, termRuns } from './log-view'
 

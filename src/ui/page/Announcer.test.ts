@@ -5,7 +5,7 @@ import { logIndex, micros, serverId } from '../../raft/index'
 import { emptyClusterState } from '../../store/cluster-store'
 import { quietly } from '../../world/applied'
 import type { WorldRecord } from '../../world/record'
-import { sampleWorld } from '../../world/samples/sample-world'
+import { sampleWorld } from '../../world/testing/sample-world'
 import { newsSince, tellOf } from './Announcer'
 
 function happened(event: number, record: WorldRecord): RecordedStep {

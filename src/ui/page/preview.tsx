@@ -1,8 +1,8 @@
 import { createRoot } from 'react-dom/client'
 
 import { createStillCluster } from '../../store/still-cluster'
-import { sampleChange } from '../../world/samples/sample-change'
-import { sampleWorld } from '../../world/samples/sample-world'
+import { sampleChange } from '../../world/testing/sample-change'
+import { sampleWorld } from '../../world/testing/sample-world'
 import { StoresContext, openStores } from '../parts/stores'
 import { App } from './App'
 

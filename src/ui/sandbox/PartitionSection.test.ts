@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import { serverId } from '../../raft/index'
-import { sampleWorld } from '../../world/samples/sample-world'
+import { sampleWorld } from '../../world/testing/sample-world'
 import { allFree, cutLinks, groupsOf, halves, leaderAlone, sidesNow } from './PartitionSection'
 
 const servers = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)

@@ -12,8 +12,8 @@ import {
   serversOf,
   standingOf,
 } from '../../world/queries'
-import { sampleChange } from '../../world/samples/sample-change'
-import { sampleWorld } from '../../world/samples/sample-world'
+import { sampleChange } from '../../world/testing/sample-change'
+import { sampleWorld } from '../../world/testing/sample-world'
 import type { World } from '../../world/world'
 import { serverWhy } from '../inspector/server-words'
 import { entryWords } from '../logs/entry-words'
