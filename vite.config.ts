@@ -1,16 +1,11 @@
-import { createHash } from 'node:crypto'
-import { readFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
-import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 
 import react from '@vitejs/plugin-react'
 import { playwright } from '@vitest/browser-playwright'
-import { build, createServer } from 'vite'
-import type { Plugin } from 'vite'
 import { defineConfig } from 'vitest/config'
 
 import { launchOptions } from './scripts/chromium.mjs'
+import { chunkGroups, sitePlugins } from './scripts/site-build.ts'
 
 const browserDependencies = [
   '@codemirror/autocomplete',
@@ -39,234 +34,6 @@ const patience = {
   expect: { poll: { timeout: 60_000 } },
 }
 
-interface Build {
-  getModuleInfo(id: string): { readonly importedIds: readonly string[] } | null
-}
-
-const root = fileURLToPath(new URL('.', import.meta.url))
-/** The app. In the built page, the first script starts it. */
-const app = join(root, 'src/main.tsx')
-
-/** The app, and everything that it imports statically. */
-const start = new Set([app])
-
-/** Puts all of that into one file. It compresses better than many small ones and needs one request. */
-function startOf(id: string, build: Build): string | null {
-  // The loop also visits the items that it adds.
-  if (start.size === 1)
-    for (const known of start)
-      for (const next of build.getModuleInfo(known)?.importedIds ?? []) start.add(next)
-  return start.has(id) ? 'start' : null
-}
-
-/** Folders of `src` that get a file of their own when they are loaded later. */
-const features = [
-  'api',
-  'bench',
-  'compare',
-  'debugger',
-  'dialogs',
-  'embed',
-  'first-run',
-  'http',
-  'inspector',
-  'learn',
-  'parts',
-  'scenarios',
-  'sharing',
-  'space-time',
-  'window',
-]
-
-/** React Flow and its packages. */
-const reactFlow = /\/node_modules\/(@xyflow|classcat|d3-[a-z]+|zustand)\//
-
-/** xstate and what it shares with React Flow. */
-const stateMachines = /\/node_modules\/(@?xstate|use-[a-z-]+)\//
-
-/** The packages of the scenario editor. */
-const textEditor = /\/node_modules\/(@codemirror|@lezer|@marijn|crelt|style-mod|w3c-keyname)\//
-
-/**
- * Everything that is loaded later: one file for each feature, one for the rest of the screen, and one for the
- * code below it.
- */
-function featureOf(id: string): string | null {
-  if (reactFlow.test(id)) return 'react-flow'
-  if (stateMachines.test(id)) return 'xstate'
-  if (textEditor.test(id)) return 'codemirror'
-  const path = /\/src\/(ui\/)?([\w-]+)\//.exec(id)
-  if (path === null) return null
-  const [, ui, folder = ''] = path
-  return features.includes(folder) ? folder : ui === undefined ? 'model' : 'screen'
-}
-
-/**
- * Allows only what the site does: run the script and use the styles that stand in the page, load its own scripts, start
- * threads from them or from copies of them, and use one Trusted Types policy (`src/hosting.ts`).
- */
-function securityPolicy(script: string, styles: string): string {
-  return [
-    "default-src 'none'",
-    `script-src 'self' ${hashOf(script)}`,
-    "worker-src 'self' blob:",
-    `style-src 'self' ${hashOf(styles)}`,
-    "img-src 'self'",
-    "manifest-src 'self'",
-    "connect-src 'self'",
-    "base-uri 'none'",
-    "form-action 'none'",
-    "require-trusted-types-for 'script'",
-    'trusted-types default',
-  ].join('; ')
-}
-
-function hashOf(text: string): string {
-  return `'sha256-${createHash('sha256').update(text).digest('base64')}'`
-}
-
-/** Adds the first page to the built HTML, so that a new visitor sees it at once. */
-const firstFrame: Plugin = {
-  name: 'first-frame',
-  apply: 'build',
-  async transformIndexHtml(html) {
-    const server = await createServer({
-      root,
-      configFile: false,
-      appType: 'custom',
-      logLevel: 'error',
-      optimizeDeps: { noDiscovery: true },
-      server: { middlewareMode: true, watch: null, ws: false },
-    })
-    try {
-      const module = await server.ssrLoadModule('/src/ui/first-run/first-frame-html.tsx')
-      return html.replace('<div id="root">', (tag) => tag + String(module['firstFrameHtml']()))
-    } finally {
-      await server.close()
-    }
-  },
-}
-
-/** `src/start.ts` with everything that it imports. */
-async function firstScript(): Promise<string> {
-  const entry = join(root, 'src/start.ts')
-  const built = await build({
-    root,
-    configFile: false,
-    publicDir: false,
-    logLevel: 'error',
-    build: { write: false, lib: { entry, formats: ['iife'], name: 'start' } },
-  })
-  const [script] = [built].flat().flatMap((each) => ('output' in each ? each.output : []))
-  if (script?.type !== 'chunk') throw new Error('The first script was not built.')
-  return script.code.trim()
-}
-
-/**
- * Puts the first script and the app's styles into the built page, so that it can be drawn before any other file has
- * arrived. The first script loads the app: if the page named it, the browser would read it before it draws. Also adds
- * the security policy, and the list of files to load later.
- */
-const headOfSite: Plugin = {
-  name: 'head-of-site',
-  apply: 'build',
-  transformIndexHtml: {
-    order: 'post',
-    async handler(html, { bundle = {} }) {
-      const files = Object.values(bundle)
-      const scripts = files.filter((file) => file.type === 'chunk')
-      const sheets = files.filter((file) => file.type === 'asset' && file.fileName.endsWith('.css'))
-      const isNamed = ({ fileName }: { readonly fileName: string }) => html.includes(fileName)
-      const addressOf = (part: string) => {
-        const file = files.find(
-          ({ fileName }) => fileName.includes(part) && !fileName.endsWith('.map'),
-        )
-        if (file === undefined) throw new Error(`None of the built files is ${part}.`)
-        return `./${file.fileName}`
-      }
-      const script = await firstScript()
-      const inPage = sheets.filter(isNamed)
-      const styles = inPage.map((file) => String('source' in file && file.source)).join('')
-      for (const { fileName } of inPage) delete bundle[fileName]
-      // Of the page's own script, nothing is left but the import of the app.
-      const later = [...scripts.filter(({ isEntry }) => !isEntry), ...sheets].filter(
-        (file) => !isNamed(file),
-      )
-      return {
-        html: html.replaceAll(
-          / *<(script type="module"|link rel="stylesheet")[^>]*>(<\/script>)?\n/g,
-          '',
-        ),
-        tags: [
-          {
-            tag: 'meta',
-            attrs: {
-              'http-equiv': 'Content-Security-Policy',
-              content: securityPolicy(script, styles),
-            },
-          },
-          { tag: 'style', children: styles, injectTo: 'head' },
-          // Scripts that are loaded later ask for the same styles. A disabled link loads nothing, and tells them that
-          // the styles are here.
-          ...inPage.map(({ fileName }) => ({
-            tag: 'link',
-            attrs: { rel: 'stylesheet', disabled: true, href: `./${fileName}` },
-            injectTo: 'head' as const,
-          })),
-          {
-            tag: 'link',
-            attrs: {
-              rel: 'modulepreload',
-              crossorigin: true,
-              href: addressOf('/rolldown-runtime-'),
-            },
-            injectTo: 'head',
-          },
-          {
-            tag: 'meta',
-            attrs: {
-              name: 'later',
-              content: later.map(({ fileName }) => `./${fileName}`).join(' '),
-            },
-            injectTo: 'head',
-          },
-          {
-            tag: 'script',
-            attrs: { 'data-app': addressOf('/start-') },
-            children: script,
-            injectTo: 'body',
-          },
-        ],
-      }
-    },
-  },
-}
-
-/** Adds the service worker, which keeps these files for visits without a network. */
-const offline: Plugin = {
-  name: 'offline',
-  apply: 'build',
-  generateBundle: {
-    order: 'post',
-    handler(_, bundle) {
-      const page = bundle['index.html']
-      const built = Object.keys(bundle).filter((file) => /\.(js|css)$/.test(file))
-      const files = ['./', 'icon.svg', 'manifest.webmanifest', ...built]
-      const all = [...files, page?.type === 'asset' ? String(page.source) : '']
-      const version = createHash('sha256').update(all.join()).digest('hex').slice(0, 12)
-      const values = Object.entries({ files, version }).map(
-        ([name, value]) => `const ${name} = ${JSON.stringify(value)}\n`,
-      )
-      const text = readFileSync(new URL('workers/service-worker.js', import.meta.url), 'utf8')
-      this.emitFile({
-        type: 'asset',
-        fileName: 'service-worker.js',
-        source: [...values, text].join(''),
-      })
-    },
-  },
-}
-
 /**
  * Builds the site and runs all tests except the end-to-end ones: `unit` and `simulation` run in Node, and
  * `browser` has the tests that need a real browser.
@@ -275,7 +42,7 @@ const offline: Plugin = {
  */
 export default defineConfig({
   base: './',
-  plugins: [react(), firstFrame, headOfSite, offline],
+  plugins: [react(), sitePlugins()],
   worker: { format: 'es' },
   build: {
     target: 'es2022',
@@ -284,16 +51,7 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     // `scripts/size.mjs` checks the size.
     chunkSizeWarningLimit: 1000,
-    rolldownOptions: {
-      output: {
-        codeSplitting: {
-          groups: [
-            { name: startOf, debugName: 'start', priority: 1 },
-            { name: featureOf, debugName: 'feature', includeDependenciesRecursively: false },
-          ],
-        },
-      },
-    },
+    rolldownOptions: { output: { codeSplitting: { groups: chunkGroups } } },
   },
   test: {
     // One for each core, since the tests only compute. Those in Node share modules, which have no state.
