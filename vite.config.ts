@@ -3,6 +3,7 @@ import { availableParallelism } from 'node:os'
 import react from '@vitejs/plugin-react'
 import { playwright } from '@vitest/browser-playwright'
 import { defineConfig } from 'vitest/config'
+import type { TestProjectConfiguration } from 'vitest/config'
 
 import { launchOptions } from './scripts/chromium.mjs'
 import { chunkGroups, sitePlugins } from './scripts/site-build.ts'
@@ -25,6 +26,9 @@ const browserDependencies = [
   'zustand/vanilla/shallow',
 ]
 const browserTests = 'src/**/*.browser.test.ts'
+/** Browser tests that take too long for `npm test`. `npm run check` runs them. */
+const stressTests = ['src/**/{live-reload,live-walk,live-at-once,stops-jump}.browser.test.ts']
+const conformanceTests = '{src,kit}/**/*.conformance.test.ts'
 const simulationTests = 'src/sim/**/*.test.ts'
 /** Only there to catch hangs: a busy machine may need many times as long as an idle one. */
 const patience = {
@@ -64,7 +68,7 @@ export default defineConfig({
           environment: 'node',
           isolate: false,
           include: ['{src,kit}/**/*.test.ts'],
-          exclude: [browserTests, simulationTests],
+          exclude: [browserTests, simulationTests, conformanceTests],
         },
       },
       {
@@ -77,22 +81,36 @@ export default defineConfig({
         },
       },
       {
-        // Listed here so that the server doesn't reload a test when it first finds them.
-        optimizeDeps: { include: browserDependencies },
         test: {
           ...patience,
-          name: 'browser',
-          include: [browserTests],
-          maxWorkers: availableParallelism(),
-          browser: {
-            enabled: true,
-            headless: true,
-            screenshotFailures: false,
-            provider: playwright({ launchOptions: launchOptions() }),
-            instances: [{ browser: 'chromium' }],
-          },
+          name: 'conformance',
+          environment: 'node',
+          include: [conformanceTests],
         },
       },
+      inBrowser('browser', [browserTests], stressTests),
+      inBrowser('stress', stressTests, []),
     ],
   },
 })
+
+function inBrowser(name: string, include: string[], exclude: string[]): TestProjectConfiguration {
+  return {
+    // Listed here so that the server doesn't reload a test when it first finds them.
+    optimizeDeps: { include: browserDependencies },
+    test: {
+      ...patience,
+      name,
+      include,
+      exclude,
+      maxWorkers: availableParallelism(),
+      browser: {
+        enabled: true,
+        headless: true,
+        screenshotFailures: false,
+        provider: playwright({ launchOptions: launchOptions() }),
+        instances: [{ browser: 'chromium' }],
+      },
+    },
+  }
+}

@@ -1,7 +1,9 @@
 import { Article } from './pages/article'
 import { expect, test } from './pages/test'
 
-test('an article shows lessons and a cluster, and moves them by a script', async ({ page }) => {
+test('an article shows lessons and a cluster, and moves them by a script @journey', async ({
+  page,
+}) => {
   const article = new Article(page)
   await article.open()
   const tie = article.picture(1)

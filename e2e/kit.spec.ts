@@ -12,7 +12,7 @@ test('a leader crashes, and another takes over', async ({ cluster }) => {
   await expect(cluster).toHaveLeader({ not: crashed.server })
 })
 
-test('failover under load', async ({ cluster }) => {
+test('failover under load @journey', async ({ cluster }) => {
   const load = await cluster.load({ commands: 1000, inFlight: 20 })
   await using crashed = await cluster.crash('leader')
   await expect(cluster).toHaveLeader({ not: crashed.server })

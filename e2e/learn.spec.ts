@@ -1,6 +1,10 @@
 import { expect, test } from './pages/test'
 
-test('a lesson is done by keyboard alone, with a prediction', async ({ raft, learn, view }) => {
+test('a lesson is done by keyboard alone, with a prediction @journey', async ({
+  raft,
+  learn,
+  view,
+}) => {
   await raft.open({ speed: 0 })
   await learn.show()
   expect(await view.axe()).toEqual([])
@@ -116,7 +120,7 @@ test('a slide names the rules that were broken', async ({ raft, learn, view, deb
   await debug.backToOwn.click()
 })
 
-test('a puzzle is solved in the picture and the panel, and remembered', async ({
+test('a puzzle is solved in the picture and the panel, and remembered @journey', async ({
   raft,
   learn,
   view,
@@ -172,7 +176,7 @@ test('a lesson is printed with a picture for each step', async ({ raft, learn })
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-  test('a lesson is done by touch, and its answers explain themselves in sight', async ({
+  test('a lesson is done by touch, and its answers explain themselves in sight @journey', async ({
     raft,
     learn,
     view,

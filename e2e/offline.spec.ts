@@ -2,7 +2,7 @@ import { expect, test } from './pages/test'
 
 test.use({ serviceWorkers: 'allow' })
 
-test('after the first visit, the cluster and the lessons need no network', async ({
+test('after the first visit, the cluster and the lessons need no network @journey', async ({
   raft,
   learn,
   hosting,

@@ -7,7 +7,10 @@ test('five servers elect one leader', async ({ raft, view }) => {
   await expect(view.headline).toContainText('all 5 running')
 })
 
-test('a command is typed, committed on all servers, and answered', async ({ raft, view }) => {
+test('a command is typed, committed on all servers, and answered @journey', async ({
+  raft,
+  view,
+}) => {
   await raft.openWithLeader()
   await view.command('put x 7')
   // Earlier entries: a no-op for each leader so far, and the client's registration.
@@ -115,7 +118,7 @@ test.describe('to a new visitor', () => {
     })
   }
 
-  test('the first button crashes the leader, and the page tells what follows', async ({
+  test('the first button crashes the leader, and the page tells what follows @journey', async ({
     raft,
     view,
   }) => {

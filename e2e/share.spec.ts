@@ -9,7 +9,7 @@ async function stoppedRun(raft: RaftPage): Promise<void> {
   await raft.pause()
 }
 
-test('a link copied here and opened elsewhere shows the same moment, in review, paused', async ({
+test('a link copied here and opened elsewhere shows the same moment, in review, paused @journey', async ({
   raft,
   elsewhere,
   debug,

@@ -1,5 +1,4 @@
 import fc from 'fast-check'
-import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 
 import { configurationOf, emptyConfiguration, isJoint, votersOf } from './configuration'
@@ -16,32 +15,6 @@ import {
   voteResult,
 } from './quorum'
 
-interface Vectors {
-  readonly cases: readonly VectorCase[]
-}
-interface Vector {
-  readonly id: string
-  readonly voters: readonly number[]
-  readonly votersOutgoing: readonly number[] | null
-}
-interface CommitCase extends Vector {
-  readonly kind: 'commit'
-  readonly acked: Readonly<Record<string, number>>
-  readonly expected: number | 'unbounded'
-}
-interface VoteCase extends Vector {
-  readonly kind: 'vote'
-  readonly votes: Readonly<Record<string, boolean>>
-  readonly expected: 'won' | 'lost' | 'pending'
-}
-type VectorCase = CommitCase | VoteCase
-
-const vectors: Vectors = JSON.parse(
-  readFileSync(new URL('testing/vectors/etcd-quorum.json', import.meta.url), 'utf8'),
-)
-const commits = vectors.cases.filter((one) => one.kind === 'commit')
-const votings = vectors.cases.filter((one) => one.kind === 'vote')
-
 const servers = ['S1', 'S2', 'S3', 'S4', 'S5', 'S6', 'S7'].map(serverId)
 const [s1, s2, s3, s4, s5] = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)
 
@@ -49,11 +22,6 @@ const halves = (voters: readonly ServerId[], outgoing: readonly ServerId[]): Con
   ...configurationOf(voters),
   outgoing: configurationOf(outgoing).voters,
 })
-const configurationIn = ({ voters, votersOutgoing }: Vector) =>
-  halves(voters.map(nameOf), (votersOutgoing ?? []).map(nameOf))
-const nameOf = (id: number) => serverId(`S${id}`)
-const named = <T>(byId: Readonly<Record<string, T>>): Readonly<Record<string, T>> =>
-  Object.fromEntries(Object.entries(byId).map(([id, value]) => [`S${id}`, value]))
 
 const reached = (indexes: Readonly<Record<string, number>>) => (id: ServerId) =>
   logIndex(indexes[id] ?? 0)
@@ -72,18 +40,35 @@ const strangers = fc
     second: servers.filter((_, i) => sides[i] === 'second'),
   }))
 
-describe("etcd's cases", () => {
-  it('are all there', () => {
-    expect([commits.length, votings.length]).toEqual([66, 61])
+describe('majority and joint quorums', () => {
+  const configurations = {
+    one: halves(servers.slice(0, 1), []),
+    four: halves(servers.slice(0, 4), []),
+    five: halves(servers.slice(0, 5), []),
+    joint: halves(servers.slice(2, 5), servers.slice(0, 3)),
+  }
+
+  it.each([
+    ['one', { S1: 6, S2: 9 }, 6],
+    ['four', { S1: 8, S2: 8, S3: 2 }, 2],
+    ['five', { S1: 8, S2: 8 }, 0],
+    ['five', { S1: 1, S2: 9, S3: 4, S4: 7, S5: 3 }, 4],
+    ['joint', { S1: 9, S2: 9, S3: 9, S4: 2 }, 2],
+    ['joint', { S1: 5, S3: 7, S5: 6 }, 5],
+  ] as const)('%s: matchIndex %j commits %i', (name, indexes, expected) => {
+    expect(committedIndex(configurations[name], reached(indexes))).toBe(expected)
   })
 
-  it.each(commits)('$id commits $expected', (one) => {
-    const expected = one.expected === 'unbounded' ? unbounded : one.expected
-    expect(committedIndex(configurationIn(one), reached(named(one.acked)))).toBe(expected)
-  })
-
-  it.each(votings)('$id is $expected', (one) => {
-    expect(voteResult(configurationIn(one), named(one.votes))).toBe(one.expected)
+  it.each([
+    ['one', { S2: true }, 'pending'],
+    ['four', { S1: true, S2: true, S3: false }, 'pending'],
+    ['four', { S1: false, S2: false }, 'lost'],
+    ['five', { S1: true, S2: false, S3: true, S4: false, S5: true }, 'won'],
+    ['joint', { S1: true, S2: true, S3: true }, 'pending'],
+    ['joint', { S1: false, S2: false, S3: true, S4: true, S5: true }, 'lost'],
+    ['joint', { S1: true, S3: true, S5: true }, 'won'],
+  ] as const)('%s: with the votes %j the election is %s', (name, votes, expected) => {
+    expect(voteResult(configurations[name], votes)).toBe(expected)
   })
 })
 

@@ -1,12 +1,10 @@
-import { readFileSync } from 'node:fs'
-
 import { describe, expect, it } from 'vitest'
 
+import { readVector } from '../lib/testing/vectors'
 import { checkLinearizability } from './linearizability/linearizability'
 import { parseJepsen, parseKv } from './testing/porcupine-history'
 
-const textOf = (name: string) =>
-  readFileSync(new URL(`testing/porcupine/${name}`, import.meta.url), 'utf8')
+const textOf = (name: string) => readVector(`porcupine/${name}`)
 
 const expected: {
   readonly histories: Readonly<

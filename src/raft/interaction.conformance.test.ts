@@ -1,6 +1,6 @@
-import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 
+import { readVector } from '../lib/testing/vectors'
 import type { ServerId } from './ids'
 import type { TestCluster } from './testing/cluster'
 import { compare, createInteraction, nameOf } from './testing/interaction'
@@ -11,9 +11,7 @@ interface Vectors {
   readonly scenarios: readonly { readonly id: string; readonly steps: readonly InteractionStep[] }[]
 }
 
-const vectors: Vectors = JSON.parse(
-  readFileSync(new URL('testing/vectors/etcd-interaction.json', import.meta.url), 'utf8'),
-)
+const vectors: Vectors = JSON.parse(readVector('etcd-interaction.json'))
 
 /**
  * Scenarios that need something this core doesn't have, and the test that covers the same behaviour instead.
