@@ -22,7 +22,7 @@ interface Parameter {
 export const parameters = {
   consistency: {
     in: 'query',
-    does: 'How to answer a read. “local” is what etcd calls serializable, and Consul stale.',
+    does: 'How to answer a read: readIndex, log, lease, or local, which may be stale.',
     schema: { enum: raftOptions.reads.choices },
   },
   server: {
@@ -37,7 +37,7 @@ export const parameters = {
   },
   'If-Match': {
     in: 'header',
-    does: 'Writes only if the key has this value. It is written like the ETag of an answer: "1".',
+    does: 'Writes only if the key has this value. It is written like the ETag of an answer: "1". With *, any value will do, but the key must exist.',
     schema: { type: 'string' },
   },
   'If-None-Match': {
@@ -58,7 +58,7 @@ export const statuses = {
   307: 'This server does not lead. Location is the address that asks the leader.',
   400: 'The request is wrong. Nothing happened.',
   404: 'There is no such key.',
-  409: 'The key has another value. Nothing was changed.',
+  409: 'The key has another value, or none. Nothing was changed.',
   413: `The value is longer than ${maxValueBytes / 1024} KiB. Nothing was changed.`,
   503: 'Nothing happened, and it may work after the seconds in Retry-After.',
   504: 'No answer came in time. A write may have happened, or may still happen.',
@@ -71,7 +71,11 @@ export function openApi(endpoints: readonly Endpoint[]): object {
   const paths: Record<string, Record<string, object>> = {}
   for (const endpoint of endpoints) {
     const { method, path } = endpoint
-    paths[`/${path}`] = { ...paths[`/${path}`], [method.toLowerCase()]: operationOf(endpoint) }
+    paths[`/${path}`] = {
+      ...paths[`/${path}`],
+      [method.toLowerCase()]: operationOf(endpoint),
+      ...(method === 'GET' && { head: headOf(endpoint) }),
+    }
   }
   return {
     openapi: '3.1.0',
@@ -82,6 +86,15 @@ export function openApi(endpoints: readonly Endpoint[]): object {
     },
     servers: [{ url: '.' }],
     paths,
+  }
+}
+
+function headOf(get: Endpoint): object {
+  const responses = get.statuses.map((status) => [status, { description: statuses[status] }])
+  return {
+    ...operationOf(get),
+    summary: 'Like GET, without the body.',
+    responses: Object.fromEntries(responses),
   }
 }
 

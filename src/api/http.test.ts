@@ -6,12 +6,16 @@ import { openSimulatedCluster } from '../cluster/simulated/simulated-cluster'
 import type { Cluster } from '../cluster/cluster'
 import { openRunningCluster } from '../cluster/testing/running-cluster'
 import { openDebugger } from '../debug/open-debugger'
+import { serverId } from '../raft/index'
 import { createClusterStore } from '../store/cluster-store'
+import { newHealth } from '../store/health'
+import { noLatencies, withLatency } from '../store/latencies'
 import { createStillCluster } from '../store/still-cluster'
 import { sampleWorld } from '../world/testing/sample-world'
 import { plainHeader } from '../world/testing/header'
 import { createHttp } from './http'
 import type { Http } from './http'
+import { metricsText } from './metrics'
 import { createRaftApi } from './window-raft'
 import type { RaftApi } from './window-raft'
 
@@ -43,6 +47,7 @@ async function answerTo(http: Http, { ask, body, headers = {} }: Omit<Exchange, 
   const response = await http(new Request(address, { method, headers, body: body ?? null }))
   const endpoint = path.replace(/^kv\/.*/, 'kv/{key}').replace(/\?.*/, '')
   seen.add(`${method} ${endpoint} ${response.status}`)
+  expect(response.headers.get('X-Content-Type-Options')).toBe('nosniff')
   return response
 }
 
@@ -139,7 +144,7 @@ describe('a cluster with a leader', () => {
     {
       ask: 'POST kv/x',
       body: '4',
-      says: '405 Allow: GET, PUT, DELETE POST is not possible here: use GET, PUT, DELETE.',
+      says: '405 Allow: GET, HEAD, PUT, DELETE POST is not possible here: use GET, HEAD, PUT, DELETE.',
     },
   ])('refuses $ask in one sentence: $says', (exchange) => expectExchange(page, exchange))
 
@@ -162,6 +167,43 @@ describe('a cluster with a leader', () => {
     })
     expect(await json('GET log?server=S2&from=100')).toMatchObject({ server: 'S2', entries: [] })
   })
+})
+
+describe('HEAD and If-Match: *', () => {
+  const page = open(openRunningCluster())
+  const headers = { 'If-Match': '*' }
+  const absent = '409 There is no key x: nothing was changed.'
+  beforeAll(() => page.raft.timeout('S1'))
+
+  it.each<Exchange>([
+    { ask: 'PUT kv/x', body: '1', headers, says: absent },
+    { ask: 'HEAD kv/x', says: '404' },
+    { ask: 'PUT kv/x', body: '1', says: '201 ETag: "1"' },
+    { ask: 'PUT kv/x', body: '2', headers, says: '204 ETag: "2"' },
+    { ask: 'HEAD kv/x', says: '200 ETag: "2"' },
+    { ask: 'HEAD health', says: '200' },
+    { ask: 'DELETE kv/x', headers, says: '204' },
+  ])('$ask: $says', (exchange) => expectExchange(page, exchange))
+
+  it.each([
+    { type: 'delete', says: absent, value: null },
+    { type: 'increment', says: '204 ETag: "new"', value: 'new' },
+  ] as const)(
+    'another client’s $type between the read and the write',
+    async ({ type, says, value }) => {
+      const cluster = openRunningCluster()
+      const racing: Page = open({
+        ...cluster,
+        async request(request) {
+          if (request.type === 'cas' && request.expected === '1') await racing.raft[type]('x')
+          return cluster.request(request)
+        },
+      })
+      await racing.raft.put('x', '1')
+      await expectExchange(racing, { ask: 'PUT kv/x', body: 'new', headers, says })
+      expect((await racing.raft.get('x')).reply.value).toBe(value)
+    },
+  )
 })
 
 describe('a command without success', () => {
@@ -226,6 +268,15 @@ it('metrics are in the text format of Prometheus', async () => {
   expect(metrics.find(({ name }) => name === 'raft_commit_duration_seconds')?.type).toBe('SUMMARY')
 })
 
+it('a summary has the sum of its observations, in seconds', () => {
+  const commitLatency = withLatency(withLatency(noLatencies, 250_000, 2), 1_000_000)
+  const { servers } = open(openRunningCluster()).raft.state()
+  const text = metricsText(servers, { [serverId('S1')]: { ...newHealth, commitLatency } })
+  expect(text).toContain(
+    'raft_commit_duration_seconds_sum{server="S1"} 1.5\nraft_commit_duration_seconds_count{server="S1"} 3',
+  )
+})
+
 it('the OpenAPI document has every status that was answered above, and no other', async () => {
   const page = open(openRunningCluster())
   const response = await answerTo(page.http, { ask: 'GET openapi.json' })
@@ -239,6 +290,11 @@ it('the OpenAPI document has every status that was answered above, and no other'
       Object.keys(responses).map((status) => `${method.toUpperCase()} ${path.slice(1)} ${status}`),
     ),
   )
-  const answered = [...seen].filter((each) => !/^POST|^GET member /.test(each))
-  expect(answered.toSorted()).toEqual(described.toSorted())
+  const ofMethod = (method: string) =>
+    described.flatMap((each) => (each.startsWith(method) ? [each.slice(method.length)] : []))
+  expect(ofMethod('HEAD')).toEqual(ofMethod('GET'))
+  const answered = [...seen].filter((each) => !/^POST|^HEAD|^GET member /.test(each))
+  expect(answered.toSorted()).toEqual(
+    described.filter((each) => !each.startsWith('HEAD')).toSorted(),
+  )
 })

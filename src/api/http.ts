@@ -20,7 +20,7 @@ import { metricsText } from './metrics'
 import { createRaftApi } from './window-raft'
 import type { RaftApi } from './window-raft'
 
-/** Answers a request to `api/v1/…`, with the status codes of etcd, Consul and CouchDB. Never rejects. */
+/** Answers a request to `api/v1/…`. Never rejects. */
 export type Http = (request: Request) => Promise<Response>
 
 export function createHttp(cluster: Debugger, store: ClusterStore): Http {
@@ -31,11 +31,12 @@ export function createHttp(cluster: Debugger, store: ClusterStore): Http {
     healths: () => healthOf(cluster).getState(),
   }
   return async (request) => {
-    try {
-      return await answer(request, context)
-    } catch (error) {
-      return problemFor(error, request.url)
-    }
+    const response = await answer(request, context).catch((error: unknown) =>
+      problemFor(error, request.url),
+    )
+    // A stored value must never be taken for a script or a page.
+    response.headers.set('X-Content-Type-Options', 'nosniff')
+    return request.method === 'HEAD' ? new Response(null, response) : response
   }
 }
 
@@ -142,8 +143,14 @@ async function answer(request: Request, context: Context): Promise<Response> {
     throw new HttpError(400, unknownName('parameter', unknown, known))
   }
   const { method } = endpoint
+  // A DELETE only ever affects a key that exists.
+  const isImplied = (name: string) => name === 'If-Match' && request.headers.get(name) === '*'
   const useless = parameterNames.find(
-    (name) => method !== 'GET' && request.headers.has(name) && !isTaken(endpoint, name, 'header'),
+    (name) =>
+      method !== 'GET' &&
+      request.headers.has(name) &&
+      !isTaken(endpoint, name, 'header') &&
+      !isImplied(name),
   )
   if (useless !== undefined) throw new HttpError(400, `${method} takes no ${useless}.`)
   const given = (name: ParameterName) =>
@@ -166,12 +173,16 @@ function endpointFor(
     const known = [...new Set(endpoints.map((each) => each.path))]
     throw new HttpError(404, unknownName('address', path || '/', known))
   }
-  const endpoint = found.find((each) => each.method === method)
+  const endpoint = found.find((each) => methodsOf(each).includes(method))
   if (endpoint === undefined) {
-    const allowed = found.map((each) => each.method).join(', ')
+    const allowed = found.flatMap(methodsOf).join(', ')
     throw new HttpError(405, `${method} is not possible here: use ${allowed}.`, { Allow: allowed })
   }
   return { endpoint, key: decoded('key', path.slice(startOf(endpoint).length)) }
+}
+
+function methodsOf({ method }: Endpoint): readonly string[] {
+  return method === 'GET' ? ['GET', 'HEAD'] : [method]
 }
 
 function startOf({ path }: Endpoint): string {
@@ -188,14 +199,35 @@ async function read({ raft, key, given }: Call): Promise<Response> {
   return text(value, { ETag: tagOf(value), 'Raft-Consistency': done.mode })
 }
 
-async function write({ raft, key, given, request }: Call): Promise<Response> {
+async function write(call: Call): Promise<Response> {
+  const { raft, key, given, request } = call
   const value = await valueIn(request)
-  const expected = expectedBy(given)
-  let before = expected
+  let before = expectedBy(given)
   if (before === undefined) before = (await raft.put(key, value, given('server'))).reply.value
+  else if (before === anyValue) await replaceExisting(call, value)
   else await raft.cas(key, before, value, given('server'))
   const headers = { ETag: tagOf(value) }
   return new Response(null, { status: before === null ? 201 : 204, headers })
+}
+
+const maxReplaceAttempts = 100
+
+/** Writes only if the key exists. A read followed by a put could bring back a key that was deleted in between. */
+async function replaceExisting({ raft, key, given }: Call, value: string): Promise<void> {
+  let current = (await raft.get(key, given('server'), 'log')).reply.value
+  for (let attempt = 0; attempt < maxReplaceAttempts; attempt++) {
+    if (current === null)
+      throw new HttpError(409, `There is no key ${brief(key)}: nothing was changed.`)
+    try {
+      await raft.cas(key, current, value, given('server'))
+      return
+    } catch (error) {
+      const outcome = error instanceof CommandError ? error.outcome : null
+      if (outcome?.type !== 'done' || outcome.reply.type !== 'mismatch') throw error
+      current = outcome.reply.actual
+    }
+  }
+  throw new HttpError(503, `Other clients keep changing ${brief(key)}: nothing was changed.`)
 }
 
 async function remove({ raft, key, given }: Call): Promise<Response> {
@@ -216,14 +248,17 @@ async function valueIn(request: Request): Promise<string> {
   }
 }
 
-/** The value that the key must have before a write: null if it must be absent, undefined if any will do. */
-function expectedBy(given: Call['given']): string | null | undefined {
+const anyValue = Symbol('If-Match: *')
+
+/** The value that the key must have before a write: null if it must be absent, undefined if there is no condition. */
+function expectedBy(given: Call['given']): string | typeof anyValue | null | undefined {
   const [match, noneMatch] = [given('If-Match'), given('If-None-Match')]
   if (match !== undefined && noneMatch !== undefined)
     throw new HttpError(400, 'Send If-Match or If-None-Match, not both.')
   if (noneMatch !== undefined && noneMatch !== '*')
     throw expects('If-None-Match', '*, for an absent key', noneMatch)
   if (match === undefined) return noneMatch === undefined ? undefined : null
+  if (match === '*') return anyValue
   const [, tag] = /^"([^"]*)"$/.exec(match) ?? []
   if (tag === undefined) throw expects('If-Match', 'the expected value in quotes', match)
   return decoded('If-Match', tag)

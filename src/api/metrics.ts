@@ -92,7 +92,11 @@ function summary(help: string, of: (health: Health) => Latencies): Metric {
         labels: `,quantile="${share}"`,
         value: (quantile(latencies, share) ?? Number.NaN) / 1e6,
       }))
-      return [...quantiles, { ending: '_count', value: latencies.count }]
+      return [
+        ...quantiles,
+        { ending: '_sum', value: latencies.sum / 1e6 },
+        { ending: '_count', value: latencies.count },
+      ]
     },
   }
 }

@@ -113,7 +113,7 @@ function RequestFields({ asked, onChange }: RequestFieldsProps) {
         value={method}
         onChange={({ target }) => onChange({ method: target.value })}
       >
-        {['GET', 'PUT', 'DELETE'].map((each) => (
+        {['GET', 'HEAD', 'PUT', 'DELETE'].map((each) => (
           <option key={each}>{each}</option>
         ))}
       </select>
