@@ -42,7 +42,7 @@ const messageVerbs = ['deliver', 'drop', 'hold', 'release', 'duplicate'] as cons
 export interface Cluster
   extends
     Commands<string | null>,
-    Omit<Actions, keyof Faults | keyof Messages>,
+    Omit<Actions<void>, keyof Faults | keyof Messages>,
     Faults,
     Messages,
     Finding {

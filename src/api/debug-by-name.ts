@@ -6,6 +6,7 @@ import { hashText, worldHash } from '../world/hash'
 import { judgePredicate } from '../world/predicate/predicate-holds'
 import { parsePredicate } from '../world/predicate/predicate-parse'
 import type { World } from '../world/world'
+import { upgradeRequest } from './legacy-requests'
 
 /** The position in time and among the branches, as plain data. */
 export interface Whereabouts {
@@ -29,6 +30,7 @@ export interface Whereabouts {
 
 /** The debugger's functions for the console and for tests. */
 export interface DebugByName {
+  /** The event and branch that are shown, the hash of that state, all branches, and why a breakpoint stopped time. */
   where(): Whereabouts
   /** Shows a branch as it was after an event. The default is the branch that is shown. */
   goTo(event: number, branch?: string): Promise<void>
@@ -81,7 +83,7 @@ export function debugByName(cluster: Debugger, shown: () => World): DebugByName 
       const steps = await cluster.events(from, to)
       return steps.map((step) => `${step.event} ${lines(step).map(lineText).join(' ')}`)
     },
-    debug: cluster,
+    debug: { ...cluster, request: (request) => cluster.request(upgradeRequest(request)) },
   }
 }
 

@@ -123,12 +123,14 @@ describe('every request as a function', () => {
   const careless = (raft: ByName) =>
     raft as unknown as Record<string, (...values: unknown[]) => Promise<unknown>>
 
-  it('refuses values that it has no use for', async () => {
+  it.each([
+    ['restart', ['S1', 'extra']],
+    ['freeze', ['S1', 0, ['S1', 'S2']]],
+    ['crash', ['S1', 1, ['S2', 'S1']]],
+  ])('%s ignores extra arguments: %j', async (type, values) => {
     const { raft, asked } = byName()
-    await expect(careless(raft)['restart']?.('S1', 'S2')).rejects.toThrow(
-      'raft.restart(server) was given 2 values.',
-    )
-    expect(asked).toEqual([])
+    await careless(raft)[type]?.(...values)
+    expect(asked).toEqual([{ type, server: 'S1' }])
   })
 
   it('leaves it to the cluster to say what is wrong with a value', async () => {

@@ -4,10 +4,7 @@ import { unknownName } from '../lib/near-word'
 import type { ClusterStore } from '../store/cluster-store'
 import type { RaftState } from './snapshot'
 
-/**
- * Resolves with the first state for which the predicate is true. Rejects after `timeoutMs` of real
- * time, by default 60,000, and with any error that the predicate throws.
- */
+/** `raft.until`: waits for a state. */
 export type Until = (
   predicate: (state: RaftState) => boolean,
   options?: { readonly timeoutMs?: number },

@@ -11,6 +11,8 @@ import { answerInTime, doneOrThrow } from './commands'
 import type { Done } from './commands'
 import { debugByName } from './debug-by-name'
 import type { DebugByName } from './debug-by-name'
+import { upgradeRequest } from './legacy-requests'
+import type { LegacyRequest } from './legacy-requests'
 import { actionsByName, commandsByName } from './requests-by-name'
 import type { Actions, CommandRequest, Commands } from './requests-by-name'
 import { runsByName } from './runs-by-name'
@@ -44,8 +46,12 @@ export interface RaftApi extends Commands<Done>, Actions, DebugByName, RunsByNam
    * Sends any request as an object. Resolves with its result, or rejects with one sentence if it is
    * not possible.
    */
-  request(request: Request | Asked): Promise<RequestResult>
-  readonly until: Until
+  request(request: Request | Asked | LegacyRequest): Promise<RequestResult>
+  /**
+   * Resolves with the first state for which the predicate is true. Rejects after `timeoutMs` of real time, by default
+   * 60,000, and with any error that the predicate throws.
+   */
+  until(predicate: Parameters<Until>[0], options?: Parameters<Until>[1]): Promise<RaftState>
   /** Compares every running server's hash with the recording's fold. */
   verify(): Promise<Audit>
 }
@@ -57,7 +63,7 @@ export function createRaftApi(cluster: Debugger, store: ClusterStore): RaftApi {
   let playing: Promise<unknown> = Promise.resolve()
 
   async function request(asked: Request): Promise<RequestResult> {
-    const answer = cluster.request(asked)
+    const answer = cluster.request(upgradeRequest(asked))
     if (asked?.type === 'play') playing = answer.catch(() => undefined)
     try {
       return await answer

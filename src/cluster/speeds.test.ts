@@ -7,6 +7,8 @@ it.each([
   { text: '1', perMille: 1000 },
   { text: '0.125', perMille: 125 },
   { text: '0.01', perMille: 10 },
+  { text: '10', perMille: 10 },
+  { text: '1000', perMille: 1000 },
 ])('an address may ask for a speed: $text', ({ text, perMille }) => {
   expect(speedFrom(text)).toEqual({ perMille, isStopped: false, problem: null })
 })
@@ -15,7 +17,7 @@ it('an address may ask for stopped time', () => {
   expect(speedFrom('0')).toEqual({ perMille: 50, isStopped: true, problem: null })
 })
 
-it.each(['1000', '-1', '', 'fast'])('and is told what is wrong with it: %s', (text) => {
+it.each(['1001', '2', '-1', '', 'fast'])('and is told what is wrong with it: %s', (text) => {
   expect(speedFrom(text)).toEqual({
     perMille: 50,
     isStopped: false,
