@@ -1,5 +1,3 @@
-import { parseArgs } from 'node:util'
-
 import * as v from 'valibot'
 
 import type { HistoryOperation } from '../../src/check/linearizability/history'
@@ -8,35 +6,27 @@ import { violationOf } from '../../src/check/linearizability/linearizability-wor
 import { operation } from '../../src/debug/recording/schema-parts'
 import { historyOfRun } from '../../src/debug/sharing/run-history'
 import { emptyMap } from '../../src/lib/persistent-map'
-import { oneFile, textOf } from './command'
 import type { Command } from './command'
-import { openedRun } from './replay'
+import { openRun, reportEach } from './input'
 
 export const check: Command = {
-  usage: 'check FILE.json [--json]',
+  name: 'check',
   about: 'says whether a history, or that of a run, is linearizable',
-  async run(args) {
-    const { values, positionals } = parseArgs({
-      args: [...args],
-      options: { json: { type: 'boolean', default: false } },
-      allowPositionals: true,
-    })
-    const file = oneFile(positionals)
-    const text = textOf(file)
-    const operations = text.trimStart().startsWith('[')
-      ? readHistory(text)
-      : historyOfRun((await openedRun(file)).run)
-    const verdict = checkLinearizability({ initial: emptyMap(), operations })
-    if (values.json) console.log(JSON.stringify(verdict, null, 2))
-    else
-      console.log(
+  files: 'histories or runs',
+  options: [],
+  run: ({ json }, files) =>
+    reportEach(files, { json }, async (input) => {
+      const operations = input.text.trimStart().startsWith('[')
+        ? readHistory(input.text)
+        : historyOfRun((await openRun(input)).run)
+      const verdict = checkLinearizability({ initial: emptyMap(), operations })
+      const sentence =
         violationOf(verdict)?.detail ??
-          (verdict.type === 'linearizable'
-            ? `Linearizable: there is an order for all ${operations.length} operations.`
-            : `Nobody knows: the search for ${verdict.type === 'unknown' ? verdict.keys.join(', ') : ''} took too long.`),
-      )
-    return verdict.type === 'linearizable' ? 0 : 1
-  },
+        (verdict.type === 'linearizable'
+          ? `Linearizable: there is an order for all ${operations.length} operations.`
+          : `Nobody knows: the search for ${verdict.type === 'unknown' ? verdict.keys.join(', ') : ''} took too long.`)
+      return { exitCode: verdict.type === 'linearizable' ? 0 : 1, lines: [sentence], json: verdict }
+    }),
 }
 
 const place = v.pipe(v.number(), v.minValue(0))

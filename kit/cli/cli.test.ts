@@ -1,22 +1,19 @@
-import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { Readable } from 'node:stream'
 
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, describe, expect, it, vi } from 'vitest'
 
-import { check } from './check'
-import { fuzz } from './fuzz'
-import { replay, svg } from './replay'
-import { run } from './run'
-import { serve } from './serve'
+import { decodeRunFile } from '../../src/debug/recording/run-file'
+import { scenarioLink } from '../../src/debug/sharing/scenario-link'
+import { shareAsLink } from '../../src/debug/sharing/share-run'
+import { startProgress } from './output'
+import { cli, tempFolder } from './testing/cli'
 
-const shared = 'src/debug/testing/format-2.raftrun.json'
-const folder = mkdtempSync(join(tmpdir(), 'raft-cli-'))
-const file = (name: string, text: string) => {
-  const path = join(folder, name)
-  writeFileSync(path, text)
-  return path
-}
+const { folder, file } = tempFolder()
+const recorded = 'src/debug/testing/format-2.raftrun.json'
+const election = 'cluster S1 S2 S3\ntimeout S1\nsettle\nexpect leader=S1\n'
+const scenario = file('election.raft', election)
 const wrote = (client: string, value: string, invokedAt: number) => ({
   client,
   operation: { type: 'put', key: 'x', value },
@@ -24,58 +21,117 @@ const wrote = (client: string, value: string, invokedAt: number) => ({
   response: { at: invokedAt + 1, seen: { type: 'outcome', outcome: { type: 'ok', value: null } } },
 })
 
-let said: string[]
-
-beforeEach(() => {
-  said = []
-  const say = (text: unknown) => void said.push(String(text))
-  vi.spyOn(console, 'log').mockImplementation(say)
-  vi.spyOn(console, 'error').mockImplementation(say)
-})
 afterEach(() => void vi.restoreAllMocks())
 
-describe('the exit code and the words of', () => {
-  it('a scenario that holds, and one that does not', async () => {
-    expect(await run.run(['src/scenario/lessons/01-first-leader.raft'])).toBe(0)
+describe('the exit code and the output of', () => {
+  it('a scenario that fails', async () => {
     const wrong = file('wrong.raft', 'cluster S1 S2\ntimeout S1\nexpect S1.role=leader')
-    expect(await run.run([wrong])).toBe(1)
-    expect(said.at(-1)).toMatch(/wrong\.raft:3:8: /)
+    const { exitCode, stderr } = await cli('run', wrong)
+    expect([exitCode, stderr]).toEqual([1, expect.stringMatching(/wrong\.raft:3:8: /)])
   })
 
-  it('a run that is computed again', async () => {
-    expect(await replay.run([shared])).toBe(0)
-    expect(said.at(-1)).toMatch(/^\d+ events were computed again\.$/)
+  it('a replay', async () => {
+    expect((await cli('replay', recorded)).stdout).toMatch(/^\d+ events were computed again\./)
   })
 
   it('a picture, which is a run as well', async () => {
     const picture = join(folder, 'run.svg')
-    expect(await svg.run([shared, '--out', picture])).toBe(0)
+    expect((await cli('svg', recorded, '--out', picture)).exitCode).toBe(0)
     expect(readFileSync(picture, 'utf8')).toMatch(/^<svg/)
-    expect(await replay.run([picture])).toBe(0)
+    expect((await cli('replay', picture)).exitCode).toBe(0)
+  })
+
+  it('two pictures of one name', async () => {
+    expect((await cli('svg', recorded, recorded, '--out', folder)).exitCode).toBe(0)
+    for (const name of ['format-2.svg', 'format-2-2.svg'])
+      expect(readFileSync(join(folder, name), 'utf8')).toMatch(/^<svg/)
   })
 
   it('a history that has an order, and one that has none', async () => {
     const right = file('right.json', JSON.stringify([wrote('a', '1', 1)]))
-    expect(await check.run([right])).toBe(0)
+    expect((await cli('check', right)).exitCode).toBe(0)
     const wrong = file('none.json', JSON.stringify([wrote('a', '1', 1), wrote('b', '2', 5)]))
-    expect(await check.run([wrong])).toBe(1)
-    expect(said.at(-1)).toContain('No order explains what clients saw of x.')
-    expect(await check.run([shared])).toBe(0)
+    const { exitCode, stdout } = await cli('check', wrong, right)
+    expect(exitCode).toBe(1)
+    expect(stdout).toContain('No order explains what clients saw of x.')
+  })
+
+  it('--version', async () => {
+    const { version } = JSON.parse(readFileSync('package.json', 'utf8'))
+    expect(await cli('--version')).toEqual({ exitCode: 0, stdout: version, stderr: '' })
+  })
+
+  it.each(['help', '--help', '-h'])('%s', async (flag) => {
+    expect(await cli(flag)).toMatchObject({ exitCode: 0, stdout: expect.stringMatching('lin-kv') })
   })
 })
 
-describe('one sentence about', () => {
-  it.each([
-    [run, [], 'Which scenario?'],
-    [run, ['none.raft'], 'none.raft cannot be read: is there such a file?'],
-    [run, ['--quick'], /Unknown option '--quick'/],
-    [replay, [shared, shared], 'One file is needed, and 2 were given.'],
-    [replay, ['package.json'], /^package\.json: /],
-    [check, [file('field.json', '[{"client": 7}]')], /^0\.client: /],
-    [fuzz, ['--seeds', 'many'], '--seeds takes 7 or 1..1000, not many.'],
-    [fuzz, ['--rule', 'constructor'], 'There is no rule constructor.'],
-    [serve, ['--port', '99999'], '--port takes a number from 0 to 65535, not 99999.'],
-  ])('$usage %j', async (command, args, says) => {
-    await expect((async () => command.run(args))()).rejects.toThrow(says)
+describe.each([
+  ['run', scenario],
+  ['replay', recorded],
+  ['check', recorded],
+  ['svg', recorded],
+])('%s', (command, path) => {
+  const text = readFileSync(path, 'utf8')
+
+  it('reads UTF-16 from standard input', async () => {
+    const stdin = Readable.from([Buffer.from(`\ufeff${text}`, 'utf16le')])
+    vi.spyOn(process, 'stdin', 'get').mockReturnValue(stdin as typeof process.stdin)
+    expect(await cli(command, '-')).toEqual({ ...(await cli(command, path)), exitCode: 0 })
   })
+
+  it('reads a link, also from a file', async () => {
+    const opened = decodeRunFile(text)
+    const fragment = opened.type === 'opened' ? await shareAsLink(opened.run) : scenarioLink(text)
+    const link = `https://example.org/raft/${fragment}`
+    const result = await cli(command, link)
+    expect(result).toMatchObject({ exitCode: 0, stderr: '' })
+    expect(await cli(command, file('a.link', `${link}\r\n`))).toEqual(result)
+  })
+
+  it('goes on after a missing file, and prints JSON for each', async () => {
+    const { exitCode, stdout, stderr } = await cli(command, 'none', path, '--json')
+    expect([exitCode, stderr]).toEqual([2, 'none: There is no such file.'])
+    const [missing, found] = JSON.parse(stdout)
+    expect(missing).toEqual({ file: 'none', error: 'There is no such file.' })
+    expect([found.file, found.error]).toEqual([path, undefined])
+  })
+})
+
+it('escapes control characters, and JSON keeps them', async () => {
+  const name = '\x1b[2J\x9b\u202e'
+  const { stdout, stderr } = await cli('run', name, '--json')
+  expect(stderr).toContain('\\u001b[2J\\u009b\\u202e: ')
+  expect(stdout).toMatch(/^[ -~\n]+$/)
+  expect(JSON.parse(stdout)[0].file).toBe(name)
+})
+
+it('logs progress every ten seconds', () => {
+  const now = vi.spyOn(performance, 'now').mockReturnValue(0)
+  const error = vi.spyOn(console, 'error').mockImplementation(() => {})
+  const show = startProgress()
+  for (const seconds of [1, 11, 12, 22]) {
+    now.mockReturnValue(seconds * 1000)
+    show(`${seconds} s`)
+  }
+  expect(error.mock.calls).toEqual([['11 s'], ['22 s']])
+})
+
+it.each([
+  [['run'], "missing required argument 'file'"],
+  [['rnu'], 'Did you mean run?'],
+  [['run', 'src'], 'src: This is a folder.'],
+  [['run', scenario, '--jsno'], 'Did you mean --json?'],
+  [['run', '-', '-'], 'only once'],
+  [['run', '#/nothing'], 'This link has no run or scenario'],
+  [['svg', recorded, recorded], '--out must name a folder'],
+  [['replay', 'package.json'], /^package\.json: /],
+  [['check', file('field.json', '[{"client": 7}]')], /field\.json: .*client/],
+  [['fuzz', '--seeds', 'many'], '--seeds takes 7 or 1..1000, not many.'],
+  [['fuzz', '--rule', 'constructor'], 'There is no rule constructor'],
+  [['--port', '99999'], '--port takes a number from 0 to 65535, not 99999.'],
+])('%j exits with 2 and says why', async (args, why) => {
+  const { exitCode, stderr } = await cli(...args)
+  expect(stderr).toMatch(why)
+  expect(exitCode).toBe(2)
 })

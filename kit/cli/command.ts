@@ -1,27 +1,21 @@
-import { readFileSync } from 'node:fs'
+import type { Option } from 'commander'
 
-/** A command of `raft-playground`. */
-export interface Command {
-  /** `run FILE … [--json]` */
-  readonly usage: string
+/** A command of `raft-playground`. `Options` has the values of its flags: `--max-steps` is `maxSteps`. */
+export interface Command<Options = object> {
+  readonly name: string
   /** A few words for the list of commands. */
   readonly about: string
+  /** What its files are, if it takes any. */
+  readonly files?: string
+  /** Its flags, besides `--json` and `--help`, which every command has. */
+  readonly options: readonly Option[]
   /** Returns the exit code. Throws one sentence if the arguments make no sense. */
-  readonly run: (args: readonly string[]) => Promise<number> | number
+  run(options: Options & { readonly json: boolean }, files: readonly string[]): Promise<number>
 }
 
-export function textOf(file: string): string {
-  try {
-    return readFileSync(file, 'utf8')
-  } catch {
-    throw new Error(`${file} cannot be read: is there such a file?`)
-  }
-}
-
-/** The only file that was given. */
-export function oneFile(files: readonly string[]): string {
-  const [file, ...others] = files
-  if (file === undefined || others.length > 0)
-    throw new Error(`One file is needed, and ${files.length} were given.`)
-  return file
+/** Reads the value of a flag that takes a whole number. */
+export function wholeNumber(flag: string, text: string, min: number, max: number): number {
+  const value = text.trim() === '' ? NaN : Number(text)
+  if (Number.isInteger(value) && value >= min && value <= max) return value
+  throw new Error(`${flag} takes a number from ${min} to ${max}, not ${text}.`)
 }

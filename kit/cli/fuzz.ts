@@ -1,7 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { parseArgs } from 'node:util'
 import { Worker, parentPort, workerData } from 'node:worker_threads'
+
+import { Option } from 'commander'
 
 import { allRules } from '../../src/raft/index'
 import type { Rules } from '../../src/raft/index'
@@ -35,19 +36,16 @@ interface Share {
  * smallest plan with the same failure, and writes a recording of that to a file. `--rule NAME` turns one of Raft's rules
  * off, to see which checker notices. `--mutants` does that for every rule.
  */
-export const fuzz: Command = {
-  usage: 'fuzz [--seeds 1..1000] [--jobs 2] [--rule NAME] [--mutants]',
+export const fuzz: Command<{ seeds: string; jobs: string; rule: string[]; mutants?: true }> = {
+  name: 'fuzz',
   about: 'simulates clusters under random faults',
-  async run(args) {
-    const { values } = parseArgs({
-      args: [...args],
-      options: {
-        seeds: { type: 'string', default: '1..1000' },
-        jobs: { type: 'string', default: '2' },
-        rule: { type: 'string', multiple: true, default: [] },
-        mutants: { type: 'boolean', default: false },
-      },
-    })
+  options: [
+    new Option('--seeds <range>', 'one seed, or the first and the last').default('1..1000'),
+    new Option('--jobs <number>', 'how many threads run').default('2'),
+    new Option('--rule <name...>', 'turn these rules off').default([], 'none'),
+    new Option('--mutants', 'turn each rule off in turn, and say what finds it'),
+  ],
+  async run(values) {
     const seeds = /^(\d+)(?:\.\.(\d+))?$/.exec(values.seeds)
     const unknown = values.rule.filter((name) => !Object.hasOwn(allRules, name))
     const jobs = Number(values.jobs)

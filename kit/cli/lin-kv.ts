@@ -1,5 +1,4 @@
 import { createInterface } from 'node:readline'
-import { parseArgs } from 'node:util'
 
 import { createWorldClock, realNow } from '../../src/adapters/clock-world'
 import { createMemoryStorage, newMemoryDisk } from '../../src/adapters/disk/storage-memory'
@@ -21,10 +20,10 @@ import type { Envelope, Network } from '../../src/server/ports'
 import type { Command } from './command'
 
 export const linKv: Command = {
-  usage: 'lin-kv',
+  name: 'lin-kv',
   about: 'a node for Maelstrom’s lin-kv workload',
-  async run(args) {
-    parseArgs({ args: [...args] })
+  options: [],
+  async run() {
     const node = createLinKvNode((message) => console.log(JSON.stringify(message)))
     for await (const line of createInterface(process.stdin)) node.receive(JSON.parse(line))
     node.close()

@@ -1,24 +1,21 @@
-import { parseArgs } from 'node:util'
+import { Option } from 'commander'
 
 import { serveSite } from '../site'
+import { wholeNumber } from './command'
 import type { Command } from './command'
+import { print, printJson } from './output'
 
-export const serve: Command = {
-  usage: 'serve [--port 4173] [--host 127.0.0.1]',
+export const serve: Command<{ port: string; host: string }> = {
+  name: 'serve',
   about: 'serves the page; also without a command',
-  async run(args) {
-    const { values } = parseArgs({
-      args: [...args],
-      options: {
-        port: { type: 'string', default: '4173' },
-        host: { type: 'string', default: 'localhost' },
-      },
-    })
-    const port = Number(values.port)
-    if (!Number.isInteger(port) || port < 0 || port > 65_535)
-      throw new Error(`--port takes a number from 0 to 65535, not ${values.port}.`)
-    const { address } = await serveSite(port, values.host)
-    console.log(`The Raft playground is at ${address}. Ctrl C ends it.`)
+  options: [
+    new Option('--port <number>', 'the port; 0 takes a free one').default('4173'),
+    new Option('--host <name>', 'the address to listen on').default('localhost'),
+  ],
+  async run({ port, host, json }) {
+    const { address } = await serveSite(wholeNumber('--port', port, 0, 65_535), host)
+    if (json) printJson({ address }, 0)
+    else print(`The Raft playground is at ${address}. Ctrl C ends it.`)
     return 0
   },
 }

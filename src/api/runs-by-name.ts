@@ -129,10 +129,8 @@ function openers(cluster: Debugger): Pick<RunsByName, 'open' | 'scenario'> {
       const link = fragment === undefined ? null : parseScenarioLink(fragment)
       if (link !== null) return scenario(link.text)
       if (fragment === undefined && !/^[{<]/.test(text)) return scenario(text)
-      const { openFile, openLink } = await import('../debug/sharing/share-run')
-      const opened = await (fragment === undefined
-        ? openFile({ size: text.length, text: async () => text })
-        : openLink(fragment))
+      const { openLink, openRunText } = await import('../debug/sharing/share-run')
+      const opened = await (fragment === undefined ? openRunText(text) : openLink(fragment))
       if (opened === null) throw new RequestError(`${brief(text)} is no link to a run or scenario.`)
       if (opened.type === 'refused') throw new RequestError(opened.refusal)
       await cluster.open(opened.run)

@@ -1,6 +1,7 @@
 import * as v from 'valibot'
 import { createStore } from 'zustand/vanilla'
 
+import { readText } from '../adapters/decode-text'
 import { RequestError } from '../cluster/cluster'
 import { isTooLong, limits } from '../scenario/language/words'
 import type { Memory } from './view-memory'
@@ -54,8 +55,11 @@ export const tooLong = 'This text is too long: a scenario has at most 256 KiB an
  * The same for a file from outside. Rejects one that is too long, because the editor would take
  * seconds to show it.
  */
-export async function openScenarioFile(file: Pick<File, 'name' | 'size' | 'text'>): Promise<void> {
-  const text = file.size > limits.bytes ? null : await file.text()
+export async function openScenarioFile(
+  file: Pick<File, 'name' | 'size' | 'arrayBuffer'>,
+): Promise<void> {
+  // UTF-16 takes twice the bytes, and two for its byte order mark.
+  const text = file.size > 2 * limits.bytes + 2 ? null : await readText(file)
   if (text === null || isTooLong(text)) throw new RequestError(tooLong)
   openScenario(text, file.name)
 }

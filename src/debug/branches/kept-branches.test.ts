@@ -56,7 +56,7 @@ async function steps(count: number): Promise<void> {
 async function openKept(): Promise<void> {
   const [branch] = kept
   const text = (await store.read(branch?.id ?? '')) ?? ''
-  const opened = await openFile({ size: text.length, text: async () => text })
+  const opened = await openFile(new Blob([text]))
   if (opened.type === 'refused') throw new Error(opened.refusal)
   expect(opened.complaints).toEqual([])
   await debug.open(opened.run)

@@ -1,4 +1,5 @@
 import { pack, unpack } from '../../adapters/compress'
+import { readText } from '../../adapters/decode-text'
 import { formatOf, formatOfLong, isKnown, readRun, writeRun } from '../recording/run-codec'
 import { maxFileSize, readRunFile, tooLarge } from '../recording/run-file'
 import {
@@ -55,20 +56,24 @@ export async function openLink(fragment: string, onProgress?: OnProgress): Promi
 
 /** Opens a `.raftrun.json`, or a picture that contains one. A file that is too large is not read at all. */
 export async function openFile(
-  file: Pick<File, 'size' | 'text'>,
+  file: Pick<File, 'size' | 'arrayBuffer'>,
   onProgress?: OnProgress,
 ): Promise<Opened> {
   if (file.size > maxFileSize) return refused(tooLarge(file.size))
-  const text = takeFromPicture(await file.text())
-  return verified(await inSlices(readRunFile(text), onProgress), onProgress)
+  return openRunText(await readText(file), onProgress)
+}
+
+/** The same for the text of such a file. */
+export async function openRunText(text: string, onProgress?: OnProgress): Promise<Opened> {
+  return verified(await inSlices(readRunFile(takeFromPicture(text)), onProgress), onProgress)
 }
 
 /** The link to a scenario that a picture contains; null if the file is something else. */
 export async function linkInPicture(
-  file: Pick<File, 'name' | 'size' | 'text'>,
+  file: Pick<File, 'name' | 'size' | 'arrayBuffer'>,
 ): Promise<string | null> {
-  if (!file.name.endsWith('.svg') || file.size > maxFileSize) return null
-  const text = takeFromPicture(await file.text())
+  if (!/\.svg$/i.test(file.name) || file.size > maxFileSize) return null
+  const text = takeFromPicture(await readText(file))
   return parseScenarioLink(text) === null ? null : text
 }
 

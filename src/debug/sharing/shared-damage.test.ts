@@ -213,7 +213,10 @@ describe('the limits hold for both together', () => {
 
   it('a file', async () => {
     const size = maxFileSize + 1
-    const found = await openFile({ size, text: () => Promise.reject(new Error('it is read')) })
+    const found = await openFile({
+      size,
+      arrayBuffer: () => Promise.reject(new Error('it is read')),
+    })
     expect(found.type).toBe('refused')
   })
 })

@@ -1,0 +1,115 @@
+import { createReadStream } from 'node:fs'
+
+import { decodeText } from '../../src/adapters/decode-text'
+import type { Opened } from '../../src/debug/recording/shared-run'
+import { parseScenarioLink } from '../../src/debug/sharing/scenario-link'
+import { openLink, openRunText } from '../../src/debug/sharing/share-run'
+import { brief } from '../../src/lib/near-word'
+import { reasonOf } from '../../src/lib/reason-of'
+import { print, printError, printJson, startProgress } from './output'
+
+/** A file, a link or standard input. */
+export interface Input {
+  /** What messages call it. */
+  readonly name: string
+  /** The decoded text. Of a link, it is the scenario in it, or else the fragment. */
+  readonly text: string
+  /** Shows how far the work on it is, from 0 to 1: `progress('checking', 0.4)`. */
+  readonly progress: (activity: string, done: number) => void
+}
+
+/** What a command found in one input. */
+export interface Report {
+  readonly exitCode: number
+  /** For standard output and standard error, unless `--json` is given. */
+  readonly lines: readonly string[]
+  readonly errors?: readonly string[]
+  readonly json: object
+}
+
+/**
+ * Reads each input and prints its report. If one can't be read or `examine` throws, the error is printed with the
+ * input's name, and the others are still examined. Returns the highest exit code.
+ */
+export async function reportEach(
+  files: readonly string[],
+  format: { readonly json: boolean; readonly isAlwaysList?: boolean; readonly indent?: number },
+  examine: (input: Input) => Promise<Report>,
+): Promise<number> {
+  if (files.filter((file) => file === '-').length > 1)
+    throw new Error('Standard input (-) can be read only once.')
+  const showProgress = startProgress()
+  const results: object[] = []
+  let exitCode = 0
+  for (const file of files) {
+    const name = nameOf(file)
+    const progress = (activity: string, done: number) =>
+      showProgress(`${name}: ${activity}, ${Math.floor(done * 100)}%`)
+    try {
+      const report = await examine({ name, text: await readInput(file), progress })
+      exitCode = Math.max(exitCode, report.exitCode)
+      results.push({ file: name, ...report.json })
+      if (format.json) continue
+      if (files.length > 1 && report.lines.length > 0) print(`# ${name}`)
+      for (const line of report.lines) print(line)
+      for (const line of report.errors ?? []) printError(line)
+    } catch (error) {
+      exitCode = Math.max(exitCode, 2)
+      results.push({ file: name, error: reasonOf(error) })
+      printError(`${name}: ${reasonOf(error)}`)
+    }
+  }
+  if (format.json)
+    printJson(files.length > 1 || format.isAlwaysList ? results : results[0], format.indent)
+  return exitCode
+}
+
+/** Opens a run file, a picture that contains one, or a link to a run. */
+export async function openRun({
+  text,
+  progress,
+}: Input): Promise<Extract<Opened, { type: 'opened' }>> {
+  const onProgress = (done: number) => progress('opening', done)
+  const opened = (await openLink(text, onProgress)) ?? (await openRunText(text, onProgress))
+  if (opened.type === 'refused') throw new Error(opened.refusal)
+  return opened
+}
+
+const isLink = (file: string): boolean => /^(https?:\/\/|#\/)/i.test(file)
+
+function nameOf(file: string): string {
+  if (file === '-') return '<stdin>'
+  return isLink(file) ? brief(file.replace(/^[^#]*#/, '#')) : file
+}
+
+async function readInput(file: string): Promise<string> {
+  const text = isLink(file) ? file : decodeText(await readBytes(file))
+  const fragment = /^(?:https?:\/\/[^#\s]*)?(#\/(?:run|scenario)\?.*)$/i.exec(text.trim())?.[1]
+  if (fragment !== undefined) return parseScenarioLink(fragment)?.text ?? fragment
+  if (isLink(file))
+    throw new Error('This link has no run or scenario after its #. Nothing is downloaded.')
+  return text
+}
+
+const maxMegabytes = 500
+const readErrors: Readonly<Record<string, string>> = {
+  ENOENT: 'There is no such file.',
+  EISDIR: 'This is a folder. Name the files in it.',
+  EACCES: 'You have no permission to read this file.',
+}
+
+async function readBytes(file: string): Promise<Uint8Array> {
+  const stream: AsyncIterable<Buffer> = file === '-' ? process.stdin : createReadStream(file)
+  const chunks: Buffer[] = []
+  let size = 0
+  try {
+    for await (const chunk of stream) {
+      size += chunk.length
+      if (size > maxMegabytes * 1e6) throw new Error(`It is larger than ${maxMegabytes} MB.`)
+      chunks.push(chunk)
+    }
+  } catch (error) {
+    throw new Error(readErrors[(error as NodeJS.ErrnoException).code ?? ''] ?? reasonOf(error))
+  }
+  return Buffer.concat(chunks)
+}
