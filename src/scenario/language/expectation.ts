@@ -72,7 +72,7 @@ export type PlainExpectation =
   /** The invariants broken so far. The order does not matter. */
   | { readonly type: 'violation'; readonly names: readonly InvariantName[] }
   | { readonly type: 'broken'; readonly names: readonly OtherCheckerName[] }
-  | { readonly type: 'lin'; readonly isLinearizable: boolean }
+  | { readonly type: 'lin'; readonly isLinearizable: boolean | 'unknown' }
 
 /** Expectations with a number, which can also be compared by `>=`. */
 export type CountExpectation = Extract<PlainExpectation, { readonly count: unknown }>

@@ -51,7 +51,7 @@ export function nothingKnown(): Known {
 const lessonHeads = ['title', 'about', 'level', 'minutes', 'source', 'par', 'moves']
 
 /** The keywords that can stand anywhere behind `cluster`, and let nothing happen. */
-const anywhere = ['opt', 'setconf', 'goal', 'lost']
+const anywhere = ['opt', 'setconf', 'goal', 'lost', 'hint']
 
 /** The error if a line with this keyword cannot stand here, or null. */
 export function misplaced(known: Known, keyword: string): string | null {

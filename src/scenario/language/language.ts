@@ -229,12 +229,15 @@ const lessons: LanguageSection = {
   title: 'Lessons',
   says: [
     'A scenario becomes a lesson by the words in it. The lines between two `say` lines are one step, which is played when the learner goes on. `{S1.term}` in a text stands for the value at that moment; it can be any key of `expect`.',
-    'The answers of a question follow it, each with its reason. An answer is a text or something in the picture, which the learner can also click: a server, a link, an entry or a message in flight.',
+    'The answers of a question follow it, each with its reason. The page mixes their order. An answer is a text or something in the picture, which the learner can also click: a server, a link, an entry or a message in flight.',
   ],
   lines: [
     { line: 'title "After the crash"', does: 'the name of the lesson' },
     { line: 'about "Who leads next?"', does: 'one sentence for the list of lessons' },
-    { line: 'source "§5.2"', does: 'where it is explained; an address at its end becomes a link' },
+    {
+      line: 'source "§5.2"',
+      does: 'where it is explained; a § or an address at its end becomes a link',
+    },
     { line: 'level 1', does: '1 for beginners, to 5' },
     { line: 'minutes 3', does: 'how long it takes' },
     { line: 'say "S2 is in term {S2.term}."', does: 'one or two sentences for the learner' },
@@ -258,6 +261,7 @@ const puzzles: LanguageSection = {
       line: 'lost "S2 is in term 2." S2.term > 1',
       does: 'when and why the goal can’t be reached any more',
     },
+    { line: 'hint "Who times out first?"', does: 'help on request; several are shown one by one' },
     { line: 'par 2', does: 'the moves of the solution' },
     { line: 'moves 4', does: 'the most moves that the learner has' },
   ],

@@ -17,7 +17,6 @@ import {
   listOf,
   oneOf,
   orNone,
-  readFlag,
   readKey,
   readLink,
   readServer,
@@ -101,7 +100,10 @@ const clusterKeys: ReadonlyMap<string, Reader<PlainExpectation>> = new Map([
   keyOf('broken', orNone('none', listOf(oneOf(otherCheckerNames))), (names) => {
     return { type: 'broken', names: names ?? [] }
   }),
-  keyOf('lin', readFlag, (isLinearizable) => ({ type: 'lin', isLinearizable })),
+  keyOf('lin', oneOf(['true', 'false', 'unknown']), (word) => ({
+    type: 'lin',
+    isLinearizable: word === 'unknown' ? word : word === 'true',
+  })),
 ])
 
 /** `inflight.AE=2`, `inflight.RV|RVR.S1>S2=0` */

@@ -19,7 +19,7 @@ import type { Word } from './words'
 
 /** `title "Split vote"` */
 export function parseText(
-  type: 'title' | 'about' | 'source' | 'ask',
+  type: 'title' | 'about' | 'source' | 'ask' | 'hint',
   reading: Reading,
 ): Statement | undefined {
   const text = takeAs(reading, readText)

@@ -135,7 +135,7 @@ describe('a line with an error says where and what was expected', () => {
     ['expect S1.kv.x=', 16, 'Expected a value, not nothing.'],
     ['expect op.A=ok', 11, 'No line of this branch before this one requests A.'],
     ['expect leader=-', 15, 'Expected a server, S1 to S9, not `-`.'],
-    ['expect lin=yes', 12, 'Expected true or false, not `yes`.'],
+    ['expect lin=maybe', 12, 'Expected one of true, false, unknown, not `maybe`.'],
     ['expect violation=Durability', 18, `Expected ${invariants}, not \`Durability\`.`],
     ['expect conf=bad', 13, `Expected one of ${changeOutcomes.join(', ')}, not \`bad\`.`],
     ['ready # then\u0000', 0, ''],
@@ -218,7 +218,7 @@ describe('all errors of a file are said', () => {
       '2:1 Expected one of cluster, spare, opt, seed, node, ready, timeout, deliver, drop, hold, dup, release, settle, ' +
         'crash, hb, restart, checkquorum, snapshot, abort, complete, freeze, thaw, disk, part, cut, heal, put, append, ' +
         'del, cas, incr, exists, get, register, wait, run, clock, transfer, add, promote, demote, remove, conf, joint, setconf, mark, fork, expect, ' +
-        'title, about, source, ask, level, minutes, par, moves, goal, lost, say, look, right, wrong, not `fly`.',
+        'title, about, source, ask, hint, level, minutes, par, moves, goal, lost, say, look, right, wrong, not `fly`.',
     )
   })
 

@@ -120,6 +120,7 @@ function printLesson(statement: LessonStatement): readonly string[] {
   switch (statement.type) {
     case 'title':
     case 'about':
+    case 'hint':
     case 'source':
     case 'say':
     case 'ask':

@@ -96,6 +96,8 @@ export type LessonStatement =
   | { readonly type: 'goal'; readonly text: string; readonly condition: string }
   /** Says why the goal can't be reached any more, once the condition has held. */
   | { readonly type: 'lost'; readonly text: string; readonly condition: string }
+  /** Help for a puzzle. The learner gets one hint after the other. */
+  | { readonly type: 'hint'; readonly text: string }
   /** The moves of the solution in the file, and the most that the learner may need. */
   | { readonly type: 'par' | 'moves'; readonly count: number }
   /** Sentences for the learner. Each `{S1.term}` in the text stands for the value at that moment. */

@@ -49,6 +49,7 @@ export const textKeywords = [
   'about',
   'ask',
   'goal',
+  'hint',
   'lost',
   'right',
   'say',

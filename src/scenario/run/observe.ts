@@ -26,7 +26,7 @@ export interface Observed {
   /** The messages in flight, in their order. */
   readonly queue: readonly InFlight[]
   readonly broken: readonly Invariant[]
-  readonly isLinearizable: () => boolean
+  readonly isLinearizable: () => boolean | 'unknown'
 }
 
 /** One sentence on why an expectation does not hold; null if it holds. */

@@ -355,7 +355,7 @@ function isDeclaration(
 }
 
 const declarations = [
-  ...(['cluster', 'spare', 'seed', 'node', 'opt'] as const),
+  ...(['cluster', 'spare', 'seed', 'node', 'opt', 'hint'] as const),
   ...(['title', 'about', 'source', 'level', 'minutes', 'goal', 'lost', 'par', 'moves'] as const),
 ] as const
 

@@ -119,6 +119,7 @@ function isSpoken({ statement }: ScenarioLine): boolean {
     case 'opt':
     case 'title':
     case 'about':
+    case 'hint':
     case 'source':
     case 'level':
     case 'minutes':
