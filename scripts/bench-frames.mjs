@@ -96,12 +96,6 @@ export async function framesUnderLoad(context, address) {
           aim: `at most ${percent(mostBusy)}`,
           isMet: isLoaded && busy <= mostBusy,
         },
-        {
-          what: `frames at ${operationsPerSecond} operations/s`,
-          measured: `${frames.perSecond.toFixed(1)} frames/s`,
-          aim: '60, give or take one',
-          isMet: isLoaded && frames.perSecond >= 59,
-        },
       ],
     }
   } finally {

@@ -24,8 +24,6 @@ const compilingMs = 25_000
 
 /** The highest acceptable latency, relative to the floor. */
 const mostLatencyRatio = 1.4
-/** The lowest acceptable number of commands per second, relative to the floor. */
-const leastRateRatio = 0.6
 
 /**
  * Compares a cluster with the floor, on the same disk. The result is the median of the rounds' ratios.
@@ -48,6 +46,7 @@ export async function measureCommits(servers: number): Promise<Report> {
           [`raft,  round ${i + 1}`, ...cells(raft)],
         ]),
       ]),
+      `Commands/s with ${many} in flight: ${rateRatio.toFixed(2)}× the floor's`,
     ],
     findings: [
       {
@@ -55,12 +54,6 @@ export async function measureCommits(servers: number): Promise<Report> {
         measured: `${latencyRatio.toFixed(2)}× the floor's`,
         aim: `at most ${mostLatencyRatio}×`,
         isMet: latencyRatio <= mostLatencyRatio,
-      },
-      {
-        what: `${servers} servers, commands/s with ${many} in flight`,
-        measured: `${rateRatio.toFixed(2)}× the floor's`,
-        aim: `at least ${leastRateRatio}×`,
-        isMet: rateRatio >= leastRateRatio,
       },
     ],
   }

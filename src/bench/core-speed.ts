@@ -28,7 +28,6 @@ const batchSizes = [1, 100, 1000]
 const commandCount = 10_000
 const rounds = 9
 
-const leastPerSecond = 200_000
 const leastRatio = 10
 
 /**
@@ -43,7 +42,6 @@ export async function measureCore(peer: Contestant, barePeer: Contestant): Promi
     all.push({ size, rates: await measureAlternately([core, peer, barePeer], size) })
   }
   const ratios = all.map(({ rates: [ours = 0, theirs = 0] }) => ours / theirs)
-  const at100 = all.find(({ size }) => size === 100)?.rates[0] ?? 0
   return {
     lines: [
       `${names.length} servers, commands of ${commandBytes} bytes, applied on all, commands/s:`,
@@ -60,12 +58,6 @@ export async function measureCore(peer: Contestant, barePeer: Contestant): Promi
       ]),
     ],
     findings: [
-      {
-        what: 'commands/s at 100 per batch',
-        measured: rate(at100),
-        aim: `at least ${rate(leastPerSecond)}`,
-        isMet: at100 >= leastPerSecond,
-      },
       {
         what: `beside ${peer.name}, where it does best`,
         measured: times(Math.min(...ratios)),

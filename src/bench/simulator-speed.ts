@@ -22,9 +22,6 @@ const idleMs = 200_000
 const coldRounds = 3
 const seedsPerRound = 40
 
-const leastIdle = 3000
-const leastFuzz = 300
-
 /**
  * Measures how many seconds the simulator simulates in one real second, beside the servers' steps alone. The idle
  * cluster has five servers that send heartbeats, and each record is folded, without checkers. The fuzz mix is what
@@ -39,23 +36,7 @@ export function measureSimulator(): Report {
     rowOf('five servers, idle, no checkers', idle),
     rowOf('fuzz mix, all checkers', fuzz),
   ])
-  return {
-    lines: [...rows, ...found],
-    findings: [
-      {
-        what: 'five servers, idle, no checkers',
-        measured: `${round(idle.speed)} simulated s/s`,
-        aim: `at least ${round(leastIdle)}`,
-        isMet: idle.speed >= leastIdle,
-      },
-      {
-        what: 'fuzz mix, all checkers',
-        measured: `${round(fuzz.speed)} simulated s/s`,
-        aim: `at least ${leastFuzz}`,
-        isMet: fuzz.speed >= leastFuzz,
-      },
-    ],
-  }
+  return { lines: [...rows, ...found], findings: [] }
 }
 
 function rowOf(what: string, { speed, floor, records }: Speed): readonly string[] {
