@@ -15,21 +15,21 @@ import {
 import type { RuleBox, RuleLine } from './rule-box'
 
 const lines = [
-  printed('AppendEntries 1', '1. Reply false if term < currentTerm', '§5.1'),
+  printed('AppendEntries 1', '1. A message whose term is below currentTerm is refused', '§5.1'),
   printed(
     'AppendEntries 2',
-    '2. Reply false if log has no entry at prevLogIndex whose term matches prevLogTerm',
+    '2. It is refused unless this log has prevLogTerm at prevLogIndex',
     '§5.3',
   ),
   printed(
     'AppendEntries 3',
-    '3. If an existing entry conflicts with a new one (same index, different terms), delete it and all that follow it',
+    '3. Where the leader sends another term for an index, the log is cut off from that index on',
     '§5.3',
   ),
-  printed('AppendEntries 4', '4. Append any new entries not already in the log', '§5.3'),
+  printed('AppendEntries 4', '4. The entries that this log lacks go to its end', '§5.3'),
   printed(
     'AppendEntries 5',
-    '5. If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry)',
+    '5. commitIndex rises to leaderCommit, but not past the last entry of this message',
     null,
   ),
 ] as const

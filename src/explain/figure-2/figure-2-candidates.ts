@@ -18,25 +18,21 @@ import {
 } from './rule-box'
 import type { RuleBox, RuleLine } from './rule-box'
 
-const increments = printed(
-  'Candidates 1a',
-  'On conversion to candidate: increment currentTerm',
-  '§5.2',
-)
-const votesForItself = printed('Candidates 1b', 'Vote for self', '§5.2')
-const resetsTimer = printed('Candidates 1c', 'Reset election timer', '§5.2')
-const asks = printed('Candidates 1d', 'Send RequestVote RPCs to all other servers', '§5.2')
-const wins = printed(
-  'Candidates 2',
-  'If votes received from majority of servers: become leader',
-  '§5.2',
-)
+const increments = printed('Candidates 1a', 'A new candidate moves on to the next term', '§5.2')
+const votesForItself = printed('Candidates 1b', 'It gives its vote to itself', '§5.2')
+const resetsTimer = printed('Candidates 1c', 'It draws a new election timeout', '§5.2')
+const asks = printed('Candidates 1d', 'It asks each other voter with a RequestVote', '§5.2')
+const wins = printed('Candidates 2', 'With a majority of the votes, it leads', '§5.2')
 const yields = printed(
   'Candidates 3',
-  'If AppendEntries RPC received from new leader: convert to follower',
+  'When the winner’s AppendEntries arrives, it gives up and follows',
   '§5.2',
 )
-const again = printed('Candidates 4', 'If election timeout elapses: start new election', '§5.2')
+const again = printed(
+  'Candidates 4',
+  'When its timer runs out undecided, it campaigns again',
+  '§5.2',
+)
 
 /** The rules for candidates (Figure 2, Rules for Servers, Candidates), as far as the server got. */
 export function candidates(substep: Substep): RuleBox | null {

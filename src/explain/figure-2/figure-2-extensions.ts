@@ -139,7 +139,7 @@ const asked = printed(
 )
 const inForce = printed(
   'Members 2',
-  'A server uses the latest configuration in its log, committed or not',
+  'A configuration counts as soon as it is in the log, even before it is committed',
   '§6',
 )
 const leaves = printed('Members 3', 'Once C_old,new is committed, the leader appends C_new', '§6')

@@ -24,37 +24,37 @@ import type { RuleBox, RuleLine } from './rule-box'
 
 const heartbeats = printed(
   'Leaders 1',
-  'Upon election: send initial empty AppendEntries RPCs (heartbeat) to each server; repeat during idle periods to prevent election timeouts',
+  'A leader announces itself with heartbeats, and keeps sending them so that no follower’s timer runs out',
   '§5.2',
 )
 const commands = printed(
   'Leaders 2',
-  'If command received from client: append entry to local log, respond after entry applied to state machine',
+  'A client’s command becomes a new entry. The client gets its answer once that entry is applied',
   '§5.3',
 )
 const sends = printed(
   'Leaders 3',
-  'If last log index ≥ nextIndex for a follower: send AppendEntries RPC with log entries starting at nextIndex',
+  'A follower that is behind is sent the entries from its nextIndex on',
   '§5.3',
 )
 const sendsSnapshot = printed(
   'Leaders 3s',
-  'If what stands at nextIndex was discarded: send InstallSnapshot RPC instead',
+  'If the entry at nextIndex was compacted, the follower is sent the snapshot',
   '§7',
 )
 const successful = printed(
   'Leaders 4',
-  'If successful: update nextIndex and matchIndex for follower',
+  'When a follower accepts, its matchIndex and nextIndex move forward',
   '§5.3',
 )
 const inconsistent = printed(
   'Leaders 5',
-  'If AppendEntries fails because of log inconsistency: decrement nextIndex and retry',
+  'When a follower’s log does not match, the leader tries again from a lower nextIndex',
   '§5.3',
 )
 const commits = printed(
   'Leaders 6',
-  'If there exists an N such that N > commitIndex, a majority of matchIndex[i] ≥ N, and log[N].term == currentTerm: set commitIndex = N',
+  'commitIndex rises to the highest index N that a majority stores, provided that entry N is of the leader’s own term',
   '§5.3, §5.4',
 )
 const blank = printed('Leaders 0', 'A leader begins its term with a blank entry', '§8')

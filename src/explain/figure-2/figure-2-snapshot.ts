@@ -14,30 +14,30 @@ import {
 import type { RuleBox, RuleLine } from './rule-box'
 
 const lines = [
-  printed('InstallSnapshot 1', '1. Reply immediately if term < currentTerm', '§5.1'),
+  printed('InstallSnapshot 1', '1. A snapshot sent in a term below currentTerm is refused', '§5.1'),
   printed(
     'InstallSnapshot 0',
-    'Reply at once if all through lastIncludedIndex is committed here already',
+    'A server that has committed lastIncludedIndex does not need the snapshot',
     '§7',
   ),
   printed(
     'InstallSnapshot 6',
-    '6. If an existing entry has the same index and term as lastIncluded, keep the log and reply',
+    '6. A log that already has the snapshot’s last entry stays as it is',
     '§7',
   ),
   printed(
     'InstallSnapshot 3',
-    '2–3. Write the data at the given offset; the first piece begins anew',
+    '2–3. Each piece is added at its offset. Offset 0 starts over',
     '§7',
   ),
-  printed('InstallSnapshot 4', '4. Reply and wait for more pieces if done is false', '§7'),
-  printed('InstallSnapshot 5', '5. Save the snapshot, discard any with a smaller index', '§7'),
-  printed('InstallSnapshot 7', '7. Discard the entire log', '§7'),
   printed(
-    'InstallSnapshot 8',
-    '8. Reset the state machine, and take the snapshot’s configuration',
+    'InstallSnapshot 4',
+    '4. Until the last piece has come, the server only acknowledges',
     '§7',
   ),
+  printed('InstallSnapshot 5', '5. The complete snapshot replaces the older one', '§7'),
+  printed('InstallSnapshot 7', '7. None of the old log is kept', '§7'),
+  printed('InstallSnapshot 8', '8. Values and members are now those of the snapshot', '§7'),
 ] as const
 const [older, committed, held, write, wait, save, discard, reset] = lines
 

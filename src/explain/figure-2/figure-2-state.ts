@@ -7,14 +7,10 @@ import type { AppliedRecord } from '../../world/recorded-step'
 import { boxes, compared, done, fails, holds, printed, indexes } from './rule-box'
 import type { RuleBox, RuleLine } from './rule-box'
 
-const stable = printed(
-  'State 1',
-  'Persistent state: updated on stable storage before responding to RPCs',
-  null,
-)
+const stable = printed('State 1', 'Term, vote and log reach the disk before an answer leaves', null)
 const applies = printed(
   'All 1',
-  'If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to state machine',
+  'The state machine executes committed entries in order, until lastApplied reaches commitIndex',
   '§5.3',
 )
 const readsApplied = printed(
@@ -128,9 +124,13 @@ function changed(before: RaftNode, after: RaftNode): string {
   return parts.length === 0 ? 'the persistent state changed' : parts.join(', ')
 }
 
-const fromDisk = printed('State 2', 'Persistent on all servers: currentTerm, votedFor, log[]', null)
+const fromDisk = printed(
+  'State 2',
+  'currentTerm, votedFor and the log come back from the disk',
+  null,
+)
 const volatile = printed('State 3', 'Volatile: commitIndex and lastApplied start anew', null)
-const begins = printed('State 4', 'When servers start up, they begin as followers', '§5.2')
+const begins = printed('State 4', 'After a start, every server is a follower', '§5.2')
 
 /** A server starts from its disk. */
 export function startsUp(

@@ -28,7 +28,7 @@ const allServersBox = {
 
 const line = printed(
   'All 2',
-  'If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower',
+  'A server that sees a higher term in any message adopts it, and becomes a follower',
   '§5.1',
 )
 
@@ -49,7 +49,7 @@ function higherTerm(substep: Substep, message: RaftMessage): RuleLine {
   return holds(line, `${words}: ${was} term ${message.term}`, fell.wasRole !== 'follower')
 }
 
-const staleLine = printed('All 3', 'What is of an older term is rejected', '§5.1')
+const staleLine = printed('All 3', 'A message of an older term has no effect', '§5.1')
 
 /** A response from an older term. Requests have a line of their own for this. */
 function stale(substep: Substep, { term }: RaftMessage): readonly RuleLine[] {
@@ -72,10 +72,14 @@ export function termInForce({ before }: Substep, { type, term }: RaftMessage): n
   return type === 'PreVote' ? before.currentTerm : Math.max(before.currentTerm, term)
 }
 
-const responds = printed('Followers 1', 'Respond to RPCs from candidates and leaders', '§5.2')
+const responds = printed(
+  'Followers 1',
+  'A follower answers what candidates and leaders ask',
+  '§5.2',
+)
 const timesOut = printed(
   'Followers 2',
-  'If election timeout elapses without receiving AppendEntries RPC from current leader or granting vote to candidate: convert to candidate',
+  'A follower campaigns when its timer runs out. Hearing the leader or giving a vote restarts the timer',
   '§5.2',
 )
 

@@ -16,13 +16,17 @@ import type { RuleBox, RuleLine } from './rule-box'
 
 const leaderHeard = printed(
   'RequestVote 0',
-  'Disregard RequestVote while a current leader is believed to exist',
+  'A server that has just heard from a leader ignores candidates',
   '§6',
 )
-const olderTerm = printed('RequestVote 1', '1. Reply false if term < currentTerm', '§5.1')
+const olderTerm = printed(
+  'RequestVote 1',
+  '1. A candidate whose term is below currentTerm is refused',
+  '§5.1',
+)
 const grant = printed(
   'RequestVote 2',
-  '2. If votedFor is null or candidateId, and candidate’s log is at least as up-to-date as receiver’s log, grant vote',
+  '2. The candidate gets the vote, unless it went to another server in this term or the candidate’s log is behind this one',
   '§5.2, §5.4',
 )
 
@@ -125,13 +129,17 @@ function upToDate({ before }: Substep, message: RequestVote | PreVote): string {
 
 const preOlder = printed(
   'PreVote 1',
-  'Reply false if the term asked for < currentTerm',
+  'The answer is no if the proposed term is below currentTerm',
   'thesis §9.6',
 )
-const preHeard = printed('PreVote 2', 'Reply false while a current leader is heard', 'thesis §9.6')
+const preHeard = printed(
+  'PreVote 2',
+  'It is no while the server hears from a leader',
+  'thesis §9.6',
+)
 const preGrant = printed(
   'PreVote 3',
-  'Reply true if it would vote so: the log is at least as up-to-date, and the vote of that term is free',
+  'It is yes if the sender’s log is not behind, and the vote of that term is free',
   'thesis §9.6',
 )
 

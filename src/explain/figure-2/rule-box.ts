@@ -10,7 +10,7 @@ export type LineState = 'true' | 'false' | 'done' | 'notReached'
 export interface RuleLine {
   /** Its id, for keys and tests: `AppendEntries 2`. */
   readonly rule: string
-  /** The paper's text, shortened. */
+  /** The rule in our own words. */
   readonly text: string
   readonly section: string | null
   readonly state: LineState

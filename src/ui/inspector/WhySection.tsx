@@ -31,6 +31,13 @@ export function WhySection({ boxes }: { readonly boxes: readonly RuleBox[] }) {
           ))}
         </details>
       )}
+      <p className={styles.source}>
+        Our wording of the rules in Ongaro and Ousterhout’s{' '}
+        <a href="https://raft.github.io/raft.pdf" target="_blank" rel="noreferrer">
+          Raft paper
+        </a>{' '}
+        (2014) and Ongaro’s thesis.
+      </p>
     </Section>
   )
 }
