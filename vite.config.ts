@@ -6,8 +6,10 @@ import { defineConfig } from 'vitest/config'
 import type { TestProjectConfiguration } from 'vitest/config'
 
 import { launchOptions } from './scripts/chromium.mjs'
+import { createLicenses } from './scripts/licenses.mjs'
 import { chunkGroups, sitePlugins } from './scripts/site-build.ts'
 
+const licenses = createLicenses()
 const browserDependencies = [
   '@codemirror/autocomplete',
   '@codemirror/commands',
@@ -46,8 +48,8 @@ const patience = {
  */
 export default defineConfig({
   base: './',
-  plugins: [react(), sitePlugins()],
-  worker: { format: 'es' },
+  plugins: [react(), sitePlugins(), licenses.collect(), licenses.emit()],
+  worker: { format: 'es', plugins: () => [licenses.collect()] },
   build: {
     target: 'es2022',
     sourcemap: true,
@@ -67,7 +69,7 @@ export default defineConfig({
           name: 'unit',
           environment: 'node',
           isolate: false,
-          include: ['{src,kit}/**/*.test.ts'],
+          include: ['{src,kit}/**/*.test.ts', 'scripts/*.test.ts'],
           exclude: [browserTests, simulationTests, conformanceTests],
         },
       },

@@ -1,55 +1,106 @@
 // @ts-check
-import { spawnSync } from 'node:child_process'
-import {
-  cpSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs'
+import assert from 'node:assert/strict'
+import { execFileSync, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { createInterface } from 'node:readline'
+import { pathToFileURL } from 'node:url'
 
-import { npm, root, run } from './install.mjs'
+import { launchOptions } from './chromium.mjs'
+import { npm, root } from './install.mjs'
 
 /**
- * Packs this project as for npm, installs the package into an empty folder beside the example, checks the example's
- * types, and runs its tests. The site has to be built before. Everything else that the example needs is taken from here.
+ * Installs the package as a new user would, from `npm pack` in a fresh clone and from a git URL. Each goes into a copy of
+ * the example, where the command line, the page and the kit must work.
  */
-const folder = mkdtempSync(join(tmpdir(), 'raft-example-'))
-const packages = join(folder, 'node_modules')
-const own = join(packages, 'raft-playground')
+const { version, devDependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
+const scratch = mkdtempSync(join(tmpdir(), 'raft-example-'))
+process.once('exit', () => rmSync(scratch, { recursive: true, force: true, maxRetries: 5 }))
+process.env['npm_config_prefer_offline'] = 'true'
 
-run('..', 'scripts/package.mjs', [])
-npm(['pack', '--ignore-scripts', '--silent', '--pack-destination', folder])
-mkdirSync(own, { recursive: true })
-const packed = readdirSync(folder).find((file) => file.endsWith('.tgz')) ?? ''
-const tar = ['-xzf', join(folder, packed), '-C', own, '--strip-components', '1']
-spawnSync('tar', tar, { stdio: 'inherit' })
-for (const name of [
-  '@playwright',
-  '@types',
-  'playwright',
-  'playwright-core',
-  'undici-types',
-  'valibot',
-  'zustand',
-])
-  symlinkSync(join(root, 'node_modules', name), join(packages, name), 'junction')
-cpSync(join(root, 'examples', 'playwright'), folder, { recursive: true })
-// The browser of this machine may need other options than a newcomer's.
-writeFileSync(
-  join(folder, 'here.config.mjs'),
-  `import config from './playwright.config.ts'
-import { launchOptions } from ${JSON.stringify(join(root, 'scripts', 'chromium.mjs'))}
-export default { ...config, timeout: 300_000, expect: { timeout: 60_000 }, use: { launchOptions: launchOptions() },
-  reporter: [['list'], ['json', { outputFile: ${JSON.stringify(process.argv[2] ?? 'report.json')} }]] }`,
-)
+const clone = cloneWorkingTree()
+npm(['pack', '--loglevel=warn'], clone)
+await checkInstall('tarball', join(clone, `raft-playground-${version}.tgz`))
+await checkInstall('git', `git+${pathToFileURL(clone).href}`)
 
-process.chdir(folder)
-const types = run('typescript', 'bin/tsc', ['-p', folder])
-const tests = run('@playwright/test', 'cli.js', ['test', '-c', join(folder, 'here.config.mjs')])
-process.exitCode = types || tests
-rmSync(folder, { recursive: true, force: true })
+/** Clones the project with its uncommitted changes, and with the line endings that git prefers on Windows. */
+function cloneWorkingTree() {
+  const [origin, folder] = [join(scratch, 'origin'), join(scratch, 'fresh clone')]
+  for (const file of git(root, ['ls-files', '-coz', '--exclude-standard']).split('\0'))
+    if (file !== '' && existsSync(join(root, file))) cpSync(join(root, file), join(origin, file))
+  const author = ['-c', 'user.name=Test', '-c', 'user.email=test@example.org']
+  git(origin, ['init', '--quiet'])
+  git(origin, ['add', '.'])
+  git(origin, [...author, 'commit', '--no-gpg-sign', '--no-verify', '--message', 'Working tree'])
+  git(scratch, ['clone', '--quiet', '--config', 'core.autocrlf=true', origin, folder])
+  assert.doesNotMatch(git(folder, ['ls-files', '--eol']), /^i\/lf +w\/crlf/m, 'Lines end in CRLF.')
+  return folder
+}
+
+/**
+ * @param {string} name
+ * @param {string} source what follows `npm install`
+ */
+async function checkInstall(name, source) {
+  console.log(`\nInstalling from: ${name}`)
+  const folder = join(scratch, name)
+  cpSync(join(clone, 'examples', 'playwright'), folder, { recursive: true })
+  const tools = ['@playwright/test', '@types/node', 'typescript']
+  const pinned = tools.map((tool) => `${tool}@${devDependencies[tool]}`)
+  npm(['install', '--save-dev', '--no-audit', '--no-fund', source, ...pinned], folder)
+
+  /** @param {readonly string[]} args */
+  const npx = (args) => npm(['exec', '--no', '--', ...args], folder)
+  const scenario = 'cluster S1 S2 S3\ntimeout S2\nsettle\nexpect S2.role=leader\n'
+  writeFileSync(join(folder, 'election.raft'), scenario)
+  npx(['raft-playground', 'run', 'election.raft'])
+
+  const programs = join(folder, 'node_modules', 'raft-playground', 'package')
+  assert.match(readFileSync(join(programs, 'licenses.txt'), 'utf8'), /^sirv /m)
+  await checkPage(join(programs, 'cli.js'))
+
+  // The browser of this machine may need other options than a newcomer's.
+  const here = {
+    timeout: 300_000,
+    expect: { timeout: 60_000 },
+    use: { launchOptions: launchOptions() },
+  }
+  writeFileSync(
+    join(folder, 'here.config.mjs'),
+    `import config from './playwright.config.ts'\nexport default { ...config, ...${JSON.stringify(here)} }\n`,
+  )
+  npx(['tsc'])
+  npx(['playwright', 'test', '--config', 'here.config.mjs'])
+}
+
+/**
+ * The command line serves the page with its licences. The example's tests run a cluster in the same files.
+ *
+ * @param {string} cli
+ */
+async function checkPage(cli) {
+  const server = spawn(process.execPath, [cli, 'serve', '--port', '0'], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+  })
+  try {
+    const signal = AbortSignal.timeout(120_000)
+    const [line] = await once(createInterface(server.stdout), 'line', { signal })
+    const [address] = /http:\S+\//.exec(line) ?? assert.fail(`No address in: ${line}`)
+    assert.match(await (await fetch(address)).text(), /<div id="root">/)
+    const licenses = await (await fetch(`${address}licenses.txt`)).text()
+    for (const name of ['raft-playground', 'react', 'comlink', 'idb', '@codemirror/view'])
+      assert.match(licenses, new RegExp(`^${name} `, 'm'), `The licence of ${name} is missing.`)
+  } finally {
+    server.kill()
+  }
+}
+
+/**
+ * @param {string} cwd
+ * @param {readonly string[]} args
+ */
+function git(cwd, args) {
+  return execFileSync('git', args, { cwd, encoding: 'utf8' })
+}

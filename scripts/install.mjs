@@ -10,21 +10,20 @@ export const root = fileURLToPath(new URL('..', import.meta.url))
 const stamp = join(root, 'node_modules', '.installed')
 
 /**
- * Installs the dependencies if they are missing or older than the lock file.
+ * Installs the dependencies if they are missing, or were installed for another lock file or another Node.
  *
- * Each installation stores the lock file's hash in `node_modules`, so the next run knows in a millisecond that
+ * Each installation stores a stamp in `node_modules`, so the next run knows in a millisecond that
  * there is nothing to do. This file only imports Node's own modules, because it runs first.
  *
  * `npm ci` fails if the lock file is incomplete, so every test run on a clean checkout also checks that file.
  */
 export function install() {
-  demandNode(20, 19)
-  const wanted = createHash('sha256')
-    .update(readFileSync(join(root, 'package-lock.json')))
-    .digest('hex')
+  requireSupportedNode()
+  const wanted = installStamp(process)
   if (existsSync(stamp) && readFileSync(stamp, 'utf8') === wanted) return
   console.log('Installing the dependencies.')
-  npm(['ci', '--include=dev', '--no-audit', '--no-fund'])
+  // The only install script is our own `prepare`. Without the last two flags, this would inherit those of `npm pack`.
+  npm(['ci', '--include=dev', '--ignore-scripts', '--global=false', '--dry-run=false'])
   writeFileSync(stamp, wanted)
 }
 
@@ -44,13 +43,32 @@ export function run(name, file, args, env = process.env) {
 }
 
 /**
- * @param {number} major
- * @param {number} minor
+ * Everything that decides what npm installs. It leaves out native bindings that don't suit the running Node.
+ *
+ * @param {{ version: string, platform: string, arch: string }} runtime
+ * @returns {string}
  */
-function demandNode(major, minor) {
-  const [haveMajor = 0, haveMinor = 0] = process.versions.node.split('.').map(Number)
-  if (haveMajor > major || (haveMajor === major && haveMinor >= minor)) return
-  console.error(`Node ${major}.${minor} or newer is needed; this is ${process.versions.node}.`)
+export function installStamp({ version, platform, arch }) {
+  const lockFile = readFileSync(join(root, 'package-lock.json'))
+  return [createHash('sha256').update(lockFile).digest('hex'), version, platform, arch].join(' ')
+}
+
+/**
+ * The range of `engines` in package.json, which is that of Vite's native bindings.
+ *
+ * @param {string} version
+ * @returns {boolean}
+ */
+export function isSupportedNode(version) {
+  const [major = 0, minor = 0] = version.split('.').map(Number)
+  return (major === 20 && minor >= 19) || (major === 22 && minor >= 12) || major > 22
+}
+
+/** Ends the process with one sentence if this Node can't build the project. */
+export function requireSupportedNode() {
+  const { node } = process.versions
+  if (isSupportedNode(node)) return
+  console.error(`This is Node ${node}. Use Node 22.12 or newer, or Node 20 from 20.19 on.`)
   process.exit(1)
 }
 
@@ -58,14 +76,15 @@ function demandNode(major, minor) {
  * Uses the npm that started this script if there is one, since `npm` is not an executable on Windows.
  *
  * @param {readonly string[]} args
+ * @param {string} cwd
  */
-export function npm(args) {
+export function npm(args, cwd = root) {
   const started = process.env['npm_execpath']
-  const options = /** @type {const} */ ({ cwd: root, stdio: 'inherit' })
+  const options = /** @type {const} */ ({ cwd, stdio: 'inherit' })
   const ended =
     started !== undefined && started.endsWith('.js')
       ? spawnSync(process.execPath, [started, ...args], options)
-      : spawnSync(['npm', ...args].join(' '), { ...options, shell: true })
+      : spawnSync(['npm', ...args.map((arg) => `"${arg}"`)].join(' '), { ...options, shell: true })
   if (ended.status === 0) return
   console.error(`npm ${args[0]} failed (its message is above).`)
   process.exit(1)

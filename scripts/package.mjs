@@ -1,16 +1,26 @@
 // @ts-check
-import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 
-import { root, run } from './install.mjs'
+import { install, requireSupportedNode, root, run } from './install.mjs'
+import { createLicenses } from './licenses.mjs'
 
 /**
- * Builds what the npm package has besides the site: the kit for Playwright with its types, and the command line. `npm
- * pack` runs this. Each program is one file, with everything in it but Node's modules and Playwright.
+ * Builds the npm package: the site, the kit for Playwright with its types, and the command line. Each program is one file,
+ * with everything in it but Node's modules and Playwright.
+ *
+ * This is the `prepare` script, the only one that npm runs both for `npm pack` and for an install from a git URL.
  */
+requireSupportedNode()
+// During `npm install`, the dependencies are there, and must not be replaced under it.
+if (process.env['npm_command'] === 'pack' || !existsSync(join(root, 'node_modules', 'vite')))
+  install()
+
 const folder = join(root, 'package')
+const licenses = createLicenses()
 const { build } = await import('vite')
 
+await build({ root, logLevel: 'error' })
 rmSync(folder, { recursive: true, force: true })
 await bundle('playwright', 'kit/playwright/index.ts')
 await bundle('cli', 'kit/cli/main.ts')
@@ -26,11 +36,13 @@ async function bundle(name, entry) {
     configFile: false,
     publicDir: false,
     logLevel: 'error',
+    plugins: [licenses.collect(), licenses.emit()],
     ssr: { noExternal: true, external: ['@playwright/test'] },
     build: {
       ssr: entry,
       target: 'node20',
       minify: false,
+      emitAssets: true,
       outDir: folder,
       emptyOutDir: false,
       rolldownOptions: {

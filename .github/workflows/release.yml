@@ -1,5 +1,6 @@
 # Publishes the npm package when a version is tagged: `npm version minor && git push --follow-tags`. In npm's settings of
 # the package, this workflow must be its trusted publisher. The site is published from main, see site.yml.
+# docs/internals/releasing.md describes the first release.
 name: Release
 
 on:
@@ -20,7 +21,9 @@ jobs:
         with:
           # Trusted publishing needs npm 11.
           node-version: 24
-          registry-url: https://registry.npmjs.org
-      - run: npm test
+      # Without CI, the tour skips browsers that the runner lacks.
+      - run: env -u CI npm run check
       - run: test "v$(node -p "require('./package.json').version")" = "$GITHUB_REF_NAME"
+      # Provenance needs the repository's address, which the sources don't know.
+      - run: npm pkg set repository.type=git "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
       - run: npm publish --provenance --access public

@@ -24,8 +24,9 @@ jobs:
         with:
           node-version-file: .nvmrc
           cache: npm
-      # Installs, checks everything, and leaves the built site in dist/.
-      - run: npm test
+      # Installs, checks everything, and leaves the built site in dist/. Without CI, the tour skips browsers that the
+      # runner lacks.
+      - run: env -u CI npm run check
       - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
         if: github.ref == 'refs/heads/main'
         with:
@@ -44,8 +45,8 @@ jobs:
       - uses: actions/setup-node@53b83947a5a98c8d113130e565377fae1a50d02f # v6.3.0
         with:
           node-version: ${{ matrix.node }}
+      # Also builds the site and the package.
       - run: npm ci
-      - run: npm run build
 
   publish:
     if: github.ref == 'refs/heads/main'
