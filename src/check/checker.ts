@@ -34,7 +34,16 @@ export interface Violation {
  * nothing. It remembers earlier records, across crashes too, so each run needs its own checker, made from the
  * world that the run begins with. A record costs as much as it changed.
  */
-export type Checker = (judged: Judged) => Violation | null
+export interface Checker {
+  (judged: Judged): Violation | null
+  /** How the first world breaks the invariant. Missing for invariants that only a change can break. */
+  readonly initial?: Violation | null
+}
+
+/** Adds the results for the parts of the first world to a checker. */
+export function withInitial(results: readonly (Violation | null)[], checker: Checker): Checker {
+  return Object.assign(checker, { initial: results.find((result) => result !== null) ?? null })
+}
 
 /** The server whose step or start this record describes, after it; null for other records. */
 export function movedServer({ record, applied }: Judged): Server | null {

@@ -3,7 +3,7 @@ import type { ServerId } from '../raft/index'
 import type { Server } from '../server/server'
 import type { Applied } from '../world/apply'
 import type { World } from '../world/world'
-import { messagesOf, movedServer, runningServers } from './checker'
+import { messagesOf, movedServer, runningServers, withInitial } from './checker'
 import type { Checker, Judged, Violation } from './checker'
 import { copyAt, isOnDisk } from './disk-copies'
 import type { Copy } from './disk-copies'
@@ -23,7 +23,9 @@ export function durability(first: World): Checker {
   const seen = new Map<ServerId, Server>()
   for (const server of runningServers(first)) seen.set(server.id, server)
   const owedBy = new Map<ServerId, Owed>()
-  return (judged) => {
+  // Later in a run, a disk fault may have taken a copy after the commit.
+  const initial = first.count > 0 ? [] : runningServers(first).map((server) => judgeDeclared(first, server))
+  return withInitial(initial, (judged) => {
     const server = movedServer(judged)
     if (server === null) return null
     const { id } = server
@@ -42,7 +44,15 @@ export function durability(first: World): Checker {
     const broken = judgeCommit(judged, server, judge) ?? judgeAnswers(judged.applied, owed, judge)
     if (!mayAnswer(server)) owed.clear()
     return broken
-  }
+  })
+}
+
+function judgeDeclared(first: World, server: Server): Violation | null {
+  const { log, commitIndex, configurations } = server.raft
+  if (configurations.every(({ configuration }) => configuration.voters.length === 0)) return null
+  const disks = disksWith(first, copyAt(log, commitIndex))
+  if (commitIndex === 0 || isOnQuorum(undefined, server, disks)) return null
+  return violation(`${server.id} begins with entry ${commitIndex} committed, which only ${named(disks)} on disk.`)
 }
 
 type Judge = (what: string, copy: Copy) => Violation | null

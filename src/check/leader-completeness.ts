@@ -2,7 +2,7 @@ import { entryAt, termAt } from '../raft/index'
 import type { Log, LogIndex, ServerId, Term } from '../raft/index'
 import type { Server } from '../server/server'
 import type { World } from '../world/world'
-import { movedServer, runningServers } from './checker'
+import { movedServer, runningServers, withInitial } from './checker'
 import type { Checker, Violation } from './checker'
 import { entryDigest } from './entry-digest'
 
@@ -58,10 +58,23 @@ export function leaderCompleteness(first: World): Checker {
   for (const server of runningServers(first)) {
     commitOf.set(server.id, server)
     onCommit(server)
-    const { role, currentTerm, log } = server.raft
-    if (role.type === 'leader') elected = [...elected, { id: server.id, term: currentTerm, log }]
   }
-  return (judged) => {
+  // A leader also holds what its own followers know to be committed.
+  const initial = runningServers(first).map(({ id, raft: { role, currentTerm: term, log } }) => {
+    if (role.type !== 'leader') return null
+    elected = [...elected, { id, term, log }]
+    const missing = committed.find((each) => each.term <= term && !holds(log, each))
+    return missing === undefined ? null : violation({ id, term, log }, missing)
+  })
+  // The servers that knew of the last commit may be down. It happened in the highest term at the latest.
+  const { index: lastCommitted, term: lastTerm } = first.committed
+  if (lastCommitted > (committed.at(-1)?.index ?? 0)) {
+    const term = Object.values(first.servers)
+      .map(({ server, disk }) => (server?.raft ?? disk).currentTerm)
+      .reduce((a, b) => (a > b ? a : b), lastTerm)
+    committed = [...committed, { term, index: lastCommitted, entryTerm: lastTerm, digest: null }]
+  }
+  return withInitial(initial, (judged) => {
     const server = movedServer(judged)
     if (server === null) return null
     const before = commitOf.get(server.id)
@@ -73,7 +86,7 @@ export function leaderCompleteness(first: World): Checker {
     const broken = hasCommitted ? onCommit(server) : null
     const election = judged.applied.decisions.find((decision) => decision.type === 'becameLeader')
     return broken ?? (election === undefined ? null : onElected(server, election.term))
-  }
+  })
 }
 
 /** Whether a log holds an entry, or begins after it. */

@@ -4,7 +4,7 @@ import { emptyLog, entriesBetween, firstIndex, lastIndex, logIndex, termAt } fro
 import type { Log, RaftNode, ServerId } from '../raft/index'
 import type { Disk } from '../server/disk'
 import type { World } from '../world/world'
-import { createMemory, movedServer } from './checker'
+import { createMemory, movedServer, withInitial } from './checker'
 import type { Checker, Violation } from './checker'
 import { entryDigest } from './entry-digest'
 
@@ -44,17 +44,17 @@ export function logMatching(first: World): Checker {
     return null
   }
 
-  for (const { id, disk, server } of Object.values(first.servers)) {
-    judge(id, disk.log)
-    if (server !== null && !isUnseen(server.raft, disk)) judge(id, server.raft.log)
-  }
-  return (judged) => {
+  const initial = Object.values(first.servers).flatMap(({ id, disk, server }) => [
+    judge(id, disk.log),
+    server === null || isUnseen(server.raft, disk) ? null : judge(id, server.raft.log),
+  ])
+  return withInitial(initial, (judged) => {
     const server = movedServer(judged)
     if (server === null) return null
     const { id, raft } = server
     const disk = judged.applied.world.servers[id]?.disk
     return disk === undefined || isUnseen(raft, disk) ? null : judge(id, raft.log)
-  }
+  })
 }
 
 /**

@@ -2,7 +2,7 @@ import { entriesBetween, firstIndex, logIndex } from '../raft/index'
 import type { ServerId } from '../raft/index'
 import type { Server } from '../server/server'
 import type { World } from '../world/world'
-import { createMemory, movedServer, runningServers } from './checker'
+import { createMemory, movedServer, runningServers, withInitial } from './checker'
 import type { Checker, Memory, Violation } from './checker'
 import { entryDigest } from './entry-digest'
 
@@ -53,11 +53,11 @@ export function stateMachineSafety(first: World): Checker {
       : violation(`${id} and ${other} have applied all up to ${lastApplied} to different values.`)
   }
 
-  for (const server of runningServers(first)) judge(server)
-  return (judged) => {
+  const initial = runningServers(first).map(judge)
+  return withInitial(initial, (judged) => {
     const server = movedServer(judged)
     return server === null ? null : judge(server)
-  }
+  })
 }
 
 /** The server that applied something else at an index, or null. */

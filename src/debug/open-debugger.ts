@@ -137,10 +137,12 @@ function hearAudit(
   const { tree, breakpointState } = context
   const live = context.live()
   // Events before this run belong to earlier runs, which know what is still kept.
-  if (earliest - 1 > (runs.all.at(-1)?.base ?? 0)) tree.setEarliest(live, earliest - 1)
+  const base = runs.all.at(-1)?.base ?? 0
+  if (earliest - 1 > base) tree.setEarliest(live, earliest - 1)
   for (const violation of breakpointState.newViolations(live, violations)) {
     tree.violate(live, violation)
-    stopper.violate(violation)
+    // A run that begins in a broken state has no event to stop at.
+    if (violation.event > base) stopper.violate(violation)
   }
 }
 

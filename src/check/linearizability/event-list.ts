@@ -1,82 +1,80 @@
-import type { HistoryOperation } from './history'
-
-/** The start of the list; not an event. */
-interface Head extends Link {
-  readonly type: 'head'
+/** An operation with an answer, as far as the list needs to know it. */
+interface Span {
+  readonly invokedAt: number
+  readonly answeredAt: number
 }
-
-export interface Invocation extends Link {
-  readonly type: 'invocation'
-  readonly operation: HistoryOperation
-  /** Its number among all invocations. */
-  readonly place: number
-  /** null while the operation is pending. */
-  response: Response | null
-}
-
-interface Response extends Link {
-  readonly type: 'response'
-  readonly invocation: Invocation
-}
-
-interface Link {
-  before: HistoryEvent | null
-  after: HistoryEvent | null
-}
-
-export type HistoryEvent = Head | Invocation | Response
 
 /**
- * The events of all operations that are not ordered yet, as a linked list. An operation can be taken out and
- * put back in constant time, in last-in, first-out order. At equal positions, invocations come before
- * responses, so that the operations overlap.
+ * The operations that are not ordered yet, as a linked list of their invocations and responses. An operation
+ * is taken out and put back in constant time, in last-in, first-out order.
  */
-export function eventList(operations: readonly HistoryOperation[]): HistoryEvent {
-  const head: Head = { type: 'head', before: null, after: null }
-  const moments = operations
-    .toSorted((a, b) => a.invokedAt - b.invokedAt)
-    .flatMap(momentsOf)
-    .sort((a, b) => a.at - b.at || rank(a.event) - rank(b.event))
-  let last: HistoryEvent = head
-  for (const { event } of moments) {
+export interface EventList<T> {
+  /**
+   * `due` has the first response. `open` were invoked before that, so only they can come next. Null if no
+   * operation is left.
+   */
+  frontier(): { readonly due: T; readonly open: readonly T[] } | null
+  lift(item: T): void
+  unlift(item: T): void
+}
+
+interface Link<T> {
+  after: HistoryEvent<T> | null
+}
+
+interface HistoryEvent<T> extends Link<T> {
+  readonly item: T
+  readonly at: number
+  /** Null if this event is the response. */
+  readonly response: HistoryEvent<T> | null
+  before: Link<T>
+}
+
+/** At equal positions, invocations come before responses, so that the operations overlap. */
+export function createEventList<T extends Span>(items: readonly T[]): EventList<T> {
+  const head: Link<T> = { after: null }
+  const invocations = new Map<T, HistoryEvent<T>>()
+  const responses = items.map((item): HistoryEvent<T> => {
+    const response = { item, at: item.answeredAt, response: null, before: head, after: null }
+    invocations.set(item, { item, at: item.invokedAt, response, before: head, after: null })
+    return response
+  })
+  let last = head
+  for (const event of [...invocations.values(), ...responses].sort((a, b) => a.at - b.at)) {
     last.after = event
     event.before = last
     last = event
   }
-  return head
+  return {
+    frontier() {
+      const open: T[] = []
+      for (let event = head.after; event !== null; event = event.after) {
+        if (event.response === null) return { due: event.item, open }
+        open.push(event.item)
+      }
+      return null
+    },
+    lift(item) {
+      const invocation = invocations.get(item)
+      if (invocation?.response == null) return
+      unlink(invocation)
+      unlink(invocation.response)
+    },
+    unlift(item) {
+      const invocation = invocations.get(item)
+      if (invocation?.response == null) return
+      relink(invocation.response)
+      relink(invocation)
+    },
+  }
 }
 
-function momentsOf(operation: HistoryOperation, place: number) {
-  const link = { before: null, after: null }
-  const invocation: Invocation = { type: 'invocation', operation, place, response: null, ...link }
-  const begin = { at: operation.invokedAt, event: invocation }
-  if (operation.response === null) return [begin]
-  invocation.response = { type: 'response', invocation, ...link }
-  return [begin, { at: operation.response.at, event: invocation.response }]
-}
-
-function rank({ type }: HistoryEvent): number {
-  return type === 'invocation' ? 0 : 1
-}
-
-/** Takes an operation out of the list. */
-export function lift(invocation: Invocation): void {
-  unlink(invocation)
-  if (invocation.response !== null) unlink(invocation.response)
-}
-
-/** Puts back the operation that was taken out last. */
-export function unlift(invocation: Invocation): void {
-  if (invocation.response !== null) relink(invocation.response)
-  relink(invocation)
-}
-
-function unlink({ before, after }: HistoryEvent): void {
-  if (before !== null) before.after = after
+function unlink<T>({ before, after }: HistoryEvent<T>): void {
+  before.after = after
   if (after !== null) after.before = before
 }
 
-function relink(event: HistoryEvent): void {
-  if (event.before !== null) event.before.after = event
+function relink<T>(event: HistoryEvent<T>): void {
+  event.before.after = event
   if (event.after !== null) event.after.before = event
 }

@@ -1,5 +1,6 @@
 import type { Values } from '../../kv/execute'
 import type { Operation, OperationReply } from '../../kv/operation'
+import { get } from '../../lib/persistent-map'
 
 /**
  * What clients asked of the store and what they were answered, from their point of view: no servers, logs or
@@ -34,3 +35,46 @@ export type Observation =
   | { readonly type: 'outcome'; readonly outcome: OperationReply }
   /** Only the kind of reply is known: for example that it succeeded, but not with which value. */
   | { readonly type: 'kind'; readonly kind: OperationReply['type'] }
+
+/** The client that stands for everything that was written before a run began. */
+export const initialClient = 'initial'
+
+/**
+ * A history as one list that begins with an empty store. The initial values of the keys that it uses become
+ * puts of `initialClient`, before all other operations.
+ */
+export function flatHistory({ initial, operations }: History): readonly HistoryOperation[] {
+  const first = operations.reduce((min, { invokedAt }) => Math.min(min, invokedAt), Infinity)
+  const at = first - 1
+  const keys = new Set(operations.map(({ operation }) => operation.key))
+  const puts = [...keys].flatMap((key): HistoryOperation | [] => {
+    const value = get(initial, key)
+    if (value === undefined) return []
+    const response = { at, seen: { type: 'kind', kind: 'ok' } } as const
+    return { client: initialClient, operation: { type: 'put', key, value }, invokedAt: at, response }
+  })
+  return [...puts, ...operations]
+}
+
+/**
+ * The history of runs that followed each other on the same disks, as across reloads. What a run found on the
+ * disks counts only for keys that no earlier run used, so a value that was lost in between is noticed.
+ */
+export function joinHistories(
+  runs: readonly (readonly HistoryOperation[])[],
+): readonly HistoryOperation[] {
+  const joined: HistoryOperation[] = []
+  let end = 0
+  for (const run of runs) {
+    const used = new Set(joined.map(({ operation }) => operation.key))
+    const offset = joined.length === 0 ? 0 : end + 1
+    for (const each of run) {
+      if (each.client === initialClient && used.has(each.operation.key)) continue
+      const invokedAt = each.invokedAt + offset
+      const response = each.response && { ...each.response, at: each.response.at + offset }
+      joined.push({ ...each, invokedAt, response })
+      end = Math.max(end, response?.at ?? invokedAt)
+    }
+  }
+  return joined
+}

@@ -1,13 +1,15 @@
-import { eventList, lift, unlift } from './event-list'
-import type { HistoryEvent, Invocation } from './event-list'
-import type { HistoryOperation } from './history'
-import { isBeside, next, onlyAdds, onlyLooked, overwrites } from './kv-model'
-import type { KeyState } from './kv-model'
+import { createEventList } from './event-list'
+import type { EventList } from './event-list'
+import type { HistoryOperation, Observation } from './history'
+import { createKeyModel, firstUnwritten, isBlind, overwrites } from './kv-model'
+import type { Call, KeyModel, KeyState } from './kv-model'
+import { groupUnanswered, returnMember, takeMember } from './unanswered-writes'
+import type { WriteGroup } from './unanswered-writes'
 
 /** A search that can be interrupted. */
 export interface KeySearch {
   readonly key: string
-  /** Continues for at most this many steps. */
+  /** Continues for about this many steps. Only wrong choices cost steps. */
   readonly advance: (steps: number) => 'open' | 'linearizable' | 'illegal'
   readonly longest: () => Longest
 }
@@ -18,166 +20,249 @@ export interface Longest {
   readonly stuck: HistoryOperation | null
 }
 
-interface Chosen {
-  readonly call: Invocation
-  /** The state before the operation. */
-  readonly state: KeyState
-  readonly awaited: Invocation | null
-}
-
 /**
  * Looks for an order of the operations on one key that explains all observed replies (Wing & Gong 1993, with
  * the linked list and the cache of Lowe 2016).
  *
- * The search takes any operation that was invoked before the first response left in the list. If it reaches a
- * response first, that operation can't come any later, so the last choice was wrong. What remains depends
- * only on the set of operations taken and on the current value, so no such pair is tried twice. The search
- * succeeds when no response is left, since pending operations need not have happened. They are tried last,
- * when no answered operation can come next. Trying them first would put them into every possible order,
- * though most of them never matter.
+ * The search takes any operation that was invoked before the first response that is left, and goes back if none
+ * fits. What remains depends only on the operations taken and on the value, so no such pair is tried twice.
+ * Unanswered writes need not have happened: they are tried last, and the search ends without them. A step costs
+ * as much as there are overlapping operations, however long the history is.
  */
 export function createKeySearch(
   key: string,
   initial: KeyState,
   operations: readonly HistoryOperation[],
 ): KeySearch {
-  const head = eventList(operations)
+  const model = createKeyModel(operations)
+  const answered = operations.flatMap((source, id): Answered | [] => {
+    if (source.response === null) return []
+    const { at: answeredAt, seen } = source.response
+    const { operation } = model.callOf(source)
+    const { invokedAt } = source
+    return { id, source, operation, seen, invokedAt, answeredAt, signature: null, failures: null }
+  })
   const search: Search = {
-    head,
-    isOnlyAddedTo: operations.every(onlyAdds),
-    taken: createPlaces(operations.length),
-    tried: new Map(),
-    chosen: [],
-    state: initial,
-    event: head.after,
-    awaited: null,
-    unanswered: operations.filter(({ response }) => response !== null).length,
-    leastUnanswered: Infinity,
-    longest: { order: [], stuck: null },
+    model,
+    events: createEventList(answered),
+    unanswered: groupUnanswered(operations, model),
+    unwritten: firstUnwritten(initial, operations),
+    node: newNode(null, null, initial, null),
+    farthest: null,
+    steps: 0,
   }
-  return { key, advance: (steps) => advance(search, steps), longest: () => search.longest }
+  return { key, advance: (steps) => advance(search, steps), longest: () => longestOf(search) }
 }
 
-/** A search and how far it has come. */
+interface Answered extends Call {
+  readonly id: number
+  readonly source: HistoryOperation
+  readonly seen: Observation
+  readonly invokedAt: number
+  readonly answeredAt: number
+  /** Equal for interchangeable operations. Computed when it is first needed. */
+  signature: string | null
+  /** The dead ends at which this operation was due: by value and by `placeOf`, the unanswered writes used. */
+  failures: Map<KeyState, Map<string, (Use | null)[]>> | null
+}
+
+/** The unanswered writes of an order, latest first. */
+interface Use {
+  readonly group: WriteGroup
+  readonly member: number
+  readonly before: Use | null
+  /** Whether it is part of the order that is being tried. */
+  isCurrent: boolean
+}
+
+interface Move {
+  readonly call: Answered | WriteGroup
+  readonly after: KeyState
+}
+
+/** The end of an order. */
+interface Node {
+  readonly parent: Node | null
+  readonly call: Move['call'] | null
+  readonly state: KeyState
+  readonly uses: Use | null
+  /** What to try when `moves` is used up. */
+  stage: 'answered' | 'unanswered' | 'back'
+  /** The moves that were not tried yet, the best one last. */
+  moves: Move[] | null
+}
+
 interface Search {
-  /** The start of the list of the events that are not ordered yet. */
-  readonly head: HistoryEvent
-  readonly isOnlyAddedTo: boolean
-  /** The operations that are ordered, by their place. */
-  readonly taken: ReturnType<typeof createPlaces>
-  /** For each value of the key, the sets of operations that led to it. */
-  readonly tried: Map<KeyState, Set<string>>
-  /** The operations in their order so far. */
-  readonly chosen: Chosen[]
-  /** The state after them. */
-  state: KeyState
-  /** The event to look at next. */
-  event: HistoryEvent | null
-  /** The operation that has to come next but can't. While it is set, only pending operations are tried. */
-  awaited: Invocation | null
-  /** How many answered operations are not ordered yet, and the least that there ever were. */
-  unanswered: number
-  leastUnanswered: number
-  longest: Longest
+  readonly model: KeyModel
+  readonly events: EventList<Answered>
+  readonly unanswered: ReturnType<typeof groupUnanswered>
+  /** An operation that no order explains. The search then only looks briefly for an earlier one. */
+  readonly unwritten: HistoryOperation | null
+  node: Node
+  farthest: { readonly node: Node; readonly due: Answered } | null
+  /** The steps that are left. */
+  steps: number
 }
 
-/** Takes the operation next, if its reply allows that and the resulting state was not tried yet. */
-function take(search: Search, call: Invocation): boolean {
-  const { taken, chosen, state, awaited } = search
-  if ((call.response === null) !== (awaited !== null)) return false
-  const after = next(state, call.operation)
-  if (after === undefined) return false
-  if (awaited !== null && isInVain(search, call, after, awaited)) return false
-  taken.add(call.place)
-  if (isTried(search, after)) {
-    taken.remove(call.place)
-    return false
-  }
-  chosen.push({ call, state, awaited })
-  search.state = after
-  lift(call)
-  if (call.response !== null) search.unanswered--
-  search.awaited = null
-  return true
-}
+type Frontier = NonNullable<ReturnType<Search['events']['frontier']>>
 
-/** Whether a pending operation can be skipped here, because it doesn't help `goal` to come next. */
-function isInVain(
-  { state, chosen, isOnlyAddedTo }: Search,
-  { operation }: Invocation,
-  after: KeyState,
-  goal: Invocation,
-): boolean {
-  // An operation that changes nothing can come later or never. So can one whose value is overwritten before
-  // it is read.
-  if (after === state) return true
-  const isUnseen = chosen.at(-1)?.call.response === null
-  if (isUnseen && overwrites(operation)) return true
-  return isOnlyAddedTo && isBeside(after, goal.operation)
-}
-
-/** Records the current state as tried. Returns whether it was tried before. */
-function isTried({ tried, taken }: Search, after: KeyState): boolean {
-  const known = tried.get(after) ?? new Set()
-  tried.set(after, known)
-  const before = known.size
-  return known.add(taken.print()).size === before
-}
-
-/** Undoes the last choice. Returns where to continue, or null if no choice is left. */
-function undo(search: Search): HistoryEvent | null {
-  for (let last = search.chosen.pop(); last !== undefined; last = search.chosen.pop()) {
-    const { call } = last
-    search.state = last.state
-    search.taken.remove(call.place)
-    unlift(call)
-    if (call.response !== null) search.unanswered++
-    // An operation that only read was just as good there as anywhere else, so there was no alternative.
-    if (onlyLooked(call.operation)) continue
-    search.awaited = last.awaited
-    return call.after
-  }
-  return null
-}
-
-function noteStuck(search: Search, { operation }: Invocation): void {
-  if (search.unanswered >= search.leastUnanswered) return
-  search.leastUnanswered = search.unanswered
-  search.longest = { order: search.chosen.map(({ call }) => call.operation), stuck: operation }
-}
+/** With more overlapping operations than this, right choices cost steps too. */
+const maxFreeOverlap = 1024
+/** Looking at so many operations counts as one step. */
+const callsPerStep = 16
 
 function advance(search: Search, steps: number): ReturnType<KeySearch['advance']> {
-  const { head } = search
-  for (let left = steps; left > 0; left--) {
-    if (search.unanswered === 0) return 'linearizable'
-    const { event } = search
-    if (event?.type === 'invocation') search.event = take(search, event) ? head.after : event.after
-    else if (event?.type === 'response') {
-      if (search.awaited !== null) search.event = undo(search)
-      else {
-        search.awaited = event.invocation
-        noteStuck(search, event.invocation)
-        search.event = head.after
-      }
-    } else return 'illegal'
+  for (search.steps += steps; search.steps > 0;) {
+    const { node, farthest } = search
+    const move = node.moves?.pop()
+    if (move !== undefined) {
+      take(search, move)
+      continue
+    }
+    const frontier = search.events.frontier()
+    if (frontier === null) return 'linearizable'
+    const { due, open } = frontier
+    if (farthest === null || isLater(due, farthest.due)) search.farthest = { node, due }
+    if (due.source === search.unwritten) return 'illegal'
+    if (open.length > maxFreeOverlap) search.steps -= open.length / callsPerStep
+    if (node.stage === 'unanswered') listUnanswered(search, frontier)
+    else if (node.stage === 'answered' && !hasFailed(search, frontier))
+      listAnswered(search, frontier)
+    else {
+      if (node.parent === null) return 'illegal'
+      if (node.stage === 'back') recordFailure(node, frontier)
+      search.steps -= 1 + open.length / callsPerStep
+      undo(search, node.parent)
+    }
   }
-  return 'open'
+  if (search.unwritten === null) return 'open'
+  search.farthest = null
+  return 'illegal'
 }
 
-/** A set of small numbers with a short text form, so that equal sets can be found again. */
-function createPlaces(size: number) {
-  const words = new Uint16Array(Math.ceil(size / 16))
+function isLater(a: Answered, b: Answered): boolean {
+  return a.answeredAt > b.answeredAt || (a.answeredAt === b.answeredAt && a.id > b.id)
+}
 
-  function flip(place: number): void {
-    const word = place >> 4
-    words[word] = (words[word] ?? 0) ^ (1 << (place & 15))
+function listAnswered({ node, model }: Search, { due, open }: Frontier): void {
+  const moves: (Move & { readonly call: Answered })[] = []
+  for (const call of open) {
+    const after = erasesUnanswered(node, call) ? undefined : model.next(node.state, call)
+    if (after === undefined) continue
+    if (model.isForced(node.state, call, after)) {
+      node.moves = [{ call, after }]
+      node.stage = 'back'
+      return
+    }
+    moves.push({ call, after })
   }
+  node.stage = 'unanswered'
+  node.moves = moves
+  if (moves.length < 2) return
+  // Of interchangeable operations, only the one that is answered first is tried.
+  const signatures = new Set<string>()
+  const distinct = moves
+    .sort((a, b) => a.call.answeredAt - b.call.answeredAt)
+    .filter(({ call }) => {
+      call.signature ??= JSON.stringify([call.operation, call.seen])
+      return signatures.size < signatures.add(call.signature).size
+    })
+  node.moves = bestLast(distinct, due, model)
+}
 
-  /** Leaves out full words at the beginning; the length of the text implies how many there were. */
-  function print(): string {
-    const first = words.findIndex((word) => word !== 0xffff)
-    return first < 0 ? '' : String.fromCharCode(...words.subarray(first))
+function listUnanswered(search: Search, { due }: Frontier): void {
+  const { node, model } = search
+  const groups = search.unanswered(node.state, due.answeredAt)
+  search.steps -= groups.length / callsPerStep
+  const moves = groups.flatMap((call): Move | [] => {
+    const after = erasesUnanswered(node, call) ? undefined : model.next(node.state, call)
+    if (after === undefined || isCircle(node, after)) return []
+    return model.isUseless(after) || model.isPast(after, due) ? [] : { call, after }
+  })
+  node.stage = 'back'
+  node.moves = bestLast(moves, due, model)
+}
+
+/** The best moves let the operation that is due come next. */
+function bestLast(moves: readonly Move[], due: Answered, model: KeyModel): Move[] {
+  const best: Move[] = []
+  const others: Move[] = []
+  for (const move of moves) {
+    const helps = move.call === due || model.next(move.after, due) !== undefined
+    ;(helps ? best : others).push(move)
   }
+  return best.concat(others).reverse()
+}
 
-  return { add: flip, remove: flip, print }
+/** An unanswered write that is overwritten before any client looks need not have happened. */
+function erasesUnanswered(node: Node, { operation, seen }: Call): boolean {
+  return node.call?.seen === null && overwrites(operation) && isBlind(seen)
+}
+
+/** Whether unanswered writes would only lead back to a value that they started from. */
+function isCircle(last: Node, after: KeyState): boolean {
+  let node = last
+  while (node.state !== after && node.call?.seen === null && node.parent !== null)
+    node = node.parent
+  return node.state === after
+}
+
+function newNode(parent: Node | null, call: Node['call'], state: KeyState, uses: Use | null): Node {
+  return { parent, call, state, uses, stage: 'answered', moves: null }
+}
+
+function take(search: Search, { call, after }: Move): void {
+  let { uses } = search.node
+  if (call.seen !== null) search.events.lift(call)
+  else {
+    uses = { group: call, member: call.used, before: uses, isCurrent: true }
+    takeMember(call)
+  }
+  search.node = newNode(search.node, call, after, uses)
+}
+
+function undo(search: Search, parent: Node): void {
+  const { call, uses } = search.node
+  if (call !== null && call.seen !== null) search.events.unlift(call)
+  else if (uses !== null) {
+    uses.isCurrent = false
+    returnMember(uses.group)
+  }
+  search.node = parent
+}
+
+/** Together with the operation that is due, this tells which answered operations are ordered. */
+function placeOf({ call }: Node, { due, open }: Frontier): string {
+  const distances = open.map(({ id }) => id - due.id)
+  return (call?.seen === null ? ['unanswered', ...distances] : distances).join()
+}
+
+function recordFailure(node: Node, frontier: Frontier): void {
+  const failures = (frontier.due.failures ??= new Map())
+  const byPlace: Map<string, (Use | null)[]> = failures.get(node.state) ?? new Map()
+  const place = placeOf(node, frontier)
+  failures.set(node.state, byPlace.set(place, [node.uses].concat(byPlace.get(place) ?? [])))
+}
+
+/** Whether the search failed from here before, with at least the same unanswered writes left. */
+function hasFailed(search: Search, frontier: Frontier): boolean {
+  const { node } = search
+  const failures = frontier.due.failures?.get(node.state)?.get(placeOf(node, frontier)) ?? []
+  return failures.some((uses) => {
+    for (let use = uses; use !== null && !use.isCurrent; use = use.before) {
+      search.steps -= 1 / callsPerStep ** 2
+      if (use.group.used <= use.member) return false
+    }
+    return true
+  })
+}
+
+function longestOf({ farthest, unwritten }: Search): Longest {
+  const order: HistoryOperation[] = []
+  for (let node = farthest?.node ?? null; node?.call != null; node = node.parent) {
+    const { call, uses } = node
+    const source = call.seen === null ? call.members[uses?.member ?? 0] : call.source
+    if (source !== undefined) order.push(source)
+  }
+  return { order: order.reverse(), stuck: farthest?.due.source ?? unwritten }
 }

@@ -1,6 +1,8 @@
+import { withTexts } from '../../kv/operation'
 import { describeOperation } from '../../kv/spelling'
 import type { Violation } from '../checker'
-import type { HistoryOperation, Observation } from './history'
+import { initialClient } from './history'
+import type { History, HistoryOperation, Observation } from './history'
 import type { Verdict } from './linearizability'
 
 /**
@@ -10,14 +12,28 @@ import type { Verdict } from './linearizability'
 export function violationOf(verdict: Verdict): Violation | null {
   if (verdict.type !== 'illegal') return null
   const { order, stuck } = verdict.longest
-  const lately = order.slice(-mostTold)
-  const before = order.length > lately.length ? `${order.length - lately.length} operations, ` : ''
-  const told = lately.length === 0 ? 'At first' : `After ${before}${lately.map(tell).join(', ')}`
+  const last = order.slice(-mostTold)
+  const before = order.length > last.length ? `${order.length - last.length} operations, ` : ''
   const next = stuck === null ? 'nothing' : tell(stuck)
+  const why =
+    last.length === 0
+      ? `${next} fits nowhere.`
+      : `After ${before}${last.map(tell).join(', ')} it is the turn of ${next}, which does not fit.`
   return {
     invariant: 'Linearizability',
-    detail: `No order explains what clients saw of ${verdict.key}. ${told} it is the turn of ${next}, which does not fit.`,
+    detail: `No order explains what clients saw of ${verdict.key}. ${why}`,
   }
+}
+
+/** A verdict of any kind in words. */
+export function describeVerdict(verdict: Verdict, { operations }: History): string {
+  if (verdict.type === 'unknown') {
+    const more = verdict.keys.length - mostTold
+    const keys = verdict.keys.slice(0, mostTold).join(', ') + (more > 0 ? ` and ${more} more` : '')
+    return `Not known: the operations on ${keys} have too many possible orders.`
+  }
+  const { length } = operations.filter(({ client }) => client !== initialClient)
+  return violationOf(verdict)?.detail ?? `Linearizable: there is an order for all ${length} operations.`
 }
 
 /** How many of the preceding operations the sentence lists. */
@@ -25,12 +41,17 @@ const mostTold = 4
 
 function tell({ client, operation, response }: HistoryOperation): string {
   const seen = response === null ? '?' : describeSeen(response.seen)
-  return `${client} ${describeOperation(operation)} → ${seen}`
+  return `${client} ${describeOperation(withTexts(operation, shorten))} → ${seen}`
 }
 
 function describeSeen(seen: Observation): string {
   if (seen.type === 'kind') return seen.kind
   const { outcome } = seen
-  if (outcome.type === 'ok') return outcome.value ?? '∅'
-  return 'actual' in outcome ? `${outcome.type} (${outcome.actual ?? '∅'})` : outcome.type
+  if (outcome.type === 'ok') return shorten(outcome.value ?? '∅')
+  return 'actual' in outcome ? `${outcome.type} (${shorten(outcome.actual ?? '∅')})` : outcome.type
+}
+
+/** Appended texts differ at their ends, so the middle is left out. */
+function shorten(text: string): string {
+ return text.length <= 48 ? text : `${text.slice(0, 16)}…${text.slice(-31)}`
 }

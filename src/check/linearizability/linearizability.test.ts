@@ -182,11 +182,10 @@ describe('a verdict', () => {
   })
 })
 
-/** Twelve unanswered operations can have 12! results, none of which is the value that was read. */
+/** No subset of these unanswered additions has an odd sum, but the search has to try them all. */
 const exploding = (key: string) => [
-  put('', [-2, -1], done, key),
-  ...Array.from('abcdefghijkl', (letter, i) => append(letter, [i], done, key)),
-  get('?', [20, 21], key),
+  ...Array.from({ length: 24 }, (_, i) => seen([i], { type: 'increment', key, by: 2 << i }, done)),
+  get('999999999', [30, 31], key),
 ]
 const illegal = (key: string) => [put('1', [0, 1], done, key), get('2', [2, 3], key)]
 

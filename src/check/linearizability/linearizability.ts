@@ -1,8 +1,8 @@
 import { definitionOf } from '../../kv/operation'
+import { get } from '../../lib/persistent-map'
 import type { History, HistoryOperation } from './history'
 import { createKeySearch } from './key-search'
 import type { KeySearch, Longest } from './key-search'
-import { initialState } from './kv-model'
 
 export type Verdict =
   | { readonly type: 'linearizable' }
@@ -11,8 +11,10 @@ export type Verdict =
   /** The steps were used up. These keys are undecided, and no violation was found. */
   | { readonly type: 'unknown'; readonly keys: readonly string[] }
 
-/** Enough for thousands of operations by dozens of clients; takes a few seconds at most. */
-const defaultSteps = 2_000_000
+/** Some seconds, and more for a long history, which may have to be searched back to its start. */
+function defaultSteps({ operations }: History): number {
+ return 1_000_000 + 20 * operations.length
+}
 
 /**
  * Whether every operation can be explained as if it had happened at one instant between its invocation and
@@ -20,20 +22,19 @@ const defaultSteps = 2_000_000
  *
  * A history is linearizable exactly if the history of each key is. The search for one key can take
  * exponentially long, while another key is quickly found illegal. So the keys take turns and share one budget
- * of steps.
+ * of steps. A turn that decides its key is free.
  */
-export function checkLinearizability(history: History, steps: number = defaultSteps): Verdict {
+export function checkLinearizability(history: History, steps: number = defaultSteps(history)): Verdict {
   let open = searchesOf(history)
   let left = steps
   while (open.length > 0 && left > 0) {
     const still: KeySearch[] = []
     for (const search of open) {
-      const share = Math.min(left, stepsPerTurn)
-      left -= share
-      const result = search.advance(share)
+      const result = search.advance(Math.min(steps, stepsPerTurn))
       if (result === 'illegal') return { type: result, key: search.key, longest: search.longest() }
       if (result === 'open') still.push(search)
     }
+    left -= still.length * stepsPerTurn
     open = still
   }
   if (open.length === 0) return { type: 'linearizable' }
@@ -49,7 +50,7 @@ function searchesOf({ initial, operations }: History): KeySearch[] {
     byKey.set(each.operation.key, ofKey)
     ofKey.push(each)
   }
-  return [...byKey].map(([key, ofKey]) => createKeySearch(key, initialState(initial, key), ofKey))
+  return [...byKey].map(([key, ofKey]) => createKeySearch(key, get(initial, key) ?? null, ofKey))
 }
 
 /** A read without an answer carries no information. */

@@ -1,5 +1,4 @@
-import { allCheckers } from '../../check/all-checkers'
-import { apply } from '../../world/apply'
+import { createCheckedFold } from '../../check/checked-fold'
 import { newWorld } from '../../world/new-world'
 import type { RunHeader, WorldRecord } from '../../world/record'
 import type { World } from '../../world/world'
@@ -58,7 +57,7 @@ const maxBatchBytes = 4 * 1024 * 1024
  * bounded: old records are spilled, and a page that falls behind gets a checkpoint.
  */
 export function createRecorder(header: RunHeader, spill: Spill | null): Recorder {
-  const fold = createCheckedFold(header)
+  const fold = createCheckedFold(newWorld(header))
   const merge = createCausalMerge(fold.world())
   const base = fold.world().count
   const tape = createTape(base, spill)
@@ -68,11 +67,15 @@ export function createRecorder(header: RunHeader, spill: Spill | null): Recorder
   /** The number of problems that the page has been told about. */
   let told = 0
   let lastBlocked: WorldRecord | null = null
+let gap: string | null = null
+const divergence = () => fold.divergence() ?? gap
 
   function audit(): Audit {
     const kept = tape.last() - tape.firstKept() + 1
     return {
-      ...fold.findings(),
+hashesCompared: fold.hashesCompared(),
+divergence: divergence(),
+violations: fold.violations(),
       records: tape.last(),
       keptRecords: kept,
       spilledRecords: tape.last() - base - kept,
@@ -99,7 +102,7 @@ export function createRecorder(header: RunHeader, spill: Spill | null): Recorder
     takeBatch() {
       // A problem may be found after the page has received the last record for a long time, so it
       // is sent by itself.
-      const problems = fold.countProblems()
+      const problems = fold.violations().length + (divergence() === null ? 0 : 1)
       const isNews = problems > told
       told = problems
       // If this fold is slower than the page, a checkpoint would only set the page back.
@@ -116,51 +119,10 @@ export function createRecorder(header: RunHeader, spill: Spill | null): Recorder
     tape,
     checkBlocked() {
       const blocked = merge.blocked()
-      if (blocked !== null && blocked === lastBlocked) {
-        const what = describe(blocked)
-        fold.diverge(`the recording has a gap: ${what} waits for a cause that never came`)
-      }
+      if (blocked !== null && blocked === lastBlocked)
+ gap ??= `the recording has a gap: ${describe(blocked)} waits for a cause that never came`
       lastBlocked = blocked
     },
-  }
-}
-
-/** The world of the records so far, and every problem that was found on the way to it. */
-interface CheckedFold {
-  world(): World
-  add(record: WorldRecord): void
-  /** Reports that the recording is wrong. Only the first such report is kept. */
-  diverge(why: string): void
-  findings(): Pick<Audit, 'hashesCompared' | 'divergence' | 'violations'>
-  countProblems(): number
-}
-
-function createCheckedFold(header: RunHeader): CheckedFold {
-  let world = newWorld(header)
-  const checkers = allCheckers(world)
-  const violations: Audit['violations'][number][] = []
-  let hashesCompared = 0
-  let divergence: string | null = null
-  return {
-    world: () => world,
-    add(record) {
-      const applied = apply(world, record)
-      world = applied.world
-      const event = world.count
-      if (record.type === 'hash') hashesCompared++
-      if (applied.divergence !== null) divergence ??= `event ${event}: ${applied.divergence}`
-      for (const checker of checkers) {
-        const violation = checker({ record, applied })
-        if (violation === null) continue
-        const isKnown = violations.some(({ invariant }) => invariant === violation.invariant)
-        if (!isKnown) violations.push({ ...violation, event })
-      }
-    },
-    diverge(why) {
-      divergence ??= why
-    },
-    findings: () => ({ hashesCompared, divergence, violations: [...violations] }),
-    countProblems: () => violations.length + (divergence === null ? 0 : 1),
   }
 }
 

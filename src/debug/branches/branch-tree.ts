@@ -33,7 +33,7 @@ export interface BranchTree {
   jump(id: string, world: World): void
   /** Earlier events can no longer be read. */
   setEarliest(id: string, event: number): void
-  /** Records that an invariant was broken. */
+  /** Records that an invariant was broken, unless the branch has broken it before. */
   violate(id: string, violation: Audit['violations'][number]): void
   /** The latest world of a branch. */
   last(id: string): World
@@ -107,6 +107,7 @@ export function createBranchTree(): BranchTree {
     },
     violate(id, violation) {
       const found = stored(branches, id)
+      if (found.branch.violations.some(({ invariant }) => invariant === violation.invariant)) return
       const timeline = withViolation(found.branch.timeline, violation.event, violation.invariant)
       const violations = [...found.branch.violations, violation]
       found.branch = { ...found.branch, timeline, violations }

@@ -1,8 +1,7 @@
-import { allCheckers } from '../../check/all-checkers'
-import type { Checker } from '../../check/checker'
+import { createCheckedFold } from '../../check/checked-fold'
 import { yieldToBrowser } from '../../cluster/task-queue'
 import { newWorld } from '../../world/new-world'
-import { recordedStep, standing } from '../../world/recorded-step'
+import { standing } from '../../world/recorded-step'
 import type { World } from '../../world/world'
 import { freeName } from '../branches/branch-names'
 import type { BranchTree } from '../branches/branch-tree'
@@ -50,31 +49,18 @@ async function add(
   report: (done: number) => void,
 ): Promise<void> {
   const { id } = branch
-  let world = first
-  const { count: base } = world
+  const { count: base } = first
   const read = (from: number, count: number) =>
     Promise.resolve(records.slice(from - base - 1, from - base - 1 + count))
   tree.add({ ...branch, first, read })
-  const checkers: readonly Checker[] = allCheckers(world)
-  const broken = new Set(tree.branch(id).violations.map(({ invariant }) => invariant))
+  const fold = createCheckedFold(first, { stood: branch.stood })
   for (let done = 0; done < records.length; done += slice) {
-    const steps = records.slice(done, done + slice).map((record) => {
-      const step = recordedStep(standing(world, branch.stood), record)
-      world = step.applied.world
-      return step
-    })
+    const steps = records.slice(done, done + slice).map((record) => fold.add(record))
     tree.hear(id, steps)
-    for (const step of steps) {
-      for (const checker of checkers) {
-        const violation = checker(step)
-        if (violation === null || broken.has(violation.invariant)) continue
-        broken.add(violation.invariant)
-        tree.violate(id, { ...violation, event: step.event })
-      }
-    }
     report(done + steps.length)
     await yieldToBrowser()
   }
+  for (const violation of fold.violations()) tree.violate(id, violation)
 }
 
 /** A run of this page may come back by a link, so its id may be taken. */

@@ -1,15 +1,13 @@
-import { allCheckers } from '../../check/all-checkers'
-import type { Invariant } from '../../check/checker'
-import type { History } from '../../check/linearizability/history'
+import { createCheckedFold } from '../../check/checked-fold'
+import { clientHistoryFrom, foldClients, historyOf } from '../../check/linearizability/client-history'
 import { checkLinearizability } from '../../check/linearizability/linearizability'
 import type { RecordedStep } from '../../cluster/cluster'
-import { emptyMap } from '../../lib/persistent-map'
 import type { AdminOutcome, AdminRequest, ServerId } from '../../raft/index'
 import type { ClientResponse } from '../../server/messages'
 import type { ServerDecision } from '../../server/step'
 import type { World } from '../../world/world'
 import type { Observed } from './observe'
-import { forgottenBy, historyOf, settled } from './operations'
+import { forgottenBy, settled } from './operations'
 import type { ScenarioOperation } from './operations'
 
 /** Records what expectations need besides the world: requests, refusals and broken invariants. */
@@ -38,7 +36,6 @@ interface Memory {
   /** The name of each client's latest session. */
   readonly sessions: ReadonlyMap<string, string>
   readonly conf: string | null
-  readonly clock: number
 }
 
 /** `first` is the initial world of the run. What is committed there counts as committed. */
@@ -50,7 +47,6 @@ export function createJudge(first: World): Judge {
     rejects: {},
     sessions: new Map(),
     conf: null,
-    clock: 0,
   })
 }
 
@@ -59,19 +55,15 @@ function judgeWith(start: Memory): Judge {
   let { operations, rejects, conf } = start
   const seen = [...start.seen]
   const sessions = new Map(start.sessions)
-  const checkers = allCheckers(first)
-  const broken = new Set<Invariant>()
-  /** Numbers requests and answers in one order. */
-  let { clock } = start
+  const fold = createCheckedFold(first)
+  let history = clientHistoryFrom(first)
   for (const step of seen) check(step)
 
   /** Checkers have internal state, so a copy gets new ones that see the same steps again. */
   function check(step: RecordedStep): void {
-    for (const checker of checkers) {
-      const violation = checker(step)
-      if (violation !== null) broken.add(violation.invariant)
-    }
-  }
+fold.check(step)
+history = foldClients(history, step)
+}
 
   function note(server: ServerId, decision: ServerDecision): void {
     if (decision.type === 'appendRefused' && decision.because.type !== 'olderTerm') {
@@ -81,7 +73,7 @@ function judgeWith(start: Memory): Judge {
   }
 
   function answer(message: ClientResponse): void {
-    operations = settled(operations, message, clock++)
+    operations = settled(operations, message)
     const session = openedBy(message)
     if (session !== null) sessions.set(message.to, session)
   }
@@ -99,7 +91,7 @@ function judgeWith(start: Memory): Judge {
     invoke(asked, stated) {
       const earlier = operations.filter(({ client }) => client === asked.client)
       const serial = stated ?? Math.max(0, ...earlier.map((each) => each.serial)) + 1
-      operations = [...operations, { ...asked, serial, invokedAt: clock++, answer: null }]
+      operations = [...operations, { ...asked, serial, answer: null }]
       return serial
     },
     sessionOf: (client) => sessions.get(client) ?? client,
@@ -111,11 +103,13 @@ function judgeWith(start: Memory): Judge {
       operations,
       rejects,
       conf,
-      broken: [...broken],
-      isLinearizable: () =>
-        checkLinearizability(historyOf(operations, valuesOf(first))).type === 'linearizable',
+broken: fold.violations().map(({ invariant }) => invariant),
+isLinearizable() {
+ const { type } = checkLinearizability(historyOf(history))
+ return type === 'unknown' ? type : type === 'linearizable'
+},
     }),
-    copy: () => judgeWith({ first, seen, operations, rejects, sessions, conf, clock }),
+    copy: () => judgeWith({ first, seen, operations, rejects, sessions, conf }),
   }
 }
 
@@ -123,14 +117,6 @@ function judgeWith(start: Memory): Judge {
 function openedBy({ serial, outcome }: ClientResponse): string | null {
   const isOpened = serial === 0 && outcome.type === 'done' && outcome.reply.type === 'ok'
   return isOpened ? outcome.reply.value : null
-}
-
-/** The values committed when the scenario begins, from the server that has applied the most. */
-function valuesOf({ servers }: World): History['initial'] {
-  const [farthest] = Object.values(servers)
-    .flatMap(({ server }) => server ?? [])
-    .sort((a, b) => b.lastApplied - a.lastApplied)
-  return farthest?.store.values ?? emptyMap()
 }
 
 function isOfMembers({ type }: AdminRequest): boolean {

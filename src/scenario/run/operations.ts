@@ -1,4 +1,3 @@
-import type { History, HistoryOperation } from '../../check/linearizability/history'
 import type { Operation, Reply } from '../../kv/operation'
 import type { ServerId } from '../../raft/index'
 import type { ClientOutcome, ClientResponse } from '../../server/messages'
@@ -11,9 +10,7 @@ export interface ScenarioOperation {
   readonly serial: number
   readonly server: ServerId
   readonly operation: Operation
-  /** Its position in the order of requests and answers. */
-  readonly invokedAt: number
-  readonly answer: { readonly at: number; readonly outcome: ClientOutcome } | null
+  readonly answer: { readonly outcome: ClientOutcome } | null
   /** Whether its server was down, or crashed before it answered: the request is never answered. */
   readonly isLost: boolean
 }
@@ -22,12 +19,11 @@ export interface ScenarioOperation {
 export function settled(
   operations: readonly ScenarioOperation[],
   { from, to, serial, outcome }: ClientResponse,
-  at: number,
 ): readonly ScenarioOperation[] {
   return operations.map((each) => {
     const isMeant = each.client === to && each.serial === serial && each.server === from
     const isWaiting = each.answer === null && !each.isLost
-    return isMeant && isWaiting ? { ...each, answer: { at, outcome } } : each
+    return isMeant && isWaiting ? { ...each, answer: { outcome } } : each
   })
 }
 
@@ -60,49 +56,6 @@ export function outcomeOf(operation: ScenarioOperation): OperationResult {
     case 'malformed':
       throw new Error(`no scenario can be answered ${outcome.type}`)
   }
-}
-
-/**
- * The history of the clients' operations. Requests with the same serial number are retries of one
- * operation, which may take effect from the first one on (§8) and ends with the first answer.
- */
-export function historyOf(
-  operations: readonly ScenarioOperation[],
-  initial: History['initial'],
-): History {
-  const tries = new Map<string, [ScenarioOperation, ...ScenarioOperation[]]>()
-  for (const each of operations) {
-    const name = `${each.client}/${each.serial}`
-    const earlier = tries.get(name)
-    if (earlier === undefined) tries.set(name, [each])
-    else earlier.push(each)
-  }
-  return { initial, operations: [...tries.values()].flatMap(asHistory) }
-}
-
-function asHistory(
-  tries: readonly [ScenarioOperation, ...ScenarioOperation[]],
-): HistoryOperation[] {
-  const { client, operation, invokedAt } = tries[0]
-  const asked = { client, operation, invokedAt }
-  const seen = tries.flatMap(responseIn).toSorted((a, b) => a.at - b.at)[0]
-  if (seen !== undefined) return [{ ...asked, response: seen }]
-  return tries.some(mayHappen) ? [{ ...asked, response: null }] : []
-}
-
-function responseIn({ answer }: ScenarioOperation): NonNullable<HistoryOperation['response']>[] {
-  if (answer?.outcome.type !== 'done') return []
-  const { reply } = answer.outcome
-  if (reply.type === 'expired' || reply.type === 'forgotten') return []
-  return [{ at: answer.at, seen: { type: 'outcome', outcome: reply } }]
-}
-
-/**
- * A redirect, a failure before the log or a closed session means that the operation had no effect.
- */
-function mayHappen({ answer }: ScenarioOperation): boolean {
-  if (answer === null) return true
-  return answer.outcome.type === 'done' && answer.outcome.reply.type === 'forgotten'
 }
 
 function outcomeOfReply(reply: Reply): OperationResult {

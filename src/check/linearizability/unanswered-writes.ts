@@ -1,0 +1,74 @@
+import type { HistoryOperation } from './history'
+import type { Call, KeyModel, KeyState } from './kv-model'
+
+/** Unanswered writes with the same effect. They are interchangeable, so the earliest is used first. */
+export interface WriteGroup extends Call {
+  readonly seen: null
+  /** By invocation. */
+  readonly members: HistoryOperation[]
+  /** How many of them are ordered. */
+  used: number
+  /** Its neighbours among the groups that have members left. */
+  before: Link
+  after: WriteGroup | null
+}
+
+interface Link {
+  after: WriteGroup | null
+}
+
+/**
+ * Groups the unanswered writes of one key, without those that can't explain any answer. Returns a function
+ * that lists the groups with an unused member that was invoked by a position and may change this state.
+ */
+export function groupUnanswered(
+  operations: readonly HistoryOperation[],
+  model: KeyModel,
+): (state: KeyState, at: number) => readonly WriteGroup[] {
+  const groups = new Map<string, WriteGroup>()
+  /** A list for each value that a compare-and-set expects, and one (undefined) for all other writes. */
+  const lists = new Map<KeyState | undefined, { readonly head: Link; last: Link }>()
+  const unanswered = operations.filter(({ response }) => response === null)
+  for (const each of unanswered.sort((a, b) => a.invokedAt - b.invokedAt)) {
+    const { operation } = model.callOf(each)
+    if (operation.type === 'put' && model.isUseless(operation.value)) continue
+    const name = JSON.stringify(operation)
+    const known = groups.get(name)
+    known?.members.push(each)
+    if (known !== undefined) continue
+    const expected = operation.type === 'cas' ? operation.expected : undefined
+    const head: Link = { after: null }
+    const list = lists.get(expected) ?? { head, last: head }
+    const group = { operation, seen: null, members: [each], used: 0, before: list.last, after: null }
+    list.last.after = group
+    list.last = group
+    lists.set(expected, list)
+    groups.set(name, group)
+  }
+  return (state, at) => {
+    const found: WriteGroup[] = []
+    for (const list of [lists.get(state), lists.get(undefined)]) {
+      let group = list?.head.after ?? null
+      for (; group !== null && isInvoked(group.members[0], at); group = group.after)
+        if (isInvoked(group.members[group.used], at)) found.push(group)
+    }
+    return found
+  }
+}
+
+function isInvoked(operation: HistoryOperation | undefined, at: number): boolean {
+  return operation !== undefined && operation.invokedAt <= at
+}
+
+export function takeMember(group: WriteGroup): void {
+  if (++group.used < group.members.length) return
+  group.before.after = group.after
+  if (group.after !== null) group.after.before = group.before
+}
+
+/** Undoes the last `takeMember`. */
+export function returnMember(group: WriteGroup): void {
+  if (group.used-- < group.members.length) return
+  group.before.after = group
+  if (group.after !== null) group.after.before = group
+}
