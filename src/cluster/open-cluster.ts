@@ -2,6 +2,7 @@ import { tabLock, tryTabLock } from '../adapters/lock-web'
 import { createLocalSettings } from '../adapters/settings-localstorage'
 import { nameSite } from '../adapters/site-indexeddb'
 import { reasonOf } from '../lib/reason-of'
+import { version } from '../lib/version'
 import { paperOptions } from '../raft/index'
 import type { Cluster } from './cluster'
 import { defaultSettings, openLiveCluster } from './live/live-cluster'
@@ -88,7 +89,7 @@ export async function openCluster(address: URL): Promise<Opened> {
     disks,
     perMille,
     isStopped,
-    build: import.meta.env.MODE,
+    build: version,
     saveSettings: (changed) => settings.save(name, changed),
   })
   return { type: 'open', cluster: opened, threads, name, site, problem: problem ?? whyNotKept }

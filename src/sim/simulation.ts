@@ -9,6 +9,7 @@ import { startClientHost } from '../client/host'
 import type { ClientHost } from '../client/host'
 import type { Operation } from '../kv/operation'
 import { assert } from '../lib/assert'
+import { version } from '../lib/version'
 import { fromMs, micros } from '../raft/index'
 import type { RaftOptions, ReadMode, Rules, ServerId } from '../raft/index'
 import { isLeftToRecovery } from '../server/disk-fault'
@@ -327,5 +328,5 @@ export function headerOf(
   const { seed, servers, spares = [], rules, links } = options
   const run = `seed-${seed}`
   const first = { servers, spares, options: options.options, rules, links }
-  return { format: 1, build: 'simulation', run, parent: null, seed, ...first, image: null }
+  return { format: 1, build: version, run, parent: null, seed, ...first, image: null }
 }

@@ -1,3 +1,4 @@
+import { crc32 } from '../../lib/crc32'
 import { apply } from '../../world/apply'
 import { worldHash } from '../../world/hash'
 import { newWorld } from '../../world/new-world'
@@ -60,11 +61,25 @@ export function* writeRun(
   const line = { isLong, records, stood, parting: beside?.parting ?? null, done: 0, whole, most }
   const parted = yield* writeRecords(writer, bytes, firstScene(newWorld(header)), line)
   if (parted === null) return null
-  if (beside === null) return Uint8Array.from(bytes)
+  if (beside === null) return withChecksum(bytes)
   const other = { ...line, ...beside, parting: null, done: records.length }
   if ((yield* writeRecords(writer, bytes, parted, other)) === null) return null
   writer.count(beside.hash)
-  return Uint8Array.from([...bytes, ...writer.take()])
+  return withChecksum([...bytes, ...writer.take()])
+}
+
+/**
+ * Appends the low 16 bits of the CRC-32. The hashes of the world miss damage that leaves no lasting trace, such as
+ * the time of a heartbeat. Older links end without a checksum.
+ */
+function withChecksum(bytes: readonly number[]): Uint8Array<ArrayBuffer> {
+  const checksum = crc32(Uint8Array.from(bytes))
+  return Uint8Array.from([...bytes, checksum & 0xff, (checksum >>> 8) & 0xff])
+}
+
+function endsWithChecksum(bytes: Uint8Array): boolean {
+  const [low = 0, high = 0] = bytes.subarray(-2)
+  return (crc32(bytes.subarray(0, -2)) & 0xffff) === low + (high << 8)
 }
 
 /** Consecutive records, and what is needed to write them. */
@@ -121,6 +136,8 @@ export type ReadRun =
       readonly besideEnding: Ending | null
       /** Set if there is a branch beside it of which nothing could be read. */
       readonly lost: Pick<BesideBranch, 'isShown' | 'parting'> | null
+      /** Whether the bytes after the last record fail to be the checksum. */
+      readonly hasBadChecksum: boolean
     }
   | { readonly type: 'unreadable'; readonly why: 'format' | 'damaged' }
 
@@ -138,7 +155,15 @@ export function* readRun(bytes: Uint8Array): Generator<Progress, ReadRun> {
   const read = yield* readRecords(reader, firstScene(world), { stood, parting })
   const { records, ending, parted } = read
   const recording = { header, records, stood, beside: null }
-  const alone = { type: 'read', recording, ending, besideEnding: null, lost: beside } as const
+  const isBad = () => !reader.isAtEnd() && !endsWithChecksum(bytes)
+  const alone = {
+    type: 'read',
+    recording,
+    ending,
+    besideEnding: null,
+    lost: beside,
+    hasBadChecksum: isBad(),
+  } as const
   if (beside === null || ending !== null || parted === null) return alone
   const other = yield* readRecords(reader, parted, { stood: beside.stood, parting: null })
   if (other.records.length === 0 && other.ending !== null) return alone
@@ -148,6 +173,7 @@ export function* readRun(bytes: Uint8Array): Generator<Progress, ReadRun> {
     recording: { ...recording, beside: { ...beside, records: other.records, hash } },
     besideEnding: other.ending ?? (Number.isNaN(hash) ? 'cutOff' : null),
     lost: null,
+    hasBadChecksum: isBad(),
   }
 }
 

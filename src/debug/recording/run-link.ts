@@ -104,6 +104,8 @@ export function openedLink(link: RunLink, found: ReadRun): Opened {
   if (ending !== null) complaints.unshift(endingText('This link', ending, last, build))
   else if (besideEnding === null && lost === null && (!isThere || Number.isNaN(link.hash)))
     complaints.unshift('The end of this link is missing, so the view can’t be restored.')
+  else if (besideEnding === null && lost === null && found.hasBadChecksum)
+    complaints.unshift('This link is damaged: its events may differ from the author’s.')
   const run = { ...recording, ...place, name, selection, stage, breakpoints }
   return { type: 'opened', run, complaints }
 }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
+import { version } from '../../lib/version'
 import { pack } from '../../adapters/compress'
 import { logIndex, serverId } from '../../raft/index'
 import { encodeRunFile, maxFileSize } from '../recording/run-file'
@@ -88,7 +89,7 @@ describe('a link', () => {
     const found = await openLink(link)
     if (found?.type !== 'opened') throw new Error('it is refused')
     expect(found.complaints).toEqual([
-      `Made by build simulation. Replayed; at event ${last} the result differs from the author’s: the state has another hash.`,
+      `Made by build ${version}. Replayed; at event ${last} the result differs from the author’s: the state has another hash.`,
     ])
   })
 
@@ -211,7 +212,7 @@ describe('a file', () => {
     if (found.type !== 'opened') throw new Error('it is refused')
     expect(found.complaints).toEqual([
       expect.stringMatching(
-        new RegExp(`^Made by build simulation. Replayed; at event ${place + 1} the result differs`),
+        new RegExp(`^Made by build ${version}. Replayed; at event ${place + 1} the result differs`),
       ),
     ])
   })

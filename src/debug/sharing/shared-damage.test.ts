@@ -1,6 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 
 import { pack, unpack } from '../../adapters/compress'
+import { version } from '../../lib/version'
 import { writeRun } from '../recording/run-codec'
 import { encodeRunFile, maxFileSize } from '../recording/run-file'
 import { maxLinkBytes } from '../recording/run-link'
@@ -41,8 +42,8 @@ async function withBytes(change: (bytes: Uint8Array) => Uint8Array): Promise<str
 /** The number of bytes before the second branch. */
 function lengthOfFirst(): number {
   const alone = finish(writeRun({ ...run, beside: { ...beside, records: [] } }, Infinity))
-  // Without records and hash, which takes at most five bytes.
-  return (alone?.length ?? 0) - 6
+  // Without records, hash and checksum. The hash takes at most five bytes.
+  return (alone?.length ?? 0) - 8
 }
 
 /**
@@ -97,8 +98,9 @@ describe('a damaged second branch', () => {
         const changed = await withBytes((all) => all.with(place, (all[place] ?? 0) ^ 0x11))
         const found = await opened(changed)
         expect(found.run.records).toEqual(run.records)
-        if (found.complaints.length === 0) expectSame(found.run)
-        for (const complaint of found.complaints) expect(complaint).toContain('other')
+        expect(found.complaints).not.toEqual([])
+        for (const complaint of found.complaints)
+          expect(complaint).toMatch(/other branch|another hash|its events may differ/)
       }
     },
   )
@@ -124,14 +126,14 @@ describe('a damaged second branch', () => {
     const last = beside.parting + beside.records.length
     const other = link.replace(/&h=\w+/, '&h=00c0ffee')
     expect((await opened(other)).complaints).toEqual([
-      `Made by build scenario. Replayed; at event ${last} of the other branch the result differs from the author’s: the state has another hash.`,
+      `Made by build ${version}. Replayed; at event ${last} of the other branch the result differs from the author’s: the state has another hash.`,
     ])
   })
 
   it('nor is it believed where the end of the first is another', async () => {
     const text = encodeRunFile({ ...run, beside: { ...beside, hash: 1 } })
     expect((await opened(text)).complaints).toEqual([
-      `Made by build scenario. Replayed; at event ${run.records.length} the result differs from the author’s: the state has another hash.`,
+      `Made by build ${version}. Replayed; at event ${run.records.length} the result differs from the author’s: the state has another hash.`,
     ])
   })
 

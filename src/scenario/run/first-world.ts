@@ -3,6 +3,7 @@ import { encodeStore } from '../../kv/snapshot'
 import { emptyStore, withSessions } from '../../kv/store'
 import type { Store } from '../../kv/store'
 import { seedOf } from '../../lib/seed-of'
+import { version } from '../../lib/version'
 import {
   configurationOf,
   entriesBetween,
@@ -71,7 +72,7 @@ export function firstWorld(scenario: Scenario, options: ScenarioOptions): World 
 /** The header of the run in which the scenario is prepared. */
 export const scenarioHeader: RunHeader = {
   format: 1,
-  build: 'scenario',
+  build: version,
   run: 'scenario',
   parent: null,
   seed: 1,

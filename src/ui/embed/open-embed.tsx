@@ -5,6 +5,7 @@ import { keepThreadScripts } from '../../cluster/live/thread-scripts'
 import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
 import type { Cluster } from '../../cluster/cluster'
 import { speedFrom } from '../../cluster/speeds'
+import { version } from '../../lib/version'
 import { paperOptions } from '../../raft/index'
 import { scenarioHeader } from '../../scenario/run/first-world'
 import { StoresContext, openStores } from '../parts/stores'
@@ -38,7 +39,7 @@ async function openOwn({ searchParams }: URL): Promise<Cluster> {
     settings: { ...defaultSettings, options: paperOptions },
     storage: 'memory',
     ...speedFrom(searchParams.get('speed')),
-    build: import.meta.env.MODE,
+    build: version,
     saveSettings: () => {},
   })
 }
