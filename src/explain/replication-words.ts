@@ -111,6 +111,8 @@ function answerIgnored({ from, because, term, currentTerm }: Of<'answerIgnored'>
       '§5.1',
     )
   }
+  if (because === 'olderRequest')
+    return phrase(`ignores ${from}’s answer: it refuses a message of an earlier term`, '§5.1')
   return because === 'stale'
     ? phrase(`ignores ${from}’s answer: a later one has overtaken it`, '§5.3')
     : phrase(`ignores ${from}’s answer: it does not lead ${from} in term ${currentTerm}`, '§5.3')

@@ -105,7 +105,8 @@ export type Decision =
   | {
       readonly type: 'answerIgnored'
       readonly from: ServerId
-      readonly because: 'stale' | 'notLeader'
+      /** olderRequest: it refuses a request that this server sent in an earlier term. */
+      readonly because: 'stale' | 'notLeader' | 'olderRequest'
       /** The term of the answer, and this server's own. */
       readonly term: Term
       readonly currentTerm: Term

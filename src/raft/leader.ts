@@ -174,7 +174,7 @@ interface Heard {
 
 /**
  * Records that a follower answered in this term, and which round. Returns null if the answer doesn't count:
- * this server no longer leads that follower, or the answer is older than `Progress.sinceRound`.
+ * this server no longer leads that follower, or the request is older than this term or `Progress.sinceRound`.
  */
 function hear(
   t: Transition,
@@ -185,6 +185,10 @@ function hear(
   const progress = role.type === 'leader' ? role.progress[from] : undefined
   if (role.type !== 'leader' || progress === undefined) {
     ignoreAnswer(t, response, 'notLeader')
+    return null
+  }
+  if (refusesOlderTerm(response) && rules.echoOnlyWithinTerm) {
+    ignoreAnswer(t, response, 'olderRequest')
     return null
   }
   if (round < progress.sinceRound && rules.ignoreFormerMembers) {
@@ -201,6 +205,12 @@ function hear(
   return { leader: role, progress, answeredRound }
 }
 
+/** Index 0 matches every log, and no snapshot that is sent ends there, so no other refusal names it. */
+function refusesOlderTerm(response: AppendEntriesResponse | InstallSnapshotResponse): boolean {
+  if (response.type === 'InstallSnapshotResponse') return response.lastIncludedIndex === 0
+  return !response.success && response.prevLogIndex === 0
+}
+
 function advanceWith(
   t: Transition,
   leader: DraftLeader,
@@ -212,13 +222,13 @@ function advanceWith(
 }
 
 /**
- * Records that an answer was ignored: it has an older term, a later answer overtook it, or this server
+ * Records that an answer was ignored: it or its request has an older term, a later answer overtook it, or this server
  * doesn't lead.
  */
 export function ignoreAnswer(
   t: Transition,
   { from, term }: RaftMessage,
-  because: 'stale' | 'notLeader',
+  because: 'stale' | 'notLeader' | 'olderRequest',
 ): void {
   const { currentTerm } = t.node
   t.decisions.push({ type: 'answerIgnored', from, because, term, currentTerm })

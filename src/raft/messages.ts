@@ -69,7 +69,7 @@ export interface AppendEntriesAccepted extends Envelope {
 export interface AppendEntriesRefused extends Envelope {
   readonly type: 'AppendEntriesResponse'
   readonly success: false
-  /** prevLogIndex of the request. */
+  /** prevLogIndex of the request. This and `round` are 0 if the request had an older term. */
   readonly prevLogIndex: LogIndex
   /** The term at prevLogIndex, or null if the log is too short. */
   readonly conflictTerm: Term | null
@@ -97,6 +97,7 @@ export interface InstallSnapshot extends Envelope {
 
 export interface InstallSnapshotResponse extends Envelope {
   readonly type: 'InstallSnapshotResponse'
+  /** lastIncludedIndex of the request. This and `round` are 0 if the request had an older term. */
   readonly lastIncludedIndex: LogIndex
   /** Where the next piece begins that the follower needs. */
   readonly nextOffset: number

@@ -367,6 +367,15 @@ const rows: readonly Row[] = [
     off: [7],
   },
   {
+    rule: 'echoOnlyWithinTerm',
+    why: 'round 9 of term 1 arrives in term 2',
+    situation: { currentTerm: 2 },
+    run: follower(appendEntries(1, [0, 0], [], 0, s2, 9)),
+    see: ({ messages }) => ofType(messages, 'AppendEntriesResponse').map(({ round }) => round),
+    on: [0],
+    off: [9],
+  },
+  {
     rule: 'leaseEndsWithTransfer',
     why: 'leadership was to go to S2, which may still campaign',
     situation: {},

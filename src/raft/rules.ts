@@ -1,6 +1,9 @@
 /**
  * The safety rules that a user can switch off, each a named boolean. Raft needs all of them. Each is read by
  * the handler that obeys it. Checkers find out what breaks without a rule; the core never asserts it.
+ *
+ * A fix that changes what a step does is a new, optional rule. Recordings from before the fix don't have it, so
+ * it is off there and they fold as they did. Stored clusters and scenarios start from `allRules` and get it.
  */
 export interface Rules {
   /** A server votes for at most one candidate a term (§5.2): Election Safety. */
@@ -79,6 +82,11 @@ export interface Rules {
   /** A read is confirmed only by answers to a round that began after it (thesis §6.4): Linearizability. */
   readonly confirmByNewRounds: boolean
   /**
+   * A response repeats the round and index of its request only if both have the same term (§5.1; thesis §6.4):
+   * Linearizability.
+   */
+  readonly echoOnlyWithinTerm?: boolean
+  /**
    * A read waits until the state machine has applied everything up to its readIndex (thesis §6.4):
    * Linearizability.
    */
@@ -109,7 +117,7 @@ export interface Rules {
 }
 
 /** All rules on: Raft as published. */
-export const allRules: Rules = {
+export const allRules: Required<Rules> = {
   oneVotePerTerm: true,
   voteOnlyForUpToDateLog: true,
   compareLastTermFirst: true,
@@ -143,6 +151,7 @@ export const allRules: Rules = {
   confirmReads: true,
   readAfterOwnTermCommit: true,
   confirmByNewRounds: true,
+  echoOnlyWithinTerm: true,
   readWhenApplied: true,
   leaseEndsWithTransfer: true,
   changeAfterOwnTermCommit: true,
@@ -155,7 +164,10 @@ export const allRules: Rules = {
   answerOwnEntry: true,
 }
 
-/** Whether all rules are on. Only then may the core rely on what they protect. */
+/**
+ * Whether no rule was switched off. Only then may the core rely on what they protect. A rule that an older
+ * recording doesn't have is not counted, so that its assertions fire as they did.
+ */
 export function obeysAll(rules: Rules): boolean {
   return Object.values(rules).every((isOn) => isOn)
 }

@@ -281,6 +281,11 @@ function isRefusedWhenOlder(t: Transition, { type }: RaftMessage): boolean {
   return t.node.rules.refuseOlderTerms && !hasOwnRule
 }
 
+/**
+ * Tells the sender of an older term about the newer one. The sender may lead that newer term by now, and would
+ * take the refusal for a response to a current request. Rounds restart in each term, and its log may have
+ * changed, so the refusal has 0 in place of the request's round and index.
+ */
 function refuse(t: Transition, message: RaftMessage): void {
   const { rules, currentTerm } = t.node
   const because = { type: 'olderTerm', term: message.term, currentTerm } as const
@@ -289,12 +294,16 @@ function refuse(t: Transition, message: RaftMessage): void {
       return refusePreVote(t, message, because)
     case 'RequestVote':
       return refuseVote(t, message, because)
-    case 'AppendEntries':
-      if (rules.answerOlderTerms) refuseAppend(t, message, because)
+    case 'AppendEntries': {
+      const cleared = rules.echoOnlyWithinTerm && { round: 0, prevLogIndex: logIndex(0) }
+      if (rules.answerOlderTerms) refuseAppend(t, { ...message, ...cleared }, because)
       return
-    case 'InstallSnapshot':
-      if (rules.answerOlderTerms) refuseSnapshot(t, message, because)
+    }
+    case 'InstallSnapshot': {
+      const cleared = rules.echoOnlyWithinTerm && { round: 0, lastIncludedIndex: logIndex(0) }
+      if (rules.answerOlderTerms) refuseSnapshot(t, { ...message, ...cleared }, because)
       return
+    }
     default:
       ignoreAnswer(t, message, 'stale')
   }

@@ -1,5 +1,5 @@
 import { serverId } from '../../raft/index'
-import type { ServerId } from '../../raft/index'
+import type { Rules, ServerId } from '../../raft/index'
 import { mostServers } from '../../world/bounds'
 import { formatDefaults } from '../../world/format-defaults'
 import type { RunHeader } from '../../world/record'
@@ -18,7 +18,7 @@ export function codeHeader(coder: Coder, header: RunHeader | null): RunHeader | 
   const servers = codeNames(coder, 1, header?.servers ?? null)
   const spares = codeNames(coder, servers.length + 1, header?.spares ?? null)
   const options = coder.changes(header?.options ?? null, formatDefaults.options)
-  const rules = coder.changes(header?.rules ?? null, formatDefaults.rules)
+  const rules = codeRules(coder, header?.rules ?? null)
   const links = coder.changes(header?.links ?? null, formatDefaults.links)
   const rest = header === null ? null : restOf(header)
   const read = coder.text(rest)
@@ -27,6 +27,20 @@ export function codeHeader(coder: Coder, header: RunHeader | null): RunHeader | 
   const { parent = null, image = null }: Rest = parsedObject(read)
   if (image === null) return { ...all, parent }
   return { ...all, parent, image: wholeImage({ ...all, parent: null, image: null }, image) }
+}
+
+/** The rules that `formatDefaults` doesn't have, oldest first. Links depend on the order: only append. */
+const addedRules: readonly (keyof Rules)[] = ['echoOnlyWithinTerm']
+
+/** `"+": 2` stands for the first two of `addedRules`, switched on, so that links don't grow with each fix. */
+function codeRules(coder: Coder, rules: Rules | null): Rules {
+  const firstOn = (count: number) =>
+    Object.fromEntries(addedRules.slice(0, count).map((name) => [name, true]))
+  const firstOff = addedRules.findIndex((name) => rules?.[name] !== true)
+  const count = firstOff === -1 ? addedRules.length : firstOff
+  const expected = { ...formatDefaults.rules, ...firstOn(count), '+': 0 }
+  const { '+': added, ...named } = coder.changes(rules && { ...rules, '+': count }, expected)
+  return { ...named, ...firstOn(added) }
 }
 
 /** The fields that most runs don't have. */

@@ -72,7 +72,10 @@ export function followerAnswered(
   if (substep.after.role.type !== 'leader') return null
   if (ignored !== null) {
     const isRefusal = message.type === 'AppendEntriesResponse' && !message.success
-    const words = `the answer was overtaken by a later one: ignored`
+    const words =
+      ignored.because === 'olderRequest'
+        ? 'it answers a message of an earlier term: ignored'
+        : 'the answer was overtaken by a later one: ignored'
     return box([notReached(isRefusal ? inconsistent : successful, words), ...snapshots(substep)])
   }
   const commit = committed(substep)

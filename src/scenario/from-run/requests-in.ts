@@ -145,7 +145,7 @@ function optionRequests({ options, rules }: OptionsRecord, before: World): reado
   const isSaidOfOptions = Object.keys(changed).length > 0 || turned.length === 0
   return [
     ...(isSaidOfOptions ? [{ type: 'setOptions', options: changed } as const] : []),
-    ...turned.map((rule) => ({ type: 'setRule', rule, isOn: rules[rule] }) as const),
+    ...turned.map((rule) => ({ type: 'setRule', rule, isOn: rules[rule] === true }) as const),
   ]
 }
 

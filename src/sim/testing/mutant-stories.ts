@@ -311,6 +311,30 @@ export const mutantStories: readonly MutantStory[] = [
     },
   },
   {
+    rule: 'echoOnlyWithinTerm',
+    why: 'a heartbeat of a leader’s first term is refused in its second, and confirms future rounds',
+    breaks: 'Linearizability',
+    setting: { voters: three },
+    tell({ elect, open, put, delay, crash, restart, run, gather, get }) {
+      elect(s1)
+      open(s1)
+      run(5000)
+      delay(s1, [s2], 1000)
+      run(100)
+      delay(s1, [s2], 15)
+      crash(s1)
+      run(100)
+      restart(s1)
+      elect(s1)
+      put(s1, 'old')
+      run(1000)
+      gather(s2, s3)
+      elect(s2)
+      put(s2, 'new')
+      get(s1, 'readIndex')
+    },
+  },
+  {
     rule: 'readWhenApplied',
     why: 'a follower knows how far it must have come, and has not',
     breaks: 'Linearizability',

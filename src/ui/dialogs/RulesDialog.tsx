@@ -55,7 +55,7 @@ export function RulesDialog({ isOpen, onClose }: RulesDialogProps) {
                 <RuleRow
                   key={name}
                   name={name}
-                  isOn={rules[name]}
+                  isOn={rules[name] === true}
                   onChange={(isOn) => send({ type: 'setRule', rule: name, isOn })}
                 />
               ))}

@@ -211,6 +211,12 @@ export const ruleWords: Readonly<Record<keyof Rules, RuleWords>> = {
     'thesis §6.4',
     'Linearizability',
   ),
+  echoOnlyWithinTerm: rule(
+    'reads',
+    'The refusal of a message from an older term confirms no round',
+    '§5.1; thesis §6.4',
+    'Linearizability',
+  ),
   readWhenApplied: rule(
     'reads',
     'A read waits until all entries up to its readIndex are applied',

@@ -99,7 +99,8 @@ export function SettingsSection() {
   const open = useDialogs()
   const off = useFrameStore(
     clusterStore,
-    ({ world }) => Object.values(world?.rules ?? allRules).filter((isOn) => !isOn).length,
+    ({ world }) =>
+      Object.keys(allRules).length - Object.values(world?.rules ?? allRules).filter(Boolean).length,
   )
   const isProduction = useFrameStore(clusterStore, ({ world }) => {
     const { preVote, checkQuorum } = world?.options ?? paperOptions
