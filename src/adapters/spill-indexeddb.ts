@@ -1,3 +1,6 @@
+import { openDB } from 'idb'
+import type { DBSchema, IDBPDatabase } from 'idb'
+
 /** Keeps the older records of recordings, chunk by chunk, when memory is full. */
 export interface SpillStore {
   /** `first` is the position of the first record in its run. */
@@ -31,14 +34,13 @@ interface Chunk {
  * the servers' disks, and a chunk that can't be written is dropped. Records of earlier pages are deleted.
  */
 export function createIndexedDbSpill(name: string): SpillStore {
-  const spill: Spill = { database: null, isClosed: false, chunks: [], lastRead: null }
-  const opening = open(name, spill)
+  const database = open(name).catch(() => null)
+  const spill: Spill = { database, chunks: [], lastRead: null }
   return {
     write(run, first, records) {
-      if (spill.isClosed) return
       const chunk: Chunk = { run, first, count: records.length, text: JSON.stringify(records) }
       spill.chunks.push(chunk)
-      if (spill.database !== null) put(spill, spill.database, chunk)
+      put(spill, chunk).catch(() => (spill.chunks = spill.chunks.filter((kept) => kept !== chunk)))
     },
     async read(run, first, count) {
       const wanted = spill.chunks.filter(
@@ -47,7 +49,7 @@ export function createIndexedDbSpill(name: string): SpillStore {
       )
       const found: unknown[] = []
       for (const chunk of wanted) {
-        const records = await recordsOf(chunk, spill, opening)
+        const records = await recordsOf(spill, chunk).catch(() => null)
         if (records === null || chunk.first > first + found.length) break
         const from = first + found.length - chunk.first
         found.push(...records.slice(from, from + count - found.length))
@@ -55,96 +57,53 @@ export function createIndexedDbSpill(name: string): SpillStore {
       return found
     },
     earliest: (run) => spill.chunks.find((chunk) => chunk.run === run)?.first ?? null,
-    close() {
-      spill.isClosed = true
-      spill.database?.close()
-    },
+    close: () => void database.then((opened) => opened?.close()),
   }
 }
 
+interface Schema extends DBSchema {
+  chunks: { key: [run: string, first: number]; value: string | null }
+}
+
 interface Spill {
-  /** null until it is open. */
-  database: IDBDatabase | null
-  isClosed: boolean
+  /** null if it can't be opened. */
+  readonly database: Promise<IDBPDatabase<Schema> | null>
   /** All chunks that can be read, the oldest first. */
   chunks: Chunk[]
   /** The last chunk read, since a user who steps through the past reads the same one again and again. */
   lastRead: { readonly chunk: Chunk; readonly records: readonly unknown[] } | null
 }
 
-/** Opens the database, and writes the chunks that came in the meantime. Resolves with null if it can't. */
-function open(name: string, spill: Spill): Promise<IDBDatabase | null> {
-  return new Promise((resolve) => {
-    const request = indexedDB.open(name, 2)
-    request.onupgradeneeded = () => {
-      const { result } = request
-      for (const store of result.objectStoreNames) result.deleteObjectStore(store)
-      result.createObjectStore('chunks')
-    }
-    request.onsuccess = () => {
-      const { result } = request
-      result.onversionchange = () => result.close()
-      if (spill.isClosed) {
-        result.close()
-        return resolve(null)
-      }
-      spill.database = result
-      writing(result).clear()
-      for (const chunk of spill.chunks) put(spill, result, chunk)
-      resolve(result)
-    }
-    request.onerror = () => {
-      spill.isClosed = true
-      spill.chunks = []
-      resolve(null)
-    }
+async function open(name: string): Promise<IDBPDatabase<Schema>> {
+  const database = await openDB<Schema>(name, 2, {
+    upgrade(old) {
+      for (const store of old.objectStoreNames) old.deleteObjectStore(store)
+      old.createObjectStore('chunks')
+    },
+    blocking: (): void => database.close(),
   })
-}
-
-function writing(database: IDBDatabase): IDBObjectStore {
+  await database.clear('chunks')
   return database
-    .transaction('chunks', 'readwrite', { durability: 'relaxed' })
-    .objectStore('chunks')
 }
 
-function put(spill: Spill, database: IDBDatabase, chunk: Chunk): void {
-  const store = writing(database)
-  store.put(chunk.text, [chunk.run, chunk.first])
-  while (spill.chunks.length > maxChunks) {
-    const oldest = spill.chunks.shift()
-    if (oldest !== undefined) store.delete([oldest.run, oldest.first])
-  }
-  store.transaction.oncomplete = () => {
-    chunk.text = null
-  }
-  store.transaction.onabort = () => {
-    spill.chunks = spill.chunks.filter((kept) => kept !== chunk)
-  }
+async function put(spill: Spill, chunk: Chunk): Promise<void> {
+  const database = await spill.database
+  if (database === null) throw new Error('The database is not open.')
+  if (!spill.chunks.includes(chunk)) return
+  const { store, done } = database.transaction('chunks', 'readwrite', { durability: 'relaxed' })
+  const evicted = spill.chunks.splice(0, spill.chunks.length - maxChunks)
+  await Promise.all([
+    store.put(chunk.text, [chunk.run, chunk.first]),
+    ...evicted.map(({ run, first }) => store.delete([run, first])),
+    done,
+  ])
+  chunk.text = null
 }
 
-async function recordsOf(
-  chunk: Chunk,
-  spill: Spill,
-  opening: Promise<IDBDatabase | null>,
-): Promise<readonly unknown[] | null> {
+async function recordsOf(spill: Spill, chunk: Chunk): Promise<readonly unknown[] | null> {
   if (spill.lastRead?.chunk === chunk) return spill.lastRead.records
-  const text = chunk.text ?? (await readText(chunk, spill, opening))
-  if (text === null) return null
-  const records: readonly unknown[] = JSON.parse(text)
-  spill.lastRead = { chunk, records }
-  return records
-}
-
-async function readText(
-  { run, first }: Chunk,
-  spill: Spill,
-  opening: Promise<IDBDatabase | null>,
-): Promise<string | null> {
-  const database = await opening
-  if (database === null || spill.isClosed) return null
-  const request = database.transaction('chunks').objectStore('chunks').get([run, first])
-  return new Promise((resolve) => {
-    request.onsuccess = () => resolve(typeof request.result === 'string' ? request.result : null)
-    request.onerror = () => resolve(null)
-  })
+  const text = chunk.text ?? (await (await spill.database)?.get('chunks', [chunk.run, chunk.first]))
+  if (typeof text !== 'string') return null
+  spill.lastRead = { chunk, records: JSON.parse(text) }
+  return spill.lastRead.records
 }
