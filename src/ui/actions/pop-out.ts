@@ -25,12 +25,27 @@ export function popOut(servers: readonly ServerId[], store: ClusterStore): void 
     address.searchParams.set('server', server)
     open(address, '_blank', `noopener${servers.length === 1 ? '' : tile(i, servers.length)}`)
   }
-  setTimeout(() => {
-    const missing = servers.filter((server) => !isOut(server))
+  warnUntilOpened(servers, store)
+}
+
+/** Names the servers whose windows are overdue. A window counts once it has opened, even late or only briefly. */
+function warnUntilOpened(servers: readonly ServerId[], store: ClusterStore): void {
+  let missing = servers.filter((server) => !isOut(server))
+  let warning: string | null = null
+  const update = () => {
+    store.setState(({ notices }) => ({ notices: notices.filter(({ text }) => text !== warning) }))
     if (missing.length === 0) return
     const way = 'If your browser has blocked it, allow pop-ups for this page, and try again.'
-    addNotice(store, `No window has opened for ${missing.join(', ')}. ${way}`)
-  }, patienceMs)
+    warning = `No window has opened for ${missing.join(', ')}. ${way}`
+    addNotice(store, warning)
+  }
+  const unsubscribe = windowsStore.subscribe(() => {
+    if (!missing.some(isOut)) return
+    missing = missing.filter((server) => !isOut(server))
+    if (missing.length === 0) unsubscribe()
+    if (warning !== null) update()
+  })
+  setTimeout(update, patienceMs)
 }
 
 /** The place of one of several windows that share the screen. */
