@@ -81,15 +81,18 @@ export class Storm {
   /** Throws an error in a server's thread. */
   async throwIn(server: string, message: string): Promise<void> {
     for (const worker of this.page.workers()) {
-      await worker.evaluate(
-        ([name, text]) => {
-          if (self.name !== name) return
-          queueMicrotask(() => {
-            throw new Error(text)
-          })
-        },
-        [`raft-server-${server}`, message] as const,
-      )
+      // A worker may end meanwhile.
+      await worker
+        .evaluate(
+          ([name, text]) => {
+            if (self.name !== name) return
+            queueMicrotask(() => {
+              throw new Error(text)
+            })
+          },
+          [`raft-server-${server}`, message] as const,
+        )
+        .catch(() => null)
     }
   }
 

@@ -73,10 +73,18 @@ export function createIndexedDbStorage(name: string): Storage {
         onDone(null)
       }
       transaction.onabort = () => onDone(sentenceFor(transaction.error))
-      transaction.commit()
+      if (!isWebKit()) transaction.commit()
     },
     close: () => close(`The database ${name} was closed.`),
   }
+}
+
+/**
+ * `commit()` saves a round trip. In WebKit, a worker that is terminated right after it can leave the database locked for
+ * good, so there the transaction commits by itself.
+ */
+function isWebKit(): boolean {
+  return /AppleWebKit(?!.*Chrome\/)/.test(navigator.userAgent)
 }
 
 /** Deletes the snapshots and segments with these serial numbers. */

@@ -5,12 +5,27 @@ import recorder from '../../../workers/recorder.worker.ts?worker&url'
 const addresses = { server, recorder }
 /** The object URLs of the copies. */
 const copies = new Map<string, string>()
+/** The latest worker of each name. */
+const workers = new Map<string, Worker>()
 
 export function startThread(script: keyof typeof addresses, name: string): Worker {
   const copy = copies.get(script)
   // A frame with an opaque origin can start a copy only as a classic script.
-  if (copy !== undefined) return new Worker(copy, { name })
-  return new Worker(addresses[script], { type: 'module', name })
+  const type = copy === undefined ? 'module' : 'classic'
+  const worker = new Worker(copy ?? addresses[script], { type, name })
+  workers.set(name, worker)
+  addEventListener('pagehide', terminateIfCached)
+  return worker
+}
+
+/**
+ * WebKit keeps a page in its back/forward cache although its frozen workers hold locks, so the next page's servers would
+ * wait for ever. If the user comes back, the page starts again from the disks, which may have changed by then.
+ */
+function terminateIfCached({ persisted }: PageTransitionEvent): void {
+  if (!persisted) return
+  for (const worker of workers.values()) worker.terminate()
+  addEventListener('pageshow', () => location.reload(), { once: true })
 }
 
 /**
@@ -19,12 +34,25 @@ export function startThread(script: keyof typeof addresses, name: string): Worke
  */
 export async function keepThreadScripts(): Promise<void> {
   // In development a script consists of many files.
-  if (import.meta.env.DEV) return
+  if (import.meta.env.DEV || !(await canStartCopies())) return
   for (const [script, address] of Object.entries(addresses)) {
     const response = await fetch(address)
     if (!response.ok) throw new Error(`${address} did not arrive.`)
     // The block and strict mode give a classic script the semantics of a module.
     const parts = ['"use strict";{', await response.text(), '\n}']
-    copies.set(script, URL.createObjectURL(new Blob(parts, { type: 'text/javascript' })))
+    copies.set(script, scriptUrl(parts))
   }
+}
+
+/** A host's Content-Security-Policy may forbid workers from `blob:` addresses. */
+function canStartCopies(): Promise<boolean> {
+  return new Promise((resolve) => {
+    const probe = new Worker(scriptUrl(['postMessage(0);close()']))
+    probe.onmessage = () => resolve(true)
+    probe.onerror = () => resolve(false)
+  })
+}
+
+function scriptUrl(parts: string[]): string {
+  return URL.createObjectURL(new Blob(parts, { type: 'text/javascript' }))
 }
