@@ -7,7 +7,7 @@ import type { Clock } from '../server/ports'
  * real time (0 while paused). The page issues one mapping for all threads.
  */
 export interface ClockMapping {
-  /** On the scale of `realNow()`, which is the same in all threads of a page. */
+  /** On the scale of `realNow()` in the thread that uses the mapping. */
   readonly realMs: number
   readonly worldMicros: Micros
   readonly perMille: number
@@ -33,9 +33,12 @@ export interface WorldClockOptions {
   readonly lateAfterMs?: number | null
 }
 
-/** Real time in milliseconds, the same in the page and its workers. */
+/** Read once, so that `realNow()` doesn't jump with the wall clock. */
+const { timeOrigin } = performance
+
+/** Real time in milliseconds. Another thread's may differ: see `createClockOffset`. */
 export function realNow(): number {
-  return performance.timeOrigin + performance.now()
+  return timeOrigin + performance.now()
 }
 
 /**

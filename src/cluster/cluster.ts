@@ -27,6 +27,8 @@ export type ClusterEvent =
   | { readonly type: 'audit'; readonly audit: Audit }
   /** One sentence for the user. */
   | { readonly type: 'notice'; readonly notice: Notice }
+  /** Why some servers take long to start; null once they have started. */
+  | { readonly type: 'slowStart'; readonly text: string | null }
   | { readonly type: 'storage'; readonly kind: StorageKind }
 
 /** A past world, and the steps before it, newest last. */

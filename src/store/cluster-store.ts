@@ -100,6 +100,8 @@ function reduce(state: ClusterState, event: ClusterEvent): ClusterState {
       return { ...state, audit: event.audit }
     case 'notice':
       return { ...state, notices: keepLast(maxNotices, state.notices, [event.notice]) }
+    case 'slowStart':
+      return { ...state, notices: withSlowStart(state.notices, event.text) }
     case 'storage':
       return { ...state, storage: event.kind }
   }
@@ -244,4 +246,10 @@ export function addNotice(
     const notice: Notice = { id, kind, text, server: null }
     return { notices: keepLast(maxNotices, notices, [notice]) }
   })
+}
+
+/** Replaces or removes the notice about servers that take long to start. Its id is 0. */
+function withSlowStart(notices: readonly Notice[], text: string | null): readonly Notice[] {
+  const others = notices.filter(({ id }) => id !== 0)
+  return text === null ? others : [...others, { id: 0, kind: 'problem', text, server: null }]
 }

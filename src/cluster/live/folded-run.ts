@@ -19,6 +19,7 @@ import { startLiveRun } from './live-start'
 import { windowClosed } from './live-threads'
 import type { Threads } from './live-threads'
 import { foldForPage } from './page-fold'
+import { watchSlowStarts } from './slow-start'
 
 /** One run of a live cluster, together with the page's fold of it. */
 export interface FoldedRun {
@@ -56,6 +57,7 @@ export function startFoldedRun(
   const run = startLiveRun({ header, cluster, spill, storage, perMille, threads, onFailure })
   const waits = createFoldWaits(() => world, run.lastEvent)
   const stopFolding = foldForPage(world, run.next, hear)
+  const stopWatching = watchSlowStarts(run, () => world, subscribers.tell)
 
   function onFailure(server: ServerId | null, reason: string): void {
     if (server === null) return subscribers.warn(null, `The recorder stopped: ${reason}`)
@@ -103,6 +105,7 @@ export function startFoldedRun(
     firstStart: (server) => takeStart(starts, server),
     close(why, isLeaving) {
       stopFolding()
+      stopWatching()
       run.close(why, isLeaving)
       waits.end(new RequestError(why))
     },

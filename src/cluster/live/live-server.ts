@@ -1,16 +1,28 @@
 import { proxy, transfer } from 'comlink'
 import type { Remote } from 'comlink'
 
+import { createClockOffset } from '../../adapters/clock-offset'
+import type { ClockMapping } from '../../adapters/clock-world'
 import { reasonOf } from '../../lib/reason-of'
 import type { Micros, ServerId } from '../../raft/index'
 import { endThread } from './live-threads'
 import type { Threads } from './live-threads'
+import { createOpenAnswers } from './open-answers'
 import type { ServerWorker, StartServer } from './worker-types'
+
+/** What a starting server waits for, in this order. */
+export type StartPhase = 'thread' | 'lock' | 'disk'
 
 /** One incarnation of one server, on its thread. */
 export interface LiveServer {
   readonly id: ServerId
   readonly incarnation: number
+  /** The last phase that its start has reached. */
+  phase(): StartPhase
+  /** Makes the server's clock follow a mapping of the page. */
+  setClock(mapping: ClockMapping): void
+  /** Compares the thread's real time with the page's. Resolves with true if it needs a new mapping. */
+  measureClock(): Promise<boolean>
   /** Calls the worker once it has started. Does nothing if the server has been ended by then. */
   order(what: (worker: Remote<ServerWorker>) => unknown): void
   /** Calls the worker and resolves with its answer; null if the server is ended first. */
@@ -37,30 +49,34 @@ export function startLiveServer(ports: LiveServerPorts): LiveServer {
   const thread = ports.threads.server(id)
   const { worker, remote } = thread
   let isEnded = false
-  let onEnd: () => void = () => {}
-  const ended = new Promise<null>((resolve) => {
-    onEnd = () => resolve(null)
-  })
+  const answers = createOpenAnswers()
   worker.onerror = (event) => {
     event.preventDefault()
     if (!isEnded) ports.onFailure(event.message || 'its thread could not be started')
   }
-  const moved = ports.disk === null ? [ports.report] : [ports.report, ports.disk]
-  const started = remote.start(
-    ports.start,
-    transfer(ports.report, moved),
-    ports.disk,
-    proxy(ports.onLate),
-  )
+  const offset = createClockOffset(() => remote.realNow())
+  let phase: StartPhase = 'thread'
+  const started = offset.measure().then(async () => {
+    if (isEnded) return
+    phase = 'lock'
+    const { start, report, disk, onLate } = ports
+    const clock = offset.translate(start.clock)
+    const moved = disk === null ? [report] : [report, disk]
+    await remote.start({ ...start, clock }, transfer(report, moved), disk, proxy(onLate))
+    phase = 'disk'
+  })
   started.catch(failed)
 
   function failed(error: unknown): void {
     if (!isEnded) ports.onFailure(reasonOf(error))
   }
 
-  return {
+  const live: LiveServer = {
     id,
     incarnation,
+    phase: () => phase,
+    setClock: (mapping) => live.order(() => remote.setClock(offset.translate(mapping))),
+    measureClock: async () => phase === 'disk' && (await live.ask(offset.measure)) === true,
     order(what) {
       const run = async () => {
         if (!isEnded) await what(remote)
@@ -72,18 +88,26 @@ export function startLiveServer(ports: LiveServerPorts): LiveServer {
       )
     },
     ask: (what) =>
-      Promise.race([started.then(() => (isEnded ? null : what(remote))), ended]).catch(() => null),
+      answers
+        .orEnd(
+          started.then(
+            () => (isEnded ? null : what(remote)),
+            () => null,
+          ),
+        )
+        .catch(() => null),
     terminate() {
       if (isEnded) return
       isEnded = true
       endThread(thread)
-      onEnd()
+      answers.end(`${id} has crashed.`)
     },
     leave() {
       isEnded = true
-      onEnd()
+      answers.end('The run is over.')
       remote.leave().catch(() => endThread(thread))
       ports.threads.keepServer(id, thread)
     },
   }
+  return live
 }

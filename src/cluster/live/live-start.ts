@@ -84,6 +84,7 @@ interface State {
   readonly slots: Map<ServerId, Slot>
   readonly clock: WorldClock
   readonly clients: LiveClients
+  readonly clockCheck: ReturnType<typeof setInterval>
   mapping: ClockMapping
   isResyncing: boolean
   /** Whether writes wait for an order. */
@@ -125,6 +126,7 @@ function newState(started: LiveRunOptions): State {
     slots: slotsOf(first),
     clock,
     clients,
+    clockCheck: setInterval(() => void checkClocks(run), 1000),
     mapping,
     isResyncing: false,
     isHolding: first.disk === 'hand',
@@ -239,7 +241,7 @@ function setClocks(run: State, at: Micros, perMille = run.mapping.perMille): voi
   const mapping = { realMs: realNow(), worldMicros: at, perMille }
   run.mapping = mapping
   run.clock.setMapping(mapping)
-  for (const live of running(run)) live.order((worker) => worker.setClock(mapping))
+  for (const live of running(run)) live.setClock(mapping)
   run.clients.setRunning(perMille > 0)
 }
 
@@ -251,9 +253,19 @@ function setClocks(run: State, at: Micros, perMille = run.mapping.perMille): voi
 async function resync(run: State): Promise<void> {
   if (run.isResyncing) return
   run.isResyncing = true
-  const latest = (await Promise.race([latestShown(run), afterMs(1000)])) ?? run.clock.now()
+  const shown = measureClocks(run).then(() => latestShown(run))
+  const latest = (await Promise.race([shown, afterMs(1000)])) ?? run.clock.now()
   run.isResyncing = false
   setClocks(run, latest)
+}
+
+/** Notices a real clock that stood still or jumped back, which makes no thread late. */
+async function checkClocks(run: State): Promise<void> {
+  if ((await measureClocks(run)) && run.mapping.perMille > 0) await resync(run)
+}
+
+async function measureClocks(run: State): Promise<boolean> {
+  return (await Promise.all(running(run).map((live) => live.measureClock()))).includes(true)
 }
 
 async function latestShown(run: State): Promise<Micros> {
@@ -298,5 +310,6 @@ function close(run: State, why: string, isLeaving: boolean): void {
     if (isLeaving) live.leave()
     else live.terminate()
   }
+  clearInterval(run.clockCheck)
   run.clock.close()
 }

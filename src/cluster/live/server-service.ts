@@ -1,4 +1,4 @@
-import { createWorldClock } from '../../adapters/clock-world'
+import { createWorldClock, realNow } from '../../adapters/clock-world'
 import type { WorldClock } from '../../adapters/clock-world'
 import { databaseName } from '../../adapters/disk/database-indexeddb'
 import { acquireServerLock } from '../../adapters/lock-web'
@@ -73,6 +73,7 @@ export function createServerService(): ServerWorker {
     bury: (peer, incarnation, lastN) => now().host.bury(peer, incarnation, lastN),
     hash: () => now().host.hash(),
     now: () => now().clock.now(),
+    realNow,
   }
 }
 

@@ -51,6 +51,8 @@ export interface ServerWorker {
   hash(): boolean
   /** The world time on this thread. */
   now(): Micros
+  /** The real time on this thread. It answers before `start`, too. */
+  realNow(): number
 }
 
 /** A server's worker, as the tab that started it sees it. */
