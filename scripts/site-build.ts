@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto'
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
 import { build, createServer } from 'vite'
-import type { Plugin } from 'vite'
+import type { HtmlTagDescriptor, Plugin, Rolldown } from 'vite'
 
 /** The Vite plugins that complete the built site: its first frame, its security policy and its service worker. */
 export function sitePlugins(): Plugin[] {
@@ -90,6 +90,7 @@ function securityPolicy(script: string, styles: string): string {
     "worker-src 'self' blob:",
     `style-src 'self' ${hashOf(styles)}`,
     "img-src 'self'",
+    "font-src 'self'",
     "manifest-src 'self'",
     "connect-src 'self'",
     "base-uri 'none'",
@@ -97,6 +98,10 @@ function securityPolicy(script: string, styles: string): string {
     "require-trusted-types-for 'script'",
     'trusted-types default',
   ].join('; ')
+}
+
+function textOf(file: Rolldown.OutputBundle[string] | undefined): string {
+  return file?.type === 'asset' ? String(file.source) : ''
 }
 
 function hashOf(text: string): string {
@@ -133,7 +138,12 @@ async function firstScript(): Promise<string> {
     configFile: false,
     publicDir: false,
     logLevel: 'error',
-    build: { write: false, lib: { entry, formats: ['iife'], name: 'start' } },
+    // Old browsers must be able to read it, to say that they are too old.
+    build: {
+      write: false,
+      target: ['chrome64', 'firefox67', 'safari12'],
+      lib: { entry, formats: ['iife'], name: 'start' },
+    },
   })
   const [script] = [built].flat().flatMap((each) => ('output' in each ? each.output : []))
   if (script?.type !== 'chunk') throw new Error('The first script was not built.')
@@ -143,11 +153,15 @@ async function firstScript(): Promise<string> {
 /**
  * Puts the first script and the app's styles into the built page, so that it can be drawn before any other file has
  * arrived. The first script loads the app: if the page named it, the browser would read it before it draws. Also adds
- * the security policy, and the list of files to load later.
+ * the security policy, and the list of files to load later. Script and styles are files too, for hosts whose own policy
+ * forbids inline ones.
  */
 const headOfSite: Plugin = {
   name: 'head-of-site',
   apply: 'build',
+  async buildStart() {
+    this.emitFile({ type: 'asset', name: 'first-script.js', source: await firstScript() })
+  },
   transformIndexHtml: {
     order: 'post',
     async handler(html, { bundle = {} }) {
@@ -162,62 +176,54 @@ const headOfSite: Plugin = {
         if (file === undefined) throw new Error(`None of the built files is ${part}.`)
         return `./${file.fileName}`
       }
-      const script = await firstScript()
+      const script = textOf(bundle[addressOf('/first-script-').slice(2)])
       const inPage = sheets.filter(isNamed)
-      const styles = inPage.map((file) => String('source' in file && file.source)).join('')
-      for (const { fileName } of inPage) delete bundle[fileName]
+      const styles = inPage.map(textOf).join('')
       // Of the page's own script, nothing is left but the import of the app.
       const later = [...scripts.filter(({ isEntry }) => !isEntry), ...sheets].filter(
         (file) => !isNamed(file),
       )
-      return {
-        html: html.replaceAll(
-          / *<(script type="module"|link rel="stylesheet")[^>]*>(<\/script>)?\n/g,
-          '',
+      const policy = securityPolicy(script, styles)
+      const tags: HtmlTagDescriptor[] = [
+        { tag: 'meta', attrs: { 'http-equiv': 'Content-Security-Policy', content: policy } },
+        { ...inHead('style', { id: 'first-styles' }), children: styles },
+        // Scripts that are loaded later ask for the same styles. A disabled link loads nothing, and tells them that
+        // the styles are here.
+        ...inPage.map(({ fileName }) =>
+          inHead('link', { rel: 'stylesheet', disabled: true, href: `./${fileName}` }),
         ),
-        tags: [
-          {
-            tag: 'meta',
-            attrs: {
-              'http-equiv': 'Content-Security-Policy',
-              content: securityPolicy(script, styles),
-            },
-          },
-          { tag: 'style', children: styles, injectTo: 'head' },
-          // Scripts that are loaded later ask for the same styles. A disabled link loads nothing, and tells them that
-          // the styles are here.
-          ...inPage.map(({ fileName }) => ({
-            tag: 'link',
-            attrs: { rel: 'stylesheet', disabled: true, href: `./${fileName}` },
-            injectTo: 'head' as const,
-          })),
-          {
-            tag: 'link',
-            attrs: {
-              rel: 'modulepreload',
-              crossorigin: true,
-              href: addressOf('/rolldown-runtime-'),
-            },
-            injectTo: 'head',
-          },
-          {
-            tag: 'meta',
-            attrs: {
-              name: 'later',
-              content: later.map(({ fileName }) => `./${fileName}`).join(' '),
-            },
-            injectTo: 'head',
-          },
-          {
-            tag: 'script',
-            attrs: { 'data-app': addressOf('/start-') },
-            children: script,
-            injectTo: 'body',
-          },
-        ],
-      }
+        inHead('link', {
+          rel: 'modulepreload',
+          crossorigin: true,
+          href: addressOf('/rolldown-runtime-'),
+        }),
+        inHead('meta', {
+          name: 'later',
+          content: later.map(({ fileName }) => `./${fileName}`).join(' '),
+        }),
+        inHead('script', { defer: true, src: addressOf('/first-script-') }),
+        {
+          tag: 'script',
+          attrs: { 'data-app': addressOf('/start-') },
+          children: script,
+          injectTo: 'body',
+        },
+      ]
+      const viteTags = / *<(script type="module"|link rel="stylesheet")[^>]*>(<\/script>)?\r?\n/g
+      return { html: html.replaceAll(viteTags, ''), tags }
     },
   },
+}
+
+function inHead(tag: string, attrs: Record<string, string | boolean>): HtmlTagDescriptor {
+  return { tag, attrs, injectTo: 'head' }
+}
+
+function publicFiles(): string[] {
+  return readdirSync(join(root, 'public'), { recursive: true, encoding: 'utf8' })
+    .filter((file) => statSync(join(root, 'public', file)).isFile())
+    .map((file) => file.replaceAll('\\', '/'))
+    .toSorted()
 }
 
 /** Adds the service worker, which keeps these files for visits without a network. */
@@ -227,12 +233,14 @@ const offline: Plugin = {
   generateBundle: {
     order: 'post',
     handler(_, bundle) {
-      const page = bundle['index.html']
-      const built = Object.keys(bundle).filter((file) => /\.(js|css)$/.test(file))
-      const files = ['./', 'icon.svg', 'manifest.webmanifest', ...built]
-      const all = [...files, page?.type === 'asset' ? String(page.source) : '']
+      const built = Object.keys(bundle).filter((file) => !/^\.|\.map$|^index\.html$/.test(file))
+      const files = ['./', ...built.filter((file) => file.startsWith('assets/'))]
+      const copied = publicFiles()
+      const extras = [...copied, ...built.filter((file) => !files.includes(file))]
+      const contents = copied.map((file) => readFileSync(join(root, 'public', file), 'utf8'))
+      const all = [...files, ...extras, textOf(bundle['index.html']), ...contents]
       const version = createHash('sha256').update(all.join()).digest('hex').slice(0, 12)
-      const values = Object.entries({ files, version }).map(
+      const values = Object.entries({ files, extras, version }).map(
         ([name, value]) => `const ${name} = ${JSON.stringify(value)}\n`,
       )
       const text = readFileSync(join(root, 'workers/service-worker.js'), 'utf8')

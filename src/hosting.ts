@@ -8,7 +8,7 @@ import { keepThreadScripts } from './cluster/live/thread-scripts'
  * needs it.
  */
 export function loadRest(): void {
-  // The build adds this tag, see `vite.config.ts`.
+  // The build adds this tag, see `scripts/site-build.ts`.
   const later = document.querySelector('meta[name=later]')?.getAttribute('content') ?? ''
   for (const file of later.split(' ').filter((name) => name !== '')) {
     const link = document.createElement('link')
@@ -27,6 +27,8 @@ export async function keepOffline(onNewVersion: () => void): Promise<void> {
   // Pages without https have no service workers, and frames without an origin may not ask for them.
   if (import.meta.env.DEV || origin === 'null' || !('serviceWorker' in navigator)) return
   const registration = await navigator.serviceWorker.register('./service-worker.js')
+  // A hard reload bypasses the worker, which also serves `api/v1`.
+  if (navigator.serviceWorker.controller === null) registration.active?.postMessage('claim')
   registration.addEventListener('updatefound', () => {
     const { installing } = registration
     installing?.addEventListener('statechange', () => {

@@ -1,25 +1,50 @@
+import { isBrowserSupported, tooOld } from './browser-support'
 import { showFirstFrame } from './ui/first-run/first-frame'
 
-/**
- * The first script, which the build puts into the page together with the address of the app (`vite.config.ts`). It is
- * small, and everything else waits until its picture is drawn.
+/*
+ * The first script. It is small, and everything else waits until its picture is drawn. The build puts it into the page,
+ * and also into a file for hosts that forbid inline scripts (`scripts/site-build.ts`). The copy that runs first takes the
+ * app's address away from the other.
  */
-const file = document.currentScript?.dataset['app'] ?? ''
-// Some hosts show a folder's page at an address without the last slash, where the browser would look for its files in
-// the folder above.
-if (/\/[^/.]+$/.test(location.pathname))
-  history.replaceState(null, '', `${location.pathname}/${location.search}${location.hash}`)
-const app = new URL(file, location.href).href
-const drawn = showFirstFrame(new URL(location.href)) ? nextFrame() : Promise.resolve()
-preload()
-void drawn.then(() => import(/* @vite-ignore */ app))
+const tag = document.querySelector('script[data-app]')
+if (tag !== null) {
+  const file = tag.getAttribute('data-app') ?? ''
+  tag.removeAttribute('data-app')
+  if (isBrowserSupported()) void start(file)
+  else showSentence(tooOld)
+}
 
-/** Not in the HTML: there, the browser would read the app before it draws. */
-function preload(): void {
-  const link = document.createElement('link')
-  link.rel = 'modulepreload'
-  link.href = app
-  document.head.append(link)
+async function start(file: string): Promise<void> {
+  // Some hosts show a folder's page at an address without the last slash, where the browser would look for its files in
+  // the folder above.
+  if (/\/[^/.]+$/.test(location.pathname))
+    history.replaceState(null, '', `${location.pathname}/${location.search}${location.hash}`)
+  const app = new URL(file, location.href).href
+  if (!document.querySelector<HTMLStyleElement>('style#first-styles')?.sheet) await loadStyles()
+  const drawn = showFirstFrame(new URL(location.href)) ? nextFrame() : null
+  // Not in the HTML: there, the browser would read the app before it draws.
+  void addLink('modulepreload', app)
+  await drawn
+  await import(/* @vite-ignore */ app)
+}
+
+/** For hosts that forbid inline styles. */
+async function loadStyles(): Promise<void> {
+  const links = document.querySelectorAll<HTMLLinkElement>('link[rel=stylesheet][disabled]')
+  await Promise.all(Array.from(links, ({ href }) => addLink('stylesheet', href)))
+}
+
+/** Resolves once the file has loaded or failed. */
+function addLink(rel: string, href: string): Promise<unknown> {
+  return new Promise((resolve) => {
+    const link = document.createElement('link')
+    document.head.append(Object.assign(link, { rel, href, onload: resolve, onerror: resolve }))
+  })
+}
+
+function showSentence(text: string): void {
+  document.body.textContent = text
+  document.body.style.padding = '2em'
 }
 
 /** Resolves once the browser has drawn a frame, or at once in a hidden tab, which draws none. */

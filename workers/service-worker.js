@@ -1,18 +1,19 @@
 /*
  * Keeps a copy of the site, so that it works without a network after the first visit. The build puts the names of the
- * site's `files` and its `version` above this text (`vite.config.ts`).
+ * app's `files`, the site's `extras` and its `version` above this text (`scripts/site-build.ts`).
  */
 
-/* global files, version */
+/* global files, extras, version */
 /** Other copies of the site may be under the same origin. */
 const ours = `raft-playground ${new URL(self.registration.scope).pathname} `
 const slowMs = 3000
+const maxRedirects = 20
+const isWebKit = /AppleWebKit(?!.*Chrome\/)/.test(navigator.userAgent)
 
 self.addEventListener('install', (event) => {
   self.skipWaiting()
-  // Past the browser's own cache, which may still have the page of an older version.
-  const requests = files.map((file) => new Request(file, { cache: 'reload' }))
-  event.waitUntil(caches.open(ours + version).then((cache) => cache.addAll(requests)))
+  // A host may leave out the extras, such as the article.
+  event.waitUntil(Promise.all([...files.map(keep), Promise.allSettled(extras.map(keep))]))
 })
 
 self.addEventListener('activate', (event) => {
@@ -22,15 +23,31 @@ self.addEventListener('activate', (event) => {
 
 self.addEventListener('fetch', (event) => {
   const { method, url } = event.request
-  if (url.startsWith(`${self.registration.scope}api/v1/`)) event.respondWith(askPage(event))
+  if (url.startsWith(`${self.registration.scope}api/v1/`)) event.respondWith(answerApi(event))
   else if (method === 'GET') event.respondWith(answer(event.request))
 })
 
-/** Tells a page its id. */
-self.addEventListener('message', ({ source, ports }) => ports[0].postMessage(source.id))
+/** Takes over a page that a hard reload has loaded past this worker, or tells a page its id. */
+self.addEventListener('message', (event) => {
+  if (event.data === 'claim') event.waitUntil(clients.claim())
+  else event.ports[0].postMessage(event.source.id)
+})
+
+async function answerApi({ clientId, request }) {
+  const { url, method, headers, redirect } = request
+  const forwarded = { url, method, headers: [...headers], body: await request.arrayBuffer() }
+  // WebKit drops the body when it follows a service worker's redirect, so this worker follows it instead.
+  const followsHere = isWebKit && redirect === 'follow' && forwarded.body.byteLength > 0
+  for (let redirects = 0; redirects <= maxRedirects; redirects++) {
+    const response = await askPage(clientId, forwarded)
+    if (response.status !== 307 || !followsHere) return response
+    forwarded.url = new URL(response.headers.get('Location'), url).href
+  }
+  return Response.error()
+}
 
 /** Forwards a request to the page that sent it, or to another one if that runs no cluster (`src/api/serve-api.ts`). */
-async function askPage({ clientId, request }) {
+async function askPage(clientId, forwarded) {
   const { held } = await navigator.locks.query()
   const pages = (await clients.matchAll()).filter(({ id }) =>
     held.some(({ name }) => name === `raft-http/${id}`),
@@ -47,9 +64,7 @@ async function askPage({ clientId, request }) {
   const closed = navigator.locks
     .request(`raft-http/${page.id}`, { signal: over.signal }, () => ({ data: noAnswer }))
     .catch(() => answered)
-  const { url, method, headers } = request
-  const body = await request.arrayBuffer()
-  page.postMessage({ url, method, headers: [...headers], body }, [port2])
+  page.postMessage(forwarded, [port2])
   const { data } = await Promise.race([answered, closed])
   over.abort()
   return new Response(data.body, data)
@@ -61,14 +76,31 @@ const noAnswer = {
   body: '{"error":"The page that runs the cluster was closed, so the outcome is unknown."}',
 }
 
-/** The files' names change with their content. Only the page itself has to be asked for again. */
+async function keep(file) {
+  // Past the browser's own cache, which may still have the page of an older version.
+  const response = await fetch(file, { cache: 'reload' })
+  if (!response.ok) throw new Error(`${file}: status ${response.status}`)
+  const cache = await caches.open(ours + version)
+  // A copy, because browsers refuse to navigate to a response that was redirected.
+  await cache.put(cacheKey(file), new Response(await response.blob(), response))
+}
+
+/** `index.html` is the folder's page, and some hosts show `article.html` as `article`. */
+function cacheKey(address) {
+  const { origin, pathname } = new URL(address, self.registration.scope)
+  return origin + pathname.replace(/(index)?\.html$/, '')
+}
+
+/** The names in `assets/` change with their content. All other files are asked for again. */
 async function answer(request) {
   const cache = await caches.open(ours + version)
-  const kept = await cache.match(request, { ignoreSearch: true, ignoreVary: true })
+  const kept = await cache.match(cacheKey(request.url), { ignoreVary: true })
   if (kept === undefined) return fetch(request)
-  if (request.mode !== 'navigate') return kept
+  if (request.url.startsWith(`${self.registration.scope}assets/`)) return kept
   const late = new Promise((resolve) => setTimeout(resolve, slowMs, kept))
-  const fresh = fetch(request).then((found) => (found.ok ? found : kept))
+  // The visitor has to see a redirect, which is opaque, and a request to log in.
+  const isAnswer = ({ ok, type, status }) => ok || type.startsWith('opaque') || status === 401
+  const fresh = fetch(request).then((found) => (isAnswer(found) ? found : kept))
   return Promise.race([late, fresh.catch(() => kept)])
 }
 

@@ -45,7 +45,7 @@ export interface Fixtures {
 }
 
 /** The pages that a test opened. Those that still run a cluster are audited at its end. */
-interface Opened {
+export interface Opened {
   readonly opened: RaftPage[]
   readonly launchKept: () => Promise<BrowserContext>
 }

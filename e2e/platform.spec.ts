@@ -1,0 +1,87 @@
+import { Http } from './pages/http'
+import { hardReload, holdDatabase, holdLock, serverInFrame, test } from './pages/platform'
+import { Screen } from './pages/screen'
+import { expect } from './pages/test'
+
+test('commands succeed under a fake clock, also after it jumps', async ({ raft, page }) => {
+  await page.clock.install({ time: new Date('2020-02-02') })
+  await raft.open({ speed: 0.3 })
+  expect(await raft.put('x', '1')).toMatchObject({ type: 'done' })
+
+  await page.clock.fastForward('30:00')
+  await raft.crash('S1')
+  await raft.restart('S1')
+  await raft.put('x', '2')
+  const { worldTime } = await raft.until(({ servers }) =>
+    servers.every(({ values }) => values['x'] === '2'),
+  )
+  expect(worldTime).toBeLessThan(300_000)
+})
+
+test('servers that do not start say why, until they have started', async ({ raft, page }) => {
+  await raft.open({ speed: 0.1 })
+  await raft.crash('S1', 'S2')
+  const releases = [
+    await holdLock(page, 'raft/main/S1/alive'),
+    await holdDatabase(page, 'raft/main/S2'),
+  ]
+  const restarts = Promise.all([raft.restart('S1'), raft.restart('S2')])
+  await expect
+    .poll(async () => (await raft.state()).notices.join())
+    .toMatch(/S1 has not started yet.*holds the lock.*S2 has not started yet.*IndexedDB/)
+
+  for (const release of releases) await release()
+  await restarts
+  await raft.until(
+    ({ servers, notices }) => servers.every(({ isUp }) => isUp) && notices.length === 0,
+  )
+})
+
+test('a browser that is too old gets one sentence', async ({ page }) => {
+  await page.addInitScript(() => {
+    for (const name of ['toSorted', 'findLast']) Reflect.deleteProperty(Array.prototype, name)
+  })
+  await page.goto('./')
+  await expect(new Screen(page).text('This browser is too old')).toBeVisible()
+})
+
+test("servers restart on a host that sends script-src 'self'", async ({ host, raft, hosting }) => {
+  host.policy = "script-src 'self'"
+  await raft.visit(host.address)
+  await raft.openedWithLeader()
+  await hosting.untilAllIsLoaded(raft.page)
+  await raft.crash('S1')
+  await raft.restart('S1')
+  const { notices } = await raft.until(({ servers }) => servers.every(({ isUp }) => isUp))
+  expect(notices.join()).not.toContain('stopped')
+})
+
+test.describe('the service worker', () => {
+  test.use({ serviceWorkers: 'allow' })
+
+  test.beforeEach(async ({ host, page }) => {
+    // As Cloudflare Pages does.
+    host.redirects['/article.html'] = '/article'
+    await page.goto(`${host.address}?speed=0`)
+    await new Http(page).untilServed()
+  })
+
+  test('serves api/v1 after a hard reload', async ({ page }) => {
+    await hardReload(page)
+    await new Http(page).untilServed()
+  })
+
+  test('lets visitors follow a site that has moved', async ({ host, page }) => {
+    host.redirects['/'] = '/elsewhere'
+    await page.goto(host.address)
+    await expect(page).toHaveURL(/elsewhere$/)
+  })
+
+  test('shows the article and its frames offline', async ({ host, page }) => {
+    host.isOffline = true
+    for (const path of ['article', 'article.html']) {
+      await page.goto(host.address + path)
+      await expect(serverInFrame(page)).toBeVisible()
+    }
+  })
+})

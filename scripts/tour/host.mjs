@@ -1,0 +1,56 @@
+// @ts-check
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+
+import sirv from 'sirv'
+
+/**
+ * A static host on this computer, whose behaviour a test can change at any time. Each one is an origin of its own.
+ *
+ * @typedef {object} Host
+ * @property {string} address
+ * @property {string | null} policy a Content-Security-Policy to send with every file
+ * @property {Record<string, string>} redirects from paths to their new addresses
+ * @property {boolean} isOffline
+ * @property {() => void} close
+ */
+
+/**
+ * Serves a folder, and a page without the playground at `elsewhere`.
+ *
+ * @param {string} folder
+ * @returns {Promise<Host>}
+ */
+export async function startHost(folder) {
+  const serve = sirv(folder, { etag: true })
+  const server = createServer((request, response) => {
+    const location = host.redirects[request.url ?? '']
+    response.setHeader('Cache-Control', 'no-cache')
+    if (host.policy !== null) response.setHeader('Content-Security-Policy', host.policy)
+    if (host.isOffline) response.destroy()
+    else if (location !== undefined) response.writeHead(301, { location }).end()
+    else if (request.url !== '/elsewhere') serve(request, response)
+    else response.setHeader('Content-Type', 'text/html').end('<!doctype html><p>Elsewhere')
+  })
+  // Otherwise it may close an idle connection just when the browser uses it again.
+  server.keepAliveTimeout = 0
+  /** @type {Host} */
+  const host = {
+    address: `http://127.0.0.1:${await listen(server)}/`,
+    policy: null,
+    redirects: {},
+    isOffline: false,
+    close: () => server.close().closeAllConnections(),
+  }
+  return host
+}
+
+/**
+ * Listens on a free port, and returns it.
+ *
+ * @param {import('node:net').Server} server
+ */
+export async function listen(server) {
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  return /** @type {import('node:net').AddressInfo} */ (server.address()).port
+}
