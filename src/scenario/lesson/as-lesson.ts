@@ -18,6 +18,7 @@ const sceneTypes = new Set<Statement['type'] | undefined>([
   'lost',
   'par',
   'moves',
+  'hint',
 ])
 
 /**

@@ -43,14 +43,25 @@ look S1>S2`
     expect(title).toBe('Two # servers')
     expect(opening.map(({ number }) => number)).toEqual([1, 2, 3])
     expect(steps.map(({ lines }) => lines.map(({ number }) => number))).toEqual([[7], []])
+    expect(steps[0]?.question?.answers).toHaveLength(2)
     expect(steps[0]?.question).toEqual({
       text: 'Who wins?',
-      answers: [
+      answers: expect.arrayContaining([
         { answer: { type: 'server', server: 'S1' }, why: 'It asks first.', isRight: true },
         { answer: 'Nobody', why: 'Two are enough.', isRight: false },
-      ],
+      ]),
     })
     expect(steps[1]?.look).toEqual({ type: 'link', a: 'S1', b: 'S2' })
+  })
+
+  it('mixes the answers, although the author always writes the right one first', () => {
+    const places = Array.from({ length: 300 }, (_, i) => {
+      const answers = 'right "a" "."\nwrong "b" "."\nwrong "c" "."'
+      const { steps } = lessonIn(`cluster S1\nsay "Go."\nask "Question ${i}?"\n${answers}`)
+      return steps[0]?.question?.answers.findIndex(({ isRight }) => isRight)
+    })
+    for (const place of [0, 1, 2])
+      expect(places.filter((each) => each === place).length).toBeGreaterThan(75)
   })
 
   it.each([

@@ -1,4 +1,6 @@
 import { unreachable } from '../../lib/assert'
+import { digestText } from '../../lib/digest'
+import { draw, randomFrom } from '../../lib/random'
 import type { ServerId } from '../../raft/index'
 import type { Predicate } from '../../world/predicate/predicate'
 import { parsePredicate } from '../../world/predicate/predicate-parse'
@@ -25,6 +27,8 @@ export interface Goal extends Condition {
   /** The moves of the solution, and the most that the learner has. */
   readonly par: number
   readonly mostMoves: number
+  /** From the gentlest to the most direct. */
+  readonly hints: readonly string[]
 }
 
 interface Condition {
@@ -54,6 +58,7 @@ export interface LessonStep {
 /** What happens next? */
 export interface Question {
   readonly text: string
+  /** In mixed order, which is the same on every screen and on paper. */
   readonly answers: readonly Answer[]
 }
 
@@ -123,7 +128,10 @@ function goalOf({ lines }: Scenario): Goal | null {
     if (statement.type === 'goal') goal = condition
     else lost.push(condition)
   }
-  return goal && { ...goal, lost, ...counts }
+  const hints = lines.flatMap(({ statement }) =>
+    statement?.type === 'hint' ? [statement.text] : [],
+  )
+  return goal && { ...goal, lost, hints, ...counts }
 }
 
 function stepsOf({ lines }: Scenario): readonly LessonStep[] {
@@ -135,7 +143,17 @@ function stepsOf({ lines }: Scenario): readonly LessonStep[] {
       steps.push({ say: statement, look: null, question: null, lines: [] })
     else if (last !== undefined) steps[steps.length - 1] = withLine(last, line)
   }
-  return steps
+  return steps.map(withMixedAnswers)
+}
+
+/** The order depends on the texts alone: not on the order in the file, nor on which answer is right. */
+function withMixedAnswers(step: LessonStep): LessonStep {
+  const { question } = step
+  if (question === null) return step
+  const rank = (answer: Answer) =>
+    draw(randomFrom(digestText(step.say.text + question.text + answerWords(answer)))).fraction
+  const answers = question.answers.toSorted((a, b) => rank(a) - rank(b))
+  return { ...step, question: { ...question, answers } }
 }
 
 function withLine(step: LessonStep, line: ScenarioLine): LessonStep {

@@ -1,0 +1,206 @@
+import { practiceName, practiceOf, practiceText } from '../practice/practice'
+import type { Practice } from '../practice/practice'
+import { parseLesson } from './lesson'
+import type { Lesson } from './lesson'
+
+/** A lesson or puzzle that comes with the page. */
+export interface LessonFile {
+  /** Its name in addresses and in stored progress: `figure-8`. */
+  readonly name: string
+  readonly text: string
+}
+
+export interface Chapter {
+  readonly title: string
+  readonly about: string
+  /** Core chapters build on each other. The others are optional, and build only on the core. */
+  readonly isCore: boolean
+  readonly files: readonly LessonFile[]
+  /** The kind of generated questions that closes the chapter. */
+  readonly practice: Practice['kind'] | null
+  /** What to remember from it. */
+  readonly summary: readonly string[]
+}
+
+const texts = new Map(
+  Object.entries(
+    import.meta.glob<string>('../{lessons,challenges,failures,puzzles}/*.raft', {
+      query: '?raw',
+      import: 'default',
+      eager: true,
+    }),
+  ).map(([path, text]) => [path.replaceAll(/^.*\/\d*-?|\.raft$/gu, ''), text]),
+)
+
+const optional = { isCore: false, practice: null, summary: [] }
+
+export const chapters: readonly Chapter[] = [
+  {
+    title: 'The problem',
+    about: 'How can a service go on when a computer fails?',
+    isCore: true,
+    files: filesOf('one-server copies one-order majority'),
+    practice: 'majority',
+    summary: [
+      'State machines that apply the same commands in the same order hold the same values. So the servers only have to agree on a log.',
+      'Any two majorities share a server. A cluster of 2f+1 servers goes on with f of them down.',
+      'Servers may crash and restart. Messages may be lost, late, repeated or out of order. No server lies.',
+    ],
+  },
+  {
+    title: 'Elections',
+    about: 'How do servers choose a leader without any help?',
+    isCore: true,
+    files: filesOf('first-leader elect-s2 terms depose two-leaders split-vote no-winner timing'),
+    practice: 'vote',
+    summary: [
+      'A follower whose timer runs out becomes a candidate: it raises its term, votes for itself and sends RequestVote.',
+      'A server votes once in a term, and it takes a majority to win. So a term has at most one leader.',
+      'A server that sees a higher term adopts it and becomes a follower. It refuses requests of a lower term.',
+      'Election timeouts are random, far longer than a round trip, and far shorter than the time between crashes.',
+    ],
+  },
+  {
+    title: 'Copying the log',
+    about: 'How does a write get from the leader to every server?',
+    isCore: true,
+    files: filesOf('commit stored-everywhere two-crashed consistency-check next-index'),
+    practice: 'append',
+    summary: [
+      'The leader appends, sends AppendEntries, hears from a majority, raises commitIndex, applies and answers. Followers learn commitIndex from its next message.',
+      'A follower accepts only if its entry at prevLogIndex has prevLogTerm. Then it deletes from the first conflict on, and appends what it lacks.',
+      'nextIndex is a guess: it begins after the leader’s last entry and goes back with each refusal. matchIndex is confirmed: it begins at 0 and only grows.',
+    ],
+  },
+  {
+    title: 'A change of leader',
+    about: 'After a crash the logs differ. Who may take over?',
+    isCore: true,
+    files: filesOf('failover lost-write shorter-log conflict-repair figure-7'),
+    practice: 'election',
+    summary: [
+      'A server votes only for a log that is at least as up-to-date as its own: the later last term wins, and with equal last terms the longer log.',
+      'The new leader makes the other logs equal to its own. An entry that was not committed may survive or vanish.',
+    ],
+  },
+  {
+    title: 'Entries of earlier terms',
+    about: 'The hardest case in the paper.',
+    isCore: true,
+    files: filesOf('figure-8 majority-undone'),
+    practice: 'commit',
+    summary: [
+      'A leader raises commitIndex to N when a majority has entry N and that entry is of its own term. All earlier entries are committed with it.',
+      'An entry of an earlier term can be on a majority and still be replaced.',
+    ],
+  },
+  {
+    title: 'What Raft guarantees',
+    about: 'What can never happen, and what does that depend on?',
+    isCore: true,
+    files: filesOf('five-properties possible-logs three-histories lost-vote same-term'),
+    practice: 'logs',
+    summary: [
+      'Election Safety, Leader Append-Only, Log Matching, Leader Completeness and State Machine Safety hold at every moment, whatever the timing.',
+      'Along a log, terms never go down and no index is left out. Index and term identify an entry and all entries before it.',
+      'currentTerm, votedFor and the log are on disk before a server replies. commitIndex, nextIndex and matchIndex may be forgotten.',
+    ],
+  },
+  {
+    title: 'A complete service',
+    about: 'Clients that read and retry, servers that join, and logs that grow.',
+    isCore: true,
+    files: filesOf(
+      'minority-leader stale-leader sessions readindex members one-at-a-time snapshot',
+    ),
+    practice: 'mixed',
+    summary: [
+      'A client without an answer sends its command again with the same serial number. Sessions make it count once.',
+      'Before it answers a read, a leader must have committed an entry of its own term, and must hear from a majority again.',
+      'A configuration counts as soon as it is in a server’s log. Change one member at a time, or use joint consensus.',
+      'A snapshot replaces applied entries. A follower that needs one of those gets InstallSnapshot.',
+    ],
+  },
+  {
+    ...optional,
+    title: 'Raft in production',
+    about: 'What real systems add for bad networks, clocks and disks.',
+    files: filesOf('cap pre-vote check-quorum transfer lease flow-control torn-write'),
+  },
+  {
+    ...optional,
+    title: 'Challenges',
+    about: 'Short and tricky. Look at the servers, decide, then see whether you were right.',
+    files: filesOf('longest-log deposed-leader late-message bad-mesh safe-to-run'),
+  },
+  {
+    ...optional,
+    title: 'Famous failures',
+    about: 'What went wrong in real systems, and which rule or option would have prevented it.',
+    files: filesOf('cloudflare-2020 stale-reads-2014 membership-2015 unsaved-vote-2019'),
+  },
+]
+
+/** All lessons and puzzles, in the order of the course. */
+export const lessonFiles: readonly LessonFile[] = chapters.flatMap(({ files }) => files)
+
+/** The text of a lesson, a puzzle or a practice question. */
+export function courseText(name: string): string | undefined {
+  const practice = practiceOf(name)
+  return practice === null ? texts.get(name) : practiceText(practice)
+}
+
+/** Where the course goes on, and the label of the button that leads there. */
+interface NextLesson {
+  readonly name: string
+  readonly label: string
+}
+
+export function lessonAfter(name: string): NextLesson | undefined {
+  const practice = practiceOf(name)
+  if (practice !== null)
+    return {
+      name: practiceName({ ...practice, seed: practice.seed + 1 }),
+      label: 'Another question',
+    }
+  const chapter = chapterOf(name)
+  if (chapter === undefined) return undefined
+  const next = chapter.files[chapter.files.findIndex((file) => file.name === name) + 1]
+  if (next !== undefined)
+    return { name: next.name, label: /^goal /mu.test(next.text) ? 'Next: a puzzle' : 'Next lesson' }
+  if (chapter.practice === null) return chapterAfter(name)
+  return { name: practiceName({ kind: chapter.practice, seed: 1 }), label: 'Next: practice' }
+}
+
+/** The beginning of the next chapter. Practice has no end, so this is the way on from it. */
+export function chapterAfter(name: string): NextLesson | undefined {
+  const chapter = chapterOf(name)
+  const next = chapter && chapters[chapters.indexOf(chapter) + 1]?.files[0]
+  return next && { name: next.name, label: 'Next chapter' }
+}
+
+/** The name under which progress is stored. All practice questions of a kind share one. */
+export function progressName(name: string): string {
+  const practice = practiceOf(name)
+  return practice === null ? name : `practice-${practice.kind}`
+}
+
+/** The lesson in one of these files. A test reads them all, so a mistake in them is a bug. */
+export function readLesson({ name, text }: LessonFile): Lesson {
+  const lesson = parseLesson(text)
+  if ('steps' in lesson) return lesson
+  throw new Error(
+    `${name}: ${lesson.map(({ line, sentence }) => `${line}: ${sentence}`).join(' ')}`,
+  )
+}
+
+function chapterOf(name: string): Chapter | undefined {
+  const kind = practiceOf(name)?.kind
+  return chapters.find(
+    ({ files, practice }) => practice === kind || files.some((file) => file.name === name),
+  )
+}
+
+function filesOf(names: string): readonly LessonFile[] {
+  return names.split(' ').map((name) => ({ name, text: texts.get(name) ?? '' }))
+}

@@ -1,0 +1,95 @@
+import { expect, it } from 'vitest'
+
+import { lessonFiles, readLesson } from './course'
+import { glossary, splitAtGlossaryWords } from './glossary'
+import { answerWords } from './lesson'
+
+/** The words with which the course explains each entry of the glossary. */
+const explanations: Record<string, string> = {
+  server: 'a server: a computer',
+  client: 'a client: a program',
+  command: 'a command, an order to',
+  log: 'list of all commands on its disk: the log',
+  entry: 'Each box is an entry',
+  index: 'its position is its index',
+  'state machine': 'holds the values is its state machine',
+  apply: 'is to apply it',
+  leader: 'the leader, decides the order',
+  follower: 'followers and copy its log',
+  cluster: 'together are a cluster',
+  consensus: 'is called consensus',
+  majority: 'More than half of all servers is a majority',
+  committed: 'committed: it will never be undone',
+  partition: 'split in two: a partition',
+  Byzantine: 'is called a Byzantine failure',
+  'election timeout': 'The whole wait is the election timeout',
+  term: 'a numbered period, a term',
+  candidate: 'a candidate: it voted for itself',
+  RequestVote: 'a message called RequestVote',
+  heartbeat: 'heartbeats: messages that',
+  'step down': 'stepped down: it became a follower',
+  'split vote': 'has a majority: a split vote',
+  safety: 'Safety means',
+  availability: 'Availability means',
+  AppendEntries: 'a message called AppendEntries',
+  commitIndex: 'commitIndex, the highest index',
+  'prevLogIndex, prevLogTerm': 'the entry just before: prevLogIndex',
+  'consistency check': 'has that one: the consistency check',
+  conflict: 'another term is a conflict',
+  'Log Matching': 'calls this Log Matching',
+  nextIndex: 'nextIndex is the entry to send next',
+  matchIndex: 'matchIndex is how far',
+  'up-to-date': 'The later last term is more up-to-date',
+  'election restriction': 'This is the election restriction:',
+  'no-op': 'a no-op, an entry without a command',
+  'commit rule': 'the commit rule: a leader',
+  'Election Safety': 'Election Safety: a term',
+  'Leader Append-Only': 'Leader Append-Only: while',
+  'Leader Completeness': 'Leader Completeness: the leader',
+  'State Machine Safety': 'State Machine Safety: no two',
+  'persistent state': 'kept on disk, the persistent state',
+  'stale read': 'outdated answer like this is a stale read',
+  linearizable: 'is called linearizable',
+  session: 'and answer: its session',
+  ReadIndex: 'is called ReadIndex',
+  configuration: 'members is its configuration',
+  'joint consensus': 'joint consensus: S1 appends',
+  learner: 'a learner: it gets the log',
+  snapshot: 'a copy of its state machine, a snapshot',
+  InstallSnapshot: 'a message called InstallSnapshot',
+  CAP: 'CAP stands for',
+  'pre-vote': 'pre-vote: S3 first asks',
+  'check quorum': 'With check quorum, a leader counts',
+  lease: 'a lease: a time in which',
+  'flow control': 'is called flow control',
+  'torn write': 'half a record: a torn write',
+}
+
+/** All that a learner reads, in order. A card may name what its lesson explains, so it comes after the steps. */
+const texts = lessonFiles
+  .map(readLesson)
+  .flatMap(({ title, about, goal, steps }) => [
+    ...(goal === null ? [] : [goal.text, ...goal.hints, ...goal.lost.map(({ text }) => text)]),
+    ...steps.flatMap(({ say, question }) => [
+      say.text,
+      question?.text ?? '',
+      ...(question?.answers ?? []).flatMap((answer) => [answerWords(answer), answer.why]),
+    ]),
+    title,
+    about,
+  ])
+
+it.each(glossary)('“$word” is explained where it is first used', ({ word, forms }) => {
+  const pattern = new RegExp(`\\b(${forms})\\b`, 'iu')
+  expect(texts.find((text) => pattern.test(text))).toContain(explanations[word])
+})
+
+it('marks the most advanced words of a sentence, once each, and keeps its text', () => {
+  const sentence = 'Terms determine Log Matching: a server logs its term.'
+  const parts = splitAtGlossaryWords(sentence, 2)
+  expect(parts.map(({ text }) => text).join('')).toBe(sentence)
+  expect(parts.flatMap(({ text, entry }) => (entry === null ? [] : [[text, entry.word]]))).toEqual([
+    ['Terms', 'term'],
+    ['Log Matching', 'Log Matching'],
+  ])
+})

@@ -1,0 +1,101 @@
+export interface GlossaryEntry {
+  readonly word: string
+  /** A regular expression for the word's forms, without capturing groups. */
+  readonly forms: string
+  /** As in a lesson's `source` line; may be empty. */
+  readonly source: string
+  readonly meaning: string
+}
+
+/** From basic words to advanced ones, roughly as the course introduces them. */
+export const glossary: readonly GlossaryEntry[] = [
+  { word: 'server', forms: 'servers?', source: '§2', meaning: 'A computer that keeps values and answers requests. Here they are called S1, S2 and so on.' },
+  { word: 'client', forms: 'clients?', source: '§2', meaning: 'A program that asks the servers to write or read a value.' },
+  { word: 'command', forms: 'commands?', source: '§2', meaning: 'One change that a client asks for, such as x=1.' },
+  { word: 'log', forms: 'logs?', source: '§5.3', meaning: 'A server’s numbered list of commands, kept on its disk.' },
+  { word: 'entry', forms: 'entry|entries', source: '§5.3', meaning: 'One place in a log. It holds a command and the term in which a leader created it.' },
+  { word: 'index', forms: 'index(?:es)?', source: '§5.3', meaning: 'The position of an entry in the log, counted from 1.' },
+  { word: 'state machine', forms: 'state machines?', source: '§2', meaning: 'The part of a server that runs commands and holds the values. The same commands in the same order always give the same values.' },
+  { word: 'apply', forms: 'appl(?:y|ies|ied)', source: '§5.3', meaning: 'To run an entry’s command in the state machine. Servers apply committed entries only, in the order of the log.' },
+  { word: 'leader', forms: 'leaders?', source: '§5.1', meaning: 'The server that takes commands from clients, decides their order and copies them to the others.' },
+  { word: 'follower', forms: 'followers?', source: '§5.1', meaning: 'A server that only replies to leaders and candidates. It sends clients on to the leader.' },
+  { word: 'cluster', forms: 'clusters?', source: '§5.1', meaning: 'The servers that keep one log together.' },
+  { word: 'consensus', forms: 'consensus', source: '§2', meaning: 'Agreement among servers that is final, even if some of them fail. In Raft they agree on each entry of the log.' },
+  { word: 'majority', forms: 'majority|majorities|quorum', source: '§5.2', meaning: 'More than half of all members, running or not: 2 of 3, 3 of 4, 3 of 5. Any two majorities share a server. Also called a quorum.' },
+  { word: 'committed', forms: 'commit(?:s|ted)?', source: '§5.3', meaning: 'Certain never to be replaced. An entry is committed once the leader that created it has it on a majority, and so are all entries before it. Servers learn of that later.' },
+  { word: 'partition', forms: 'partitions?', source: '§2', meaning: 'A network failure that splits the servers into groups that can’t reach each other.' },
+  { word: 'Byzantine', forms: 'Byzantine', source: '§2', meaning: 'A failure in which a server lies or breaks the rules. Raft does not protect against it.' },
+  { word: 'election timeout', forms: 'election time(?:out|r)s?', source: '§5.2', meaning: 'How long a server waits for a leader before it starts an election. It is drawn at random each time, for example from 150 to 300 ms.' },
+  { word: 'term', forms: 'terms?', source: '§5.1', meaning: 'A numbered period that begins with an election and has at most one leader. Each server keeps the highest term it has seen, as currentTerm.' },
+  { word: 'candidate', forms: 'candidates?', source: '§5.2', meaning: 'A server that has started an election and asks for votes.' },
+  { word: 'RequestVote', forms: 'RequestVote', source: 'Figure 2', meaning: 'A candidate’s request for a vote. It carries the candidate’s term, and the index and term of its last entry.' },
+  { word: 'heartbeat', forms: 'heartbeats?', source: '§5.2', meaning: 'A message that the leader sends regularly, to restart the followers’ timers. It is an AppendEntries that needs no entries.' },
+  { word: 'step down', forms: 'step(?:s|ped)? down', source: '§5.1', meaning: 'To become a follower again. A leader or candidate does so when it sees a higher term.' },
+  { word: 'split vote', forms: 'split votes?', source: '§5.2', meaning: 'An election in which the votes are divided, so that no candidate has a majority.' },
+  { word: 'safety', forms: 'safety', source: '§5.4', meaning: 'Nothing wrong ever happens. Raft’s safety does not depend on timing.' },
+  { word: 'availability', forms: 'availability|available', source: '§5.6', meaning: 'Clients get answers. That takes a connected majority and a stable leader.' },
+  { word: 'AppendEntries', forms: 'AppendEntries', source: 'Figure 2', meaning: 'The leader’s request to store entries. It also carries the leader’s term, its commitIndex, prevLogIndex and prevLogTerm.' },
+  { word: 'commitIndex', forms: 'commitIndex', source: 'Figure 2', meaning: 'The highest index that a server knows to be committed. Entries after it have a dashed border.' },
+  { word: 'prevLogIndex, prevLogTerm', forms: 'prevLog(?:Index|Term)', source: 'Figure 2', meaning: 'The index and term of the entry just before those that an AppendEntries carries.' },
+  { word: 'consistency check', forms: 'consistency check', source: '§5.3', meaning: 'A follower accepts AppendEntries only if its own entry at prevLogIndex has the term prevLogTerm.' },
+  { word: 'conflict', forms: 'conflict(?:s|ing)?', source: '§5.3', meaning: 'Two entries with the same index but different terms. The follower deletes its own, and all entries after it.' },
+  { word: 'Log Matching', forms: 'Log Matching', source: 'Figure 3', meaning: 'If two logs have an entry with the same index and term, they are equal up to that entry.' },
+  { word: 'nextIndex', forms: 'nextIndex', source: 'Figure 2', meaning: 'The first entry that the leader will send to a follower next. It begins just after the leader’s last entry and goes back after a refusal.' },
+  { word: 'matchIndex', forms: 'matchIndex', source: 'Figure 2', meaning: 'The highest index up to which a follower has confirmed the leader’s log. It begins at 0.' },
+  { word: 'up-to-date', forms: 'up-to-date', source: '§5.4.1', meaning: 'Of two logs, the one whose last entry has the later term is more up-to-date. With equal last terms, the longer one is.' },
+  { word: 'election restriction', forms: 'election restriction', source: '§5.4.1', meaning: 'A server refuses its vote if its own log is more up-to-date than the candidate’s.' },
+  { word: 'no-op', forms: 'no-ops?', source: '§8', meaning: 'An entry without a command. A new leader appends one, so that it soon commits an entry of its own term.' },
+  { word: 'commit rule', forms: 'commit rule', source: '§5.4.2', meaning: 'A leader counts copies only for entries of its own term. When one is on a majority, it and all entries before it are committed.' },
+  { word: 'Election Safety', forms: 'Election Safety', source: 'Figure 3', meaning: 'A term has at most one leader.' },
+  { word: 'Leader Append-Only', forms: 'Leader Append-Only', source: 'Figure 3', meaning: 'While a server leads, it only adds to its log, and never changes or deletes an entry.' },
+  { word: 'Leader Completeness', forms: 'Leader Completeness', source: 'Figure 3', meaning: 'Once an entry is committed, the leader of every later term has it.' },
+  { word: 'State Machine Safety', forms: 'State Machine Safety', source: 'Figure 3', meaning: 'No two servers ever apply different entries at the same index.' },
+  { word: 'persistent state', forms: 'persistent state', source: 'Figure 2', meaning: 'What a server writes to disk before it replies: currentTerm, votedFor and its log.' },
+  { word: 'stale read', forms: 'stale', source: '§8', meaning: 'A read that returns a value which a finished write had already replaced.' },
+  { word: 'linearizable', forms: 'linearizab(?:le|ility)', source: '§8', meaning: 'To clients the cluster looks like one server: each request takes effect once, at some moment between asking and answer.' },
+  { word: 'session', forms: 'sessions?', source: '§8', meaning: 'What the state machine remembers of a client: the serial numbers of its latest commands, with their answers.' },
+  { word: 'ReadIndex', forms: 'ReadIndex', source: 'thesis §6.4', meaning: 'A read without a log entry. The leader notes its commitIndex, hears from a majority, applies up to that index and answers.' },
+  { word: 'configuration', forms: 'configurations?', source: '§6', meaning: 'The list of members, among which majorities are counted. A server uses the latest one in its log, committed or not.' },
+  { word: 'joint consensus', forms: 'joint consensus', source: '§6', meaning: 'A phase of a membership change in which elections and commits need a majority of the old members and a majority of the new.' },
+  { word: 'learner', forms: 'learners?', source: 'thesis §4.2.1', meaning: 'A server that gets the log but counts in no majority. The paper calls it a non-voting member.' },
+  { word: 'snapshot', forms: 'snapshots?', source: '§7', meaning: 'A saved copy of the state machine, which replaces the entries applied so far.' },
+  { word: 'InstallSnapshot', forms: 'InstallSnapshot', source: 'Figure 13', meaning: 'The message in which a leader sends its snapshot to a follower that needs discarded entries.' },
+  { word: 'CAP', forms: 'CAP', source: '', meaning: 'Consistency, availability, partition tolerance: during a partition, a service can’t be linearizable and also answer on every side.' },
+  { word: 'pre-vote', forms: 'pre-votes?', source: 'thesis §9.6', meaning: 'A server asks whether it could win before it raises its term.' },
+  { word: 'check quorum', forms: 'check quorum', source: 'thesis §6.2', meaning: 'A leader steps down if no majority has replied for an election timeout.' },
+  { word: 'lease', forms: 'leases?', source: 'thesis §6.4.1', meaning: 'A short time in which no other leader can be elected, so that the leader may answer reads alone. It relies on clocks.' },
+  { word: 'flow control', forms: 'flow control', source: 'thesis §10.2.2', meaning: 'A limit on the unanswered messages that a leader sends to one follower.' },
+  { word: 'torn write', forms: 'torn writes?', source: '', meaning: 'A disk write that a crash left half done.' },
+] // prettier-ignore
+
+/** A piece of a text, with its entry if it is a word of the glossary. */
+interface TextPart {
+  readonly text: string
+  readonly entry: GlossaryEntry | null
+}
+
+/** Advanced words come first, so that “Log Matching” is found rather than “log”. */
+const advancedFirst = glossary.toReversed()
+const anyWord = new RegExp(
+  `\\b(?:${advancedFirst.map(({ forms }) => `(${forms})`).join('|')})\\b`,
+  'giu',
+)
+
+/** Splits a text at the first use of each of its `limit` most advanced glossary words. */
+export function splitAtGlossaryWords(text: string, limit = Infinity): readonly TextPart[] {
+  const found = [...text.matchAll(anyWord)]
+  const marked = advancedFirst
+    .flatMap((entry, i) => {
+      const match = found.find((groups) => groups[i + 1] !== undefined)
+      return match === undefined ? [] : [{ entry, start: match.index, word: match[0] }]
+    })
+    .slice(0, limit)
+    .toSorted((a, b) => a.start - b.start)
+  const parts: TextPart[] = []
+  let end = 0
+  for (const { entry, start, word } of marked) {
+    parts.push({ text: text.slice(end, start), entry: null }, { text: word, entry })
+    end = start + word.length
+  }
+  return [...parts, { text: text.slice(end), entry: null }]
+}

@@ -1,0 +1,209 @@
+import type { AppendEntries } from '../../raft/index'
+import { majorityOf } from '../../world/queries'
+import { listOf } from './exercise'
+import type { Exercise, Random } from './exercise'
+import { fiveServers, randomHistory, redeclare } from './random-history'
+import {
+  declareCluster,
+  elect,
+  forkCluster,
+  logTerms,
+  nodeOf,
+  route,
+  serverIds,
+  write,
+} from './scripted-cluster'
+import type { ScriptedCluster } from './scripted-cluster'
+
+/** How many crashed servers must come back before a write is committed? */
+export function majorityExercise(random: Random, variant: number): Exercise | null {
+  const ids = serverIds(random.integer(3, 7))
+  const leader = random.pick(ids)
+  const down = random.sample(
+    ids.filter((id) => id !== leader),
+    random.integer(1, ids.length - 1),
+  )
+  const withRestarted = (count: number) =>
+    declareCluster(
+      ids.map(
+        (id) =>
+          `term=1 vote=${leader}${id === leader ? ' role=leader' : ''}${down.includes(id, count) ? ' down=true' : ''}`,
+      ),
+    )
+  const needed = [0, 1, 2, 3].find((count) => {
+    const run = withRestarted(count)
+    write(run, leader)
+    route(run, 'deliver', 'AE')
+    route(run, 'deliver', 'AER')
+    return nodeOf(run, leader).commitIndex > 0
+  })
+  if (needed !== variant) return null
+  const running = ids.length - down.length
+  const report = (count: number) =>
+    `say "x=1 is on ${running + count} of ${ids.length} servers. ${count === needed ? 'That is a majority: it is committed, and the client has its answer.' : 'That is no majority, so the client waits.'}"`
+  return {
+    opening: withRestarted(0).lines,
+    situation: `${leader} leads a cluster of ${ids.length} servers. ${listOf(down)} ${down.length === 1 ? 'has' : 'have'} crashed, and a client is about to write x=1.`,
+    question: 'How many servers must come back, at least, before the write is committed?',
+    right: {
+      text: String(needed),
+      why: `A majority of ${ids.length} is ${majorityOf(ids.length)}. Counting the leader, ${running} ${running === 1 ? 'runs' : 'run'} now.`,
+    },
+    wrong: [0, 1, 2, 3]
+      .filter((count) => count !== needed)
+      .map((count) => ({
+        text: String(count),
+        why:
+          count < needed
+            ? `That makes ${running + count} of ${ids.length}, which is not more than half.`
+            : 'Fewer will do. It takes more than half of all servers, and the leader counts too.',
+      })),
+    solution: [
+      `put A x=1 @${leader}`,
+      'settle',
+      report(0),
+      ...down
+        .slice(0, needed)
+        .flatMap((id, i) => [`restart ${id}`, `hb ${leader}`, 'settle', report(i + 1)]),
+    ],
+  }
+}
+
+const appendOutcomes = [
+  'Refuses: its log is too short',
+  'Refuses: the terms don’t match',
+  'Accepts: it keeps all its entries',
+  'Accepts: it deletes some entries',
+] as const
+
+/** Does this follower accept this AppendEntries? */
+export function appendExercise(random: Random, variant: number): Exercise | null {
+  const cluster = redeclare(randomHistory(random))
+  const leader = random.pick(fiveServers)
+  const follower = random.pick(fiveServers.filter((id) => id !== leader))
+  if (!elect(cluster, leader).hasWon) return null
+  write(cluster, leader)
+  route(
+    cluster,
+    'drop',
+    'AE',
+    fiveServers.filter((id) => id !== follower && id !== leader),
+  )
+  // After each refusal the leader tries one entry earlier.
+  for (
+    let [request] = cluster.queue;
+    request?.type === 'AppendEntries';
+    [request] = cluster.queue
+  ) {
+    const run = forkCluster(cluster)
+    const { text, why } = deliverAppend(run, request)
+    if (text === appendOutcomes[variant]) {
+      const { prevLogIndex, prevLogTerm, entries, term } = request
+      const hint = `First compare ${follower}’s entry ${prevLogIndex} with prevLogTerm. Only if they match, compare the entries after it with ${leader}’s.`
+      return {
+        opening: cluster.lines,
+        situation: `${leader} leads term ${term}. Its AppendEntries to ${follower} has prevLogIndex ${prevLogIndex} and prevLogTerm ${prevLogTerm}, and carries ${entryRange(prevLogIndex + 1, prevLogIndex + entries.length)}.`,
+        question: `What does ${follower} do?`,
+        right: { text, why },
+        wrong: appendOutcomes
+          .filter((each) => each !== text)
+          .map((each) => ({ text: each, why: hint })),
+        solution: [...run.lines, `say "${why}"`, `look ${follower}`],
+      }
+    }
+    route(cluster, 'deliver', 'AE')
+    route(cluster, 'deliver', 'AER')
+  }
+  return null
+}
+
+function deliverAppend(run: ScriptedCluster, { to, prevLogIndex, prevLogTerm }: AppendEntries) {
+  const before = logTerms(run, to)
+  route(run, 'deliver', 'AE')
+  const [reply] = run.queue
+  if (reply?.type === 'AppendEntriesResponse' && !reply.success)
+    return reply.conflictTerm === null
+      ? {
+          text: appendOutcomes[0],
+          why: `${to} has no entry ${prevLogIndex}, so it refuses and leaves its log as it is.`,
+        }
+      : {
+          text: appendOutcomes[1],
+          why: `${to}’s entry ${prevLogIndex} is of term ${reply.conflictTerm}, not ${prevLogTerm}. It refuses and leaves its log as it is.`,
+        }
+  const after = logTerms(run, to)
+  const conflict = before.findIndex((term, i) => term !== after[i])
+  const accepts = `${to} has entry ${prevLogIndex} of term ${prevLogTerm}, so it accepts.`
+  return conflict < 0
+    ? {
+        text: appendOutcomes[2],
+        why: `${accepts} None of its entries is in conflict, so it only appends.`,
+      }
+    : {
+        text: appendOutcomes[3],
+        why: `${accepts} The leader’s entry ${conflict + 1} has another term, so it deletes its old ${entryRange(conflict + 1, before.length)} and appends.`,
+      }
+}
+
+function entryRange(first: number, last: number): string {
+  return first === last ? `entry ${first}` : `entries ${first} to ${last}`
+}
+
+/** Which entries are committed? A majority always has entries of earlier terms beyond commitIndex. */
+export function commitExercise(random: Random, variant: number): Exercise | null {
+  const history = randomHistory(random)
+  const leader = random.pick(fiveServers)
+  const inherited = logTerms(history, leader).length
+  if (inherited > 5 || !elect(history, leader).hasWon) return null
+  const cluster = redeclare(history, (id) => `commit=1${id === leader ? ' role=leader' : ''}`)
+  const own = [1, 2, 3].map((count) => inherited + count)
+  const reach = new Map(fiveServers.map((id) => [id, random.integer(0, 1) * random.pick(own)]))
+  for (const index of own) {
+    write(cluster, leader)
+    route(
+      cluster,
+      'deliver',
+      'AE',
+      fiveServers.filter((id) => id !== leader && reach.get(id) === index),
+    )
+    route(cluster, 'drop', 'AE')
+  }
+  const log = logTerms(cluster, leader)
+  const copies = (index: number) =>
+    fiveServers.filter((id) => logTerms(cluster, id)[index - 1] === log[index - 1]).length
+  const old = log.findLastIndex((_, i) => i < inherited && copies(i + 1) >= 3) + 1
+  const run = forkCluster(cluster)
+  route(run, 'deliver', 'AER')
+  const { commitIndex, currentTerm } = nodeOf(run, leader)
+  if (old < 2 || run.lines.length === 0 || commitIndex !== [1, ...own][variant]) return null
+  const why =
+    commitIndex === 1
+      ? `No entry of term ${currentTerm} is on a majority. Entry ${old} is, but a leader never counts the copies of an entry from an earlier term.`
+      : `Entry ${commitIndex} is the last entry of term ${currentTerm} that is on a majority. It commits all entries before it, too.`
+  const objection = (index: number) => {
+    if (index < commitIndex)
+      return `A later entry of term ${currentTerm} is on a majority. The leader’s own copy counts too.`
+    return copies(index) < 3
+      ? `Entry ${index} is on only ${copies(index)} of 5 servers.`
+      : `Entry ${index} is on a majority, but it is not of the leader’s own term.`
+  }
+  const others = random.sample(
+    [1, ...own].filter((index) => index !== commitIndex),
+    2,
+  )
+  return {
+    opening: cluster.lines,
+    situation: `${leader} leads term ${currentTerm}, and its commitIndex is 1. When the replies on their way have arrived, it knows which of its entries each follower has.`,
+    question: `Which entries does ${leader} then mark as committed?`,
+    right: { text: `Up to entry ${commitIndex}`, why },
+    wrong: [old, ...others].map((index) => ({
+      text: `Up to entry ${index}`,
+      why: objection(index),
+    })),
+    solution: [
+      ...run.lines,
+      `say "${leader}’s commitIndex is {${leader}.commit}. ${why}"`,
+      `look ${leader}.log[${commitIndex}]`,
+    ],
+  }
+}
