@@ -14,6 +14,7 @@ import { isGreeted } from './ui/first-run/first-frame'
 import { App } from './ui/page/App'
 import { PlainPage } from './ui/page/PlainPage'
 import type { Way } from './ui/page/PlainPage'
+import { loadFonts } from './ui/page/load-fonts'
 import { Region } from './ui/parts/Region'
 import { StoresContext, openStores } from './ui/parts/stores'
 import type { Stores } from './ui/parts/stores'
@@ -32,6 +33,7 @@ start().catch((error: unknown) => refuse('The page could not start.', reasonOf(e
  */
 async function start(): Promise<void> {
   trustOwnScripts()
+  loadFonts()
   if (address.searchParams.has('bench')) {
     const { showBench } = await import('./bench/bench-page')
     root.replaceChildren()

@@ -40,6 +40,8 @@ const packages: Readonly<Record<string, RegExp>> = {
       return [`@codemirror/${part}`, /^src\/ui\/scenarios\//]
     }),
   ),
+  '@fontsource-variable/ibm-plex-sans': /^src\/ui\/page\//,
+  '@fontsource/ibm-plex-mono': /^src\/ui\/page\//,
   '@xstate/react': /^src\/ui\//,
   '@xyflow/react': /^src\/ui\//,
   comlink: /^workers\/|^src\/cluster\/(live|windows)\//,
