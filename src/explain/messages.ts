@@ -10,7 +10,7 @@ interface MessageWords<Sent extends Message> {
   readonly name: string
   /** Its name in sentences, after “a” or “the”. By default `name`. */
   short?(sent: Sent): string
-  /** Its name in the legend, where one line explains all messages with the same shape. By default `name`. */
+  /** Its name for all messages of this type, whatever their content. By default `name`. */
   readonly shape?: string
   /** Its name in scenarios, which don't name client messages. A final R marks a response. */
   readonly code?: string
@@ -129,12 +129,6 @@ export const messageWords = {
 export function messageName(message: Message): string {
   const { name, short } = wordsOf(message)
   return isHeartbeat(message) ? 'heartbeat' : (short?.(message) ?? name)
-}
-
-/** In the legend. Messages with the same shape have the same text. */
-export function messageShape(message: Message): string {
-  const { name, shape } = wordsOf(message)
-  return isHeartbeat(message) ? 'heartbeat' : (shape ?? name)
 }
 
 /** A message in flight as screen readers announce it: "AppendEntries, S1 to S2, 3 entries". */

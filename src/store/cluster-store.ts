@@ -84,7 +84,7 @@ function reduce(state: ClusterState, event: ClusterEvent): ClusterState {
             // What was said about its servers went with the old run.
             notices: state.notices.filter(({ server }) => server === null),
             world: event.world,
-            recent: sharedWith(event.world, state.recent),
+            recent: sharedWith(event.world, state),
             recentBytes: state.recentBytes,
           }
         : withPresent(state, { ...presentOf(state), world: event.world, lost: [] })
@@ -110,9 +110,13 @@ function reduce(state: ClusterState, event: ClusterEvent): ClusterState {
 /** The recent steps that a new run shares with the one that was shown, if it continues from it. */
 function sharedWith(
   { header, count }: World,
-  recent: ClusterState['recent'],
+  { world: shown, recent }: ClusterState,
 ): ClusterState['recent'] {
-  return header.parent === null ? [] : recent.filter(({ event }) => event <= count)
+  const run = header.parent?.run
+  const last = recent.findLastIndex(({ applied }) => applied.world.header.run === run)
+  // A parent without steps of its own has those of the run that it continued.
+  const shared = run === shown?.header.run ? recent : recent.slice(0, last + 1)
+  return shared.filter(({ event }) => event <= count)
 }
 
 function presentOf({ present, ...shown }: ClusterState): Scene {
@@ -148,6 +152,7 @@ function isWorthASentence(step: RecordedStep): boolean {
   if (record.type === 'hash' || record.type === 'clientBoot' || record.type === 'advance')
     return false
   if (record.type === 'step') {
+    if (isWithScenarioClient(step)) return true
     // A write that the user completed by hand is worth a sentence.
     const isByHand = applied.world.disk === 'hand'
     return applied.decisions.some(({ type }) => !isRoutine(type) || (isByHand && type === 'stored'))
@@ -158,6 +163,14 @@ function isWorthASentence(step: RecordedStep): boolean {
     return record.reason === 'byHand' || applied.taken.some(({ message }) => !isHeartbeat(message))
   }
   return true
+}
+
+/** Whether a server got a request by hand, or answered one. The stage draws these clients from their steps. */
+function isWithScenarioClient({ record, applied: { sent, world } }: RecordedStep): boolean {
+  return (
+    (record.type === 'step' && record.inputs.some(({ type }) => type === 'ask')) ||
+    sent.some(({ message, to }) => message.type === 'ClientResponse' && !(to in world.clients))
+  )
 }
 
 /** Dozens of these are lost on a cut link. */

@@ -1,9 +1,9 @@
-import type { ReactNode } from 'react'
-
 import { emptyConfiguration, logIndex, serverId, term } from '../../raft/index'
 import { clientId } from '../../server/messages'
 import type { Message } from '../../server/messages'
 import styles from '../parts/Dialog.module.css'
+import { MarkGlyph } from '../parts/MarkGlyph'
+import type { MarkKind } from '../parts/MarkGlyph'
 import { MessageGlyph } from '../parts/MessageGlyph'
 import { RoleGlyph } from '../parts/RoleGlyph'
 import type { GlyphRole } from '../parts/RoleGlyph'
@@ -61,40 +61,15 @@ const messages: readonly (readonly [Message, string])[] = [
   ],
 ]
 
-const entry = { x: -13, y: -8, width: 26, height: 16, rx: 3, strokeWidth: 1.25 }
-const text = 'var(--text)'
-
-/** The symbols in the logs. */
-const logs: readonly { readonly shape: ReactNode; readonly words: string }[] = [
-  {
-    shape: <rect {...entry} fill="none" stroke={text} strokeDasharray="3 2.5" />,
-    words: 'an entry that is not committed',
-  },
-  {
-    shape: (
-      <>
-        <rect {...entry} y={-10} height={14} fill="var(--inset)" stroke={text} />
-        <path d="M-16 8h32" stroke={text} strokeWidth="3" />
-      </>
-    ),
-    words: 'the bar marks committed entries; it is hollow if the server does not know that yet',
-  },
-  {
-    shape: <circle r="5" fill="var(--leader)" />,
-    words: 'matchIndex: the last entry that the leader knows is stored there',
-  },
-  {
-    shape: <path d="M0-5l5.5 10h-11z" fill="var(--leader)" />,
-    words: 'nextIndex: the next entry that the leader sends',
-  },
-  {
-    shape: (
-      <text y="5" fill={text} fontSize="15" textAnchor="middle">
-        ∅
-      </text>
-    ),
-    words: 'no-op: the first entry of a new leader’s term',
-  },
+const marks: readonly (readonly [MarkKind, string])[] = [
+  ['cut', 'cut link; an arrow if only one direction is cut'],
+  ['term', 'an entry: its term and its command; a new leader’s no-op has no command'],
+  ['stored', 'an entry that is not committed'],
+  ['committed', 'the bar marks committed entries'],
+  ['unknown', 'committed, but this server does not know that yet'],
+  ['snapshot', 'entries that a snapshot has replaced'],
+  ['matchIndex', 'matchIndex: the last entry that the leader knows is stored there'],
+  ['nextIndex', 'nextIndex: the next entry that the leader sends'],
 ]
 
 /** Explains the shapes on the stage and in the logs. */
@@ -115,22 +90,9 @@ export function ShapeKey() {
           {words}
         </li>
       ))}
-      <li>
-        <svg width="32" height="20" viewBox="-16 -10 32 20" aria-hidden="true">
-          <path
-            d="M-14 0h8M6 0h8M-4-4l8 8m0-8l-8 8"
-            stroke="var(--bad)"
-            strokeWidth="2"
-            strokeLinecap="round"
-          />
-        </svg>
-        cut link; an arrow if only one direction is cut
-      </li>
-      {logs.map(({ shape, words }) => (
-        <li key={words}>
-          <svg width="32" height="20" viewBox="-16 -10 32 20" aria-hidden="true">
-            {shape}
-          </svg>
+      {marks.map(([kind, words]) => (
+        <li key={kind}>
+          <MarkGlyph kind={kind} />
           {words}
         </li>
       ))}

@@ -4,7 +4,9 @@ import { focusCommandLine } from '../actions/CommandBar'
 import panel from '../parts/Panel.module.css'
 import { Section, Fields, PanelHead } from '../parts/Section'
 import { useStores } from '../parts/stores'
-import { usePolled } from '../parts/use-frame-store'
+import { useFrameStore, usePolled } from '../parts/use-frame-store'
+import { lastRequestOf } from '../stage/client-requests'
+import { clientTexts } from '../stage/client-texts'
 
 const most = 12
 
@@ -13,7 +15,7 @@ export function ClientPanel({ id }: { readonly id: string }) {
   const { cluster, clusterStore } = useStores()
   const world = usePolled(() => clusterStore.getState().world, 120)
   const client = world?.clients[id]
-  if (client === undefined) return <PanelHead title={peerName(id)}>no longer exists</PanelHead>
+  if (client === undefined) return <ScenarioClient id={id} />
   const now = cluster.worldNow()
   const { pending } = client
   return (
@@ -59,6 +61,26 @@ export function ClientPanel({ id }: { readonly id: string }) {
         </table>
         {pending.length > most && <p className={panel.note}>and {pending.length - most} more</p>}
       </Section>
+    </>
+  )
+}
+
+/** A scenario's client has no state besides its last request. */
+function ScenarioClient({ id }: { readonly id: string }) {
+  const { clusterStore } = useStores()
+  const last = useFrameStore(clusterStore, (state) => lastRequestOf(state, id))
+  if (last === null) return <PanelHead title={peerName(id)}>no longer exists</PanelHead>
+  const { request, answer } = clientTexts(last)
+  return (
+    <>
+      <PanelHead title={peerName(id)}>client</PanelHead>
+      <Fields
+        of={[
+          ['last request', request],
+          ['serial', last.serial],
+          ['answer', answer],
+        ]}
+      />
     </>
   )
 }

@@ -4,7 +4,8 @@ import { messageFields, messagePurpose } from '../../explain/message-fields'
 import { entries } from '../../lib/persistent-map'
 import { serverId } from '../../raft/index'
 import { sampleWorld } from '../../world/testing/sample-world'
-import { pictured } from '../sandbox/Legend'
+import { logsView } from '../logs/log-view'
+import { marksIn } from '../stage/PictureKey'
 import { serverWhy } from './server-words'
 
 const world = sampleWorld()
@@ -51,16 +52,15 @@ describe('messages in words', () => {
 
 describe('the legend', () => {
   it('holds what is on the screen', () => {
-    const { roles, cells, hasCuts } = pictured(world)
-    expect(roles).toEqual(['leader', 'candidate', 'follower', 'down'])
-    expect(cells).toEqual(['committed', 'unknown', 'stored'])
-    expect(hasCuts).toBe(true)
+    expect([...marksIn(world, logsView(world))].toSorted().join(' ')).toBe(
+      'committed cut matchIndex nextIndex stored term timer unknown',
+    )
   })
 
   it('holds nothing else', () => {
-    const { servers } = world
-    const S2 = servers[serverId('S2')]
-    const quiet = { ...world, servers: S2 === undefined ? {} : { S2 } }
-    expect(pictured(quiet).roles).toEqual(['follower'])
+    const onSlide = logsView(world, { isLocal: true, showsProgress: false })
+    expect([...marksIn(world, onSlide)].toSorted().join(' ')).toBe(
+      'committed cut stored term timer',
+    )
   })
 })

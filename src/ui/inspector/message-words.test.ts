@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import { messageFields, messagePurpose } from '../../explain/message-fields'
-import { captionOf, messageShape, spokenFlight } from '../../explain/messages'
+import { captionOf, messageName, spokenFlight } from '../../explain/messages'
 import { entries } from '../../lib/persistent-map'
 import { sampleChange } from '../../world/testing/sample-change'
 
@@ -30,6 +30,6 @@ describe('messages of members, snapshots and reads', () => {
     expect(new Set(names).size).toBe(names.length)
     expect(names).toContain('term' in message ? 'term' : 'serial')
     expect(captionOf(message).name).not.toBe('')
-    expect(messageShape(message)).not.toBe('')
+    expect(messageName(message)).not.toBe('')
   })
 })

@@ -19,7 +19,7 @@ export interface Disc extends Point {
 }
 
 /** The distance between a message's path and the link's line, in pixels. */
-export const sideStep = 6
+export const sideStep = 8
 
 /** How far a line can be bent, in the order in which the bends are tried. */
 const bends = [0, 20, -20, 40, -40, 70, -70, 110, -110, 150, -150, 200, -200]

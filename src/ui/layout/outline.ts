@@ -30,6 +30,16 @@ export function nearestIn(hull: readonly Point[], to: Point): Point {
   return onSides.toSorted((a, b) => distance(a, to) - distance(b, to))[0] ?? to
 }
 
+/** The smallest distance from a point of one group to the hull of another. */
+export function gapBetween(groups: readonly (readonly Point[])[]): number {
+  const distances = groups.flatMap((group) => {
+    const hull = hullOf(group)
+    const others = groups.filter((other) => other !== group).flat()
+    return others.map((point) => distance(nearestIn(hull, point), point))
+  })
+  return Math.min(...distances)
+}
+
 function nearestOn(a: Point, b: Point, to: Point): Point {
   const length = distance(a, b) ** 2 || 1
   const part = ((to.x - a.x) * (b.x - a.x) + (to.y - a.y) * (b.y - a.y)) / length

@@ -43,7 +43,7 @@ export function kindFor({ width, height }: Size, isHero: boolean): StageKind {
 
 /** Below this height, the ring is stretched sideways and its discs are small. */
 const lowHeight = 180
-const flat: Measure = { disc: 40, rx: 112, ry: 104, label: 46, below: 0 }
+const flat: Measure = { disc: 40, rx: 112, ry: 104, label: 58, below: 0 }
 
 /** The space that the halo of a selected server needs around its disc. */
 export const haloRoom = 14
@@ -57,12 +57,13 @@ export function measureOf(count: number, kind: StageKind): Measure {
   if (kind === 'phone') {
     return count <= 5
       ? { disc: 56, rx: 104, ry: 104, label: 58, below: 12 }
-      : { disc: count <= 7 ? 46 : 40, rx: 124, ry: 104, label: 42, below: 0 }
+      : { disc: count <= 7 ? 46 : 40, rx: 124, ry: 104, label: 54, below: 0 }
   }
-  if (count <= 5) return { disc: 68, rx: 150, ry: 150, label: 112, below: 0 }
+  if (count === 1) return { disc: 84, rx: 0, ry: 0, label: 104, below: 0 }
+  if (count <= 5) return { disc: 68, rx: 150, ry: 150, label: 104, below: 0 }
   return count <= 7
-    ? { disc: 56, rx: 200, ry: 133, label: 60, below: 0 }
-    : { disc: 48, rx: 220, ry: 131, label: 56, below: 0 }
+    ? { disc: 56, rx: 200, ry: 133, label: 72, below: 0 }
+    : { disc: 48, rx: 220, ry: 131, label: 72, below: 0 }
 }
 
 /** On a large screen the ring grows with the space, and the discs grow half as much. */
@@ -76,10 +77,14 @@ function grown(measure: Measure, { width, height }: Size): Measure {
   return { ...measure, disc: (disc * (1 + growth)) / 2, rx: rx * growth, ry: ry * growth }
 }
 
-export function layoutRing(count: number, size: Size, kind: StageKind): Ring {
+export function layoutRing(
+  count: number,
+  size: Size,
+  kind: StageKind,
+  angles = anglesOf(count),
+): Ring {
   const measure =
     kind === 'phone' && size.height < lowHeight ? flat : grown(measureOf(count, kind), size)
-  const angles = anglesOf(count)
   const xs = angles.map(Math.cos)
   const ys = angles.map(Math.sin)
   const [left, right] = [Math.min(...xs), Math.max(...xs)]
@@ -91,8 +96,8 @@ export function layoutRing(count: number, size: Size, kind: StageKind): Ring {
   const widest = isRound ? Math.max(ry, Math.min(measure.rx, ry * 1.6)) : measure.rx
   const rx = Math.max(0, Math.min(widest, roomX / (right - left || 1)))
   const neighbours = neighbourDistance(angles, rx, ry)
-  const disc = Math.max(24, Math.min(measure.disc, neighbours * 0.72))
-  const cx = size.width / 2
+  const disc = Math.max(24, Math.min(measure.disc, neighbours * (kind === 'desktop' ? 0.56 : 0.68)))
+  const cx = size.width / 2 - ((left + right) / 2) * rx
   const cy = (size.height - measure.below) / 2 - ((top + bottom) / 2) * ry
   return {
     disc,
@@ -105,7 +110,7 @@ export function layoutRing(count: number, size: Size, kind: StageKind): Ring {
 }
 
 /** The angles clockwise from the top. Two servers are side by side. */
-function anglesOf(count: number): readonly number[] {
+export function anglesOf(count: number): readonly number[] {
   const first = count === 2 ? -Math.PI : -Math.PI / 2
   return Array.from({ length: count }, (_, i) => first + (2 * Math.PI * i) / count)
 }

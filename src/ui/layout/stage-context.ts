@@ -8,6 +8,8 @@ import type { StageLayout } from './stage-layout'
 
 /** The context that all parts of one stage share. */
 interface StageShared {
+  /** Whether the picture has to speak for itself: it names votes and messages. */
+  readonly isOnSlide: boolean
   readonly layout: StageLayout
   readonly loop: FrameLoop
   /** The link whose button has the focus, such as `S1-S2`. */

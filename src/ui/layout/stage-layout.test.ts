@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import { serverId } from '../../raft/index'
 import { clientId } from '../../server/messages'
+import { arrange } from './arrange'
 import { pointAt } from './lane'
 import { layoutStage } from './stage-layout'
 
@@ -40,7 +41,8 @@ it.each([
   { width: 390, height: 300 },
   { width: 390, height: 212 },
 ])('on a phone of $width × $height a client’s links pass no label', (size) => {
-  const layout = layoutStage(servers, ['c1'], size, 'phone')
+  const { clients, ring } = arrange({ servers, clients: ['c1'], sides: [] }, size, 'phone')
+  const layout = layoutStage(servers, clients, size, 'phone', {}, ring)
   const touched = servers.flatMap((server) => {
     const line = layout.line(clientId('c1'), server)
     return servers

@@ -4,7 +4,7 @@ import type { Spot } from '../../store/selection-store'
 import { laneAlong, linkLine, reversed } from './lane'
 import type { Disc, Lane, Point } from './lane'
 import { haloRoom, layoutRing, measureOf } from './ring'
-import type { ServerPosition, Size, StageKind } from './ring'
+import type { Ring, ServerPosition, Size, StageKind } from './ring'
 
 /**
  * The positions of everything on the stage, and the paths between them. A pure function of the peers, the
@@ -19,9 +19,7 @@ export interface StageLayout {
   readonly besides: number
   readonly isTerse: boolean
   readonly servers: ReadonlyMap<string, ServerPosition>
-  readonly clients: ReadonlyMap<string, Point>
-  /** The side length of a client's square. */
-  readonly clientSize: number
+  readonly clients: ReadonlyMap<string, ClientBox>
   /** Every link between two servers, once. */
   readonly links: readonly Link[]
   /** The path of a message, or null if one end is not on the stage. */
@@ -31,6 +29,11 @@ export interface StageLayout {
   placeAt(spot: Spot): ServerPosition
   /** The spot to keep for a server that is moved to this point. It is never outside the stage. */
   spotAt(point: Point): Spot
+}
+
+/** A client's card. The point is its middle. */
+export interface ClientBox extends Point, Size {
+  readonly id: string
 }
 
 export interface Link {
@@ -47,22 +50,17 @@ const roomAtEnd = 20
 
 type Moved = Readonly<Record<string, Spot>>
 
-/** On a lower stage, a client beside the first server would cover the last server's label. */
-const lowStage = 300
-
 /** Lines don't go above this. */
 const topEdge = 6
-/** The most clients that are drawn. */
-const maxClients = 3
 
 export function layoutStage(
   servers: readonly ServerId[],
-  clients: readonly string[],
+  clients: readonly ClientBox[],
   size: Size,
   kind: StageKind,
   moved: Moved = {},
+  ring: Ring = layoutRing(servers.length, size, kind),
 ): StageLayout {
-  const ring = layoutRing(servers.length, size, kind)
   const { placeAt, spotAt } = spotsOn(size, ring.disc, measureOf(servers.length, kind).label)
   const serverPlaces = new Map<string, ServerPosition>()
   servers.forEach((id, i) => {
@@ -70,19 +68,15 @@ export function layoutStage(
     const place = spot === undefined ? ring.places[i] : placeAt(spot)
     if (place !== undefined) serverPlaces.set(id, place)
   })
-  const clientSize = kind === 'phone' ? 30 : 36
-  const highest = size.height < lowStage ? 26 : (ring.places[0]?.y ?? 56)
-  const corner = kind === 'phone' ? { x: 32, y: 34 } : { x: 66, y: highest }
-  const shown = kind === 'hero' || kind === 'smallHero' ? [] : clients.slice(0, maxClients)
-  const clientPlaces = new Map<string, Point>(
-    shown.map((id, i) => [id, { x: corner.x, y: corner.y + i * (clientSize + 30) }]),
-  )
+  const clientPlaces = new Map(clients.map((box) => [box.id, box]))
 
   const discs = new Map<string, Disc>([
     ...[...serverPlaces].map(([id, { x, y }]) => [id, { x, y, radius: ring.disc / 2 }] as const),
-    ...[...clientPlaces].map(([id, place]) => [id, { ...place, radius: clientSize / 2 }] as const),
+    ...[...clientPlaces].map(
+      ([id, place]) => [id, { ...place, radius: place.height / 2 }] as const,
+    ),
   ])
-  const labels = kind === 'phone' ? [...serverPlaces.values()].map(labelBeside(ring.disc)) : []
+  const labels = [...serverPlaces.values()].map(labelBeside(ring.disc, ring.isTerse))
   // On the ring, no server is between two others.
   const isRing = servers.every((id) => moved[id] === undefined)
   const line = linesBetween(discs, (a, b, others) => {
@@ -97,7 +91,6 @@ export function layoutStage(
     isTerse: ring.isTerse,
     servers: serverPlaces,
     clients: clientPlaces,
-    clientSize,
     links: servers.flatMap((a, i) => servers.slice(i + 1).map((b) => ({ a, b }))),
     line,
     placeAt,
@@ -151,8 +144,8 @@ function partOf(at: number, length: number): number {
   return Math.min(1, Math.max(0, at / (length || 1)))
 }
 
-/** A phone's labels are short, so each is kept free by a disc of its size. */
-function labelBeside(disc: number): (place: ServerPosition) => Disc {
-  const away = disc / 2 + 34
-  return ({ x, y, side }) => ({ x: side === 'left' ? x - away : x + away, y, radius: 13 })
+/** A label is kept free by a disc of about its size. */
+function labelBeside(disc: number, isTerse: boolean): (place: ServerPosition) => Disc {
+  const [away, radius] = isTerse ? [disc / 2 + 34, 13] : [disc / 2 + 50, 24]
+  return ({ x, y, side }) => ({ x: side === 'left' ? x - away : x + away, y, radius })
 }

@@ -1,18 +1,15 @@
 import { memo, useLayoutEffect, useRef } from 'react'
 import type { RefObject } from 'react'
 
-import { captionOf, spokenFlight } from '../../explain/messages'
-import { isCut } from '../../server/links'
+import { captionOf, messageName, spokenFlight } from '../../explain/messages'
 import { select } from '../../store/selection-store'
-import type { InFlight, World } from '../../world/world'
+import type { InFlight } from '../../world/world'
 import { MessageGlyph, reachOf } from '../parts/MessageGlyph'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
-import { useMedia } from '../parts/use-media'
 import styles from './Flights.module.css'
-import { isDead, partGone } from './detail'
 import type { Detail } from './detail'
-import { headingOf, pointAt } from '../layout/lane'
+import { headingOf } from '../layout/lane'
 import { useStage } from '../layout/stage-context'
 
 interface FlightBodyProps {
@@ -20,13 +17,19 @@ interface FlightBodyProps {
   readonly detail: Detail
   /** Whether the message is the list's tab stop. */
   readonly isFirst: boolean
+  readonly isNamed: boolean
 }
 
 /** One message in flight. While it is hovered or focused its caption is shown, but time goes on. */
-export const FlightBody = memo(function FlightBody({ flight, detail, isFirst }: FlightBodyProps) {
+export const FlightBody = memo(function FlightBody({
+  flight,
+  detail,
+  isFirst,
+  isNamed,
+}: FlightBodyProps) {
   const { viewStore } = useStores()
   const { layout } = useStage()
-  const element = useFlying(flight)
+  const element = useRef<HTMLLIElement>(null)
   useKeptFocus(element)
   const isSelected = useFrameStore(viewStore, ({ selection }) => {
     return selection?.type === 'message' && selection.id === flight.id
@@ -61,6 +64,11 @@ export const FlightBody = memo(function FlightBody({ flight, detail, isFirst }: 
       <span className={styles.caption} data-side={isOnLeft ? 'left' : 'right'} aria-hidden="true">
         {name} <span className="mono">{fields}</span>
       </span>
+      {isNamed && (
+        <span className={styles.name} data-above={heading > 20 && heading < 160} aria-hidden="true">
+          {messageName(message)}
+        </span>
+      )}
     </li>
   )
 })
@@ -73,43 +81,6 @@ function useKeptFocus(element: RefObject<HTMLLIElement | null>): void {
       if (current?.contains(document.activeElement)) current.parentElement?.focus()
     }
   }, [element])
-}
-
-/** Moves the element along the message's path, by CSS transform only. */
-function useFlying(flight: InFlight) {
-  const { layout, loop } = useStage()
-  const isCalm = useMedia('(prefers-reduced-motion: reduce)')
-  const element = useRef<HTMLLIElement>(null)
-  useLayoutEffect(() => {
-    const lane = layout.lane(flight.from, flight.to)
-    const { current } = element
-    if (lane === null || current === null) return
-    let wasHidden: boolean | null = null
-    return loop.add((now, world) => {
-      const part = partGone(flight, now)
-      const { x, y } = pointAt(lane, isCalm ? calmPart : part)
-      current.style.transform = `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`
-      const isHidden = isSwallowed(flight, world, part)
-      if (isHidden === wasHidden) return
-      wasHidden = isHidden
-      current.style.visibility = isHidden ? 'hidden' : 'visible'
-    })
-  }, [flight, layout, loop, isCalm])
-  return element
-}
-
-/**
- * With reduced motion a message doesn't move. It is drawn here, before the middle, so that messages in both
- * directions don't overlap.
- */
-const calmPart = 0.38
-
-/** Whether the message has reached a cut or a server that is down, where it will be lost. */
-function isSwallowed(flight: InFlight, world: World, part: number): boolean {
-  return (
-    (part > 0.46 && isCut(world.links, flight.from, flight.to)) ||
-    (part >= 1 && isDead(flight, world))
-  )
 }
 
 /** An arrowhead before the shape and a tail behind it. */

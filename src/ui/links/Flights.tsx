@@ -14,17 +14,21 @@ import { detailOf, partGone, chooseFlights, isDead } from './detail'
 import { pointAt } from '../layout/lane'
 import { useStage } from '../layout/stage-context'
 import type { StageLayout } from '../layout/stage-layout'
+import { useFlying } from './use-flying'
 
 /**
  * The messages in flight, drawn above the links. For keyboards and screen readers they are a list of buttons
  * with one tab stop. The frame loop moves them, and React only adds and removes them.
  */
 export function Flights() {
-  const { layout } = useStage()
+  const { layout, isOnSlide } = useStage()
   const { clusterStore } = useStores()
   const flights = useFlights(layout)
   const perMille = useFrameStore(clusterStore, ({ world }) => world?.perMille ?? 0)
   const list = useRef<HTMLUListElement>(null)
+  const areNamed =
+    isOnSlide && perMille === 0 && flights.length <= (layout.kind === 'phone' ? 2 : 4)
+  useFlying(list, flights, areNamed)
   const onKeyDown = (event: KeyboardEvent) => rove(event, list.current)
   return (
     <div className={styles.layer}>
@@ -42,6 +46,7 @@ export function Flights() {
             flight={flight}
             detail={detailOf(flight, perMille)}
             isFirst={i === 0}
+            isNamed={areNamed}
           />
         ))}
       </ul>

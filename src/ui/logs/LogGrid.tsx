@@ -1,4 +1,4 @@
-import type { KeyboardEvent } from 'react'
+import type { CSSProperties, KeyboardEvent } from 'react'
 
 import { count, grouped } from '../../explain/words'
 import { lastIndex, logIndex, serverId } from '../../raft/index'
@@ -7,19 +7,26 @@ import { select } from '../../store/selection-store'
 import type { Selection } from '../../store/selection-store'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
-import { useIsPhone } from '../parts/use-media'
+import { useMedia } from '../parts/use-media'
+import { useSize } from '../parts/use-size'
 import styles from './LogGrid.module.css'
 import { LogOverview } from './LogOverview'
 import { LogRow, LogAxis, LogStored } from './LogRow'
 import { entryWords } from './entry-words'
 import { moveInGrid } from './grid-keys'
+import { fitLogs, logLayout, minColumns, widthOfLogs } from './log-layout'
+import type { LogLayout } from './log-layout'
+import { textLengths } from './log-texts'
 import { disksOf, logRestMs, logsView } from './log-view'
 import type { LogsView } from './log-view'
 import { useColumnWindow } from './use-column-window'
 import type { ColumnWindow } from './use-column-window'
 
 interface LogGridProps {
+  /** On a slide the logs fill their box, and each row shows only what its own server knows to be committed. */
   readonly size?: 'slide' | 'lesson' | undefined
+  /** Whether the leader's matchIndex and nextIndex are marked. By default they are, except on a slide. */
+  readonly showsProgress?: boolean
   /** Shows the log of this server only, and not its name. */
   readonly only?: ServerId
 }
@@ -28,64 +35,98 @@ interface LogGridProps {
  * All logs, aligned by index. Only the visible columns are drawn, so the length of a log doesn't matter. The
  * table is one tab stop, and the arrow keys move the selected entry.
  */
-export function LogGrid({ size, only }: LogGridProps) {
+export function LogGrid({ size, only, showsProgress = size === undefined }: LogGridProps) {
   const { clusterStore } = useStores()
-  const view = useFrameStore(clusterStore, (state) => logsView(state.world, only), logRestMs)
-  const isPhone = useIsPhone()
-  const drawn = size ?? (isPhone ? 'phone' : undefined)
-  const isSmall = drawn !== undefined
-  const hasNames = only === undefined
-  // The same widths as in LogGrid.module.css.
-  const pitch = size === 'lesson' ? 24 : isSmall ? 36 : 40
-  const { servers, start, end } = view
-  const columns = Math.max(0, end - start + 1)
-  const length = end >= 1000 ? 'long' : end >= 100 ? 'middle' : 'short'
-  const head = hasNames ? (size === 'lesson' ? 56 : isSmall ? 74 : headWidths[length]) : 0
+  const isSlide = size !== undefined
+  const view = useFrameStore(
+    clusterStore,
+    ({ world }) => logsView(world, { only, showsProgress, isLocal: isSlide }),
+    logRestMs,
+  )
+  const { box, layout, columns, valuesLength } = useLogLayout(view, size, only === undefined)
+  const { pitch, zoom } = layout
+  const head = widthOfLogs(layout, 0)
   const { ref, onScroll, ...part } = useColumnWindow({ columns, pitch, head })
-  const { first, last, firstSeen, seen, isFollowing, toNewest, centre } = part
+  const width = widthOfLogs(layout, columns)
   return (
     <section
+      ref={box}
       className={styles.logs}
+      style={variablesOf(layout)}
       hidden={size === 'lesson' && view.isEmpty}
-      data-rows={density(servers.length)}
-      data-length={length}
-      data-size={drawn}
-      data-names={hasNames}
-      data-columns={columns > 8 ? 'many' : 'few'}
-      aria-labelledby="logs-title"
+      data-size={size}
+      data-form={layout.form}
+      data-names={layout.head === 0 ? 'none' : layout.head === nameWidth ? 'short' : 'long'}
+      aria-label="Logs"
     >
-      <div className={styles.bar}>
-        <h2 id="logs-title">Logs</h2>
-        <LogReadout view={view} />
-        {!isFollowing && (
-          <button type="button" className={styles.newest} onClick={toNewest}>
-            Newest
-          </button>
-        )}
-      </div>
-      {columns > 13 && (
+      {!isSlide && (
+        <div className={styles.bar}>
+          <h2>Logs</h2>
+          <LogReadout view={view} />
+          {!part.isFollowing && (
+            <button type="button" className={styles.newest} onClick={part.toNewest}>
+              Newest
+            </button>
+          )}
+        </div>
+      )}
+      {!isSlide && columns > 13 && (
         <LogOverview
           log={view.reference}
-          start={start}
-          end={end}
-          firstSeen={indexOf(view, firstSeen)}
-          seen={seen}
-          onGo={(index) => centre(columnOf(view, index))}
+          start={view.start}
+          end={view.end}
+          firstSeen={indexOf(view, part.firstSeen)}
+          seen={part.seen}
+          onGo={(index) => part.centre(columnOf(view, index))}
         />
       )}
-      <div className={styles.scroll} ref={ref} onScroll={onScroll}>
-        <div style={{ width: head + columns * pitch }}>
-          <LogTable
-            view={view}
-            part={part}
-            left={(first - 1) * pitch}
-            width={head + (last - first + 1) * pitch}
-            hasStored={servers.length < 9 && !isSmall}
-          />
+      <div className={styles.scroll} style={{ zoom }} ref={ref} onScroll={onScroll}>
+        <div style={{ width }}>
+          <LogTable view={view} part={part} layout={layout} valuesLength={valuesLength} />
         </div>
       </div>
     </section>
   )
+}
+
+/** The width of a server's name without its commit index. */
+const nameWidth = 52
+
+/** The measures of the logs for the size of the element `box`. */
+function useLogLayout(view: LogsView, size: LogGridProps['size'], hasNames: boolean) {
+  const { clusterStore } = useStores()
+  const [box, measured] = useSize<HTMLElement>()
+  const isLow = useMedia('(max-height: 799px)')
+  const { width, height } = measured ?? { width: 0, height: 0 }
+  const isNarrow = width < 480
+  const lengths = useFrameStore(
+    clusterStore,
+    ({ world }) => textLengths(world, isNarrow ? 11 : 16),
+    logRestMs,
+  )
+  const rows = view.servers.length
+  const columns = Math.max(size === 'slide' ? minColumns : 0, view.end - view.start + 1)
+  const content = { ...lengths, rows, columns, indexLength: String(view.end).length }
+  const shared = { box, columns, valuesLength: lengths.valuesLength }
+  if (size === 'slide' && width > 0) {
+    const room = { width, height: hasNames ? height : 90 }
+    return { ...shared, layout: fitLogs(content, room, hasNames ? nameWidth : 0) }
+  }
+  const isFlat = size === 'lesson' || (!isNarrow && (isLow || rows > 5))
+  const head =
+    isNarrow || size !== undefined ? nameWidth : 112 + 8 * Math.max(2, content.indexLength)
+  return { ...shared, layout: logLayout(content, isFlat ? 'inline' : 'stacked', head) }
+}
+
+function variablesOf(layout: LogLayout): CSSProperties & Record<`--${string}`, string> {
+  return {
+    '--rowhead': `${layout.head}px`,
+    '--pitch': `${layout.pitch}px`,
+    '--values': `${layout.values}px`,
+    '--voters': `${layout.voters}px`,
+    '--cell': `${layout.cellHeight}px`,
+    '--rowh': `${layout.rowHeight}px`,
+  }
 }
 
 /** Columns are counted from 1, but the log may begin later. */
@@ -97,28 +138,29 @@ type Part = Omit<ColumnWindow, 'ref' | 'onScroll'>
 interface LogTableProps {
   readonly view: LogsView
   readonly part: Part
-  /** The position and the width of the drawn columns, in pixels. */
-  readonly left: number
-  readonly width: number
-  /** Whether a last row says how many servers have stored each entry. */
-  readonly hasStored: boolean
+  readonly layout: LogLayout
+  readonly valuesLength: number
 }
 
-function LogTable({ view, part, left, width, hasStored }: LogTableProps) {
+function LogTable({ view, part, layout, valuesLength }: LogTableProps) {
   const { clusterStore, viewStore } = useStores()
   const disks = useFrameStore(clusterStore, (state) => disksOf(state.world), logRestMs)
   const selection = useFrameStore(viewStore, (state) => state.selection)
   const onKeyDown = useGridKeys(view, part)
   const { servers, end } = view
   const [first, last] = [indexOf(view, part.first), indexOf(view, part.last)]
+  const columns = { view, first, last, valuesLength, hasVoters: layout.voters > 0 }
   return (
     <table
       className={styles.table}
-      style={{ marginLeft: left, width }}
+      style={{
+        marginLeft: (part.first - 1) * layout.pitch,
+        width: widthOfLogs(layout, last - first + 1),
+      }}
       role="grid"
       aria-label="Logs of all servers, one column an index"
-      aria-rowcount={servers.length + 3}
-      aria-colcount={end + 1}
+      aria-rowcount={servers.length + 2}
+      aria-colcount={Math.max(end, last) + 1 + Number(valuesLength > 0) + Number(columns.hasVoters)}
       aria-activedescendant={
         selection?.type === 'entry' ? `log-${selection.server}-${selection.index}` : undefined
       }
@@ -129,21 +171,19 @@ function LogTable({ view, part, left, width, hasStored }: LogTableProps) {
         if (picked !== null) select(viewStore, picked)
       }}
     >
-      <LogAxis view={view} first={first} last={last} />
+      <LogAxis {...columns} />
       <tbody>
         {servers.map((id) => (
           <LogRow
             key={id}
             id={id}
-            view={view}
+            {...columns}
             disks={disks}
-            first={first}
-            last={last}
             selected={selectedIn(selection, id)}
           />
         ))}
       </tbody>
-      {hasStored && <LogStored view={view} disks={disks} first={first} last={last} />}
+      {layout.head > nameWidth && <LogStored {...columns} disks={disks} />}
     </table>
   )
 }
@@ -169,13 +209,6 @@ function useGridKeys(view: LogsView, part: Part): (event: KeyboardEvent) => void
     if (event.key === 'End') part.toNewest()
     else part.show(columnOf(view, to.column))
   }
-}
-
-/** Fits the server's name and its commit index. */
-const headWidths = { short: 138, middle: 144, long: 156 }
-
-function density(servers: number): 'few' | 'some' | 'many' {
-  return servers <= 5 ? 'few' : servers <= 7 ? 'some' : 'many'
 }
 
 function selectedIn(selection: Selection | null, id: ServerId): 'row' | number | null {

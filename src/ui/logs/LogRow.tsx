@@ -1,7 +1,6 @@
 import { memo } from 'react'
 
 import { describeEntry } from '../../explain/operation-words'
-import { shortEntry } from '../../explain/words'
 import { entryAt, logIndex } from '../../raft/index'
 import type { Entry, ServerId } from '../../raft/index'
 import { halvesOf } from '../../world/queries'
@@ -10,15 +9,24 @@ import { roleWords, tintOf } from '../parts/server-view'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import styles from './LogGrid.module.css'
+import { LogValues, LogVoters } from './LogState'
+import { commandText, sessionText } from './log-texts'
 import { cellOf, logRestMs, rowView, storedOn } from './log-view'
 import type { Cell, Disks, LogsView, RowView, CellState } from './log-view'
 
-interface LogRowProps {
-  readonly id: ServerId
+/** The columns that are drawn in every row. */
+interface Columns {
   readonly view: LogsView
-  readonly disks: Disks
   readonly first: number
   readonly last: number
+  /** The room for values in characters; 0 without that column. */
+  readonly valuesLength: number
+  readonly hasVoters: boolean
+}
+
+interface LogRowProps extends Columns {
+  readonly id: ServerId
+  readonly disks: Disks
   /** `row` if the server is selected, or the column of its selected entry. */
   readonly selected: 'row' | number | null
 }
@@ -27,14 +35,9 @@ interface LogRowProps {
  * One server's log. The order of the rows never changes. The key of a cell is its place, not its column: while the
  * logs move on, changing a cell costs less than replacing it.
  */
-export const LogRow = memo(function LogRow({
-  id,
-  view,
-  disks,
-  first,
-  last,
-  selected,
-}: LogRowProps) {
+export const LogRow = memo(function LogRow(props: LogRowProps) {
+  const { id, view, disks, first, last, selected, valuesLength, hasVoters } = props
+  const leader = view.showsProgress ? view.leader : null
   const { clusterStore } = useStores()
   const row = useFrameStore(clusterStore, (state) => rowView(state.world, id), logRestMs)
   const cells = []
@@ -53,17 +56,17 @@ export const LogRow = memo(function LogRow({
         term={cell?.term ?? null}
         state={cell?.state ?? 'stored'}
         seal={sealOf(row, cell, column)}
-        differs={cell?.differs ?? false}
+        command={entry === undefined ? '' : commandText(entry)}
         isSnapshotEnd={column === row.log.baseIndex}
         isSelected={selected === column}
-        matchOf={row.matchIndex === column ? view.leader : null}
-        nextOf={row.nextIndex === column ? view.leader : null}
-        label={labelOf(row, column, entry, cell)}
+        matchOf={row.matchIndex === column ? leader : null}
+        nextOf={row.nextIndex === column ? leader : null}
+        label={labelOf(row, column, entry, cell, view.isLocal)}
       />,
     )
   }
   return (
-    <tr data-status={row.status} aria-rowindex={view.servers.indexOf(id) + 3}>
+    <tr data-status={row.status} aria-rowindex={view.servers.indexOf(id) + 2}>
       <th
         scope="row"
         className={styles.head}
@@ -82,7 +85,7 @@ export const LogRow = memo(function LogRow({
           {id}
           <small>{progressOf(row)}</small>
         </button>
-        {row.matchIndex === 0 && (
+        {leader !== null && row.matchIndex === 0 && (
           <i
             className={styles.matchNone}
             data-row={view.leader}
@@ -91,6 +94,8 @@ export const LogRow = memo(function LogRow({
         )}
       </th>
       {cells}
+      {hasVoters && <LogVoters id={id} />}
+      {valuesLength > 0 && <LogValues id={id} room={valuesLength} />}
     </tr>
   )
 })
@@ -122,6 +127,7 @@ function labelOf(
   column: number,
   entry: Entry | undefined,
   cell: Cell | null,
+  isLocal: boolean,
 ): string {
   const { id, snapshotIndex, snapshotTerm } = row
   if (cell?.state === 'snapshot') {
@@ -129,37 +135,27 @@ function labelOf(
   }
   if (entry === undefined || cell === null) return `${id}, index ${column}, no entry`
   const unknown = cell.seal === 'unknown' ? `, ${id} does not know yet` : ''
+  const state =
+    isLocal && cell.state === 'stored' ? 'not known to be committed' : spoken[cell.state]
   const differs = cell.differs ? ', differs from the leader' : ''
-  return `${id}, index ${column}, term ${entry.term}, ${describeEntry(entry)}, ${spoken[cell.state]}${unknown}${differs}`
+  return `${id}, index ${column}, term ${entry.term}, ${describeEntry(entry)}, ${state}${unknown}${differs}`
 }
 
-interface LogAxisProps {
-  readonly view: LogsView
-  readonly first: number
-  readonly last: number
-}
-
-/** The header: each column's index, and the leader's command there. */
-export const LogAxis = memo(function LogAxis({ view, first, last }: LogAxisProps) {
+/** The header: each column's index. */
+export const LogAxis = memo(function LogAxis({
+  view,
+  first,
+  last,
+  valuesLength,
+  hasVoters,
+}: Columns) {
   const indexes = []
-  const commands = []
   for (let column = first; column <= last; column++) {
-    const entry = entryAt(view.reference, logIndex(column))
     const isCut = column === view.start && view.start <= view.reference.baseIndex
     indexes.push(
       <th key={column - first} scope="col" aria-colindex={column + 1}>
         {isCut ? `≤${column}` : column}
       </th>,
-    )
-    commands.push(
-      <td
-        key={column - first}
-        role="gridcell"
-        aria-colindex={column + 1}
-        title={entry === undefined ? undefined : describeEntry(entry)}
-      >
-        {entry === undefined ? (isCut ? 'cut' : '') : shortEntry(entry)}
-      </td>,
     )
   }
   return (
@@ -169,12 +165,16 @@ export const LogAxis = memo(function LogAxis({ view, first, last }: LogAxisProps
           index
         </th>
         {indexes}
-      </tr>
-      <tr aria-rowindex={2} className={styles.commands}>
-        <th scope="row" aria-colindex={1}>
-          {view.referenceOf === null ? 'command' : `command at ${view.referenceOf}`}
-        </th>
-        {commands}
+        {hasVoters && (
+          <th scope="col" className={styles.voters}>
+            voters
+          </th>
+        )}
+        {valuesLength > 0 && (
+          <th scope="col" className={styles.values}>
+            values
+          </th>
+        )}
       </tr>
     </thead>
   )
@@ -187,7 +187,7 @@ interface LogCellProps {
   readonly term: number | null
   readonly state: CellState
   readonly seal: 'none' | 'known' | 'unknown' | 'last'
-  readonly differs: boolean
+  readonly command: string
   /** Whether this is the last entry that the snapshot replaces. */
   readonly isSnapshotEnd: boolean
   readonly isSelected: boolean
@@ -202,7 +202,7 @@ interface LogCellProps {
  * changed.
  */
 const LogCell = memo(function LogCell(props: LogCellProps) {
-  const { id, column, term, state, seal, differs, isSelected, matchOf, nextOf, label } = props
+  const { id, column, term, state, seal, command, isSelected, matchOf, nextOf, label } = props
   const isCut = state === 'snapshot'
   return (
     <td
@@ -224,8 +224,9 @@ const LogCell = memo(function LogCell(props: LogCellProps) {
         </span>
       )}
       {term !== null && !isCut && (
-        <span className={styles.entry} data-tint={tintOf(term)} data-differs={differs}>
-          {term}
+        <span className={styles.entry} data-tint={tintOf(term)}>
+          <b>{term}</b>
+          {command !== '' && <span data-quiet={command === sessionText}>{command}</span>}
         </span>
       )}
       {matchOf !== null && (
@@ -246,18 +247,16 @@ const LogCell = memo(function LogCell(props: LogCellProps) {
   )
 })
 
-interface LogStoredProps {
-  readonly view: LogsView
+interface LogStoredProps extends Columns {
   readonly disks: Disks
-  readonly first: number
-  readonly last: number
 }
 
 /**
  * On how many disks the leader's entry is, in bold from a majority on. During joint consensus one number for
  * the old and one for the new voters: `2+1`.
  */
-export const LogStored = memo(function LogStored({ view, disks, first, last }: LogStoredProps) {
+export const LogStored = memo(function LogStored(props: LogStoredProps) {
+  const { view, disks, first, last, valuesLength, hasVoters } = props
   const voters = halvesOf(view.configuration).map((half) => half.voters.length)
   const cells = []
   for (let column = first; column <= last; column++) {
@@ -276,11 +275,13 @@ export const LogStored = memo(function LogStored({ view, disks, first, last }: L
   }
   return (
     <tfoot>
-      <tr aria-rowindex={view.servers.length + 3} className={styles.stored}>
+      <tr aria-rowindex={view.servers.length + 2} className={styles.stored}>
         <th scope="row" aria-colindex={1}>
           stored on, of {voters.join('+')}
         </th>
         {cells}
+        {hasVoters && <td role="gridcell" className={styles.voters} />}
+        {valuesLength > 0 && <td role="gridcell" className={styles.values} />}
       </tr>
     </tfoot>
   )

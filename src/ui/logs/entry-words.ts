@@ -75,7 +75,7 @@ function committed(id: string, isKnown: boolean, isDown: boolean): string {
 
 function overwritten(view: LogsView, index: number): string {
   return index <= lastIndex(view.reference)
-    ? `not committed: ${view.leader} will overwrite it`
+    ? `not committed: ${view.leader} has another entry here`
     : `not committed: ${view.leader} does not have it`
 }
 

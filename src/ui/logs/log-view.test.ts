@@ -34,7 +34,7 @@ describe('the logs of the sample world', () => {
     expect(cell(server, index)).toMatchObject({ state, seal, differs })
   })
 
-  it('marks what the leader will overwrite', () => {
+  it('marks what differs from the leader’s log', () => {
     expect(cell('S5', 9)).toMatchObject({ term: 2, seal: 'none', differs: true })
   })
 
@@ -55,7 +55,7 @@ describe('the logs of the sample world', () => {
   })
 
   it.each([
-    ['S5', 11, 'not committed: S1 will overwrite it'],
+    ['S5', 11, 'not committed: S1 has another entry here'],
     ['S1', 12, 'stored on 1 of 5, not committed: needs 3'],
     ['S2', 10, 'committed, S2 does not know yet'],
     ['S1', 1, 'committed and applied'],

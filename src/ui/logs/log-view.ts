@@ -33,6 +33,10 @@ export interface LogsView {
   readonly committed: Log
   readonly commitIndex: number
   readonly isEmpty: boolean
+  /** Whether the leader's matchIndex and nextIndex are marked. */
+  readonly showsProgress: boolean
+  /** Whether a row shows only what its own server knows, and nothing that takes a look at all servers. */
+  readonly isLocal: boolean
   /**
    * The first index that is drawn. It is 1, or if every log has been compacted, the last entry that all of them
    * have compacted, which stands for those before it.
@@ -84,12 +88,21 @@ const noLogs: LogsView = {
   committed: emptyLog,
   commitIndex: 0,
   isEmpty: true,
+  showsProgress: false,
+  isLocal: false,
   start: 1,
   end: 0,
 }
 
-/** With `only`, there is just the row of this server, without the leader's marks. */
-export function logsView(world: World | null, only?: ServerId): LogsView {
+interface LogsOptions extends Partial<Pick<LogsView, 'showsProgress' | 'isLocal'>> {
+  /** The only server that has a row. */
+  readonly only?: ServerId | undefined
+}
+
+export function logsView(
+  world: World | null,
+  { only, showsProgress = true, isLocal = false }: LogsOptions = {},
+): LogsView {
   if (world === null) return noLogs
   const leader = leaderOf(world)
   const referenceOf = leader ?? mostUpToDate(world)
@@ -100,7 +113,7 @@ export function logsView(world: World | null, only?: ServerId): LogsView {
     end = Math.max(end, lastIndex(log))
     if (lastIndex(log) > 0) base = Math.min(base, log.baseIndex)
   }
-  if (only === undefined)
+  if (showsProgress)
     for (const { nextIndex } of Object.values(progressOf(world, leader)))
       end = Math.max(end, nextIndex)
   const reference = referenceOf === null ? undefined : world.servers[referenceOf]
@@ -113,6 +126,8 @@ export function logsView(world: World | null, only?: ServerId): LogsView {
     committed: committedLog(world),
     commitIndex: world.committed.index,
     isEmpty: base === Infinity,
+    showsProgress,
+    isLocal,
     start: Math.max(1, base === Infinity ? 1 : base),
     end,
   }
@@ -164,12 +179,13 @@ export function cellOf(
   if (entry === undefined) return null
   const isKnown = index <= row.commitIndex
   const isCommitted =
-    isKnown || (index <= view.commitIndex && holds(view.committed, index, entry.term))
+    isKnown ||
+    (!view.isLocal && index <= view.commitIndex && holds(view.committed, index, entry.term))
   return {
     term: entry.term,
-    state: stateOf(index <= row.lastApplied, isCommitted, isOnQuorum),
+    state: stateOf(index <= row.lastApplied, isCommitted, isOnQuorum && !view.isLocal),
     seal: isKnown ? 'known' : isCommitted ? 'unknown' : 'none',
-    differs: view.leader !== null && !holds(view.reference, index, entry.term),
+    differs: !view.isLocal && view.leader !== null && !holds(view.reference, index, entry.term),
   }
 }
 

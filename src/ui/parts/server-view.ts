@@ -1,8 +1,15 @@
 import { count } from '../../explain/words'
 import { entries } from '../../lib/persistent-map'
-import { lastPosition, votersOf } from '../../raft/index'
+import { hasQuorum, lastPosition, termAt, votersOf } from '../../raft/index'
 import type { ServerId } from '../../raft/index'
-import { configurationIn, logOf, serversOf, standingOf } from '../../world/queries'
+import {
+  configurationIn,
+  halvesOf,
+  logOf,
+  placedOf,
+  serversOf,
+  standingOf,
+} from '../../world/queries'
 import type { Standing } from '../../world/queries'
 import type { ServerSlot, World } from '../../world/world'
 
@@ -27,6 +34,10 @@ export interface ServerView {
   readonly lastTerm: number
   /** The votes for this candidate, a letter for each voter: y granted, n refused, - no answer yet. */
   readonly votes: string
+  /** Its vote in this term. */
+  readonly votedFor: ServerId | null
+  /** The votes for a candidate or a leader, such as `3 of 5`; else empty. */
+  readonly tally: string
   /** One line below the label about anything unusual. */
   readonly note: string
 }
@@ -45,6 +56,8 @@ export function serverView(world: World | null, id: ServerId): ServerView | null
     lastIndex: last.index,
     lastTerm: last.term,
     votes: votesOf(slot),
+    votedFor: server?.raft.votedFor ?? null,
+    tally: tallyOf(world, slot),
     note: noteOf(world, slot),
   }
 }
@@ -72,6 +85,27 @@ function votesOf({ server }: ServerSlot): string {
       return answer ? 'y' : 'n'
     })
     .join('')
+}
+
+/** A leader stops counting at a majority, so the later votes are read from the voters. */
+function tallyOf({ servers }: World, slot: ServerSlot): string {
+  const raft = slot.server?.raft
+  if (raft === undefined || raft.role.type === 'follower') return ''
+  const { type, votes } = raft.role
+  const isFor = (voter: ServerId) => {
+    const disk = type === 'leader' ? servers[voter]?.disk : undefined
+    return (
+      votes[voter] === true || (disk?.currentTerm === raft.currentTerm && disk.votedFor === slot.id)
+    )
+  }
+  const { configuration, index } = placedOf(slot)
+  // A scenario may declare a leader without an election, and a leader may have changed the voters since.
+  const isUnknown =
+    !hasQuorum(configuration, isFor) || (index > 0 && termAt(raft.log, index) === raft.currentTerm)
+  if (type === 'leader' && isUnknown) return ''
+  return halvesOf(configuration)
+    .map(({ voters }) => `${voters.filter(isFor).length} of ${voters.length}`)
+    .join(', ')
 }
 
 function noteOf(world: World, slot: ServerSlot): string {
@@ -136,7 +170,7 @@ export function spokenServer(id: string, view: ServerView): string {
   return `${id}, ${role}${standing}, term ${view.term}${votes}, log ends at ${view.lastIndex}, commit ${view.commitIndex}`
 }
 
-/** The number of a term's colour, 1 to 5, or 0 before the first term. The term's number is always shown too. */
+/** The number of a term's colour, 1 to 8, or 0 before the first term. The term's number is always shown too. */
 export function tintOf(term: number): number {
-  return term === 0 ? 0 : ((term - 1) % 5) + 1
+  return term === 0 ? 0 : ((term - 1) % 8) + 1
 }

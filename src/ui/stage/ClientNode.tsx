@@ -1,46 +1,76 @@
 import type { NodeProps } from '@xyflow/react'
 import { memo } from 'react'
 
-import { count, peerName } from '../../explain/words'
+import { peerName } from '../../explain/words'
+import { clientId } from '../../server/messages'
 import { select } from '../../store/selection-store'
+import { pathOf } from '../layout/lane'
+import { useStage } from '../layout/stage-context'
+import { logRestMs } from '../logs/log-view'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import styles from './ClientNode.module.css'
+import { lastRequestOf } from './client-requests'
+import { clientTexts } from './client-texts'
 import type { ClientFlowNode } from './flow-nodes'
-import { useStage } from '../layout/stage-context'
 
-/** A client on the stage, drawn as a square. */
+/** A client on the stage: what it asked last, of which server, and the answer or that it waits. */
 export const ClientNode = memo(function ClientNode({
   data,
 }: Pick<NodeProps<ClientFlowNode>, 'data'>) {
   const { clusterStore, viewStore } = useStores()
-  const { layout } = useStage()
   const id = data.client
-  const waiting = useFrameStore(
+  const last = useFrameStore(clusterStore, (state) => lastRequestOf(state, id), logRestMs)
+  const pending = useFrameStore(
     clusterStore,
-    (state) => state.world?.clients[id]?.pending.length ?? 0,
+    ({ world }) => world?.clients[id]?.pending.length ?? 0,
+    logRestMs,
   )
   const isSelected = useFrameStore(viewStore, ({ selection }) => {
     return selection?.type === 'client' && selection.client === id
   })
   const name = peerName(id)
+  const { request, answer, state } = clientTexts(last)
+  const badge = pending > 1 ? `${pending} pending` : null
+  const label = [`Client ${name}`, last && request, answer, badge].filter(Boolean).join(', ')
   return (
-    <>
-      <button
-        type="button"
-        className={styles.client}
-        aria-label={`Client ${name}, ${waiting === 0 ? 'idle' : `${count(waiting, 'request')} pending`}`}
-        aria-pressed={isSelected}
-        data-client={name}
-        onClick={() => select(viewStore, isSelected ? null : { type: 'client', client: id })}
-      >
-        {name}
-      </button>
-      {layout.kind === 'desktop' && (
-        <span className={styles.note} aria-hidden="true">
-          {waiting === 0 ? 'client' : `${waiting} pending`}
-        </span>
-      )}
-    </>
+    <button
+      type="button"
+      className={styles.client}
+      aria-label={label}
+      title={label}
+      aria-pressed={isSelected}
+      data-client={name}
+      data-state={state}
+      onClick={() => select(viewStore, isSelected ? null : { type: 'client', client: id })}
+    >
+      <span>
+        <b>{name}</b> {request}
+      </span>
+      <span className={styles.answer}>{answer}</span>
+      {badge !== null && <span className={styles.badge}>{badge}</span>}
+    </button>
   )
 })
+
+/** A line from each client that waits to its server, and one for the latest answer. The page's clients have links. */
+export function RequestLines() {
+  const { clusterStore } = useStores()
+  const { layout } = useStage()
+  const ids = [...layout.clients.keys()]
+  const requests = useFrameStore(clusterStore, (state) =>
+    ids.map((id) => (state.world?.clients[id] === undefined ? lastRequestOf(state, id) : null)),
+  )
+  const latest = Math.max(...requests.map((request) => request?.event ?? 0))
+  return (
+    <svg className={styles.lines} aria-hidden="true">
+      {ids.map((id, i) => {
+        const request = requests[i]
+        if (request?.server == null || (request.result !== null && request.event < latest))
+          return null
+        const line = layout.line(clientId(id), request.server)
+        return line && <path key={id} d={pathOf(line)} data-state={clientTexts(request).state} />
+      })}
+    </svg>
+  )
+}

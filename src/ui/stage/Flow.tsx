@@ -4,7 +4,7 @@ import { useMemo } from 'react'
 import type { TouchEvent } from 'react'
 
 import { BusyLinks } from '../links/BusyLinks'
-import { ClientNode } from './ClientNode'
+import { ClientNode, RequestLines } from './ClientNode'
 import { Flights } from '../links/Flights'
 import { Halves } from './Halves'
 import { Links } from '../links/Links'
@@ -60,6 +60,7 @@ export function Flow() {
           <BusyLinks />
           <Links />
           <Halves />
+          <RequestLines />
         </div>
         <Flights />
       </ViewportPortal>

@@ -123,6 +123,7 @@ function TimerArc({
   return (
     <circle
       ref={arc}
+      data-timer={id}
       className={styles.arc}
       r={radius}
       strokeWidth={width}

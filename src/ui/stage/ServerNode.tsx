@@ -74,24 +74,37 @@ function isWide(word: string | null): boolean {
   return word !== null && word.length > 'leader'.length
 }
 
+function voteText({ tally, votedFor }: ServerView, id: string, isTerse: boolean): string {
+  if (tally !== '') return isTerse || tally.includes(',') ? tally : `${tally} votes`
+  if (votedFor === null) return ''
+  return isTerse ? `vote ${votedFor}` : `voted for ${votedFor === id ? 'itself' : votedFor}`
+}
+
 /** Hidden from screen readers, because the button's name says the same. */
 function Label({ id, view, side, onSelect }: LabelProps) {
   const { clusterStore } = useStores()
-  const { layout } = useStage()
+  const { layout, isOnSlide } = useStage()
   const isVoting = useFrameStore(clusterStore, (state) => isCampaign(state.world))
   const { kind, isTerse } = layout
   const isDown = view.role === 'down'
   const isTop = view.role !== 'down' && layout.servers.size > 2 && isTopmost(layout.servers, id)
   const isHero = kind === 'hero' || kind === 'smallHero'
   const hasWord =
-    !isTerse || (kind === 'phone' && layout.servers.size <= 5 && view.role !== 'follower')
+    !isTerse ||
+    (!isHero && (kind === 'desktop' || layout.servers.size <= 5) && view.role !== 'follower')
   const word = hasWord ? roleWord(view) : null
   const isBelow = kind === 'phone' && isWide(word) && isOutermost(layout.servers, id)
   const isOut = useFrameStore(windowsStore, ({ servers }) => servers.includes(serverId(id)))
   const note = view.note === '' && isOut ? 'own window' : view.note
   const isVoter = isVoting && view.role !== 'leader' && !isDown
-  const showsEnd = isVoter && !isTerse && note === '' && kind === 'desktop'
-  const role = word === null ? null : <span className={styles.role}>{word}</span>
+  const showsEnd = isVoter && !isOnSlide && !isTerse && note === '' && kind === 'desktop'
+  const vote = isOnSlide && layout.servers.size > 1 ? voteText(view, id, isTerse) : ''
+  const role =
+    word === null ? null : (
+      <span className={styles.role} data-long={word.length > 10}>
+        {word}
+      </span>
+    )
   const label = (
     <div
       className={styles.label}
@@ -112,6 +125,7 @@ function Label({ id, view, side, onSelect }: LabelProps) {
         )
       )}
       {note !== '' && !isTerse && !isHero && <span className={styles.note}>{note}</span>}
+      {vote !== '' && <span className={styles.note}>{vote}</span>}
       {isDown && isTerse && <span className={styles.note}>t{view.term}</span>}
       {showsEnd && (
         <span className={styles.note}>

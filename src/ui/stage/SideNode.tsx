@@ -5,17 +5,12 @@ import styles from './SideNode.module.css'
 import type { SideFlowNode } from './flow-nodes'
 import { outlineAround } from '../layout/outline'
 
-/** One side of a partition: a soft area around its servers, with their names. */
+/** One side of a partition: a soft area around its servers. */
 export const SideNode = memo(function SideNode({ data }: Pick<NodeProps<SideFlowNode>, 'data'>) {
-  const { name, hull, room, namePlace } = data
+  const { name, hull, room } = data
   return (
-    <>
-      <svg className={styles.area} aria-hidden="true">
-        <path d={outlineAround(hull, room)} />
-      </svg>
-      <span className={styles.name} style={{ left: namePlace.x, top: namePlace.y }}>
-        {name}
-      </span>
-    </>
+    <svg className={styles.area} role="img" aria-label={`Side of the partition: ${name}`}>
+      <path d={outlineAround(hull, room)} />
+    </svg>
   )
 })

@@ -1,32 +1,25 @@
+import type { ReactNode } from 'react'
+
+import { useStage } from '../layout/stage-context'
 import { BusyLinks } from '../links/BusyLinks'
-import { ClientNode } from './ClientNode'
 import { Flights } from '../links/Flights'
-import { Halves } from './Halves'
 import { Links } from '../links/Links'
 import { ServerNode } from './ServerNode'
-import { SideNode } from './SideNode'
 import styles from './Stage.module.css'
-import { flowNodes } from './flow-nodes'
-import { useStage } from '../layout/stage-context'
 
-/** The same picture as `Flow`, without React Flow: on a slide nothing is moved, and CSS enlarges it. */
-export function StillFlow() {
-  const { layout, sides } = useStage()
+/** Links, servers and messages without React Flow, where nothing is dragged. Children are drawn below the servers. */
+export function StillFlow({ children }: { readonly children?: ReactNode }) {
+  const { servers, disc } = useStage().layout
   return (
     <>
-      <div className={styles.below}>
-        <BusyLinks />
-        <Links />
-        <Halves />
-      </div>
-      {flowNodes(layout, sides).map((node) => {
-        const { id, position, width, height, zIndex } = node
-        const box = { left: position.x, top: position.y, width, height, zIndex }
+      <BusyLinks />
+      <Links />
+      {children}
+      {[...servers].map(([server, { x, y, side }]) => {
+        const box = { left: x - disc / 2, top: y - disc / 2, width: disc, height: disc }
         return (
-          <div key={id} className={styles.still} style={box}>
-            {node.type === 'server' && <ServerNode data={node.data} />}
-            {node.type === 'client' && <ClientNode data={node.data} />}
-            {node.type === 'side' && <SideNode data={node.data} />}
+          <div key={server} className={styles.still} style={box} data-place={server}>
+            <ServerNode data={{ server, side }} />
           </div>
         )
       })}

@@ -4,7 +4,7 @@ import type { Side } from '../../world/partition'
 import type { Point } from '../layout/lane'
 import { hullOf } from '../layout/outline'
 import type { ServerPosition } from '../layout/ring'
-import { placeNames, pointsOf, sideRoom } from '../layout/sides'
+import { pointsOf, sideRoom } from '../layout/sides'
 import type { StageLayout } from '../layout/stage-layout'
 
 export type ServerFlowNode = Node<
@@ -12,13 +12,12 @@ export type ServerFlowNode = Node<
   'server'
 >
 export type ClientFlowNode = Node<{ readonly client: string }, 'client'>
-/** A side of a partition. Its hull and the place of its name are measured from its own corner. */
+/** A side of a partition. Its hull is measured from its own corner. */
 export type SideFlowNode = Node<
   {
     readonly name: string
     readonly hull: readonly Point[]
     readonly room: number
-    readonly namePlace: Point
   },
   'side'
 >
@@ -28,7 +27,7 @@ export function flowNodes(
   layout: StageLayout,
   sides: readonly Side[],
 ): (ServerFlowNode | ClientFlowNode | SideFlowNode)[] {
-  const { disc, clientSize } = layout
+  const { disc } = layout
   const servers = [...layout.servers].map(([server, place]): ServerFlowNode => ({
     ...box(server, place, disc),
     type: 'server',
@@ -37,7 +36,7 @@ export function flowNodes(
     dragHandle: 'button',
   }))
   const clients = [...layout.clients].map(([client, place]): ClientFlowNode => ({
-    ...box(client, place, clientSize),
+    ...box(client, place, place.width, place.height),
     type: 'client',
     data: { client },
   }))
@@ -45,9 +44,8 @@ export function flowNodes(
 }
 
 function sideNodes(layout: StageLayout, sides: readonly Side[]): readonly SideFlowNode[] {
-  const room = sideRoom(layout.disc)
-  const names = placeNames(sides, layout)
-  return sides.map((side, i): SideFlowNode => {
+  const room = sideRoom(sides, layout)
+  return sides.map((side): SideFlowNode => {
     const points = pointsOf(side, layout)
     const [xs, ys] = [points.map(({ x }) => x), points.map(({ y }) => y)]
     const corner = { x: Math.min(...xs) - room, y: Math.min(...ys) - room }
@@ -65,18 +63,17 @@ function sideNodes(layout: StageLayout, sides: readonly Side[]): readonly SideFl
         name,
         hull: hullOf(points).map(inside),
         room,
-        namePlace: inside(names[i] ?? corner),
       },
     }
   })
 }
 
-function box(id: string, { x, y }: Point, size: number) {
+function box(id: string, { x, y }: Point, width: number, height = width) {
   return {
     id,
-    position: { x: x - size / 2, y: y - size / 2 },
-    width: size,
-    height: size,
+    position: { x: x - width / 2, y: y - height / 2 },
+    width,
+    height,
     domAttributes: { 'aria-roledescription': undefined },
   }
 }

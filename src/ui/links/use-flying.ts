@@ -1,0 +1,68 @@
+import { useLayoutEffect } from 'react'
+import type { RefObject } from 'react'
+
+import { messageName } from '../../explain/messages'
+import { isCut } from '../../server/links'
+import type { InFlight, World } from '../../world/world'
+import { useStage } from '../layout/stage-context'
+import { reachOf } from '../parts/MessageGlyph'
+import { useMedia } from '../parts/use-media'
+import { isDead, partGone } from './detail'
+import { placeFlights } from './place-flights'
+
+/** With reduced motion a message doesn't move. It is drawn here, before the middle. */
+const calmPart = 0.38
+/** While time is stopped on a slide, a new message is drawn this far, where it is clear which link it is on. */
+const slidePart = 0.3
+
+/** Moves the items of the list, one for each flight, by CSS transform only. */
+export function useFlying(
+  list: RefObject<HTMLElement | null>,
+  flights: readonly InFlight[],
+  areNamed: boolean,
+): void {
+  const { layout, loop, isOnSlide } = useStage()
+  const isCalm = useMedia('(prefers-reduced-motion: reduce)')
+  useLayoutEffect(() => {
+    const bodies = flights.flatMap((flight, i) => {
+      const [lane, element] = [layout.lane(flight.from, flight.to), list.current?.children[i]]
+      if (lane === null || !(element instanceof HTMLElement)) return []
+      const name = areNamed ? 6 * messageName(flight.message).length : 0
+      const width = Math.max(name, 2 * reachOf(flight.message) + 8)
+      return [{ flight, lane, style: element.style, width, height: areNamed ? 40 : 24 }]
+    })
+    const side = 0.8 * layout.disc
+    const discs = [...layout.servers.values()].map((at) => ({ ...at, width: side, height: side }))
+    const linkOf = ({ from, to }: InFlight) => `${from}>${to}`
+    const byLink = [...new Set(flights.map(linkOf))].map((link) =>
+      bodies.filter(({ flight }) => linkOf(flight) === link),
+    )
+    return loop.add((now, world) => {
+      // Moving messages only avoid those on their own link: they would jump at every crossing.
+      const isStopped = world.perMille === 0
+      const least = isStopped && isOnSlide ? slidePart : 0
+      for (const group of isStopped ? [bodies] : byLink) {
+        const boxes = group.map((body) => ({
+          ...body,
+          part: isCalm ? calmPart : Math.max(least, partGone(body.flight, now)),
+        }))
+        const points = placeFlights(boxes, isStopped ? discs : [])
+        group.forEach(({ flight, style }, i) => {
+          const { x = 0, y = 0 } = points[i] ?? {}
+          style.transform = `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`
+          style.visibility = isSwallowed(flight, world, partGone(flight, now))
+            ? 'hidden'
+            : 'visible'
+        })
+      }
+    })
+  }, [list, flights, areNamed, layout, loop, isCalm, isOnSlide])
+}
+
+/** Whether the message has reached a cut or a server that is down, where it will be lost. */
+function isSwallowed(flight: InFlight, world: World, part: number): boolean {
+  return (
+    (part > 0.46 && isCut(world.links, flight.from, flight.to)) ||
+    (part >= 1 && isDead(flight, world))
+  )
+}

@@ -1,0 +1,77 @@
+import type { Size } from '../layout/ring'
+
+/** stacked: the term above the command, as in Figure 6. inline: beside it. term: without the command. */
+type CellForm = 'stacked' | 'inline' | 'term'
+
+/** What the logs have to show. Lengths are in characters, and 0 if there is no such text. */
+export interface LogContent {
+  readonly rows: number
+  readonly columns: number
+  readonly commandLength: number
+  readonly valuesLength: number
+  readonly votersLength: number
+  readonly indexLength: number
+}
+
+/** The measures of the log grid in pixels, before `zoom`. */
+export interface LogLayout {
+  readonly form: CellForm
+  /** The widths of the column of names, of an entry's column, and of the columns after the entries. */
+  readonly head: number
+  readonly pitch: number
+  readonly values: number
+  readonly voters: number
+  readonly cellHeight: number
+  readonly rowHeight: number
+  readonly zoom: number
+}
+
+const characterWidth = 7.3
+const axisHeight = 24
+/** Text that is scaled below this can't be read. */
+const minZoom = 0.8
+const maxZoom = 1.8
+/** Short logs have room for this many entries, so that the first ones don't change the scale. */
+export const minColumns = 4
+/** Longer logs scroll. */
+const maxColumns = 14
+
+/** The logs at their natural size. */
+export function logLayout(content: LogContent, form: CellForm, head: number): LogLayout {
+  const widthOf = (length: number, padding: number) =>
+    length === 0 ? 0 : Math.ceil(length * characterWidth) + padding
+  const command = Math.max(44, widthOf(content.commandLength, 10))
+  const pitch = { stacked: command, inline: command + 14, term: 26 }[form]
+  const cellHeight = form === 'stacked' ? 30 : 20
+  return {
+    form,
+    head,
+    pitch: Math.max(pitch, widthOf(content.indexLength, 8)),
+    values: widthOf(content.valuesLength, 24),
+    voters: Math.ceil(widthOf(content.votersLength, 16) * 0.8),
+    cellHeight,
+    rowHeight: cellHeight + 9,
+    zoom: 1,
+  }
+}
+
+/** The logs scaled to fill a box. Every row is in view. Cells lose their commands only if these can't be read. */
+export function fitLogs(content: LogContent, box: Size, head: number): LogLayout {
+  const isLong = content.columns > maxColumns
+  const columns = Math.max(minColumns, content.columns)
+  const fit = (form: CellForm) => {
+    const layout = logLayout(content, form, head)
+    const byWidth = (box.width - 2) / widthOfLogs(layout, columns)
+    const byHeight = box.height / (axisHeight + content.rows * layout.rowHeight)
+    const least = isLong ? 1 : form === 'term' ? minZoom : 0
+    return { ...layout, zoom: Math.min(maxZoom, byHeight, Math.max(least, byWidth)) }
+  }
+  const term = fit('term')
+  if (content.commandLength === 0) return term
+  const forms = [fit('stacked'), fit('inline')]
+  return forms.find(({ zoom }) => zoom >= Math.min(minZoom, term.zoom)) ?? term
+}
+
+export function widthOfLogs({ head, pitch, values, voters }: LogLayout, columns: number): number {
+  return head + columns * pitch + values + voters
+}
