@@ -1,4 +1,11 @@
+import { lessonFile } from './pages/lesson-file'
 import { expect, test } from './pages/test'
+
+const election = lessonFile('first-leader')
+const figure8 = lessonFile('figure-8')
+const firstChapter = ['one-server', 'copies', 'one-order', 'majority'].map(lessonFile)
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 test('a lesson is done by keyboard alone, with a prediction @journey', async ({
   raft,
@@ -7,207 +14,275 @@ test('a lesson is done by keyboard alone, with a prediction @journey', async ({
 }) => {
   await raft.open({ speed: 0 })
   await learn.show()
+  await expect(learn.card(election.title)).toBeVisible()
   expect(await view.axe()).toEqual([])
-  await learn.card('Electing a leader').press('Enter')
-  await expect(learn.text).toContainText('Three servers have just started')
-  await learn.press('ArrowRight', 'It started term 1')
-  await learn.press('PageDown', 'S2 has not voted in term 1 yet')
-  await expect(view.headline).toContainText('What do you expect?')
-  await learn.answer('Only both together').press('Enter')
-  await expect(learn.reason).toContainText('Not quite. A majority is enough.')
-  // The right answer is a message in the picture.
-  await view.tabTo(view.message('S1 to S3'))
-  await view.press('ArrowDown', 'Enter')
+  await learn.card(election.title).press('Enter')
+  await expect(learn.text).toContainText(election.say(1))
+  await learn.press('ArrowRight', election.say(2))
+  await learn.press('PageDown', election.say(3))
+  await learn.answer(election.wrong(3)).press('Enter')
+  await expect(learn.reason).toContainText('Not quite.')
+  await learn.answer(election.right(3)).press('Enter')
   await expect(learn.reason).toContainText('Right.')
   expect(await view.axe()).toEqual([])
-  await learn.press('ArrowRight', 'S1 leads term 1')
+  await learn.press('ArrowRight', election.say(4))
   await expect(learn.text).toBeFocused()
-  await learn.press('ArrowLeft', 'S2 has not voted in term 1 yet')
-  await learn.press('Space', 'S1 leads term 1')
+  await learn.press('ArrowLeft', election.say(3))
+  await learn.press('Space', election.say(4))
   await learn.next.press('Enter')
-  await expect(learn.text).toContainText('All follow S1 now')
+  await expect(learn.text).toContainText(election.say(5))
   await expect(learn.text).toBeFocused()
   // The focus makes screen readers read the sentences, so they are not announced as well.
-  await expect(view.announced).toHaveText('')
-  await learn.all.press('Enter')
-  await expect(learn.card('Electing a leader')).toContainText('done')
+  await expect(view.announced.filter({ hasText: election.say(5) })).toHaveCount(0)
 })
 
-test('an address opens a step, and a reload comes back to it', async ({ raft, learn }) => {
-  await raft.visit('./?speed=0#/learn/figure-8/4')
-  await expect(learn.text).toContainText('3 of 5')
-  await raft.page.reload()
-  await expect(learn.text).toContainText('3 of 5')
-  await learn.answer('No').click()
-  await expect(learn.reason).toContainText('Right.')
-})
-
-test('a lesson shows its own servers and no others', async ({ raft, learn, view, debug }) => {
-  const letLessonCome = await view.holdBack('learn')
-  await raft.visit('./?speed=0#/learn/first-leader')
-  await expect(learn.loading).toBeVisible()
-  await expect(view.server('S1')).toBeAttached()
-  await expect(view.server('S1')).toBeHidden()
-  await letLessonCome()
-  await expect(learn.text).toContainText('Three servers have just started')
-  await expect(view.servers).toHaveCount(3)
-  await debug.backToOwn.click()
-  await expect(view.servers).toHaveCount(5)
-  await learn.show()
-  await expect(view.servers).toHaveCount(3)
-})
-
-test('a server of the picture can be the answer, and the own cluster is left alone', async ({
+test('a chapter is done by keyboard, with at most 15 controls at every step', async ({
   raft,
   learn,
   view,
-  debug,
+}) => {
+  await raft.visit('./?speed=0#/learn/one-server')
+  for (const lesson of firstChapter)
+    await learn.complete(lesson, async (button) => {
+      await view.tabTo(button)
+      await view.press('Enter')
+    })
+  await expect(raft.page).toHaveURL(/#\/learn\/practice-/)
+  await learn.all.press('Enter')
+  for (const { title } of firstChapter) await expect(learn.card(title)).toContainText('done')
+})
+
+test('a lesson is done only when its questions are solved, and a reload keeps the answers', async ({
+  raft,
+  learn,
+  view,
+}) => {
+  await raft.visit('./?speed=0#/learn/first-leader/end')
+  await expect(view.caption).toContainText('You solved 0 of')
+  await learn.all.click()
+  await expect(learn.card(election.title)).not.toContainText('done')
+  await raft.page.goBack()
+  await view.button('Go to an open question').click()
+  const [step = 0] = election.questions
+  await learn.answer(election.right(step)).click()
+  await raft.page.reload()
+  await learn.expectStep(election.say(step))
+  await expect(learn.reason).toContainText('Right.')
+})
+
+test('a lesson shows its own servers, and the own cluster comes back after it', async ({
+  raft,
+  learn,
+  view,
 }) => {
   await raft.openWithLeader()
   await raft.put('mine', '1')
   await learn.show()
-  await learn.card('Leader crash and failover').click()
-  await learn.next.click()
-  await learn.next.click()
-  await expect(learn.text).toContainText('S3 times out first')
-  await view.server('S2').click()
-  await expect(learn.reason).toContainText('Right.')
+  await learn.card(election.title).click()
+  await learn.expectStep(election.say(1))
+  await expect(view.servers).toHaveCount(3)
+  await learn.press('ArrowRight', election.say(2))
   await raft.page.goBack()
-  await expect(learn.card('Split vote')).toBeVisible()
-  await debug.backToOwn.click()
+  await expect(learn.card(figure8.title)).toBeVisible()
+  await raft.page.goBack()
+  await expect(view.servers).toHaveCount(5)
   await raft.until(({ servers }) => servers.some(({ values }) => values['mine'] === '1'), null)
 })
 
-test('an unknown lesson or step is said to be one', async ({ raft, learn, view }) => {
-  await raft.visit('./?speed=0#/learn/split-vote/99')
-  await expect(view.notices).toHaveText(['This lesson has no step 99: its last one is 6.'])
+test('a server or a message of the picture can be the answer', async ({ raft, learn, view }) => {
+  const text = `cluster S1 S2 S3\ntimeout S1\nsay "S1 asks."\nask "Which?"\nright RV S1>S2 "Yes."\nwrong S3 "No."`
+  await raft.visit(`./?speed=0#/scenario?text=${encodeURIComponent(text)}`)
+  await learn.expectStep('S1 asks.')
+  await view.server('S3').click()
+  await expect(learn.reason).toHaveText('Not quite. No.')
+  await view.message('S1 to S2').press('Enter')
+  await expect(learn.reason).toHaveText('Right. Yes.')
+})
+
+test('a bad address is explained, until a good one is opened', async ({ raft, learn, view }) => {
+  await raft.visit('./?speed=0#/learn/first-leader/99')
+  await expect(view.notices).toHaveText([
+    `This lesson has no step 99: its last one is ${election.steps}.`,
+  ])
   await raft.visit('./?speed=0#/learn/nothing')
   await expect(learn.missing).toHaveText('There is no lesson “nothing”.')
   await raft.visit('./?speed=0#/lern/split-vote')
-  await expect(view.notices.last()).toHaveText('This address opens nothing: is it complete?')
+  await expect(view.notices).toHaveText(['This address opens nothing: is it complete?'])
   await learn.all.click()
-  await expect(learn.card('Split vote')).toBeVisible()
+  await expect(view.notices).toHaveCount(0)
+  await raft.visit('./?speed=0#/learn/first-leader/2')
+  await learn.expectStep(election.say(2))
 })
 
-test('a lecture is given with a clicker', async ({ raft, learn, view }) => {
-  await raft.visit('./?speed=0#/learn/figure-8/3')
-  await expect(learn.text).toContainText('S5 crashed')
-  await learn.press('p', 'S5 crashed')
-  await expect(learn.all).toBeHidden()
-  await expect(learn.text).toHaveCSS('font-size', '30px')
-  await expect(view.server('S5')).toBeInViewport({ ratio: 1 })
-  expect(await view.axe()).toEqual([])
-
-  await learn.press('PageDown', 'S2’s answer is on the way')
-  await learn.press('.', 'S2’s answer is on the way')
-  await expect(learn.reason).toContainText('Right.')
-  await learn.press('PageDown', 'S1 crashed again')
-  await learn.press('PageUp', 'S2’s answer is on the way')
-  await raft.page.reload()
-  await expect(learn.text).toContainText('S2’s answer is on the way')
-  await expect(learn.all).toBeHidden()
-  await learn.press('Escape', 'S2’s answer is on the way')
-  await expect(learn.all).toBeVisible()
-})
-
-test('a slide names the rules that were broken', async ({ raft, learn, view, debug }) => {
-  await raft.visit('./?speed=0&present#/learn/figure-8/6')
-  await expect(learn.text).toContainText('Here S1 also stored')
-  await expect(view.text('Broken:')).toBeHidden()
-  await learn.press('PageDown', 'the page reports which rules are broken')
-  await expect(view.text('Broken: Leader Completeness, State Machine Safety')).toBeInViewport()
-  await learn.press('Escape', 'the page reports which rules are broken')
-  await debug.backToOwn.click()
-})
-
-test('a puzzle is solved in the picture and the panel, and remembered @journey', async ({
+test('Inspect shows the events and the timeline beside the lesson', async ({
   raft,
   learn,
   view,
 }) => {
-  await raft.open({ speed: 0 })
-  await learn.show()
-  await learn.card('Two leaders at once').click()
+  await raft.visit('./?speed=0#/learn/figure-8/4')
+  await learn.expectStep(figure8.say(4))
+  await expect(view.playback).toBeHidden()
+  await view.button('Inspect').click()
+  await expect(view.playback).toBeVisible()
+  await expect(view.text(/^replay /)).toBeVisible()
+  await expect(learn.text).toBeInViewport({ ratio: 1 })
+  expect(await view.axe()).toEqual([])
+})
+
+test('a lecture is given with a clicker, to its end', async ({ raft, learn, view }) => {
+  await raft.visit('./?speed=0#/learn/figure-8/3')
+  await learn.expectStep(figure8.say(3))
+  await learn.teach('Present')
+  await expect(learn.all).toBeHidden()
+  await expect(view.text(figure8.title).first()).toBeVisible()
+  await expect(view.caption).toContainText(`3 of ${figure8.steps}`)
+  await expect(view.server('S5')).toBeInViewport({ ratio: 1 })
+  expect(await view.axe()).toEqual([])
+
+  await learn.press('PageDown', figure8.say(4))
+  await learn.press('.', figure8.say(4))
+  await expect(learn.reason).toContainText('Right.')
+  await learn.press('PageDown', figure8.say(5))
+  await learn.press('PageUp', figure8.say(4))
+  await raft.page.reload()
+  await learn.expectStep(figure8.say(4))
+  await expect(learn.all).toBeHidden()
+  await learn.press('Escape', figure8.say(4))
+  await expect(learn.all).toBeVisible()
+})
+
+test('a slide announces another ending, and names the rules that it breaks', async ({
+  raft,
+  learn,
+  view,
+}) => {
+  await raft.visit('./?speed=0&present#/learn/figure-8/6')
+  await learn.expectStep(figure8.say(6))
+  await expect(view.text('Broken:')).toBeHidden()
+  await learn.press('PageDown', figure8.say(7))
+  await expect(learn.text).toContainText('Back in time')
+  await expect(view.text('Broken: Leader Completeness, State Machine Safety')).toBeInViewport()
+  await learn.pressUntil('PageDown', 'The end.')
+  await learn.press('PageDown', lessonFile('majority-undone').say(1))
+})
+
+test('a puzzle is solved in the picture, over a reload, and remembered @journey', async ({
+  raft,
+  learn,
+  view,
+}) => {
+  await raft.visit('./?speed=0#/learn/two-leaders')
+  await learn.expectStep(lessonFile('two-leaders').say(1))
   await expect(learn.goal).toContainText('0 of 6 moves')
   await view.server('S2').click()
   await learn.act('Time out S2').click()
   await expect(learn.goal).toContainText('1 of 6 moves')
+  await view.server('S1').click()
+  await expect(learn.act('Write to S1')).toBeVisible()
+  await learn.expectFewControls()
   expect(await view.axe()).toEqual([])
   // S1 learns of the new term, so it is no leader any more.
-  await learn.act('Deliver S2→S1').click()
+  await learn.move('Deliver', 'S2→S1')
   await expect(learn.goal).toContainText('2 of 6 moves')
   await learn.act('Undo').click()
   await expect(learn.goal).toContainText('1 of 6 moves')
-  await learn.act('Deliver S2→S3').click()
-  await learn.act('Deliver S3→S2').click()
-  await expect(learn.goal).toContainText('Solved in 2 moves')
+  await learn.move('Deliver', 'S2→S3')
+  await expect(learn.goal).toContainText('2 of 6 moves')
+  await raft.page.reload()
+  await expect(learn.goal).toContainText('2 of 6 moves')
+  await learn.move('Deliver', 'S3→S2')
+  await expect(view.caption).toContainText('Solved in 2 moves')
   expect(await view.axe()).toEqual([])
   await learn.all.click()
-  await expect(learn.card('Two leaders at once')).toContainText('done')
+  await expect(learn.card(lessonFile('two-leaders').title)).toContainText('done')
 })
 
-test('the solution of a puzzle is shown, and left again, by keyboard alone', async ({
+test('a puzzle gives hints, then a solution, and can be tried again', async ({
   raft,
   learn,
+  view,
 }) => {
+  const puzzle = lessonFile('elect-s2')
   await raft.visit('./?speed=0#/learn/elect-s2')
-  await expect(learn.text).toContainText('Three servers have just started')
-  await learn.act('Crash S2').press('Enter')
+  await learn.move('Crash', 'S2')
   await expect(learn.goal).toContainText('1 of 4 moves')
-  await learn.act('Show a solution').press('Enter')
-  await expect(learn.text).toContainText('S2’s timer ran out')
-  await learn.press('ArrowRight', 'The first one to ask usually wins')
+  await learn.act('Hint').press('Enter')
+  await expect(learn.goal).toContainText('Hint: ')
+  await learn.pressUntil('Enter', puzzle.say(2))
+  await learn.pressUntil('ArrowRight', 'The end.')
   await learn.act('Try it yourself').press('Enter')
   await expect(learn.goal).toContainText('0 of 4 moves')
-  await learn.act('Time out S2').press('Enter')
-  await learn.act('Deliver everything').press('Enter')
-  await expect(learn.goal).toContainText('Solved in 2 moves')
+  await learn.move('Time out', 'S2')
+  await learn.act('Deliver everything').click()
+  await expect(view.caption).toContainText('Solved in 2 moves')
 })
 
 test('a lesson is printed with a picture for each step', async ({ raft, learn }) => {
   await raft.visit('./?speed=0#/learn/figure-8')
-  await expect(learn.text).toContainText('This is Figure 8')
+  await learn.expectStep(figure8.say(1))
   const { steps, text } = await learn.print()
-  expect(steps).toBe(7)
-  expect(text).toContain('S2’s answer is on the way to S1.')
-  expect(text).toContain('4. No. S5 has an entry of a newer term.')
+  expect(steps).toBe(figure8.steps)
+  expect(text).toContain(figure8.say(4))
+  const choice = text.split('\n').find((line) => line.slice(1) === `) ${figure8.right(4)}`)
+  expect(text).toContain(`4. ${choice}.`)
+})
+
+test('a teacher edits a lesson beside its preview, and finds the draft again', async ({
+  raft,
+  learn,
+  view,
+  scenario,
+}) => {
+  await raft.visit('./?speed=0#/learn/first-leader')
+  await learn.teach('Edit')
+  await scenario.text.fill('cluster S1 S2\nsay "Mine."\ntimeout S1\nsay "My term is {S1.term}."')
+  await learn.expectStep('My term is 1.')
+  await expect(view.servers).toHaveCount(2)
+  expect(await view.axe()).toEqual([])
+  await raft.page.goBack()
+  await learn.expectStep(election.say(1))
+  await learn.teach('Edit')
+  await learn.expectStep('Mine.')
+  await raft.page.reload()
+  await learn.expectStep('Mine.')
+  await view.button('Play as a lesson').click()
+  await learn.teach('Embed…')
+  await learn.expectStep('Mine.')
+  await learn.expectEmbedded('Mine.')
 })
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-  test('a lesson is done by touch, and its answers explain themselves in sight @journey', async ({
+  test('a chapter is done by touch, and its answers explain themselves in sight @journey', async ({
     raft,
     learn,
     view,
   }) => {
-    await raft.visit('./?speed=0#/learn/first-leader/2')
-    await expect(learn.text).toContainText('It started term 1')
-    await learn.next.tap()
-    await expect(learn.text).toContainText('S2 has not voted in term 1 yet')
-    await learn.answer('Only both together').tap()
-    await expect(learn.reason).toBeInViewport({ ratio: 1 })
-    await view.message('S2 to S1').tap()
-    await expect(learn.reason).toContainText('Right.')
-    await expect(learn.next).toBeInViewport({ ratio: 1 })
+    await raft.visit('./?speed=0#/learn/one-server')
+    for (const lesson of firstChapter) await learn.complete(lesson, (button) => button.tap())
+    await expect(learn.act('Show me')).toBeVisible()
     expect(await view.axeInLightAndDark()).toEqual([])
     await view.expectNoScroll()
-    await learn.next.tap()
-    await expect(learn.text).toContainText('S1 leads term 1')
   })
 
-  test('the logs stand beside the sentences about them', async ({ raft, learn, view }) => {
-    await raft.visit('./?speed=0#/learn/figure-8/4')
+  test('all servers and logs are in view with the sentences about them', async ({
+    raft,
+    learn,
+    view,
+  }) => {
+    await raft.visit('./?speed=0#/learn/figure-7')
+    await learn.expectStep(lessonFile('figure-7').say(1))
     for (const [width, height] of [
       [390, 844],
       [844, 390],
       [360, 640],
+      [1280, 720],
     ] as const) {
       await raft.page.setViewportSize({ width, height })
-      await expect(learn.text).toBeInViewport({ ratio: 1 })
-      for (const server of ['S1', 'S5'])
-        await expect(view.entry(server, 2)).toBeInViewport({ ratio: 1 })
-      await expect(view.server('S1')).toBeInViewport({ ratio: 1 })
+      const seen = [learn.text, learn.next, view.server('S1'), view.server('S7')]
+      for (const part of [...seen, view.entry('S1', 1), view.entry('S7', 11)])
+        await expect(part).toBeInViewport({ ratio: 0.99 })
       await view.expectNoScroll()
     }
   })

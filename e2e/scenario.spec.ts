@@ -99,7 +99,7 @@ test('what was typed outlives a reload, and an example that takes its place', as
   await scenario.expectText(/^# 01 Electing a leader/)
   await raft.reload()
   await scenario.show()
-  await scenario.button('Back to scenario').click()
+  await scenario.button('My draft of scenario').click()
   await scenario.expectText(mine)
 })
 

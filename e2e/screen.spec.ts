@@ -125,11 +125,11 @@ test.describe('to a new visitor', () => {
     await raft.open({ speed: 0.3 })
     await expect(view.crashLeader).toBeEnabled()
     await view.crashLeader.press('Enter')
-    await expect(view.caption).toBeFocused()
+    await expect(view.captionText).toBeFocused()
     await expect(view.caption).toContainText(
       /S\d leads term \d+ after \d+ ms\. No committed entry was lost\./,
     )
-    await view.expectOneLeader()
+    await expect(view.leaders).toHaveCount(1)
 
     await view.button(/^Cut S\d off$/).click()
     await expect(view.caption).toContainText(/got z=9 and can’t commit it/)
@@ -148,8 +148,9 @@ test.describe('to a new visitor', () => {
   test('a double click on the first button crashes one server', async ({ raft, view }) => {
     await raft.open({ speed: 0.3 })
     await view.crashLeader.dblclick()
-    await expect(view.caption).toBeFocused()
+    await expect(view.captionText).toBeFocused()
     await expect(view.caption).toContainText(/No committed entry was lost\./)
+    await view.button('Skip the introduction').click()
     await expect(view.headline).toContainText('4 of 5 running')
   })
 })

@@ -200,8 +200,9 @@ test('the picture of a lesson’s step opens that step elsewhere', async ({
   share,
 }) => {
   await raft.visit('./?speed=0#/learn/figure-8/4')
-  await expect(learn.text).toContainText('3 of 5')
-  await share.openDialog()
+  await learn.expectStep('3 of 5')
+  await raft.screen.button('Menu').click()
+  await raft.screen.button('Share, save and open…').click()
   const picture = await share.download('Download as SVG')
   expect(picture.text).toContain('>S5</text>')
   await elsewhere.open()

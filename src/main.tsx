@@ -7,11 +7,11 @@ import { keepOffline, loadRest, trustOwnScripts } from './hosting'
 import { reasonOf } from './lib/reason-of'
 import { openCluster } from './cluster/open-cluster'
 import type { Opened } from './cluster/open-cluster'
+import { followAddress, isLink } from './store/address'
 import { addNotice, windowsStore } from './store/cluster-store'
-import { lessonIn, lessonStore } from './store/lesson-store'
 import { keepMoved, keepView, recallView } from './store/view-memory'
 import { isGreeted } from './ui/first-run/first-frame'
-import { App } from './ui/page/App'
+import { App, preloadPage } from './ui/page/App'
 import { PlainPage } from './ui/page/PlainPage'
 import type { Way } from './ui/page/PlainPage'
 import { loadFonts } from './ui/page/load-fonts'
@@ -21,8 +21,7 @@ import type { Stores } from './ui/parts/stores'
 
 const address = new URL(location.href)
 /** Whether the address is a link to a run or a lesson. */
-const isRunLink = address.hash.startsWith('#/')
-const lesson = lessonIn(address.hash)
+const isRunLink = isLink(address.hash) || /^#\/(learn|edit)/u.test(address.hash)
 const isPresenting = address.searchParams.has('present')
 const root = document.getElementById('root') ?? document.body
 start().catch((error: unknown) => refuse('The page could not start.', reasonOf(error)))
@@ -56,26 +55,23 @@ async function start(): Promise<void> {
 /** Loads what a returning visitor sees first, while the cluster opens. If that fails, its `Region` says so. */
 function loadAhead(): void {
   if (document.querySelector('#first-frame:not([hidden])') !== null) return
-  import('./ui/page/Screen').catch(unlessKept)
-  if (lesson === null) return
-  const load =
-    lesson.name === null ? import('./ui/learn/LearnPage') : import('./ui/learn/LessonPanel')
-  load.catch(unlessKept)
+  void preloadPage(address.hash)
 }
 
 function show(opened: Opened): void {
   switch (opened.type) {
     case 'open': {
       const settings = createLocalSettings('raft-view', opened.site)
-      // The lesson is known from the beginning, so that the own cluster is never shown as its own.
-      if (lesson !== null) lessonStore.setState(lesson)
       const stores = openStores(opened.cluster, {
         ...recallView(settings),
         isPresenting,
         ...(!isGreeted(address) && { hasStarted: true }),
-        ...(lesson !== null && { mode: 'learn' }),
       })
       keepView(stores.viewStore, settings)
+      followAddress(stores.viewStore, stores.clusterStore)
+      // The lesson editor must find the user's drafts when it opens.
+      const drafts = stores.viewStore.getState().hasStarted ? keepScenario(opened) : null
+      drafts?.catch(unlessKept)
       keepMoved(stores.viewStore, createLocalSettings('raft-stage', opened.site), opened.name)
       if (opened.problem !== null) addNotice(stores.clusterStore, opened.problem)
       draw(root, stores)
@@ -83,7 +79,7 @@ function show(opened: Opened): void {
       // On a busy machine the browser may never be idle.
       whenIdle(() => {
         void giveApi(stores)
-        keepScenario(opened).catch(unlessKept)
+        if (drafts === null) keepScenario(opened).catch(unlessKept)
         keepBranches(stores, opened).catch(unlessKept)
       }, 1000)
       whenIdle(() => {
@@ -166,18 +162,22 @@ async function keepScenario({ site, name }: ClusterNames): Promise<void> {
   store.keepScenario(createLocalSettings('raft-scenario', site), name)
 }
 
-/** Saves branches from now on. */
+/** Shows the branch that was open before a reload, and saves branches from now on. */
 async function keepBranches(
-  { cluster, viewStore }: Stores,
+  { cluster, clusterStore, viewStore }: Stores,
   { site, name }: ClusterNames,
 ): Promise<void> {
   const { startKeepingBranches } = await import('./store/kept-branches-store')
-  await startKeepingBranches(
+  const flush = await startKeepingBranches(
     cluster,
     `${site}${name}`,
     createLocalSettings('raft-branch', ''),
     () => viewStore.getState().mode === 'learn',
   )
+  // A script that reloads the page expects its own cluster.
+  if (address.searchParams.get('greeting') === 'off') return
+  const { keepOpenBranch } = await import('./store/open-branch')
+  await keepOpenBranch(cluster, viewStore, clusterStore, flush)
 }
 
 /** The page also works without a database, or if a file can't be loaded. It just saves less. */

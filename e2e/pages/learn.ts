@@ -1,6 +1,8 @@
 import { expect } from '@playwright/test'
 import type { Locator, Page } from '@playwright/test'
 
+import type { LessonFile } from './lesson-file'
+
 /** The lessons: their cards, and the one that is open. */
 export class Learn {
   private readonly page: Page
@@ -9,8 +11,6 @@ export class Learn {
   /** Why the chosen answer is right or wrong. */
   readonly reason: Locator
   readonly next: Locator
-  /** Where a lesson or the cards will be. */
-  readonly loading: Locator
   /** Says that an address names no lesson. */
   readonly missing: Locator
   /** Goes back to the cards. */
@@ -22,9 +22,8 @@ export class Learn {
     this.page = page
     this.text = page.getByTestId('lesson-text')
     this.reason = page.getByRole('group').getByRole('status')
-    this.loading = page.getByText('Loading…', { exact: true })
     this.missing = page.getByText(/^There is no lesson/)
-    this.next = page.getByRole('button', { name: 'Next', exact: true })
+    this.next = page.getByRole('navigation', { name: 'Steps' }).locator('[data-next]')
     this.all = page.getByRole('button', { name: 'All lessons' })
     this.goal = page.getByRole('region', { name: 'Goal' })
   }
@@ -58,14 +57,80 @@ export class Learn {
           }
         }),
     )
-    await this.page.getByRole('button', { name: 'Print', exact: true }).click()
+    await this.teach('Print')
     return paper
   }
 
   /** Presses a key of the page, and waits until the step is played. */
   async press(key: string, text: string): Promise<void> {
     await this.page.keyboard.press(key)
+    await this.expectStep(text)
+  }
+
+  async pressUntil(key: string, text: string): Promise<void> {
+    for (let presses = 0; presses < 20; presses++) {
+      await this.press(key, '')
+      if ((await this.text.innerText()).includes(text)) break
+    }
+    await this.expectStep(text)
+  }
+
+  /** Waits until the servers show the step with these words. */
+  async expectStep(text: string): Promise<void> {
     await expect(this.text).toContainText(text)
     await expect(this.text).toHaveAttribute('aria-busy', 'false')
+  }
+
+  /** Goes through the open lesson with the right answers, and on from its closing slide. */
+  async complete(lesson: LessonFile, activate: (button: Locator) => Promise<void>): Promise<void> {
+    for (let step = 1; step <= lesson.steps; step++) {
+      await this.expectStep(lesson.say(step))
+      if (lesson.questions.includes(step)) {
+        await activate(this.answer(lesson.right(step)))
+        await expect(this.reason).toContainText('Right.')
+        await expect(this.reason).toBeInViewport({ ratio: 0.99 })
+      }
+      await this.expectFewControls()
+      await expect(this.next).toBeInViewport({ ratio: 0.99 })
+      await activate(this.next)
+    }
+    await this.expectStep('The end.')
+    await this.expectFewControls()
+    await activate(this.next)
+  }
+
+  /** Expects at most 15 controls outside the picture. */
+  async expectFewControls(): Promise<void> {
+    const controls = await this.page
+      .locator(':is(a[href], button, input, select, summary, textarea):not([data-slide] *)')
+      .filter({ visible: true })
+      .allInnerTexts()
+    expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(15)
+  }
+
+  /** Makes a move of a puzzle on a server or a message from the list: `Deliver`, `S2→S3`. */
+  async move(action: string, piece: string): Promise<void> {
+    const list = this.page.getByRole('combobox', { name: 'Server or message' })
+    const option = list.getByRole('option', { name: new RegExp(`^${piece}[, ]`) })
+    await list.selectOption(await option.first().getAttribute('value'))
+    await this.act(`${action} ${piece}`).click()
+  }
+
+  async teach(item: 'Present' | 'Print' | 'Edit' | 'Embed…'): Promise<void> {
+    await this.page.getByRole('button', { name: 'Teach', exact: true }).click()
+    await this.page
+      .getByRole('group', { name: 'Teach' })
+      .getByRole('button', { name: item })
+      .click()
+  }
+
+  /** Pastes the code of the open Embed dialog into another page, and expects its frame to say this. */
+  async expectEmbedded(text: string): Promise<void> {
+    const body = await this.page.getByRole('textbox', { name: 'Code to embed' }).inputValue()
+    const other = await this.page.context().newPage()
+    await other.route('**/own.html', (route) => route.fulfill({ contentType: 'text/html', body }))
+    await other.goto('./own.html')
+    await expect(other.frameLocator('iframe').getByTestId('lesson-text')).toHaveText(text)
+    await other.close()
   }
 }

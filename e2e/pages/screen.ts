@@ -15,6 +15,7 @@ export class Screen {
   readonly verdicts: Locator
   readonly crashLeader: Locator
   readonly caption: Locator
+  readonly captionText: Locator
   readonly notices: Locator
   readonly halves: Locator
   readonly logs: Locator
@@ -38,6 +39,7 @@ export class Screen {
     this.verdicts = page.getByRole('list', { name: 'Verdicts' })
     this.crashLeader = page.getByRole('button', { name: 'Crash the leader' })
     this.caption = page.getByRole('region', { name: 'What happens' })
+    this.captionText = this.caption.getByRole('paragraph')
     this.halves = page.getByRole('list', { name: 'Joint consensus' }).getByRole('listitem')
     this.logs = page.getByRole('region', { name: 'Logs' })
     this.handOver = page.getByRole('button', { name: /^Transfer to S\d$/ })

@@ -51,6 +51,8 @@ export class Share {
 
   /** Downloads a file from the dialog. */
   async download(button: 'Download run' | 'ShiViz log' | 'Download as SVG'): Promise<Dropped> {
+    if (await this.page.getByRole('button', { name: button }).isHidden())
+      await this.page.getByText('Save as a file').click()
     const coming = this.page.waitForEvent('download')
     await this.page.getByRole('button', { name: button }).click()
     const download: Download = await coming

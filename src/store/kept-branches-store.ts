@@ -24,14 +24,14 @@ export const keptBranchesStore = createStore<KeptBranches>(() => ({
 
 /**
  * Stores the branches of a cluster and their names from now on. Rejects if the browser provides no
- * database.
+ * database. Resolves with a function that stores all changes at once.
  */
 export async function startKeepingBranches(
   cluster: Debugger,
   name: string,
   memory: Memory,
   isLesson: () => boolean,
-): Promise<void> {
+): Promise<() => Promise<void>> {
   keepOwnName(cluster, memory.load(name), (own) => memory.save(name, own))
   const store = await openIndexedDbBranches(name)
   keptBranchesStore.setState({ branches: await store.list(), read: store.read })
@@ -41,4 +41,5 @@ export async function startKeepingBranches(
   document.addEventListener('visibilitychange', () => {
     if (document.hidden) void flush()
   })
+  return flush
 }

@@ -82,6 +82,15 @@ export function openDraft(draft: Draft): void {
   scenarioStore.setState({ ...draft, isTyped: true, drafts })
 }
 
+/** Opens a lesson for editing: the user's draft of it if there is one, else the original. */
+export function resumeDraft(original: Draft): void {
+  const { name, text, isTyped, drafts } = scenarioStore.getState()
+  if (isTyped && (name === original.name || text === original.text)) return
+  const found = drafts.find((each) => each.name === original.name)
+  if (found === undefined) openScenario(original.text, original.name)
+  else openDraft(found)
+}
+
 /** The drafts after another text replaces the one in the editor. */
 function draftsNow(): readonly Draft[] {
   const { name, text, isTyped, drafts } = scenarioStore.getState()

@@ -39,6 +39,8 @@ export interface ViewState {
   readonly speech: Speech
   /** Whether the visitor has left the first-run page. */
   readonly hasStarted: boolean
+  /** Whether the introduction explains what follows the visitor's first crash. */
+  readonly isTouring: boolean
   /** The names of the lessons that were finished. */
   readonly lessonsDone: readonly string[]
 }
@@ -59,6 +61,7 @@ export function createViewStore(initial: Partial<ViewState>): ViewStore {
     hasKeys: true,
     speech: 'milestones',
     hasStarted: false,
+    isTouring: false,
     lessonsDone: [],
     ...initial,
   }))

@@ -12,7 +12,7 @@ export const longest = { title: 80, note: 300 } as const
 /** A scenario in the fragment of an address, as URI-encoded text: `#/scenario?text=…`. */
 export interface ScenarioLink {
   readonly text: string
-  /** The step to begin with if the scenario is a lesson, counted from 1. */
+  /** The step to begin with if the scenario is a lesson, counted from 1. Infinity is its closing slide. */
   readonly step: number
   /** The same link without the step. */
   readonly whole: string
@@ -28,7 +28,8 @@ export function scenarioLink(text: string): string {
 export function parseScenarioLink(fragment: string): ScenarioLink | null {
   if (!fragment.startsWith(prefix)) return null
   const fields = fieldsOf(fragment)
-  const step = /^\d{1,3}$/.test(fields.get('step') ?? '') ? Number(fields.get('step')) : 1
+  const label = fields.get('step') ?? ''
+  const step = label === 'end' ? Infinity : /^\d{1,3}$/.test(label) ? Number(label) : 1
   fields.delete('step')
   const whole = `${prefix}${fields.toString()}`
   return { text: fields.get('text') ?? '', step: Math.max(1, step), whole }

@@ -188,7 +188,7 @@ async function run({ ask, world }: PausedCluster, duration: Micros): Promise<voi
   if (left > 0) await ask({ type: 'advance', ms: left / 1000 })
 }
 
-function faultOf(
+export function faultOf(
   faults: Extract<Statement, { readonly type: 'crash' }>['faults'],
 ): DiskFault | null {
   const suffered = faults.map((fault): DiskFault =>

@@ -4,7 +4,7 @@ import type { Move } from '../../debug/debugger'
 import type { ServerId } from '../../raft/index'
 import { isCut } from '../../server/links'
 import type { Peer } from '../../server/messages'
-import { isLessonShown, moveLesson } from '../../store/lesson-store'
+import { openLesson } from '../../store/lesson-store'
 import { select } from '../../store/selection-store'
 import type { Selection, ViewState } from '../../store/selection-store'
 import { changeSide } from '../../world/partition'
@@ -25,6 +25,8 @@ interface Described {
   /** Its name in the menu and in the palette. An action without one has only a key. */
   readonly label?: string
   readonly key?: ActionKey
+  /** The step that its key goes to instead, while a lesson is shown. */
+  readonly inLesson?: 'next' | 'previous'
 }
 
 interface ActionKey {
@@ -85,9 +87,8 @@ export const actions = {
       shown: 'Space or .',
       help: 'play or pause; in a lesson, the next step',
     },
-    run: ({ playback }, pressed) => {
-      if (pressed === '' || !moveLesson('next')) playback({ type: 'toggle' })
-    },
+    inLesson: 'next',
+    run: ({ playback }) => playback({ type: 'toggle' }),
   },
   slower: {
     label: 'Slower',
@@ -163,11 +164,13 @@ export const actions = {
       help: 'next event; at the end, make it happen',
       repeats: true,
     },
+    inLesson: 'next',
     run: ({ move }) => move('next'),
   },
   previous: {
     label: 'Previous event',
     key: { codes: ['arrowleft'], shown: '←', repeats: true },
+    inLesson: 'previous',
     run: ({ move }) => move('previous'),
   },
   nextMilestone: {
@@ -248,16 +251,24 @@ export const actions = {
   },
   nextStep: {
     key: { codes: ['pagedown'], shown: 'Page Down', help: 'next step of the lesson' },
-    isPossible: ({ isPresenting }) => isPresenting || isLessonShown(),
+    isPossible: ({ isPresenting }) => isPresenting,
+    inLesson: 'next',
     run: ({ move }) => move('next'),
   },
   previousStep: {
     key: { codes: ['pageup'], shown: 'Page Up', help: 'previous step of the lesson' },
-    isPossible: ({ isPresenting }) => isPresenting || isLessonShown(),
+    isPossible: ({ isPresenting }) => isPresenting,
+    inLesson: 'previous',
     run: ({ move }) => move('previous'),
   },
-  learn: shows('Learn: all lessons', { mode: 'learn' }),
-  sandbox: shows('Sandbox', { mode: 'sandbox' }),
+  learn: {
+    label: 'Learn: all lessons',
+    run({ viewStore }) {
+      openLesson(null)
+      viewStore.setState({ mode: 'learn' })
+    },
+  },
+  sandbox: shows('Sandbox', { mode: 'sandbox', isTouring: false }),
   debugNext: shows('Debug: next events', { mode: 'debug', debugTab: 'next' }),
   debugBranches: shows('Debug: branches', { mode: 'debug', debugTab: 'branches' }),
   debugScenario: shows('Debug: scenario', { mode: 'debug', debugTab: 'scenario' }),

@@ -1,14 +1,22 @@
-import { useEffect } from 'react'
+import { useEffectEvent, useLayoutEffect } from 'react'
 
 import { isPossible, perform } from './actions'
 import { actionOf } from './shortcuts'
 import type { Press } from './shortcuts'
 import { debugPart, useActionPage } from './use-action-page'
 
+/** What the keys through time do in a lesson. */
+export interface StepKeys {
+  readonly next: () => void
+  readonly previous: () => void
+}
+
 /** Lets single keys act on the whole page, and Ctrl K open the palette. */
-export function useShortcuts(): void {
+export function useShortcuts(steps?: StepKeys): void {
   const page = useActionPage()
-  useEffect(() => {
+  const stepKeys = useEffectEvent(() => steps)
+  // Before the browser paints, so that no key is lost on a page that is already visible.
+  useLayoutEffect(() => {
     const { clusterStore, debugStore, viewStore, open } = page
     const onKeyDown = (event: KeyboardEvent) => {
       if (event.key === 'k' && (event.ctrlKey || event.metaKey)) {
@@ -20,6 +28,12 @@ export function useShortcuts(): void {
       const { selection, hasKeys, isPresenting } = viewStore.getState()
       if (event.key === 'Escape') leaveField(targetOf(event))
       const action = actionOf(pressOf(event, hasKeys))
+      const step = action?.inLesson && stepKeys()?.[action.inLesson]
+      if (step !== undefined) {
+        event.preventDefault()
+        if (!event.repeat) step()
+        return
+      }
       const { world } = clusterStore.getState()
       if (action === null || world === null) return
       const state = { world, selection, isPresenting, ...debugPart(debugStore.getState()) }

@@ -1,4 +1,4 @@
-import { clearFragment } from '../../store/lesson-store'
+import { openLesson } from '../../store/lesson-store'
 import { actions } from '../actions/actions'
 import type { Action } from '../actions/actions'
 import { Dialog, useDialogs } from '../parts/Dialog'
@@ -15,11 +15,10 @@ interface HelpDialogProps {
 export function HelpDialog({ isOpen, onClose }: HelpDialogProps) {
   const open = useDialogs()
   const { viewStore } = useStores()
-  /** The introduction belongs to the start of the page. The cluster comes back from its databases. */
   function showIntroduction(): void {
     viewStore.setState({ hasStarted: false, mode: 'sandbox' })
-    clearFragment()
-    location.reload()
+    openLesson(null)
+    onClose()
   }
   return (
     <Dialog title="Help" isOpen={isOpen} onClose={onClose}>

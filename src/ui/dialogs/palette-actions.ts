@@ -1,5 +1,6 @@
 import { breakpointText } from '../../debug/breakpoints/breakpoint'
 import type { SetBreakpoint } from '../../debug/breakpoints/breakpoint'
+import { lessonFiles, readLesson } from '../../scenario/lesson/course'
 import { openLesson } from '../../store/lesson-store'
 import { select } from '../../store/selection-store'
 import { changeSide } from '../../world/partition'
@@ -9,7 +10,6 @@ import type { ServerSlot, World } from '../../world/world'
 import { actions, crashOrRestart, cutOrHeal, isPossible, timeOut } from '../actions/actions'
 import type { Action, ActionState } from '../actions/actions'
 import { canPopOut, popOut } from '../actions/pop-out'
-import { lessonFiles, readLesson } from '../learn/lesson-files'
 
 /** An action that the palette can show. */
 export type NamedAction = Action & { readonly label: string }

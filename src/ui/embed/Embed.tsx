@@ -1,63 +1,39 @@
-import { useEffect, useMemo, useState } from 'react'
+import { useEffect } from 'react'
 
-import { lastIndex } from '../../raft/index'
 import { lessonStore } from '../../store/lesson-store'
-import { playerOf } from '../learn/lesson-player'
-import { LogGrid } from '../logs/LogGrid'
+import { useLesson } from '../learn/LessonPage'
 import { Notices } from '../page/Notices'
 import { useTheme } from '../page/use-theme'
 import { Region } from '../parts/Region'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
-import { useMedia } from '../parts/use-media'
 import { OpenRun } from '../sharing/OpenRun'
-import { Stage } from '../stage/Stage'
 import styles from './Embed.module.css'
 import { FramedLesson } from './FramedLesson'
 import { FramedRun } from './FramedRun'
-import { smallFrame } from './FramePanel'
-import type { EmbedOptions, FrameView } from './embed-options'
+import type { EmbedOptions } from './embed-options'
 import { tell, useCommands } from './use-frame'
 
 /** The page inside other people's pages: a picture, sentences about it, and a few buttons. */
-export function Embed({ view, hasControls }: EmbedOptions) {
-  const { cluster, clusterStore, viewStore } = useStores()
+export function Embed(options: EmbedOptions) {
+  const { clusterStore, viewStore } = useStores()
   const mode = useFrameStore(viewStore, (state) => state.mode)
   const name = useFrameStore(lessonStore, (state) => state.name)
-  const playing = useMemo(() => (name === null ? null : playerOf(name, cluster)), [name, cluster])
+  const lesson = useLesson(name)
   const notice = useFrameStore(
     clusterStore,
     ({ notices }) => notices.findLast(({ kind }) => kind === 'problem')?.text ?? null,
   )
   const problem = name === null ? notice : `There is no lesson “${name}”.`
-  const isOpen = mode !== 'learn' || playing !== null
-  const hasLogs = useHasLogs(view)
-  const isSmall = useMedia(smallFrame)
-  const isCrowded = useFrameStore(
-    clusterStore,
-    ({ world }) => Object.keys(world?.servers ?? {}).length > 5,
-  )
   useTheme()
   return (
     <>
-      <main className={styles.frame} data-view={view}>
-        {isOpen && <Notices />}
-        {isOpen && view !== 'logs' && <Stage isOnSlide />}
-        {hasLogs && (
-          <div className={styles.logs}>
-            <LogGrid size={isSmall || isCrowded ? 'lesson' : undefined} />
-          </div>
-        )}
+      <main className={styles.frame}>
+        {(mode !== 'learn' || lesson !== null) && <Notices />}
         {mode !== 'learn' ? (
-          <FramedRun hasControls={hasControls} hasLogs={hasLogs} />
-        ) : playing !== null && name !== null ? (
-          <FramedLesson
-            key={name}
-            name={name}
-            {...playing}
-            hasControls={hasControls}
-            hasLogs={hasLogs && view !== 'logs'}
-          />
+          <FramedRun options={options} />
+        ) : lesson !== null ? (
+          <FramedLesson key={name} lesson={lesson} options={options} />
         ) : (
           problem !== null && <FramedProblem text={problem} />
         )}
@@ -80,18 +56,4 @@ function FramedProblem({ text }: { readonly text: string }) {
       {text}
     </section>
   )
-}
-
-/** Whether to show the logs. Unless the address says it, they are left out until one has an entry. */
-function useHasLogs(view: FrameView): boolean {
-  const { clusterStore } = useStores()
-  const [hadEntries, setHadEntries] = useState(false)
-  const hasEntries = useFrameStore(clusterStore, ({ world }) =>
-    Object.values(world?.servers ?? {}).some(
-      ({ server }) => server && lastIndex(server.raft.log) > 0,
-    ),
-  )
-  // Once they are there they stay, so that the picture doesn't jump at every step.
-  if (hasEntries && !hadEntries) setHadEntries(true)
-  return view === 'auto' ? hadEntries : view !== 'ring'
 }

@@ -1,5 +1,7 @@
+import { grouped } from '../../explain/words'
 import { leaderOf } from '../../world/queries'
 import { crashOrRestart } from '../actions/actions'
+import { hasEntries } from '../learn/use-lesson-slide'
 import { headlineOf } from '../page/stage-words'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
@@ -9,11 +11,11 @@ import { usePlayback } from '../time/use-playback'
 import { useReplay } from '../time/use-replay'
 import { useShown } from '../time/use-shown'
 import { FramePanel } from './FramePanel'
-import type { Controlled } from './FramePanel'
+import type { EmbedOptions } from './embed-options'
 import type { FramePlayer } from './use-frame'
 
 /** What happens in a recorded run, or in a cluster that runs. */
-export function FramedRun({ hasControls, hasLogs }: Controlled) {
+export function FramedRun({ options }: { readonly options: EmbedOptions }) {
   const { cluster, clusterStore, viewStore } = useStores()
   const playback = usePlayback()
   useReplay(playback)
@@ -41,15 +43,23 @@ export function FramedRun({ hasControls, hasLogs }: Controlled) {
     play: () => (isLive ? ask({ type: 'play' }) : run(replay)),
     pause: () => (isLive ? ask({ type: 'pause' }) : stopReplay()),
   }
+  const hasLogs = useFrameStore(clusterStore, ({ world }) => hasEntries(world))
+  const content = { text: <p>{text}</p>, view: hasLogs ? 'both' : 'ring' } as const
   return (
-    <FramePanel
-      player={player}
-      hasControls={hasControls}
-      hasLogs={hasLogs && !isLive}
-      next={event < last ? 'Next' : null}
-      action={isLive ? <Crash /> : undefined}
-    >
-      <p>{text}</p>
+    <FramePanel options={options} player={player} content={content} pages={['Picture']}>
+      {isLive ? (
+        <Crash />
+      ) : (
+        <>
+          <button type="button" className="btn" disabled={event <= 1} onClick={player.previous}>
+            Back
+          </button>
+          <button type="button" className="btn ink" disabled={event >= last} onClick={player.next}>
+            Next
+          </button>
+        </>
+      )}
+      <span>{isLive ? 'Nothing is saved' : `${grouped(event)} of ${grouped(last)}`}</span>
     </FramePanel>
   )
 }

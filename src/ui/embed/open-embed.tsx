@@ -8,6 +8,7 @@ import { speedFrom } from '../../cluster/speeds'
 import { version } from '../../lib/version'
 import { paperOptions } from '../../raft/index'
 import { scenarioHeader } from '../../scenario/run/first-world'
+import { followAddress } from '../../store/address'
 import { StoresContext, openStores } from '../parts/stores'
 import { Embed } from './Embed'
 import { embedOptions } from './embed-options'
@@ -17,12 +18,13 @@ import { embedOptions } from './embed-options'
  * a lesson, scenario or run is simulated in this thread, and without one there is a cluster of its own.
  */
 export async function openEmbed(root: HTMLElement, address: URL): Promise<void> {
-  const isLive = !address.hash.startsWith('#/')
+  const isLive = !/^#\/(?!sandbox|debug|intro)/u.test(address.hash)
   const cluster = isLive ? await openOwn(address) : openSimulatedCluster(scenarioHeader)
   const options = embedOptions(address)
   const { theme } = options
   const mode = isLive ? 'sandbox' : 'learn'
   const stores = openStores(cluster, { theme, mode, hasStarted: true })
+  if (!isLive) followAddress(stores.viewStore, stores.clusterStore, true)
   createRoot(root).render(
     <StoresContext value={stores}>
       <Embed {...options} />

@@ -17,6 +17,7 @@ export function FirstRunPage({ firstRun }: { readonly firstRun: FirstRun | null 
     // The first record tells the speed.
     perMille: world === null || world.count === 0 ? 50 : world.perMille,
   }))
+  const repair = firstRun?.repair ?? null
   const leader = firstRun?.state === 'leading' ? firstRun.story.leader : null
   const [first, second] = greeting(servers, leader)
   const part = perMille === 1000 ? '' : `${speed(perMille).replace('×', '')} of `
@@ -30,10 +31,10 @@ export function FirstRunPage({ firstRun }: { readonly firstRun: FirstRun | null 
         <button
           type="button"
           className={`btn ink ${styles.crash}`}
-          disabled={leader === null}
-          onClick={firstRun?.crash}
+          disabled={leader === null && repair === null}
+          onClick={repair ?? firstRun?.crash}
         >
-          Crash the leader
+          {repair === null ? 'Crash the leader' : 'Repair the cluster first'}
         </button>
         <p className={styles.small}>
           Real Raft:{' '}

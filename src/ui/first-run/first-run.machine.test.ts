@@ -16,7 +16,7 @@ function start() {
       actions: {
         writeFirst: note('write'),
         crashLeader: ({ context }) => did.push(`crash ${context.crashed}`),
-        remember: note('remember'),
+        finish: note('finish'),
         splitNetwork: note('split'),
         writeToRival: ({ context }) => did.push(`write to ${context.rival}`),
         runDraining: note('drain'),
@@ -43,13 +43,13 @@ describe('the first minute', () => {
     expect(state()).toBe('leading')
     actor.send({ type: 'crash', at: 1_000_000, committed })
     expect(state()).toBe('draining')
-    expect(did).toEqual(['write', 'crash S3', 'remember', 'drain'])
+    expect(did).toEqual(['write', 'crash S3', 'drain'])
     see({ hasCandidate: true })
     see({ hasCandidate: true })
     expect(did.at(-1)).toBe('vote')
     see({ leader: 'S1', term: 2, at: 1_214_000 })
     expect(state()).toBe('settled')
-    expect(did).toEqual(['write', 'crash S3', 'remember', 'drain', 'vote', 'run on'])
+    expect(did).toEqual(['write', 'crash S3', 'drain', 'vote', 'run on'])
     expect(actor.getSnapshot().context).toEqual({
       leader: 'S1',
       term: 2,
@@ -103,8 +103,8 @@ describe('the first minute', () => {
   })
 
   it.each([
-    { after: 'electing', did: ['remember'] },
-    { after: 'draining', did: ['write', 'crash S3', 'remember', 'drain', 'remember', 'run on'] },
+    { after: 'electing', did: ['finish'] },
+    { after: 'draining', did: ['write', 'crash S3', 'drain', 'finish', 'run on'] },
   ])('can be left while $after', ({ after, did: expected }) => {
     const { actor, did, see, state } = start()
     if (after === 'draining') {

@@ -61,7 +61,7 @@ export const firstRunMachine = setup({
     /** Writes some values, so that there is something that could be lost. */
     writeFirst: () => undefined,
     crashLeader: () => undefined,
-    remember: () => undefined,
+    finish: () => undefined,
     splitNetwork: () => undefined,
     /** Sends the cut-off leader a command that it can't commit. */
     writeToRival: () => undefined,
@@ -85,7 +85,7 @@ export const firstRunMachine = setup({
   id: 'firstRun',
   context: begin,
   initial: 'electing',
-  on: { end: { target: '.over', actions: 'remember' } },
+  on: { end: { target: '.over', actions: 'finish' } },
   states: {
     electing: {
       on: {
@@ -110,7 +110,6 @@ export const firstRunMachine = setup({
           actions: [
             { type: 'noteCrash', params: ({ event }) => event },
             'crashLeader',
-            'remember',
             'runDraining',
           ],
         },
@@ -131,7 +130,7 @@ export const firstRunMachine = setup({
             actions: 'runVoting',
           },
         ],
-        end: { target: 'over', actions: ['remember', 'runOn'] },
+        end: { target: 'over', actions: ['finish', 'runOn'] },
       },
     },
     voting: {
@@ -141,7 +140,7 @@ export const firstRunMachine = setup({
           target: 'settled',
           actions: [{ type: 'noteElected', params: ({ event }) => event.seen }, 'runOn'],
         },
-        end: { target: 'over', actions: ['remember', 'runOn'] },
+        end: { target: 'over', actions: ['finish', 'runOn'] },
       },
     },
     settled: {
@@ -170,7 +169,7 @@ export const firstRunMachine = setup({
             'runOn',
           ],
         },
-        end: { target: 'over', actions: ['remember', 'runOn'] },
+        end: { target: 'over', actions: ['finish', 'runOn'] },
       },
     },
     rivals: {

@@ -19,7 +19,9 @@ export interface FirstRun {
   readonly send: (event: FirstRunEvent) => void
   /** Crashes the leader. */
   readonly crash: () => void
-  /** Whether that has happened, and the caption explains what follows. */
+  /** Undoes the crashes and cuts that a visitor comes back with. Null if there are none. */
+  readonly repair: (() => void) | null
+  /** Whether the leader was crashed, and the caption explains what follows. */
   readonly isTold: boolean
 }
 
@@ -45,10 +47,11 @@ function useFirstRun(): FirstRun {
             writeFirst(cluster, () => clusterStore.getState().world).catch(() => undefined)
           },
           crashLeader: ({ context }) => {
+            viewStore.setState({ hasStarted: true, isTouring: true })
             if (context.crashed !== null)
               ask({ type: 'crash', server: serverId(context.crashed), fault: null })
           },
-          remember: () => viewStore.setState({ hasStarted: true }),
+          finish: () => viewStore.setState({ hasStarted: true, isTouring: false }),
           splitNetwork: () => {
             const { world } = clusterStore.getState()
             if (world !== null) ask(splitRequest(world))
@@ -72,27 +75,46 @@ function useFirstRun(): FirstRun {
   useEffect(() => {
     if (seen !== null) send({ type: 'world', seen })
   }, [seen, send])
-  // Ends the first run when the visitor skips it, goes back in time, forks, or opens the debugger.
-  const hasLeft = useFrameStore(
+  // Ends the first run when the visitor goes to another place, goes back in time or forks.
+  const hasLeftRun = useFrameStore(
     debugStore,
-    ({ moment, branches }) => moment !== null || branches.length > 1,
+    ({ moment, live, own }) => moment !== null || live !== own,
   )
-  const hasStarted = useFrameStore(viewStore, (state) => state.hasStarted)
-  const isDebugging = useFrameStore(viewStore, ({ mode }) => mode === 'debug')
+  const hasLeftPlace = useFrameStore(
+    viewStore,
+    ({ hasStarted, isTouring, mode }) => hasStarted && (!isTouring || mode !== 'sandbox'),
+  )
   const isTold = isToldOnScreen(value)
-  const isLeft = isTold ? hasLeft || isDebugging : hasStarted && value !== 'over'
+  const isLeft = value !== 'over' && (hasLeftPlace || (isTold && hasLeftRun))
   useEffect(() => {
     if (isLeft) send({ type: 'end' })
   }, [isLeft, send])
+  const repair = useRepair()
   const crash = useCallback(() => {
     const { world } = clusterStore.getState()
     if (world !== null)
       send({ type: 'crash', at: cluster.worldNow(), committed: committedIn(world) })
   }, [cluster, clusterStore, send])
   return useMemo(
-    () => ({ state: value, story: context, send, crash, isTold }),
-    [value, context, send, crash, isTold],
+    () => ({ state: value, story: context, send, crash, repair, isTold }),
+    [value, context, send, crash, repair, isTold],
   )
+}
+
+function useRepair(): FirstRun['repair'] {
+  const { clusterStore } = useStores()
+  const ask = useAsk()
+  const isCut = useFrameStore(clusterStore, ({ world }) => (world?.links.cuts.length ?? 0) > 0)
+  const crashed = useFrameStore(clusterStore, ({ world }) =>
+    Object.values(world?.servers ?? {}).flatMap(({ id, status }) =>
+      status === 'down' ? [id] : [],
+    ),
+  )
+  return useMemo(() => {
+    if (!isCut && crashed.length === 0) return null
+    const restarts = crashed.map((server) => ({ type: 'restart', server }) as const)
+    return () => ask({ type: 'heal', from: null, to: null }, ...restarts, { type: 'play' })
+  }, [ask, isCut, crashed])
 }
 
 /** Whether the leader has been crashed and the caption explains what follows. */

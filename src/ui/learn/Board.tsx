@@ -1,11 +1,11 @@
-import { useEffect, useId, useRef } from 'react'
-
 import { heldIn, queueOf } from '../../cluster/stopped'
 import type { Debugger } from '../../debug/debugger'
-import { messageName } from '../../explain/messages'
+import { captionOf } from '../../explain/messages'
+import { count } from '../../explain/words'
 import { lastIndex } from '../../raft/index'
 import { learner } from '../../scenario/language/syntax'
-import type { Goal } from '../../scenario/lesson/lesson'
+import type { Goal, Lesson } from '../../scenario/lesson/lesson'
+import { faultOf } from '../../scenario/run/run-action'
 import type { ClusterStore } from '../../store/cluster-store'
 import { select } from '../../store/selection-store'
 import type { Selection } from '../../store/selection-store'
@@ -16,164 +16,160 @@ import type { Request } from '../../world/request'
 import type { InFlight, ServerSlot, World } from '../../world/world'
 import { crashOrRestart, timeOut } from '../actions/actions'
 import { useForeseen } from '../debugger/use-foreseen'
-import { MessageGlyph } from '../parts/MessageGlyph'
-import { RoleGlyph } from '../parts/RoleGlyph'
-import { Problem, Section } from '../parts/Section'
+import { Problem } from '../parts/Section'
 import { drawnRole, roleWord } from '../parts/server-view'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
-import { useDoing, useRequest } from '../parts/use-request'
+import { useDoing } from '../parts/use-request'
+import { useSpoken } from '../parts/use-spoken'
+import type { PuzzleState } from './Puzzle'
 import styles from './Puzzle.module.css'
-import { beat } from './lesson-player'
+import { rest, restBefore, restMs } from './pace'
 
-/** What the learner can do to the servers and to the messages in flight. */
-export function Board({ goal }: { readonly goal: Goal }) {
-  const { cluster, clusterStore } = useStores()
+interface BoardProps {
+  readonly lesson: Lesson
+  readonly puzzle: PuzzleState
+}
+
+/** What the learner can do in a puzzle, or how it has ended. */
+export function Board({ lesson, puzzle }: BoardProps) {
+  const { clusterStore } = useStores()
   const world = useFrameStore(clusterStore, (state) => state.world)
-  const { send, problem } = useRequest()
-  const all = useDoing()
-  if (world === null) return null
-  const messages = [...queueOf(world), ...heldIn(world)].filter(({ isStray }) => !isStray)
+  const { goal, state, moves, obstacle } = puzzle
+  const enough = moves > goal.par ? `; ${goal.par} are enough` : ''
+  const title = state === 'solved' ? `Solved in ${count(moves, 'move')}${enough}. ` : ''
+  const why = state === 'solved' ? (lesson.steps.at(-1)?.say.text ?? '') : (obstacle ?? '')
+  useSpoken(title + why)
+  if (state === 'loading' || world === null) return null
+  if (state === 'open') return <Moves lesson={lesson} goal={goal} world={world} />
   return (
-    <>
-      <Section title="Servers" note="one move each">
-        <ul className={styles.rows}>
-          {Object.values(world.servers).map((slot) => (
-            <ServerRow key={slot.id} slot={slot} world={world} send={send} />
-          ))}
-        </ul>
-      </Section>
-      <Section title="Messages" note="several in a row are one move">
-        {messages.length === 0 ? (
-          <p className={styles.none}>
-            None now. Time stands still: nothing happens until you choose it.
-          </p>
-        ) : (
-          <>
-            <ul className={styles.rows}>
-              {messages.map((flying) => (
-                <MessageRow key={flying.id} flying={flying} world={world} send={send} />
-              ))}
-            </ul>
-            <button
-              type="button"
-              className="btn"
-              disabled={all.isBusy}
-              onClick={() => all.run(() => deliverAll(cluster, clusterStore, goal))}
-            >
-              Deliver everything
-            </button>
-          </>
-        )}
-      </Section>
-      <Problem text={problem ?? all.problem} />
-    </>
+    <p className={styles.outcome} data-solved={state === 'solved'}>
+      <b>{title}</b>
+      {why}
+    </p>
   )
 }
 
-interface RowProps {
-  readonly world: World
-  readonly send: (...requests: readonly Request[]) => void
+/** A server or a message, and the requests behind each thing that can be done to it. */
+interface Piece {
+  readonly selection: Selection
+  readonly label: string
+  readonly actions: Readonly<Record<string, Request | undefined>>
 }
 
-function ServerRow({ slot, world, send }: RowProps & { readonly slot: ServerSlot }) {
+interface MovesProps {
+  readonly lesson: Lesson
+  readonly goal: Goal
+  readonly world: World
+}
+
+/** The actions of the server or message that is selected, in the picture or in the list. */
+function Moves({ lesson, goal, world }: MovesProps) {
+  const { cluster, clusterStore, viewStore } = useStores()
+  const selected = useFrameStore(viewStore, ({ selection }) => JSON.stringify(selection))
+  const { run, isBusy, problem } = useDoing()
+  const messages = [...queueOf(world), ...heldIn(world)].filter(({ isStray }) => !isStray)
+  const pieces = [
+    ...Object.values(world.servers).map((slot) => serverPiece(slot, world, lesson)),
+    ...messages.map((flying) => messagePiece(flying, world)),
+  ]
+  const piece = pieces.find(({ selection }) => JSON.stringify(selection) === selected)
+  async function move(request: Request): Promise<void> {
+    const { live } = cluster.state()
+    await restBefore(request, 0)
+    // The learner may have left the puzzle meanwhile.
+    if (cluster.state().live === live) await cluster.request(request)
+  }
+  return (
+    <div className={styles.board}>
+      <select
+        aria-label="Server or message"
+        value={piece === undefined ? '' : selected}
+        onChange={({ target }) =>
+          select(viewStore, pieces[target.selectedIndex - 1]?.selection ?? null)
+        }
+      >
+        <option value="">Choose a server or message…</option>
+        {pieces.map(({ selection, label }) => (
+          <option key={JSON.stringify(selection)} value={JSON.stringify(selection)}>
+            {label}
+          </option>
+        ))}
+      </select>
+      <button
+        type="button"
+        className="btn"
+        disabled={messages.length === 0}
+        aria-disabled={isBusy}
+        onClick={() => isBusy || run(() => deliverAll(cluster, clusterStore, goal))}
+      >
+        Deliver everything{messages.length > 0 && ` (${messages.length})`}
+      </button>
+      <div className={styles.selected}>
+        {Object.entries(piece?.actions ?? {}).map(([label, request], i) => (
+          <button
+            key={i}
+            type="button"
+            className="btn"
+            disabled={request === undefined}
+            aria-disabled={isBusy}
+            onClick={() => isBusy || request === undefined || run(() => move(request))}
+          >
+            {label}
+          </button>
+        ))}
+        {piece === undefined ? (
+          <p>{howToPlay}</p>
+        ) : (
+          <Foreseen selection={piece.selection} world={world} />
+        )}
+      </div>
+      <Problem text={problem} />
+    </div>
+  )
+}
+
+const howToPlay =
+  'Time stands still. Select a server or a message in the picture, then choose what happens to it. Several messages in a row are one move.'
+
+function serverPiece(slot: ServerSlot, world: World, { scenario }: Lesson): Piece {
   const { id, server, status } = slot
   const role = drawnRole(world, slot)
-  const isLeader = role === 'leader'
-  const actions: readonly Action[] = [
-    isLeader
-      ? { words: 'Heartbeat', title: 'It sends what the others lack', requests: timeOut(world, id) }
-      : { words: 'Time out', title: 'It asks for votes', requests: timeOut(world, id) },
-    { words: server === null ? 'Restart' : 'Crash', requests: [crashOrRestart(world, id)] },
-    ...(isLeader
-      ? [{ words: 'Write', title: 'A client sends it a write', requests: [writeTo(slot, world)] }]
-      : []),
-  ]
-  return (
-    <Row selection={{ type: 'server', server: id }} world={world} actions={actions} send={send}>
-      <RoleGlyph role={role} />
-      <b>{id}</b> <span>{roleWord({ status, role })}</span>
-    </Row>
+  const [timeout] = timeOut(world, id)
+  // A disk fails only as it does in the puzzle's solution.
+  const [fault] = scenario.lines.flatMap(({ statement }) =>
+    statement?.type === 'crash' ? (faultOf(statement.faults) ?? []) : [],
   )
+  const lost = fault?.type === 'loseVote' ? 'lose its vote' : 'damage its disk'
+  return {
+    selection: { type: 'server', server: id },
+    label: `${id}, ${roleWord({ status, role })}`,
+    actions: {
+      [role === 'leader' ? 'Heartbeat' : `Time out ${id}`]: timeout,
+      [`${server === null ? 'Restart' : 'Crash'} ${id}`]: crashOrRestart(world, id),
+      ...(role === 'leader' && { [`Write to ${id}`]: writeTo(slot, world) }),
+      ...(fault !== undefined &&
+        server !== null && { [`Crash and ${lost}`]: { type: 'crash', server: id, fault } }),
+    },
+  }
 }
 
-function MessageRow({ flying, world, send }: RowProps & { readonly flying: InFlight }) {
+function messagePiece(flying: InFlight, world: World): Piece {
   const { id: message, from, to } = flying
+  const { name, fields } = captionOf(flying.message)
   const isBlocked = whyNotDelivered(flying, world) !== null
-  const actions: readonly Action[] = [
-    { words: 'Deliver', requests: isBlocked ? [] : [{ type: 'deliver', message }] },
-    { words: 'Drop', requests: [{ type: 'drop', message }] },
-  ]
-  return (
-    <Row selection={{ type: 'message', id: message }} world={world} actions={actions} send={send}>
-      <svg width="19" height="14" viewBox="-17 -12 34 24" aria-hidden="true">
-        <MessageGlyph message={flying.message} />
-      </svg>
-      <b>
-        {from}→{to}
-      </b>{' '}
-      <span>{messageName(flying.message)}</span>
-    </Row>
-  )
-}
-
-interface Action {
-  readonly words: string
-  readonly title?: string
-  /** Impossible now if there are none. */
-  readonly requests: readonly Request[]
-}
-
-interface ActionRowProps extends RowProps {
-  /** What the row is about, which the picture highlights, too. */
-  readonly selection: Selection
-  readonly actions: readonly Action[]
-  readonly children: React.ReactNode
-}
-
-function Row({ selection, world, actions, send, children }: ActionRowProps) {
-  const { viewStore } = useStores()
-  const id = useId()
-  const isSelected = useFrameStore(
-    viewStore,
-    (state) => JSON.stringify(state.selection) === JSON.stringify(selection),
-  )
-  const row = useRef<HTMLLIElement>(null)
-  useEffect(() => {
-    if (isSelected) row.current?.scrollIntoView({ block: 'nearest' })
-  }, [isSelected])
-  return (
-    <li ref={row} data-selected={isSelected}>
-      <button
-        id={id}
-        type="button"
-        className={styles.name}
-        aria-pressed={isSelected}
-        onClick={() => select(viewStore, isSelected ? null : selection)}
-      >
-        {children}
-      </button>
-      {actions.map(({ words, title, requests }, i) => (
-        <button
-          key={words}
-          id={`${id}-${i}`}
-          type="button"
-          className={styles.act}
-          aria-labelledby={`${id}-${i} ${id}`}
-          title={title}
-          disabled={requests.length === 0}
-          onClick={() => send(...requests)}
-        >
-          {words}
-        </button>
-      ))}
-      {isSelected && <Foreseen selection={selection} world={world} />}
-    </li>
-  )
+  return {
+    selection: { type: 'message', id: message },
+    label: `${from}→${to} ${name}, ${fields.replace(/^t(?=\d)/u, 'term ')}`,
+    actions: {
+      [`Deliver ${from}→${to}`]: isBlocked ? undefined : { type: 'deliver', message },
+      [`Drop ${from}→${to}`]: { type: 'drop', message },
+    },
+  }
 }
 
 /** What would happen next to the thing that is selected. */
-function Foreseen({ selection, world }: Pick<ActionRowProps, 'selection' | 'world'>) {
+function Foreseen({ selection, world }: { readonly selection: Selection; readonly world: World }) {
   const choice = nextEvents(world).find(({ id, kind, peer }) =>
     selection.type === 'server'
       ? kind !== 'message' && peer === selection.server
@@ -183,7 +179,7 @@ function Foreseen({ selection, world }: Pick<ActionRowProps, 'selection' | 'worl
 }
 
 function ForeseenOf({ choice, world }: { readonly choice: NextEvent; readonly world: World }) {
-  return <p className={styles.foreseen}>{useForeseen(choice, world) ?? ' '}</p>
+  return <p>{useForeseen(choice, world) ?? ' '}</p>
 }
 
 /** A client writes to x. The value tells this entry from others in the logs. */
@@ -212,6 +208,6 @@ async function deliverAll(
     last = world.count
     await cluster.request({ type: 'deliver', message: next.id })
     branch ??= cluster.state().live
-    await beat(0.4)
+    await rest(restMs.delivery)
   }
 }

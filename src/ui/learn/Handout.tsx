@@ -1,18 +1,20 @@
-import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
 import { answerWords } from '../../scenario/lesson/lesson'
 import type { Lesson, LessonStep } from '../../scenario/lesson/lesson'
-import { scenarioHeader } from '../../scenario/run/first-world'
-import { StoresContext, openStores } from '../parts/stores'
-import type { Stores } from '../parts/stores'
+import { StoresContext } from '../parts/stores'
 import { SlidePicture } from '../present/SlidePicture'
-import { showAside, stillOf } from '../present/still'
+import { showAside } from '../present/still'
 import styles from './Handout.module.css'
-import { startLessonRun } from './lesson-run'
-import { selectionOf } from './targets'
+import { isRewind } from './lesson-run'
+import { rehearse } from './rehearsal'
+import type { RehearsedStep } from './rehearsal'
+import { mentionsProgress, rewindWords } from './use-lesson-slide'
 
 /** Prints a lesson: a picture for each step, its sentences and its question, and the answers at the end. */
 export async function printLesson(lesson: Lesson): Promise<void> {
-  const stills = await stillsOf(lesson)
+  const rehearsed = rehearse(lesson)
+  const stills = await Promise.all(
+    lesson.steps.map(async (step, i) => ({ ...(await rehearsed(i)), step })),
+  )
   const handout = <Handout lesson={lesson} stills={stills} />
   const { remove } = await showAside(styles.handout, handout)
   addEventListener('afterprint', remove, { once: true })
@@ -32,16 +34,29 @@ function Handout({ lesson, stills }: HandoutProps) {
         {lesson.about} {lesson.source !== '' && `(${lesson.source})`}
       </p>
       <ol>
-        {stills.map(({ text, step: { question }, stores }) => (
-          <li key={text}>
+        {stills.map(({ text, step: { question }, stores }, i) => (
+          <li key={i} data-asks={question !== null || (i === 0 && lesson.goal !== null)}>
             <StoresContext value={stores}>
-              <SlidePicture />
+              <SlidePicture showsProgress={mentionsProgress(lesson)} />
             </StoresContext>
-            <p>{text}</p>
-            {question !== null && (
+            <p>
+              {isRewind(lesson, i) && <b>{rewindWords}. </b>}
+              {text}
+            </p>
+            {i === 0 && lesson.goal !== null && (
               <p>
-                <b>{question.text}</b> {question.answers.map(answerWords).join(' · ')}
+                <b>Your goal: {lesson.goal.text}</b>
               </p>
+            )}
+            {question !== null && (
+              <div className={styles.question}>
+                <b>{question.text}</b>
+                {question.answers.map((answer, nth) => (
+                  <p key={nth}>
+                    {letterOf(nth)}) {answerWords(answer)}
+                  </p>
+                ))}
+              </div>
             )}
           </li>
         ))}
@@ -54,15 +69,20 @@ function Handout({ lesson, stills }: HandoutProps) {
 function Answers({ stills }: { readonly stills: readonly Still[] }) {
   const answers = stills.flatMap(({ step: { question } }, i) => {
     const right = question?.answers.find(({ isRight }) => isRight)
-    return right === undefined ? [] : [{ number: i + 1, right }]
+    if (question === null || right === undefined) return []
+    return [{ number: i + 1, letter: letterOf(question.answers.indexOf(right)), right }]
   })
   if (answers.length === 0) return null
   return (
     <section>
       <h2>Answers</h2>
-      {answers.map(({ number, right }) => (
+      {answers.map(({ number, letter, right }) => (
         <p key={number}>
-          {number}. <b>{answerWords(right)}.</b> {right.why}
+          {number}.{' '}
+          <b>
+            {letter}) {answerWords(right)}.
+          </b>{' '}
+          {right.why}
         </p>
       ))}
     </section>
@@ -70,23 +90,10 @@ function Answers({ stills }: { readonly stills: readonly Still[] }) {
 }
 
 /** A step with its sentences and everything that draws its picture. */
-interface Still {
-  readonly text: string
+interface Still extends RehearsedStep {
   readonly step: LessonStep
-  readonly stores: Stores
 }
 
-/** Plays the lesson in this thread, away from the servers of the page, and keeps the picture of each step. */
-async function stillsOf(lesson: Lesson): Promise<readonly Still[]> {
-  const played = openStores(openSimulatedCluster(scenarioHeader), {})
-  const run = startLessonRun(lesson, played.cluster, async () => {})
-  const stills: Still[] = []
-  for (const [i, step] of lesson.steps.entries()) {
-    const text = await run.show(i)
-    const look = step.question === null ? step.look : null
-    const { world } = played.clusterStore.getState()
-    const stores = stillOf(played, selectionOf(look, world))
-    stills.push({ text, step, stores })
-  }
-  return stills
+function letterOf(answer: number): string {
+  return String.fromCodePoint(65 + answer)
 }

@@ -1,158 +1,108 @@
-import { useCallback, useEffect, useMemo, useRef } from 'react'
-import type { ReactNode } from 'react'
+import { useState } from 'react'
 
 import { count } from '../../explain/words'
-import type { Goal, Lesson } from '../../scenario/lesson/lesson'
-import type { Progress } from '../../scenario/lesson/puzzle'
+import type { Goal } from '../../scenario/lesson/lesson'
 import { openLesson } from '../../store/lesson-store'
 import { select } from '../../store/selection-store'
-import { Icon } from '../parts/Icon'
-import { Problem } from '../parts/Section'
 import { useStores } from '../parts/stores'
 import { useRun } from '../parts/use-request'
-import { useSpoken } from '../parts/use-spoken'
-import { Board } from './Board'
 import styles from './Puzzle.module.css'
-import lessonStyles from './Learn.module.css'
-import { lessonAfter } from './lesson-files'
-import type { LessonRun } from './lesson-run'
-import type { LessonPlayer } from './lesson.machine'
-import { useLessonPage, usePlayer, useSentences } from './use-player'
+import type { LessonPlayer } from './lesson-player'
+import { usePlayerState } from './use-player'
 import { useProgress } from './use-progress'
 
-interface PuzzleProps {
-  readonly name: string
-  readonly lesson: Lesson
+export interface PuzzleState {
   readonly goal: Goal
-  readonly player: LessonPlayer
-  readonly run: LessonRun
-  /** The way back to all lessons. */
-  readonly children?: ReactNode
+  /** elsewhere: the page shows another run than the puzzle's. */
+  readonly state: 'loading' | 'elsewhere' | 'open' | 'solved' | 'lost'
+  readonly moves: number
+  /** Why the learner can't go on; null if they can. */
+  readonly obstacle: string | null
+  /** The number of hints that were asked for. */
+  readonly hints: number
+  readonly showHint: () => void
+  readonly undo: () => void
 }
 
-/** A puzzle: what the learner is to bring about, how far it is, and everything that can be done. */
-export function Puzzle({ name, lesson, goal, player, run, children }: PuzzleProps) {
+/** The learner's attempt at a puzzle. Null in a lesson, and while a solution is shown. */
+export function usePuzzle(player: LessonPlayer): PuzzleState | null {
   const { cluster, viewStore } = useStores()
-  const attempt = useRun()
-  const { text, problem, isPlaying } = usePlayer(player)
-  const sentences = useSentences(player)
-  const progress = useProgress(goal, run, !isPlaying)
-  const seen = progress === 'elsewhere' ? null : progress
-  const before = seen?.before ?? null
-  const undo = useCallback(() => {
-    if (before === null) return
-    // What is selected may not have been there yet.
-    select(viewStore, null)
-    attempt(() => cluster.goTo(before))
-  }, [attempt, cluster, viewStore, before])
-  // Time stands still: nothing happens but what the learner chooses.
-  const keys = useMemo(() => ({ next: () => {}, previous: undo }), [undo])
-  const state = stateOf(progress)
-  useLessonPage({ name, lesson, player, isOpen: false, isDone: state === 'solved', keys })
+  const run = useRun()
+  const { index, phase, text } = usePlayerState(player)
+  const goal = index === 0 && text !== '' ? player.lesson.goal : null
+  const progress = useProgress(player, phase === 'ready' ? goal : null)
+  const [hints, setHints] = useState(0)
+  if (goal === null) return null
+  const showHint = () => setHints(hints + 1)
+  const idle = { goal, hints, showHint, moves: 0, obstacle: null, undo: () => {} }
+  if (progress === null) return { ...idle, state: 'loading' }
+  if (progress === 'elsewhere') {
+    const obstacle = 'The page shows another cluster now. Start again to go on with the puzzle.'
+    return { ...idle, state: 'elsewhere', obstacle }
+  }
+  const { moves, before, lost, isReached } = progress
+  return {
+    ...idle,
+    state: lost !== null ? 'lost' : isReached ? 'solved' : 'open',
+    moves,
+    obstacle: lost === null ? null : `${lost} Undo, or start again.`,
+    undo() {
+      if (before === null) return
+      // What is selected may not have been there yet.
+      select(viewStore, null)
+      run(() => cluster.goTo(before))
+    },
+  }
+}
+
+/** The goal, the moves so far, and the latest hint. */
+export function GoalStatus({ puzzle }: { readonly puzzle: PuzzleState }) {
+  const { goal, state, moves, hints } = puzzle
+  const hint = state === 'solved' ? undefined : goal.hints[hints - 1]
   return (
-    <div className={lessonStyles.lesson}>
-      {children}
-      <h2>{lesson.title}</h2>
-      <p ref={sentences} className={styles.situation} data-testid="lesson-text" tabIndex={-1}>
-        {text}
+    <section className={styles.goal} aria-label="Goal">
+      <p>
+        <b>Your goal: {goal.text}</b>
       </p>
-      <Verdict
-        goal={goal}
-        state={state}
-        moves={seen?.moves ?? 0}
-        lost={seen?.lost ?? null}
-        why={lesson.steps.at(-1)?.say.text ?? ''}
-        next={lessonAfter(name)?.name ?? null}
-      >
-        <button type="button" disabled={before === null} onClick={undo}>
-          Undo
-        </button>
-        <button
-          type="button"
-          disabled={before === null && state !== 'elsewhere'}
-          onClick={() => player.send({ type: 'go', step: 0 })}
-        >
-          Start again
-        </button>
-      </Verdict>
-      <Problem text={problem} />
-      {seen !== null && <Board goal={goal} />}
-      <button
-        type="button"
-        className={styles.way}
-        onClick={() => player.send({ type: 'go', step: 1 })}
-      >
-        Show a solution
-      </button>
-    </div>
+      <p className={styles.note}>
+        {state === 'solved'
+          ? 'Reached.'
+          : `${moves} of ${count(goal.mostMoves, 'move')} used · can be done in ${goal.par}`}
+      </p>
+      <p className={styles.hint} aria-live="polite">
+        {hint !== undefined && `Hint: ${hint}`}
+      </p>
+    </section>
   )
 }
 
-type State = 'loading' | 'elsewhere' | 'open' | 'solved' | 'lost'
-
-function stateOf(progress: Progress | 'elsewhere' | null): State {
-  if (progress === null) return 'loading'
-  if (progress === 'elsewhere') return 'elsewhere'
-  if (progress.lost !== null) return 'lost'
-  return progress.isReached ? 'solved' : 'open'
+interface PuzzleButtonsProps {
+  readonly player: LessonPlayer
+  readonly puzzle: PuzzleState
+  /** What follows the puzzle in the course. */
+  readonly after?: { readonly name: string; readonly label: string } | undefined
 }
 
-interface VerdictProps {
-  readonly goal: Goal
-  readonly state: State
-  readonly moves: number
-  /** Why the goal can't be reached any more; null if it can. */
-  readonly lost: string | null
-  /** Why a solution works. */
-  readonly why: string
-  /** The next puzzle’s name. */
-  readonly next: string | null
-  /** The ways back. */
-  readonly children: ReactNode
-}
-
-/** The goal and the moves so far, or that it is reached, and why. */
-function Verdict({ goal, state, moves, lost, why, next, children }: VerdictProps) {
-  const isSolved = state === 'solved'
-  const enough = moves > goal.par ? `; ${goal.par} are enough` : ''
-  const title = isSolved ? `Solved in ${count(moves, 'move')}${enough}` : 'Your goal'
-  const trouble =
-    state === 'elsewhere'
-      ? 'The page shows another cluster now. Start again to go on with the puzzle.'
-      : lost === null
-        ? ''
-        : `${lost} Undo, or start again.`
-  const news = isSolved ? `${title}. ${why}` : trouble
-  useSpoken(news)
-  const box = useRef<HTMLElement>(null)
-  // The learner may have scrolled down to the messages.
-  useEffect(() => {
-    if (news !== '') box.current?.scrollIntoView({ block: 'nearest' })
-  }, [news])
+/** The ways back, and the way on: hints one by one, then a solution. */
+export function PuzzleButtons({ player, puzzle, after }: PuzzleButtonsProps) {
+  const { goal, state, moves, hints, showHint, undo } = puzzle
+  const hasHint = hints < goal.hints.length && state !== 'solved'
   return (
-    <section ref={box} className={styles.goal} data-state={state} aria-label="Goal">
-      <div className={styles.top}>
-        <h3>
-          {isSolved && <Icon name="ok" />}
-          {title}
-        </h3>
-        {children}
-      </div>
-      <p>{isSolved ? why : goal.text}</p>
-      {!isSolved && (
-        <p className={styles.count}>
-          <b>
-            {moves} of {count(goal.mostMoves, 'move')}
-          </b>{' '}
-          used · can be done in {goal.par}
-        </p>
-      )}
-      {trouble !== '' && <p className={styles.over}>{trouble}</p>}
-      {isSolved && next !== null && (
-        <button type="button" className="btn ink" onClick={() => openLesson(next)}>
-          Next puzzle
+    <>
+      <button type="button" className="btn" disabled={moves === 0} onClick={undo}>
+        Undo
+      </button>
+      <button type="button" className={`btn ${styles.again}`} onClick={() => player.restart()}>
+        Start again
+      </button>
+      <button type="button" className="btn" onClick={hasHint ? showHint : () => player.goTo(2)}>
+        {!hasHint ? 'Show a solution' : hints === 0 ? 'Hint' : 'Another hint'}
+      </button>
+      {state === 'solved' && after !== undefined && (
+        <button type="button" className="btn ink" data-next onClick={() => openLesson(after.name)}>
+          {after.label}
         </button>
       )}
-    </section>
+    </>
   )
 }

@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest'
 import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
 import { openDebugger } from '../../debug/open-debugger'
 import { serverId } from '../../raft/index'
+import { lessonFiles, readLesson } from '../../scenario/lesson/course'
 import { serversOf } from '../../scenario/lesson/lesson'
 import { scenarioHeader } from '../../scenario/run/first-world'
-import { lessonFiles, readLesson } from './lesson-files'
 import { startLessonRun } from './lesson-run'
 
 function start(name: string) {
@@ -14,8 +14,8 @@ function start(name: string) {
   const lesson = readLesson(file)
   const cluster = openDebugger(openSimulatedCluster(scenarioHeader))
   const beats: number[] = []
-  const run = startLessonRun(lesson, cluster, async () => void beats.push(1))
-  return { lesson, cluster, run, beats }
+  const pacer = { begin: async () => {}, before: async () => void beats.push(1) }
+  return { lesson, cluster, run: startLessonRun(lesson, cluster), beats, pacer }
 }
 
 describe('a lesson on the servers of the page', () => {
@@ -26,33 +26,34 @@ describe('a lesson on the servers of the page', () => {
       expect(text).not.toMatch(/[{}]|nil|undefined/)
       expect(text.length).toBeGreaterThan(20)
     }
-    const servers = Object.keys(run.start()?.world?.servers ?? {})
+    const servers = Object.keys(run.picture(0)?.world?.servers ?? {})
     expect(servers).toEqual(serversOf(lesson.scenario).map(({ id }) => id))
   })
 
-  it('plays a step by step, and what leads to the first one at once', async () => {
-    const { run, beats } = start('first-leader')
-    await run.show(0)
-    expect(beats).toEqual([])
-    await run.show(1)
-    expect(beats).toHaveLength(1)
+  it('paces the last step, and plays what leads to it at once', async () => {
+    const [skipping, stepping] = [start('first-leader'), start('first-leader')]
+    await skipping.run.show(2, skipping.pacer)
+    await stepping.run.show(1)
+    await stepping.run.show(2, stepping.pacer)
+    expect(stepping.beats.length).toBeGreaterThan(0)
+    expect(skipping.beats).toEqual(stepping.beats)
   })
 
   it('goes back to a picture, and forward again without playing', async () => {
-    const { cluster, run, beats } = start('first-leader')
+    const { cluster, run } = start('first-leader')
     const texts = [await run.show(0), await run.show(1), await run.show(2)]
-    const before = beats.length
+    const before = cluster.state().branches.map(({ length }) => length)
     expect(await run.show(0)).toBe(texts[0])
     expect(cluster.state().moment?.event).toBeLessThan(cluster.state().branches.at(-1)?.length ?? 0)
     expect(await run.show(2)).toBe(texts[2])
     expect(cluster.state().moment).toBeNull()
-    expect(beats).toHaveLength(before)
+    expect(cluster.state().branches.map(({ length }) => length)).toEqual(before)
   })
 
   it('goes on in the present if the page stops at a broken rule meanwhile', async () => {
-    const { lesson, cluster } = start('lost-vote')
-    const run = startLessonRun(lesson, cluster, () => cluster.goTo(1, cluster.state().live))
-    for (const step of lesson.steps.keys()) await run.show(step)
+    const { lesson, cluster, run, pacer } = start('lost-vote')
+    const before = () => cluster.goTo(1, cluster.state().live)
+    for (const step of lesson.steps.keys()) await run.show(step, { ...pacer, before })
     expect(cluster.state().moment).toBeNull()
   })
 
@@ -60,6 +61,6 @@ describe('a lesson on the servers of the page', () => {
     const { cluster, run } = start('first-leader')
     await run.show(1)
     await cluster.request({ type: 'crash', server: serverId('S1'), fault: null })
-    expect(await run.show(3)).toContain('S1 leads term 1')
+    expect(await run.show(3)).toBe(await start('first-leader').run.show(3))
   })
 })

@@ -1,120 +1,165 @@
 import { RequestError } from '../../cluster/cluster'
 import type { Cluster } from '../../cluster/cluster'
 import type { Debugger } from '../../debug/debugger'
-import type { Lesson, LessonStep } from '../../scenario/lesson/lesson'
+import type { ScenarioLine } from '../../scenario/language/syntax'
+import type { Lesson } from '../../scenario/lesson/lesson'
 import { startScenario } from '../../scenario/run/run'
 import type { RunningScenario } from '../../scenario/run/run'
-import type { ScenarioLine } from '../../scenario/language/syntax'
+import type { Request } from '../../world/request'
 import type { World } from '../../world/world'
 
-/** A lesson on the servers of the page. */
+/** A lesson on a cluster. Steps are counted from 0. */
 export interface LessonRun {
   /**
-   * Shows the picture of a step, counted from 0, and resolves with its sentences. Plays what leads there, unless
-   * that was played before. Rejects if a line can't be carried out, or if an expectation doesn't hold.
+   * Shows the picture of a step and resolves with its sentences. With a pacer, the motion that leads to it can be
+   * watched. Rejects if a line can't be carried out, or if an expectation doesn't hold.
    */
-  show(step: number): Promise<string>
-  /** Plays the rest of the current step without pauses. */
-  hurry(): void
-  /** The first picture; null before it was shown. */
-  start(): Picture | null
+  show(step: number, pacer?: Pacer): Promise<string>
+  /** Null if the step was not reached yet. */
+  picture(step: number): Picture | null
+  /** Leaves the cluster as it is. A step that is being played rejects. */
+  close(): void
+}
+
+/** Slows the motion of a step down. */
+export interface Pacer {
+  /** Awaited when the cluster shows the state that the motion starts from: after the step's last `fork`. */
+  begin(): Promise<void>
+  before(request: Request): Promise<void>
+}
+
+interface Point {
+  readonly branch: string
+  readonly event: number
+}
+
+/** A request, and the point at which it was made. */
+interface Keyframe extends Point {
+  readonly request: Request
 }
 
 /** A picture that was reached, so that the learner can go back to it. */
-export interface Picture {
-  readonly branch: string
-  readonly event: number
+export interface Picture extends Point {
   readonly world: World | null
   readonly text: string
+  /** The motion that led to it. */
+  readonly keyframes: readonly Keyframe[]
 }
 
-/**
- * `beat` is awaited after each change of the cluster while the next step is played, so that the learner sees the
- * messages arrive one by one. Its length goes from 1 down to a quarter, so that long steps don't take too long, and
- * is far less while servers run by themselves.
- */
-export function startLessonRun(
-  lesson: Lesson,
-  cluster: Debugger,
-  beat: (length: number) => Promise<void>,
-): LessonRun {
-  let running: RunningScenario | null = null
-  let pictures: Picture[] = []
-  const pace = pacedCluster(cluster, beat)
+interface Run {
+  readonly lesson: Lesson
+  readonly cluster: Debugger
+  scenario: RunningScenario | null
+  pictures: Picture[]
+  /** The motion that is being played. */
+  motion: { readonly keyframes: Keyframe[]; readonly pacer: Pacer | undefined } | null
+  isClosed: boolean
+}
 
-  async function play(lines: readonly ScenarioLine[]): Promise<RunningScenario> {
-    const run = (running ??= startScenario(lesson.scenario, pace.cluster))
+export function startLessonRun(lesson: Lesson, cluster: Debugger): LessonRun {
+  const run: Run = { lesson, cluster, scenario: null, pictures: [], motion: null, isClosed: false }
+  return {
+    show: (step, pacer) =>
+      show(run, step, pacer).catch((error: unknown) => {
+        reset(run)
+        throw error
+      }),
+    picture: (step) => run.pictures[step] ?? null,
+    close() {
+      run.isClosed = true
+      run.scenario?.end()
+    },
+  }
+}
+
+/** Whether the way to a step goes back in time, to try another ending. */
+export function isRewind({ steps }: Lesson, step: number): boolean {
+  return steps[step - 1]?.lines.some(isFork) === true
+}
+
+function isFork({ statement }: ScenarioLine): boolean {
+  return statement?.type === 'fork'
+}
+
+async function show(run: Run, step: number, pacer: Pacer | undefined): Promise<string> {
+  const { cluster } = run
+  if (!areKept(cluster, run.pictures)) reset(run)
+  const known = run.pictures[step]
+  if (known !== undefined) {
+    if (pacer !== undefined) await replay(run, known, pacer)
+    if (await isAsLeft(cluster, known)) await showPresent(cluster)
+    else await cluster.goTo(known.event, known.branch)
+    return known.text
+  }
+  const last = run.pictures.at(-1)
+  // The learner may have changed the cluster since the last picture.
+  if (last !== undefined && !(await isAsLeft(cluster, last))) reset(run)
+  await showPresent(cluster)
+  while (run.pictures.length < step) await playNext(run, undefined)
+  const { text } = await playNext(run, pacer)
+  await showPresent(cluster)
+  return text
+}
+
+async function playNext(run: Run, pacer: Pacer | undefined): Promise<Picture> {
+  const { lesson, cluster, pictures } = run
+  const next = lesson.steps[pictures.length]
+  if (next === undefined) throw new RequestError('The lesson has no such step.')
+  const scenario = (run.scenario ??= startScenario(lesson.scenario, pacedCluster(run)))
+  const take = async (lines: readonly ScenarioLine[]) => {
     for (const line of lines) {
-      const { failures } = await run.take(line)
-      const [failure] = failures
+      throwIfClosed(run)
+      const [failure] = (await scenario.take(line)).failures
       if (failure !== undefined)
         throw new RequestError(`Line ${failure.line} of the lesson: ${failure.sentence}`)
     }
-    // The lines before the first picture may only declare it.
-    await run.begin()
-    return run
   }
+  const lines = lesson.steps[pictures.length - 1]?.lines ?? lesson.opening
+  const firstVisible = lines.findLastIndex(isFork) + 1
+  const keyframes: Keyframe[] = []
+  run.motion = null
+  await take(lines.slice(0, firstVisible))
+  await pacer?.begin()
+  run.motion = { keyframes, pacer }
+  await take(lines.slice(firstVisible))
+  const text = scenario.say(next.say)
+  const picture = { ...present(cluster), world: scenario.world(), text, keyframes }
+  pictures.push(picture)
+  return picture
+}
 
-  function forget(): void {
-    running?.end()
-    running = null
-    pictures = []
-  }
-
-  /** Begins again if the learner has changed the cluster since the last picture. */
-  async function prepare(): Promise<void> {
-    const last = pictures.at(-1)
-    if (last !== undefined && (await isAsLeft(cluster, last))) {
-      await showPresent(cluster)
-      return
-    }
-    forget()
-  }
-
-  return {
-    async show(step) {
-      if (!areKept(cluster, pictures)) forget()
-      const known = pictures[step]
-      const isLast = step === pictures.length - 1
-      if (known !== undefined && !(isLast && (await isAsLeft(cluster, known)))) {
-        await cluster.goTo(known.event, known.branch)
-        return known.text
-      }
-      const wasShown = pictures.length > 0
-      await prepare()
-      while (pictures.length <= step) {
-        // Only the last step is played visibly: the others only lead there.
-        if (pictures.length === step && wasShown) pace.slowDown()
-        const before = lesson.steps[pictures.length - 1]
-        const next = lesson.steps[pictures.length]
-        if (next === undefined) throw new RequestError('The lesson has no such step.')
-        const run = await play(before?.lines ?? lesson.opening)
-        pictures.push(pictureNow(cluster, run, next.say))
-      }
-      pace.hurry()
-      await showPresent(cluster)
-      return pictures[step]?.text ?? ''
-    },
-    hurry: pace.hurry,
-    start: () => pictures[0] ?? null,
+/** Shows the motion of a step again, from its recording. */
+async function replay(run: Run, { keyframes }: Picture, pacer: Pacer): Promise<void> {
+  for (const [i, { event, branch, request }] of keyframes.entries()) {
+    await run.cluster.goTo(event, branch)
+    if (i === 0) await pacer.begin()
+    await pacer.before(request)
+    throwIfClosed(run)
   }
 }
 
-/** The cluster, with a beat after each change from `slowDown` to `hurry`. */
-function pacedCluster(cluster: Debugger, beat: (length: number) => Promise<void>) {
-  let beats = Infinity
-  const paced: Cluster = {
+function pacedCluster(run: Run): Cluster {
+  const { cluster } = run
+  return {
     ...cluster,
     async request(request) {
+      run.motion?.keyframes.push({ ...present(cluster), request })
+      await run.motion?.pacer?.before(request)
+      throwIfClosed(run)
       await showPresent(cluster)
-      const result = await cluster.request(request)
-      if (beats === Infinity) return result
-      await beat(request.type === 'step' ? 0.04 : Math.max(0.25, 1 - beats / 20))
-      beats++
-      return result
+      return cluster.request(request)
     },
   }
-  return { cluster: paced, slowDown: () => void (beats = 0), hurry: () => void (beats = Infinity) }
+}
+
+function throwIfClosed({ isClosed }: Run): void {
+  if (isClosed) throw new RequestError('The lesson was closed.')
+}
+
+function reset(run: Run): void {
+  run.scenario?.end()
+  run.scenario = null
+  run.pictures = []
 }
 
 /** The learner may look at the past, and the page stops where a rule is broken. */
@@ -122,10 +167,9 @@ async function showPresent(cluster: Debugger): Promise<void> {
   if (cluster.state().moment !== null) await cluster.backToPresent()
 }
 
-function pictureNow(cluster: Debugger, run: RunningScenario, say: LessonStep['say']): Picture {
+function present(cluster: Debugger): Point {
   const { live, branches } = cluster.state()
-  const event = branches.find(({ id }) => id === live)?.length ?? 0
-  return { branch: live, event, world: run.world(), text: run.say(say) }
+  return { branch: live, event: branches.find(({ id }) => id === live)?.length ?? 0 }
 }
 
 /** A new cluster takes the old branches with it. */

@@ -2,38 +2,45 @@ import { useEffect, useState } from 'react'
 
 import { partingOf } from '../../debug/branches/branch-relations'
 import type { Debugger } from '../../debug/debugger'
+import { requestReader } from '../../scenario/from-run/requests-in'
 import type { Goal } from '../../scenario/lesson/lesson'
 import { progressIn } from '../../scenario/lesson/puzzle'
 import type { Progress } from '../../scenario/lesson/puzzle'
+import type { Request } from '../../world/request'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
-import type { LessonRun } from './lesson-run'
+import type { LessonPlayer } from './lesson-player'
+import type { Picture } from './lesson-run'
 
 /**
- * How far the learner has come at the moment that is shown. `elsewhere` means that another run than the puzzle’s is
- * shown. Null until the puzzle is there: `isReady` says that its picture is shown.
+ * How far the learner has come at the moment that is shown. Saves their moves in the player's position. `elsewhere`
+ * means that another run than the puzzle’s is shown. Null without a goal, and until the moves are read.
  */
 export function useProgress(
-  goal: Goal,
-  run: LessonRun,
-  isReady: boolean,
+  player: LessonPlayer,
+  goal: Goal | null,
 ): Progress | 'elsewhere' | null {
   const { cluster, debugStore } = useStores()
   const branch = useFrameStore(debugStore, ({ shown }) => shown)
   const event = useFrameStore(debugStore, () => eventShown(cluster))
   const [progress, setProgress] = useState<Progress | 'elsewhere' | null>(null)
+  if (goal === null && progress !== null) setProgress(null)
   useEffect(() => {
-    if (!isReady) return
-    let isOver = false
-    // If the events are no longer kept, this can’t be the puzzle any more.
-    const seen = progressNow(goal, run, cluster).catch(() => 'elsewhere' as const)
-    void seen.then((now) => {
-      if (!isOver) setProgress(now)
-    })
+    const start = player.firstPicture()
+    if (goal === null || start === null) return
+    let isStale = false
+    void readAttempt(goal, start, cluster)
+      // If the events are no longer kept, this can’t be the puzzle any more.
+      .catch(() => null)
+      .then((attempt) => {
+        if (isStale) return
+        setProgress(attempt?.progress ?? 'elsewhere')
+        if (attempt !== null) player.position.setState({ moves: attempt.moves })
+      })
     return () => {
-      isOver = true
+      isStale = true
     }
-  }, [goal, run, isReady, cluster, branch, event])
+  }, [goal, player, cluster, branch, event])
   return progress
 }
 
@@ -42,16 +49,24 @@ function eventShown(cluster: Debugger): number {
   return moment?.event ?? branches.find(({ id }) => id === shown)?.length ?? 0
 }
 
-async function progressNow(
+/** Far more than any puzzle needs. Only servers that run by themselves get there. */
+const maxSavedRequests = 1000
+
+/** Null if the run that is shown doesn't continue the puzzle's first picture. */
+async function readAttempt(
   goal: Goal,
-  run: LessonRun,
+  start: Picture,
   cluster: Debugger,
-): Promise<Progress | 'elsewhere' | null> {
-  const start = run.start()
-  if (start?.world == null) return null
+): Promise<{ readonly progress: Progress; readonly moves: readonly Request[] } | null> {
+  const { world } = start
   const { branches, shown } = cluster.state()
   const event = eventShown(cluster)
   const shared = partingOf(branches, start.branch, shown)?.event ?? -1
-  if (Math.min(shared, event) < start.event) return 'elsewhere'
-  return progressIn(goal, start.world, await cluster.events(start.event + 1, event, shown))
+  if (world === null || Math.min(shared, event) < start.event) return null
+  const steps = await cluster.events(start.event + 1, event, shown)
+  const requestsIn = requestReader()
+  const moves = steps
+    .flatMap((step, i) => requestsIn(step, steps[i - 1]?.applied.world ?? world))
+    .filter(({ type }) => type !== 'play' && type !== 'pause' && type !== 'setSpeed')
+  return { progress: progressIn(goal, world, steps), moves: moves.slice(0, maxSavedRequests) }
 }

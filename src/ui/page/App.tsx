@@ -1,6 +1,7 @@
 import { useCallback, useEffect, useState } from 'react'
 
-import { isOpening, lessonStore } from '../../store/lesson-store'
+import { lessonStore } from '../../store/lesson-store'
+import type { ViewState } from '../../store/selection-store'
 import { Dialogs } from '../dialogs/Dialogs'
 import { FirstRunPage } from '../first-run/FirstRunPage'
 import type { FirstRun } from '../first-run/use-first-run'
@@ -9,14 +10,23 @@ import type { DialogName } from '../parts/Dialog'
 import { Region, lazy } from '../parts/Region'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
+import { useFullScreen } from '../present/use-full-screen'
 import styles from './App.module.css'
 import { Header } from './Header'
 import { useTheme } from './use-theme'
 import { guardDoubleClicks, keepFocus } from './used-controls'
 
-const loadScreen = () => import('./Screen')
-/** Loaded after the first page is shown, because a new visitor needs it only after the first crash. */
-const Screen = lazy(async () => ({ default: (await loadScreen()).Screen }))
+// A new visitor needs none of these before the first click.
+const Screen = lazy(async () => ({ default: (await import('./Screen')).Screen }))
+const LearnPage = lazy(async () => ({ default: (await import('../learn/LearnPage')).LearnPage }))
+const LessonPage = lazy(async () => ({ default: (await import('../learn/LessonPage')).LessonPage }))
+const LessonEditor = lazy(async () => ({
+  default: (await import('../scenarios/LessonEditor')).LessonEditor,
+}))
+const Present = lazy(async () => ({ default: (await import('../present/Present')).Present }))
+const FirstRunSlide = lazy(async () => ({
+  default: (await import('../first-run/FirstRunSlide')).FirstRunSlide,
+}))
 const FirstRunProgress = lazy(async () => ({
   default: (await import('../first-run/use-first-run')).FirstRunProgress,
 }))
@@ -24,17 +34,49 @@ const OpenRun = lazy(async () => ({ default: (await import('../sharing/OpenRun')
 const Notices = lazy(async () => ({ default: (await import('./Notices')).Notices }))
 const Announcer = lazy(async () => ({ default: (await import('./Announcer')).Announcer }))
 
-/** The page: a short introduction for new visitors, else the whole screen. */
+/** Each page, and how App.module.css arranges it. A slide has no header. */
+const layouts = {
+  landing: 'first-run',
+  panels: 'screen',
+  list: 'list',
+  tour: 'slide',
+  lesson: 'slide',
+  editor: 'slide',
+  present: 'slide',
+} as const
+
+function pageOf(view: ViewState, lesson: string | null, isEditing: boolean): keyof typeof layouts {
+  if (!view.hasStarted) return 'landing'
+  if (view.mode === 'learn') return isEditing ? 'editor' : lesson === null ? 'list' : 'lesson'
+  if (view.isTouring && view.mode === 'sandbox') return 'tour'
+  return view.isPresenting ? 'present' : 'panels'
+}
+
+/** Loads the page that an address most likely opens. */
+export function preloadPage(fragment: string): Promise<void> {
+  const page = /^#\/learn\/./u.test(fragment)
+    ? LessonPage
+    : fragment === '#/learn'
+      ? LearnPage
+      : Screen
+  return page.preload()
+}
+
+/** The page of the place where the user is, with what all pages share. */
 export function App() {
   const { viewStore } = useStores()
-  const [wasNew] = useState(() => !viewStore.getState().hasStarted)
-  const hasStarted = useFrameStore(viewStore, (state) => state.hasStarted)
-  const isLesson = useFrameStore(viewStore, ({ mode }) => mode === 'learn')
-  const isPresenting = useFrameStore(viewStore, (state) => state.isPresenting)
-  const isList = useFrameStore(lessonStore, ({ name }) => name === null) && isLesson
-  const isLessonOpening = useFrameStore(lessonStore, isOpening) && isLesson
+  const lesson = useFrameStore(lessonStore, (state) => state.name)
+  const isEditing = useFrameStore(lessonStore, (state) => state.isEditing)
+  const page = useFrameStore(viewStore, (view) => pageOf(view, lesson, isEditing))
+  const isSlide = layouts[page] === 'slide'
+  const isPresenting = useFrameStore(viewStore, (state) => state.isPresenting) && isSlide
+  const landings = useLandings(page === 'landing')
   const [firstRun, setFirstRun] = useState<FirstRun | null>(null)
-  useEffect(() => void loadScreen(), [])
+  useEffect(() => {
+    if (page === 'landing') for (const next of [FirstRunSlide, Screen]) void next.preload()
+    if (page === 'list') void LessonPage.preload()
+  }, [page])
+  useFullScreen(isPresenting)
   useEffect(() => guardDoubleClicks(document), [])
   useEffect(() => keepFocus(document), [])
   const [dialog, setDialog] = useState<DialogName | null>(null)
@@ -45,32 +87,34 @@ export function App() {
   useTheme()
   return (
     <DialogContext value={setDialog}>
-      <div
-        className={styles.app}
-        data-page={hasStarted ? 'screen' : 'first-run'}
-        data-opening={isLessonOpening}
-        data-presenting={isPresenting && hasStarted && !isList}
-      >
-        <Region name="The header" area="head">
-          <Header isPlain={!hasStarted} />
-        </Region>
-        <Region name="The notices" area="notices" isSmall>
-          <Notices />
-        </Region>
+      <div className={styles.app} data-page={layouts[page]}>
+        {!isSlide && (
+          <Region name="The header" area="head">
+            <Header isPlain={page === 'landing'} />
+          </Region>
+        )}
+        {!isPresenting && (
+          <Region name="The notices" area="notices" isSmall>
+            <Notices />
+          </Region>
+        )}
         <Region
+          key={page}
           name="The screen"
-          area={hasStarted ? 'main' : 'hero'}
-          loading={isLesson && <p className={styles.loading}>Loading…</p>}
+          area={page === 'landing' ? 'hero' : 'main'}
+          loading={page !== 'panels' && <p className={styles.loading}>Loading…</p>}
         >
-          {hasStarted ? (
-            <Screen firstRun={firstRun?.isTold === true ? firstRun : null} />
-          ) : (
-            <FirstRunPage firstRun={firstRun} />
-          )}
+          {page === 'landing' && <FirstRunPage firstRun={firstRun} />}
+          {page === 'tour' && firstRun?.isTold === true && <FirstRunSlide firstRun={firstRun} />}
+          {page === 'list' && <LearnPage />}
+          {page === 'lesson' && lesson !== null && <LessonPage name={lesson} />}
+          {page === 'editor' && <LessonEditor name={lesson} />}
+          {page === 'present' && <Present />}
+          {page === 'panels' && <Screen />}
         </Region>
       </div>
-      {wasNew && (
-        <Region name="The introduction">
+      {landings > 0 && (
+        <Region key={landings} name="The introduction">
           <FirstRunProgress onChange={setFirstRun} />
         </Region>
       )}
@@ -81,4 +125,11 @@ export function App() {
       <Dialogs open={dialog} onClose={close} />
     </DialogContext>
   )
+}
+
+/** How often the visitor has come to the first page. The introduction begins anew each time. */
+function useLandings(isLanding: boolean): number {
+  const [last, setLast] = useState({ isLanding, count: Number(isLanding) })
+  if (last.isLanding !== isLanding) setLast({ isLanding, count: last.count + Number(isLanding) })
+  return last.count
 }

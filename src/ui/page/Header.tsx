@@ -64,7 +64,7 @@ export function Header({ isPlain }: HeaderProps) {
 }
 
 /** The menu, a native popover: actions that are rarely needed, and the page's settings. */
-function Menu() {
+export function Menu() {
   const menu = useRef<HTMLDivElement>(null)
   return (
     <>

@@ -60,7 +60,7 @@ export function ModeSwitch() {
 }
 
 /** Whether the invariants hold, and whether replaying the recording gives the same states as in the workers. */
-function Verdicts() {
+export function Verdicts() {
   const { cluster, clusterStore, debugStore } = useStores()
   const run = useRun()
   const branch = useFrameStore(debugStore, (state) => {

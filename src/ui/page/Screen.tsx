@@ -1,15 +1,11 @@
 import { useEffect } from 'react'
-import type { ComponentProps } from 'react'
 
 import type { StageView } from '../../debug/recording/shared-run'
 import { healthOf } from '../../store/health-store'
-import { lessonStore } from '../../store/lesson-store'
-import type { Mode, PhoneTab } from '../../store/selection-store'
+import type { PhoneTab } from '../../store/selection-store'
 import { CommandBar } from '../actions/CommandBar'
 import { useShortcuts } from '../actions/use-shortcuts'
 import { Feed } from '../feed/Feed'
-import { FirstRunCaption } from '../first-run/FirstRunCaption'
-import type { FirstRun } from '../first-run/use-first-run'
 import { HealthContext } from '../inspector/HealthSection'
 import { Inspector } from '../inspector/Inspector'
 import { LogGrid } from '../logs/LogGrid'
@@ -17,10 +13,9 @@ import { Region, lazy } from '../parts/Region'
 import { Tabs } from '../parts/Tabs'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
-import { useMedia, useFrame, useIsPhone } from '../parts/use-media'
+import { useMedia, useFrame } from '../parts/use-media'
 import type { Frame } from '../parts/use-media'
 import { Controls } from '../sandbox/Sandbox'
-import { Present } from '../present/Present'
 import { Stage } from '../stage/Stage'
 import { Transport } from '../time/Transport'
 import { Headline, ModeSwitch } from './HeaderState'
@@ -29,10 +24,6 @@ import styles from './Screen.module.css'
 const DebugPanel = lazy(async () => ({
   default: (await import('../debugger/DebugPanel')).DebugPanel,
 }))
-const LearnPage = lazy(async () => ({ default: (await import('../learn/LearnPage')).LearnPage }))
-const LessonPanel = lazy(async () => ({
-  default: (await import('../learn/LessonPanel')).LessonPanel,
-}))
 const SpaceTime = lazy(async () => ({
   default: (await import('../space-time/SpaceTime')).SpaceTime,
 }))
@@ -40,31 +31,10 @@ const CompareView = lazy(async () => ({
   default: (await import('../compare/CompareView')).CompareView,
 }))
 
-interface ScreenProps {
-  /** The first run while it lasts. Null afterwards, and for returning visitors. */
-  readonly firstRun: FirstRun | null
-}
-
-/** Everything below the header: the list of lessons, or the cluster with its panels. */
-export function Screen({ firstRun }: ScreenProps) {
-  const { viewStore } = useStores()
-  const mode = useFrameStore(viewStore, (state) => state.mode)
-  const lesson = useFrameStore(lessonStore, (state) => state.name)
-  const isPresenting = useFrameStore(viewStore, (state) => state.isPresenting)
-  const isPhone = useIsPhone()
-  if (mode !== 'learn' || lesson !== null)
-    return isPresenting ? <Present /> : <Panels firstRun={firstRun} />
-  return (
-    <Region name="The lessons">
-      <LearnPage>{isPhone && <ModeSwitch />}</LearnPage>
-    </Region>
-  )
-}
-
 /** The cluster and its panels. If there is no room for all of them, the user chooses one by tabs. */
-function Panels({ firstRun }: ScreenProps) {
+export function Screen() {
   const { cluster, viewStore } = useStores()
-  const { stage, mode } = useFrameStore(viewStore, (state) => state)
+  const stage = useFrameStore(viewStore, (state) => state.stage)
   const frame = useFrame()
   useShortcuts()
   const isLow = useMedia('(max-height: 799px)')
@@ -73,9 +43,6 @@ function Panels({ firstRun }: ScreenProps) {
   const isTight = frame === 'phone' || isFlat
   const isNarrow = useMedia('(max-width: 767px)')
   const hasRoom = frame === 'wide' || (frame === 'middle' && !isLow)
-  // What a lesson speaks of is never in another tab than its sentences.
-  const hasLogs = hasRoom || mode === 'learn'
-  const caption = firstRun === null ? null : <FirstRunCaption firstRun={firstRun} />
   return (
     <HealthContext value={healthOf(cluster)}>
       {frame === 'wide' && (
@@ -96,13 +63,12 @@ function Panels({ firstRun }: ScreenProps) {
         <Region key={stage} name="This view">
           {stage === 'ring' ? <Stage /> : stage === 'space' ? <SpaceTime /> : <CompareView />}
         </Region>
-        {!isTight && stage !== 'compare' && mode !== 'learn' && (
+        {!isTight && stage !== 'compare' && (
           <Region name="The command line" isSmall>
-            {caption}
             <CommandBar />
           </Region>
         )}
-        {hasLogs && stage !== 'compare' && <Logs size={hasRoom ? undefined : 'lesson'} />}
+        {hasRoom && stage !== 'compare' && <Logs />}
       </main>
       {frame === 'wide' ? (
         <aside className={styles.right} aria-label="Inspector" data-shows="servers">
@@ -112,25 +78,22 @@ function Panels({ firstRun }: ScreenProps) {
         </aside>
       ) : (
         <Tabbed
-          tabs={hasLogs ? tabsBesideLogs : allTabs}
+          tabs={hasRoom ? tabsBesideLogs : allTabs}
           frame={frame}
           isTight={isTight}
           isNarrow={isNarrow}
-        >
-          {caption}
-        </Tabbed>
+        />
       )}
-      {/* A lesson has its own way through time, and a phone needs the room. */}
-      {!(isTight && mode === 'learn') && <TimeBar />}
+      <TimeBar />
     </HealthContext>
   )
 }
 
-function Logs({ size }: ComponentProps<typeof LogGrid>) {
+function Logs() {
   return (
     <div className={styles.logs}>
       <Region name="The logs">
-        <LogGrid size={size} />
+        <LogGrid />
       </Region>
     </div>
   )
@@ -174,10 +137,9 @@ function StageSwitch() {
 function LeftPanel() {
   const { viewStore } = useStores()
   const mode = useFrameStore(viewStore, (state) => state.mode)
-  const loading = mode === 'learn' && <p>Loading…</p>
   return (
-    <Region key={mode} name="This panel" loading={loading}>
-      {mode === 'learn' ? <LessonPanel /> : mode === 'sandbox' ? <Controls /> : <DebugPanel />}
+    <Region key={mode} name="This panel">
+      {mode === 'sandbox' ? <Controls /> : <DebugPanel />}
     </Region>
   )
 }
@@ -187,26 +149,20 @@ const tabWords: Readonly<Record<Exclude<PhoneTab, 'control'>, string>> = {
   events: 'Events',
   inspect: 'Inspect',
 }
-const controlWords: Readonly<Record<Mode, string>> = {
-  learn: 'Lesson',
-  sandbox: 'Control',
-  debug: 'Debug',
-}
 const allTabs: readonly PhoneTab[] = ['control', 'logs', 'events', 'inspect']
 const tabsBesideLogs: readonly PhoneTab[] = ['control', 'events', 'inspect']
 
 interface TabbedProps {
   readonly tabs: readonly PhoneTab[]
   readonly frame: Frame
-  /** Whether the caption and the command line move from below the stage into the panel. */
+  /** Whether the command line moves from below the stage into the panel. */
   readonly isTight: boolean
   /** Whether the view switch moves from above the stage into the panel. */
   readonly isNarrow: boolean
-  readonly children: React.ReactNode
 }
 
 /** One panel at a time, chosen by tabs. Selecting something on the stage opens Inspect. */
-function Tabbed({ tabs, frame, isTight, isNarrow, children }: TabbedProps) {
+function Tabbed({ tabs, frame, isTight, isNarrow }: TabbedProps) {
   const { viewStore } = useStores()
   const mode = useFrameStore(viewStore, (state) => state.mode)
   const chosen = useFrameStore(viewStore, (state) => state.phoneTab)
@@ -215,8 +171,7 @@ function Tabbed({ tabs, frame, isTight, isNarrow, children }: TabbedProps) {
     () =>
       viewStore.subscribe((state, before) => {
         const { selection, phoneTab } = state
-        // A lesson selects what it speaks of, and its sentences must stay in sight.
-        if (selection === null || selection === before.selection || state.mode === 'learn') return
+        if (selection === null || selection === before.selection) return
         if (phoneTab === 'control') viewStore.setState({ phoneTab: 'inspect' })
       }),
     [viewStore],
@@ -229,7 +184,7 @@ function Tabbed({ tabs, frame, isTight, isNarrow, children }: TabbedProps) {
         className={styles.tabs}
         tabs={tabs.map((id) => ({
           id,
-          words: id === 'control' ? controlWords[mode] : tabWords[id],
+          words: id === 'control' ? (mode === 'debug' ? 'Debug' : 'Control') : tabWords[id],
         }))}
         chosen={tab}
         onChoose={(phoneTab) => viewStore.setState({ phoneTab })}
@@ -241,7 +196,6 @@ function Tabbed({ tabs, frame, isTight, isNarrow, children }: TabbedProps) {
         className={styles.panel}
         data-tab={tab}
       >
-        {isTight && children}
         {isTight && tab === 'control' && mode === 'sandbox' && <CommandBar />}
         {tab === 'logs' ? (
           <Region name="The logs">
@@ -251,14 +205,13 @@ function Tabbed({ tabs, frame, isTight, isNarrow, children }: TabbedProps) {
           <div className={styles.padded}>
             {tab === 'control' && (
               <>
-                {mode === 'learn' && <LeftPanel />}
                 {isNarrow && (
                   <div className={styles.switches}>
                     {frame === 'phone' && <ModeSwitch />}
                     <StageSwitch />
                   </div>
                 )}
-                {mode !== 'learn' && <LeftPanel />}
+                <LeftPanel />
               </>
             )}
             <Region key={tab} name="This panel">

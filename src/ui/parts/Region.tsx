@@ -82,15 +82,22 @@ function forgetFailures(): void {
   failures.clear()
 }
 
-/** Like React's `lazy`, but a part that failed to load can be tried again. */
+/**
+ * Like React's `lazy`, but a part that failed to load can be tried again. After `preload` it renders without
+ * suspending, which saves the 300 ms for which React keeps a fallback on the screen.
+ */
 export function lazy<P extends object>(
   load: () => Promise<{ readonly default: ComponentType<P> }>,
-): ComponentType<P> {
+): ComponentType<P> & { readonly preload: () => Promise<void> } {
   let loading: Promise<ComponentType<P>> | null = null
 
   function start(): Promise<ComponentType<P>> {
-    return load().then(
-      (loaded) => loaded.default,
+    const started: Promise<ComponentType<P>> = load().then(
+      ({ default: value }) => {
+        // React reads a promise with these fields at once.
+        void Object.assign(started, { status: 'fulfilled', value })
+        return value
+      },
       (error: unknown) => {
         failures.add(() => {
           loading = null
@@ -98,11 +105,19 @@ export function lazy<P extends object>(
         throw new LoadError('A part of the page could not be loaded.', { cause: error })
       },
     )
+    return started
   }
 
-  return function Lazy(props: P) {
+  function Lazy(props: P) {
     loading ??= start()
     const Part = use(loading)
     return <Part {...props} />
   }
+
+  /** Never rejects: rendering the part reports a failure. */
+  async function preload(): Promise<void> {
+    await (loading ??= start()).catch(() => null)
+  }
+
+  return Object.assign(Lazy, { preload })
 }

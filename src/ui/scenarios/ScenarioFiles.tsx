@@ -4,6 +4,7 @@ import { scenarioLink } from '../../debug/sharing/scenario-link'
 import { writtenRun } from '../../debug/sharing/written-run'
 import { count } from '../../explain/words'
 import { linesOf } from '../../scenario/language/words'
+import { chapters, lessonFiles, readLesson } from '../../scenario/lesson/course'
 import {
   openDraft,
   openScenario,
@@ -11,7 +12,6 @@ import {
   scenarioStore,
 } from '../../store/scenario-store'
 import type { Draft } from '../../store/scenario-store'
-import { lessonFiles, lessonGroups, readLesson } from '../learn/lesson-files'
 import controls from '../parts/Controls.module.css'
 import { CopyLink } from '../parts/CopyLink'
 import { Problem } from '../parts/Section'
@@ -44,7 +44,7 @@ export function ScenarioFiles() {
         <WriteRun attempt={attempt} />
         {latest !== undefined && (
           <button type="button" className={controls.small} onClick={() => openDraft(latest)}>
-            Back to {latest.name}
+            My draft of {latest.name}
           </button>
         )}
       </div>
@@ -74,7 +74,7 @@ function Examples({ drafts }: { readonly drafts: readonly Draft[] }) {
       <option value="" disabled>
         Examples
       </option>
-      {lessonGroups.map(({ title, files }) => (
+      {chapters.map(({ title, files }) => (
         <optgroup key={title} label={title}>
           {files.map((file) => (
             <option key={file.name} value={file.name}>

@@ -168,7 +168,7 @@ describe('the scenario in the page', () => {
     expect(written()).toContain('expect leader=S1')
     press('Run')
     await until('Done: all expectations are met.')
-    press('Back to test')
+    press('My draft of test')
     await patiently(() => expect(written()).toBe(`${text}# mine\n`))
   })
 
@@ -196,7 +196,7 @@ describe('the scenario in the page', () => {
     const setter = Object.getOwnPropertyDescriptor(HTMLSelectElement.prototype, 'value')?.set
     setter?.call(select, 'figure-8')
     select.dispatchEvent(new Event('change', { bubbles: true }))
-    await patiently(() => expect(written()).toContain('# 08 Paper Figure 8'))
+    await patiently(() => expect(written()).toContain('Figure 8: an inherited entry'))
     press('Run')
     await until('Done: all expectations are met.')
   })

@@ -74,6 +74,7 @@ export function goToPlace(view: EditorView, line: number, column: number): void 
 
 const extensions: Extension = [
   lineNumbers(),
+  EditorView.lineWrapping,
   lineMarks,
   colours,
   history(),

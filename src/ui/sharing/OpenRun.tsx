@@ -2,7 +2,6 @@ import { useEffect, useEffectEvent, useState } from 'react'
 
 import { wordsIn } from '../../debug/sharing/scenario-link'
 import { addNotice } from '../../store/cluster-store'
-import { clearFragment, lessonIn, lessonStore } from '../../store/lesson-store'
 import { useStores } from '../parts/stores'
 import { useRun } from '../parts/use-request'
 import { useSpoken } from '../parts/use-spoken'
@@ -11,7 +10,7 @@ import { openScenarioLink } from './open-scenario'
 import { useOpenRun } from './use-open-run'
 
 /**
- * Opens runs and lessons from outside: the one in the page's address, now and whenever the address changes, and
+ * Opens runs and scenarios from outside: the one in the page's address, now and whenever the address changes, and
  * files dropped on the page. Shows something only while a file is dragged over the page or is being opened.
  */
 export function OpenRun() {
@@ -25,15 +24,6 @@ export function OpenRun() {
     if (words !== '') addNotice(stores.clusterStore, words, 'info')
     if (location.hash.startsWith('#/run?')) void open(location.hash)
     run(() => openScenarioLink(location.hash, stores))
-    // The browser's Back button may lead to the address from before the lesson.
-    const lesson = location.hash === '' ? { name: null, step: 1 } : lessonIn(location.hash)
-    if (lesson === null) {
-      if (!/^#\/(run|scenario)\?/.test(location.hash))
-        addNotice(stores.clusterStore, 'This address opens nothing: is it complete?')
-      return
-    }
-    lessonStore.setState(lesson)
-    if (location.hash !== '') stores.viewStore.setState({ mode: 'learn', hasStarted: true })
   })
   const isOver = useDroppedFile((file) => void open(file))
 
@@ -41,15 +31,8 @@ export function OpenRun() {
     const onHash = () => onAddress()
     onHash()
     addEventListener('hashchange', onHash)
-    // A reload leads back to a lesson, unless the learner has left it.
-    const unsubscribe = stores.viewStore.subscribe(({ mode }, before) => {
-      if (before.mode === 'learn' && mode !== 'learn') clearFragment()
-    })
-    return () => {
-      removeEventListener('hashchange', onHash)
-      unsubscribe()
-    }
-  }, [stores])
+    return () => removeEventListener('hashchange', onHash)
+  }, [])
 
   return (
     <>

@@ -1,6 +1,7 @@
 import { useState } from 'react'
 
 import { lessonAddress, lessonStore } from '../../store/lesson-store'
+import { EmbedCode } from '../learn/EmbedCode'
 import { CopyLink } from '../parts/CopyLink'
 import { Dialog } from '../parts/Dialog'
 import styles from '../parts/Dialog.module.css'
@@ -29,13 +30,10 @@ export function ShareDialog({ isOpen, onClose }: ShareDialogProps) {
   )
 }
 
-/** The address of the lesson's step, if a lesson is shown. It is shorter than a run and has the words. */
-function LessonLink() {
-  const { viewStore } = useStores()
-  const [lesson] = useState(() => lessonStore.getState())
+/** The address of a lesson's step. It is shorter than a run and has the words. */
+function LessonLink({ fragment }: { readonly fragment: string }) {
   const { run, problem } = useDoing()
-  if (viewStore.getState().mode !== 'learn' || lesson.name === null) return null
-  const link = `${location.origin}${location.pathname}${lessonAddress(lesson)}`
+  const link = `${location.origin}${location.pathname}${fragment}`
   return (
     <div className={own.link}>
       <div className={own.row}>
@@ -43,6 +41,10 @@ function LessonLink() {
         <CopyLink link={link} className="btn ink" attempt={run} />
       </div>
       <Problem text={problem} />
+      <details className={own.fold}>
+        <summary>Embed in a page</summary>
+        <EmbedCode fragment={fragment} />
+      </details>
     </div>
   )
 }
@@ -54,16 +56,26 @@ function ShareForm({ onClose }: Pick<ShareDialogProps, 'onClose'>) {
   const [extent, setExtent] = useState<Extent>(() =>
     shown === null ? 'moment' : firstExtent(shown),
   )
+  const [lesson] = useState(() => lessonStore.getState())
+  const isLesson = stores.viewStore.getState().mode === 'learn' && lesson.name !== null
   return (
     <>
-      <LessonLink />
       {shown === null ? (
         <p className={styles.text}>There is nothing to share yet.</p>
       ) : (
         <>
-          <ShareExtent shown={shown} extent={extent} onChange={setExtent} />
-          <ShareLinkRow shown={shown} extent={extent} />
-          <ShareExports shown={shown} extent={extent} />
+          {isLesson ? (
+            <LessonLink fragment={lessonAddress(lesson)} />
+          ) : (
+            <>
+              <ShareExtent shown={shown} extent={extent} onChange={setExtent} />
+              <ShareLinkRow shown={shown} extent={extent} />
+            </>
+          )}
+          <details className={own.fold}>
+            <summary>Save as a file</summary>
+            <ShareExports shown={shown} extent={extent} />
+          </details>
         </>
       )}
       <OpenButton onOpened={onClose} />

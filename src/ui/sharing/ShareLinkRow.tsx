@@ -4,6 +4,7 @@ import { maxLinkLength } from '../../debug/recording/run-link'
 import { sizeText } from '../../debug/recording/shared-run'
 import { shareAsLink } from '../../debug/sharing/share-run'
 import { longest, withWords } from '../../debug/sharing/scenario-link'
+import { EmbedCode } from '../learn/EmbedCode'
 import { CopyLink } from '../parts/CopyLink'
 import { Problem } from '../parts/Section'
 import { useStores } from '../parts/stores'
@@ -77,6 +78,10 @@ function Link({ link: bare }: { readonly link: string }) {
           />
         ))}
       </div>
+      <details className={styles.fold}>
+        <summary>Embed in a page</summary>
+        <EmbedCode fragment={new URL(link).hash} />
+      </details>
     </div>
   )
 }

@@ -2,8 +2,8 @@ import { parseScenarioLink } from '../../debug/sharing/scenario-link'
 import { parseScenario } from '../../scenario/language/parse'
 import { isTooLong } from '../../scenario/language/words'
 import { isLesson } from '../../scenario/lesson/lesson'
+import { resumeLesson } from '../../store/address'
 import { addNotice } from '../../store/cluster-store'
-import { lessonStore } from '../../store/lesson-store'
 import { openScenario, tooLong } from '../../store/scenario-store'
 import type { Stores } from '../parts/stores'
 
@@ -19,7 +19,7 @@ export async function openScenarioLink(fragment: string, stores: Stores): Promis
   if (isTooLong(text)) return addNotice(clusterStore, tooLong)
   const parsed = parseScenario(text)
   if (parsed.type === 'ok' && isLesson(parsed.scenario)) {
-    lessonStore.setState({ name: whole, step })
+    resumeLesson(whole, step)
     viewStore.setState({ mode: 'learn', hasStarted: true })
     return
   }

@@ -4,7 +4,7 @@ import { scenarioLink } from '../../debug/sharing/scenario-link'
 import { ownName, rolesOf, sharedPair } from '../../debug/sharing/shared-pair'
 import type { Roles } from '../../debug/sharing/shared-pair'
 import { shownBranch } from '../../store/debug-store'
-import { lessonStore } from '../../store/lesson-store'
+import { lessonAddress, lessonStore } from '../../store/lesson-store'
 import { scenarioRunStore } from '../../store/scenario-run-store'
 import { worldHash } from '../../world/hash'
 import type { RunHeader } from '../../world/record'
@@ -108,9 +108,9 @@ export async function scenarioShown(
 ): Promise<string | null> {
   const { name, step } = lessonStore.getState()
   if (viewStore.getState().mode === 'learn' && name !== null) {
-    const { lessonText } = await import('../learn/lesson-player')
+    const { lessonText } = await import('../learn/lesson-text')
     const text = lessonText(name)
-    return text === undefined ? null : `${scenarioLink(text)}&step=${step}`
+    return text === undefined ? null : lessonAddress({ name: scenarioLink(text), step })
   }
   const { text, run, branch: own } = scenarioRunStore.getState()
   const isShown = run?.status === 'done' && own === branch && world.count === length

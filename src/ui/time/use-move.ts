@@ -1,18 +1,16 @@
 import { useCallback } from 'react'
 
 import type { Move } from '../../debug/debugger'
-import { moveLesson } from '../../store/lesson-store'
 import { moveScenario } from '../../store/scenario-run-store'
 import { useStores } from '../parts/stores'
 import { useRun } from '../parts/use-request'
 
-/** Moves through the lesson that is shown, or through the run. At the end of the run, `next` executes the next line of a running scenario. */
+/** Moves through the run. At the end of the run, `next` executes the next line of a running scenario. */
 export function useMove(): (to: Move) => void {
   const { cluster } = useStores()
   const run = useRun()
   return useCallback(
     (to) => {
-      if ((to === 'next' || to === 'previous') && moveLesson(to)) return
       const { moment, live } = cluster.state()
       if (to === 'next' && moment === null && moveScenario('step', live)) return
       run(() => cluster.move(to))

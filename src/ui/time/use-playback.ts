@@ -5,7 +5,6 @@ import type { StoreApi } from 'zustand/vanilla'
 
 import { addNotice } from '../../store/cluster-store'
 import type { ClusterState } from '../../store/cluster-store'
-import { moveLesson } from '../../store/lesson-store'
 import { moveScenario } from '../../store/scenario-run-store'
 import type { Request } from '../../world/request'
 import { useStores } from '../parts/stores'
@@ -70,7 +69,6 @@ function startPlayback({ cluster, clusterStore, debugStore }: Stores): StoreApi<
     send(event) {
       const { moment, live } = debugStore.getState()
       const isToggle = event.type === 'toggle'
-      if (isToggle && moveLesson('next')) return
       if (isToggle && moment !== null) set({ isReplaying: !get().isReplaying })
       else if (!isToggle || !moveScenario('goOn', live)) actor.send(event)
     },

@@ -1,11 +1,11 @@
 import { serverId } from '../../raft/index'
 import { leaderOf } from '../../world/queries'
 import type { World } from '../../world/world'
-import { Icon } from '../parts/Icon'
+import { Logo } from '../parts/Icon'
 import { useStores } from '../parts/stores'
 import { useFrameStore, usePolled } from '../parts/use-frame-store'
 import { useAsk } from '../parts/use-request'
-import styles from './FirstRunCaption.module.css'
+import { SlidePage } from '../present/SlidePage'
 import {
   drainingText,
   glanceAt,
@@ -18,14 +18,10 @@ import {
 import type { FirstRun } from './use-first-run'
 
 /** Explains what happens after the visitor's first crash, with the numbers of this run. */
-export function FirstRunCaption({ firstRun }: { readonly firstRun: FirstRun }) {
-  const { cluster, clusterStore, viewStore } = useStores()
+export function FirstRunSlide({ firstRun }: { readonly firstRun: FirstRun }) {
+  const { clusterStore, viewStore } = useStores()
   const ask = useAsk()
   const { state, story, send } = firstRun
-  const text = usePolled(() => {
-    const { world } = clusterStore.getState()
-    return world === null ? '' : captionOf(firstRun, world, cluster.worldNow())
-  }, 100)
   const isDown = useFrameStore(clusterStore, ({ world }) =>
     Object.values(world?.servers ?? {}).some(
       ({ id, status }) => id === story.crashed && status === 'down',
@@ -44,46 +40,52 @@ export function FirstRunCaption({ firstRun }: { readonly firstRun: FirstRun }) {
   const onRestart = () => {
     if (story.crashed !== null) ask({ type: 'restart', server: serverId(story.crashed) })
   }
+  const part = parts[state] ?? 1
+  const way = (label: string, act: () => void, isMain = false) => (
+    <button
+      type="button"
+      className={isMain ? 'btn ink' : 'btn'}
+      data-next={isMain || undefined}
+      onClick={act}
+    >
+      {label}
+    </button>
+  )
   return (
-    <section ref={takeFocus} tabIndex={-1} className={styles.caption} aria-label="What happens">
-      <p>{text}</p>
-      {state === 'healed' && (
-        <div className={styles.next}>
-          <button type="button" className="btn" onClick={onLearn}>
-            Learn it step by step
-          </button>
-        </div>
-      )}
-      {state === 'settled' && (
-        <div className={styles.next}>
-          {isDown && (
-            <button type="button" className="btn" onClick={onRestart}>
-              Restart {story.crashed}
-            </button>
-          )}
-          {leader !== null && (
-            <button type="button" className="btn" onClick={onSplit}>
-              Cut {leader} off
-            </button>
-          )}
-        </div>
-      )}
-      {state === 'rivals' && (
-        <div className={styles.next}>
-          <button type="button" className="btn" onClick={onHeal}>
-            Heal the network
-          </button>
-        </div>
-      )}
-      <button
-        type="button"
-        className={styles.close}
-        aria-label="Close"
-        onClick={() => send({ type: 'end' })}
-      >
-        <Icon name="close" />
-      </button>
-    </section>
+    <SlidePage
+      title="Raft playground"
+      exit={<Logo />}
+      tools={
+        <button type="button" onClick={() => send({ type: 'end' })}>
+          Skip the introduction
+        </button>
+      }
+      text={<Caption firstRun={firstRun} />}
+      progress={part / 3}
+    >
+      {state === 'settled' && leader !== null && way(`Cut ${leader} off`, onSplit, true)}
+      {state === 'settled' && isDown && way(`Restart ${story.crashed}`, onRestart)}
+      {state === 'rivals' && way('Heal the network', onHeal, true)}
+      {state === 'healed' && way('Learn it step by step', onLearn, true)}
+      {state === 'healed' && way('Open the sandbox', () => send({ type: 'end' }))}
+      <span>{part} of 3</span>
+    </SlidePage>
+  )
+}
+
+/** After the crash come a partition and its end. */
+const parts: Partial<Record<FirstRun['state'], number>> = { parted: 2, rivals: 2, healed: 3 }
+
+function Caption({ firstRun }: { readonly firstRun: FirstRun }) {
+  const { cluster, clusterStore } = useStores()
+  const text = usePolled(() => {
+    const { world } = clusterStore.getState()
+    return world === null ? '' : captionOf(firstRun, world, cluster.worldNow())
+  }, 100)
+  return (
+    <p ref={takeFocus} tabIndex={-1}>
+      {text}
+    </p>
   )
 }
 

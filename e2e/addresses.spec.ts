@@ -1,0 +1,68 @@
+import { expect, test } from './pages/test'
+
+test.describe('a new visitor', () => {
+  test.use({ visitor: 'new' })
+
+  test('goes back and forward through all places', async ({ raft, learn, view, scenario }) => {
+    const { page } = raft
+    await raft.open({ speed: 0.3 })
+    await view.button('Learn it step by step').click()
+    await expect(page).toHaveURL(/#\/learn$/)
+    await view.button('Sandbox').click()
+    await expect(page).toHaveURL(/#\/sandbox$/)
+    await scenario.show()
+    await expect(page).toHaveURL(/#\/debug\/scenario$/)
+    await raft.reload()
+    await expect(scenario.text).toBeVisible()
+    for (const before of [/#\/debug$/, /#\/sandbox$/, /#\/learn$/, /speed=0.3$/]) {
+      await page.goBack()
+      await expect(page).toHaveURL(before)
+    }
+    await view.crashLeader.click()
+    await expect(view.caption).toContainText('No committed entry was lost.')
+    await learn.expectFewControls()
+    expect(await view.axe()).toEqual([])
+    await view.button('Skip the introduction').click()
+    await page.goBack()
+    await view.button('Repair the cluster first').click()
+    await expect(view.crashLeader).toBeEnabled()
+  })
+})
+
+test('“Try it yourself” gives a task and running servers, and Back leads to the lesson', async ({
+  raft,
+  learn,
+  view,
+}) => {
+  await raft.visit('./?speed=1#/learn/first-leader/end')
+  await view.button('Try it yourself').click()
+  await expect(view.text(/^Your turn.* crash the leader/).first()).toBeVisible()
+  await view.command('put x 7')
+  await expect(view.commandResult).toContainText('committed')
+  await expect(view.servers).toHaveCount(3)
+  await raft.page.goBack()
+  await learn.expectStep('The end.')
+})
+
+test('a reload shows the branch that was open', async ({ raft, debug, view }) => {
+  await raft.openWithLeader()
+  await raft.put('x', 'before the fork')
+  await raft.untilConverged()
+  const past = (await debug.where()).event
+  await raft.put('x', 'of my cluster')
+  await raft.pause()
+  await debug.goTo(past)
+  await debug.forkHere.click()
+  await debug.untilPresent()
+  await raft.crash('S2')
+  await debug.openBranches()
+  await debug.rename('fork 1', 'mine')
+  await raft.disks.untilKept('mine')
+  await raft.reload()
+  await expect(view.server('S2')).toHaveAttribute('data-role', 'down')
+  expect((await raft.server('S1')).values).toEqual({ x: 'before the fork' })
+  await debug.goTo(1)
+  expect((await debug.where()).event).toBe(1)
+  await debug.backToOwn.click()
+  await raft.until(({ servers }) => servers.every(({ values }) => values['x'] === 'of my cluster'))
+})

@@ -1,0 +1,68 @@
+import { useRef, useState } from 'react'
+
+import type { Lesson } from '../../scenario/lesson/lesson'
+import { practiceOf } from '../../scenario/practice/practice'
+import { ending, lessonAddress, lessonStore } from '../../store/lesson-store'
+import menuStyles from '../page/Menu.module.css'
+import { Dialog } from '../parts/Dialog'
+import { useStores } from '../parts/stores'
+import { useRun } from '../parts/use-request'
+import { EmbedCode } from './EmbedCode'
+
+/** What a teacher does with a lesson: present, print, edit and embed it. */
+export function TeachMenu({ name, lesson }: { readonly name: string; readonly lesson: Lesson }) {
+  const { viewStore } = useStores()
+  const run = useRun()
+  const menu = useRef<HTMLDivElement>(null)
+  const [embedded, setEmbedded] = useState<string | null>(null)
+  const items = {
+    Present: () => viewStore.setState({ isPresenting: true }),
+    Print: () => run(() => print(name, lesson)),
+    Edit: () => lessonStore.setState({ isEditing: true }),
+    'Embed…': () => {
+      const { step } = lessonStore.getState()
+      setEmbedded(lessonAddress({ name, step: step === ending ? 1 : step }))
+    },
+  }
+  return (
+    <>
+      <button type="button" popoverTarget="teach">
+        Teach
+      </button>
+      <div
+        id="teach"
+        ref={menu}
+        popover="auto"
+        className={menuStyles.menu}
+        role="group"
+        aria-label="Teach"
+      >
+        {Object.entries(items).map(([label, act]) => (
+          <button
+            key={label}
+            type="button"
+            className={menuStyles.item}
+            onClick={() => {
+              menu.current?.hidePopover()
+              act()
+            }}
+          >
+            {label}
+          </button>
+        ))}
+      </div>
+      <Dialog
+        title="Embed this lesson"
+        isOpen={embedded !== null}
+        onClose={() => setEmbedded(null)}
+      >
+        <EmbedCode fragment={embedded ?? ''} />
+      </Dialog>
+    </>
+  )
+}
+
+async function print(name: string, lesson: Lesson): Promise<void> {
+  if (practiceOf(name) === null) await (await import('./Handout')).printLesson(lesson)
+  else await (await import('../course/PracticeSheet')).printPractice(name)
+}

@@ -1,0 +1,7 @@
+import { parseScenarioLink } from '../../debug/sharing/scenario-link'
+import { courseText } from '../../scenario/lesson/course'
+
+/** The text of a lesson of the page, or of the one in a link. */
+export function lessonText(name: string): string | undefined {
+  return parseScenarioLink(name)?.text ?? courseText(name)
+}

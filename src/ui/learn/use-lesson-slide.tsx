@@ -1,0 +1,129 @@
+import { useEffect, useMemo, useRef } from 'react'
+import type { ReactNode, RefObject } from 'react'
+
+import { lastIndex } from '../../raft/index'
+import type { Lesson } from '../../scenario/lesson/lesson'
+import { speak } from '../../store/spoken-store'
+import { logOf } from '../../world/queries'
+import type { World } from '../../world/world'
+import { Sentence } from '../course/Sentence'
+import { Problem } from '../parts/Section'
+import { useStores } from '../parts/stores'
+import { useFrameStore } from '../parts/use-frame-store'
+import type { SlideContent } from '../present/Slide'
+import { Board } from './Board'
+import styles from './Lesson.module.css'
+import { GoalStatus, usePuzzle } from './Puzzle'
+import type { PuzzleState } from './Puzzle'
+import { Question } from './Question'
+import type { LessonPlayer } from './lesson-player'
+import { isRewind } from './lesson-run'
+import { usePlayerState } from './use-player'
+
+interface LessonSlide {
+  readonly content: SlideContent
+  /** Null unless the learner is at a puzzle's first step. Its other steps are a solution. */
+  readonly puzzle: PuzzleState | null
+}
+
+export const rewindWords = 'Back in time'
+
+/** The slide of a lesson's step, wherever it is shown. With `onEnter`, each new sentence takes the focus. */
+export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): LessonSlide {
+  const stores = useStores()
+  const { lesson } = player
+  const { index, text, phase, still, problem } = usePlayerState(player)
+  const puzzle = usePuzzle(player)
+  const question = text === '' ? null : (lesson.steps[index]?.question ?? null)
+  const hasWrites = useMemo(
+    () => lesson.scenario.lines.some(({ statement }) => statement?.type === 'write'),
+    [lesson],
+  )
+  const hasLogs = useFrameStore((still ?? stores).clusterStore, ({ world }) => hasEntries(world))
+  const words = (
+    <>
+      <StepText text={text} isBusy={phase !== 'ready'} isSmall={puzzle !== null} onEnter={onEnter}>
+        {isRewind(lesson, index) && <b className={styles.rewind}>{rewindWords}. </b>}
+        {puzzle === null ? <Sentence text={text} /> : text}
+      </StepText>
+      {puzzle !== null && <GoalStatus puzzle={puzzle} />}
+      <Problem text={problem} />
+    </>
+  )
+  const content: SlideContent = {
+    text: words,
+    task:
+      puzzle !== null ? (
+        <Board lesson={lesson} puzzle={puzzle} />
+      ) : (
+        question && <Question key={index} player={player} question={question} />
+      ),
+    view: text === '' ? 'none' : hasWrites || hasLogs ? 'both' : 'ring',
+    showsProgress: mentionsProgress(lesson),
+    still,
+    banner: phase === 'rewinding' ? `↺ ${rewindWords}, for another ending` : null,
+    progress: puzzle === null ? (index + 1) / lesson.steps.length : 0,
+  }
+  return { content, puzzle }
+}
+
+/** Whether a lesson speaks of the leader's nextIndex or matchIndex. */
+export function mentionsProgress({ steps }: Lesson): boolean {
+  return steps.some(({ say, question }) =>
+    /nextIndex|matchIndex/u.test(`${say.text} ${question?.text}`),
+  )
+}
+
+export function hasEntries(world: World | null): boolean {
+  return Object.values(world?.servers ?? {}).some((slot) => lastIndex(logOf(slot)) > 0)
+}
+
+interface StepTextProps {
+  /** The children as plain text. */
+  readonly text: string
+  readonly isBusy: boolean
+  readonly isSmall?: boolean
+  readonly onEnter: (() => void) | undefined
+  readonly children: ReactNode
+}
+
+export function StepText({ text, isBusy, isSmall = false, onEnter, children }: StepTextProps) {
+  const element = useReadOut(text, onEnter !== undefined)
+  return (
+    <p
+      ref={element}
+      className={styles.say}
+      data-small={isSmall}
+      data-testid="lesson-text"
+      data-sentence
+      aria-busy={isBusy}
+      aria-live={onEnter === undefined ? 'polite' : undefined}
+      tabIndex={0}
+      onKeyDown={(event) => {
+        if (event.key !== 'Enter' || event.target !== event.currentTarget) return
+        event.preventDefault()
+        onEnter?.()
+      }}
+    >
+      {children}
+    </p>
+  )
+}
+
+/**
+ * Moves the focus to each new text. Screen readers read it there, and Tab goes on to the answers. If the learner
+ * types, the text is only announced.
+ */
+function useReadOut(text: string, takesFocus: boolean): RefObject<HTMLParagraphElement | null> {
+  const element = useRef<HTMLParagraphElement>(null)
+  useEffect(() => {
+    if (text === '' || !takesFocus) return
+    const isTyping = document.activeElement?.matches('input, select, textarea') === true
+    // Both at once would be heard twice.
+    speak(isTyping ? text : '')
+    if (isTyping) return
+    element.current?.focus({ preventScroll: true })
+    element.current?.scrollIntoView({ block: 'nearest' })
+  }, [text, takesFocus])
+  return element
+}

@@ -1,0 +1,100 @@
+import { useState } from 'react'
+import type { ReactNode } from 'react'
+
+import { shownBranch } from '../../store/debug-store'
+import { useShortcuts } from '../actions/use-shortcuts'
+import type { StepKeys } from '../actions/use-shortcuts'
+import { Menu } from '../page/Header'
+import { Icon } from '../parts/Icon'
+import { Region, lazy } from '../parts/Region'
+import { useStores } from '../parts/stores'
+import { useFrameStore } from '../parts/use-frame-store'
+import { shownOf } from '../time/use-shown'
+import { Verdicts } from '../page/HeaderState'
+import { Slide } from './Slide'
+import type { SlideContent } from './Slide'
+import styles from './SlidePage.module.css'
+
+const Inspect = lazy(async () => ({ default: (await import('../page/Inspect')).Inspect }))
+
+interface SlidePageProps extends SlideContent {
+  readonly title: string
+  /** Before the title: the way out. */
+  readonly exit?: ReactNode
+  /** Buttons of the top bar. Present leaves them out. */
+  readonly tools?: ReactNode
+  readonly keys?: StepKeys
+  readonly children?: ReactNode
+}
+
+/** A slide that fills the page, with a top bar and the page's keys. All details are behind Inspect. */
+export function SlidePage({ title, exit, tools, keys, ...slide }: SlidePageProps) {
+  const { viewStore } = useStores()
+  const isPresenting = useFrameStore(viewStore, (state) => state.isPresenting)
+  const [isInspecting, setInspecting] = useState(false)
+  const hasDetails = isInspecting && !isPresenting
+  // The verdict is about the page's servers, so it waits until they are in the picture.
+  const isLive = slide.still == null && slide.view !== 'none'
+  useShortcuts(keys)
+  const bar = (
+    <div className={styles.bar}>
+      {!isPresenting && exit}
+      <h1>{title}</h1>
+      <div className={styles.verdict}>{isLive && <Verdicts />}</div>
+      {isPresenting ? (
+        <button
+          type="button"
+          aria-label="Stop presenting"
+          title="Stop presenting (Esc)"
+          onClick={() => viewStore.setState({ isPresenting: false })}
+        >
+          <Icon name="close" />
+        </button>
+      ) : (
+        <>
+          {tools}
+          <button
+            type="button"
+            aria-expanded={hasDetails}
+            onClick={() => setInspecting(!hasDetails)}
+          >
+            Inspect
+          </button>
+          <Menu />
+        </>
+      )}
+    </div>
+  )
+  const text = (
+    <>
+      {slide.text}
+      {isPresenting && isLive && <BrokenRules />}
+    </>
+  )
+  return (
+    <main className={styles.page} data-inspecting={hasDetails}>
+      <Slide {...slide} text={text} size={isPresenting ? 'hall' : 'page'} bar={bar} />
+      {hasDetails && (
+        <Region name="The inspector">
+          <Inspect />
+        </Region>
+      )}
+    </main>
+  )
+}
+
+/** The invariants that were broken up to the moment that is shown. */
+function BrokenRules() {
+  const { debugStore } = useStores()
+  const broken = useFrameStore(debugStore, (state) => {
+    const { event } = shownOf(state)
+    const found = shownBranch(state).violations.filter((violation) => violation.event <= event)
+    return [...new Set(found.map(({ invariant }) => invariant))].join(', ')
+  })
+  if (broken === '') return null
+  return (
+    <p className={styles.broken}>
+      <Icon name="bad" /> Broken: {broken}
+    </p>
+  )
+}
