@@ -44,7 +44,12 @@ export function describeElection(decision: ElectionDecision, speaker: SentenceCo
       return voteRefused(decision, decision.because, speaker)
     case 'voteRequestIgnored': {
       const { from, term, leaderId } = decision
-      const why = leaderId === speaker.self ? 'it leads' : `it hears from its leader ${leaderId}`
+      const why =
+        leaderId === null
+          ? leaseWait
+          : leaderId === speaker.self
+            ? 'it leads'
+            : `it hears from its leader ${leaderId}`
       return phrase(`ignores ${from}’s request for votes in term ${term}: ${why}`, '§6')
     }
     case 'voteCounted':
@@ -121,6 +126,7 @@ function voteRefused(
     case 'voted':
       return phrase(`${refuses}: it has voted for ${because.votedFor} in term ${term}`, '§5.2')
     case 'leaderHeard':
+      if (because.leaderId === null) return phrase(`${refuses}: ${leaseWait}`, 'thesis §6.4.1')
       return phrase(
         because.leaderId === self
           ? `${refuses}: it leads itself`
@@ -182,3 +188,5 @@ export function neededWords(
   if (majorityElects || majority === 1) return `${majority}`
   return `one fewer than ${majority}: the majority is switched off`
 }
+
+const leaseWait = 'it waits one election timeout, since an earlier leader may still hold a lease'

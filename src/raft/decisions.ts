@@ -57,7 +57,8 @@ export type Decision =
       readonly type: 'voteRequestIgnored'
       readonly from: ServerId
       readonly term: Term
-      readonly leaderId: ServerId
+      /** null: a leader from before its restart or its current term may hold a lease. */
+      readonly leaderId: ServerId | null
     }
   | {
       readonly type: 'voteCounted'
@@ -235,7 +236,7 @@ interface OlderTerm {
 export type VoteRefusal =
   | OlderTerm
   | { readonly type: 'voted'; readonly votedFor: ServerId }
-  | { readonly type: 'leaderHeard'; readonly leaderId: ServerId }
+  | { readonly type: 'leaderHeard'; readonly leaderId: ServerId | null }
   | { readonly type: 'logBehind'; readonly mine: Position; readonly theirs: Position }
 
 export type AppendRefusal =

@@ -126,11 +126,11 @@ function becomePreCandidate(t: Transition): void {
  */
 export function onPreVote(t: Transition, request: PreVote): void {
   const { currentTerm } = t.node
-  const leaderId = heardLeader(t)
+  const heard = heardLeader(t)
   const isOwnTerm = request.term === currentTerm
   const because =
-    leaderId !== null
-      ? ({ type: 'leaderHeard', leaderId } as const)
+    heard !== null
+      ? ({ type: 'leaderHeard', ...heard } as const)
       : ((isOwnTerm ? votedForAnother(t, request) : null) ?? logBehind(t, request))
   if (because !== null) return refusePreVote(t, request, because)
   const { from, term: asked } = request

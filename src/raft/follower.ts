@@ -6,7 +6,7 @@ import { appendEntries, cutFrom, entryAt, firstIndexOfTermAt, lastIndex, termAt 
 import type { AppendEntries } from './messages'
 import { failReads } from './reads'
 import { obeysAll } from './rules'
-import { startElectionTimer } from './timers'
+import { outwaitsLeases, startElectionTimer } from './timers'
 import { dropConfigurations, takeConfigurations } from './transition'
 import type { Transition } from './transition'
 
@@ -42,7 +42,10 @@ export function becomeFollower(t: Transition, because: StepDown, from: ServerId)
   if (node.role.type === 'leader') failReads(t, node.role)
   const timer = node.role.type === 'leader' ? startElectionTimer(t) : node.role
   const { electionDeadline, electionTimeout } = timer
-  node.role = { type: 'follower', leaderId: null, heardAt: null, electionDeadline, electionTimeout }
+  // The leader of the older term may not know of the new one, and still rely on its lease.
+  const heardAt =
+    node.role.type === 'follower' && outwaitsLeases(node.options) ? node.role.heardAt : null
+  node.role = { type: 'follower', leaderId: null, heardAt, electionDeadline, electionTimeout }
   node.uncommittedBytes = 0
   t.decisions.push({ type: 'becameFollower', term: node.currentTerm, because, from, wasRole })
 }

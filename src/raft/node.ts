@@ -13,7 +13,7 @@ export interface Follower {
   readonly leaderId: ServerId | null
   /**
    * When the server last heard from that leader; null before that. It withholds its vote for a while
-   * afterwards (§6).
+   * afterwards (§6). With `safeLeases`, a restart counts too, and a new term doesn't reset it.
    */
   readonly heardAt: Micros | null
   readonly electionDeadline: Micros

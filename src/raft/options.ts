@@ -47,6 +47,12 @@ export const raftOptions = {
   checkQuorum: onOff(true),
   /** Whether a server that has just heard from a leader ignores candidates (§6; thesis §4.2.3). */
   sticky: onOff(true),
+  /**
+   * Whether leases depend on clocks alone (thesis §6.4.1). A sticky voter then also withholds its vote for the
+   * shortest election timeout after a restart, and doesn't stop early when it learns of a higher term. Without
+   * sticky voters, a leader has no lease.
+   */
+  safeLeases: later(onOff(true)),
   /** How to answer reads whose client doesn't say. */
   reads: oneOf<ReadMode>('readIndex', 'log', 'lease', 'local'),
   /**

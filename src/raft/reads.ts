@@ -147,13 +147,13 @@ function answer(
 /**
  * Until when no other server can become leader: a server that answered a round votes for no other before the
  * shortest election timeout has passed (thesis §6.4.1). This requires that all clocks run at the same rate,
- * that voters are sticky, and that none of them restarts, since a restarted server has heard from no leader.
- * null if there is no lease.
+ * and the option `safeLeases`. null if there is no lease.
  */
 export function leaseEnd(
   { options }: Pick<RaftNode, 'options'>,
   { leaseStart }: Pick<Leader, 'leaseStart'>,
 ): Micros | null {
+  if (options.safeLeases === true && !options.sticky) return null
   return leaseStart === null ? null : micros(leaseStart + options.electionTimeoutMin)
 }
 

@@ -34,7 +34,7 @@ import { confirmReads, noteWaitingReads, onRead, onReadIndex, onReadIndexRespons
 import { onHeartbeatTimeout, replicate } from './replication'
 import type { Rules } from './rules'
 import type { Snapshot } from './snapshot'
-import { drawElectionTimer, onRestartTimers, heardLeader } from './timers'
+import { drawElectionTimer, onRestartTimers, heardLeader, outwaitsLeases } from './timers'
 import {
   onTransferRequest,
   onTransferTimeout,
@@ -102,6 +102,8 @@ export interface BootRaft {
 export function bootRaft(boot: BootRaft): RaftNode {
   const { id, options, rules, hardState, log, snapshot } = boot
   const { timer, random } = drawElectionTimer(boot.random, options, boot.now)
+  // It may have answered a leader just before it stopped. Its election timer runs at least as long as that lease.
+  const heardAt = outwaitsLeases(options) && hardState.currentTerm > 0 ? boot.now : null
   return {
     id,
     options,
@@ -114,7 +116,7 @@ export function bootRaft(boot: BootRaft): RaftNode {
     commitIndex: snapshot?.lastIncludedIndex ?? logIndex(0),
     storedIndex: lastIndex(log),
     incoming: null,
-    role: { type: 'follower', leaderId: null, heardAt: null, ...timer },
+    role: { type: 'follower', leaderId: null, heardAt, ...timer },
     uncommittedBytes: 0,
     random,
   }
@@ -251,10 +253,10 @@ function onReceive(t: Transition, message: RaftMessage): void {
  */
 function isDisturbing(t: Transition, request: RequestVote): boolean {
   if (!t.node.options.sticky || request.isTransfer) return false
-  const leaderId = heardLeader(t)
-  if (leaderId === null) return false
+  const heard = heardLeader(t)
+  if (heard === null) return false
   const { from, term } = request
-  t.decisions.push({ type: 'voteRequestIgnored', from, term, leaderId })
+  t.decisions.push({ type: 'voteRequestIgnored', from, term, ...heard })
   return true
 }
 

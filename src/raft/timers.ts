@@ -63,13 +63,22 @@ export function drawElectionTimer(
 
 /**
  * The leader that elections must not disturb: this server itself, or one it heard from less than the shortest
- * election timeout ago (§6; thesis §4.2.3). null if there is none.
+ * election timeout ago (§6; thesis §4.2.3). null if there is none. `leaderId` is null after a restart or a new
+ * term, when a leader from before may still hold a lease.
  */
-export function heardLeader({ node, now }: Transition): ServerId | null {
+export function heardLeader({
+  node,
+  now,
+}: Transition): { readonly leaderId: ServerId | null } | null {
   const { role, options, id } = node
-  if (role.type === 'leader') return id
+  if (role.type === 'leader') return { leaderId: id }
   if (role.type !== 'follower' || role.heardAt === null) return null
-  return now - role.heardAt < options.electionTimeoutMin ? role.leaderId : null
+  return now - role.heardAt < options.electionTimeoutMin ? { leaderId: role.leaderId } : null
+}
+
+/** Whether a voter goes on withholding its vote after a restart or a new term. */
+export function outwaitsLeases({ sticky, safeLeases = false }: RaftOptions): boolean {
+  return sticky && safeLeases
 }
 
 /**

@@ -58,11 +58,7 @@ function drawTrouble(
   switch (trouble) {
     case 'crash': {
       const point = dice.oneOf(crashPoints) ?? 'idle'
-      // A server forgets in a crash that it granted a lease, so it must stay down until the lease has
-      // expired.
-      const downMs = plan.modes.includes('lease')
-        ? dice.pick([350, 600, 1500])
-        : dice.pick([20, 100, 400, 1500])
+      const downMs = dice.pick([20, 100, 400, 1500])
       const all = dice.chance(8) ? [...servers, ...spares] : [server]
       return all.map((each) => ({ type: 'crash', server: each, point, downMs }))
     }

@@ -104,8 +104,7 @@ function performOn(context: ActionContext, id: ServerId, action: ServerAction): 
   }
 }
 
-/** Long enough for every lease that the server has granted to expire. */
-const downAfterFullMs = 400
+const downAfterFullMs = 20
 
 function later({ simulation, isOver }: ActionContext, ms: number, act: () => void): void {
   simulation.later(ms, () => {

@@ -110,9 +110,9 @@ export function followerTimesOut(substep: Substep): RuleBox | null {
   const { role } = before
   if (role.type !== 'follower' || decisionIn(substep, 'timedOut') === null) return null
   const heard =
-    role.heardAt === null
+    role.heardAt === null || role.leaderId === null
       ? 'it knows no leader'
-      : `it heard ${role.leaderId ?? 'a leader'} ${ms(now - role.heardAt)} ago`
+      : `it heard ${role.leaderId} ${ms(now - role.heardAt)} ago`
   return followers([holds(timesOut, `${elapsed(substep)}; ${heard}`, true)])
 }
 

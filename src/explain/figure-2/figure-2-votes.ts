@@ -71,7 +71,8 @@ function heardAgo({ before: { role, options }, now }: Substep): string {
   const since = now - role.heardAt
   const isRecent = since < options.electionTimeoutMin
   const against = `${isRecent ? 'less than' : 'not less than'} ${ms(options.electionTimeoutMin)}`
-  return `it heard ${role.leaderId ?? 'a leader'} ${ms(since)} ago, ${against}`
+  const what = role.leaderId === null ? 'may have heard a leader' : `heard ${role.leaderId}`
+  return `it ${what} ${ms(since)} ago, ${against}`
 }
 
 /** A request from a term that is older than this server's. */
@@ -104,6 +105,7 @@ function refusal(because: VoteRefusal, votes: string): string {
     case 'logBehind':
       return `${votes}; ${place(because.theirs)} is behind ${place(because.mine)}`
     case 'leaderHeard':
+      if (because.leaderId === null) return 'an earlier leader may still hold a lease'
       return `it hears from the leader ${because.leaderId}`
     case 'olderTerm':
       return `it is in term ${because.currentTerm}`

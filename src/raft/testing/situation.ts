@@ -47,7 +47,12 @@ export const s7 = serverId('S7')
 export const ids = [s1, s2, s3, s4, s5, s6, s7]
 
 /** Figure 2 without extensions. Tests of an extension turn it on. */
-const plain: Partial<RaftOptions> = { preVote: false, sticky: false, checkQuorum: false }
+const plain: Partial<RaftOptions> = {
+  preVote: false,
+  sticky: false,
+  checkQuorum: false,
+  safeLeases: false,
+}
 
 /** The defaults of the playground. */
 export const shipped: Partial<RaftOptions> = { preVote: true, sticky: true, checkQuorum: true }

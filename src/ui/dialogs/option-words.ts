@@ -62,6 +62,11 @@ export const optionWords: {
       local: 'local, may be stale',
     },
   },
+  safeLeases: {
+    group: 'Reads',
+    label: 'Safe leases',
+    help: 'Leases need leader stickiness, which then also lasts through a restart or a new term (thesis §6.4.1).',
+  },
   forward: {
     group: 'Reads',
     label: 'Follower reads',
