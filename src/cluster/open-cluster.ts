@@ -1,3 +1,4 @@
+import { databaseExists, databaseName } from '../adapters/disk/database-indexeddb'
 import { tabLock, tryTabLock } from '../adapters/lock-web'
 import { createLocalSettings } from '../adapters/settings-localstorage'
 import { nameSite } from '../adapters/site-indexeddb'
@@ -75,8 +76,12 @@ export async function openCluster(address: URL): Promise<Opened> {
       : null
   const used = createLocalSettings('raft-used', site)
   const settings = createLocalSettings('raft', site)
-  // A cluster that was opened before and has no settings runs with the defaults of that time.
-  const isNew = used.load(name) === null && settings.load(name) === null
+  // A cluster that was opened before and has no settings runs with the defaults of that time. The first
+  // release left no mark of a visit except its databases.
+  const isNew =
+    used.load(name) === null &&
+    settings.load(name) === null &&
+    (disks === null || !(await databaseExists(databaseName(cluster, 'S1'))))
   const first = isNew ? { ...defaultSettings, options: paperOptions } : defaultSettings
   if (isNew) settings.save(name, first)
   used.save(name, Date.now())

@@ -24,6 +24,18 @@ export async function databaseNames(): Promise<readonly string[] | null> {
   return (await indexedDB.databases()).flatMap(({ name }) => (name === undefined ? [] : [name]))
 }
 
+/** Whether a database exists. It is not created. */
+export async function databaseExists(name: string): Promise<boolean> {
+  const names = await databaseNames().catch(() => null)
+  if (names !== null) return names.includes(name)
+  return new Promise((resolve) => {
+    openExisting(name, (opened) => {
+      if (typeof opened !== 'string') opened?.close()
+      resolve(opened !== null)
+    })
+  })
+}
+
 /** The version of the object stores. Records carry a version of their own. */
 const databaseVersion = 2
 export const noRecords: StoredRecords = { hardState: null, snapshots: [], segments: [] }
