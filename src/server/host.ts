@@ -194,7 +194,7 @@ function load(host: HostState): void {
   storage.load((found) => {
     if (host.isClosed) return
     if (found.type === 'refused') refuse(host, found.reason)
-    else if (firstDisk === null) start(host, found.disk)
+    else if (firstDisk === null) start(host, found.disk, found.dropped)
     else
       storage.write(persistOf(firstDisk), (failure) => {
         if (failure === null) start(host, firstDisk)
@@ -211,17 +211,17 @@ function refuse(host: HostState, reason: string): void {
   answerIdle(host)
 }
 
-function start(host: HostState, disk: Disk): void {
+function start(host: HostState, disk: Disk, dropped?: string): void {
   if (host.isClosed) return
   const { image } = host.options
-  if (image === null) boot(host, disk)
+  if (image === null) boot(host, disk, dropped)
   else goOn(host, image)
   if (host.isFrozen && image === null) reportFrozen(host)
   reportHash(host)
   host.drain()
 }
 
-function boot(host: HostState, disk: Disk): void {
+function boot(host: HostState, disk: Disk, dropped?: string): void {
   const { options, ownClock, ports } = host
   const at = ports.clock.now()
   host.notBefore = at
@@ -230,7 +230,9 @@ function boot(host: HostState, disk: Disk): void {
   host.server = bootServer({ ...options, disk, now, links: version })
   host.sendLinks = host.links
   const { ratePerMille } = ownClock
-  ports.report([bootReport(options, disk, { at, now, ratePerMille, links: version })], true)
+  const report = bootReport(options, disk, { at, now, ratePerMille, links: version })
+  // The run may know the disk with the write that was dropped.
+  ports.report([dropped === undefined ? report : { ...report, disk, dropped }], true)
 }
 
 /**

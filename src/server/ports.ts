@@ -19,7 +19,8 @@ export interface Storage {
 }
 
 export type Loaded =
-  | { readonly type: 'loaded'; readonly disk: Disk }
+  /** `dropped` says in sentences what recovery left out; absent if it kept everything. */
+  | { readonly type: 'loaded'; readonly disk: Disk; readonly dropped?: string }
   /** The disk is damaged or can't be opened. `reason` is a sentence. */
   | { readonly type: 'refused'; readonly reason: string }
 

@@ -50,6 +50,8 @@ export interface BootReport {
   readonly serial: number
   /** The content of the disk, if the run doesn't know it yet: at a server's first start in a run. */
   readonly disk: Disk | null
+  /** What recovery dropped, in sentences; absent if it kept everything. */
+  readonly dropped?: string
   readonly seed: number
   readonly links: number
   readonly options: RaftOptions

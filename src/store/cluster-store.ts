@@ -58,7 +58,8 @@ const maxTurningPoints = 60
 const maxRecentBytes = 4 * 1024 * 1024
 const maxLately = 12
 const maxLost = 60
-const maxNotices = 5
+/** Enough for one about each server. */
+const maxNotices = 9
 
 export const emptyClusterState: ClusterState = {
   ...emptyScene,
@@ -70,8 +71,20 @@ export const emptyClusterState: ClusterState = {
 
 export function createClusterStore(cluster: Cluster): ClusterStore {
   const store = createStore<ClusterState>(() => emptyClusterState)
-  cluster.subscribe((event) => store.setState((state) => reduce(state, event)))
+  cluster.subscribe((event) => {
+    const { world: before } = presentOf(store.getState())
+    if (event.type === 'records' || (event.type === 'world' && !event.isNewRun))
+      noticeDroppedWrites(store, before, event.world)
+    store.setState((state) => reduce(state, event))
+  })
   return store
+}
+
+/** Compares worlds, because a page that falls behind skips records. */
+function noticeDroppedWrites(store: ClusterStore, before: World | null, after: World): void {
+  for (const { id, dropped } of Object.values(after.servers))
+    if (dropped && dropped.incarnation !== before?.servers[id]?.dropped?.incarnation)
+      addNotice(store, `${id}: ${dropped.text}`, 'problem', id)
 }
 
 function reduce(state: ClusterState, event: ClusterEvent): ClusterState {
@@ -252,11 +265,12 @@ export function addNotice(
   store: ClusterStore,
   text: string,
   kind: Notice['kind'] = 'problem',
+  server: Notice['server'] = null,
 ): void {
   store.setState(({ notices }) => {
     // The cluster's notices have positive ids; these have negative ones.
     const id = Math.min(0, ...notices.map((notice) => notice.id)) - 1
-    const notice: Notice = { id, kind, text, server: null }
+    const notice: Notice = { id, kind, text, server }
     return { notices: keepLast(maxNotices, notices, [notice]) }
   })
 }

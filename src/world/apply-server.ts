@@ -49,20 +49,30 @@ export function applyStep(world: DraftWorld, record: StepReport, done?: DoneStep
     const failed = withSlot({ ...world, inFlight }, record.server, { failure: stepped })
     return { ...quietly(failed), taken }
   }
-  const { server, write, messages, decisions } = stepped
-  let { disk, writing } = slot
-  if (record.inputs[0]?.type === 'stored' && writing !== null) [disk, writing] = [writing, null]
-  if (write !== null) writing = diskAfter(server, write.serial)
+  const { server, messages, decisions } = stepped
   const { server: peer, incarnation, n, at } = record
   const links = world.linkHistory[server.links] ?? world.links
   const sender = { peer, incarnation, n, at, links, runSeed: world.header.seed }
   world.inFlight = inFlight
   const { sent, lost } = sendAll(world, at, done?.posted ?? post(sender, messages))
+  storeStep(world, slot, record, stepped)
+  return { world, decisions, sent, lost, taken, settled: [], divergence: null }
+}
+
+/** Puts the server and its disk after a step into the world. */
+export function storeStep(
+  world: DraftWorld,
+  slot: ServerSlot,
+  { inputs }: StepReport,
+  { server, write }: Pick<Step, 'server' | 'write'>,
+): void {
+  let { disk, writing } = slot
+  if (inputs[0]?.type === 'stored' && writing !== null) [disk, writing] = [writing, null]
+  if (write !== null) writing = diskAfter(server, write.serial)
   const servers: Record<ServerId, ServerSlot> = { ...world.servers }
   servers[slot.id] = slotAfter(slot, server, disk, writing)
   world.servers = servers
   world.committed = laterCommitted(world.committed, server)
-  return { world, decisions, sent, lost, taken, settled: [], divergence: null }
 }
 
 /**
@@ -104,6 +114,7 @@ export function applyBoot(world: World, record: BootReport): Applied {
     clock,
     failure: null,
     fault: null,
+    ...(record.dropped !== undefined && { dropped: { incarnation, text: record.dropped } }),
   }
   return quietly(noteCommitted(withSlot({ ...world, inFlight }, slot.id, change)))
 }
@@ -135,7 +146,7 @@ export function applyHash(world: World, record: HashReport): Applied {
 }
 
 function slotAfter(slot: ServerSlot, server: Server, disk: Disk, writing: Disk | null): ServerSlot {
-  return {
+  const after = {
     id: slot.id,
     voters: slot.voters,
     incarnation: slot.incarnation,
@@ -147,6 +158,7 @@ function slotAfter(slot: ServerSlot, server: Server, disk: Disk, writing: Disk |
     failure: server.failure,
     fault: slot.fault,
   }
+  return slot.dropped === undefined ? after : { ...after, dropped: slot.dropped }
 }
 
 /** The inputs of a recorded step, with the messages that it received. */

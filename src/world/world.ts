@@ -27,6 +27,8 @@ export interface ServerSlot {
   readonly failure: string | null
   /** The fault of its disk since it went down. */
   readonly fault: DiskFault | null
+  /** The latest start at which recovery dropped a write, and what it said; absent if there was none. */
+  readonly dropped?: { readonly incarnation: number; readonly text: string }
 }
 
 export interface InFlight {

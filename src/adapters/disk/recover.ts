@@ -81,9 +81,9 @@ export function replacingSerial(snapshotSerials: readonly number[]): number {
  * and left one segment each. A write starts only after the previous one has completed, so at most the last
  * one is torn. Recovery cuts it off; the records it would have replaced are still there. Any other record
  * that is missing, damaged, or doesn't continue the one before it, was acknowledged. Recovery then refuses
- * the disk, since a server that forgets what it acknowledged can undo what the cluster committed. (Recovery
- * can't notice if the last segment is missing completely, or cut short later: it relies on the database to
- * keep its rows.)
+ * the disk, since a server that forgets what it acknowledged can undo what the cluster committed. A last
+ * segment that was cut short after it was acknowledged looks like a torn write, so the result always says what
+ * was dropped. Recovery can't notice if the last segment is missing completely.
  */
 export function recover({ hardState, snapshots, segments }: StoredRecords): Loaded {
   const state = readHardState(hardState)
@@ -107,7 +107,18 @@ export function recover({ hardState, snapshots, segments }: StoredRecords): Load
   if (gap !== null) return refused(gap)
   const { currentTerm, votedFor } = state
   const snapshot = kept?.snapshot ?? null
-  return { type: 'loaded', disk: { serial, currentTerm, votedFor, log, snapshot } }
+  const disk = { serial, currentTerm, votedFor, log, snapshot }
+  const isDropped = (record: StoredRecord) => record.serial > serial
+  const parts = [
+    ...snapshots.filter(isDropped).map(({ bytes }) => `a snapshot of ${bytes.length} bytes`),
+    ...segments.filter(isDropped).map(({ bytes }) => `a log record of ${bytes.length} bytes`),
+  ]
+  if (parts.length === 0) return { type: 'loaded', disk }
+  const rest = lastIndex(log) === 0 ? 'is empty' : `ends at entry ${lastIndex(log)}`
+  const dropped =
+    `Recovery dropped write ${serial + 1} (${parts.join(' and ')}), because it is incomplete. ` +
+    `It may have been acknowledged. The recovered log ${rest}.`
+  return { type: 'loaded', disk, dropped }
 }
 
 /** The serial number of the last complete write: the last on the disk, or the one before it. */

@@ -83,6 +83,7 @@ const schemas = {
     ratePerMille: part.clockRate,
     serial: count,
     disk: v.nullable(part.diskContent),
+    dropped: v.exactOptional(text),
     seed: part.uint32,
     links: count,
     options: part.options,

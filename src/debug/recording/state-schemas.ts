@@ -122,6 +122,7 @@ const slot = v.object({
   clock: v.object({ since: time, own: time, ratePerMille: part.clockRate }),
   failure: orNull(text),
   fault: part.fault,
+  dropped: v.exactOptional(v.object({ incarnation, text })),
 })
 
 const attempts = {

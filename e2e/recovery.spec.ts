@@ -1,0 +1,44 @@
+import { expect, test } from './pages/test'
+
+test('a last record that is one byte short is dropped with a notice', async ({ raft, page }) => {
+  await raft.open()
+  await page.evaluate(() => window.raft.newCluster(1))
+  await raft.untilLeader()
+  for (const value of ['1', '2', '3', '4', '5']) await raft.put('x', value)
+  await raft.crash('S1')
+  await page.evaluate(cutLastRecord)
+
+  await raft.reload()
+  await raft.untilLeader()
+
+  expect(await raft.get('x')).toMatchObject({ reply: { value: '4' } })
+  const notice = /^S1: Recovery dropped write \d+ .* It may have been acknowledged/
+  expect((await raft.state()).notices).toEqual([expect.stringMatching(notice)])
+  await expect(page.getByRole('button', { name: /^Dismiss: S1: Recovery dropped/ })).toBeVisible()
+})
+
+test('a cluster of the first release keeps pre-vote and check quorum', async ({ raft, page }) => {
+  await raft.openWithLeader()
+  expect((await raft.state()).options).toMatchObject({ preVote: false, checkQuorum: false })
+  // That release stored only the servers' databases until an option was changed.
+  await page.evaluate(() => localStorage.clear())
+
+  for (let reloads = 0; reloads < 2; reloads++) {
+    await raft.reload()
+    expect((await raft.state()).options).toMatchObject({ preVote: true, checkQuorum: true })
+  }
+})
+
+/** Runs in the page. */
+async function cutLastRecord(): Promise<void> {
+  const result = <T>(request: IDBRequest<T>) =>
+    new Promise<T>((resolve) => (request.onsuccess = () => resolve(request.result)))
+  const names = (await indexedDB.databases()).map(({ name = '' }) => name)
+  const name = names.find((each) => /^raft\/main\/\w+\/S1$/.test(each)) ?? ''
+  const database = await result(indexedDB.open(name))
+  const transaction = database.transaction('segments', 'readwrite')
+  const last = await result(transaction.objectStore('segments').openCursor(null, 'prev'))
+  last?.update(last.value.slice(0, -1))
+  await new Promise((resolve) => (transaction.oncomplete = resolve))
+  database.close()
+}
