@@ -14,7 +14,7 @@ test('a last record that is one byte short is dropped with a notice', async ({ r
   expect(await raft.get('x')).toMatchObject({ reply: { value: '4' } })
   const notice = /^S1: Recovery dropped write \d+ .* It may have been acknowledged/
   expect((await raft.state()).notices).toEqual([expect.stringMatching(notice)])
-  await expect(page.getByRole('button', { name: /^Dismiss: S1: Recovery dropped/ })).toBeVisible()
+  await expect(raft.screen.notices).toHaveText([notice])
 })
 
 test('a cluster of the first release keeps pre-vote and check quorum', async ({ raft, page }) => {

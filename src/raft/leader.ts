@@ -188,6 +188,7 @@ function hear(
     return null
   }
   if (refusesOlderTerm(response) && rules.echoOnlyWithinTerm) {
+    progress.isActive = true
     ignoreAnswer(t, response, 'olderRequest')
     return null
   }

@@ -47,6 +47,7 @@ const plainOptions: RaftOptions = {
   preVote: false,
   checkQuorum: false,
   sticky: false,
+  safeLeases: false,
 }
 
 export interface Situation {
