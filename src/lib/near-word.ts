@@ -38,16 +38,20 @@ export function nearWord(text: string, words: readonly string[]): string | null 
   return best
 }
 
-/** The number of letters to insert, delete or replace (Levenshtein distance). */
+/** The number of letters to insert, delete, replace or swap with the next one. */
 function slipsBetween(a: string, b: string): number {
   if (Math.abs(a.length - b.length) > 2) return 3
   let row = Array.from({ length: b.length + 1 }, (_, i) => i)
+  let previous = row
   for (let i = 1; i <= a.length; i++) {
     const next = [i]
     for (let j = 1; j <= b.length; j++) {
       const exchanged = (row[j - 1] ?? 0) + (a[i - 1] === b[j - 1] ? 0 : 1)
-      next.push(Math.min(exchanged, (row[j] ?? 0) + 1, (next[j - 1] ?? 0) + 1))
+      const isSwap = i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1]
+      const swapped = isSwap ? (previous[j - 2] ?? 0) + 1 : Infinity
+      next.push(Math.min(exchanged, swapped, (row[j] ?? 0) + 1, (next[j - 1] ?? 0) + 1))
     }
+    previous = row
     row = next
   }
   return row[b.length] ?? 0

@@ -6,6 +6,14 @@ describe('a command line', () => {
   it.each([
     ['put x 7', { type: 'put', key: 'x', value: '7' }],
     ['  PUT   x   7  ', { type: 'put', key: 'x', value: '7' }],
+    ['put x=7', { type: 'put', key: 'x', value: '7' }],
+    ['put x = 7', { type: 'put', key: 'x', value: '7' }],
+    ['put x="a b"', { type: 'put', key: 'x', value: 'a b' }],
+    ['put a=b =', { type: 'put', key: 'a=b', value: '=' }],
+    ['put “my key” ‘it’s so’', { type: 'put', key: 'my key', value: 'it’s so' }],
+    ['\u200bput x\u200b "\u200b" \u200b', { type: 'put', key: 'x', value: '\u200b' }],
+    ['cas x=1 2', { type: 'cas', key: 'x', expected: '1', value: '2' }],
+    ['incr x=5', { type: 'increment', key: 'x', by: 5 }],
     ['get x', { type: 'get', key: 'x' }],
     ['append x y', { type: 'append', key: 'x', value: 'y' }],
     ['del x', { type: 'delete', key: 'x' }],
@@ -28,6 +36,7 @@ describe('a command line', () => {
     ['get x local', 'local'],
     ['get x LEASE', 'lease'],
     ['get x readindex @S2', 'readIndex'],
+    ['get x mode=read-index', 'readIndex'],
     ['get x log', 'log'],
   ])('%s says how it is answered', (line, mode) => {
     expect(parseCommand(line)).toMatchObject({ operation: { type: 'get', key: 'x' }, mode })
@@ -45,6 +54,7 @@ describe('a command line', () => {
   it.each([
     ['', 'Type a command: '],
     ['fly x', 'Unknown command “fly”.'],
+    ['ptu x 1', 'Unknown command “ptu”. Did you mean put'],
     ['put x', 'put takes a key and a value'],
     ['put x two words', 'put takes a key and a value'],
     ['get', 'get takes one key'],

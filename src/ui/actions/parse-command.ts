@@ -1,6 +1,8 @@
 import { fieldsOf, operationTypes } from '../../kv/operation'
 import type { FieldKind, Operation, OperationType } from '../../kv/operation'
 import { spellings } from '../../kv/spelling'
+import { findName, invisible } from '../../lib/find-name'
+import { nearWord } from '../../lib/near-word'
 import { serverId } from '../../raft/index'
 import type { ReadMode, ServerId } from '../../raft/index'
 
@@ -44,17 +46,12 @@ export function parseCommand(line: string): ParsedCommand {
   return { type: 'command', operation, server: pin === undefined ? null : serverId(pin), mode }
 }
 
-const modes: ReadonlyMap<string, ReadMode> = new Map([
-  ['log', 'log'],
-  ['readindex', 'readIndex'],
-  ['lease', 'lease'],
-  ['local', 'local'],
-])
+const modes: readonly ReadMode[] = ['log', 'readIndex', 'lease', 'local']
 const unknownMode = 'The read mode is log, readindex, lease or local, as in: get x local'
 
 /** The read mode after a `get`'s key, or undefined if that word is not one. */
 function modeOf([, second]: readonly Word[]): ReadMode | null | undefined {
-  return second === undefined ? null : modes.get(second.text.toLowerCase())
+  return second === undefined ? null : findName(second.text.replace(/^mode=/i, ''), modes)
 }
 
 interface Word {
@@ -68,11 +65,16 @@ const synonyms: ReadonlyMap<string, OperationType> = new Map([
   ['inc', 'increment'],
 ])
 
-function parseOperation(verb: string, [first, ...words]: readonly Word[]): Operation | string {
+function parseOperation(verb: string, given: readonly Word[]): Operation | string {
   const isMeant = (each: OperationType) => each === verb || spellings[each].word === verb
   const type = operationTypes.find(isMeant) ?? synonyms.get(verb)
-  if (type === undefined) return `Unknown command “${verb}”. Try ${commandForms.join(', ')}.`
+  if (type === undefined) {
+    const near = nearWord(verb, commandWords)
+    const advice = near === null ? `Try ${commandForms.join(', ')}.` : `Did you mean ${near}?`
+    return `Unknown command “${verb}”. ${advice}`
+  }
   const fields = fieldsOf(type)
+  const [first, ...words] = withoutEquals(given, fields.length)
   const least = fields.filter(([, kind]) => kind !== 'amount').length
   if (first === undefined || words.length < least || words.length > fields.length) {
     const { takes, example } = spellings[type]
@@ -83,6 +85,16 @@ function parseOperation(verb: string, [first, ...words]: readonly Word[]): Opera
   if (values.includes(undefined)) return `${verb} needs a whole number, not “${words[0]?.text}”.`
   const named = fields.map(([name], i) => [name, values[i]])
   return { type, key: first.text, ...Object.fromEntries(named) }
+}
+
+/** Reads `x=1` and `x = 1`, as scenarios and the page write them, as `x 1`. In `put a=b 1`, the key stays `a=b`. */
+function withoutEquals(words: readonly Word[], fields: number): readonly Word[] {
+  const [key, second, ...rest] = words
+  if (key === undefined || fields === 0) return words
+  if (second?.text === '=' && !second.isQuoted && rest.length === fields) return [key, ...rest]
+  const parts = /^([^=]+)=(.+)$/s.exec(key.text)
+  if (parts === null || key.isQuoted || words.length !== fields) return words
+  return [...parts.slice(1).map((text) => ({ text, isQuoted: false })), ...words.slice(1)]
 }
 
 /** Undefined where an amount is no whole number. */
@@ -104,16 +116,14 @@ function isPin(word: Word): boolean {
 /** Null if a quote is not closed. Inside quotes, a backslash escapes the next character. */
 function splitWords(line: string): readonly Word[] | null {
   const words: Word[] = []
-  const pattern = /\s*(?:"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|([^\s"']\S*))/gy
+  const pattern =
+    /\s*(?:"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|[“„]([^”“]*)[”“]|‘(.*?)’(?!\S)|([^\s"'=][^\s=]*)=(?=["“])|([^\s"'“„‘]\S*))/gy
   let end = 0
   for (const match of line.matchAll(pattern)) {
-    const [all, double, single, plain] = match
-    const text = double ?? single
-    words.push(
-      text === undefined
-        ? { text: plain ?? '', isQuoted: false }
-        : { text: text.replace(/\\(.)/g, '$1'), isQuoted: true },
-    )
+    const [all, double, single, curly, curlySingle, key, plain] = match
+    const quoted = (double ?? single)?.replace(/\\(.)/g, '$1') ?? curly ?? curlySingle
+    const text = quoted ?? (key ?? plain ?? '').replaceAll(invisible, '')
+    if (quoted !== undefined || text !== '') words.push({ text, isQuoted: quoted !== undefined })
     end = match.index + all.length
   }
   return line.slice(end).trim() === '' ? words : null
