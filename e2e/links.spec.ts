@@ -48,7 +48,7 @@ test('an error in the text of a link is named with its place, and the page goes 
 }) => {
   await raft.visit(`./?speed=1#/scenario?text=${splitVote}timeuot%20S1`)
   await expect(view.notices).toHaveText([
-    /^The scenario of this link has an error in line 6, column 1: Expected one of .{10,60}, …, not `timeuot`\.$/,
+    /^The scenario of this link has an error in line 6, column 1: Unknown word `timeuot`\. Did you mean `timeout`\?$/,
   ])
   await expect(scenario.errors).toHaveCount(1)
   await raft.openedWithLeader()

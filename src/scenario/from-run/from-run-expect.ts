@@ -1,8 +1,6 @@
-import type { ServerId } from '../../raft/index'
-import type { World } from '../../world/world'
-import type { PlainExpectation } from '../language/expectation'
-import { printKey } from '../language/print'
-import { seenFor } from '../run/observe'
+import type { ServerFieldName } from '../../world/predicate/state-fields'
+import type { ServerSlot, World } from '../../world/world'
+import { fieldText, leadersText } from '../run/observe'
 
 /**
  * The state of a world as `expect` lines see it: for `S1.term=2`, the part before the `=` is the
@@ -18,45 +16,24 @@ const longest = 1200
  * `expect` lines.
  */
 export function looksOf(world: World): readonly Look[] {
-  const servers = Object.values(world.servers)
-  return [
-    lookAt(world, [{ type: 'leaders', servers: [] }]),
-    ...servers.map(({ id, server }) => lookAt(world, ofServer(world, id, server !== null))),
-  ]
+  const servers = Object.values(world.servers).map((slot) => ofServer(world, slot))
+  return [new Map([['leader', leadersText(world)]]), ...servers]
 }
 
-function ofServer(world: World, server: ServerId, isUp: boolean): readonly PlainExpectation[] {
-  const log: PlainExpectation = { type: 'log', server, terms: [] }
-  const isLong = seen(log, world).length > longest
-  const count = (type: 'term' | 'last' | 'commit' | 'si'): PlainExpectation => ({
-    type,
-    server,
-    count: 0,
-  })
-  const hasSnapshot = seen(count('si'), world) !== '0'
-  return [
-    { type: 'role', server, role: 'follower' },
-    count('term'),
-    { type: 'vote', server, expected: null },
-    isLong ? count('last') : log,
-    ...(hasSnapshot ? [count('si')] : []),
-    ...(isUp ? [count('commit')] : []),
-  ]
-}
-
-function lookAt(world: World, expectations: readonly PlainExpectation[]): Look {
-  return new Map(expectations.map((each) => [printKey(each), seen(each, world)]))
-}
-
-function seen(expectation: PlainExpectation, world: World): string {
-  return seenFor(expectation, { ...nothingElse, world })
-}
-
-const nothingElse = {
-  operations: [],
-  rejects: {},
-  conf: null,
-  queue: [],
-  broken: [],
-  isLinearizable: () => true,
+function ofServer(world: World, slot: ServerSlot): Look {
+  const text = (field: ServerFieldName) => fieldText(world, slot, field)
+  const [log, si] = [text('logTerms'), text('snapshot')]
+  const values = {
+    role: text('role'),
+    term: text('term'),
+    vote: text('vote'),
+    ...((log?.length ?? 0) > longest ? { last: text('last') } : { log }),
+    si: si === '0' ? undefined : si,
+    commit: text('commit'),
+  }
+  return new Map(
+    Object.entries(values).flatMap(([name, value]) =>
+      value === undefined ? [] : [[`${slot.id}.${name}`, value] as const],
+    ),
+  )
 }

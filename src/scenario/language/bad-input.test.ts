@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { lessons } from '../testing/scenario-files'
 import { parseScenario, statementParsers } from './parse'
 import { printScenario } from './print'
+import type { Scenario } from './syntax'
 import { limits, linesOf } from './words'
 
 /** Asserts that a text is accepted, or refused with errors that refer to places in the text, in order. */
@@ -11,7 +12,10 @@ function isAnswered(text: string): void {
   const parsed = parseScenario(text)
   if (parsed.type === 'ok') {
     const again = parseScenario(printScenario(parsed.scenario))
-    expect(again).toEqual(parsed)
+    // Another spelling can have another length, so columns may move.
+    const content = ({ lines }: Scenario) =>
+      lines.map(({ statement, comment }) => [statement, comment?.text])
+    expect(again.type === 'ok' ? content(again.scenario) : again).toEqual(content(parsed.scenario))
     return
   }
   const lines = linesOf(text)
@@ -21,7 +25,7 @@ function isAnswered(text: string): void {
     expect(line).toBeLessThanOrEqual(Math.max(1, lines.length))
     expect(column).toBeGreaterThanOrEqual(1)
     expect(column).toBeLessThanOrEqual((lines[line - 1] ?? '').length + 1)
-    expect(sentence).toMatch(/^[^\p{Cc}]+\.$/u)
+    expect(sentence).toMatch(/^[^\p{Cc}]+[.?]$/u)
   }
   const places = parsed.errors.map(({ line, column }) => line * 10_000 + column)
   expect(places).toEqual(places.toSorted((a, b) => a - b))

@@ -1,8 +1,10 @@
+import { findServerField, serverFields } from '../../world/predicate/state-fields'
 import { nothingKnown } from './known'
 import { expectations, language, messageNames, options } from './language'
-import { readLine, readStatement } from './parse'
+import { keywordOf } from './normalize'
+import { readLine, readStatement, typedLine } from './parse'
 import type { Offer } from './reading'
-import { linesOf, textLine } from './words'
+import { linesOf, part } from './words'
 
 /** The words that can stand from a column of a line to its end. */
 export interface Completion {
@@ -24,10 +26,12 @@ export function completionsOf(before: string, line: string): readonly Completion
   const known = nothingKnown()
   const texts = linesOf(before)
   for (const [i, text] of texts.entries()) readLine(i + 1, text, known, [])
-  const typed = textLine(texts.length + 1, line)
+  // The placeholder stands for what is typed next, so that it joins the word that it would belong to.
+  const typed = typedLine(texts.length + 1, `${line}S0`)
   if (typed.comment !== null) return []
-  const next = { text: '', column: line.length + 1 }
-  const words = /\S$/.test(line) ? typed.words : [...typed.words, next]
+  const words = typed.words.map((word) =>
+    word === typed.words.at(-1) ? part(word, 0, word.text.length - 2) : word,
+  )
   const offers: Offer[] = []
   // Nothing is offered for words that are missing behind the last one.
   const end = { text: '', column: 0 }
@@ -40,11 +44,13 @@ export function completionsOf(before: string, line: string): readonly Completion
 
 /** The meaning of a word after the text before it. */
 function meaningOf(word: string, before: string): string {
-  const [keyword] = before.trim().split(/\s/, 1)
-  if (keyword === '' || keyword === undefined) return examples.get(word) ?? ''
+  const keyword = keywordOf(typedLine(1, before).words[0])
+  if (keyword === '') return examples.get(word) ?? ''
   if (keyword === 'opt') return optionMeanings.get(word) ?? ''
-  const isField = /S\d\.$/.test(before)
-  if (isField) return expectationMeanings.get(`S1.${word}`) ?? ''
+  if (/\bS\d?\.$/i.test(before)) {
+    const field = findServerField(word, keyword === 'expect' ? 'logTerms' : 'logLength')
+    return field ? serverFields[field].about : (expectationMeanings.get(`S1.${word}`) ?? '')
+  }
   return (keyword === 'expect' ? expectationMeanings.get(word) : null) ?? messages.get(word) ?? ''
 }
 

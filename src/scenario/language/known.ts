@@ -14,8 +14,11 @@ export interface Known {
   readonly declared: Set<ServerId>
   phase: 'initial' | 'ready' | 'running'
   hasSeed: boolean
-  /** Whether the error about a line before `cluster` was reported. It is reported once. */
-  isBlamedForCluster: boolean
+  /** Mistakes that have an error already. Later lines that suffer from them get none. */
+  readonly reported: Set<string>
+  /** The keys and the values that lines have written to the store, on any branch. */
+  readonly keys: Set<string>
+  readonly values: Set<string>
   readonly marks: Map<string, MarkedNames>
   /**
    * The requests of this branch by name, with their line numbers. The map is persistent, so that
@@ -40,7 +43,9 @@ export function nothingKnown(): Known {
     declared: new Set(),
     phase: 'initial',
     hasSeed: false,
-    isBlamedForCluster: false,
+    reported: new Set(),
+    keys: new Set(),
+    values: new Set(),
     marks: new Map(),
     requests: emptyMap(),
     isAsking: false,
@@ -57,7 +62,7 @@ const anywhere = ['opt', 'setconf', 'goal', 'lost', 'hint']
 export function misplaced(known: Known, keyword: string): string | null {
   if (lessonHeads.includes(keyword)) return null
   if (keyword === 'cluster') return known.servers === null ? null : 'There is a `cluster` already.'
-  if (known.servers === null) return blameForCluster(known)
+  if (known.servers === null) return 'Expected `cluster S1 S2 S3` before any other line.'
   if (anywhere.includes(keyword)) return null
   if (['spare', 'seed', 'node', 'ready'].includes(keyword)) {
     if (known.phase === 'initial') return null
@@ -74,7 +79,7 @@ export function misplaced(known: Known, keyword: string): string | null {
 
 /** Updates the state after a line with this keyword. */
 export function advance(known: Known, keyword: string): void {
-  known.isAsking = keyword === 'ask' || (known.isAsking && /^(?:right|wrong)$/.test(keyword))
+  known.isAsking = ['ask', 'right', 'wrong'].includes(keyword)
   known.hasSeed ||= keyword === 'seed'
   if (['cluster', 'spare', 'seed', 'node', ...anywhere, ...lessonHeads].includes(keyword)) return
   if (known.servers === null) return
@@ -82,8 +87,20 @@ export function advance(known: Known, keyword: string): void {
   else if (known.phase === 'initial') known.phase = 'ready'
 }
 
-function blameForCluster(known: Known): string | null {
-  if (known.isBlamedForCluster) return null
-  known.isBlamedForCluster = true
-  return 'Expected `cluster S1 S2 S3` before any other line.'
+/** True the first time that it is asked about a mistake. */
+export function isFirstReport({ reported }: Known, mistake: string): boolean {
+  return !reported.has(mistake) && Boolean(reported.add(mistake))
+}
+
+/** Whether the values written so far could make up this text, alone or appended to each other or to a number. */
+export function mayBeStored({ values }: Known, text: string): boolean {
+  if (values.has(text)) return true
+  const all = [...values]
+  const hasStart = /^-?\d/.test(text) || all.some((value) => text.startsWith(value))
+  const signs = new Set(text.replace(/^-/, '').match(/\W/g))
+  return (
+    hasStart &&
+    all.some((value) => text.endsWith(value)) &&
+    [...signs].every((sign) => all.some((value) => value.includes(sign)))
+  )
 }

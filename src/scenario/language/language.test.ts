@@ -52,7 +52,7 @@ describe('the document of the language', () => {
   it('lists every option that can be set', () => {
     const read = parseScenario('cluster S1\nopt nothing=1')
     const sentence = read.type === 'bad' ? (read.errors[0]?.sentence ?? '') : ''
-    const names = /one of (.*), or a rule/.exec(sentence)?.[1]?.split(', ')
+    const names = /one of (.*), another option/.exec(sentence)?.[1]?.split(', ')
     expect(options.words.map(({ word }) => word)).toEqual(names)
   })
 

@@ -1,6 +1,9 @@
+import { allRules } from '../../raft/index'
+import { clusterFields, serverFieldNames, serverFields } from '../../world/predicate/state-fields'
+import type { FieldKind } from '../../world/predicate/state-fields'
 import { changeOutcomes, failureReasons, invariantNames, otherCheckerNames } from './expectation'
-import type { Expectation } from './expectation'
-import { defaultScenarioOptions, ruleNames } from './options'
+import { keywordAliases } from './normalize'
+import { defaultScenarioOptions, otherOptions } from './options'
 import type { NamedOptions } from './options'
 import type { MessageCode } from './pattern'
 
@@ -289,7 +292,8 @@ export const options: LanguageSection = {
   title: 'Options',
   says: [
     'The defaults are in parentheses. A default of true or false means that both are possible. The page’s own clusters start with most of these options on, but a scenario starts with its own defaults.',
-    `Each safety rule of Raft can be switched off by its name, as under Rules on the page: \`opt ${ruleNames[0]}=false\`. They are ${list(ruleNames)}.`,
+    `The page’s other options can be set, too: ${list(otherOptions.map(([name]) => name))}. Until then, election timeouts are 150 to 300 ms, heartbeats come every 50 ms, reads go through the log, switches are off, and sizes have no limit. The labels of the page work as names: \`opt Check quorum=on\`.`,
+    `Each safety rule of Raft can be switched off by its name: \`opt oneVotePerTerm=false\`. They are ${list(Object.keys(allRules))}.`,
   ],
   lines: [],
   words: wordsOf<keyof NamedOptions>({
@@ -333,7 +337,8 @@ export const messageNames: LanguageSection = {
 export const expectations: LanguageSection = {
   title: 'Expectations',
   says: [
-    'An `expect` line checks the present state by any number of `KEY=VALUE` words. `KEY!=VALUE` means any other value, and `KEY>=NUMBER` that number or a higher one. `-` means none.',
+    'An `expect` line checks the present state by any number of `KEY=VALUE` words. `KEY!=VALUE` means any other value. `<`, `<=`, `>` and `>=` compare numbers, also those in the store: `S1.kv.n>=3`. `-` means none. A list is compared as a whole, so `leader!=S1` also holds while S1 and S2 both lead; `S1.role!=leader` does not.',
+    'An expectation fails if there is nothing to look at, even with `!=`: the store or the commit index of a crashed server, a torn disk before the restart, `conf` before any change, or `lin` when the verdict is unknown. Term, vote, log and snapshot of a crashed server are those on its disk, after the faults. `S2.next.S1=-` says that S2 has no such value.',
     `The invariants of Figure 3 are ${list(invariantNames)}; the others are ${list(otherCheckerNames)}. A request can fail for these reasons: ${list(failureReasons)}.`,
   ],
   lines: [
@@ -363,11 +368,33 @@ const details: LanguageSection = {
   words: [],
 }
 
+const spellings: LanguageSection = {
+  title: 'Other ways to write it',
+  says: [
+    'Letter case matters only in keys, values, texts and the names of requests and marks. A file may be in UTF-8, UTF-16 or Windows-1252. Markdown fences and invisible characters are ignored.',
+    'Keys and values are taken as they are written: `put A x="1" @S1` stores the quotation marks. In `expect`, such signs belong to a key or a value only if an earlier line has written them.',
+    `These words work as keywords, too: ${Object.entries(keywordAliases)
+      .map(([alias, keyword]) => `\`${alias}\` (${keyword})`)
+      .join(', ')}.`,
+  ],
+  lines: [],
+  words: wordsOf({
+    'cluster S1, S2, S3': 'commas between words, a colon after the keyword, a semicolon at the end',
+    'expect S1.term == 2 and leader = S1': 'spaces around operators; also `≠`, `≤` and `≥`',
+    'cut S1 -> S2': 'or `→`; `cut` and `heal` take `S1 <-> S2` for both directions',
+    'deliver RequestVote response': 'the names that the page has for messages and invariants',
+    'wait 1.5 s': 'times in `ms` or `s`',
+    'opt noop=on': 'or `off`, `yes`, `no`',
+    'node S1 currentTerm=2 log=[1, 2]': 'the names of Figure 2, and lists in brackets',
+    'say “Hello.” // a comment': 'curly or single quotation marks, and `//` for `#`',
+  }),
+}
+
 export const language: readonly LanguageSection[] = [
   {
     title: 'A file',
     says: [
-      'A scenario is plain text, usually in a file `NAME.raft`. Each line is one statement: a keyword and its arguments, separated by spaces. `#` starts a comment, and empty lines are ignored. Upper and lower case matter.',
+      'A scenario is plain text, usually in a file `NAME.raft`. Each line is one statement: a keyword and its arguments, separated by spaces. `#` starts a comment, and empty lines are ignored.',
       'Time is stopped while a scenario runs, and only its lines make things happen: except during `run`, no timer fires, no message arrives and no client asks by itself. What a line causes, such as an answer or a vote, is in flight when the line ends. So a file has the same result in the simulator and on the real servers of a page.',
       'A scenario starts a new run. It ends after its last line, or at a line that can’t be carried out. If an expectation doesn’t hold, the page reports it, and the run continues.',
     ],
@@ -387,10 +414,11 @@ export const language: readonly LanguageSection[] = [
   puzzles,
   expectations,
   details,
+  spellings,
   {
     title: 'Mistakes',
     says: [
-      'The whole text is checked before its first line runs. Each mistake is reported with its line, its column and what was expected there: `line 4, column 9: Expected one of cluster, spare, …`. That covers unknown words and values, lines in the wrong place, and names of servers, requests and marks that no earlier line has introduced.',
+      'The whole text is checked before its first line runs. Each mistake is reported with its line, its column and what was expected there, or the word that was probably meant. Later lines that only suffer from it get no error. That covers unknown words and values, lines in the wrong place, and names of servers, requests and marks that no earlier line has introduced.',
       'Some lines can only fail while they run: no message matches, or the server is down. The run ends there, with the reason. Membership changes don’t end the run if the leader refuses them; check its answer with `expect conf=`. `hold` may match nothing, and a timer does nothing if its server is down or its role doesn’t have that timer.',
       'A file has at most 256 KiB and 5,000 lines of 2,000 characters. There are at most nine servers, `S1` to `S9`.',
     ],
@@ -400,26 +428,30 @@ export const language: readonly LanguageSection[] = [
 ]
 
 function expectationWords(): readonly LanguageWord[] {
-  const all: Readonly<Record<Expectation['type'], readonly [string, string]>> = {
-    role: ['S1.role=leader', 'or follower, pre-candidate, candidate, down'],
-    term: ['S1.term=2', 'currentTerm'],
-    vote: ['S1.vote=S2', 'the server it voted for in this term'],
-    leader: ['S1.leader=S2', 'the leader that it knows'],
-    log: ['S1.log=1,1,2', 'the terms of its entries after the snapshot'],
-    last: ['S1.last=3', 'the index of its last entry'],
-    commit: ['S1.commit=3', 'commitIndex'],
-    votes: ['S1.votes=2', 'the votes that a candidate has, including its own'],
+  const examples: Readonly<Record<FieldKind, string>> = {
+    boolean: 'true',
+    number: '2',
+    millis: '150',
+    role: 'leader',
+    server: 'S2',
+    progress: 'probe',
+    text: '3',
+    terms: '1,1,2',
+    servers: 'S1S2S3',
+  }
+  const fields = serverFieldNames.map((name) => {
+    const { kind, about, aliases, argument } = serverFields[name]
+    const path = argument === undefined ? name : `${name}.${argument === 'key' ? 'x' : 'S2'}`
+    return {
+      word: `S1.${path}=${examples[kind]}`,
+      means: aliases ? `${about}; also ${list(aliases)}` : about,
+    }
+  })
+  const ofCluster = Object.entries(clusterFields)
+    .filter(([name]) => name !== 'inFlight')
+    .map(([name, { kind, about }]) => ({ word: `${name}=${examples[kind]}`, means: about }))
+  const ofRun: Readonly<Record<string, readonly [string, string]>> = {
     rejects: ['S1.rejects=0', 'the AppendEntries that it refused because its log didn’t match'],
-    si: ['S1.si=3', 'the last index in its snapshot'],
-    st: ['S1.st=2', 'the term of that entry'],
-    voters: ['S1.voters=S1S2S3', 'its voters; `S1S4+S1S2S3` in joint consensus: new and old'],
-    learners: ['S1.learners=S2S3', 'the servers that get the log but can’t vote'],
-    kv: ['S1.kv.x=3', 'the value of x on this server; `nil`: it has none'],
-    lease: ['S1.lease=150', 'when its lease ends, in milliseconds of its own clock'],
-    next: ['S1.next.S2=4', 'the leader’s nextIndex for S2'],
-    match: ['S1.match.S2=3', 'its matchIndex for S2'],
-    pr: ['S1.pr.S2=replicate', 'or probe, snapshot: how it sends to S2'],
-    infl: ['S1.infl.S2=0', 'the messages in the window that S2 has not answered'],
     leaders: ['leader=S1', 'all servers that lead now, in any term; or `none`'],
     inflight: [
       'inflight=0',
@@ -435,11 +467,16 @@ function expectationWords(): readonly LanguageWord[] {
     ],
     violation: ['violation=none', 'the invariants of Figure 3 that were violated so far'],
     broken: ['broken=none', 'the same for the other invariants'],
-    lin: ['lin=true', 'whether the answers to clients are linearizable'],
-    not: ['S1.leader!=S2', 'any other value; works with every key'],
-    atLeast: ['S1.term>=2', 'at least this number; works with every number'],
+    lin: [
+      'lin=true',
+      'whether the answers to clients are linearizable; `unknown` if the search gave up',
+    ],
   }
-  return Object.values(all).map(([word, means]) => ({ word, means }))
+  return [
+    ...fields,
+    ...Object.values(ofRun).map(([word, means]) => ({ word, means })),
+    ...ofCluster,
+  ]
 }
 
 function wordsOf<W extends string>(words: Readonly<Record<W, string>>): readonly LanguageWord[] {

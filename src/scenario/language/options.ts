@@ -1,5 +1,5 @@
-import { allRules } from '../../raft/index'
-import type { Rules } from '../../raft/index'
+import { allRules, optionList } from '../../raft/index'
+import type { OptionName, RaftOptions, Rules } from '../../raft/index'
 
 /**
  * What `opt` can set. The defaults are the language's own: the page runs with stickiness and more
@@ -8,6 +8,8 @@ import type { Rules } from '../../raft/index'
 export interface ScenarioOptions extends NamedOptions {
   /** The safety rules that are switched off, except those that an option stands for. */
   readonly rulesOff: readonly RuleName[]
+  /** Those of `otherOptions` that a line has set. */
+  readonly raft?: Partial<RaftOptions>
 }
 
 export interface NamedOptions {
@@ -68,8 +70,47 @@ function isRuleName(name: string): name is RuleName {
   return Object.hasOwn(allRules, name) && !namedRules.some((named) => named === name)
 }
 
+/** The names that the page and `window.raft` have for options, where `opt` has another one. */
+export const optionAliases: Readonly<Record<string, string>> = {
+  preVote: 'prevote',
+  snapshotTail: 'tail',
+  executeOnce: 'sessions',
+  changeAfterOwnTermCommit: 'singleFix',
+  'Election from': 'electionTimeoutMin',
+  'Election to': 'electionTimeoutMax',
+  Heartbeat: 'heartbeatInterval',
+  'Check quorum': 'checkQuorum',
+  'Leader stickiness': 'sticky',
+  'No-op on election': 'noop',
+  'Read mode': 'reads',
+  'Safe leases': 'safeLeases',
+  'Follower reads': 'forward',
+  Backtracking: 'backtrack',
+  'Flow control': 'flow',
+  Window: 'maxInflight',
+  'Window, bytes': 'maxInflightBytes',
+  Batch: 'maxEntries',
+  'Batch, bytes': 'maxAppendBytes',
+  'Uncommitted entries': 'maxUncommittedBytes',
+  'Compact after': 'snapshotThreshold',
+  'Compact after, bytes': 'snapshotThresholdBytes',
+  'Keep entries': 'tail',
+  'Snapshot piece': 'maxSnapshotPiece',
+}
+
+/** Raft's options besides `NamedOptions`. `opt` sets them under their own names. */
+export const otherOptions = optionList.filter(
+  ([name]) => !Object.hasOwn(defaultScenarioOptions, optionAliases[name] ?? name),
+)
+
 /** One `key=value` of an `opt` line. */
-export type OptionSetting = NamedSetting | RuleSetting
+export type OptionSetting = NamedSetting | RuleSetting | OtherSetting
+
+/** One of `otherOptions`. A time is in milliseconds. */
+interface OtherSetting {
+  readonly key: OptionName
+  readonly value: string | number | boolean
+}
 
 export type NamedSetting = {
   readonly [K in keyof NamedOptions]: { readonly key: K; readonly value: NamedOptions[K] }
@@ -87,6 +128,11 @@ export function withOptions(
   settings: readonly OptionSetting[],
 ): ScenarioOptions {
   return settings.reduce<ScenarioOptions>((before, setting) => {
+    const other = otherOptions.find(([name]) => name === setting.key)?.[1]
+    if (other !== undefined) {
+      const value = other.type === 'time' ? Math.round(Number(setting.value) * 1000) : setting.value
+      return { ...before, raft: { ...before.raft, [setting.key]: value } }
+    }
     if (!isOfRule(setting)) return { ...before, [setting.key]: setting.value }
     const others = before.rulesOff.filter((name) => name !== setting.key)
     return { ...before, rulesOff: setting.value ? others : [...others, setting.key] }

@@ -1,5 +1,7 @@
+import { findName } from '../../lib/find-name'
 import type { ServerId } from '../../raft/index'
 import { nextAfter } from '../../world/new-world'
+import type { Link } from './pattern'
 import {
   distinct,
   oneOf,
@@ -7,6 +9,7 @@ import {
   readServer,
   readServerName,
   readServers,
+  serverNamesIn,
   thousandthsFrom,
   wholeFrom,
 } from './readers'
@@ -21,8 +24,9 @@ import {
   takeAllAs,
   takeAs,
   takeSettings,
+  unknownWord,
 } from './reading'
-import type { Reading } from './reading'
+import type { Reader, Reading } from './reading'
 import { wordFaults } from './syntax'
 import type { DiskFault, Statement } from './syntax'
 import { shown, split, splitOnce } from './words'
@@ -41,6 +45,7 @@ export function parseServers(reading: Reading, type: 'cluster' | 'spare'): State
     all.add(server)
     return server
   })
+  if (servers === undefined) known.reported.add('servers')
   return servers && { type, servers }
 }
 
@@ -55,10 +60,10 @@ export function parseAdd(reading: Reading): Statement | undefined {
   const next = nextAfter([...(known.servers ?? [])])
   offer(reading, word, () => nameOf(next))
   if (server === undefined || known.servers === null) return undefined
+  known.servers = new Set([...known.servers, server])
   if (next.type === 'none') return blame(reading, word, next.why)
   if (next.server !== server)
     return blame(reading, word, `Expected ${next.server}: servers are counted.`)
-  known.servers = new Set([...known.servers, server])
   return as && { type: 'add', server, as: as[0] ?? 'voter' }
 }
 
@@ -71,7 +76,7 @@ const asReaders = new Map([settingOf('as', oneOf(['voter', 'learner']), (_, as) 
 /** `conf S1 S1,S2,S3,S4` */
 export function parseChange(reading: Reading, type: 'conf' | 'joint'): Statement | undefined {
   const server = takeAs(reading, readServer)
-  const voters = takeAs(reading, readServers)
+  const voters = distinct(reading, takeWords(reading).flatMap(serverNamesIn), readServer)
   return server && voters && { type, server, voters }
 }
 
@@ -103,10 +108,15 @@ const readState = oneOf(['full', 'ok'])
 
 /** `part S1,S2|S3,S4` */
 export function parsePart(reading: Reading): Statement | undefined {
-  const word = take(reading)
-  const sides = split(word, '|')
-  if (sides.length < 2) return expected(reading, word, 'two groups, such as S1,S2|S3')
-  const names = sides.map((side) => split(side, ','))
+  const words = takeWords(reading)
+  const names: Word[][] = [[]]
+  for (const word of words)
+    for (const [i, side] of split(word, /\|/).entries()) {
+      if (i > 0) names.push([])
+      names.at(-1)?.push(...serverNamesIn(side))
+    }
+  if (names.length < 2)
+    return expected(reading, words[0] ?? reading.line.end, 'two groups, such as S1,S2|S3')
   const servers = distinct(reading, names.flat(), readServer)
   if (servers === undefined) return undefined
   const starts = names.map((_, i) => names.slice(0, i).flat().length)
@@ -116,14 +126,25 @@ export function parsePart(reading: Reading): Statement | undefined {
 
 /** `cut S2>S1`, `cut S2>S1 S1>S3` */
 export function parseCut(reading: Reading): Statement | undefined {
-  const links = takeAllAs(reading, readLink)
+  const links = takeAllAs(reading, readLinks)?.flat()
   return links && { type: 'cut', links }
 }
 
 /** `heal`, `heal S2>S1 S1>S3` */
 export function parseHeal(reading: Reading): Statement | undefined {
-  const links = hasMore(reading) ? takeAllAs(reading, readLink) : []
+  const links = hasMore(reading) ? takeAllAs(reading, readLinks)?.flat() : []
   return links && { type: 'heal', links }
+}
+
+/** A link, or both directions for `S1<->S2`. */
+const readLinks: Reader<readonly Link[]> = (reading, word) => {
+  const text = word.text.replace(/<(?=[-–=]?>)/, '-').replace('↔', '→')
+  const link = readLink(reading, { ...word, text })
+  return link && (text === word.text ? [link] : [link, { from: link.to, to: link.from }])
+}
+
+function takeWords(reading: Reading): readonly Word[] {
+  return takeAllAs(reading, (_, word) => word) ?? []
 }
 
 /** `clock S1 rate=0.25` */
@@ -144,12 +165,12 @@ const readLoss = wholeFrom(1)
 function readFault(reading: Reading, word: Word, seen: Set<string>): DiskFault | undefined {
   const [name, value] = splitOnce(word, '=') ?? [word, null]
   offer(reading, name, () => [...wordFaults, 'lose='])
-  if (seen.has(name.text)) return blame(reading, name, `${shown(name)} is named twice.`)
-  seen.add(name.text)
-  const plain = wordFaults.find((each) => each === word.text)
-  if (plain !== undefined) return { type: plain }
-  if (name.text !== 'lose' || value === null)
-    return expected(reading, word, '`lose=N`, `losevote`, `erase` or `tear`')
-  const entries = readLoss(reading, value)
+  const type = findName(name.text, value === null ? wordFaults : (['lose'] as const))
+  if (type === undefined)
+    return unknownWord(reading, word, wordFaults, '`lose=N`, `losevote`, `erase` or `tear`')
+  if (seen.has(type)) return blame(reading, name, `${shown(name)} is named twice.`)
+  seen.add(type)
+  if (type !== 'lose') return { type }
+  const entries = readLoss(reading, value ?? word)
   return entries === undefined ? undefined : { type: 'lose', entries }
 }

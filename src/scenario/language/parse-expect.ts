@@ -1,35 +1,56 @@
+import { findName, invisible } from '../../lib/find-name'
 import { entries, get } from '../../lib/persistent-map'
-import type { ServerId } from '../../raft/index'
+import {
+  clusterFieldNames,
+  clusterFields,
+  findServerField,
+  progressStates,
+  serverFieldNames,
+  serverFieldSpellings,
+  serverFields,
+} from '../../world/predicate/state-fields'
 import {
   changeOutcomes,
-  countKeys,
   failureReasons,
   invariantNames,
   otherCheckerNames,
-  peerCountKeys,
-  progressWords,
   roleWords,
 } from './expectation'
-import type { Expectation, OperationResult, PlainExpectation } from './expectation'
+import type { Expectation, StateKey, ValueKind } from './expectation'
+import { isFirstReport, mayBeStored } from './known'
+import type { Known } from './known'
 import { readName } from './parse-request'
+import { printPattern } from './print'
 import {
   durationUpTo,
+  flagAliases,
+  isNone,
+  itemsOf,
   listOf,
   oneOf,
   orNone,
+  readFlag,
   readKey,
   readLink,
   readServer,
-  readServerRun,
   readServers,
   readTypes,
   readValue,
   wholeFrom,
 } from './readers'
-import { blame, complete, expected, offer, takeAllAs } from './reading'
+import {
+  blame,
+  complete,
+  expected,
+  mapped,
+  offer,
+  skipRest,
+  takeAllAs,
+  unknownWord,
+} from './reading'
 import type { Reader, Reading } from './reading'
 import type { Statement } from './syntax'
-import { part, split, splitOnce } from './words'
+import { part, splitOnce } from './words'
 import type { Word } from './words'
 
 /** `expect S1.role=leader op.A=ok violation=none` */
@@ -40,228 +61,230 @@ export function parseExpect(reading: Reading): Statement | undefined {
 
 /** `S1.term=2`, `S1.leader!=S2`, `S1.term>=2` */
 const readExpectation: Reader<Expectation> = (reading, word) => {
-  const [before, value] = splitOnce(word, '=') ?? [word, null]
-  if (value === null) {
+  const parts = splitAtOperator(word, reading.known)
+  if (parts === null) {
     // A word that is still being typed may end in its key.
-    if (reading.offers !== undefined) readPlain(reading, word, reading.line.end)
+    if (reading.offers !== undefined) readStateKey(reading, word)
+    skipRest(reading)
     return expected(reading, word, 'KEY=VALUE')
   }
-  // A `kv` expectation compares text, and its key may end in `>`.
-  const isText = /^[^.]*\.kv\./.test(before.text)
-  const sign = /[!>]$/.exec(before.text)?.[0]
-  if (sign === undefined || (sign === '>' && isText)) return readPlain(reading, before, value)
-  const read = readPlain(reading, part(before, 0, before.text.length - 1), value)
-  if (read === undefined) return undefined
-  if (sign === '!') return { type: 'not', expected: read }
-  if ('count' in read) return { type: 'atLeast', expected: read }
-  return expected(reading, before, 'a number to compare')
+  const [left, operator, right] = parts
+  const key = readStateKey(reading, left)
+  if (key === undefined) return undefined
+  if (operator === '>=' && right.text === '-' && mayBeMissing(key))
+    return { key, operator: '=', value: '-' }
+  const isOrdering = operator !== '=' && operator !== '!='
+  if (isOrdering && !['number', 'millis', 'text'].includes(key.kind))
+    return blame(reading, left, `\`${key.text}\` is no number: compare it with \`=\` or \`!=\`.`)
+  const read = isOrdering && key.kind === 'text' ? readDecimal : valueReaders[key.kind]
+  const value = (!isOrdering && mayBeMissing(key) ? orWord('-', read) : read)(reading, right)
+  return value === undefined ? undefined : { key, operator, value }
 }
 
-/** `KEY` and `VALUE` of `KEY=VALUE` */
-export function readPlain(reading: Reading, key: Word, value: Word): PlainExpectation | undefined {
-  const [subject, field] = splitOnce(key, '.') ?? [key, null]
-  if (field !== null && subject.text === 'op') return readOperation(reading, field, value)
-  if (field !== null && subject.text === 'inflight') return readInFlight(reading, field, value)
-  if (field !== null) return readField(reading, subject, field, value)
-  offer(reading, key, () => [
+const operators: Readonly<Record<string, Expectation['operator']>> = {
+  '!=': '!=',
+  '≠': '!=',
+  '<>': '!=',
+  '<': '<',
+  '>': '>',
+  '<=': '<=',
+  '≤': '<=',
+  '>=': '>=',
+  '≥': '>=',
+}
+
+/**
+ * Keys of the store may end in `>`, and its values may begin with `=`. Such a sign is part of the operator, unless the
+ * scenario has written that key or value.
+ */
+function splitAtOperator(
+  word: Word,
+  known: Known,
+): readonly [Word, Expectation['operator'], Word] | null {
+  const { text } = word
+  const found = /[!<>]?=/.exec(text) ?? /[≠≤≥]|<>|[<>](?!.*[<>≠≤≥])/.exec(text)
+  if (found === null) return null
+  const storeKey = /^S\d\.kv\.([^=]*)=/i.exec(text)?.[1]
+  const isInKey = storeKey !== undefined && /[<>]$/.test(storeKey) && known.keys.has(storeKey)
+  const rest = part(word, found.index + found[0].length)
+  const isInValue = storeKey !== undefined && mayBeStored(known, rest.text)
+  const value = isInValue ? rest : part(rest, /^=*/.exec(rest.text)?.[0].length ?? 0)
+  if (isInKey) return [part(word, 0, found.index + 1), '=', value]
+  return [part(word, 0, found.index), operators[found[0]] ?? '=', value]
+}
+
+/** Whether `=-` can ask for a value that the server does not have, such as a follower's nextIndex. */
+export function mayBeMissing(key: StateKey): boolean {
+  if (key.type !== 'server') return false
+  return (
+    key.field === 'leader' || key.kind === 'millis' || serverFields[key.field].argument === 'peer'
+  )
+}
+
+const runKeys = ['leader', 'conf', 'violation', 'broken', 'lin'] as const
+/** `inflight` counts the scenario's queue, and so differs from the field of conditions. */
+const plainKeys = [
+  ...runKeys,
+  'inflight' as const,
+  ...clusterFieldNames.filter((name) => name !== 'inFlight'),
+]
+const readPlainKey = oneOf(
+  plainKeys,
+  { linearizable: 'lin', violations: 'violation' },
+  `SERVER.FIELD, op.NAME or one of ${plainKeys.join(', ')}`,
+)
+
+/** The left side of an expectation, and what stands between braces in a `say` line. */
+export const readStateKey: Reader<StateKey> = (reading, word) => {
+  const [subject, rest] = splitOnce(word, '.') ?? [word, null]
+  if (rest !== null) {
+    const prefix = findName(subject.text, ['op', 'inflight'])
+    if (prefix === undefined) return readServerKey(reading, subject, rest)
+    return prefix === 'op' ? readRequestKey(reading, rest) : readInFlightKey(reading, rest)
+  }
+  offer(reading, word, () => [
     ...[...(reading.known.servers ?? []), 'op', 'inflight'].map((name) => `${name}.`),
-    ...[...clusterKeys.keys()].map((name) => `${name}=`),
+    ...plainKeys.map((name) => `${name}=`),
   ])
-  const read = clusterKeys.get(key.text)
-  if (read !== undefined) return read(reading, value)
-  const keys = [...clusterKeys.keys()].join(', ')
-  return expected(reading, key, `SERVER.FIELD, op.NAME or one of ${keys}`)
+  const text = readPlainKey({ ...reading, offers: [] }, word)
+  if (text === 'inflight') return { type: text, text, kind: 'number', among: null }
+  const field = clusterFieldNames.find((name) => name === text)
+  if (field !== undefined)
+    return { type: 'cluster', text: field, kind: clusterFields[field].kind, field }
+  const type = runKeys.find((name) => name === text)
+  return type && { type, text: type, kind: type }
 }
 
-function keyOf<V>(
-  key: string,
-  read: Reader<V>,
-  make: (value: V) => PlainExpectation,
-): readonly [string, Reader<PlainExpectation>] {
-  return [
-    key,
-    (reading, word) => {
-      const value = read(reading, word)
-      return value === undefined ? undefined : make(value)
-    },
-  ]
-}
-
-/** Expectations about the whole cluster. */
-const clusterKeys: ReadonlyMap<string, Reader<PlainExpectation>> = new Map([
-  keyOf('leader', orNone('none', readServers), (servers) => {
-    return { type: 'leaders', servers: servers ?? [] }
-  }),
-  keyOf('inflight', wholeFrom(0), (count) => ({ type: 'inflight', among: null, count })),
-  keyOf('conf', oneOf(changeOutcomes), (outcome) => ({ type: 'conf', outcome })),
-  keyOf('violation', orNone('none', listOf(oneOf(invariantNames))), (names) => {
-    return { type: 'violation', names: names ?? [] }
-  }),
-  keyOf('broken', orNone('none', listOf(oneOf(otherCheckerNames))), (names) => {
-    return { type: 'broken', names: names ?? [] }
-  }),
-  keyOf('lin', oneOf(['true', 'false', 'unknown']), (word) => ({
-    type: 'lin',
-    isLinearizable: word === 'unknown' ? word : word === 'true',
-  })),
-])
-
-/** `inflight.AE=2`, `inflight.RV|RVR.S1>S2=0` */
-function readInFlight(reading: Reading, field: Word, value: Word): PlainExpectation | undefined {
-  const [kinds, ends] = splitOnce(field, '.') ?? [field, null]
+/** `inflight.AE`, `inflight.RV|RVR.S1>S2` */
+const readInFlightKey: Reader<StateKey> = (reading, word) => {
+  const [kinds, ends] = splitOnce(word, '.') ?? [word, null]
   const types = readTypes(reading, kinds)
   const link = ends && readLink(reading, ends)
-  const count = wholeFrom(0)(reading, value)
-  if (types === undefined || link === undefined || count === undefined) return undefined
-  return { type: 'inflight', among: { types, link }, count }
-}
-
-function readOperation(
-  reading: Reading,
-  nameWord: Word,
-  value: Word,
-): PlainExpectation | undefined {
-  offer(reading, nameWord, () => Array.from(entries(reading.known.requests), ([name]) => name))
-  const name = readName(reading, nameWord)
-  const outcome = readOutcome(reading, value)
-  if (name === undefined || outcome === undefined) return undefined
-  if (get(reading.known.requests, name) === undefined) {
-    return blame(reading, nameWord, `No line of this branch before this one requests ${name}.`)
-  }
-  return { type: 'op', name, outcome }
-}
-
-const readReason = oneOf(failureReasons)
-
-const readOutcome: Reader<OperationResult> = (reading, word) => {
-  offer(reading, word, () => ['ok', 'ok:', 'redirect:', 'fail:', 'pending'])
-  if (word.text === 'ok' || word.text === 'pending') return { type: word.text }
-  const [kind, rest] = splitOnce(word, ':') ?? [word, null]
-  switch (rest === null ? '' : kind.text) {
-    case 'ok': {
-      const value = rest && orNone('nil', readValue)(reading, rest)
-      return value === undefined ? undefined : { type: 'value', value }
-    }
-    case 'redirect': {
-      const leader = rest && orNone('?', readServer)(reading, rest)
-      return leader === undefined ? undefined : { type: 'redirect', leader }
-    }
-    case 'fail': {
-      const reason = rest === null ? undefined : readReason(reading, rest)
-      return reason === undefined ? undefined : { type: 'fail', reason }
-    }
-    default:
-      return expected(reading, word, 'ok, ok:VALUE, redirect:SERVER, fail:REASON or pending')
+  if (types === undefined || link === undefined) return undefined
+  const among = { types, link, nth: null }
+  return {
+    type: 'inflight',
+    text: ['inflight', ...printPattern(among)].join('.'),
+    kind: 'number',
+    among,
   }
 }
 
-/** `S1.term=2`, `S1.next.S2=5`, `S1.kv.x=3`: an expectation of one server. */
-function readField(
-  reading: Reading,
-  subject: Word,
-  field: Word,
-  value: Word,
-): PlainExpectation | undefined {
+const readRequestKey: Reader<StateKey> = (reading, word) => {
+  const { known } = reading
+  offer(reading, word, () => Array.from(entries(known.requests), ([name]) => name))
+  const name = readName(reading, word)
+  if (name === undefined) return undefined
+  const isUnknown = get(known.requests, name) === undefined && !known.reported.has('request name')
+  if (isUnknown && isFirstReport(known, `op.${name}`))
+    return blame(reading, word, `No line of this branch before this one requests ${name}.`)
+  return { type: 'op', text: `op.${name}`, kind: 'op', name }
+}
+
+const fieldNames = [...serverFieldNames, 'log', 'rejects']
+const fieldSpellings = [...serverFieldSpellings, 'rejects']
+
+/** `S1.term`, `S1.next.S2`, `S1.nextIndex[S2]`, `S1.kv.x` */
+function readServerKey(reading: Reading, subject: Word, word: Word): StateKey | undefined {
   const server = readServer(reading, subject)
   if (server === undefined) return undefined
-  const [name, rest] = splitOnce(field, '.') ?? [field, null]
-  offer(reading, name, () => fields.keys())
-  const read = fields.get(name.text)
-  if (read !== undefined) return read(reading, server, rest ?? part(name, name.text.length), value)
-  return expected(reading, name, `one of ${[...fields.keys()].join(', ')}`)
+  const indexed = /^\w+\[S\d\]$/i.test(word.text)
+    ? splitOnce(part(word, 0, word.text.length - 1), '[')
+    : null
+  const [name, rest] = indexed ?? splitOnce(word, '.') ?? [word, part(word, word.text.length)]
+  offer(reading, name, () => fieldSpellings)
+  const spelling = findName(name.text, fieldSpellings)
+  if (spelling === undefined)
+    return unknownWord(reading, name, fieldSpellings, `one of ${fieldNames.join(', ')}`)
+  const field = findServerField(spelling, 'logTerms')
+  const takes = field && serverFields[field].argument
+  if (takes === undefined && rest.text !== '') return expected(reading, rest, 'no second dot')
+  const argument =
+    takes === undefined ? '' : (takes === 'key' ? readStoreKey : readServer)(reading, rest)
+  if (argument === undefined) return undefined
+  if (takes === 'peer' && argument === server) return expected(reading, rest, 'a peer')
+  const text = [server, spelling, argument].filter(Boolean).join('.')
+  if (field === undefined) return { type: 'rejects', text, kind: 'number', server }
+  return { type: 'server', text, kind: serverFields[field].kind, server, field, argument }
 }
 
-/** `rest` is the text after the second dot. */
-type FieldReader = (
-  reading: Reading,
-  server: ServerId,
-  rest: Word,
-  value: Word,
-) => PlainExpectation | undefined
-
-function plain<V>(
-  read: Reader<V>,
-  make: (server: ServerId, value: V) => PlainExpectation,
-): FieldReader {
-  return (reading, server, rest, word) => {
-    if (rest.text !== '') return expected(reading, rest, 'no second dot')
-    const value = read(reading, word)
-    return value === undefined ? undefined : make(server, value)
-  }
+const readStoreKey: Reader<string> = (reading, word) => {
+  const { keys } = reading.known
+  const bare = withoutPunctuation(word.text)
+  return !keys.has(word.text) && keys.has(bare) ? bare : readKey(reading, word)
 }
 
-function ofPeer<V>(
-  read: Reader<V>,
-  make: (server: ServerId, peer: ServerId, value: V) => PlainExpectation,
-): FieldReader {
-  return (reading, server, rest, word) => {
-    const peer = readServer(reading, rest)
-    const value = read(reading, word)
-    if (peer === undefined || value === undefined) return undefined
-    return peer === server ? expected(reading, rest, 'a peer') : make(server, peer, value)
-  }
+/** Quotation marks, a final comma and `null` are taken literally only if the scenario has written them. */
+const readStored: Reader<string> = (reading, word) => {
+  offer(reading, word, () => ['nil'])
+  if (word.text === 'nil' || mayBeStored(reading.known, word.text)) return word.text
+  if (/[,;&][\w.]+[!<>=]/.test(word.text))
+    return expected(reading, word, 'a space between two expectations')
+  const text = withoutPunctuation(word.text) || word.text
+  return isNone(text) && !mayBeStored(reading.known, text)
+    ? 'nil'
+    : readValue(reading, { text, column: word.column })
 }
 
-const ofKey: FieldReader = (reading, server, rest, word) => {
-  const key = readKey(reading, rest)
-  const value = orNone('nil', readValue)(reading, word)
-  if (key === undefined || value === undefined) return undefined
-  return { type: 'kv', server, key, value }
+function withoutPunctuation(text: string): string {
+  return text
+    .replaceAll(invisible, '')
+    .replace(/[,;]+$/, '')
+    .replace(/^["'“‘](.+)["'”’]$/, '$1')
 }
 
-const readTerms: Reader<readonly number[]> = (reading, word) => {
-  if (word.text === '') return []
-  return complete(split(word, ',').map((term) => wholeFrom(1)(reading, term)))
+const readDecimal: Reader<string> = (reading, word) =>
+  /^-?\d{1,15}(\.\d{1,3})?$/.test(word.text)
+    ? word.text
+    : expected(reading, word, 'a number of at most 15 digits')
+
+const outcomeDetails = {
+  ok: readStored,
+  redirect: orWord('?', readServer),
+  fail: oneOf(failureReasons),
 }
 
-/** `S1S2S3`; `S1S4+S1S2S3` while joint; or `-`. The new voters, and the old ones. */
-const readVoters: Reader<readonly [readonly ServerId[], readonly ServerId[] | null]> = (
-  reading,
-  word,
-) => {
-  if (word.text === '-') return [[], null]
-  const [voters, old] = splitOnce(word, '+') ?? [word, null]
-  const newRead = readServerRun(reading, voters)
-  const oldRead = old && readServerRun(reading, old)
-  return newRead === undefined || oldRead === undefined ? undefined : [newRead, oldRead]
+const readOutcome: Reader<string> = (reading, word) => {
+  offer(reading, word, () => ['ok', 'ok:', 'redirect:', 'fail:', 'pending'])
+  const what = 'ok, ok:VALUE, redirect:SERVER, fail:REASON or pending'
+  const [head, rest] = splitOnce(word, ':') ?? [word, null]
+  const silent = { ...reading, offers: [] }
+  if (rest === null) return oneOf(['ok', 'pending'], {}, what)(silent, head)
+  const type = oneOf(['ok', 'redirect', 'fail'], {}, what)(silent, head)
+  const detail = type && outcomeDetails[type](reading, rest)
+  return detail && `${type}:${detail}`
 }
 
-const serverOrNone = (type: 'vote' | 'leader') =>
-  plain(orNone('-', readServer), (server, expected) => ({ type, server, expected }))
+/** `S1S2S3`, or `S1S4+S1S2S3` for the new and the old voters. */
+const readMembers: Reader<string> = (reading, word) => {
+  offer(reading, word, () => [[...(reading.known.servers ?? [])].join('')])
+  const halves = splitOnce(word, '+') ?? [word]
+  return complete(halves.map((half) => readServers(reading, half)?.join('')))?.join('+')
+}
 
-const fields: ReadonlyMap<string, FieldReader> = new Map([
-  ['role', plain(oneOf(roleWords), (server, role) => ({ type: 'role', server, role }))],
-  ['vote', serverOrNone('vote')],
-  ['leader', serverOrNone('leader')],
-  ...countKeys.map((type) => {
-    return [type, plain(wholeFrom(0), (server, count) => ({ type, server, count }))] as const
-  }),
-  ['log', plain(readTerms, (server, terms) => ({ type: 'log', server, terms }))],
-  ...peerCountKeys.map((type) => {
-    const read = orNone('-', wholeFrom(0))
-    return [type, ofPeer(read, (server, peer, count) => ({ type, server, peer, count }))] as const
-  }),
-  [
-    'pr',
-    ofPeer(orNone('-', oneOf(progressWords)), (server, peer, state) => {
-      return { type: 'pr', server, peer, state }
-    }),
-  ],
-  [
-    'voters',
-    plain(readVoters, (server, [voters, old]) => ({ type: 'voters', server, voters, old })),
-  ],
-  [
-    'learners',
-    plain(orNone('-', readServerRun), (server, learners) => {
-      return { type: 'learners', server, learners: learners ?? [] }
-    }),
-  ],
-  [
-    'lease',
-    plain(orNone('-', durationUpTo(1_000_000_000)), (server, endMicros) => {
-      return { type: 'lease', server, endMicros }
-    }),
-  ],
-  ['kv', ofKey],
-])
+function orWord(none: string, read: Reader<string>): Reader<string> {
+  return mapped(orNone(none, read), (value) => value ?? none)
+}
+
+/** Each returns the value in the one spelling that `observe.ts` also uses. */
+const valueReaders: Readonly<Record<ValueKind, Reader<string>>> = {
+  boolean: mapped(readFlag, String),
+  number: mapped(wholeFrom(0), String),
+  millis: mapped(durationUpTo(1_000_000_000), (micros) => String(micros / 1000)),
+  role: oneOf(roleWords, { crashed: 'down' }),
+  server: orWord('-', readServer),
+  progress: oneOf(progressStates),
+  text: readStored,
+  terms: (reading, word) =>
+    complete(itemsOf(word).map((term) => wholeFrom(1)(reading, term)))?.join(','),
+  servers: orWord('-', readMembers),
+  op: readOutcome,
+  leader: orWord('none', mapped(readServers, String)),
+  conf: oneOf(changeOutcomes),
+  violation: orWord('none', mapped(listOf(oneOf(invariantNames)), String)),
+  broken: orWord(
+    'none',
+    mapped(listOf(oneOf(otherCheckerNames, { 'Terms and Votes': 'VoteOnce' })), String),
+  ),
+  lin: oneOf(['true', 'false', 'unknown'], flagAliases),
+}

@@ -1,17 +1,12 @@
+import { findName } from '../../lib/find-name'
 import { logIndex } from '../../raft/index'
-import {
-  fieldKinds,
-  globalKinds,
-  progressNames,
-  quantifiers,
-  roleWords,
-} from '../../world/predicate/predicate'
+import { quantifiers, roleWords } from '../../world/predicate/predicate'
 import { parsePredicate } from '../../world/predicate/predicate-parse'
-import type { PlainExpectation } from './expectation'
-import { readPlain } from './parse-expect'
-import { messageCodes } from './pattern'
-import { readPair, readServer, wholeFrom } from './readers'
-import { blame, expected, hasMore, offer, take, takeAs } from './reading'
+import { clusterFieldNames, serverFieldSpellings } from '../../world/predicate/state-fields'
+import { readStateKey } from './parse-expect'
+import { messageAliases, messageCodes } from './pattern'
+import { arrow, readMessageCode, readPair, readServer, wholeFrom } from './readers'
+import { blame, expected, hasMore, offer, skipRest, take, takeAs } from './reading'
 import type { Reader, Reading } from './reading'
 import type { Statement, Target } from './syntax'
 import { part } from './words'
@@ -40,9 +35,10 @@ export function parseSay(reading: Reading): Statement | undefined {
   const word = take(reading)
   const text = readText(reading, word)
   if (text === undefined) return undefined
-  const values = Array.from(word.text.matchAll(/\{([^{}]*)\}/g), ({ 0: { length }, index }) =>
-    readValueName(reading, part(word, index + 1, index + length - 1)),
-  )
+  const values = Array.from(word.text.matchAll(/\{([^{}]*)\}/g), ({ 1: inner = '', index }) => {
+    const from = index + 1 + inner.length - inner.trimStart().length
+    return readStateKey(reading, part(word, from, from + inner.trim().length))
+  })
   return values.includes(undefined)
     ? undefined
     : { type: 'say', text, values: values.filter((value) => value !== undefined) }
@@ -68,19 +64,14 @@ export function parseGoal(type: 'goal' | 'lost', reading: Reading): Statement | 
 
 /** Checks the servers in a word of a condition, and says which words it can end with. */
 function readNames(reading: Reading, word: Word): void {
-  for (const { 0: name, index } of word.text.matchAll(/\bS\d+\b/g))
+  for (const { 0: name, index } of word.text.matchAll(/(?<!kv\.|["'“‘])\bS\d+\b/gi))
     readServer(reading, part(word, index, index + name.length))
   const begun = part(word, word.text.search(/\w*$/))
   const isField = word.text.includes('.')
   offer(reading, begun, () =>
     isField
-      ? [...Object.keys(fieldKinds), ...progressNames]
-      : [
-          ...Object.keys(globalKinds),
-          ...quantifiers,
-          ...roleWords,
-          ...(reading.known.servers ?? []),
-        ],
+      ? serverFieldSpellings
+      : [...clusterFieldNames, ...quantifiers, ...roleWords, ...(reading.known.servers ?? [])],
   )
 }
 
@@ -93,54 +84,40 @@ export function parseLook(reading: Reading): Statement | undefined {
 /** `right S2 "It has the longer log."`, `wrong "Nobody" "Two of three are enough."` */
 export function parseAnswer(type: 'right' | 'wrong', reading: Reading): Statement | undefined {
   const word = take(reading)
-  const answer = word.text.startsWith('"') ? readText(reading, word) : readTarget(reading, word)
+  const answer = /^["“„”«'‘]/.test(word.text) ? readText(reading, word) : readTarget(reading, word)
   const why = takeAs(reading, readText)
   return answer === undefined || why === undefined ? undefined : { type, answer, why }
 }
 
 const readText: Reader<string> = (reading, word) => {
   if (/^"[^"]+"$/u.test(word.text)) return word.text.slice(1, -1)
+  const inner = /^(?:"(?=[^"]*”$)|[“„”«'‘])(.+)[”“»"'’]$/u.exec(word.text)?.[1]
+  // A text is printed between straight marks, so it can't contain any.
+  if (inner !== undefined) return inner.replaceAll(/(?<!\S)"/g, '“').replaceAll('"', '”')
   // Without the marks, the words behind this one belong to the text.
-  reading.taken = reading.line.words.length
+  skipRest(reading)
+  if (/^"[^"]+$/.test(word.text))
+    return blame(reading, word, 'The closing quotation mark of this text is missing.')
   return expected(reading, word, 'a text in quotation marks')
 }
 
 /** `S1`, `S1>S2`, `S1.log[2]` or, as two words, `RV S1>S2` */
 const readTarget: Reader<Target> = (reading, word) => {
-  offer(reading, word, () => messageCodes)
-  const code = messageCodes.find((each) => each === word.text)
-  if (code !== undefined) {
+  if (findName(word.text, [...messageCodes, ...Object.keys(messageAliases)]) !== undefined) {
+    const code = readMessageCode(reading, word)
     const ends = takeAs(reading, readPair)
-    return ends && { type: 'message', code, ...ends }
+    return code && ends && { type: 'message', code, ...ends }
   }
-  const [, server, index] = /^(.*)\.log\[(\d{1,9})\]$/u.exec(word.text) ?? []
+  offer(reading, word, () => messageCodes)
+  const [, server, index] = /^(.*)\.log\[(\d{1,9})\]$/iu.exec(word.text) ?? []
   if (server !== undefined) {
     const found = readServer(reading, part(word, 0, server.length))
     return found && { type: 'entry', server: found, index: logIndex(Number(index)) }
   }
-  if (word.text.includes('>')) {
+  if (arrow.test(word.text)) {
     const ends = readPair(reading, word)
     return ends && { type: 'link', a: ends.from, b: ends.to }
   }
   const found = readServer(reading, word)
   return found && { type: 'server', server: found }
 }
-
-/** A value of the run, named by the key of an expectation: `S1.term`. */
-function readValueName(reading: Reading, word: Word): PlainExpectation | undefined {
-  offer(reading, word, () => [...(reading.known.servers ?? [])].map((server) => `${server}.`))
-  for (const text of anyValues) {
-    const silent: Reading = {
-      line: reading.line,
-      taken: reading.taken,
-      known: reading.known,
-      errors: [],
-    }
-    const found = readPlain(silent, word, { text, column: word.column })
-    if (found !== undefined && silent.errors.length === 0) return found
-  }
-  return blame(reading, word, 'Expected a value as in `expect`, such as {S1.term}.')
-}
-
-/** Every key of an expectation accepts one of these. Only the key matters here. */
-const anyValues = ['0', '-', 'none', 'ok', 'true', 'leader']

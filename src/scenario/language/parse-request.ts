@@ -4,7 +4,7 @@ import type { FieldKind } from '../../kv/operation'
 import { spellings } from '../../kv/spelling'
 import { get, set } from '../../lib/persistent-map'
 import { isFreeName } from '../../world/bounds'
-import { oneOf, orNone, readAddress, readKey, readValue, wholeFrom } from './readers'
+import { oneOf, readAddress, readKey, readValue, wholeFrom, written } from './readers'
 import { blame, expected, offer, settingOf, take, takeAs, takeSettings } from './reading'
 import type { Reader, Reading } from './reading'
 import { clientOf, readModes } from './syntax'
@@ -69,9 +69,20 @@ const modeReaders = new Map([settingOf('mode', oneOf(readModes), (_, mode) => mo
 
 function takeNewRequest(reading: Reading): string | undefined {
   const word = take(reading)
-  const name = readName(reading, word)
-  if (name === undefined) return undefined
   const { known, line } = reading
+  const isNameMissing =
+    word.text.includes('=') || (line.words.length === 3 && line.words[2]?.text.startsWith('@'))
+  const name = isNameMissing
+    ? blame(
+        reading,
+        word,
+        'Expected a name for the request and then the key, as in `put A x=1 @S1` or `get B x @S1`.',
+      )
+    : readName(reading, word)
+  if (name === undefined) {
+    known.reported.add('request name')
+    return undefined
+  }
   const before = get(known.requests, name)
   if (before !== undefined) {
     blame(reading, word, `There is a request ${name} on line ${before} of this branch already.`)
@@ -87,7 +98,7 @@ function takeOperation(reading: Reading, type: WriteOperation['type']): WriteOpe
   const parts = first === undefined ? null : splitOnce(word, '=')
   const isWhole = parts !== null || first === undefined || first[1] === 'amount'
   if (!isWhole) expected(reading, word, `KEY=${first[0].toUpperCase()}`)
-  const key = isWhole ? readKey(reading, parts?.[0] ?? word) : undefined
+  const key = isWhole ? written('keys')(reading, parts?.[0] ?? word) : undefined
   const values = [
     ...(first === undefined ? [] : [parts === null ? 1 : readers[first[1]](reading, parts[1])]),
     ...rest.map(([, kind]) => takeAs(reading, readers[kind])),
@@ -104,8 +115,11 @@ const readStep: Reader<number> = (reading, word) => {
 }
 
 const readers: Readonly<Record<FieldKind, Reader<string | number | null>>> = {
-  text: readValue,
-  textOrAbsent: orNone('nil', readValue),
+  text: written('values'),
+  textOrAbsent: (reading, word) => {
+    offer(reading, word, () => ['nil'])
+    return word.text === 'nil' ? null : readValue(reading, word)
+  },
   amount: readStep,
 }
 

@@ -1,12 +1,31 @@
-import type { ServerId } from '../../raft/index'
-import { ruleNames } from './options'
+import type { RaftOption, ServerId } from '../../raft/index'
+import { optionAliases, otherOptions, ruleNames } from './options'
 import type { NamedSetting, OptionSetting } from './options'
-import { assignment, oneOf, orNone, readFlag, readServer, readServers, wholeFrom } from './readers'
-import { blame, complete, hasMore, settingOf, take, takeSettings } from './reading'
+import {
+  durationUpTo,
+  itemsOf,
+  oneOf,
+  orNone,
+  readFlag,
+  readServer,
+  readServers,
+  wholeFrom,
+  written,
+} from './readers'
+import {
+  blame,
+  complete,
+  expected,
+  hasMore,
+  mapped,
+  settingOf,
+  take,
+  takeSettings,
+} from './reading'
 import type { Reader, Reading, SettingReaders } from './reading'
 import { initialServer } from './syntax'
 import type { LogTerm, NodeSetting, Statement } from './syntax'
-import { part, split } from './words'
+import { part, splitOnce } from './words'
 import type { Word } from './words'
 
 /** `node S1 role=leader term=2 vote=S1 log=1,1:x~3 commit=1` */
@@ -14,7 +33,7 @@ export function parseNode(reading: Reading): Statement | undefined {
   const name = take(reading)
   const server = readServer(reading, name)
   if (server !== undefined) declare(reading, name, server)
-  const settings = takeSettings(reading, nodeReaders)
+  const settings = takeSettings(reading, nodeReaders, nodeAliases)
   if (server === undefined || settings === undefined) return undefined
   const sentence = contradiction(settings)
   if (sentence !== null) return blame(reading, name, sentence)
@@ -37,19 +56,30 @@ const readEntry: Reader<LogTerm> = (reading, word) => {
     return term === undefined ? undefined : { term, put: null }
   }
   const term = readTerm(reading, part(word, 0, colon))
-  const put = assignment('~')(reading, part(word, colon + 1))
-  return term === undefined || put === undefined ? undefined : { term, put }
+  const command = part(word, colon + 1)
+  const parts = splitOnce(command, '~') ?? splitOnce(command, '=')
+  if (parts === null) return expected(reading, command, 'KEY~VALUE')
+  const key = written('keys')(reading, parts[0])
+  const value = written('values')(reading, parts[1])
+  if (term === undefined || key === undefined || value === undefined) return undefined
+  return { term, put: { key, value } }
 }
 
-const readLog: Reader<readonly LogTerm[]> = (reading, word) => {
-  if (word.text === '') return []
-  return complete(split(word, ',').map((entry) => readEntry(reading, entry)))
-}
+const readLog: Reader<readonly LogTerm[]> = (reading, word) =>
+  complete(itemsOf(word).map((entry) => readEntry(reading, entry)))
 
 const setCount = (key: 'term' | 'commit' | 'snapshot', value: number): NodeSetting => ({
   key,
   value,
 })
+
+const nodeAliases = {
+  state: 'role',
+  currentTerm: 'term',
+  votedFor: 'vote',
+  commitIndex: 'commit',
+  voters: 'conf',
+}
 
 const nodeReaders: SettingReaders<NodeSetting> = new Map([
   settingOf('role', oneOf(['follower', 'leader']), (key, value): NodeSetting => ({ key, value })),
@@ -82,7 +112,7 @@ function contradiction(settings: readonly NodeSetting[]): string | null {
 export function parseOptions(reading: Reading): Statement | undefined {
   if (!hasMore(reading))
     return blame(reading, reading.line.end, 'Expected an option, OPTION=VALUE.')
-  const settings = takeSettings(reading, optionReaders, optionNames)
+  const settings = takeSettings(reading, optionReaders, optionAliases, optionNames)
   return settings && { type: 'opt', settings }
 }
 
@@ -100,7 +130,11 @@ const namedReaders: readonly (readonly [string, Reader<OptionSetting>])[] = [
   flag('noop'),
   flag('prevote'),
   flag('sticky'),
-  settingOf('backtrack', oneOf(['naive', 'fast']), (key, value): OptionSetting => ({ key, value })),
+  settingOf(
+    'backtrack',
+    oneOf(['naive', 'fast'], { 'one entry': 'naive', 'one term': 'fast' }),
+    (key, value): OptionSetting => ({ key, value }),
+  ),
   settingOf('commitRule', oneOf(['paper', 'naive']), (key, value): OptionSetting => {
     return { key, value }
   }),
@@ -119,9 +153,30 @@ const namedReaders: readonly (readonly [string, Reader<OptionSetting>])[] = [
 
 const optionReaders: SettingReaders<OptionSetting> = new Map([
   ...namedReaders,
+  ...otherOptions.map(([name, option]) =>
+    settingOf(name, readerOf(option), (key, value): OptionSetting => ({ key, value })),
+  ),
+  settingOf('commitOnlyOwnTerm', readFlag, (_, isOn): OptionSetting => ({
+    key: 'commitRule',
+    value: isOn ? 'paper' : 'naive',
+  })),
+  settingOf('truncateOnlyOnConflict', readFlag, (_, isOn) => setFlag('truncateAlways', !isOn)),
   ...ruleNames.map((name) =>
     settingOf(name, readFlag, (key, value): OptionSetting => ({ key, value })),
   ),
 ])
 
-const optionNames = `one of ${namedReaders.map(([name]) => name).join(', ')}, or a rule such as ${ruleNames[0]}`
+const optionNames = `one of ${namedReaders.map(([name]) => name).join(', ')}, another option such as checkQuorum, or a rule such as ${ruleNames[0]}`
+
+function readerOf(option: RaftOption): Reader<string | number | boolean> {
+  switch (option.type) {
+    case 'switch':
+      return readFlag
+    case 'number':
+      return wholeFrom(option.min, option.max)
+    case 'choice':
+      return oneOf<string>(option.choices, { 'through the log': 'log' })
+    case 'time':
+      return mapped(durationUpTo(60_000, 1), (micros) => micros / 1000)
+  }
+}

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
+import { serverFieldNames } from '../../world/predicate/state-fields'
 import { changeOutcomes } from './expectation'
 import { parseScenario } from './parse'
 import { limits } from './words'
@@ -16,14 +17,12 @@ const number = (least: number, most = 1_000_000_000) => `a whole number from ${l
 
 describe('a line with an error says where and what was expected', () => {
   const pattern = 'one of PV, PVR, RV, RVR, AE, AER, IS, ISR, TN, RI, RIR'
-  const fields =
-    'one of role, vote, leader, term, commit, last, votes, rejects, si, st, log, next, match, infl, pr, voters, learners, lease, kv'
+  const fields = `one of ${serverFieldNames.join(', ')}, log, rejects`
   const invariants =
     'one of ElectionSafety, LeaderAppendOnly, LeaderCompleteness, LogMatching, StateMachineSafety'
 
   it.each([
     ['crash S4', 7, 'S4 is not in `cluster` or `spare`: expected one of S1, S2, S3.'],
-    ['crash s1', 7, 'Expected a server, S1 to S9, not `s1`.'],
     ['crash S10', 7, 'Expected a server, S1 to S9, not `S10`.'],
     ['crash', 6, 'Expected a server, S1 to S9, not nothing.'],
     ['crash S1 lose', 10, 'Expected `lose=N`, `losevote`, `erase` or `tear`, not `lose`.'],
@@ -37,7 +36,6 @@ describe('a line with an error says where and what was expected', () => {
     ['spare', 6, 'Expected a server, S1 to S9, not nothing.'],
     ['cluster S1', 1, 'There is a `cluster` already.'],
     ['deliver', 8, `Expected ${pattern} or *, not nothing.`],
-    ['deliver ae', 9, `Expected ${pattern} or *, not \`ae\`.`],
     ['drop RV|*', 9, `Expected ${pattern}, not \`*\`.`],
     ['drop RV|RV', 9, 'RV is named twice.'],
     ['hold AE S1', 9, 'Expected FROM>TO, not `S1`.'],
@@ -51,7 +49,7 @@ describe('a line with an error says where and what was expected', () => {
     ['put A x @S1', 7, 'Expected KEY=VALUE, not `x`.'],
     ['put A x= @S1', 9, 'Expected a value, not nothing.'],
     ['put A x=nil @S1', 9, '`nil` stands for an absent value.'],
-    ['put A =1 @S1', 7, 'Expected a key of 1 to 1024 bytes, without = ~ , @, not nothing.'],
+    ['put A a,b=1 @S1', 7, 'Expected a key of 1 to 1024 bytes, without = ~ , @, not `a,b`.'],
     ['put A x=1', 10, 'Expected the server asked, such as @S1, not nothing.'],
     ['put A x=1 @S1 mode=log', 15, 'Expected one of seq, not `mode`.'],
     ['put toString x=1 @S1', 5, '`toString` is taken: use another name.'],
@@ -69,16 +67,8 @@ describe('a line with an error says where and what was expected', () => {
     ['incr A n @S1 seq=0', 18, `Expected ${number(1)}, not \`0\`.`],
     ['incr A n @S1 seq=1 seq=2', 20, '`seq` is set twice on this line.'],
     ['cas A x 2 @S1', 7, 'Expected KEY=EXPECTED, not `x`.'],
-    [
-      'wait',
-      5,
-      'Expected a number from 0 to 3600000 with at most three places behind the point, not nothing.',
-    ],
-    [
-      'wait -1',
-      6,
-      'Expected a number from 0 to 3600000 with at most three places behind the point, not `-1`.',
-    ],
+    ['wait', 5, 'Expected a time from 0 to 3600000 ms, such as 150, 150ms or 1.5s, not nothing.'],
+    ['wait -1', 6, 'Expected a time from 0 to 3600000 ms, such as 150, 150ms or 1.5s, not `-1`.'],
     ['run 3s', 1, 'Expected `seed 1` in the initial state.'],
     ['clock S1', 9, 'Expected `rate=RATE`, not nothing.'],
     [
@@ -93,7 +83,7 @@ describe('a line with an error says where and what was expected', () => {
     ['fork a', 6, 'Expected a mark of a line before: there is none.'],
     ['opt', 4, 'Expected an option, OPTION=VALUE.'],
     ['opt noop', 9, 'Expected `=` and a value behind `noop`, not nothing.'],
-    ['opt noop=yes', 10, 'Expected true or false, not `yes`.'],
+    ['opt noop=maybe', 10, 'Expected true or false, not `maybe`.'],
     ['opt backtrack=slow', 15, 'Expected naive or fast, not `slow`.'],
     ['opt maxInflight=0', 17, `Expected ${number(1, 100_000)}, not \`0\`.`],
     ['opt tail=01', 10, `Expected ${number(0, 1_000_000)}, not \`01\`.`],
@@ -104,7 +94,7 @@ describe('a line with an error says where and what was expected', () => {
       'Expected one of role, term, vote, log, commit, snapshot, conf, down, not `colour`.',
     ],
     ['node S1 term=1 log=1,,1', 22, `Expected ${number(1)}, not nothing.`],
-    ['node S1 term=1 log=1:x=3', 22, 'Expected KEY~VALUE, not `x=3`.'],
+    ['node S1 term=1 log=1:x', 22, 'Expected KEY~VALUE, not `x`.'],
     ['node S1 term=2 log=2,1', 6, 'Expected terms in the log that never fall.'],
     ['node S1 term=1 log=1,2', 6, 'Expected a term of at least 2, the last one in the log.'],
     ['node S1 term=1 log=1 commit=2', 6, 'Expected a commit of at most 1, the end of the log.'],
@@ -116,7 +106,7 @@ describe('a line with an error says where and what was expected', () => {
     [
       'expect S1=1',
       8,
-      'Expected SERVER.FIELD, op.NAME or one of leader, inflight, conf, violation, broken, lin, not `S1`.',
+      'Expected SERVER.FIELD, op.NAME or one of leader, conf, violation, broken, lin, inflight, leaders, term, committed, time, not `S1`.',
     ],
     ['expect S1.name=1', 11, `Expected ${fields}, not \`name\`.`],
     ['expect S1.toString=1', 11, `Expected ${fields}, not \`toString\`.`],
@@ -130,19 +120,17 @@ describe('a line with an error says where and what was expected', () => {
       'Expected one of down, follower, pre-candidate, candidate, leader, not `king`.',
     ],
     ['expect S1.pr.S2=fast', 17, 'Expected one of probe, replicate, snapshot, not `fast`.'],
-    ['expect S1.voters=S1,S2', 18, 'Expected servers such as S1S2S3, not `S1,S2`.'],
     ['expect S1.voters=S1S4', 20, 'S4 is not in `cluster` or `spare`: expected one of S1, S2, S3.'],
     ['expect S1.kv.x=', 16, 'Expected a value, not nothing.'],
     ['expect op.A=ok', 11, 'No line of this branch before this one requests A.'],
-    ['expect leader=-', 15, 'Expected a server, S1 to S9, not `-`.'],
     ['expect lin=maybe', 12, 'Expected one of true, false, unknown, not `maybe`.'],
     ['expect violation=Durability', 18, `Expected ${invariants}, not \`Durability\`.`],
     ['expect conf=bad', 13, `Expected one of ${changeOutcomes.join(', ')}, not \`bad\`.`],
     ['ready # then\u0000', 0, ''],
     [
-      'expect \u0000\u202e=1',
+      'expect \u0000\u2061=1',
       8,
-      'Expected SERVER.FIELD, op.NAME or one of leader, inflight, conf, violation, broken, lin, not `\uFFFD\uFFFD`.',
+      'Expected SERVER.FIELD, op.NAME or one of leader, conf, violation, broken, lin, inflight, leaders, term, committed, time, not `\uFFFD\uFFFD`.',
     ],
   ])('%s', (line, column, sentence) => {
     expect(errorsOf(`${servers}${line}\n`)).toEqual(column === 0 ? [] : [`2:${column} ${sentence}`])

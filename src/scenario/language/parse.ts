@@ -1,6 +1,8 @@
+import { nearWord } from '../../lib/near-word'
 import { fitsUtf8 } from '../../lib/utf8'
-import { advance, misplaced, nothingKnown } from './known'
+import { advance, isFirstReport, misplaced, nothingKnown } from './known'
 import type { Known } from './known'
+import { keywordAliases, keywordOf, normalizeLine } from './normalize'
 import {
   parseAdd,
   parseChange,
@@ -25,11 +27,12 @@ import {
 } from './parse-request'
 import { parseNode, parseOptions } from './parse-settings'
 import { durationUpTo, readPair, readSeconds, readServer, takePattern, wholeFrom } from './readers'
-import { blame, expected, hasMore, offer, take, takeAllAs, takeAs } from './reading'
+import { blame, expected, hasMore, offer, take, takeAllAs, takeAs, unknownWord } from './reading'
 import type { Reading, ScenarioError } from './reading'
 import { memberVerbs, messageVerbs, serverVerbs } from './syntax'
 import type { MemberVerb, Scenario, ScenarioLine, ServerVerb, Statement } from './syntax'
 import { limits, linesOf, textLine } from './words'
+import type { TextLine } from './words'
 
 export type Parsed =
   | { readonly type: 'ok'; readonly scenario: Scenario }
@@ -76,7 +79,7 @@ export function readLine(
     errors.push({ line: number, column: limits.lineLength + 1, sentence })
     return { number, statement: null, columns: [], comment: null }
   }
-  const line = textLine(number, text)
+  const line = splitLine(number, text, known)
   const statement = readStatement({ line, taken: 0, known, errors }) ?? null
   return {
     number,
@@ -86,28 +89,66 @@ export function readLine(
   }
 }
 
+const isRequest = (keyword: string): boolean => keyword === 'get' || writes.has(keyword)
+
+/** The words of a line, without looking at the lines before it. */
+export function typedLine(number: number, text: string): TextLine {
+  return normalizeLine(number, text, isRequest)
+}
+
+/**
+ * Keys and values may contain commas, operators and invisible characters. So a line that can have some is taken
+ * literally if it is valid that way.
+ */
+function splitLine(number: number, text: string, known: Known): TextLine {
+  const typed = typedLine(number, text)
+  const keyword = keywordOf(typed.words[0])
+  if (!isRequest(keyword) && keyword !== 'node' && keyword !== 'expect') return typed
+  const literal = textLine(number, text)
+  if (literal.words.every((word, i) => word.text === typed.words[i]?.text)) return typed
+  const copy: Known = {
+    ...known,
+    declared: new Set(),
+    reported: new Set(),
+    ...(keyword === 'expect' ? {} : { keys: new Set(), values: new Set() }),
+  }
+  const errors: ScenarioError[] = []
+  readStatement({ line: literal, taken: 0, known: copy, errors })
+  return errors.length === 0 ? literal : typed
+}
+
 /** Undefined if the line is empty, or if its errors have been reported. */
 export function readStatement(reading: Reading): Statement | undefined {
   if (!hasMore(reading)) return undefined
-  const keyword = take(reading)
-  offer(reading, keyword, () => keywordsAfter(reading.known))
-  const parse = statementParsers.get(keyword.text)
+  const { known, errors } = reading
+  const word = take(reading)
+  offer(reading, word, () => keywordsAfter(known))
+  const keyword = keywordOf(word)
+  const parse = statementParsers.get(keyword)
   if (parse === undefined) {
-    return expected(reading, keyword, `one of ${[...statementParsers.keys()].join(', ')}`)
+    const keywords = [...statementParsers.keys()]
+    const spellings = [...keywords, ...Object.keys(keywordAliases)]
+    // The line still introduces its names, or later lines would have errors, too.
+    const meant = keywordOf({ text: nearWord(word.text, spellings) ?? '', column: 1 })
+    if (meant !== '' && misplaced(known, meant) === null) advance(known, meant)
+    if (meant === '' && known.servers === null) known.reported.add('order')
+    statementParsers.get(meant)?.({ ...reading, errors: [], offers: [] })
+    return unknownWord(reading, word, spellings, `one of ${keywords.join(', ')}`)
   }
-  const sentence = misplaced(reading.known, keyword.text)
-  if (sentence !== null) blame(reading, keyword, sentence)
-  advance(reading.known, keyword.text)
+  const sentence = misplaced(known, keyword)
+  if (sentence !== null && isFirstReport(known, 'order')) blame(reading, word, sentence)
+  advance(known, keyword)
+  const before = errors.length
   const statement = parse(reading)
-  if (hasMore(reading)) return expected(reading, take(reading), 'the end of the line')
-  return statement
+  if (hasMore(reading)) expected(reading, take(reading), 'the end of the line')
+  // Where words count by their position, one that is missing makes all later ones wrong.
+  if (!['expect', 'opt', 'node', 'say', 'timeout'].includes(keyword)) errors.splice(before + 1)
+  return errors.length > before ? undefined : statement
 }
 
 /** The keywords that a line can have after the lines so far. */
 function keywordsAfter(known: Known): readonly string[] {
-  return [...statementParsers.keys()].filter(
-    (keyword) => misplaced({ ...known, isBlamedForCluster: false }, keyword) === null,
-  )
+  return [...statementParsers.keys()].filter((keyword) => misplaced(known, keyword) === null)
 }
 
 /**

@@ -12,6 +12,15 @@ const codes: ReadonlyMap<string, MessageCode> = new Map(
 )
 export const messageCodes = [...codes.values()]
 
+/** The names that the page prints for messages, and those of the paper. */
+export const messageAliases: Readonly<Record<string, MessageCode>> = Object.fromEntries(
+  Object.values(messageWords).flatMap((words) => {
+    if (!('code' in words)) return []
+    const names = [words.name, words.name.replace('response', 'reply'), nameOfCode(words.code)]
+    return names.map((name) => [name, words.code])
+  }),
+)
+
 /** The servers at one end of a link: these, or any. */
 export type Servers = readonly ServerId[] | '*'
 

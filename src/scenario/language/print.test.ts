@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
+import { serverFieldNames } from '../../world/predicate/state-fields'
 import { anyScenario } from '../testing/any-scenario'
 import { lessons } from '../testing/scenario-files'
 import { parseScenario, statementParsers } from './parse'
@@ -26,9 +27,13 @@ describe('a scenario as data', () => {
     )
     expect(new Set(keywords)).toEqual(new Set(statementParsers.keys()))
     const expectations = seen.flatMap(({ statement }) =>
-      statement?.type === 'expect' ? statement.expectations.map(({ type }) => type) : [],
+      statement?.type === 'expect'
+        ? statement.expectations.map(({ key }) =>
+            key.type === 'server' ? key.field : `.${key.type}`,
+          )
+        : [],
     )
-    expect(new Set(expectations).size).toBe(28)
+    expect(new Set(expectations).size).toBe(serverFieldNames.length + 9)
   })
 
   it('survives the way into text and back', () => {

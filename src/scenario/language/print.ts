@@ -3,7 +3,7 @@ import { fieldsOf } from '../../kv/operation'
 import { spellings } from '../../kv/spelling'
 import { unreachable } from '../../lib/assert'
 import type { Micros } from '../../raft/index'
-import type { Expectation, OperationResult, PlainExpectation } from './expectation'
+import type { Expectation } from './expectation'
 import type { Link, Pattern, Servers } from './pattern'
 import type {
   DiskFault,
@@ -132,7 +132,11 @@ function printLesson(statement: LessonStatement): readonly string[] {
       return [statement.type, String(statement.count)]
     case 'goal':
     case 'lost':
-      return [statement.type, `"${statement.text}"`, ...statement.condition.split(' ')]
+      return [
+        statement.type,
+        `"${statement.text}"`,
+        ...(statement.condition.match(/(?:"[^"]*"|\S)+/g) ?? []),
+      ]
     case 'look':
       return ['look', ...wordsOfTarget(statement.at)]
     case 'right':
@@ -220,110 +224,8 @@ function printOperation(operation: WriteOperation): readonly [string, ...string[
   return [spellings[type].word, first === undefined ? key : `${key}=${first}`, ...rest]
 }
 
-/** An expectation as `key=value`, `key!=value` or `key>=value`. */
-function printExpectation(expectation: Expectation): string {
-  const isPlain = expectation.type !== 'not' && expectation.type !== 'atLeast'
-  const plain = isPlain ? expectation : expectation.expected
-  const sign = isPlain ? '' : expectation.type === 'not' ? '!' : '>'
-  return `${printKey(plain)}${sign}=${printExpected(plain)}`
-}
-
-/** The key of an expectation: `S1.next.S2`, `op.A`, `leader`. */
-export function printKey(expectation: PlainExpectation): string {
-  switch (expectation.type) {
-    case 'op':
-      return `op.${expectation.name}`
-    case 'leaders':
-      return 'leader'
-    case 'inflight': {
-      const { among } = expectation
-      return among === null
-        ? 'inflight'
-        : ['inflight', ...printPattern({ ...among, nth: null })].join('.')
-    }
-    case 'conf':
-    case 'violation':
-    case 'broken':
-    case 'lin':
-      return expectation.type
-    case 'next':
-    case 'match':
-    case 'infl':
-    case 'pr':
-      return `${expectation.server}.${expectation.type}.${expectation.peer}`
-    case 'kv':
-      return `${expectation.server}.kv.${expectation.key}`
-    default:
-      return `${expectation.server}.${expectation.type}`
-  }
-}
-
-/** The result of a request in the scenario language. */
-function printOutcome(outcome: OperationResult): string {
-  switch (outcome.type) {
-    case 'ok':
-    case 'pending':
-      return outcome.type
-    case 'value':
-      return `ok:${printStored(outcome.value)}`
-    case 'redirect':
-      return `redirect:${outcome.leader ?? '?'}`
-    case 'fail':
-      return `fail:${outcome.reason}`
-    default:
-      return unreachable(outcome)
-  }
-}
-
-/** The expected value in the scenario language. */
-function printExpected(expectation: PlainExpectation): string {
-  switch (expectation.type) {
-    case 'role':
-      return expectation.role
-    case 'term':
-    case 'commit':
-    case 'last':
-    case 'votes':
-    case 'rejects':
-    case 'si':
-    case 'st':
-    case 'inflight':
-      return String(expectation.count)
-    case 'next':
-    case 'match':
-    case 'infl':
-      return expectation.count === null ? '-' : String(expectation.count)
-    case 'pr':
-      return expectation.state ?? '-'
-    case 'vote':
-    case 'leader':
-      return expectation.expected ?? '-'
-    case 'log':
-      return expectation.terms.join(',')
-    case 'voters': {
-      const old = expectation.old === null ? '' : `+${expectation.old.join('')}`
-      return expectation.voters.length === 0 ? '-' : `${expectation.voters.join('')}${old}`
-    }
-    case 'learners':
-      return expectation.learners.join('') || '-'
-    case 'lease':
-      return expectation.endMicros === null ? '-' : printDuration(expectation.endMicros)
-    case 'kv':
-      return printStored(expectation.value)
-    case 'op':
-      return printOutcome(expectation.outcome)
-    case 'conf':
-      return expectation.outcome
-    case 'leaders':
-      return expectation.servers.join(',') || 'none'
-    case 'violation':
-    case 'broken':
-      return expectation.names.join(',') || 'none'
-    case 'lin':
-      return String(expectation.isLinearizable)
-    default:
-      return unreachable(expectation)
-  }
+function printExpectation({ key, operator, value }: Expectation): string {
+  return `${key.text}${operator}${value}`
 }
 
 /** Thousandths as a decimal number: 250 is 0.25. */
@@ -340,18 +242,13 @@ function printDuration(duration: Micros): string {
   return printThousandths(duration)
 }
 
-/** A value of the store; null: absent. */
-function printStored(value: string | null): string {
-  return value ?? 'nil'
-}
-
 /** `S1>S2,S3` */
 function printLink({ from, to }: Link): string {
   return `${printSide(from)}>${printSide(to)}`
 }
 
 /** `RV|AE S1>* nth=2`: one to three words. */
-function printPattern({ types, link, nth }: Pattern): readonly string[] {
+export function printPattern({ types, link, nth }: Pattern): readonly string[] {
   return [
     types === '*' ? '*' : types.join('|'),
     ...(link === null ? [] : [printLink(link)]),

@@ -1,17 +1,29 @@
 import { isKey, isValue } from '../../kv/operation'
+import { findName } from '../../lib/find-name'
 import { micros, serverId } from '../../raft/index'
 import type { Micros, ServerId } from '../../raft/index'
-import { messageCodes } from './pattern'
-import type { Link, Pattern, Servers } from './pattern'
-import { blame, expected, hasMore, offer, settingOf, takeAs, takeSettings } from './reading'
+import { isFirstReport } from './known'
+import { messageAliases, messageCodes } from './pattern'
+import type { Link, MessageCode, Pattern, Servers } from './pattern'
+import {
+  blame,
+  expected,
+  hasMore,
+  mapped,
+  offer,
+  settingOf,
+  takeAs,
+  takeSettings,
+  unknownWord,
+} from './reading'
 import type { Reader, Reading } from './reading'
 import { part, split, splitOnce } from './words'
 import type { Word } from './words'
 
 /** Any valid server name, whether the scenario has that server or not. */
 export const readServerName: Reader<ServerId> = (reading, word) => {
-  const isName = /^S[1-9]$/.test(word.text)
-  return isName ? serverId(word.text) : expected(reading, word, 'a server, S1 to S9')
+  const isName = /^S[1-9]$/i.test(word.text)
+  return isName ? serverId(word.text.toUpperCase()) : expected(reading, word, 'a server, S1 to S9')
 }
 
 /** The name of a server in `cluster` or `spare`. */
@@ -20,6 +32,7 @@ export const readServer: Reader<ServerId> = (reading, word) => {
   const server = readServerName(reading, word)
   const { servers } = reading.known
   if (server === undefined || servers === null || servers.has(server)) return server
+  if (reading.known.reported.has('servers') || !isFirstReport(reading.known, server)) return server
   const all = [...servers].join(', ')
   return blame(
     reading,
@@ -28,28 +41,38 @@ export const readServer: Reader<ServerId> = (reading, word) => {
   )
 }
 
-/** `S1,S2` */
-export const readServers = listOf(readServer)
+/** `S1,S2`, `S1S2` or `{S1,S2}` */
+export const readServers: Reader<readonly ServerId[]> = (reading, word) =>
+  distinct(reading, serverNamesIn(word), readServer)
 
-/** `S1S2S3`: voters in expectations. */
-export const readServerRun: Reader<readonly ServerId[]> = (reading, word) => {
-  offer(reading, word, () => [serversKnown(reading).join('')])
-  const isRun = /^(S[1-9])+$/.test(word.text)
-  if (!isRun) return expected(reading, word, 'servers such as S1S2S3')
-  const names = Array.from(word.text.matchAll(/S\d/g), ({ index }) => part(word, index, index + 2))
-  return distinct(reading, names, readServer)
+export function serverNamesIn(word: Word): readonly Word[] {
+  return split(withoutBrackets(word), /,|(?<=\d)(?=[Ss]\d)/)
 }
+
+/** The items of a list that may be empty: `1,2`, `[1,2]`, `[]`, `-` or nothing. */
+export function itemsOf(word: Word): readonly Word[] {
+  const list = withoutBrackets(word)
+  return list.text === '' || isNone(list.text) ? [] : split(list, /,/)
+}
+
+function withoutBrackets(word: Word): Word {
+  return /^(\[.*\]|\{.*\})$/.test(word.text) ? part(word, 1, word.text.length - 1) : word
+}
+
+/** Between the ends of a link. */
+export const arrow = /[-–—=]{0,2}>|→/
 
 /** `@S1` */
 export const readAddress: Reader<ServerId> = (reading, word) => {
   if (word.text.startsWith('@')) return readServer(reading, part(word, 1))
+  if (/^S\d$/i.test(word.text)) return readServer(reading, word)
   offer(reading, word, () => serversKnown(reading).map((server) => `@${server}`))
   return expected(reading, word, 'the server asked, such as @S1')
 }
 
 /** `S1>S2`: two different servers. */
 export const readPair: Reader<{ from: ServerId; to: ServerId }> = (reading, word) => {
-  const ends = splitOnce(word, '>')
+  const ends = splitOnce(word, arrow)
   if (ends === null) return expectLink(reading, word)
   const from = readServer(reading, ends[0])
   const to = readServer(reading, ends[1])
@@ -59,7 +82,7 @@ export const readPair: Reader<{ from: ServerId; to: ServerId }> = (reading, word
 
 /** `S1>S2,S3`, `S1,S2>*` */
 export const readLink: Reader<Link> = (reading, word) => {
-  const ends = splitOnce(word, '>')
+  const ends = splitOnce(word, arrow)
   if (ends === null) return expectLink(reading, word)
   const from = readSide(reading, ends[0])
   const to = readSide(reading, ends[1])
@@ -89,7 +112,7 @@ export function takePattern(reading: Reading): Pattern | undefined {
 const nthReaders = new Map([settingOf('nth', wholeFrom(1), (_, nth) => nth)])
 
 function isNth({ line, taken }: Reading): boolean {
-  return line.words[taken]?.text.startsWith('nth') === true
+  return /^nth/i.test(line.words[taken]?.text ?? '')
 }
 
 function readSide(reading: Reading, word: Word): Servers | undefined {
@@ -97,14 +120,29 @@ function readSide(reading: Reading, word: Word): Servers | undefined {
 }
 
 export const readTypes: Reader<Pattern['types']> = (reading, word) => {
-  if (word.text === '*') return '*'
-  const names = split(word, '|')
+  if (/^(\*|all|any)$/i.test(word.text)) return '*'
+  const names = split(word, /[|,]/)
   const all = `one of ${messageCodes.join(', ')}`
   const what = names.length > 1 ? all : `${all} or *`
-  return distinct(reading, names, (_, name) => {
-    offer(reading, name, () => messageCodes)
-    return messageCodes.find((code) => code === name.text) ?? expected(reading, name, what)
-  })
+  return distinct(reading, names, (_, name) => readMessageCode(reading, name, what))
+}
+
+/** Words of the page that don't name exactly one type of message. */
+const ambiguousMessages: ReadonlyMap<string, string> = new Map([
+  ['pre-vote', 'Did you mean the request, `PV`, or its answer, `PVR`?'],
+  ['heartbeat', 'A heartbeat is an AppendEntries without entries. Did you mean `AE`?'],
+  ['acknowledgement', 'A line can’t tell acknowledgements from refusals. Did you mean `AER`?'],
+  ['refusal', 'A line can’t tell refusals from acknowledgements. Did you mean `AER`?'],
+])
+
+export function readMessageCode(
+  reading: Reading,
+  word: Word,
+  what?: string,
+): MessageCode | undefined {
+  const question = ambiguousMessages.get(word.text.toLowerCase())
+  if (question !== undefined) return blame(reading, word, question)
+  return oneOf(messageCodes, messageAliases, what)(reading, word)
 }
 
 /** A whole number in a range, without a sign or leading zeros. */
@@ -119,58 +157,83 @@ export function wholeFrom(least: number, most = 1_000_000_000): Reader<number> {
 /** A decimal number such as 0.25 as thousandths, so that it stays exact. */
 export function thousandthsFrom(least: number, most: number): Reader<number> {
   return (reading, word) => {
-    const [, whole, fraction = ''] = /^(0|[1-9]\d{0,9})(?:\.(\d{1,3}))?$/.exec(word.text) ?? []
-    const n = Number(whole) * 1000 + Number(fraction.padEnd(3, '0'))
+    const n = thousandthsIn(word.text)
     if (n >= least * 1000 && n <= most * 1000) return n
     const what = `a number from ${least} to ${most} with at most three places behind the point`
     return expected(reading, word, what)
   }
 }
 
-/** Milliseconds, read as microseconds. */
-export function durationUpTo(mostMs: number): Reader<Micros> {
-  const read = thousandthsFrom(0, mostMs)
+/** NaN if the text is no number. */
+function thousandthsIn(text: string): number {
+  return /^(\d{1,10}|\d{0,10}\.\d{1,3})$/.test(text) ? Math.round(Number(text) * 1000) : NaN
+}
+
+/** A number with `ms`, `s` or no unit, which means milliseconds. NaN for anything else. */
+function microsIn(text: string): number {
+  const [, number = '', seconds] =
+    /^([\d.]+)(?:ms|milliseconds?|(s|sec|seconds?))?$/i.exec(text) ?? []
+  return thousandthsIn(number) * (seconds === undefined ? 1 : 1000)
+}
+
+/** `150`, `150ms` or `0.15s`, read as microseconds. */
+export function durationUpTo(mostMs: number, leastMs = 0): Reader<Micros> {
   return (reading, word) => {
-    const duration = read(reading, word)
-    return duration === undefined ? undefined : micros(duration)
+    const duration = microsIn(word.text)
+    if (duration >= leastMs * 1000 && duration <= mostMs * 1000) return micros(duration)
+    return expected(
+      reading,
+      word,
+      `a time from ${leastMs} to ${mostMs} ms, such as 150, 150ms or 1.5s`,
+    )
   }
 }
 
-/** `3s`, `0.5s`: up to ten seconds. */
+/** `3s`, `500ms`: whole milliseconds up to ten seconds. The unit is needed, because `run 3` could mean either. */
 export const readSeconds: Reader<Micros> = (reading, word) => {
-  const [, seconds] = /^(\d{1,2}(?:\.\d{1,3})?)s$/.exec(word.text) ?? []
-  const duration = micros(Math.round(Number(seconds) * 1_000_000))
-  const isFine = duration > 0 && duration <= 10_000_000
-  return isFine ? duration : expected(reading, word, 'a time of up to 10 seconds, such as 3s')
+  const duration = /[a-z]$/i.test(word.text) ? microsIn(word.text) : NaN
+  const isFine = duration > 0 && duration <= 10_000_000 && duration % 1000 === 0
+  return isFine
+    ? micros(duration)
+    : expected(reading, word, 'a time of up to 10 seconds with its unit, such as 3s or 500ms')
 }
 
-/** One of several words. */
-export function oneOf<const T extends string>(choices: readonly T[]): Reader<T> {
-  const what = choices.length > 2 ? `one of ${choices.join(', ')}` : choices.join(' or ')
+/** One of several words or of their aliases, in any letter case. */
+export function oneOf<const T extends string>(
+  choices: readonly T[],
+  aliases: Readonly<Record<string, NoInfer<T>>> = {},
+  what = choices.length > 2 ? `one of ${choices.join(', ')}` : choices.join(' or '),
+): Reader<T> {
+  const spellings = [...choices, ...Object.keys(aliases)]
   return (reading, word) => {
     offer(reading, word, () => choices)
-    return choices.find((choice) => choice === word.text) ?? expected(reading, word, what)
+    const found = findName(word.text, choices) ?? aliases[findName(word.text, spellings) ?? '']
+    return found ?? unknownWord(reading, word, spellings, what)
   }
 }
 
-const readTrueOrFalse = oneOf(['true', 'false'])
+export const flagAliases = { on: 'true', yes: 'true', off: 'false', no: 'false' } as const
 
-export const readFlag: Reader<boolean> = (reading, word) => {
-  const text = readTrueOrFalse(reading, word)
-  return text === undefined ? undefined : text === 'true'
+export const readFlag: Reader<boolean> = mapped(
+  oneOf(['true', 'false'], flagAliases),
+  (text) => text === 'true',
+)
+
+export function isNone(text: string): boolean {
+  return /^([-–—]|none|nil|null)$/i.test(text)
 }
 
-/** Reads null for the word that means none. */
+/** Reads null for any word that means none. `none` is the one that is offered. */
 export function orNone<T>(none: string, read: Reader<T>): Reader<T | null> {
   return (reading, word) => {
     offer(reading, word, () => [none])
-    return word.text === none ? null : read(reading, word)
+    return word.text === none || isNone(word.text) ? null : read(reading, word)
   }
 }
 
 /** Different values separated by commas. */
 export function listOf<T extends string>(read: Reader<T>): Reader<readonly T[]> {
-  return (reading, word) => distinct(reading, split(word, ','), read)
+  return (reading, word) => distinct(reading, split(word, /,/), read)
 }
 
 /** Reads several words, and reports one that repeats an earlier value. */
@@ -202,13 +265,10 @@ export const readValue: Reader<string> = (reading, word) => {
   return isGood ? word.text : expected(reading, word, 'a value')
 }
 
-/** `x=3` or, with another separator, `x~3`. */
-export function assignment(separator: '=' | '~'): Reader<{ key: string; value: string }> {
+/** The same for a line that writes the key or the value. See `mayBeStored`. */
+export function written(what: 'keys' | 'values'): Reader<string> {
   return (reading, word) => {
-    const parts = splitOnce(word, separator)
-    if (parts === null) return expected(reading, word, `KEY${separator}VALUE`)
-    const key = readKey(reading, parts[0])
-    const value = readValue(reading, parts[1])
-    return key === undefined || value === undefined ? undefined : { key, value }
+    reading.known[what].add(word.text)
+    return (what === 'keys' ? readKey : readValue)(reading, word)
   }
 }

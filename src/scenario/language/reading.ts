@@ -1,5 +1,7 @@
+import { findName } from '../../lib/find-name'
+import { nearWord } from '../../lib/near-word'
 import type { Known } from './known'
-import { part, shown, splitOnce } from './words'
+import { columnAt, part, shown, splitOnce } from './words'
 import type { TextLine, Word } from './words'
 
 /** An error in a text: its place, and what was expected there. Lines and columns begin at 1. */
@@ -52,12 +54,37 @@ export function offer(
 }
 
 function endOf(word: Word | undefined): number {
-  return word === undefined ? 0 : word.column + word.text.length
+  return word === undefined ? 0 : columnAt(word, word.text.length)
 }
 
 /** Reports what was expected in place of a word. */
 export function expected(reading: Reading, word: Word, what: string): undefined {
   return blame(reading, word, `Expected ${what}, not ${shown(word)}.`)
+}
+
+/** Reports a word that is none of the choices, with the nearest one if it looks like a typo. */
+export function unknownWord(
+  reading: Reading,
+  word: Word,
+  choices: readonly string[],
+  what: string,
+): undefined {
+  const near = nearWord(word.text, choices)
+  if (near === null) return expected(reading, word, what)
+  return blame(reading, word, `Unknown word ${shown(word)}. Did you mean \`${near}\`?`)
+}
+
+/** Leaves the rest of the line unread, after a mistake that makes its words meaningless. */
+export function skipRest(reading: Reading): void {
+  reading.taken = reading.line.words.length
+}
+
+/** A reader that converts what another one has read. */
+export function mapped<V, T>(read: Reader<V>, convert: (value: V) => T): Reader<T> {
+  return (reading, word) => {
+    const value = read(reading, word)
+    return value === undefined ? undefined : convert(value)
+  }
 }
 
 export function hasMore({ line, taken }: Reading): boolean {
@@ -100,12 +127,13 @@ export type SettingReaders<T> = ReadonlyMap<string, Reader<T>>
 export function takeSettings<T>(
   reading: Reading,
   readers: SettingReaders<T>,
+  aliases: Readonly<Record<string, string>> = {},
   what = `one of ${[...readers.keys()].join(', ')}`,
 ): readonly T[] | undefined {
   const keys = new Set<string>()
   const settings: (T | undefined)[] = []
   while (hasMore(reading))
-    settings.push(readSetting(reading, take(reading), { readers, what, keys }))
+    settings.push(readSetting(reading, take(reading), { readers, aliases, what, keys }))
   return complete(settings)
 }
 
@@ -115,13 +143,7 @@ export function settingOf<K extends string, V, T>(
   read: Reader<V>,
   make: (key: K, value: V) => T,
 ): readonly [K, Reader<T>] {
-  return [
-    key,
-    (reading, word) => {
-      const value = read(reading, word)
-      return value === undefined ? undefined : make(key, value)
-    },
-  ]
+  return [key, mapped(read, (value) => make(key, value))]
 }
 
 function readSetting<T>(
@@ -129,17 +151,22 @@ function readSetting<T>(
   word: Word,
   known: {
     readonly readers: SettingReaders<T>
+    readonly aliases: Readonly<Record<string, string>>
     readonly what: string
     readonly keys: Set<string>
   },
 ): T | undefined {
-  const { readers, what, keys } = known
-  const [key, value] = splitOnce(word, '=') ?? [word, null]
+  const { readers, aliases, what, keys } = known
+  const [key, value] = splitOnce(word, /==?|:/) ?? [word, null]
   offer(reading, key, () => namesLeft(readers, keys))
-  const read = readers.get(key.text)
-  if (read === undefined) return expected(reading, key, what)
-  if (keys.has(key.text)) return blame(reading, key, `${shown(key)} is set twice on this line.`)
-  keys.add(key.text)
+  if (value === null) skipRest(reading)
+  const spellings = [...readers.keys(), ...Object.keys(aliases)]
+  const spelling = findName(key.text, spellings) ?? ''
+  const name = aliases[spelling] ?? spelling
+  const read = readers.get(name)
+  if (read === undefined) return unknownWord(reading, key, spellings, what)
+  if (keys.has(name)) return blame(reading, key, `${shown(key)} is set twice on this line.`)
+  keys.add(name)
   return value === null
     ? expected(reading, part(word, word.text.length), `\`=\` and a value behind \`${key.text}\``)
     : read(reading, value)

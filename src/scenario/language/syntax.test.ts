@@ -147,37 +147,34 @@ describe('values', () => {
   })
 
   it.each([
-    ['S1.log=', { type: 'log', server: 'S1', terms: [] }],
-    ['S1.vote=-', { type: 'vote', server: 'S1', expected: null }],
-    ['S1.lease=37.5', { type: 'lease', server: 'S1', endMicros: 37_500 }],
-    ['S1.voters=S1S2+S3', { type: 'voters', server: 'S1', voters: ['S1', 'S2'], old: ['S3'] }],
-    ['S4.voters=-', { type: 'voters', server: 'S4', voters: [], old: null }],
-    ['S1.kv.a.b=nil', { type: 'kv', server: 'S1', key: 'a.b', value: null }],
-    ['S1.next.S2=-', { type: 'next', server: 'S1', peer: 'S2', count: null }],
-    ['leader=none', { type: 'leaders', servers: [] }],
-    [
-      'violation=LogMatching,ElectionSafety',
-      { type: 'violation', names: ['LogMatching', 'ElectionSafety'] },
-    ],
-    ['conf=refused:in-progress', { type: 'conf', outcome: 'refused:in-progress' }],
-  ])('expect %s', (text, expectation) => {
+    ['S1.log=', { field: 'logTerms' }, ''],
+    ['S1.vote=-', { field: 'vote' }, '-'],
+    ['S1.lease=37.50', { field: 'lease' }, '37.5'],
+    ['S1.voters=S1S2+S3', { field: 'voters' }, 'S1S2+S3'],
+    ['S4.si=2', { server: 'S4', field: 'snapshot' }, '2'],
+    ['S1.kv.a.b=nil', { field: 'kv', argument: 'a.b' }, 'nil'],
+    ['S1.next.S2=-', { field: 'next', argument: 'S2' }, '-'],
+    ['leader=none', { type: 'leader' }, 'none'],
+    ['conf=refused:in-progress', { type: 'conf' }, 'refused:in-progress'],
+  ])('expect %s', (text, key, value) => {
     const { expectations } = statementOf('expect', `expect ${text}`)
-    expect(expectations).toEqual([expectation])
+    expect(expectations).toMatchObject([{ key, operator: '=', value }])
   })
 
   it.each([
-    ['ok', { type: 'ok' }],
-    ['ok:1:2', { type: 'value', value: '1:2' }],
-    ['ok:nil', { type: 'value', value: null }],
-    ['redirect:?', { type: 'redirect', leader: null }],
-    ['redirect:S3', { type: 'redirect', leader: 'S3' }],
-    ['fail:lost-leadership', { type: 'fail', reason: 'lost-leadership' }],
-    ['pending', { type: 'pending' }],
-  ])('expect op.A=%s', (text, outcome) => {
-    const parsed = parseScenario(`cluster S1 S2 S3\nput A x=1 @S1\nexpect op.A=${text}`)
+    'ok',
+    'ok:1:2',
+    'ok:nil',
+    'redirect:?',
+    'redirect:S3',
+    'fail:lost-leadership',
+    'pending',
+  ])('expect op.A=%s', (value) => {
+    const parsed = parseScenario(`cluster S1 S2 S3\nput A x=1 @S1\nexpect op.A=${value}`)
     const line = parsed.type === 'ok' ? parsed.scenario.lines[2] : undefined
-    const expectations = [{ type: 'op', name: 'A', outcome }]
-    expect(line?.statement).toEqual({ type: 'expect', expectations })
+    expect(line?.statement).toMatchObject({
+      expectations: [{ key: { type: 'op', name: 'A' }, value }],
+    })
   })
 })
 

@@ -1,7 +1,7 @@
 import type { Operation } from '../../kv/operation'
 import type { Micros, ServerId } from '../../raft/index'
 import type { About } from '../../world/recorded-step'
-import type { Expectation, PlainExpectation } from './expectation'
+import type { Expectation, StateKey } from './expectation'
 import type { OptionSetting } from './options'
 import type { Link, MessageCode, Pattern } from './pattern'
 import type { Comment } from './words'
@@ -101,7 +101,7 @@ export type LessonStatement =
   /** The moves of the solution in the file, and the most that the learner may need. */
   | { readonly type: 'par' | 'moves'; readonly count: number }
   /** Sentences for the learner. Each `{S1.term}` in the text stands for the value at that moment. */
-  | { readonly type: 'say'; readonly text: string; readonly values: readonly PlainExpectation[] }
+  | { readonly type: 'say'; readonly text: string; readonly values: readonly StateKey[] }
   /** What the sentences speak of. The page highlights it. */
   | { readonly type: 'look'; readonly at: Target }
   /** A question about what happens next. Its answers follow, each on a line of its own. */
@@ -154,7 +154,7 @@ export type DiskFault =
 export const wordFaults = ['losevote', 'erase', 'tear'] as const
 export type WordFault = (typeof wordFaults)[number]
 
-/** `get C x @S1 mode=lease`. Without a mode the read goes through the log. */
+/** `get C x @S1 mode=lease`. Without a mode the option `reads` decides. */
 export interface Read {
   readonly type: 'read'
   readonly name: string

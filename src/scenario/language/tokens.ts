@@ -1,6 +1,9 @@
-import { statementParsers } from './parse'
-import { messageCodes } from './pattern'
-import { textLine } from './words'
+import { keywordOf } from './normalize'
+import { statementParsers, typedLine } from './parse'
+import { messageAliases, messageCodes } from './pattern'
+import { messageVerbs } from './syntax'
+import { columnAt } from './words'
+import type { Word } from './words'
 
 /** A part of a line that an editor shows in a colour of its own. `from` and `to` count from 0. */
 export interface Token {
@@ -11,12 +14,13 @@ export interface Token {
 
 /** The parts of a line that have a colour, from left to right, whether or not the line can be read. */
 export function tokensOf(line: string): readonly Token[] {
-  const { words, comment } = textLine(1, line)
+  const { words, comment } = typedLine(1, line)
+  const keyword = keywordOf(words[0])
+  const hasMessages = [...messageVerbs, 'release', 'look', 'right', 'wrong'].includes(keyword)
   return [
-    ...words.flatMap(({ text, column }, i): readonly Token[] => {
-      const from = column - 1
-      if (i > 0) return partsOf(text, from)
-      return statementParsers.has(text) ? [{ from, to: from + text.length, kind: 'keyword' }] : []
+    ...words.flatMap((word, i): readonly Token[] => {
+      if (i > 0) return partsOf(word, (hasMessages && i === 1) || /^inflight\./i.test(word.text))
+      return statementParsers.has(keyword) ? [tokenAt(word, 0, word.text.length, 'keyword')] : []
     }),
     ...(comment === null
       ? []
@@ -24,11 +28,18 @@ export function tokensOf(line: string): readonly Token[] {
   ]
 }
 
-function partsOf(word: string, start: number): readonly Token[] {
-  return [...word.matchAll(parts)].flatMap(({ groups = {}, index, 0: { length } }) => {
-    const kind = kinds.find((each) => groups[each] !== undefined)
-    return kind === undefined ? [] : [{ from: start + index, to: start + index + length, kind }]
-  })
+function partsOf(word: Word, hasMessages: boolean): readonly Token[] {
+  const isText = /^["“„”«'‘]/.test(word.text)
+  return [...word.text.matchAll(hasMessages && !isText ? partsWithMessages : parts)].flatMap(
+    ({ groups = {}, index, 0: { length } }) => {
+      const kind = kinds.find((each) => groups[each] !== undefined)
+      return kind === undefined ? [] : [tokenAt(word, index, length, kind)]
+    },
+  )
+}
+
+function tokenAt(word: Word, index: number, length: number, kind: Token['kind']): Token {
+  return { from: columnAt(word, index) - 1, to: columnAt(word, index + length - 1), kind }
 }
 
 const kinds = ['server', 'message', 'key', 'number'] as const
@@ -36,10 +47,15 @@ const kinds = ['server', 'message', 'key', 'number'] as const
 /** A key is what stands before `=` or `~`, or a field of a server. */
 const parts = new RegExp(
   [
-    String.raw`(?<server>S[1-9](?!\d|[a-z]))`,
-    String.raw`(?<message>\b(?:${messageCodes.join('|')})\b)`,
-    String.raw`(?<key>(?<=S\d\.)\w+|[^\s=~.,:|@!>]+(?=[!>]?=|~))`,
-    String.raw`(?<number>(?<![\w.])\d+(?:\.\d+)?(?!\w))`,
+    String.raw`(?<server>(?<![a-z])S[1-9](?=S\d|\b))`,
+    String.raw`(?<key>(?<=S\d\.)\w+|[^\s=~.,:|@!<>]+(?=[!<>]?=|~))`,
+    String.raw`(?<number>(?<![\w.])\d+(?:\.\d+)?(?:m?s)?(?!\w))`,
   ].join('|'),
-  'gu',
+  'giu',
+)
+
+const messages = [...messageCodes, ...Object.keys(messageAliases)].join('|').replaceAll(' ', '')
+const partsWithMessages = new RegExp(
+  String.raw`(?<message>\b(?:${messages})\b)|${parts.source}`,
+  'giu',
 )

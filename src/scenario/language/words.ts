@@ -1,3 +1,4 @@
+import { invisible } from '../../lib/find-name'
 import { fitsUtf8 } from '../../lib/utf8'
 
 /**
@@ -19,6 +20,8 @@ export interface TextLine {
 export interface Word {
   readonly text: string
   readonly column: number
+  /** The column of each character and of the end, if spaces or invisible characters were left out between them. */
+  readonly columns?: readonly number[]
 }
 
 /** The text after `#`, without trailing spaces. */
@@ -57,45 +60,65 @@ export const textKeywords = [
   'title',
   'wrong',
 ] as const
-const hasTexts = new RegExp(`^\\s*(?:${textKeywords.join('|')})\\s`, 'u')
+const hasTexts = new RegExp(`^\\s*(${textKeywords.join('|')}):?\\s`, 'iu')
 
-/** Splits a line into words. A text in quotation marks is one word. */
+/** Curly and single marks also occur inside of texts, so the closing one is the one that ends the argument. */
+const texts = /"[^"]*"?|(?<!\w)[“„”«'‘].*?[”“»"'’](?=[\s;\p{Cf}]*(?:$|#|\/\/)|\s+["“„«'‘])/gu
+const textsBeforeCondition = /"[^"]*"?|[“„”«].*?[”“»"](?!\w)|(?<!\w)['‘].*?['’](?!\w)/gu
+
+/** Splits a line at its spaces. A text in quotation marks is one word. */
 export function textLine(number: number, text: string): TextLine {
-  const masked = hasTexts.test(text)
-    ? text.replace(/"[^"]*"?/g, ({ length }) => '"'.repeat(length))
-    : text
+  const keyword = hasTexts.exec(text.replaceAll(invisible, ''))?.[1]
+  const quoted = /goal|lost/i.test(keyword ?? '') ? textsBeforeCondition : texts
+  const masked =
+    keyword === undefined ? text : text.replace(quoted, ({ length }) => '"'.repeat(length))
   const at = masked.indexOf('#')
   const spoken = at < 0 ? masked : masked.slice(0, at)
   const words = Array.from(spoken.matchAll(/\S+/g), ({ 0: { length }, index }) => ({
     text: text.slice(index, index + length),
     column: index + 1,
   }))
-  const last = words.at(-1)
-  const end = { text: '', column: last === undefined ? 1 : last.column + last.text.length }
   const comment = at < 0 ? null : { column: at + 1, text: text.slice(at + 1).trimEnd() }
+  return lineOfWords(number, words, comment)
+}
+
+export function lineOfWords(
+  number: number,
+  words: readonly Word[],
+  comment: Comment | null,
+): TextLine {
+  const last = words.at(-1)
+  const end = { text: '', column: last === undefined ? 1 : columnAt(last, last.text.length) }
   return { number, words, end, comment }
 }
 
+/** The column of a position in a word. */
+export function columnAt({ column, columns }: Word, index: number): number {
+  return columns?.[index] ?? column + index
+}
+
 /** The part of a word between two positions. */
-export function part({ text, column }: Word, from: number, to = text.length): Word {
-  return { text: text.slice(from, to), column: column + from }
+export function part(word: Word, from: number, to = word.text.length): Word {
+  const sliced = { text: word.text.slice(from, to), column: columnAt(word, from) }
+  return word.columns ? { ...sliced, columns: word.columns.slice(from, to + 1) } : sliced
 }
 
 /** The parts of a word between separators. */
-export function split(word: Word, separator: string): readonly Word[] {
+export function split(word: Word, separator: RegExp): readonly Word[] {
   const parts: Word[] = []
   let from = 0
-  for (const text of word.text.split(separator)) {
-    parts.push(part(word, from, from + text.length))
-    from += text.length + separator.length
+  for (const { index, 0: found } of word.text.matchAll(new RegExp(separator, 'g'))) {
+    parts.push(part(word, from, index))
+    from = index + found.length
   }
-  return parts
+  return [...parts, part(word, from)]
 }
 
 /** The parts before and after the first separator, or null if there is none. */
-export function splitOnce(word: Word, separator: string): readonly [Word, Word] | null {
-  const at = word.text.indexOf(separator)
-  return at < 0 ? null : [part(word, 0, at), part(word, at + separator.length)]
+export function splitOnce(word: Word, separator: string | RegExp): readonly [Word, Word] | null {
+  const found = typeof separator === 'string' ? separator : separator.exec(word.text)?.[0]
+  const at = found === undefined ? -1 : word.text.indexOf(found)
+  return at < 0 ? null : [part(word, 0, at), part(word, at + (found?.length ?? 0))]
 }
 
 /** A word as error messages show it: shortened, and without invisible characters. */

@@ -66,7 +66,7 @@ look S1>S2`
 
   it.each([
     { line: 'say It begins', column: 5, sentence: 'Expected a text in quotation marks, not `It`.' },
-    { line: 'say "{S1.terms}"', column: 7, sentence: 'Expected a value as in `expect`, such as {S1.term}.' },
+    { line: 'say "{S1.terms}"', column: 10, sentence: 'Unknown word `terms`. Did you mean `term`?' },
     { line: 'look S3', column: 6, sentence: 'S3 is not in `cluster` or `spare`: expected one of S1, S2.' },
     { line: 'right S1 "Yes."', column: 1, sentence: 'Expected `ask` with the question before its answers.' },
     { line: 'goal "Two." leaders >', column: 22, sentence: 'Expected a condition: a condition or a value is expected here, not the end.' },

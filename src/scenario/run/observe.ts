@@ -1,18 +1,17 @@
 import type { Invariant } from '../../check/checker'
 import { brokenIn } from '../../check/scenario-names'
-import { get } from '../../lib/persistent-map'
+import type { ServerId } from '../../raft/index'
 import {
-  currentConfiguration,
-  entriesBetween,
-  firstIndex,
-  isJoint,
-  lastIndex,
-  leaseEnd,
-  logIndex,
-} from '../../raft/index'
-import type { Leader, Log, ServerId, Snapshot, Term, Votes } from '../../raft/index'
+  clusterFields,
+  numberIn,
+  orderings,
+  serverFields,
+  whyMissing,
+} from '../../world/predicate/state-fields'
+import type { ServerFieldName } from '../../world/predicate/state-fields'
 import type { InFlight, ServerSlot, World } from '../../world/world'
-import type { Expectation, OperationResult, PlainExpectation } from '../language/expectation'
+import type { Expectation, OperationResult, StateKey, ValueKind } from '../language/expectation'
+import { mayBeMissing } from '../language/parse-expect'
 import { chosenBy } from '../language/pattern'
 import { outcomeOf } from './operations'
 import type { ScenarioOperation } from './operations'
@@ -29,177 +28,133 @@ export interface Observed {
   readonly isLinearizable: () => boolean | 'unknown'
 }
 
+const operatorWords = {
+  '=': '',
+  '!=': 'anything but ',
+  '<': 'less than ',
+  '<=': 'at most ',
+  '>': 'more than ',
+  '>=': 'at least ',
+}
+
 /** One sentence on why an expectation does not hold; null if it holds. */
-export function complaintAbout(expected: Expectation, observed: Observed): string | null {
-  const isPlain = expected.type !== 'not' && expected.type !== 'atLeast'
-  const plain = isPlain ? expected : expected.expected
-  const [wanted, seen] = [wantedBy(plain), seenFor(plain, observed)]
-  const isSame = wanted === seen
-  const isHigher = expected.type === 'atLeast' && Number(seen) > Number(wanted)
-  if (expected.type === 'not' ? !isSame : isSame || isHigher) return null
-  const how = { not: 'anything but ', atLeast: 'at least ' }
-  const words = isPlain ? '' : how[expected.type]
-  return `Expected ${words}${wanted || 'nothing'}, saw ${seen || 'nothing'}.`
+export function complaintAbout(expectation: Expectation, observed: Observed): string | null {
+  const { key, operator, value } = expectation
+  const seen = observe(key, observed)
+  const wanted = `Expected ${operatorWords[operator]}${visible(value)}`
+  if (typeof seen === 'string')
+    return holds(expectation, seen) ? null : `${wanted}, saw ${visible(seen)}.`
+  return operator === '=' && value === seen.equals ? null : `${wanted}, but ${seen.why}.`
 }
 
-/** The actual value for an expectation, as the language writes it. */
-export function seenFor(expected: PlainExpectation, observed: Observed): string {
-  const { world } = observed
-  switch (expected.type) {
-    case 'leaders':
-      return list(
-        Object.values(world.servers).flatMap(({ id, server }) =>
-          server?.raft.role.type === 'leader' ? [id] : [],
-        ),
+/** The value that a `say` line shows for a key. */
+export function seenFor(key: StateKey, observed: Observed): string {
+  const seen = observe(key, observed)
+  if (typeof seen !== 'string') return seen.equals ?? '-'
+  return key.type === 'op' && seen.startsWith('ok:') ? 'ok' : seen
+}
+
+/** A field of a server as the language writes it; undefined if there is nothing to read. */
+export function fieldText(
+  world: World,
+  slot: ServerSlot,
+  field: ServerFieldName,
+  argument = '',
+): string | undefined {
+  const { kind, read } = serverFields[field]
+  const value = read(slot, argument, world)
+  if (value === undefined) return undefined
+  if (kind === 'text') return storedText(value === null ? null : String(value))
+  return value === 'preCandidate' ? 'pre-candidate' : String(value ?? '-')
+}
+
+export function leadersText({ servers }: World): string {
+  const leaders = Object.values(servers).filter(({ server }) => server?.raft.role.type === 'leader')
+  return (
+    leaders
+      .map(({ id }) => id)
+      .toSorted()
+      .join(',') || 'none'
+  )
+}
+
+/** There is nothing to look at. Every comparison fails, `!=` too, except for `=` with the word that says so. */
+interface Missing {
+  readonly why: string
+  readonly equals: string | null
+}
+
+function observe(key: StateKey, observed: Observed): string | Missing {
+  const { world, queue } = observed
+  switch (key.type) {
+    case 'server':
+    case 'rejects': {
+      const slot = world.servers[key.server]
+      if (slot === undefined) return { why: `there is no ${key.server}`, equals: null }
+      if (key.type === 'rejects') return String(observed.rejects[key.server] ?? 0)
+      // A crashed server is no candidate, so it has no votes.
+      if (key.field === 'votes' && slot.server === null) return '0'
+      const text = fieldText(world, slot, key.field, key.argument)
+      return (
+        text ?? {
+          why: whyMissing(slot, key.field, key.argument),
+          equals: mayBeMissing(key) ? '-' : null,
+        }
       )
+    }
+    case 'cluster':
+      return String(clusterFields[key.field].read(world))
+    case 'leader':
+      return leadersText(world)
     case 'inflight':
-      return String(
-        expected.among === null
-          ? observed.queue.length
-          : chosenBy({ ...expected.among, nth: null }, observed.queue).length,
-      )
+      return String((key.among === null ? queue : chosenBy(key.among, queue)).length)
     case 'conf':
-      return observed.conf ?? 'none'
+      return observed.conf ?? { why: 'no membership change was answered', equals: 'none' }
     case 'violation':
     case 'broken':
-      return brokenIn(expected.type, observed.broken)
-    case 'lin':
-      return String(observed.isLinearizable())
+      return brokenIn(key.type, observed.broken)
+    case 'lin': {
+      const verdict = observed.isLinearizable()
+      return verdict === 'unknown'
+        ? { why: 'the verdict is unknown', equals: verdict }
+        : String(verdict)
+    }
     case 'op': {
-      const operation = observed.operations.findLast(({ name }) => name === expected.name)
-      if (operation === undefined) return 'none'
-      return outcomeText(outcomeOf(operation), expected.outcome.type === 'ok')
-    }
-    default: {
-      const slot = world.servers[expected.server]
-      if (slot === undefined) throw new Error(`there is a server ${expected.server}`)
-      return ofServer(expected, slot, observed)
+      const operation = observed.operations.findLast(({ name }) => name === key.name)
+      return operation
+        ? outcomeText(outcomeOf(operation))
+        : { why: `there is no request ${key.name}`, equals: 'none' }
     }
   }
 }
 
-/** The expected value, written the same way. */
-function wantedBy(expected: PlainExpectation): string {
-  switch (expected.type) {
-    case 'leaders':
-      return list(expected.servers)
+function holds({ key, operator, value }: Expectation, seen: string): boolean {
+  if (operator === '=' || operator === '!=')
+    return isEqual(key.kind, value, seen) === (operator === '=')
+  const number = numberIn(seen)
+  return number !== undefined && orderings[operator](number, Number(value))
+}
+
+/** Sets are observed in sorted order, and may be expected in any. `ok` alone accepts any value. */
+function isEqual(kind: ValueKind, wanted: string, seen: string): boolean {
+  switch (kind) {
+    case 'op':
+      return wanted === 'ok' ? seen.startsWith('ok:') : wanted === seen
+    case 'servers':
+      return wanted.replaceAll(/(S\d)+/g, (ids) => ids.split(/(?=S)/).toSorted().join('')) === seen
+    case 'leader':
     case 'violation':
     case 'broken':
-      return list(expected.names)
-    case 'lin':
-      return String(expected.isLinearizable)
-    case 'op':
-      return outcomeText(expected.outcome, expected.outcome.type === 'ok')
-    case 'conf':
-      return expected.outcome
-    case 'role':
-      return expected.role
-    case 'vote':
-    case 'leader':
-      return expected.expected ?? '-'
-    case 'log':
-      return expected.terms.join(',')
-    case 'pr':
-      return expected.state ?? '-'
-    case 'voters':
-      return votersText(expected.voters, expected.old)
-    case 'learners':
-      return serversText(expected.learners)
-    case 'lease':
-      return expected.endMicros === null ? '-' : String(expected.endMicros / 1000)
-    case 'kv':
-      return expected.value ?? 'nil'
+      return wanted.split(',').toSorted().join(',') === seen
     default:
-      return expected.count === null ? '-' : String(expected.count)
+      return wanted === seen
   }
 }
 
-type OfServer = Extract<PlainExpectation, { readonly server: ServerId }>
-
-function ofServer(expected: OfServer, slot: ServerSlot, { rejects }: Observed): string {
-  const { server, disk } = slot
-  const raft = server?.raft ?? null
-  const persistent = raft ?? disk
-  const role = raft?.role ?? null
-  switch (expected.type) {
-    case 'role':
-      return role === null ? 'down' : role.type === 'preCandidate' ? 'pre-candidate' : role.type
-    case 'term':
-      return String(persistent.currentTerm)
-    case 'vote':
-      return persistent.votedFor ?? '-'
-    case 'leader':
-      if (role?.type === 'leader') return slot.id
-      return (role?.type === 'follower' ? role.leaderId : null) ?? '-'
-    case 'commit':
-      return raft === null ? '-' : String(raft.commitIndex)
-    case 'last':
-      return String(lastIndex(persistent.log))
-    case 'log':
-      return termsBehind(persistent.log, persistent.snapshot).join(',')
-    case 'votes':
-      return String(role === null || role.type === 'follower' ? 0 : granted(role.votes))
-    case 'rejects':
-      return String(rejects[slot.id] ?? 0)
-    case 'si':
-      return String(persistent.snapshot?.lastIncludedIndex ?? 0)
-    case 'st':
-      return String(persistent.snapshot?.lastIncludedTerm ?? 0)
-    case 'next':
-    case 'match':
-    case 'infl':
-    case 'pr':
-      return ofPeer(expected, role?.type === 'leader' ? role : null)
-    case 'voters': {
-      if (raft === null) return '-'
-      const current = currentConfiguration(raft)
-      return votersText(current.voters, isJoint(current) ? current.outgoing : null)
-    }
-    case 'learners':
-      return raft === null ? '-' : serversText(currentConfiguration(raft).learners)
-    case 'lease': {
-      const end = raft !== null && role?.type === 'leader' ? leaseEnd(raft, role) : null
-      return end === null ? '-' : String(end / 1000)
-    }
-    case 'kv':
-      return server === null ? '-' : (get(server.store.values, expected.key) ?? 'nil')
-  }
-}
-
-function ofPeer(
-  expected: Extract<PlainExpectation, { readonly peer: ServerId }>,
-  leader: Leader | null,
-): string {
-  const progress = leader?.progress[expected.peer]
-  if (progress === undefined) return '-'
-  switch (expected.type) {
-    case 'next':
-      return String(progress.nextIndex)
-    case 'match':
-      return String(progress.matchIndex)
-    case 'infl':
-      return String(progress.inflight.length)
-    case 'pr':
-      return progress.state
-  }
-}
-
-function granted(votes: Votes): number {
-  return Object.values(votes).filter((isGranted) => isGranted).length
-}
-
-function termsBehind(log: Log, snapshot: Snapshot | null): readonly Term[] {
-  const from = Math.max(firstIndex(log), (snapshot?.lastIncludedIndex ?? 0) + 1)
-  return entriesBetween(log, logIndex(from), lastIndex(log)).map((entry) => entry.term)
-}
-
-/** An expected `ok` accepts any value; an expected value must be equal. */
-function outcomeText(outcome: OperationResult, isAnyValue: boolean): string {
+function outcomeText(outcome: OperationResult): string {
   switch (outcome.type) {
-    case 'ok':
-      return 'ok'
     case 'value':
-      return isAnyValue ? 'ok' : `ok:${outcome.value ?? 'nil'}`
+      return `ok:${storedText(outcome.value)}`
     case 'redirect':
       return `redirect:${outcome.leader ?? '?'}`
     case 'fail':
@@ -209,15 +164,12 @@ function outcomeText(outcome: OperationResult, isAnyValue: boolean): string {
   }
 }
 
-function votersText(voters: readonly string[], old: readonly string[] | null): string {
-  const half = (ids: readonly string[]) => [...ids].sort().join('')
-  return old === null ? half(voters) : `${half(voters)}+${half(old)}`
+/** Appends can spell `nil`, which must not pass for an absent value. */
+function storedText(value: string | null): string {
+  return value === 'nil' ? 'the text nil' : (value ?? 'nil')
 }
 
-function serversText(servers: readonly string[]): string {
-  return [...servers].sort().join('') || '-'
-}
-
-function list(names: readonly string[]): string {
-  return names.length === 0 ? 'none' : [...new Set(names)].sort().join(',')
+/** Shows invisible characters, or two values that differ could look the same. */
+function visible(value: string): string {
+  return value.replaceAll(/\p{Cf}/gu, (c) => `\\u{${c.codePointAt(0)?.toString(16)}}`) || 'nothing'
 }

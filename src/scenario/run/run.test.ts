@@ -102,7 +102,7 @@ describe('an expectation', () => {
 
   it.each([
     { text: 'S1.term>=1 S1.last>=0 S1.term!=2 S2.leader!=S1', says: [] },
-    { text: 'S1.term>=2 S1.next.S2>=9 S2.next.S1>=0', says: ['Expected at least 2, saw 1.', 'Expected at least 9, saw 1.', 'Expected at least 0, saw -.'] },
+    { text: 'S1.term>=2 S1.next.S2>=9 S2.next.S1>=0', says: ['Expected at least 2, saw 1.', 'Expected at least 9, saw 1.', 'Expected at least 0, but S2 does not lead and has no “next.S1”.'] },
     { text: 'leader!=S1 S1.kv.x!=nil', says: ['Expected anything but S1, saw S1.', 'Expected anything but nil, saw nil.'] },
     { text: 'inflight=3 inflight.AE=2 inflight.AE.S1>S2=1 inflight.RV.*>S3>=1 inflight.AE|RV.S1>S3=2 inflight.AER=0', says: [] },
     { text: 'S1.learners=- S1.learners!=S4', says: [] },

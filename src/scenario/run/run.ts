@@ -1,5 +1,6 @@
 import { RequestError } from '../../cluster/cluster'
 import type { Cluster, ClusterEvent, RecordedStep } from '../../cluster/cluster'
+import { misfitOf } from '../../cluster/reload/settings'
 import { queueOf } from '../../cluster/stopped'
 import type { Request } from '../../world/request'
 import type { World } from '../../world/world'
@@ -233,6 +234,8 @@ async function carryOut(run: Run, statement: Statement, line: ScenarioLine): Pro
 /** Loads the declared world before the first line that does something. */
 async function begin(run: Run): Promise<void> {
   if (run.judge !== null) return
+  const misfit = misfitOf(raftOptionsOf(run.options))
+  if (misfit !== null) throw new RequestError(misfit)
   const first = firstWorld(run.scenario, run.options)
   run.judge = createJudge(first)
   await load(run, first)
@@ -286,7 +289,9 @@ async function operate(run: Run, statement: Read | Write): Promise<void> {
   const isLost = now(run).servers[server]?.server == null
   const serial = judged(run).invoke({ name, client, server, operation, isLost }, stated)
   if (isLost) return
-  const mode = statement.type === 'read' ? coreModes[statement.mode ?? 'log'] : null
+  const { reads } = raftOptionsOf(run.options)
+  const mode =
+    statement.type === 'read' ? (statement.mode ? coreModes[statement.mode] : reads) : null
   await ask(run, {
     ...operation,
     server,

@@ -6,7 +6,7 @@ import type { ScenarioOptions } from '../language/options'
 const unlimited = 2 ** 30
 
 /**
- * A scenario's options as Raft options. Options that the language does not have are set so that
+ * A scenario's options as Raft options. Options that the scenario does not name are set so that
  * they have no effect, whatever the page's defaults are.
  */
 export function raftOptionsOf(options: ScenarioOptions): RaftOptions {
@@ -28,6 +28,7 @@ export function raftOptionsOf(options: ScenarioOptions): RaftOptions {
     snapshotThreshold: 0,
     snapshotTail: options.tail,
     maxSnapshotPiece: unlimited,
+    ...options.raft,
   }
 }
 

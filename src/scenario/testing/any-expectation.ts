@@ -1,110 +1,102 @@
 import fc from 'fast-check'
 
-import { micros } from '../../raft/index'
 import type { ServerId } from '../../raft/index'
+import { progressStates, serverFieldNames, serverFields } from '../../world/predicate/state-fields'
 import {
   changeOutcomes,
-  countKeys,
   failureReasons,
   invariantNames,
   otherCheckerNames,
-  peerCountKeys,
-  progressWords,
   roleWords,
 } from '../language/expectation'
-import type { Expectation, OperationResult, PlainExpectation } from '../language/expectation'
+import type { Expectation, StateKey, ValueKind } from '../language/expectation'
 import { messageCodes } from '../language/pattern'
-import type { Pattern } from '../language/pattern'
-import { anyKey, anyLink, anyPair, anyValue } from './any-value'
+import { printPattern } from '../language/print'
+import { anyKey, anyLink, anyPlainValue } from './any-value'
 
-const some = <T>(values: readonly T[], min = 0) => fc.subarray([...values], { minLength: min })
-const one = <T>(values: readonly T[]) => fc.constantFrom(...values)
-const orNull = <T>(value: fc.Arbitrary<T>) => fc.option(value, { freq: 3 })
-const count = fc.oneof(fc.nat({ max: 20 }), fc.nat({ max: 1_000_000_000 }))
+const some = <T>(values: readonly T[], min = 0) =>
+  fc.shuffledSubarray([...values], { minLength: min })
+const one = <const T>(values: readonly T[]) => fc.constantFrom(...values)
+const list = (names: readonly string[]) => some(names).map((all) => all.join(',') || 'none')
 
-/** An arbitrary expectation about these servers and requests. */
-export function anyExpectation(
-  servers: readonly ServerId[],
-  requests: readonly string[],
-): fc.Arbitrary<Expectation> {
-  const plain = anyPlain(servers, requests)
-  const not = plain.map((expected) => ({ type: 'not', expected }) as const)
-  const atLeast = plain
-    .filter((expected) => 'count' in expected)
-    .map((expected) => ({ type: 'atLeast', expected }) as const)
-  return fc.oneof({ weight: 8, arbitrary: plain }, not, atLeast)
-}
-
-function anyPlain(
-  servers: readonly ServerId[],
-  requests: readonly string[],
-): fc.Arbitrary<PlainExpectation> {
-  const server = one(servers)
-  const ofServer: fc.Arbitrary<PlainExpectation>[] = [
-    fc.record({ type: fc.constant('role'), server, role: one(roleWords) }),
-    fc.record({ type: one(countKeys), server, count }),
-    fc.record({ type: one(['vote', 'leader'] as const), server, expected: orNull(server) }),
+/** An arbitrary expectation about these servers and a request named `?`. */
+export function anyExpectation(servers: readonly ServerId[]): fc.Arbitrary<Expectation> {
+  // Next to the operator, signs depend on what the scenario has written: see `expect.test.ts`.
+  const text = fc.oneof(
+    fc.constant('nil'),
+    anyPlainValue.map((value) => `v${value}`),
+  )
+  const members = some(servers, 1).map((all) => all.join(''))
+  const values: Record<ValueKind, fc.Arbitrary<string>> = {
+    boolean: fc.boolean().map(String),
+    number: fc.nat({ max: 1e9 }).map(String),
+    millis: fc.nat({ max: 1e9 }).map((micros) => String(micros / 1000)),
+    role: one(roleWords),
+    server: one([...servers, '-']),
+    progress: one([...progressStates, '-']),
+    text,
+    terms: fc.array(fc.integer({ min: 1, max: 9 })).map(String),
+    servers: fc.array(members, { maxLength: 2 }).map((halves) => halves.join('+') || '-'),
+    op: fc.oneof(
+      one(['ok', 'pending']),
+      text.map((value) => `ok:${value}`),
+      one([...servers, '?']).map((leader) => `redirect:${leader}`),
+      one(failureReasons).map((reason) => `fail:${reason}`),
+    ),
+    leader: list(servers),
+    conf: one(changeOutcomes),
+    violation: list(invariantNames),
+    broken: list(otherCheckerNames),
+    lin: one(['true', 'false', 'unknown']),
+  }
+  return anyStateKey(servers).chain((key) =>
     fc.record({
-      type: fc.constant('log'),
-      server,
-      terms: fc.array(fc.integer({ min: 1, max: 9 })),
-    }),
-    fc.record({
-      type: fc.constant('lease'),
-      server,
-      endMicros: orNull(fc.nat({ max: 1e9 }).map(micros)),
-    }),
-    fc.record({ type: fc.constant('learners'), server, learners: some(servers) }),
-    fc.record({ type: fc.constant('kv'), server, key: anyKey, value: orNull(anyValue) }),
-    fc
-      .record({ server, voters: some(servers), old: orNull(some(servers, 1)) })
-      .map(({ voters, old, ...rest }) => {
-        return { type: 'voters', ...rest, voters, old: voters.length === 0 ? null : old }
-      }),
-  ]
-  const ofCluster: fc.Arbitrary<PlainExpectation>[] = [
-    fc.record({ type: fc.constant('leaders'), servers: some(servers) }),
-    fc.record({ type: fc.constant('inflight'), among: anyAmong(servers), count }),
-    fc.record({ type: fc.constant('conf'), outcome: one(changeOutcomes) }),
-    fc.record({ type: fc.constant('violation'), names: some(invariantNames) }),
-    fc.record({ type: fc.constant('broken'), names: some(otherCheckerNames) }),
-    fc.record({ type: fc.constant('lin'), isLinearizable: fc.boolean() }),
-  ]
-  const ofRequest: fc.Arbitrary<PlainExpectation>[] =
-    requests.length === 0
-      ? []
-      : [fc.record({ type: fc.constant('op'), name: one(requests), outcome: anyOutcome(server) })]
-  const ofPeer = servers.length === 1 ? [] : [anyOfPeer(servers)]
-  return fc.oneof(...ofServer, ...ofCluster, ...ofRequest, ...ofPeer)
-}
-
-function anyAmong(
-  servers: readonly ServerId[],
-): fc.Arbitrary<Pick<Pattern, 'types' | 'link'> | null> {
-  const link = anyLink(servers)
-  return orNull(
-    fc.record({
-      types: fc.oneof(fc.constant('*' as const), some(messageCodes, 1)),
-      link: link === null ? fc.constant(null) : orNull(link),
+      key: fc.constant(key),
+      operator: key.kind === 'number' ? one(['=', '!=', '<', '<=', '>', '>=']) : one(['=', '!=']),
+      value: values[key.kind],
     }),
   )
 }
 
-function anyOfPeer(servers: readonly ServerId[]): fc.Arbitrary<PlainExpectation> {
-  const seen = fc.oneof(
-    fc.record({ type: one(peerCountKeys), count: orNull(count) }),
-    fc.record({ type: fc.constant('pr'), state: orNull(one(progressWords)) }),
-  )
-  return fc
-    .tuple(anyPair(servers), seen)
-    .map(([[server, peer], rest]): PlainExpectation => ({ server, peer, ...rest }))
-}
-
-function anyOutcome(server: fc.Arbitrary<ServerId>): fc.Arbitrary<OperationResult> {
+function anyStateKey(servers: readonly ServerId[]): fc.Arbitrary<StateKey> {
+  const ofServer = fc
+    .record({ server: one(servers), peer: one(servers), key: anyKey, field: one(serverFieldNames) })
+    .filter(({ server, peer, field }) => server !== peer || serverFields[field].argument !== 'peer')
+    .map(({ server, peer, key, field }): StateKey => {
+      const { kind, argument: takes } = serverFields[field]
+      const argument = takes === undefined ? '' : { peer, key: `${key}k` }[takes]
+      return {
+        type: 'server',
+        text: [server, field, argument].filter(Boolean).join('.'),
+        kind,
+        server,
+        field,
+        argument,
+      }
+    })
+  const pattern = fc.record({
+    types: fc.oneof(one(['*']), some(messageCodes, 1)),
+    link: fc.option(anyLink(servers) ?? fc.constant(null)),
+    nth: fc.constant(null),
+  })
   return fc.oneof(
-    fc.record({ type: one(['ok', 'pending'] as const) }),
-    fc.record({ type: fc.constant('value'), value: orNull(anyValue) }),
-    fc.record({ type: fc.constant('redirect'), leader: orNull(server) }),
-    fc.record({ type: fc.constant('fail'), reason: one(failureReasons) }),
+    { weight: 5, arbitrary: ofServer },
+    one(servers).map((server): StateKey => ({
+      type: 'rejects',
+      text: `${server}.rejects`,
+      kind: 'number',
+      server,
+    })),
+    one(['leader', 'conf', 'violation', 'broken', 'lin']).map((type): StateKey => ({
+      type,
+      text: type,
+      kind: type,
+    })),
+    fc.constant<StateKey>({ type: 'cluster', text: 'time', kind: 'millis', field: 'time' }),
+    fc.constant<StateKey>({ type: 'op', text: 'op.?', kind: 'op', name: '?' }),
+    fc.option(pattern).map((among): StateKey => {
+      const text = ['inflight', ...(among ? printPattern(among) : [])].join('.')
+      return { type: 'inflight', text, kind: 'number', among }
+    }),
   )
 }

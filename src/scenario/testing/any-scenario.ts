@@ -49,7 +49,7 @@ type Draft =
   | { readonly type: 'expect'; readonly expectations: readonly Expectation[] }
 
 function anyDraft(servers: readonly ServerId[]): fc.Arbitrary<Draft> {
-  const expectation = anyExpectation(servers, ['?'])
+  const expectation = anyExpectation(servers)
   return fc.oneof<fc.Arbitrary<Draft>[]>(
     fc.record({ type: fc.constant('plain'), statement: anyPlainStatement(servers) }),
     fc.record({ type: fc.constant('request'), statement: anyRequest('?', servers) }),
@@ -110,13 +110,11 @@ function named(
 }
 
 function about(expectation: Expectation, requests: readonly string[]): Expectation {
-  if (expectation.type === 'not' && expectation.expected.type === 'op') {
-    const expected = about(expectation.expected, requests)
-    return expected.type === 'op' ? { type: 'not', expected } : expected
-  }
-  if (expectation.type !== 'op') return expectation
+  if (expectation.key.type !== 'op') return expectation
   const name = requests.at(-1)
-  return name === undefined ? { type: 'lin', isLinearizable: true } : { ...expectation, name }
+  if (name === undefined)
+    return { key: { type: 'lin', text: 'lin', kind: 'lin' }, operator: '=', value: 'true' }
+  return { ...expectation, key: { ...expectation.key, name, text: `op.${name}` } }
 }
 
 const anyComment = fc

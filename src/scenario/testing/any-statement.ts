@@ -69,7 +69,16 @@ export function anyPlainStatement(servers: readonly ServerId[]): fc.Arbitrary<St
     fc.tuple(anyText, server).map(([text, named]): Statement => ({
       type: 'say',
       text: `${text} {${named}.term}`,
-      values: [{ type: 'term', server: named, count: 0 }],
+      values: [
+        {
+          type: 'server',
+          text: `${named}.term`,
+          kind: 'number',
+          server: named,
+          field: 'term',
+          argument: '',
+        },
+      ],
     })),
     anyTarget(servers).map((at): Statement => ({ type: 'look', at })),
   ]

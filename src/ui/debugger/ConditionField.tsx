@@ -72,6 +72,7 @@ const rows: readonly (readonly [string, string])[] = [
   ['S1.commit  .applied  .stored', 'the last index that it has committed, applied, stored'],
   ['S1.last  .lastTerm  .log', 'its last index, that entry’s term, the number of entries'],
   ['S1.snapshot', 'the last index in its snapshot, or 0'],
+  ['S1.kv.x', 'its value of x: compare with a number, a "text" or null'],
   ['S1.votes', 'its votes in this election'],
   ['S1.timeout', 'milliseconds until its election timeout'],
   ['S1.up  .frozen  .writing', 'true or false'],

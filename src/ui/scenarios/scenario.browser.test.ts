@@ -87,7 +87,9 @@ describe('the scenario in the page', () => {
     editScenario(text.replace('settle', 'setle'))
     await until('The text has 1 error.')
     expect(numbers('wrong')).toEqual(['× 5'])
-    expect(complaints('Errors in the text')[0]).toMatch(/^Line 5Expected one of cluster/)
+    expect(complaints('Errors in the text')[0]).toMatch(
+      /^Line 5Unknown word .*Did you mean .?settle/,
+    )
     press('Line 5')
     expect(editor().hasFocus).toBe(true)
     expect(editor().state.selection.main.head).toBe(text.indexOf('settle'))

@@ -1,19 +1,9 @@
 import { serverId } from '../../raft/index'
-import {
-  defaultVariable,
-  fieldKinds,
-  globalKinds,
-  operators,
-  predicateLimits,
-  progressNames,
-  quantifiers,
-  roleWords,
-} from './predicate'
+import { defaultVariable, operators, predicateLimits, quantifiers, roleWords } from './predicate'
 import type { Addend, Kind, Predicate, Quantifier, Reference } from './predicate'
 import {
   tokensOf,
-  isField,
-  isGlobal,
+  isNumeric,
   nouns,
   shown,
   whyNoField,
@@ -21,6 +11,7 @@ import {
   whyUnknown,
 } from './predicate-tokens'
 import type { Token } from './predicate-tokens'
+import { clusterFieldNames, findServerField, progressStates, serverFields } from './state-fields'
 
 export type ParsedPredicate =
   | { readonly type: 'parsed'; readonly predicate: Predicate }
@@ -91,7 +82,7 @@ function peek({ tokens, place }: Reading): Token {
 
 function isNext(reading: Reading, text: string): boolean {
   const token = peek(reading)
-  return token.text === text && token.type !== 'bad'
+  return token.text === text && token.type !== 'bad' && token.type !== 'text'
 }
 
 function take(reading: Reading): Token {
@@ -120,8 +111,6 @@ function whole(reading: Reading): Part | null {
   if (part === null) return null
   const after = peek(reading)
   if (after.type === 'bad') return fail(reading, after.column, `“${after.text}” means nothing here`)
-  if (after.text === '=')
-    return fail(reading, after.column, 'one “=” means nothing; to compare, write “==”')
   if (after.type !== 'end')
     return fail(reading, after.column, `${shown(after)} is not expected here`)
   if (part.kind === 'boolean') return part
@@ -197,7 +186,7 @@ function sum(reading: Reading): Part | null {
     parts.push(next)
     rest.push({ sign, of: next.predicate })
   }
-  const odd = parts.find(({ kind }) => kind !== 'number')
+  const odd = parts.find(({ kind }) => !isNumeric(kind))
   if (odd !== undefined)
     return fail(reading, odd.column, `${nouns[odd.kind]} cannot be added or taken away`)
   return {
@@ -212,7 +201,7 @@ function signed(reading: Reading): Part | null {
   const { column } = take(reading)
   const of = deeper(reading, column, signed)
   if (of === null) return null
-  if (of.kind !== 'number') return fail(reading, of.column, `${nouns[of.kind]} has no minus`)
+  if (!isNumeric(of.kind)) return fail(reading, of.column, `${nouns[of.kind]} has no minus`)
   return { predicate: { type: 'negative', of: of.predicate }, kind: 'number', column }
 }
 
@@ -230,9 +219,12 @@ function single(reading: Reading): Part | null {
   const { column, text } = token
   const part = (predicate: Predicate, kind: Kind): Part => ({ predicate, kind, column })
   if (token.type === 'number') {
-    if (text.length > 9) return fail(reading, column, 'a number has at most nine digits')
-    return part({ type: 'number', value: Number(text) }, 'number')
+    if (/\d{10}/.test(text)) return fail(reading, column, 'a number has at most nine digits')
+    const value = Number.parseFloat(text)
+    const isSeconds = /[^m]s$/i.test(text)
+    return part({ type: 'number', value: isSeconds ? Math.round(value * 1000) : value }, 'number')
   }
+  if (token.type === 'text') return part({ type: 'text', value: text }, 'text')
   if (text === '(' && token.type === 'sign') {
     const inner = deeper(reading, column, either)
     return inner === null || !expect(reading, ')', '') ? null : { ...inner, column }
@@ -247,7 +239,10 @@ function single(reading: Reading): Part | null {
   if (text === 'null') return part({ type: 'null' }, 'null')
   const role = roleWords.find((word) => word === text)
   if (role !== undefined) return part({ type: 'role', role }, 'role')
-  if (isGlobal(text)) return part({ type: 'global', name: text }, globalKinds[text])
+  if (progressStates.some((state) => state === text))
+    return part({ type: 'progress', value: text }, 'progress')
+  const name = clusterFieldNames.find((each) => each === text)
+  if (name !== undefined) return part({ type: 'global', name }, 'number')
   const of = referenceOf(reading, text)
   if (of !== null) return ofServer(reading, of, column)
   return fail(reading, column, whyUnknown(text))
@@ -259,11 +254,7 @@ function quantified(reading: Reading, how: Quantifier, column: number): Part | n
   const [name, colon] = [peek(reading), reading.tokens[reading.place + 1]]
   if (name.type === 'word' && colon?.text === ':') {
     if (!/^[A-Z]$/.test(name.text))
-      return fail(
-        reading,
-        name.column,
-        'a server that stands for each is one capital letter, such as “T”',
-      )
+      return fail(reading, name.column, 'a server that stands for each is one letter, such as “T”')
     variable = name.text
     reading.place += 2
   }
@@ -293,20 +284,36 @@ function ofServer(reading: Reading, of: Reference, column: number): Part | null 
     return { predicate: { type: 'server', server: of }, kind: 'server', column }
   reading.place++
   const name = take(reading)
-  if (name.type === 'word' && isField(name.text)) {
-    const { text: field } = name
-    return { predicate: { type: 'field', of, field }, kind: fieldKinds[field], column }
-  }
-  const field = progressNames.find((progress) => progress === name.text)
-  if (field === undefined) {
-    if (name.type !== 'word')
-      return fail(reading, name.column, `a field is expected here, not ${shown(name)}`)
-    return fail(reading, name.column, whyNoField(name.text))
-  }
-  if (!expect(reading, '.', `: “${field}” is of another server, as in S1.${field}.S3`)) return null
-  const named = take(reading)
-  const peer = named.type === 'word' ? referenceOf(reading, named.text) : null
-  if (peer === null)
-    return fail(reading, named.column, `a server is expected here, not ${shown(named)}`)
-  return { predicate: { type: 'progress', of, field, peer }, kind: 'number', column }
+  if (name.type !== 'word')
+    return fail(reading, name.column, `a field is expected here, not ${shown(name)}`)
+  const field = findServerField(name.text, 'logLength')
+  if (field === undefined) return fail(reading, name.column, whyNoField(name.text))
+  const { kind: fieldKind, argument: takes } = serverFields[field]
+  if (fieldKind === 'terms' || fieldKind === 'servers')
+    return fail(reading, name.column, `“${field}” is a list, which only “expect” lines can compare`)
+  const kind = fieldKind === 'millis' ? 'number' : fieldKind
+  if (takes === undefined) return { predicate: { type: 'field', of, field }, kind, column }
+  const argument = fieldArgument(reading, field, takes)
+  return argument === null
+    ? null
+    : { predicate: { type: 'field', of, field, argument }, kind, column }
+}
+
+/** `.S3` or `[S3]` for a peer, `.x` or `["x"]` for a key. */
+function fieldArgument(
+  reading: Reading,
+  field: string,
+  takes: 'peer' | 'key',
+): Reference | string | null {
+  const isIndexed = isNext(reading, '[')
+  const usage =
+    takes === 'key' ? 'needs a key, as in S1.kv.x' : `is of another server, as in S1.${field}.S3`
+  if (!expect(reading, isIndexed ? '[' : '.', `: “${field}” ${usage}`)) return null
+  const token = take(reading)
+  const key = token.type === 'text' ? token.text : null
+  const argument = takes === 'key' ? key : referenceOf(reading, token.text)
+  const what = takes === 'key' ? 'a key in quotation marks' : 'a server'
+  if (argument === null)
+    return fail(reading, token.column, `${what} is expected here, not ${shown(token)}`)
+  return isIndexed && !expect(reading, ']', '') ? null : argument
 }

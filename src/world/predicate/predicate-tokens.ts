@@ -1,62 +1,96 @@
+import { findName, invisible } from '../../lib/find-name'
 import { nearWord } from '../../lib/near-word'
-import { fieldKinds, globalKinds, progressNames, quantifiers, roleWords } from './predicate'
-import type { FieldName, GlobalName, Kind } from './predicate'
+import { quantifiers, roleWords } from './predicate'
+import type { Kind } from './predicate'
+import {
+  clusterFieldNames,
+  progressStates,
+  serverFieldNames,
+  serverFieldSpellings,
+} from './state-fields'
 
 /**
  * A word, number or symbol of a predicate, with its place. Columns begin at 1 and count UTF-16
  * units.
  */
 export interface Token {
-  readonly type: 'word' | 'number' | 'sign' | 'end' | 'bad'
+  readonly type: 'word' | 'number' | 'text' | 'sign' | 'end' | 'bad'
   readonly text: string
   readonly column: number
 }
 
-const pattern =
-  /(?<word>pre-candidate\b|[A-Za-z_][A-Za-z0-9_]*)|(?<number>[0-9]+)|(?<sign>==|!=|<=|>=|&&|\|\||[<>()+\-.:!=])/y
-
-/** Alternative spellings. The long names are those of Figure 2. */
-const aliases: ReadonlyMap<string, Token> = new Map(
+const pattern = new RegExp(
   [
-    ['&&', 'and'],
-    ['||', 'or'],
-    ['!', 'not'],
-    ['pre-candidate', 'preCandidate'],
-    ['currentTerm', 'term'],
-    ['votedFor', 'vote'],
-    ['commitIndex', 'commit'],
-    ['lastApplied', 'applied'],
-    ['nextIndex', 'next'],
-    ['matchIndex', 'match'],
-    ['leaderId', 'leader'],
-    ['lastLogIndex', 'last'],
-    ['lastLogTerm', 'lastTerm'],
-  ].map(([text = '', word = '']) => [text, { type: 'word', text: word, column: 0 }]),
+    String.raw`["“'‘](?<text>[^"”'’]*)["”'’]`,
+    String.raw`(?<=\.kv\.)(?<key>[\p{L}\p{N}_./:-]+)`,
+    String.raw`(?<word>pre-candidate\b|[a-z_]\w*)`,
+    String.raw`(?<number>\d+(?:\.\d{1,3})?(?:\s*m?s\b)?)`,
+    String.raw`[=!]==?|<=|>=|<>|&&|\|\||[<>()[\]+\-.:!=≠≤≥−]`,
+  ].join('|'),
+  'iuy',
+)
+
+const words = [
+  ...clusterFieldNames,
+  ...roleWords,
+  ...progressStates,
+  ...quantifiers,
+  'null',
+  'true',
+  'false',
+]
+
+const aliases: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    '&&': 'and',
+    '||': 'or',
+    '!': 'not',
+    '=': '==',
+    '===': '==',
+    '!==': '!=',
+    '<>': '!=',
+    '≠': '!=',
+    '≤': '<=',
+    '≥': '>=',
+    '−': '-',
+    nil: 'null',
+    none: 'null',
+    crashed: 'down',
+  }),
 )
 
 /**
- * Splits a predicate's text into tokens. The last one is the end, or the first symbol that is not
- * valid.
+ * Splits a predicate's text into tokens, each in its usual spelling. The last one is the end, or the first symbol
+ * that is not valid.
  */
-export function tokensOf(text: string): readonly Token[] {
+export function tokensOf(typed: string): readonly Token[] {
+  const text = typed.replaceAll(invisible, '')
+  const hidden = Array.from(typed.matchAll(invisible), ({ index }, i) => index - i)
   const tokens: Token[] = []
   let place = 0
   for (;;) {
     while (/\s/.test(text.charAt(place))) place++
-    const column = place + 1
+    const column = place + 1 + hidden.filter((at) => at <= place).length
     if (place >= text.length) return [...tokens, { type: 'end', text: '', column }]
     pattern.lastIndex = place
-    const groups = pattern.exec(text)?.groups
-    const found = groups?.['word'] ?? groups?.['number'] ?? groups?.['sign']
-    if (groups === undefined || found === undefined) {
+    const found = pattern.exec(text)
+    if (found === null) {
       const sign = String.fromCodePoint(text.codePointAt(place) ?? 0)
       return [...tokens, { type: 'bad', text: sign, column }]
     }
-    const type =
-      groups['word'] !== undefined ? 'word' : groups['number'] !== undefined ? 'number' : 'sign'
-    tokens.push({ ...(aliases.get(found) ?? { type, text: found }), column })
-    place += found.length
+    tokens.push({ ...tokenOf(found), column })
+    place += found[0].length
   }
+}
+
+function tokenOf({ 0: found, groups = {} }: RegExpExecArray): Omit<Token, 'column'> {
+  const literal = groups['text'] ?? groups['key']
+  if (literal !== undefined) return { type: 'text', text: literal }
+  if (groups['number'] !== undefined) return { type: 'number', text: found }
+  if (/^([a-z]|s\d+)$/i.test(found)) return { type: 'word', text: found.toUpperCase() }
+  const text =
+    aliases.get(found.toLowerCase()) ?? findName(found, [...words, 'and', 'or', 'not']) ?? found
+  return { type: /^\w/.test(text) ? 'word' : 'sign', text }
 }
 
 /** The name of each type for error messages. */
@@ -65,16 +99,19 @@ export const nouns: Readonly<Record<Kind, string>> = {
   number: 'a number',
   role: 'a role',
   server: 'a server',
+  progress: 'a progress state',
+  text: 'a text',
   null: 'null',
 }
 
 /** The reason why two types cannot be compared, or null. */
 export function whyNotCompared(left: Kind, right: Kind, isOrdered: boolean): string | null {
+  if (isNumeric(left) && isNumeric(right)) return null
   const isNull = left === 'null' || right === 'null'
-  if (isNull && left !== 'server' && right !== 'server')
-    return 'only a server can be null, as in S1.vote == null'
+  if (isNull && ![left, right].some((kind) => kind === 'server' || kind === 'text'))
+    return 'only a server or a value of the store can be null, as in S1.vote == null'
   if (left !== right && !isNull) return `${nouns[left]} cannot be compared with ${nouns[right]}`
-  if (isOrdered && left !== 'number') return `${nouns[left]} is not more or less: use “==” or “!=”`
+  if (isOrdered) return `${nouns[left]} is not more or less: use “==” or “!=”`
   return null
 }
 
@@ -83,16 +120,10 @@ export function shown({ type, text }: Token): string {
   return type === 'end' ? 'the end' : `“${short(text)}”`
 }
 
-export function isField(text: string): text is FieldName {
-  return Object.hasOwn(fieldKinds, text)
+/** A value of the store can be used as a number. */
+export function isNumeric(kind: Kind): boolean {
+  return kind === 'number' || kind === 'text'
 }
-
-export function isGlobal(text: string): text is GlobalName {
-  return Object.hasOwn(globalKinds, text)
-}
-
-const fieldNames = [...Object.keys(fieldKinds), ...progressNames]
-const words = [...Object.keys(globalKinds), ...roleWords, ...quantifiers, 'null', 'true', 'false']
 
 /** The error for an unknown word. */
 export function whyUnknown(text: string): string {
@@ -103,11 +134,11 @@ export function whyUnknown(text: string): string {
 
 /** The error for an unknown field. */
 export function whyNoField(text: string): string {
-  return `there is no field “${short(text)}”${meant(text, fieldNames)}`
+  return `there is no field “${short(text)}”${meant(text, serverFieldNames, serverFieldSpellings)}`
 }
 
-function meant(text: string, known: readonly string[]): string {
-  const near = nearWord(text, known)
+function meant(text: string, known: readonly string[], spellings = known): string {
+  const near = nearWord(text, spellings)
   return near === null ? `; there are ${known.join(', ')}` : `; did you mean “${near}”?`
 }
 

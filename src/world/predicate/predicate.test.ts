@@ -1,10 +1,11 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
-import { fieldKinds, globalKinds, predicateLimits, roleWords } from './predicate'
+import { predicateLimits, roleWords } from './predicate'
 import { parsePredicate } from './predicate-parse'
-import { printPredicate } from './predicate-print'
+import { clusterFieldNames, serverFieldNames } from './state-fields'
 import { anyPredicate } from './testing/any-predicate'
+import { printPredicate } from './testing/predicate-print'
 
 function printed(text: string): string {
   const parsed = parsePredicate(text)
@@ -45,6 +46,17 @@ describe('a predicate that is read', () => {
       'S1.leader == null or S1.last == S1.lastTerm',
     ],
     ['((S1.commit>3))', 'S1.commit > 3'],
+    ['s1.Role = Leader AND NOT s2.UP', 'S1.role == leader and not S2.up'],
+    [
+      'S1.term === 1 or S1.term !== 2 or S1.term <> 3',
+      'S1.term == 1 or S1.term != 2 or S1.term != 3',
+    ],
+    ['term ≥ 1 and term ≤ 2 and term ≠ −3', 'term >= 1 and term <= 2 and term != -3'],
+    ['time > 1.5 s and S1.timeout < 20ms', 'time > 1500 and S1.timeout < 20'],
+    ['\u200bS1.com\u00admit\u00a0> 3', 'S1.commit > 3'],
+    ['S1.next_index[s2] > S1.si + S1.log', 'S1.next.S2 > S1.snapshot + S1.logLength'],
+    ['ANY(s.vote == none)', 'any(S.vote == null)'],
+    ['S1.kv.Term == “and” or S1.kv["a b"] == nil', 'S1.kv."Term" == "and" or S1.kv."a b" == null'],
     ['any(S: S.up)', 'any(S.up)'],
   ])('%s is %s', (text, expected) => {
     expect(printed(text)).toBe(expected)
@@ -59,16 +71,23 @@ describe('a text that is none is told in one sentence', () => {
     ['S1.role > leader', 'Column 11: a role is not more or less: use “==” or “!=”.'],
     ['S1.role == leadr', 'Column 12: there is no “leadr”; did you mean “leader”?'],
     ['S1.commit', 'Column 1: this is a number, not a condition; compare it with something.'],
-    ['S1.commit = 3', 'Column 11: one “=” means nothing; to compare, write “==”.'],
+    [
+      'S1.vo\u200bters == 1',
+      'Column 4: “voters” is a list, which only “expect” lines can compare.',
+    ],
+    ['S1.comitIndex > 1', 'Column 4: there is no field “comitIndex”; did you mean “commitIndex”?'],
     ['S1.up and 3', 'Column 11: “and” joins conditions, and this is a number.'],
     ['not 3', 'Column 5: “not” turns a condition round, and this is a number.'],
     ['1 < 2 < 3', 'Column 7: one comparison at a time: join two with “and”.'],
-    ['S1.term == null', 'Column 12: only a server can be null, as in S1.vote == null.'],
+    [
+      'S1.term == null',
+      'Column 12: only a server or a value of the store can be null, as in S1.vote == null.',
+    ],
     [
       'S1.match > 3',
       'Column 10: “.” is expected here: “match” is of another server, as in S1.match.S3, not “>”.',
     ],
-    ['S1.match.x > 3', 'Column 10: a server is expected here, not “x”.'],
+    ['S1.match.xy > 3', 'Column 10: a server is expected here, not “xy”.'],
     ['any(3)', 'Column 5: “any” looks for a condition, and this is a number.'],
     ['any S.up', 'Column 5: “(” is expected here after “any”, not “S”.'],
     ['any(S.up', 'Column 9: “)” is expected here, not the end.'],
@@ -76,7 +95,7 @@ describe('a text that is none is told in one sentence', () => {
       'any(any(S.up))',
       'Column 9: “S” is taken further out: give this one a name, as in any(T: …).',
     ],
-    ['any(x: x.up)', 'Column 5: a server that stands for each is one capital letter, such as “T”.'],
+    ['any(xy: xy.up)', 'Column 5: a server that stands for each is one letter, such as “T”.'],
     ['S.up', 'Column 1: “S” stands for a server only inside any(S: …), all(…) or count(…).'],
     ['S1.up # now', 'Column 7: “#” means nothing here.'],
     ['😀', 'Column 1: “😀” means nothing here.'],
@@ -95,8 +114,8 @@ describe('a text that is none is told in one sentence', () => {
 
 describe('whatever is written', () => {
   const vocabulary = [
-    ...Object.keys(fieldKinds),
-    ...Object.keys(globalKinds),
+    ...serverFieldNames,
+    ...clusterFieldNames,
     ...roleWords,
     ...'S1 S3 S T T: . . ( ) == < + - ! 3 00 and or not any( all( count( null'.split(' '),
     'match',

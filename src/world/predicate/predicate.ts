@@ -1,8 +1,9 @@
 import type { ServerId } from '../../raft/index'
+import type { ClusterFieldName, FieldKind, ServerFieldName } from './state-fields'
 
 /**
  * A condition over the state of a cluster, as a syntax tree. `parsePredicate` creates it and checks
- * its types, `judgePredicate` evaluates it, `printPredicate` prints it. It is never run as code.
+ * its types, and `judgePredicate` evaluates it. It is never run as code.
  */
 export type Predicate =
   | Condition
@@ -10,13 +11,14 @@ export type Predicate =
   | { readonly type: 'role'; readonly role: RoleWord }
   | { readonly type: 'null' }
   | { readonly type: 'server'; readonly server: Reference }
-  | { readonly type: 'global'; readonly name: GlobalName }
-  | { readonly type: 'field'; readonly of: Reference; readonly field: FieldName }
+  | { readonly type: 'text' | 'progress'; readonly value: string }
+  | { readonly type: 'global'; readonly name: ClusterFieldName }
   | {
-      readonly type: 'progress'
+      readonly type: 'field'
       readonly of: Reference
-      readonly field: ProgressName
-      readonly peer: Reference
+      readonly field: ServerFieldName
+      /** The peer or the key, for a field that takes one. */
+      readonly argument?: Reference | string
     }
   | { readonly type: 'negative'; readonly of: Predicate }
   | { readonly type: 'sum'; readonly first: Predicate; readonly rest: readonly Addend[] }
@@ -52,47 +54,13 @@ export type Reference =
 export type Operator = (typeof operators)[number]
 export type Quantifier = (typeof quantifiers)[number]
 export type RoleWord = (typeof roleWords)[number]
-export type FieldName = keyof typeof fieldKinds
-export type GlobalName = keyof typeof globalKinds
-export type ProgressName = (typeof progressNames)[number]
 
 /** The type of an expression. */
-export type Kind = 'boolean' | 'number' | 'role' | 'server' | 'null'
+export type Kind = Exclude<FieldKind, 'millis' | 'terms' | 'servers'> | 'null'
 
 export const operators = ['==', '!=', '<=', '>=', '<', '>'] as const
 export const quantifiers = ['any', 'all', 'count'] as const
 export const roleWords = ['follower', 'preCandidate', 'candidate', 'leader', 'down'] as const
-/** A leader's progress for another server, which is named after a second dot. */
-export const progressNames = ['match', 'next'] as const
-
-/** The fields of a server and their types. */
-export const fieldKinds = {
-  role: 'role',
-  term: 'number',
-  vote: 'server',
-  leader: 'server',
-  commit: 'number',
-  applied: 'number',
-  last: 'number',
-  lastTerm: 'number',
-  stored: 'number',
-  snapshot: 'number',
-  log: 'number',
-  votes: 'number',
-  timeout: 'number',
-  up: 'boolean',
-  frozen: 'boolean',
-  writing: 'boolean',
-} as const satisfies Readonly<Record<string, Kind>>
-
-/** The fields of the whole cluster and their types. */
-export const globalKinds = {
-  leaders: 'number',
-  term: 'number',
-  committed: 'number',
-  inFlight: 'number',
-  time: 'number',
-} as const satisfies Readonly<Record<string, Kind>>
 
 /**
  * The most UTF-16 units in the text; the deepest nesting of brackets, `not` and minus signs; and

@@ -1,27 +1,18 @@
 import fc from 'fast-check'
 
 import { serverId } from '../../../raft/index'
-import {
-  defaultVariable,
-  fieldKinds,
-  globalKinds,
-  operators,
-  predicateLimits,
-  progressNames,
-  roleWords,
-} from '../predicate'
-import type { FieldName, Kind, Operator, Predicate, Quantifier, Reference } from '../predicate'
-import { printPredicate } from '../predicate-print'
-import { isField, isGlobal } from '../predicate-tokens'
+import { defaultVariable, operators, predicateLimits, roleWords } from '../predicate'
+import type { Kind, Operator, Predicate, Quantifier, Reference } from '../predicate'
+import { clusterFieldNames, serverFieldNames, serverFields } from '../state-fields'
+import type { ServerFieldName } from '../state-fields'
+import { printPredicate } from './predicate-print'
 
 /** Names of fields of a kind. */
-function fieldsOf(kind: Kind): readonly FieldName[] {
-  return Object.keys(fieldKinds)
-    .filter(isField)
-    .filter((name) => fieldKinds[name] === kind)
+function fieldsOf(kind: Kind | 'millis', argument?: 'peer'): readonly ServerFieldName[] {
+  return serverFieldNames.filter(
+    (name) => serverFields[name].kind === kind && serverFields[name].argument === argument,
+  )
 }
-
-const globals = Object.keys(globalKinds).filter(isGlobal)
 
 /** Any predicate that `parsePredicate` may come to, short enough to be written. */
 export const anyPredicate: fc.Arbitrary<Predicate> = condition(3, []).filter(
@@ -91,13 +82,14 @@ function number(depth: number, variables: readonly string[]): fc.Arbitrary<Predi
   const of = anyReference(variables)
   const leaves = [
     fc.integer({ min: 0, max: 999_999_999 }).map((value): Predicate => ({ type: 'number', value })),
-    fc.constantFrom(...globals).map((name): Predicate => ({ type: 'global', name })),
+    fc.constantFrom(...clusterFieldNames).map((name): Predicate => ({ type: 'global', name })),
     fc
-      .record({ of, field: fc.constantFrom(...fieldsOf('number')) })
+      .record({ of, field: fc.constantFrom(...fieldsOf('number'), ...fieldsOf('millis')) })
       .map((field): Predicate => ({ type: 'field', ...field })),
     fc
-      .record({ of, field: fc.constantFrom(...progressNames), peer: of })
-      .map((progress): Predicate => ({ type: 'progress', ...progress })),
+      .record({ of, field: fc.constantFrom(...fieldsOf('number', 'peer')), argument: of })
+      .map((progress): Predicate => ({ type: 'field', ...progress })),
+    of.map((server): Predicate => ({ type: 'field', of: server, field: 'kv', argument: 'x' })),
   ]
   if (depth === 0) return fc.oneof(...leaves)
   const inner = number(depth - 1, variables)

@@ -1,6 +1,6 @@
-import { unreachable } from '../../lib/assert'
-import { defaultVariable } from './predicate'
-import type { Predicate, Reference } from './predicate'
+import { unreachable } from '../../../lib/assert'
+import { defaultVariable } from '../predicate'
+import type { Predicate, Reference } from '../predicate'
 
 /**
  * Prints a predicate with as few brackets as possible. Parsing the text gives the same predicate
@@ -10,6 +10,7 @@ export function printPredicate(predicate: Predicate): string {
   switch (predicate.type) {
     case 'number':
     case 'boolean':
+    case 'progress':
       return String(predicate.value)
     case 'null':
       return 'null'
@@ -19,10 +20,13 @@ export function printPredicate(predicate: Predicate): string {
       return named(predicate.server)
     case 'global':
       return predicate.name
-    case 'field':
-      return `${named(predicate.of)}.${predicate.field}`
-    case 'progress':
-      return `${named(predicate.of)}.${predicate.field}.${named(predicate.peer)}`
+    case 'text':
+      return `"${predicate.value}"`
+    case 'field': {
+      const { of, field, argument } = predicate
+      if (argument === undefined) return `${named(of)}.${field}`
+      return `${named(of)}.${field}.${typeof argument === 'string' ? `"${argument}"` : named(argument)}`
+    }
     case 'negative':
       return `-${inside(predicate.of, 4)}`
     case 'sum': {

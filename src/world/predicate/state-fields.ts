@@ -1,0 +1,312 @@
+import { findName } from '../../lib/find-name'
+import { get } from '../../lib/persistent-map'
+import {
+  currentConfiguration,
+  entriesBetween,
+  firstIndex,
+  isJoint,
+  lastIndex,
+  lastPosition,
+  leaseEnd,
+  logIndex,
+  serverId,
+} from '../../raft/index'
+import type { Leader, ServerId } from '../../raft/index'
+import type { Disk } from '../../server/disk'
+import { isLeftToRecovery } from '../../server/disk-fault'
+import { ownTime } from '../../server/own-clock'
+import type { Server } from '../../server/server'
+import { diskOf } from '../disk-of'
+import type { ServerSlot, World } from '../world'
+
+/** A value of the cluster's state that `expect` lines, conditions and `{S1.term}` can name. */
+export interface StateField {
+  readonly kind: FieldKind
+  readonly about: string
+  /** Other names, such as those of Figure 2. */
+  readonly aliases?: readonly string[]
+  /** What follows a second dot: `S1.next.S2`, `S1.kv.x`. */
+  readonly argument?: 'peer' | 'key'
+}
+
+/** Decides how a value is written and compared. `terms` and `servers` are lists, read as text. */
+export type FieldKind =
+  'boolean' | 'number' | 'millis' | 'role' | 'server' | 'progress' | 'text' | 'terms' | 'servers'
+
+/** Null is “none”, such as no vote. Undefined means that there is nothing to read: see `whyMissing`. */
+export type FieldValue = number | boolean | string | null | undefined
+
+type Read = (slot: ServerSlot, argument: string, world: World) => FieldValue
+
+export const progressStates = ['probe', 'replicate', 'snapshot'] as const
+
+const serverTable = {
+  role: {
+    kind: 'role',
+    aliases: ['state'],
+    about: 'follower, pre-candidate, candidate, leader or down',
+    read: ({ server }) => server?.raft.role.type ?? 'down',
+  },
+  term: {
+    kind: 'number',
+    aliases: ['currentTerm'],
+    about: 'its current term',
+    read: persistent(({ currentTerm }) => currentTerm),
+  },
+  vote: {
+    kind: 'server',
+    aliases: ['votedFor'],
+    about: 'the server it voted for in this term',
+    read: persistent(({ votedFor }) => votedFor),
+  },
+  leader: {
+    kind: 'server',
+    aliases: ['leaderId'],
+    about: 'the leader that it knows',
+    read: volatile(({ raft: { id, role } }) =>
+      role.type === 'leader' ? id : role.type === 'follower' ? role.leaderId : null,
+    ),
+  },
+  votes: {
+    kind: 'number',
+    about: 'the votes that it has in this election, including its own',
+    read: volatile(({ raft: { role } }) =>
+      role.type === 'follower' ? 0 : Object.values(role.votes).filter(Boolean).length,
+    ),
+  },
+  commit: {
+    kind: 'number',
+    aliases: ['commitIndex'],
+    about: 'the last index that it knows to be committed',
+    read: volatile(({ raft }) => raft.commitIndex),
+  },
+  applied: {
+    kind: 'number',
+    aliases: ['lastApplied'],
+    about: 'the last index that it has applied',
+    read: volatile(({ lastApplied }) => lastApplied),
+  },
+  stored: {
+    kind: 'number',
+    about: 'the last index that it knows to be on its disk',
+    read: volatile(({ raft }) => raft.storedIndex),
+  },
+  last: {
+    kind: 'number',
+    aliases: ['lastLogIndex', 'lastIndex'],
+    about: 'the index of its last entry',
+    read: persistent(({ log }) => lastIndex(log)),
+  },
+  lastTerm: {
+    kind: 'number',
+    aliases: ['lastLogTerm'],
+    about: 'the term of its last entry',
+    read: persistent(({ log }) => lastPosition(log).term),
+  },
+  logLength: {
+    kind: 'number',
+    about: 'the number of entries that it holds; `log` in conditions',
+    read: persistent(({ log }) => log.entries.size),
+  },
+  logTerms: {
+    kind: 'terms',
+    about: 'the terms of its entries after the snapshot; `log` in `expect` and `say`',
+    read: persistent(({ log, snapshot }) => {
+      const from = logIndex(Math.max(firstIndex(log), (snapshot?.lastIncludedIndex ?? 0) + 1))
+      return entriesBetween(log, from, lastIndex(log))
+        .map(({ term }) => term)
+        .join(',')
+    }),
+  },
+  snapshot: {
+    kind: 'number',
+    aliases: ['si', 'lastIncludedIndex'],
+    about: 'the last index in its snapshot, or 0',
+    read: persistent(({ snapshot }) => snapshot?.lastIncludedIndex ?? 0),
+  },
+  snapshotTerm: {
+    kind: 'number',
+    aliases: ['st', 'lastIncludedTerm'],
+    about: 'the last term in its snapshot, or 0',
+    read: persistent(({ snapshot }) => snapshot?.lastIncludedTerm ?? 0),
+  },
+  kv: {
+    kind: 'text',
+    argument: 'key',
+    about: 'the value of x on this server; `nil` if it has none',
+    read: ({ server }, key) =>
+      server === null ? undefined : (get(server.store.values, key) ?? null),
+  },
+  voters: {
+    kind: 'servers',
+    about: 'its voters; `S1S4+S1S2S3` in joint consensus: new and old',
+    read: volatile(({ raft }) => {
+      const current = currentConfiguration(raft)
+      const halves = isJoint(current) ? [current.voters, current.outgoing] : [current.voters]
+      return halves.map((half) => half.toSorted().join('')).join('+') || null
+    }),
+  },
+  learners: {
+    kind: 'servers',
+    about: 'the servers that get the log but can’t vote',
+    read: volatile(({ raft }) => currentConfiguration(raft).learners.toSorted().join('') || null),
+  },
+  next: {
+    kind: 'number',
+    aliases: ['nextIndex'],
+    about: 'the next index that the leader sends to S2',
+    ...ofPeer(({ nextIndex }) => nextIndex),
+  },
+  match: {
+    kind: 'number',
+    aliases: ['matchIndex'],
+    about: 'the last index that the leader knows S2 to have',
+    ...ofPeer(({ matchIndex }) => matchIndex),
+  },
+  pr: {
+    kind: 'progress',
+    aliases: ['progress'],
+    about: 'how the leader sends to S2: probe, replicate or snapshot',
+    ...ofPeer(({ state }) => state),
+  },
+  infl: {
+    kind: 'number',
+    aliases: ['inflight'],
+    about: 'the messages in the leader’s window that S2 has not answered',
+    ...ofPeer(({ inflight }) => inflight.length),
+  },
+  lease: {
+    kind: 'millis',
+    about: 'when its lease ends, in milliseconds of its own clock',
+    read: volatile(({ raft }) => {
+      const end = raft.role.type === 'leader' ? leaseEnd(raft, raft.role) : null
+      return end === null ? undefined : end / 1000
+    }),
+  },
+  timeout: {
+    kind: 'millis',
+    about: 'milliseconds of its own clock until its election timeout',
+    read({ server, clock }, _, { at }) {
+      if (server === null || server.raft.role.type === 'leader') return undefined
+      return Math.max(0, server.raft.role.electionDeadline - ownTime(clock, at)) / 1000
+    },
+  },
+  up: {
+    kind: 'boolean',
+    about: 'whether it runs, frozen or not',
+    read: ({ server }) => server !== null,
+  },
+  frozen: {
+    kind: 'boolean',
+    about: 'whether it is frozen',
+    read: ({ status }) => status === 'frozen',
+  },
+  writing: {
+    kind: 'boolean',
+    about: 'whether it waits for its disk',
+    read: ({ server, writing }) => server !== null && writing !== null,
+  },
+} satisfies Record<string, StateField & { read: Read }>
+
+export type ServerFieldName = keyof typeof serverTable
+export const serverFields: Readonly<Record<ServerFieldName, StateField & { read: Read }>> =
+  serverTable
+export const serverFieldNames = Object.keys(serverTable) as readonly ServerFieldName[]
+
+export const clusterFields = {
+  leaders: {
+    kind: 'number',
+    about: 'the number of servers that lead, in any term',
+    read: ({ servers }) =>
+      Object.values(servers).filter(({ server }) => server?.raft.role.type === 'leader').length,
+  },
+  term: {
+    kind: 'number',
+    about: 'the highest term of any server',
+    read: ({ servers }) =>
+      Math.max(
+        0,
+        ...Object.values(servers).map((slot) => (slot.server?.raft ?? diskOf(slot)).currentTerm),
+      ),
+  },
+  committed: {
+    kind: 'number',
+    about: 'the highest index that any server has known to be committed',
+    read: ({ committed }) => committed.index,
+  },
+  inFlight: {
+    kind: 'number',
+    about: 'all messages in flight, including held ones and those of clients',
+    read: ({ inFlight }) => inFlight.size,
+  },
+  time: { kind: 'millis', about: 'world time in milliseconds', read: ({ at }) => at / 1000 },
+} satisfies Record<string, StateField & { read: (world: World) => number }>
+
+export type ClusterFieldName = keyof typeof clusterFields
+export const clusterFieldNames = Object.keys(clusterFields) as readonly ClusterFieldName[]
+
+const fieldsBySpelling = new Map(
+  serverFieldNames.flatMap((name) =>
+    [name, ...(serverFields[name].aliases ?? [])].map((spelling) => [spelling, name] as const),
+  ),
+)
+export const serverFieldSpellings: readonly string[] = [...fieldsBySpelling.keys(), 'log']
+
+/** Finds a field by its name or an alias. `log` is the one name whose meaning depends on the syntax. */
+export function findServerField(
+  text: string,
+  log: 'logLength' | 'logTerms',
+): ServerFieldName | undefined {
+  const spelling = findName(text, serverFieldSpellings)
+  return spelling === undefined ? undefined : (fieldsBySpelling.get(spelling) ?? log)
+}
+
+/** Why a field reads as undefined: `S4 has crashed and has no “commit”`. */
+export function whyMissing(slot: ServerSlot, field: ServerFieldName, argument: string): string {
+  const name = argument === '' ? field : `${field}.${argument}`
+  if (isDiskDamaged(slot))
+    return `${slot.id} has a damaged disk, so “${name}” is not known until it starts`
+  const role = slot.server?.raft.role.type ?? null
+  const why = role === null ? 'has crashed' : role === 'leader' ? 'leads' : 'does not lead'
+  return `${slot.id} ${why} and has no “${name}”`
+}
+
+/** The number that a value is or spells; undefined for anything else. */
+export function numberIn(value: FieldValue): number | undefined {
+  if (typeof value === 'number') return value
+  return typeof value === 'string' && /^-?\d+(\.\d+)?$/.test(value) ? Number(value) : undefined
+}
+
+export const orderings = {
+  '<': (a, b) => a < b,
+  '<=': (a, b) => a <= b,
+  '>': (a, b) => a > b,
+  '>=': (a, b) => a >= b,
+} satisfies Record<string, (a: number, b: number) => boolean>
+
+function isDiskDamaged({ server, fault }: ServerSlot): boolean {
+  return server === null && isLeftToRecovery(fault)
+}
+
+/** A crashed server has what its disk holds after the faults. */
+function persistent(read: (state: Omit<Disk, 'serial'>) => FieldValue): Read {
+  return (slot) => (isDiskDamaged(slot) ? undefined : read(slot.server?.raft ?? diskOf(slot)))
+}
+
+function volatile(read: (server: Server) => FieldValue): Read {
+  return ({ server }) => (server === null ? undefined : read(server))
+}
+
+function ofPeer(read: (progress: Leader['progress'][ServerId]) => FieldValue): {
+  argument: 'peer'
+  read: Read
+} {
+  return {
+    argument: 'peer',
+    read({ server }, peer) {
+      const role = server?.raft.role
+      const progress = role?.type === 'leader' ? role.progress[serverId(peer)] : undefined
+      return progress && read(progress)
+    },
+  }
+}
