@@ -52,7 +52,7 @@ function comesBack(run: SharedRun): void {
   const bytes = finish(writeRun(run, Infinity))
   if (bytes === null) throw new Error('there is no limit')
   const whole = { type: 'read', recording, ending: null, besideEnding: null, lost: null }
-  expect(finish(readRun(bytes))).toEqual(whole)
+  expect(finish(readRun(bytes))).toEqual({ ...whole, hasBadChecksum: false })
   expect(decodeRunFile(encodeRunFile(run))).toEqual({ type: 'opened', run, complaints: [] })
   expect(finish(verifyRun(run))).toEqual({ run, divergences: [] })
 }
