@@ -24,7 +24,8 @@ export function durability(first: World): Checker {
   for (const server of runningServers(first)) seen.set(server.id, server)
   const owedBy = new Map<ServerId, Owed>()
   // Later in a run, a disk fault may have taken a copy after the commit.
-  const initial = first.count > 0 ? [] : runningServers(first).map((server) => judgeDeclared(first, server))
+  const initial =
+    first.count > 0 ? [] : runningServers(first).map((server) => judgeDeclared(first, server))
   return withInitial(initial, (judged) => {
     const server = movedServer(judged)
     if (server === null) return null
@@ -52,7 +53,9 @@ function judgeDeclared(first: World, server: Server): Violation | null {
   if (configurations.every(({ configuration }) => configuration.voters.length === 0)) return null
   const disks = disksWith(first, copyAt(log, commitIndex))
   if (commitIndex === 0 || isOnQuorum(undefined, server, disks)) return null
-  return violation(`${server.id} begins with entry ${commitIndex} committed, which only ${named(disks)} on disk.`)
+  return violation(
+    `${server.id} begins with entry ${commitIndex} committed, which only ${named(disks)} on disk.`,
+  )
 }
 
 type Judge = (what: string, copy: Copy) => Violation | null

@@ -14,7 +14,9 @@ export function electionSafety(first: World): Checker {
     return { invariant: 'Election Safety', detail: `${known} and ${id} both led term ${term}.` }
   }
 
-  const initial = runningServers(first).map(({ id, raft }) => raft.role.type === 'leader' ? judge(id, raft.currentTerm) : null)
+  const initial = runningServers(first).map(({ id, raft }) =>
+    raft.role.type === 'leader' ? judge(id, raft.currentTerm) : null,
+  )
   return withInitial(initial, (judged) => {
     const server = movedServer(judged)
     if (server === null) return null

@@ -56,7 +56,9 @@ function stepOf(
   const requests = Array.from({ length: copies }, () => request)
   const { sent } = sendAll(draftOf(world), at, post(from, requests))
   const pending = after.pending.filter(({ serial }) => settled[serial] === undefined)
-  const inputs = after.pending.map(({ operation }) => ({ type: 'submit', operation, server: null, mode: null }) as const)
+  const inputs = after.pending.map(
+    ({ operation }) => ({ type: 'submit', operation, server: null, mode: null }) as const,
+  )
   const clients = { [sender]: { ...after, pending } }
   return {
     record: { type: 'clientStep', client: sender, n: 1, at, inputs },

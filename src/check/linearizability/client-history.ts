@@ -186,7 +186,9 @@ const stateCache = new WeakMap<object, InitialState>()
 function cachedState(first: World, log: readonly Logged[]): InitialState {
   const booted: Server[] = []
   let key: object = first
-  for (const { events: [event] } of log) {
+  for (const {
+    events: [event],
+  } of log) {
     if (event?.type !== 'booted' || booted.some(({ id }) => id === event.server.id)) continue
     booted.push(event.server)
     key = event
@@ -213,7 +215,10 @@ function inherit(drafts: Drafts, first: World, { store, undecided }: InitialStat
     draft.copies = Infinity
     // Without a session that remembers it, an answer may be that of an execution before the run.
     const { session } = command
-    if (session !== null && (!first.rules.executeOnce || get(store.sessions, session) === undefined))
+    if (
+      session !== null &&
+      (!first.rules.executeOnce || get(store.sessions, session) === undefined)
+    )
       drafts.byId.delete(idOf(command))
     return draft
   })

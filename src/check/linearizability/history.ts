@@ -51,7 +51,12 @@ export function flatHistory({ initial, operations }: History): readonly HistoryO
     const value = get(initial, key)
     if (value === undefined) return []
     const response = { at, seen: { type: 'kind', kind: 'ok' } } as const
-    return { client: initialClient, operation: { type: 'put', key, value }, invokedAt: at, response }
+    return {
+      client: initialClient,
+      operation: { type: 'put', key, value },
+      invokedAt: at,
+      response,
+    }
   })
   return [...puts, ...operations]
 }

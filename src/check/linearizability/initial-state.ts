@@ -41,9 +41,11 @@ interface Replica {
 export function initialStateOf(first: World, booted: readonly Server[]): InitialState {
   const slots = Object.values(first.servers)
   const running = [...slots.flatMap(({ server }) => server ?? []), ...booted]
-  const replicas = running.map(
-    ({ raft, lastApplied, store }): Replica => ({ log: raft.log, applied: lastApplied, store: () => store }),
-  )
+  const replicas = running.map(({ raft, lastApplied, store }): Replica => ({
+    log: raft.log,
+    applied: lastApplied,
+    store: () => store,
+  }))
   for (const slot of slots.filter(({ server }) => server === null)) {
     const { log, snapshot } = diskOf(slot)
     const store = () => restore(snapshot, first.rules).store
@@ -77,7 +79,9 @@ function applyThrough(
   replicas: readonly Replica[],
   executeOnce: boolean,
 ): { readonly store: Store; readonly applied: number } {
-  const holder = replicas.find(({ log, applied }) => applied >= index || termAt(log, index) === term)
+  const holder = replicas.find(
+    ({ log, applied }) => applied >= index || termAt(log, index) === term,
+  )
   if (holder === undefined || holder.applied >= index)
     return { store: replicas[0]?.store() ?? emptyStore(), applied: replicas[0]?.applied ?? 0 }
   const from = logIndex(holder.applied + 1)

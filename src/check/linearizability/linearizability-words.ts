@@ -33,7 +33,9 @@ export function describeVerdict(verdict: Verdict, { operations }: History): stri
     return `Not known: the operations on ${keys} have too many possible orders.`
   }
   const { length } = operations.filter(({ client }) => client !== initialClient)
-  return violationOf(verdict)?.detail ?? `Linearizable: there is an order for all ${length} operations.`
+  return (
+    violationOf(verdict)?.detail ?? `Linearizable: there is an order for all ${length} operations.`
+  )
 }
 
 /** How many of the preceding operations the sentence lists. */
@@ -53,5 +55,5 @@ function describeSeen(seen: Observation): string {
 
 /** Appended texts differ at their ends, so the middle is left out. */
 function shorten(text: string): string {
- return text.length <= 48 ? text : `${text.slice(0, 16)}…${text.slice(-31)}`
+  return text.length <= 48 ? text : `${text.slice(0, 16)}…${text.slice(-31)}`
 }

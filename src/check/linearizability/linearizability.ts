@@ -13,7 +13,7 @@ export type Verdict =
 
 /** Some seconds, and more for a long history, which may have to be searched back to its start. */
 function defaultSteps({ operations }: History): number {
- return 1_000_000 + 20 * operations.length
+  return 1_000_000 + 20 * operations.length
 }
 
 /**
@@ -24,7 +24,10 @@ function defaultSteps({ operations }: History): number {
  * exponentially long, while another key is quickly found illegal. So the keys take turns and share one budget
  * of steps. A turn that decides its key is free.
  */
-export function checkLinearizability(history: History, steps: number = defaultSteps(history)): Verdict {
+export function checkLinearizability(
+  history: History,
+  steps: number = defaultSteps(history),
+): Verdict {
   let open = searchesOf(history)
   let left = steps
   while (open.length > 0 && left > 0) {

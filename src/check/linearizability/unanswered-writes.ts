@@ -39,7 +39,14 @@ export function groupUnanswered(
     const expected = operation.type === 'cas' ? operation.expected : undefined
     const head: Link = { after: null }
     const list = lists.get(expected) ?? { head, last: head }
-    const group = { operation, seen: null, members: [each], used: 0, before: list.last, after: null }
+    const group = {
+      operation,
+      seen: null,
+      members: [each],
+      used: 0,
+      before: list.last,
+      after: null,
+    }
     list.last.after = group
     list.last = group
     lists.set(expected, list)

@@ -67,15 +67,15 @@ export function createRecorder(header: RunHeader, spill: Spill | null): Recorder
   /** The number of problems that the page has been told about. */
   let told = 0
   let lastBlocked: WorldRecord | null = null
-let gap: string | null = null
-const divergence = () => fold.divergence() ?? gap
+  let gap: string | null = null
+  const divergence = () => fold.divergence() ?? gap
 
   function audit(): Audit {
     const kept = tape.last() - tape.firstKept() + 1
     return {
-hashesCompared: fold.hashesCompared(),
-divergence: divergence(),
-violations: fold.violations(),
+      hashesCompared: fold.hashesCompared(),
+      divergence: divergence(),
+      violations: fold.violations(),
       records: tape.last(),
       keptRecords: kept,
       spilledRecords: tape.last() - base - kept,
@@ -120,7 +120,7 @@ violations: fold.violations(),
     checkBlocked() {
       const blocked = merge.blocked()
       if (blocked !== null && blocked === lastBlocked)
- gap ??= `the recording has a gap: ${describe(blocked)} waits for a cause that never came`
+        gap ??= `the recording has a gap: ${describe(blocked)} waits for a cause that never came`
       lastBlocked = blocked
     },
   }

@@ -1,4 +1,8 @@
-import { clientHistoryFrom, foldClients, historyOf } from '../../check/linearizability/client-history'
+import {
+  clientHistoryFrom,
+  foldClients,
+  historyOf,
+} from '../../check/linearizability/client-history'
 import type { ClientHistory } from '../../check/linearizability/client-history'
 import { flatHistory } from '../../check/linearizability/history'
 import type { HistoryOperation } from '../../check/linearizability/history'

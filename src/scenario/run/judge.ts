@@ -1,5 +1,9 @@
 import { createCheckedFold } from '../../check/checked-fold'
-import { clientHistoryFrom, foldClients, historyOf } from '../../check/linearizability/client-history'
+import {
+  clientHistoryFrom,
+  foldClients,
+  historyOf,
+} from '../../check/linearizability/client-history'
 import { checkLinearizability } from '../../check/linearizability/linearizability'
 import type { RecordedStep } from '../../cluster/cluster'
 import type { AdminOutcome, AdminRequest, ServerId } from '../../raft/index'
@@ -61,9 +65,9 @@ function judgeWith(start: Memory): Judge {
 
   /** Checkers have internal state, so a copy gets new ones that see the same steps again. */
   function check(step: RecordedStep): void {
-fold.check(step)
-history = foldClients(history, step)
-}
+    fold.check(step)
+    history = foldClients(history, step)
+  }
 
   function note(server: ServerId, decision: ServerDecision): void {
     if (decision.type === 'appendRefused' && decision.because.type !== 'olderTerm') {
@@ -103,11 +107,11 @@ history = foldClients(history, step)
       operations,
       rejects,
       conf,
-broken: fold.violations().map(({ invariant }) => invariant),
-isLinearizable() {
- const { type } = checkLinearizability(historyOf(history))
- return type === 'unknown' ? type : type === 'linearizable'
-},
+      broken: fold.violations().map(({ invariant }) => invariant),
+      isLinearizable() {
+        const { type } = checkLinearizability(historyOf(history))
+        return type === 'unknown' ? type : type === 'linearizable'
+      },
     }),
     copy: () => judgeWith({ first, seen, operations, rejects, sessions, conf }),
   }
