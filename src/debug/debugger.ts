@@ -30,6 +30,8 @@ export interface Branch {
   readonly violations: Audit['violations']
   /** The first place where the recording and its fold disagree; null while they agree. */
   readonly divergence: { readonly event: number; readonly sentence: string } | null
+  /** Whether a recorded hash of its own events was compared with the fold. */
+  readonly isCompared: boolean
 }
 
 /** A past moment that is shown. */

@@ -1,5 +1,6 @@
 import { RequestError } from '../../cluster/cluster'
 import type { Audit, RecordedStep } from '../../cluster/cluster'
+import { worldHash } from '../../world/hash'
 import type { RunHeader, WorldRecord } from '../../world/record'
 import type { World } from '../../world/world'
 import type { Branch } from '../debugger'
@@ -35,6 +36,8 @@ export interface BranchTree {
   setEarliest(id: string, event: number): void
   /** Records that an invariant was broken, unless the branch has broken it before. */
   violate(id: string, violation: Audit['violations'][number]): void
+  /** Compares the world after an event with the hash that a shared run has for it. */
+  compareHash(id: string, event: number, hash: number): Promise<void>
   /** The latest world of a branch. */
   last(id: string): World
   /** The events around one. */
@@ -112,6 +115,16 @@ export function createBranchTree(): BranchTree {
       const violations = [...found.branch.violations, violation]
       found.branch = { ...found.branch, timeline, violations }
     },
+    async compareHash(id, event, hash) {
+      const isSame = worldHash(await worldAt(branches, id, event)) === hash
+      const found = stored(branches, id)
+      const differs = isSame ? null : { event, sentence: 'the state has another hash' }
+      found.branch = {
+        ...found.branch,
+        divergence: found.branch.divergence ?? differs,
+        isCompared: true,
+      }
+    },
     last: (id) => stored(branches, id).log.last(),
     segmentOf: (id, event) => segmentOf(branches, id, event),
     worldAt: (id, event) => worldAt(branches, id, event),
@@ -145,6 +158,7 @@ function add(
     earliest: left?.earliest ?? first.count,
     violations: left?.violations.filter(({ event }) => event <= first.count) ?? [],
     divergence: null,
+    isCompared: false,
   }
   const log = createBranchLog(first, read, undefined, undefined, stood)
   branches.set(id, { branch, log, read, stood })
@@ -152,14 +166,15 @@ function add(
 
 function hear(heard: StoredBranch, steps: readonly RecordedStep[]): void {
   heard.log.hear(steps)
-  let { timeline, divergence } = heard.branch
+  let { timeline, divergence, isCompared } = heard.branch
   for (const step of steps) {
     timeline = extendTimeline(timeline, step)
+    isCompared ||= step.record.type === 'hash'
     const sentence = step.applied.divergence
     if (sentence !== null) divergence ??= { event: step.event, sentence }
   }
   const length = heard.log.last().count
-  heard.branch = { ...heard.branch, length, timeline, divergence }
+  heard.branch = { ...heard.branch, length, timeline, divergence, isCompared }
 }
 
 function stored(branches: Branches, id: string): StoredBranch {

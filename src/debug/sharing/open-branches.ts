@@ -28,6 +28,11 @@ export async function openRun(
   const known = { ...header, run: branch }
   const main = { ...run, id: branch, name: nameOf(run.name), header: known, parent: null }
   await add(tree, newWorld(known), main, (done) => report(done, whole))
+  const compare = async (id: string, isShown: boolean) => {
+    const [event, hash] = isShown ? [run.moment, run.hash] : [tree.branch(id).length, beside?.hash]
+    if (hash !== undefined && !Number.isNaN(hash)) await tree.compareHash(id, event, hash)
+  }
+  await compare(branch, beside?.isShown !== true)
   if (beside === null) return { branch, beside: null }
   const { parting } = beside
   const left = await tree.worldAt(branch, parting)
@@ -36,6 +41,7 @@ export async function openRun(
   const other = { ...beside, id, name: nameOf(beside.name), header: { ...known, run: id }, parent }
   const first = { ...standing(left, beside.stood), header: { ...left.header, run: id } }
   await add(tree, first, other, (done) => report(run.records.length + done, whole))
+  await compare(id, beside.isShown)
   return { branch, beside: id }
 }
 

@@ -3,7 +3,7 @@ import { HealthContext } from '../inspector/HealthSection'
 import { Inspector } from '../inspector/Inspector'
 import { useStores } from '../parts/stores'
 import { Transport } from '../time/Transport'
-import { Verdicts } from './HeaderState'
+import { Verdicts } from '../verdicts/Verdicts'
 import styles from './Inspect.module.css'
 
 /** What a slide leaves out: all verdicts, the events or the selection, and the timeline. */

@@ -10,7 +10,7 @@ import { Region, lazy } from '../parts/Region'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { shownOf } from '../time/use-shown'
-import { Verdicts } from '../page/HeaderState'
+import { SafetyVerdict } from '../verdicts/Verdicts'
 import { Slide } from './Slide'
 import type { SlideContent } from './Slide'
 import styles from './SlidePage.module.css'
@@ -40,7 +40,7 @@ export function SlidePage({ title, exit, tools, keys, ...slide }: SlidePageProps
     <div className={styles.bar}>
       {!isPresenting && exit}
       <h1>{title}</h1>
-      <div className={styles.verdict}>{isLive && <Verdicts />}</div>
+      <div className={styles.verdict}>{isLive && <SafetyVerdict />}</div>
       {isPresenting ? (
         <button
           type="button"
