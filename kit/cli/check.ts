@@ -1,62 +1,69 @@
-import * as v from 'valibot'
-
-import type { HistoryOperation } from '../../src/check/linearizability/history'
+import { readHistory } from '../../src/check/formats/read-history'
+import { initialClient } from '../../src/check/linearizability/history'
+import type { History } from '../../src/check/linearizability/history'
 import { checkLinearizability } from '../../src/check/linearizability/linearizability'
-import { violationOf } from '../../src/check/linearizability/linearizability-words'
-import { operation } from '../../src/debug/recording/schema-parts'
+import { describeVerdict } from '../../src/check/linearizability/linearizability-words'
 import { historyOfRun } from '../../src/debug/sharing/run-history'
 import { emptyMap } from '../../src/lib/persistent-map'
 import type { Command } from './command'
 import { openRun, reportEach } from './input'
+import type { Input, Report } from './input'
+import { otherBranchOf } from './replay'
 
 export const check: Command = {
   name: 'check',
   about: 'says whether a history, or that of a run, is linearizable',
   files: 'histories or runs',
   options: [],
-  run: ({ json }, files) =>
-    reportEach(files, { json }, async (input) => {
-      const operations = input.text.trimStart().startsWith('[')
-        ? readHistory(input.text)
-        : historyOfRun((await openRun(input)).run)
-      const verdict = checkLinearizability({ initial: emptyMap(), operations })
-      const sentence =
-        violationOf(verdict)?.detail ??
-        (verdict.type === 'linearizable'
-          ? `Linearizable: there is an order for all ${operations.length} operations.`
-          : `Nobody knows: the search for ${verdict.type === 'unknown' ? verdict.keys.join(', ') : ''} took too long.`)
-      return { exitCode: verdict.type === 'linearizable' ? 0 : 1, lines: [sentence], json: verdict }
-    }),
+  run: ({ json }, files) => reportEach(files, { json }, checkReport),
 }
 
-const place = v.pipe(v.number(), v.minValue(0))
-const reply = v.variant('type', [
-  v.object({ type: v.literal('ok'), value: v.nullable(v.string()) }),
-  v.object({ type: v.literal('mismatch'), actual: v.nullable(v.string()) }),
-  v.object({ type: v.literal('notANumber'), actual: v.string() }),
-  v.object({ type: v.literal('tooLong') }),
-])
-const seen = v.variant('type', [
-  v.object({ type: v.literal('outcome'), outcome: reply }),
-  v.object({
-    type: v.literal('kind'),
-    kind: v.picklist(['ok', 'mismatch', 'notANumber', 'tooLong']),
-  }),
-])
-/** A history as `raft.history()` returns it. */
-const history = v.array(
-  v.object({
-    client: v.string(),
-    operation,
-    invokedAt: place,
-    response: v.nullable(v.object({ at: place, seen })),
-  }),
-)
+async function checkReport(input: Input): Promise<Report> {
+  const { histories, complaints } = await historiesIn(input)
+  const checked = histories.map((history, i) => {
+    const verdict = checkLinearizability(history, undefined, (used) =>
+      input.progress('searching', used),
+    )
+    return {
+      verdict,
+      sentence: (i === 0 ? '' : 'The other branch: ') + describeVerdict(verdict, history),
+    }
+  })
+  const lines = [...complaints, ...checked.map(({ sentence }) => sentence)]
+  const worst = (type: string) => checked.find(({ verdict }) => verdict.type === type)
+  const failed = worst('illegal') ?? worst('unknown')
+  if (failed !== undefined)
+    return { exitCode: 1, lines, json: { ...failed.verdict, sentence: failed.sentence } }
+  if (complaints.length === 0 && histories.some(hasAnswer))
+    return { exitCode: 0, lines, json: { type: 'linearizable' } }
+  const sentence =
+    complaints.length > 0
+      ? 'Not known: the run could not be replayed as it was recorded.'
+      : 'Not known: no operation was answered, so there is nothing to check.'
+  return {
+    exitCode: 1,
+    lines: [...complaints, sentence],
+    json: { type: 'unknown', keys: [], sentence },
+  }
+}
 
-function readHistory(text: string): readonly HistoryOperation[] {
-  const parsed = v.safeParse(history, JSON.parse(text))
-  // The schema of an operation checks its fields, but has no type for them.
-  if (parsed.success) return parsed.output as unknown as readonly HistoryOperation[]
-  const [issue] = parsed.issues
-  throw new Error(`${v.getDotPath(issue) ?? 'The file'}: ${issue.message}`)
+async function historiesIn(
+  input: Input,
+): Promise<{ readonly histories: readonly History[]; readonly complaints: readonly string[] }> {
+  const { text, progress } = input
+  const isRun = /^\s*(#\/|<)/.test(text) || /"kind"\s*:\s*"raft-playground-run"/.test(text)
+  if (!isRun)
+    return { histories: [readHistory(text, (done) => progress('reading', done))], complaints: [] }
+  const { run, complaints } = await openRun(input)
+  const histories = [run, otherBranchOf(run)]
+    .filter((branch) => branch !== null)
+    .map((branch): History => ({
+      initial: emptyMap(),
+      operations: historyOfRun(branch, 'counted'),
+    }))
+  return { histories, complaints }
+}
+
+function hasAnswer({ operations }: History): boolean {
+  return operations.some(({ client, response }) => response !== null && client !== initialClient)
 }

@@ -1,7 +1,16 @@
 import { Option } from 'commander'
 
-import { allCheckers } from '../../src/check/all-checkers'
-import type { Violation } from '../../src/check/checker'
+import { createCheckedFold } from '../../src/check/checked-fold'
+import type { ViolationAt } from '../../src/check/checked-fold'
+import {
+  clientHistoryFrom,
+  foldClients,
+  requestsOf,
+} from '../../src/check/linearizability/client-history'
+import { flatHistory } from '../../src/check/linearizability/history'
+import { findWrongAnswers } from '../../src/check/linearizability/wrong-answers'
+import type { Recorded } from '../../src/debug/debugger'
+import { firstEventOf } from '../../src/debug/recording/shared-run'
 import type { SharedRun } from '../../src/debug/recording/shared-run'
 import { describeStep } from '../../src/explain/sentences'
 import { newWorld } from '../../src/world/new-world'
@@ -9,7 +18,7 @@ import { recordedStep, standing } from '../../src/world/recorded-step'
 import type { RecordedStep } from '../../src/world/recorded-step'
 import type { Command } from './command'
 import { openRun, reportEach } from './input'
-import type { Input } from './input'
+import type { Input, Report } from './input'
 
 export const replay: Command<{ events?: true }> = {
   name: 'replay',
@@ -17,25 +26,44 @@ export const replay: Command<{ events?: true }> = {
   files: 'runs',
   options: [new Option('--events', 'print a sentence for each event')],
   run: ({ events, json }, files) =>
-    reportEach(files, { json, indent: 0 }, async (input) => {
-      const { run, complaints } = await openRun(input)
-      const steps = stepsOf(run, input)
-      const violations = violationsIn(run, steps)
-      const sentences = events && steps.map((step) => `${step.event} ${describeStep(step)}`)
-      return {
-        exitCode: complaints.length + violations.length > 0 ? 1 : 0,
-        lines: [
-          ...(sentences ?? []),
-          `${steps.length} events were computed again.`,
-          ...complaints,
-          ...violations.map(
-            ({ event, invariant, detail }) =>
-              `At event ${event}, ${invariant} is broken: ${detail}`,
-          ),
-        ],
-        json: { events: steps.length, complaints, violations, sentences },
-      }
-    }),
+    reportEach(files, { json, indent: 0 }, (input) => replayReport(input, events)),
+}
+
+export async function replayReport(input: Input, events = false): Promise<Report> {
+  const { run, complaints: damage } = await openRun(input)
+  const main = judge(run, input)
+  const otherBranch = otherBranchOf(run)
+  const other = otherBranch && judge(otherBranch, input)
+  const onlyThere = (other?.violations ?? [])
+    .filter(({ event }) => event > (run.beside?.parting ?? 0))
+    .map((each) => ({ ...each, detail: `In the other branch: ${each.detail}` }))
+  const violations = [...main.violations, ...onlyThere]
+  const complaints = damage.concat(main.unknown ?? other?.unknown ?? [])
+  const sentences = events
+    ? stepsOf(run, input).map((step) => `${step.event} ${describeStep(step)}`)
+    : undefined
+  return {
+    exitCode: complaints.length + violations.length > 0 ? 1 : 0,
+    lines: [
+      ...(sentences ?? []),
+      `${run.records.length} events were computed again.`,
+      ...complaints,
+      ...violations.map(
+        ({ event, invariant, detail }) => `At event ${event}, ${invariant} is broken: ${detail}`,
+      ),
+    ],
+    json: { events: run.records.length, complaints, violations, sentences },
+  }
+}
+
+/** The second branch of a shared comparison, from the beginning of the run; null if there is none. */
+export function otherBranchOf({ header, records, stood, beside }: SharedRun): Recorded | null {
+  if (beside === null) return null
+  return {
+    header,
+    records: [...records.slice(0, beside.parting - firstEventOf(header)), ...beside.records],
+    stood: [...stood.filter((event) => event < beside.parting), ...beside.stood],
+  }
 }
 
 export function stepsOf(
@@ -51,19 +79,25 @@ export function stepsOf(
   })
 }
 
-/** Each broken invariant once, with the first event that broke it. */
-function violationsIn(
-  { header }: SharedRun,
-  steps: readonly RecordedStep[],
-): readonly (Violation & { readonly event: number })[] {
-  const checkers = allCheckers(newWorld(header))
-  const found = steps.flatMap((step) =>
-    checkers.flatMap((checker) => {
-      const violation = checker(step)
-      return violation === null ? [] : [{ event: step.event, ...violation }]
-    }),
-  )
-  return found.filter(
-    (each, i) => found.findIndex(({ invariant }) => invariant === each.invariant) === i,
-  )
+/** Each broken invariant once, and why the answers to clients could not be judged, if so. */
+function judge(
+  { header, records, stood }: Recorded,
+  { progress }: Input,
+): { readonly violations: readonly ViolationAt[]; readonly unknown: string | null } {
+  const fold = createCheckedFold(newWorld(header), { stood })
+  let history = clientHistoryFrom(fold.world())
+  for (const [i, record] of records.entries()) {
+    progress('checking', i / records.length)
+    history = foldClients(history, fold.add(record))
+  }
+  const { initial, requests: operations } = requestsOf(history)
+  const { wrong, unknown } = findWrongAnswers(flatHistory({ initial, operations }))
+  const ofClients = wrong
+    .slice(0, 1)
+    .map(({ event, sentence }): ViolationAt => ({
+      invariant: 'Linearizability',
+      detail: sentence,
+      event,
+    }))
+  return { violations: [...fold.violations(), ...ofClients], unknown }
 }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 
 import { readVector } from '../lib/testing/vectors'
+import { readHistory } from './formats/read-history'
 import { checkLinearizability } from './linearizability/linearizability'
-import { parseJepsen, parseKv } from './testing/porcupine-history'
 
 const textOf = (name: string) => readVector(`porcupine/${name}`)
 
@@ -24,9 +24,10 @@ describe('histories of other stores', () => {
   })
 
   it.each(rows)('$name', ({ name, linearizable, operations }) => {
-    const parse = name.startsWith('jepsen/') ? parseJepsen : parseKv
-    const history = parse(textOf(name))
-    expect(history.operations).toHaveLength(operations)
+    const history = readHistory(textOf(name))
+    // Porcupine counts a failed compare-and-set as an operation. For Jepsen, it did not happen.
+    const failed = textOf(name).match(/:fail\s+:cas/g)?.length ?? 0
+    expect(history.operations).toHaveLength(operations - failed)
     expect(checkLinearizability(history).type).toBe(linearizable ? 'linearizable' : 'illegal')
   })
 })

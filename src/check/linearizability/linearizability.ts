@@ -27,10 +27,12 @@ function defaultSteps({ operations }: History): number {
 export function checkLinearizability(
   history: History,
   steps: number = defaultSteps(history),
+  onProgress: (shareOfSteps: number) => void = () => {},
 ): Verdict {
   let open = searchesOf(history)
   let left = steps
   while (open.length > 0 && left > 0) {
+    onProgress(1 - left / steps)
     const still: KeySearch[] = []
     for (const search of open) {
       const result = search.advance(Math.min(steps, stepsPerTurn))
