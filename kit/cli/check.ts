@@ -34,12 +34,12 @@ async function checkReport(input: Input): Promise<Report> {
   const failed = worst('illegal') ?? worst('unknown')
   if (failed !== undefined)
     return { exitCode: 1, lines, json: { ...failed.verdict, sentence: failed.sentence } }
-  if (complaints.length === 0 && histories.some(hasAnswer))
-    return { exitCode: 0, lines, json: { type: 'linearizable' } }
-  const sentence =
-    complaints.length > 0
-      ? 'Not known: the run could not be replayed as it was recorded.'
-      : 'Not known: no operation was answered, so there is nothing to check.'
+  if (complaints.length === 0) {
+    const answered = histories.flatMap(answersIn).length
+    const said = answered > 0 ? lines : ['Nothing to check: no operation was answered.']
+    return { exitCode: 0, lines: said, json: { type: 'linearizable', answered } }
+  }
+  const sentence = 'Not known: the run could not be replayed as it was recorded.'
   return {
     exitCode: 1,
     lines: [...complaints, sentence],
@@ -64,6 +64,6 @@ async function historiesIn(
   return { histories, complaints }
 }
 
-function hasAnswer({ operations }: History): boolean {
-  return operations.some(({ client, response }) => response !== null && client !== initialClient)
+function answersIn({ operations }: History): History['operations'] {
+  return operations.filter(({ client, response }) => response !== null && client !== initialClient)
 }
