@@ -6,6 +6,7 @@ import type { ScenarioRun } from '../../src/scenario/run/run'
 import { transcriptText } from '../../src/scenario/run/transcript'
 import type { Command } from './command'
 import { reportEach } from './input'
+import type { Input } from './input'
 
 export const run: Command = {
   name: 'run',
@@ -13,21 +14,27 @@ export const run: Command = {
   files: 'scenarios',
   options: [],
   run: ({ json }, files) =>
-    reportEach(files, { json, isAlwaysList: true }, async ({ name, text }) => {
-      const { transcript, failures } = await runText(text)
+    reportEach(files, { json, isAlwaysList: true }, async (input) => {
+      const { transcript, failures } = await runText(input)
       return {
         exitCode: failures.length > 0 ? 1 : 0,
         lines: transcript.length > 0 ? [transcriptText(transcript)] : [],
         errors: failures.map(
-          ({ line, column, sentence }) => `${name}:${line}:${column}: ${sentence}`,
+          ({ line, column, sentence }) => `${input.name}:${line}:${column}: ${sentence}`,
         ),
         json: { transcript, failures },
       }
     }),
 }
 
-async function runText(text: string): Promise<Pick<ScenarioRun, 'transcript' | 'failures'>> {
+async function runText({
+  text,
+  progress,
+}: Input): Promise<Pick<ScenarioRun, 'transcript' | 'failures'>> {
   const parsed = parseScenario(text)
   if (parsed.type === 'bad') return { transcript: [], failures: parsed.errors }
-  return runScenario(parsed.scenario, openSimulatedCluster(scenarioHeader))
+  return runScenario(parsed.scenario, openSimulatedCluster(scenarioHeader), {
+    before: async () => true,
+    after: ({ number }) => progress('running', number / parsed.scenario.lines.length),
+  })
 }

@@ -128,7 +128,7 @@ describe('several things asked at once, while time stands', () => {
 
 describe('running until something', () => {
   it('that is no condition is refused', async () => {
-    const run = debug.runUntil({ type: 'predicate', text: 'leaders = 1' })
+    const run = debug.runUntil({ type: 'predicate', text: 'leaders ~ 1' })
     await expect(run).rejects.toThrow('Column 9')
     expect(debug.state().work).toBeNull()
   })

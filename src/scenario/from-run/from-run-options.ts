@@ -24,6 +24,7 @@ export function scenarioOptionsOf({
     tail: options.snapshotTail,
     disk,
     rulesOff: ruleNames.filter((name) => !rules[name]),
+    ...(options.safeLeases === true && { raft: { safeLeases: true } }),
   }
 }
 
@@ -49,8 +50,11 @@ export function settingsBetween(
     { key: 'disk', value: after.disk },
   ]
   const isOff = (options: ScenarioOptions, name: RuleName) => options.rulesOff.includes(name)
+  const safeLeases = after.raft?.safeLeases === true
+  const isLeaseChanged = safeLeases !== (before.raft?.safeLeases === true)
   return [
     ...named.filter(({ key, value }) => value !== before[key]),
+    ...(isLeaseChanged ? [{ key: 'safeLeases', value: safeLeases } as const] : []),
     ...ruleNames
       .filter((name) => isOff(before, name) !== isOff(after, name))
       .map((key) => ({ key, value: !isOff(after, key) })),

@@ -6,7 +6,7 @@ import { parsePredicate } from '../../world/predicate/predicate-parse'
 import { parseScenario } from '../language/parse'
 import { scenarioHeader } from './first-world'
 import { complaintAbout } from './observe'
-import { startScenario } from './run'
+import { runScenario, startScenario } from './run'
 
 const head = 'cluster S1 S2 S3\nseed 1\ntimeout S1\nsettle\nput A x=1 @S1\nincr B n=5 @S1\nsettle\n'
 
@@ -88,6 +88,17 @@ describe('expect', () => {
 it('refuses initial timeouts that contradict each other', async () => {
   const { failures } = await run('cluster S1\nopt electionTimeoutMin=400\nready')
   expect(failures).toEqual([expect.stringContaining('election timeout')])
+})
+
+it('loads the cluster of a scenario that only declares one', async () => {
+  const parsed = parseScenario('cluster S4 S7')
+  const cluster = openSimulatedCluster(scenarioHeader)
+  if (parsed.type === 'ok') await runScenario(parsed.scenario, cluster)
+  let servers: readonly string[] = []
+  cluster.subscribe((event) => {
+    if (event.type === 'world') servers = Object.keys(event.world.servers)
+  })
+  expect(servers).toEqual(['S4', 'S7'])
 })
 
 it('say shows the fields of expect', async () => {

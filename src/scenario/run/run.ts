@@ -57,7 +57,7 @@ export async function runScenario(
   const running = startScenario(scenario, cluster)
   let isWhole = false
   try {
-    for (const line of scenario.lines) {
+    for (const line of linesToRun(scenario)) {
       if (!(await gate.before(line))) return { transcript, failures, isWhole }
       const taken = await running.take(line)
       transcript.push(taken.transcript)
@@ -70,6 +70,15 @@ export async function runScenario(
   } finally {
     running.end()
   }
+}
+
+/** A scenario that only declares a cluster gets a `ready`, or the cluster would never be loaded. */
+function linesToRun({ lines }: Scenario): readonly ScenarioLine[] {
+  if (lines.some(({ statement }) => statement !== null && !isDeclaration(statement))) return lines
+  return [
+    ...lines,
+    { number: lines.length, statement: { type: 'ready' }, columns: [], comment: null },
+  ]
 }
 
 /** An expectation that does not hold, or a line that cannot be carried out. */

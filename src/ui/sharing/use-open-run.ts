@@ -74,7 +74,7 @@ function swapped({ a, b }: { readonly a: string; readonly b: string }) {
 
 /** Opens the file of a scenario, or a picture that contains one. Returns false if the file is something else. */
 async function openScenarioIn(file: File, stores: Stores): Promise<boolean> {
-  if (file.name.endsWith('.raft')) {
+  if (/\.raft(\.txt)?$/i.test(file.name)) {
     const { openScenarioFile } = await import('../../store/scenario-store')
     await openScenarioFile(file)
     stores.viewStore.setState({ mode: 'debug', debugTab: 'scenario', hasStarted: true })
