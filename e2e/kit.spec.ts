@@ -2,7 +2,7 @@ import { expect, test } from '../kit/playwright/index'
 import { runRecorded } from './pages/recorded'
 
 /*
- * Fault tests as the kit's users write them: at most five lines each. At the end of every test, the kit checks the
+ * Fault tests as the kit's users write them: a few lines each. At the end of every test, the kit checks the
  * recording, all invariants, and what was acknowledged.
  */
 test.use({ raft: { patient: true } })
@@ -30,6 +30,7 @@ test('a write to a leader in the minority is lost', async ({ cluster }) => {
   await expect(cluster.put('x', 'lost', alone.server)).rejects.toThrow('x is not confirmed')
   await alone.undo()
   await expect(cluster).toConverge()
+  await expect(cluster).toHold('x', 'lost', { on: 'none' })
 })
 
 test('a link cut in one direction holds nobody up', async ({ cluster }) => {
@@ -62,6 +63,10 @@ test('a reload in mid-write', async ({ cluster }) => {
 test('a full disk ends its server, and nobody else', async ({ cluster }) => {
   await using full = await cluster.disk('follower', { isFull: true })
   await cluster.put('x', '1')
+  await cluster.until(
+    ({ servers }, id) => servers.every((one) => one.isUp === (one.id !== id)),
+    full.server,
+  )
   await full.undo()
   await expect(cluster).toHold('x', '1', { on: full.server })
 })
@@ -75,7 +80,10 @@ test('clocks that run apart', async ({ cluster }) => {
   await using fast = await cluster.clock('S1', 2)
   await using slow = await cluster.clock('S2', 0.5)
   await (await cluster.load({ commands: 30 })).finish()
-  expect([fast.server, slow.server]).toEqual(['S1', 'S2'])
+  expect((await cluster.state()).servers.slice(0, 2)).toMatchObject([
+    { id: fast.server, clockRate: 2 },
+    { id: slow.server, clockRate: 0.5 },
+  ])
 })
 
 test('a server that sleeps through an election', async ({ cluster }) => {
@@ -101,10 +109,15 @@ test('the leader is removed under load', async ({ cluster }) => {
 })
 
 test('a follower that lags behind gets a snapshot', async ({ cluster }) => {
+  // Without a tail, compaction leaves no entries to send.
+  await cluster.setOptions({ snapshotTail: 0 })
   await using late = await cluster.crash('follower')
   await cluster.put('x', '1')
-  await cluster.snapshot('leader')
+  await expect(cluster).toHold('x', '1')
+  for (const id of await cluster.servers('all')) if (id !== late.server) await cluster.snapshot(id)
+  await expect(cluster).not.toHaveSnapshot(late.server)
   await late.undo()
+  await expect(cluster).toHaveSnapshot(late.server)
   await expect(cluster).toHold('x', '1', { on: late.server })
 })
 
@@ -157,6 +170,30 @@ test('what was done is written as a test', async ({ cluster, another }) => {
   await runRecorded(await cluster.asTest(), await another(), expect)
 })
 
+test('a recorded test repeats a cas mismatch and disk faults', async ({ another }) => {
+  const [cluster, replay] = [await another({ servers: 3 }), await another()]
+  await cluster.put('x', '1')
+  await cluster.ask.cas('x', null, '2')
+  await cluster.disk('leader', { delayMs: 5 })
+  const full = await cluster.disk('follower', { isFull: true })
+  await cluster.put('y', '1')
+  await cluster.until(({ servers }) => servers.some(({ isUp }) => !isUp))
+  await full.undo()
+  const text = await cluster.asTest()
+  expect(text).toMatch(/newCluster\(3\).*'mismatch'.*"delayMs":5.*"isFull":true.*until.*restart/s)
+  await runRecorded(text, replay, expect)
+})
+
+test('a recorded test begins with the values from before a reload', async ({ another }) => {
+  const cluster = await another({ servers: 1 })
+  await cluster.put('n', '41')
+  await cluster.reload()
+  await cluster.increment('n')
+  const replay = await another()
+  await runRecorded(await cluster.asTest(), replay, expect)
+  await expect(replay).toHold('n', '42')
+})
+
 test.describe('with time stopped', () => {
   test.use({ raft: { patient: true, seed: 7, servers: 3 } })
 
@@ -166,6 +203,15 @@ test.describe('with time stopped', () => {
     await cluster.deliver('RequestVote', { from: 'S1', to: 'S2' })
     await cluster.stepUntil('count(S.role == leader) > 0')
     await expect(cluster).toHaveLeader('S1')
+  })
+
+  test('a recorded test repeats a scenario', async ({ cluster, another }) => {
+    await cluster.open(
+      'cluster S1 S2 S3\ntimeout S1\nsettle\npartition S1 S2 | S3\nput A x=1 @S1\nsettle',
+    )
+    const replay = await another({ speed: 0 })
+    await runRecorded(await cluster.asTest(), replay, expect)
+    await expect(replay).toHold('x', '1', { on: 'leader' })
   })
 
   test('a link is a fixture', async ({ cluster, another }) => {

@@ -6,22 +6,32 @@ import type { Actions, Commands } from '../../src/api/requests-by-name'
 import type { Done } from '../../src/api/commands'
 import type { RaftState } from '../../src/api/snapshot'
 import type { ClientResult } from '../../src/client/client'
+import type { RequestResult } from '../../src/cluster/cluster'
 import { operationTypes } from '../../src/kv/operation'
 import type { RaftMessage } from '../../src/raft/index'
+import { fieldsOfRequest } from '../../src/world/request-fields'
+import type { Asked } from '../../src/world/request-schemas'
 import { faultsOf } from './faults'
 import type { Faults } from './faults'
 import { call, until } from './in-page'
-import { Load } from './load'
-import type { LoadOptions } from './load'
-import { findingIn } from './servers'
-import type { Finding } from './servers'
+import type { Load, LoadOptions } from './load'
+import { checkOptions } from './names'
+import { findingIn, oneServer, resolveRoles } from './servers'
+import type { Finding, Who } from './servers'
+import { untilReady } from './watched'
+import type { Watched } from './watched'
 
 /** Messages in flight by type, such as `RequestVote`, or by id. All that match are meant. Time has to be stopped. */
 export interface Messages {
+  /** Delivers all messages in flight of this type, such as `RequestVote`, or the one with this id. `ends` is `{ from, to }`. Throws if there is none. */
   deliver(type: MessageType, ends?: Ends): Promise<void>
+  /** Loses those messages. */
   drop(type: MessageType, ends?: Ends): Promise<void>
+  /** Keeps them in flight until `release`. */
   hold(type: MessageType, ends?: Ends): Promise<void>
+  /** Lets held messages go on. */
   release(type: MessageType, ends?: Ends): Promise<void>
+  /** Sends a copy of each. */
   duplicate(type: MessageType, ends?: Ends): Promise<void>
 }
 export type MessageType = RaftMessage['type'] | 'ClientRequest' | 'ClientResponse' | (string & {})
@@ -50,16 +60,18 @@ export interface Cluster
   readonly page: Page
   /** The same commands, but they return any outcome, and wait while time is stopped. */
   readonly ask: Commands<ClientResult>
+  /** Sends any request as an object, like `raft.request`. */
+  request(request: Asked): Promise<RequestResult>
   /** Waits for a state. The predicate runs in the page, so it can only use its parameters. */
   until(predicate: (state: RaftState) => boolean): Promise<RaftState>
   until<A>(predicate: (state: RaftState, argument: A) => boolean, argument: A): Promise<RaftState>
   /** Makes this server the leader, unless it leads already. */
-  elect(server: string): Promise<void>
+  elect(server: Who): Promise<void>
   /** Stops time and goes on step by step until a condition is true: `count(S.role == leader) > 0`. */
   stepUntil(condition: string): Promise<void>
   /**
    * Sends commands in the background. At the end of the test the cluster is healed, and each acknowledged command
-   * must have taken effect once.
+   * must have taken effect once. A load of which nothing was acknowledged fails the test.
    */
   load(options?: LoadOptions): Promise<Load>
   /** Reloads the page in mid-work. All threads end, and the servers start from their databases. */
@@ -74,71 +86,36 @@ export interface Cluster
   story(events?: number): Promise<readonly string[]>
 }
 
-/** What the fixture checks at the end of a test. */
-export interface Watched {
-  readonly cluster: Cluster
-  readonly loads: readonly Load[]
-  /** Whether the test expected an invariant to break. Others may then break, too. */
-  mayBreak: boolean
-  readonly timeoutMs: number
-}
-
-const watched = new WeakMap<Cluster, Watched>()
+const watchedByCluster = new WeakMap<Cluster, Watched>()
 
 export function watchedOf(cluster: Cluster): Watched {
-  const found = watched.get(cluster)
+  const found = watchedByCluster.get(cluster)
   if (found === undefined) throw new Error('This is no cluster of raft-playground.')
   return found
 }
 
-/** The cluster of a page that has opened one. */
-export function clusterIn(page: Page, timeoutMs: number): Cluster {
+/** The cluster of the page that is watched now. */
+export function clusterIn(watched: Watched): Cluster {
+  const { page, timeoutMs } = watched
   const find = findingIn(page, timeoutMs)
-  const loads: Load[] = []
-  const act = async (name: string, values: readonly unknown[]) => {
-    const roles = values.map(async (value) =>
-      value === 'leader' || value === 'follower' ? (await find.servers(value))[0] : value,
-    )
-    const given = await Promise.all(roles)
-    return step(`${name} ${given.map(asWord).join(' ')}`, () => call(page, name, given))
-  }
-  const command = async (name: string, values: readonly unknown[]) => {
-    const words = `${name} ${values.map(asWord).join(' ')}`
-    const { reply } = await step(words, () => call<Done>(page, name, values))
-    return reply.value
-  }
   const cluster = {
     page,
-    ...byName(actionNames, act),
-    ...byName(operationTypes, command),
-    ...byName(messageVerbs, (verb, [type, ends]) =>
-      step(`${verb} ${asWord(type)} ${asWord(ends)}`, () => handle(page, verb, type, ends)),
-    ),
+    ...requestsOf(watched, find),
     ...faultsOf(page, find),
     ...find,
-    ask: byName(operationTypes, (name, values) => call(page, `ask.${name}`, values)),
     until: (predicate: (state: RaftState, argument: unknown) => boolean, argument?: unknown) =>
       until(page, predicate, argument, timeoutMs),
-    async elect(server: string) {
-      const { id, term } = await find.leader()
-      if (id === server) return
-      await act('transfer', [server])
-      await find.leader({ after: term })
-    },
+    elect: (who: Who): Promise<void> => elect(cluster, who),
     stepUntil: (condition: string) =>
       step(`step until ${condition}`, () => call(page, 'stepUntil', [condition, { timeoutMs }])),
-    async load(options: LoadOptions = {}) {
-      const prefix = loads.length === 0 ? '' : `load-${loads.length + 1}-`
-      const load = await Load.start(page, { prefix, ...options })
-      loads.push(load)
-      return load
-    },
+    load: (options: LoadOptions = {}) => watched.startLoad(options),
     async reload() {
-      await Promise.all(loads.map((load) => load.interrupt()))
       await page.reload()
       await untilReady(page)
+      await watched.ledger.update('findings')
     },
     async open(source: string) {
+      await watched.checkLoads()
       await call(page, 'open', [source])
       if (await page.evaluate(() => window.raft.where().isPast)) await call(page, 'fork', [])
     },
@@ -150,14 +127,56 @@ export function clusterIn(page: Page, timeoutMs: number): Cluster {
         return window.raft.told(Math.max(1, event - most + 1), event)
       }, events),
   } as unknown as Cluster
-  watched.set(cluster, { cluster, loads, mayBreak: false, timeoutMs })
+  watchedByCluster.set(cluster, watched)
   return cluster
 }
 
-/** Waits until the page has its cluster, and all servers have started. */
-export async function untilReady(page: Page): Promise<void> {
-  await page.waitForFunction(() => 'raft' in window)
-  await until(page, ({ servers }) => servers.every(({ isUp }) => isUp), null, 60_000)
+/** The requests of `window.raft` as steps of the test, with roles in place of servers. */
+function requestsOf(watched: Watched, find: Finding) {
+  const { page } = watched
+  const resolve = async (name: string, values: readonly unknown[]) => {
+    const fields = fieldsOfRequest(name as Asked['type'])
+    const named = Object.fromEntries(values.map((value, i) => [fields[i] ?? `extra ${i}`, value]))
+    return Object.values(await resolveRoles(find, named))
+  }
+  const act = async <Answer>(name: string, values: readonly unknown[]) => {
+    const given = await resolve(name, values)
+    if (name === 'newCluster') await watched.beforeLeaving(true)
+    return step(`${name} ${given.map(asWord).join(' ')}`, () => call<Answer>(page, name, given))
+  }
+  return {
+    ...byName(actionNames, async (name, values) => void (await act(name, values))),
+    ...byName(operationTypes, async (name, values) => (await act<Done>(name, values)).reply.value),
+    ...byName(messageVerbs, async (verb, [type, given = {}]) => {
+      checkOptions(given as Ends, ['from', 'to'])
+      const ends = await resolveRoles(find, given as Ends)
+      await step(`${verb} ${asWord(type)} ${Object.entries(ends).flat().join(' ')}`, () =>
+        handle(page, verb, type, ends),
+      )
+    }),
+    ask: byName(operationTypes, async (name, values) =>
+      call(page, `ask.${name}`, await resolve(name, values)),
+    ),
+    async request(request: Asked) {
+      const given = await resolveRoles(find, request)
+      if (given.type === 'newCluster') await watched.beforeLeaving(true)
+      return step(asWord(given), () => call(page, 'request', [given]))
+    },
+  }
+}
+
+const maxTransfers = 5
+
+/** Another server may win the election that a transfer starts. */
+async function elect(cluster: Cluster, who: Who): Promise<void> {
+  const server = await oneServer(cluster, who)
+  let leader = await cluster.leader()
+  for (let transfers = 0; leader.id !== server; transfers++) {
+    if (transfers === maxTransfers)
+      throw new Error(`${server} was not elected: ${leader.id} leads.`)
+    await cluster.transfer(server)
+    leader = await cluster.leader({ after: leader.term })
+  }
 }
 
 function step<Answer>(title: string, act: () => Promise<Answer>): Promise<Answer> {
@@ -181,7 +200,7 @@ function asWord(value: unknown): string {
 }
 
 /** Does something to all messages in flight that match, in the order in which they were sent. */
-async function handle(page: Page, verb: string, type: unknown, ends: unknown): Promise<void> {
+async function handle(page: Page, verb: string, type: unknown, ends: Ends): Promise<void> {
   const problem = await page.evaluate(
     async ([name, wanted, { from, to }]) => {
       const { messages } = window.raft.state()
@@ -196,7 +215,7 @@ async function handle(page: Page, verb: string, type: unknown, ends: unknown): P
       const all = messages.map((one) => `${one.message.type} ${one.from} → ${one.to}`)
       return `No ${wanted} ${from ?? ''} → ${to ?? ''} is in flight. There are: ${all.join(', ') || 'none'}.`
     },
-    [verb as keyof Messages, type as string, (ends ?? {}) as Ends] as const,
+    [verb as keyof Messages, type as string, ends] as const,
   )
   if (problem !== null) throw new Error(problem)
 }

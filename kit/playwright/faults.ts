@@ -5,6 +5,8 @@ import type { ServerState } from '../../src/api/snapshot'
 import type { Actions } from '../../src/api/requests-by-name'
 import type { LinkRule } from '../../src/server/links'
 import { call } from './in-page'
+import { checkOptions } from './names'
+import { resolveRoles } from './servers'
 import type { Finding, Who } from './servers'
 
 /** A fault that is there until it is undone. With `await using`, that is at the end of the block. */
@@ -17,7 +19,7 @@ export interface Fault extends AsyncDisposable {
 }
 
 export interface Faults {
-  /** Ends the servers' threads. `fault` damages their disks. They are restarted at the end. */
+  /** Ends the servers' threads. `fault` damages their disks. Undoing it restarts them. */
   crash(who: Who, fault?: Parameters<Actions['crash']>[1]): Promise<Fault>
   /** Suspends the servers, like a computer that sleeps. Messages to them wait. */
   freeze(who: Who): Promise<Fault>
@@ -27,12 +29,12 @@ export interface Faults {
    * Lets servers reach only those of their own group. A single group is cut off from all others; beside several, servers
    * in no group keep their links.
    */
-  partition(...groups: readonly (readonly string[])[]): Promise<Fault>
+  partition(...groups: readonly (readonly Who[])[]): Promise<Fault>
   /** Cuts one direction of a link. */
   cut(from: Who, to: Who): Promise<Fault>
-  /** Loses, doubles or delays messages between all servers, and to and from clients. */
+  /** Loses, doubles or delays all messages: `{ lossPercent, duplicatePercent, delayMinMs, delayMaxMs }`. */
   network(faults: Partial<LinkRule>): Promise<Fault>
-  /** Fills the disks up, or makes each write take longer, in milliseconds. */
+  /** Fills the disks up, or makes each write take longer: `{ isFull, delayMs }`. */
   disk(who: Who, faults: { readonly isFull?: boolean; readonly delayMs?: number }): Promise<Fault>
   /** Makes the servers' clocks run at another rate, from 0.1 to 10. */
   clock(who: Who, rate: number): Promise<Fault>
@@ -71,35 +73,30 @@ function serverFaults(page: Page, find: Finding) {
         who,
         'crash',
         (servers) => each('crash', servers, damage),
-        (now) =>
-          each(
-            'restart',
-            namesOf(now, ({ isUp }) => !isUp),
-          ),
+        (now) => each('restart', namesOf(now, isDown)),
       ),
     freeze: (who) =>
       on(
         who,
         'freeze',
         (servers) => each('freeze', servers),
-        (now) =>
-          each(
-            'thaw',
-            namesOf(now, ({ status }) => status === 'frozen'),
-          ),
+        (now) => each('thaw', namesOf(now, isFrozen)),
       ),
-    disk: (who, { isFull = false, delayMs = 0 }) =>
-      on(
+    async disk(who, faults) {
+      checkOptions(faults, ['isFull', 'delayMs'])
+      const { isFull = false, delayMs = 0 } = faults
+      return on(
         who,
         isFull ? 'full disk:' : 'slow disk:',
         (servers) => each('disk', servers, delayMs, isFull),
         async (now) => {
           if (!isFull) return each('disk', namesOf(now, isRunning), 0, false)
-          // Whoever could not write ends, perhaps just now. There is room again after a start.
+          // A server that could not write ends, perhaps just now. There is room again after a start.
           await Promise.allSettled(namesOf(now, isRunning).map((id) => each('crash', [id])))
           return each('restart', namesOf(now))
         },
-      ),
+      )
+    },
     clock: (who, rate) =>
       on(
         who,
@@ -111,7 +108,10 @@ function serverFaults(page: Page, find: Finding) {
 }
 
 function linkFaults(page: Page, find: Finding) {
+  /** The end of a link may also be a client. */
+  const peers = async (servers: readonly Who[]) => (await resolveRoles(find, { servers })).servers
   const cutAll = async (title: string, servers: readonly string[], pairs: readonly Pair[]) => {
+    if (pairs.length === 0) throw new Error(`“${title}” cuts no link.`)
     const { links } = await find.state()
     // Cuts that were there before stay.
     const own = pairs.filter(([from, to]) => !links.cuts.includes(`${from}>${to}`))
@@ -124,11 +124,12 @@ function linkFaults(page: Page, find: Finding) {
   }
   return {
     async isolate(...who) {
-      const servers = (await Promise.all(who.map((each) => find.servers(each)))).flat()
+      const servers = await peers(who)
       const others = (await find.servers('all')).filter((id) => !servers.includes(id))
       return cutAll(`isolate ${servers.join(' ')}`, servers, between([servers, others]))
     },
-    async partition(...groups) {
+    async partition(...given) {
+      const { groups } = await resolveRoles(find, { groups: given })
       const words = groups.map((group) => group.join(' ')).join(' | ')
       const named = groups.flat()
       // A single group is cut off from the rest, as by `raft.partition`.
@@ -137,7 +138,7 @@ function linkFaults(page: Page, find: Finding) {
       return cutAll(`partition ${words}`, named, between(sides))
     },
     async cut(from, to) {
-      const [one, other] = await Promise.all([find.servers(from), find.servers(to)])
+      const [one, other] = await Promise.all([peers([from]), peers([to])])
       const pairs = one.flatMap((a) => other.map((b): Pair => [a, b])).filter(([a, b]) => a !== b)
       return cutAll(`cut ${one.join(' ')} → ${other.join(' ')}`, one, pairs)
     },
@@ -178,6 +179,8 @@ async function fault(
 }
 
 const isRunning = ({ isUp }: ServerState) => isUp
+const isDown = ({ isUp }: ServerState) => !isUp
+const isFrozen = ({ status }: ServerState) => status === 'frozen'
 
 function namesOf(
   servers: readonly ServerState[],

@@ -12,11 +12,14 @@ import type {
   TestInfo,
 } from '@playwright/test'
 
+import { decodeText } from '../../src/adapters/decode-text'
 import type { RaftOptions } from '../../src/raft/index'
-import { clusterIn, untilReady, watchedOf } from './cluster'
+import { clusterIn, watchedOf } from './cluster'
 import type { Cluster } from './cluster'
 import { call } from './in-page'
 import { judge, keepRun } from './judge'
+import { checkName, checkOptions } from './names'
+import { Watched, untilReady } from './watched'
 import { serveSite } from '../site'
 
 export { expect } from './matchers'
@@ -33,8 +36,7 @@ export interface ClusterOptions {
   readonly servers?: number
   /**
    * Begins with a run or a scenario instead of an empty cluster, and with time stopped: a link, or the path of a
-   * `.raft`, `.raftrun.json` or `.svg` file from the folder of the test. The same steps then lead to the same states in
-   * every browser.
+   * `.raft`, `.raftrun.json` or `.svg` file from the folder of the test. The same steps then lead to the same states.
    */
   readonly run?: string
   /** Begins with time stopped, and draws all chances from this number. */
@@ -58,7 +60,7 @@ export interface ClusterFixtures {
   readonly raft: ClusterOptions
   /** A cluster in the test's `page`. No other test sees it. */
   readonly cluster: Cluster
-  /** Opens a further cluster in a tab of its own. */
+  /** Opens a further cluster in a tab of its own. With the `name` of one whose page was closed, such as `main`, that one goes on. */
   readonly another: (options?: Another) => Promise<Cluster>
   /** Opens clusters, and checks them at the end of the test. */
   readonly openCluster: (page: Page, options: Another) => Promise<Cluster>
@@ -91,13 +93,21 @@ export function defineClusterFixture(options: ClusterOptions = {}): ClusterFixtu
       { scope: 'worker' },
     ],
 
-    openCluster: async ({ raft, raftSite }, provide, testInfo) => {
+    // oxlint-disable-next-line no-unused-vars -- It depends on `context`, so that the pages are still open when it checks them.
+    openCluster: async ({ raft, raftSite, context }, provide, testInfo) => {
+      checkName('value of keepRun', raft.keepRun ?? 'never', ['on-failure', 'always', 'never'])
       if (raft.patient === true) testInfo.setTimeout(Math.max(testInfo.timeout, 300_000))
-      const opened: Cluster[] = []
+      const timeoutMs = raft.patient === true ? 60_000 : 10_000
+      const opened: Watched[] = []
       await provide(async (page, wanted) => {
-        const cluster = clusterIn(page, raft.patient === true ? 60_000 : 10_000)
+        checkOptions<Another & ClusterOptions>(wanted, optionNames)
+        const watched = await watch(
+          opened,
+          wanted.name ?? 'main',
+          new Watched(page, raftSite, timeoutMs),
+        )
+        const cluster = clusterIn(watched)
         await begin(cluster, raftSite, wanted, dirname(testInfo.file))
-        opened.push(cluster)
         return cluster
       })
       await finish(opened, raft.keepRun ?? 'on-failure', testInfo)
@@ -119,19 +129,46 @@ export function defineClusterFixture(options: ClusterOptions = {}): ClusterFixtu
 
 export const test = base.extend<ClusterFixtures, SiteFixture>(defineClusterFixture())
 
+const optionNames = [
+  'servers',
+  'run',
+  'seed',
+  'speed',
+  'options',
+  'patient',
+  'keepRun',
+  'name',
+] as const
+
+/** A page that opens the databases of an earlier one continues its history. */
+async function watch(opened: Watched[], name: string, fresh: Watched): Promise<Watched> {
+  const { page } = fresh
+  const samePage = opened.find((each) => each.page === page)
+  if (samePage !== undefined) return samePage
+  const earlier = opened.find(
+    (each) => each.page.context() === page.context() && each.ledger.sessions.at(-1)?.name === name,
+  )
+  if (await earlier?.ledger.isRunning())
+    throw new Error(`This cluster runs in another tab: close the page of ${name} first.`)
+  const watched = earlier ?? fresh
+  if (earlier === undefined) opened.push(watched)
+  await watched.attach(page)
+  return watched
+}
+
 /** Checks the clusters, and attaches the runs of those that failed. */
 async function finish(
-  opened: readonly Cluster[],
+  opened: readonly Watched[],
   when: NonNullable<ClusterOptions['keepRun']>,
   testInfo: TestInfo,
 ): Promise<void> {
   let first: Error | null = null
-  for (const cluster of opened) {
+  for (const watched of opened) {
     const isFailed = testInfo.errors.length > 0
-    const problem = isFailed ? null : await judge(watchedOf(cluster))
+    const problem = isFailed ? null : await judge(watched)
     first ??= problem
     const isKept = when === 'on-failure' ? isFailed || problem !== null : when === 'always'
-    if (isKept) await keepRun(cluster, testInfo)
+    if (isKept) await keepRun(watched, testInfo)
   }
   if (first !== null) throw first
 }
@@ -149,9 +186,10 @@ async function begin(
   if (isStanding) address.set('speed', '0')
   await page.goto(`${site}?${address.toString()}`)
   await untilReady(page)
+  await watchedOf(cluster).ledger.update('findings')
   if (run !== undefined) await cluster.open(textOf(run, folder))
   else if (seed !== undefined) await cluster.open(emptyFrom(seed, servers))
-  else if (servers !== 5) await call(page, 'newCluster', [servers])
+  else if (servers !== 5) await cluster.newCluster(servers)
   // In the paper's Raft, each heartbeat that is late on a busy machine costs an election.
   const production = isStanding ? {} : { preVote: true, checkQuorum: true }
   const changed = { ...production, ...options }
@@ -166,7 +204,7 @@ function textOf(run: string, folder: string): string {
     throw new Error(
       `There is no file ${path}: \`run\` takes a link, or a path from the folder of the test.`,
     )
-  return readFileSync(path, 'utf8')
+  return decodeText(readFileSync(path))
 }
 
 function emptyFrom(seed: number, servers: number): string {

@@ -1,80 +1,80 @@
 import type { TestInfo } from '@playwright/test'
 
-import type { ServerState } from '../../src/api/snapshot'
-import type { Audit } from '../../src/cluster/cluster'
-import type { Cluster, Watched } from './cluster'
-import { call } from './in-page'
+import type { Recorded } from '../../src/debug/debugger'
+import { encodeRunFile } from '../../src/debug/recording/run-file'
+import type { SharedRun } from '../../src/debug/recording/shared-run'
+import { shareAsLink } from '../../src/debug/sharing/share-run'
+import { sentenceText, sentencesOf } from '../../src/explain/sentences'
+import { worldHash } from '../../src/world/hash'
+import { newWorld } from '../../src/world/new-world'
+import { recordedStep, standing } from '../../src/world/recorded-step'
+import { findingsOf } from './verdicts'
+import type { Watched } from './watched'
 
 /**
- * Checks a cluster at the end of a test. Its recording must reproduce the servers' states, and no invariant may be
- * broken that the test didn't expect. Acknowledged commands of loads must have taken effect exactly once. Returns the
- * problem, or null.
+ * Checks a cluster at the end of a test. In every branch and page, the recording must reproduce the servers' states, and
+ * no invariant may be broken that the test didn't expect. Acknowledged commands of loads must have taken effect exactly
+ * once. Returns the problem, or null.
  */
-export async function judge({ cluster, loads, mayBreak }: Watched): Promise<Error | null> {
-  const { page } = cluster
-  if (page.isClosed()) return null
-  try {
-    if (loads.length > 0) {
-      await Promise.all(loads.map((load) => load.stop()))
-      const servers = await makePeace(cluster)
-      for (const load of loads) await load.expectExactlyOnce(servers)
-    }
-    const { divergence, violations } = await call<Audit>(page, 'verify', [])
-    if (divergence !== null)
-      return new Error(`The recording differs from the servers: ${divergence}`)
-    const [first] = violations
-    return first === undefined || mayBreak
-      ? null
-      : new Error(`${first.invariant} is broken: ${first.detail}`)
-  } catch (error) {
-    return error as Error
-  }
+export async function judge(watched: Watched): Promise<Error | null> {
+  const { ledger, mayBreak, problems } = watched
+  const unexpected = () =>
+    findingsOf(ledger.sessions).find(({ invariant }) => invariant === null || !mayBreak)
+  if (unexpected() === undefined) await watched.checkLoads()
+  await ledger.update('findings').catch((error: Error) => problems.push(error))
+  const finding = unexpected()
+  return finding === undefined ? (problems[0] ?? null) : new Error(finding.sentence)
 }
 
-/** Ends all faults, waits until every member has everything, and returns the members. */
-async function makePeace(cluster: Cluster): Promise<readonly ServerState[]> {
-  const { page } = cluster
-  await page.evaluate(async () => {
-    const { raft } = window
-    await raft.heal()
-    for (const { id, isUp, status } of raft.state().servers) {
-      if (!isUp) await raft.restart(id)
-      if (status === 'frozen') await raft.thaw(id)
-    }
-    if (raft.state().speed === 0) await raft.play()
-  })
-  // Runs in the page, so it stands alone. Whoever was removed has no progress at the leader.
-  const { servers } = await cluster.until(({ servers: all }) => {
-    const [leader] = all.filter(({ role }) => role === 'leader').toSorted((a, b) => b.term - a.term)
-    if (leader === undefined) return false
-    const isDone = (one: typeof leader) =>
-      one.leader === leader.id &&
-      one.lastIndex === leader.lastIndex &&
-      one.lastApplied === one.lastIndex
-    return all.every(
-      (one) => isDone(one) || (one !== leader && !(one.id in (leader.matchIndex ?? {}))),
-    )
-  })
-  const leader = servers.find(({ id, leader: known }) => id === known)
-  return servers.filter((one) => one === leader || one.id in (leader?.matchIndex ?? {}))
-}
-
-/** Attaches the run to the report: as a file, as a page with a link to the last moment, and in sentences. */
-export async function keepRun(cluster: Cluster, testInfo: TestInfo): Promise<void> {
-  if (cluster.page.isClosed()) return
+/**
+ * Attaches a run to the report: as a file, as a page with a link to its end, and in sentences. It is the first branch in
+ * which something broke, or else the one that ran last.
+ */
+export async function keepRun({ ledger }: Watched, testInfo: TestInfo): Promise<void> {
   const attach = (name: string, contentType: string, body: string) =>
     testInfo.attach(name, { contentType, body })
-  const told = await cluster.story(200)
-  await attach(
-    'what-happened.txt',
-    'text/plain',
-    told.filter((line) => /^\d+ ./.test(line)).join('\n'),
-  )
-  await attach('run.raftrun.json', 'application/json', await call(cluster.page, 'file', []))
-  const link = await cluster.address().catch((error: Error) => error.message)
+  const annotate = (description: string) =>
+    void testInfo.annotations.push({ type: 'run', description })
+  await ledger.update('recordings').catch((error: Error) => annotate(error.message))
+  const branches = ledger.sessions.flatMap((session) => [...session.branches.values()])
+  const branch =
+    branches.find(({ findings }) => findings.length > 0) ??
+    branches.findLast(({ isVerified }) => isVerified)
+  if (branch === undefined) return
+  if (typeof branch.recording === 'string')
+    return annotate(`The run is not kept: ${branch.recording}`)
+  const { run, story } = replay(branch.recording)
+  await attach('what-happened.txt', 'text/plain', story.join('\n'))
+  await attach('run.raftrun.json', 'application/json', encodeRunFile(run))
+  const link = await shareAsLink(run)
   // Links are too long for an annotation.
-  if (URL.canParse(link)) await attach('run.html', 'text/html', pageWith(new URL(link).hash))
-  else testInfo.annotations.push({ type: 'run', description: link })
+  if (link === null) annotate('This run is too long for a link: open run.raftrun.json.')
+  else await attach('run.html', 'text/html', pageWith(link))
+}
+
+const storyEvents = 200
+
+function replay(recording: Recorded): {
+  readonly run: SharedRun
+  readonly story: readonly string[]
+} {
+  const { header, records, stood } = recording
+  const story: string[] = []
+  let world = newWorld(header)
+  for (const [i, record] of records.entries()) {
+    const step = recordedStep(standing(world, stood), record)
+    ;({ world } = step.applied)
+    const sentences = i < records.length - storyEvents ? [] : sentencesOf(step)
+    if (sentences.length > 0) story.push(`${step.event} ${sentences.map(sentenceText).join(' ')}`)
+  }
+  const view = {
+    name: null,
+    beside: null,
+    selection: null,
+    stage: 'ring',
+    breakpoints: [],
+  } as const
+  return { run: { ...recording, ...view, moment: world.count, hash: worldHash(world) }, story }
 }
 
 function pageWith(hash: string): string {

@@ -1,13 +1,12 @@
-import { expect } from '@playwright/test'
 import type { JSHandle, Page } from '@playwright/test'
 
 import type { ServerState } from '../../src/api/snapshot'
-import type { RequestResult } from '../../src/cluster/cluster'
+import { checkOptions } from './names'
 
-/** A command of the load and its result. */
+/** A command of the load that was sent. */
 interface Asked {
   readonly number: number
-  readonly outcome: RequestResult
+  isAcknowledged: boolean
 }
 
 export interface LoadOptions {
@@ -21,7 +20,8 @@ export interface LoadOptions {
 
 interface Running {
   readonly asked: Asked[]
-  readonly finished: Promise<void>
+  /** Resolves with the reason if the load was cut short, as by a fork or a breakpoint. */
+  readonly finished: Promise<string | null>
   stop: () => void
 }
 
@@ -35,18 +35,15 @@ export class Load {
   private readonly prefix: string
   /** The results at the end of the load. A reload of the page would lose them. */
   private ended: readonly Asked[] | null = null
-  /** How many commands a reload interrupted at most. They may have taken effect. */
-  private interrupted = 0
 
   private constructor(running: JSHandle<Running>, prefix: string) {
     this.running = running
     this.prefix = prefix
   }
 
-  static async start(
-    page: Page,
-    { commands = 100, inFlight = 5, prefix = '' }: LoadOptions,
-  ): Promise<Load> {
+  static async start(page: Page, wanted: LoadOptions): Promise<Load> {
+    checkOptions(wanted, ['commands', 'inFlight', 'prefix'])
+    const { commands = 100, inFlight = 5, prefix = '' } = wanted
     const options = { commands, inFlight, prefix }
     const running = await page.evaluateHandle((given): Running => {
       const { prefix: own } = given
@@ -60,11 +57,19 @@ export class Load {
       }
       const client = async () => {
         while (next < most) {
-          const number = next++
-          asked.push({ number, outcome: await ask(number) })
+          const command = { number: next++, isAcknowledged: false }
+          asked.push(command)
+          const outcome = await ask(command.number)
+          command.isAcknowledged = outcome.type === 'done' && outcome.reply.type === 'ok'
         }
       }
-      const finished = Promise.all(Array.from({ length: given.inFlight }, client)).then(() => {})
+      const finished = Promise.all(Array.from({ length: given.inFlight }, client)).then(
+        () => null,
+        (error: Error) => {
+          most = 0
+          return error.message
+        },
+      )
       return { asked, finished, stop: () => (most = 0) }
     }, options)
     return new Load(running, prefix)
@@ -73,7 +78,7 @@ export class Load {
   /** Waits until this many more commands are acknowledged. */
   async untilAcknowledged(more: number): Promise<void> {
     await this.running.evaluate(async ({ asked }, wanted) => {
-      const acknowledged = () => asked.filter(({ outcome }) => outcome.type === 'done').length
+      const acknowledged = () => asked.filter(({ isAcknowledged }) => isAcknowledged).length
       const enough = acknowledged() + wanted
       await window.raft.until(() => acknowledged() >= enough, { timeoutMs: 60_000 })
     }, more)
@@ -81,77 +86,94 @@ export class Load {
 
   /** Sends no more commands, and waits for the pending ones. */
   async stop(): Promise<void> {
-    if (this.ended !== null) return
-    await this.running.evaluate((running) => running.stop())
-    await this.finish()
+    this.ended ??= await this.read(async ({ stop, finished, asked }) => {
+      stop()
+      await finished
+      return asked
+    })
   }
 
+  /** Waits until all commands are sent, and answered or given up. */
   async finish(): Promise<void> {
-    await this.running.evaluate(({ finished }) => finished)
-    this.ended = await this.outcomes()
-  }
-
-  /** Keeps the results so far, because the page is about to be reloaded. */
-  async interrupt(inFlight = 1000): Promise<void> {
     if (this.ended !== null) return
-    await this.running.evaluate((running) => running.stop())
-    this.interrupted = inFlight
-    this.ended = await this.outcomes()
+    const problem = await this.read(({ finished }) => finished)
+    await this.stop()
+    if (problem !== null) throw new Error(problem)
   }
 
+  /** Sends no more commands, and keeps the results so far without waiting. The kit calls it before a reload. The parameter is ignored. */
+  async interrupt(_inFlight?: number): Promise<void> {
+    this.ended ??= await this.read(({ stop, asked }) => {
+      stop()
+      return asked
+    })
+  }
+
+  /** How many commands were acknowledged so far. */
   async acknowledged(): Promise<number> {
-    const asked = await this.outcomes()
-    return asked.filter(({ outcome }) => outcome.type === 'done').length
+    return (await this.outcomes()).filter(({ isAcknowledged }) => isAcknowledged).length
   }
 
   /**
-   * Checks that each of these servers executed every acknowledged command exactly once, and no other command
-   * twice.
+   * Checks that a command was acknowledged, and that each of these servers executed every acknowledged command exactly
+   * once and no other command twice. The kit calls it at the end of the test.
    */
   async expectExactlyOnce(servers: readonly ServerState[]): Promise<void> {
     const asked = await this.outcomes()
-    expect(servers.length).toBeGreaterThan(0)
+    if (!asked.some(({ isAcknowledged }) => isAcknowledged))
+      throw new Error(
+        `None of the load’s ${asked.length} commands was acknowledged, so it shows nothing.`,
+      )
+    if (servers.length === 0) throw new Error('There is no server to check the load on.')
     for (const { id, values } of servers) {
-      expect({ server: id, ...judge(asked, values, this.prefix, this.interrupted) }).toEqual({
-        server: id,
-        lost: [],
-        twice: [],
-        counterIsRight: true,
-      })
+      const problems = problemsOf(asked, (key) => values[this.prefix + key])
+      if (problems.length > 0)
+        throw new Error(
+          `On ${id}, the load did not take effect exactly once. ${problems.join(' ')}`,
+        )
     }
   }
 
   private async outcomes(): Promise<readonly Asked[]> {
-    if (this.ended !== null) return this.ended
-    return this.running.evaluate(({ asked }) => asked)
+    return this.ended ?? this.read(({ asked }) => asked)
+  }
+
+  private read<Result>(inPage: (running: Running) => Result | Promise<Result>): Promise<Result> {
+    return this.running.evaluate(inPage).catch((cause: unknown) => {
+      throw new Error('The results of a load were lost with its page.', { cause })
+    })
   }
 }
 
-function judge(
+function problemsOf(
   asked: readonly Asked[],
-  all: Readonly<Record<string, string>>,
-  prefix: string,
-  interrupted: number,
-) {
-  const values = Object.fromEntries(
-    Object.entries(all).map(([key, value]) => [key.replace(prefix, ''), value]),
-  )
-  const journal = [...(values['journal'] ?? '').matchAll(/\[(\d+)\]/g)].map((match) =>
+  valueOf: (key: string) => string | undefined,
+): readonly string[] {
+  const journal = [...(valueOf('journal') ?? '').matchAll(/\[(\d+)\]/g)].map((match) =>
     Number(match[1]),
   )
   const written = new Set(journal)
-  const isDone = ({ outcome }: Asked) => outcome.type === 'done'
-  const puts = asked.filter((one) => one.number % 3 === 0 && isDone(one))
-  const appends = asked.filter((one) => one.number % 3 === 1 && isDone(one))
-  const increments = asked.filter(({ number }) => number % 3 === 2)
-  const counter = Number(values['counter'] ?? 0)
-  return {
-    lost: [
-      ...puts.filter(({ number }) => values[`key-${number}`] !== `value-${number}`),
-      ...appends.filter(({ number }) => !written.has(number)),
-    ].map(({ number }) => number),
-    twice: journal.filter((number, i) => journal.indexOf(number) !== i),
-    counterIsRight:
-      counter >= increments.filter(isDone).length && counter <= increments.length + interrupted,
-  }
+  const acknowledged = (kind: number) =>
+    asked.flatMap(({ number, isAcknowledged }) =>
+      isAcknowledged && number % 3 === kind ? [number] : [],
+    )
+  const lost = [
+    ...acknowledged(0).filter((number) => valueOf(`key-${number}`) !== `value-${number}`),
+    ...acknowledged(1).filter((number) => !written.has(number)),
+  ]
+  const twice = journal.filter((number, i) => journal.indexOf(number) !== i)
+  const counter = Number(valueOf('counter') ?? 0)
+  const [least, most] = [
+    acknowledged(2).length,
+    asked.filter(({ number }) => number % 3 === 2).length,
+  ]
+  const list = (numbers: readonly number[]) =>
+    `${numbers.slice(0, 20).join(', ')}${numbers.length > 20 ? ' …' : ''}`
+  return [
+    ...(lost.length > 0 ? [`Lost commands: ${list(lost)}.`] : []),
+    ...(twice.length > 0 ? [`Executed twice: ${list(twice)}.`] : []),
+    ...(counter >= least && counter <= most
+      ? []
+      : [`The counter is ${counter} after ${most} increments, ${least} of them acknowledged.`]),
+  ]
 }

@@ -1,145 +1,272 @@
+import { setTimeout as sleep } from 'node:timers/promises'
+
 import { expect as base } from '@playwright/test'
 import type { ExpectMatcherState, MatcherReturnType } from '@playwright/test'
 
-import type { RaftState } from '../../src/api/snapshot'
-import { checkLinearizability } from '../../src/check/linearizability/linearizability'
-import { violationOf } from '../../src/check/linearizability/linearizability-words'
-import type { HistoryOperation } from '../../src/check/linearizability/history'
-import { emptyMap } from '../../src/lib/persistent-map'
+import type { RaftState, ServerState } from '../../src/api/snapshot'
+import type { Invariant } from '../../src/check/checker'
 import { watchedOf } from './cluster'
 import type { Cluster } from './cluster'
-import { call, until } from './in-page'
-import { hasLeader } from './servers'
-import type { LeaderWanted } from './servers'
+import { until } from './in-page'
+import { checkName, checkOptions } from './names'
+import { hasLeader, oneServer } from './servers'
+import type { LeaderWanted, Who } from './servers'
+import { findingsOf, linearizabilityOf } from './verdicts'
+import type { Verdict } from './verdicts'
+
+interface Waiting {
+  /** How long to wait for the state, in milliseconds. */
+  readonly timeout?: number
+}
 
 /** The matchers wait for a state, like those of Playwright. With `not`, they wait until it is gone. */
 export const expect = base.extend({
-  /** A majority follows one leader: any, this one, or another than `not`. While time stands, it only has to lead. */
-  toHaveLeader(cluster: Cluster, wanted: string | LeaderWanted = {}) {
-    const leader = typeof wanted === 'string' ? { server: wanted } : wanted
-    return waitFor(this, cluster, 'toHaveLeader', hasLeader, leader)
+  /**
+   * A majority of the voters follows one leader: any, this one, or `{ server, not, after }`, where `after` is a term. While
+   * time stands, it only has to lead.
+   */
+  async toHaveLeader(
+    cluster: Cluster,
+    wanted: Who | (LeaderWanted & Waiting) = {},
+    options: Waiting = {},
+  ) {
+    const given = typeof wanted === 'string' ? { server: wanted } : wanted
+    checkOptions(given, ['server', 'not', 'after', 'timeout'])
+    const { server, not, after, ...waiting } = given
+    if (after !== undefined && !Number.isFinite(after)) throw new Error('“after” must be a term.')
+    const leader = {
+      ...(server !== undefined && { server: await oneServer(cluster, server) }),
+      ...(not !== undefined && { not: await oneServer(cluster, not) }),
+      ...(after !== undefined && { after }),
+    }
+    return waiter(this, cluster, { ...waiting, ...options })('toHaveLeader', hasLeader, leader)
   },
 
-  /** Every running server holds this value, or, with `on`, that one does. Null means no value. */
+  /**
+   * Every running server holds this value; null means no value. With `{ on: server }` that one does, and with
+   * `{ on: 'none' }` no running server does. `not.toHold` means “not on all servers”: one that differs is enough.
+   */
   async toHold(
     cluster: Cluster,
     key: string,
     value: string | null,
-    { on }: { readonly on?: string } = {},
+    options: Waiting & { readonly on?: Who | 'none' } = {},
   ) {
-    const result = await waitFor(this, cluster, 'toHold', holds, { key, value, on })
-    const { servers } = await cluster.state()
-    const held = servers.map(({ id, values }) => `${id} ${JSON.stringify(values[key] ?? null)}`)
+    checkOptions(options, ['on', 'timeout'])
+    if (typeof key !== 'string' || (typeof value !== 'string' && value !== null))
+      throw new Error('toHold takes a key as text, and a value as text or null.')
+    const { on: who = 'all', ...waiting } = options
+    const on = who === 'all' || who === 'none' ? who : await oneServer(cluster, who)
+    const result = await waiter(this, cluster, waiting)('toHold', holds, { key, value, on })
+    const held = await cluster.page.evaluate(
+      (name) =>
+        window.raft
+          .state()
+          .servers.map(
+            ({ id, isUp, values }) =>
+              `${id} ${isUp ? JSON.stringify(Object.hasOwn(values, name) ? values[name] : null) : 'not known'}`,
+          ),
+      key,
+    )
     return { ...result, message: () => `${result.message()}\n  ${key} is: ${held.join(', ')}` }
   },
 
-  /** All running servers have the same log and have applied all of it. */
-  toConverge(cluster: Cluster) {
-    return waitFor(this, cluster, 'toConverge', isConverged, {})
+  /** All running members follow one leader, have applied the same log to its end, and hold the same values. */
+  toConverge(cluster: Cluster, options: Waiting = {}) {
+    return waiter(this, cluster, options)('toConverge', isConverged, {})
   },
 
   /** This server has a snapshot in place of the beginning of its log. */
-  toHaveSnapshot(cluster: Cluster, server: string) {
-    return waitFor(this, cluster, 'toHaveSnapshot', hasSnapshot, { server })
+  async toHaveSnapshot(cluster: Cluster, server: Who, options: Waiting = {}) {
+    const on = await cluster.servers(server)
+    return waiter(this, cluster, options)('toHaveSnapshot', hasSnapshot, { on })
   },
 
-  /** An invariant breaks, such as `Election Safety`. The test then doesn't fail because of broken invariants. */
-  toBreak(cluster: Cluster, invariant: string) {
-    if (!this.isNot) watchedOf(cluster).mayBreak = true
-    return waitFor(this, cluster, 'toBreak', isBroken, { invariant })
-  },
-
-  /** A command that is sent now goes through the log, to the leader or to this server. */
-  async toCommit(cluster: Cluster, { on }: { readonly on?: string } = {}) {
-    const outcome = await cluster.ask.get('x', on, 'log')
-    return {
-      name: 'toCommit',
-      pass: outcome.type === 'done',
-      message: () => `A command ${this.isNot ? 'was committed' : `ended as: ${outcome.type}`}.`,
+  /**
+   * An invariant, such as `Election Safety`, breaks or broke earlier in the test. The test then doesn't fail because of
+   * broken invariants. With `not`: it has held so far.
+   */
+  async toBreak(cluster: Cluster, invariant: Invariant | (string & {}), options: Waiting = {}) {
+    checkName('invariant', invariant, Object.keys(judges))
+    const judge = judges[invariant as Invariant]
+    const deadline = Date.now() + timeoutOf(this, cluster, options)
+    let verdict = await judge(cluster, invariant)
+    while (!this.isNot && verdict.type !== 'broken' && Date.now() < deadline) {
+      await sleep(pollMs)
+      verdict = await judge(cluster, invariant)
     }
+    if (!this.isNot && verdict.type === 'broken' && judge === judgeInvariant)
+      watchedOf(cluster).mayBreak = true
+    return resultOf(this, 'toBreak', verdict, 'broken')
   },
 
-  /** There is an order of all commands that explains what the clients saw. */
+  /**
+   * A command that is sent now, to the leader or with `{ on: server }` to that one, is committed and answered. With `not`:
+   * it is refused, or no server has committed it when the client gives up. Time has to run.
+   */
+  async toCommit(cluster: Cluster, options: Waiting & { readonly on?: Who } = {}) {
+    checkOptions(options, ['on', 'timeout'])
+    const { on, ...waiting } = options
+    const server = on === undefined ? undefined : await oneServer(cluster, on)
+    await until(
+      cluster.page,
+      ({ mode }) => mode === 'live',
+      null,
+      timeoutOf(this, cluster, waiting),
+    )
+    return resultOf(this, 'toCommit', await judgeCommit(cluster, server), 'holds')
+  },
+
+  /**
+   * One order of all commands explains what the clients saw: in every branch, and across reloads and closed pages. Local
+   * reads are left out. It doesn't wait.
+   */
   async toBeLinearizable(cluster: Cluster) {
-    const operations = await call<readonly HistoryOperation[]>(cluster.page, 'history', [])
-    const verdict = checkLinearizability({ initial: emptyMap(), operations })
-    const violation = violationOf(verdict)
-    return {
-      name: 'toBeLinearizable',
-      pass: verdict.type === 'linearizable',
-      message: () => violation?.detail ?? `The history is ${verdict.type}.`,
-    }
+    return resultOf(this, 'toBeLinearizable', await judgeHistory(cluster), 'holds')
   },
 })
+
+const pollMs = 100
+
+const judges: Readonly<Record<Invariant, typeof judgeInvariant>> = {
+  'Election Safety': judgeInvariant,
+  'Leader Append-Only': judgeInvariant,
+  'Log Matching': judgeInvariant,
+  'Leader Completeness': judgeInvariant,
+  'State Machine Safety': judgeInvariant,
+  Durability: judgeInvariant,
+  'Terms and Votes': judgeInvariant,
+  'Exactly Once': judgeInvariant,
+  'Configuration Overlap': judgeInvariant,
+  Linearizability: judgeHistory,
+}
+
+async function judgeInvariant(cluster: Cluster, name: string): Promise<Verdict> {
+  const { ledger } = watchedOf(cluster)
+  await ledger.update('findings')
+  const findings = findingsOf(ledger.sessions)
+  const broken = findings.find(({ invariant }) => invariant === name)
+  if (broken !== undefined) return { type: 'broken', sentence: broken.sentence }
+  const divergence = findings.find(({ invariant }) => invariant === null)
+  if (divergence !== undefined)
+    return { type: 'unknown', sentence: `Not known. ${divergence.sentence}` }
+  return {
+    type: 'holds',
+    sentence: [`${name} holds.`, ...findings.map(({ sentence }) => sentence)].join('\n'),
+  }
+}
+
+async function judgeHistory(cluster: Cluster): Promise<Verdict> {
+  const { ledger } = watchedOf(cluster)
+  await ledger.update('recordings')
+  return linearizabilityOf(ledger.sessions)
+}
+
+let probeCount = 0
+
+async function judgeCommit(cluster: Cluster, server: string | undefined): Promise<Verdict> {
+  const key = `probe-${++probeCount}`
+  const outcome = await cluster.ask.get(key, server, 'log')
+  if (outcome.type === 'done') return { type: 'holds', sentence: 'A command was committed.' }
+  const isCommitted = await cluster.page.evaluate(
+    (probe) =>
+      window.raft
+        .state()
+        .servers.some(({ log, commitIndex }) =>
+          log.some(
+            ({ index, command }) =>
+              index <= commitIndex &&
+              command?.type === 'operation' &&
+              command.operation.key === probe,
+          ),
+        ),
+    key,
+  )
+  return isCommitted
+    ? { type: 'unknown', sentence: 'A command was committed, but its client got no answer.' }
+    : { type: 'broken', sentence: `A command ended as: ${outcome.type}.` }
+}
 
 interface Negatable {
   readonly isNot: boolean
 }
 
-async function waitFor<A extends object>(
-  { isNot, timeout }: ExpectMatcherState,
-  cluster: Cluster,
+function resultOf(
+  { isNot }: Negatable,
   name: string,
-  predicate: (state: RaftState, argument: A & Negatable) => boolean,
-  argument: A,
-): Promise<MatcherReturnType> {
-  const timeoutMs = Math.max(timeout, watchedOf(cluster).timeoutMs)
-  const failure = await until(cluster.page, predicate, { ...argument, isNot }, timeoutMs).then(
-    () => null,
-    (error: Error) => error.message,
-  )
-  const words = Object.entries(argument).flatMap(([key, value]) =>
-    value === undefined ? [] : [`${key} ${JSON.stringify(value)}`],
-  )
-  return {
-    name,
-    // Playwright turns the result around for `not`.
-    pass: (failure === null) !== isNot,
-    message: () => `${isNot ? 'not.' : ''}${name} ${words.join(', ')}: ${failure}`,
+  { type, sentence }: Verdict,
+  wanted: Verdict['type'],
+): MatcherReturnType {
+  // Playwright turns the result around for `not`.
+  const pass = type === 'unknown' ? isNot : type === wanted
+  return { name, pass, message: () => `${isNot ? 'not.' : ''}${name}: ${sentence}` }
+}
+
+function timeoutOf({ timeout }: ExpectMatcherState, cluster: Cluster, options: Waiting): number {
+  checkOptions(options, ['timeout'])
+  return options.timeout ?? Math.max(timeout, watchedOf(cluster).timeoutMs)
+}
+
+function waiter(matcher: ExpectMatcherState, cluster: Cluster, options: Waiting) {
+  const { isNot } = matcher
+  const timeoutMs = timeoutOf(matcher, cluster, options)
+  return async <A extends object>(
+    name: string,
+    predicate: (state: RaftState, argument: A & Negatable) => boolean,
+    argument: A,
+  ): Promise<MatcherReturnType> => {
+    const failure = await until(cluster.page, predicate, { ...argument, isNot }, timeoutMs).then(
+      () => null,
+      (error: Error) => error.message,
+    )
+    const words = Object.entries(argument).map(([key, value]) => ` ${key} ${JSON.stringify(value)}`)
+    return {
+      name,
+      pass: (failure === null) !== isNot,
+      message: () => `${isNot ? 'not.' : ''}${name}${words.join(',')}: ${failure}`,
+    }
   }
 }
 
 interface Held {
   readonly key: string
   readonly value: string | null
-  readonly on: string | undefined
+  /** A server, `all` or `none`. */
+  readonly on: string
 }
 
 /* The predicates run in the page, so each of them stands alone. */
 
-function holds({ servers }: RaftState, given: Negatable & Held): boolean {
-  const asked = servers.filter(({ id, isUp }) => (given.on ?? id) === id && isUp)
-  const isSo = asked.every(({ values }) => (values[given.key] ?? null) === given.value)
-  return (isSo && asked.length > 0) !== given.isNot
+function holds({ servers }: RaftState, { key, value, on, isNot }: Negatable & Held): boolean {
+  const asked = servers.filter(({ id, isUp }) => isUp && [id, 'all', 'none'].includes(on))
+  const holding = asked.filter(
+    ({ values }) => (Object.hasOwn(values, key) ? values[key] : null) === value,
+  )
+  const isSo = holding.length === (on === 'none' ? 0 : asked.length)
+  // The values of a crashed server are not known.
+  return asked.length > 0 && isSo !== isNot
 }
 
 function isConverged({ servers }: RaftState, { isNot }: Negatable): boolean {
   const running = servers.filter(({ isUp, membership }) => isUp && membership !== 'none')
-  const [first] = running
-  const endOf = ({ log, snapshot, lastIndex }: RaftState['servers'][number]) =>
-    `${lastIndex} of term ${log.at(-1)?.term ?? snapshot?.lastIncludedTerm}`
+  const agree = (on: (server: ServerState) => unknown) => new Set(running.map(on)).size === 1
   const isSo =
-    first !== undefined &&
-    running.every(
-      (one) =>
-        one.leader !== null &&
-        one.leader === first.leader &&
-        endOf(one) === endOf(first) &&
-        one.lastApplied === first.lastIndex,
+    running.every(({ lastApplied, lastIndex }) => lastApplied === lastIndex) &&
+    running.some(({ id, leader }) => id === leader) &&
+    agree(({ leader, lastIndex }) => `${leader} ${lastIndex}`) &&
+    agree(({ log, snapshot }) => log.at(-1)?.term ?? snapshot?.lastIncludedTerm) &&
+    agree(({ values }) =>
+      JSON.stringify(Object.entries(values).toSorted(([a], [b]) => (a < b ? -1 : 1))),
     )
   return isSo !== isNot
 }
 
 function hasSnapshot(
   { servers }: RaftState,
-  { server, isNot }: Negatable & { readonly server: string },
+  { on, isNot }: Negatable & { readonly on: readonly string[] },
 ): boolean {
-  return servers.some(({ id, snapshot }) => id === server && snapshot !== null) !== isNot
-}
-
-function isBroken(
-  { violations }: RaftState,
-  { invariant, isNot }: Negatable & { readonly invariant: string },
-): boolean {
-  return violations.some((each) => each.startsWith(`${invariant}:`)) !== isNot
+  return (
+    on.every((name) => servers.some(({ id, snapshot }) => id === name && snapshot !== null)) !==
+    isNot
+  )
 }

@@ -2,70 +2,119 @@ import type { Page } from '@playwright/test'
 
 import type { RaftState, ServerState } from '../../src/api/snapshot'
 import { until } from './in-page'
+import { checkName, checkOptions } from './names'
 
 /** A server by its name, such as `S1`, or by what it is: any follower, or all servers. */
 export type Who = 'leader' | 'follower' | 'all' | (string & {})
 
+const roles: readonly string[] = ['leader', 'follower', 'all']
+
 /** Finds servers in the page's cluster. */
 export interface Finding {
+  /** The cluster as plain data, as from `raft.state()`. */
   state(): Promise<RaftState>
-  /** Waits until a majority follows the leader of the newest term. With `after`, that term must be newer. */
+  /** Waits until a majority follows a leader, and returns it. With `after`, its term must be newer than that. */
   leader(options?: { readonly after?: number }): Promise<ServerState>
-  /** The names of these servers. */
+  /** The names of these servers. Throws if there is no such server. */
   servers(who: Who): Promise<readonly string[]>
 }
 
 export function findingIn(page: Page, timeoutMs: number): Finding {
-  const state = () => page.evaluate(() => window.raft.state())
-
-  /** The leader, and the others of the same moment. */
-  async function led({ after = 0 }: { readonly after?: number } = {}) {
-    const { servers } = await until(page, hasLeader, { after, isNot: false }, timeoutMs)
-    const newest = Math.max(...servers.map(({ term }) => term))
-    const leader = servers.find(({ role, term }) => role === 'leader' && term === newest)
+  /** The leader, and its followers at the same moment. */
+  async function led(options: { readonly after?: number } = {}) {
+    checkOptions(options, ['after'])
+    const wanted = { ...options, isNot: false }
+    const state = await until(page, hasLeader, wanted, timeoutMs)
+    const leader = state.servers.find(({ id }) => hasLeader(state, { ...wanted, server: id }))
     if (leader === undefined) throw new Error('The state that was waited for has no leader.')
-    return {
-      leader,
-      followers: servers.filter((one) => one !== leader && one.leader === leader.id),
-    }
+    const others = state.servers.filter(({ role }) => role === 'follower')
+    // While time stands, they may not have heard of the leader yet.
+    return { leader, follower: others.find((one) => one.leader === leader.id) ?? others[0] }
   }
 
   return {
-    state,
+    state: () => page.evaluate(() => window.raft.state()),
     leader: async (options) => (await led(options)).leader,
     async servers(who) {
-      if (who === 'all') return (await state()).servers.map(({ id }) => id)
-      if (who !== 'leader' && who !== 'follower') return [who]
-      const { leader, followers } = await led()
-      return [leader, ...followers]
-        .slice(who === 'leader' ? 0 : 1)
-        .slice(0, 1)
-        .map(({ id }) => id)
+      if (who === 'leader') return [(await led()).leader.id]
+      if (who === 'follower') {
+        const { follower } = await led()
+        if (follower === undefined) throw new Error('This cluster has no follower.')
+        return [follower.id]
+      }
+      const all = await page.evaluate(() => window.raft.state().servers.map(({ id }) => id))
+      checkName('server', who, [...all, ...roles])
+      return who === 'all' ? all : [who]
     },
   }
 }
 
+/** The name of exactly one server. */
+export async function oneServer(find: Finding, who: Who): Promise<string> {
+  const [id, ...others] = await find.servers(who)
+  if (id === undefined || others.length > 0)
+    throw new Error(`One server is needed here, not ${who}.`)
+  return id
+}
+
+/** The fields of requests that name servers, also in lists and objects. */
+const serverFields = new Set(['server', 'servers', 'voters', 'groups', 'from', 'to', 'which'])
+
+/** Replaces `leader`, `follower` and `all` in the fields that name servers. The page checks all other names. */
+export async function resolveRoles<Fields extends object>(
+  find: Finding,
+  fields: Fields,
+): Promise<Fields> {
+  const isRole = (value: unknown): value is Who => roles.includes(value as string)
+  const resolve = async (value: unknown): Promise<unknown> => {
+    if (isRole(value)) return oneServer(find, value)
+    if (typeof value !== 'object' || value === null) return value
+    if (!Array.isArray(value)) return resolveRoles(find, value)
+    const lists = value.map(async (each) =>
+      isRole(each) ? find.servers(each) : [await resolve(each)],
+    )
+    return (await Promise.all(lists)).flat()
+  }
+  const entries = Object.entries(fields).map(async ([name, value]) => [
+    name,
+    serverFields.has(name) ? await resolve(value) : value,
+  ])
+  return Object.fromEntries(await Promise.all(entries))
+}
+
 /** What `toHaveLeader` expects. */
 export interface LeaderWanted {
-  readonly server?: string
-  readonly not?: string
+  readonly server?: Who
+  readonly not?: Who
   readonly after?: number
 }
 
-/** Whether a majority follows such a leader. Runs in the page, so it stands alone. */
+/** Whether a majority of its voters follows such a leader. Runs in the page, so it stands alone. */
 export function hasLeader(
-  { servers, mode }: RaftState,
+  { servers, mode, links }: RaftState,
   { server, not, after = 0, isNot }: LeaderWanted & { readonly isNot: boolean },
 ): boolean {
-  const newest = Math.max(...servers.map(({ term }) => term))
-  const leader = servers.find(({ role, term }) => role === 'leader' && term === newest)
-  const following = servers.filter((one) => leader !== undefined && one.leader === leader.id)
-  const isSo =
-    leader !== undefined &&
-    leader.term > after &&
-    leader.id !== not &&
-    (server === undefined || leader.id === server) &&
+  const leads = ({ id, term, configuration }: ServerState) => {
+    const newer = servers.filter((one) => one.term > term)
     // While time stands, its first heartbeats are still on their way.
-    (following.length > servers.length / 2 || mode === 'paused')
+    if (mode === 'paused' && newer.length === 0) return true
+    const { voters = [], outgoing = [] } = configuration ?? {}
+    const members = (half: readonly string[]) => servers.filter((one) => half.includes(one.id))
+    const isFollowed = (half: readonly string[]) =>
+      members(half).filter((one) => one.leader === id && one.term === term).length > half.length / 2
+    const willBeDeposed = members(voters).some(
+      (one) =>
+        one.status === 'up' && newer.includes(one) && !links.cuts.includes(`${one.id}>${id}`),
+    )
+    return isFollowed(voters) && (outgoing.length === 0 || isFollowed(outgoing)) && !willBeDeposed
+  }
+  const isSo = servers.some(
+    (one) =>
+      one.role === 'leader' &&
+      one.term > after &&
+      one.id !== not &&
+      (server ?? one.id) === one.id &&
+      leads(one),
+  )
   return isSo !== isNot
 }

@@ -76,7 +76,7 @@ export function runsByName(cluster: Debugger, shown: () => World): RunsByName {
     },
     async asTest() {
       const { testOfRun } = await import('../debug/sharing/recorded-test')
-      return testOfRun(await runShown(cluster, shown()))
+      return testOfRun(await runShown(cluster, shown()), cluster.diskChanges(cluster.state().shown))
     },
     open,
     scenario,

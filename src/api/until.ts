@@ -28,7 +28,11 @@ export function createUntil(state: () => RaftState, cluster: Debugger, store: Cl
       const look = () => {
         try {
           const now = state()
-          if (predicate(now)) end(() => resolve(now))
+          const result: unknown = predicate(now)
+          // A promise is truthy, whatever it resolves with.
+          if (result instanceof Promise)
+            throw new RequestError('The predicate of until must not be async.')
+          if (result) end(() => resolve(now))
         } catch (error) {
           end(() => reject(error instanceof Error ? error : new Error(String(error))))
         }

@@ -97,6 +97,13 @@ export interface DebugState {
 /** The recording of a branch from its first input on, and the events at which time was stopped. */
 export type Recorded = Pick<SharedRun, 'header' | 'records' | 'stood'>
 
+/** A disk was made slow, full or normal after an event. Recordings only have the consequences. */
+export interface DiskChange {
+  readonly branch: string
+  readonly event: number
+  readonly request: Extract<Request, { readonly type: 'disk' }>
+}
+
 /** The branches made from a run that was opened. */
 export interface OpenedBranches {
   readonly branch: string
@@ -159,6 +166,8 @@ export interface Debugger extends Cluster {
    * Adds a run from a link or a file to the branches and shows its moment. The cluster is paused.
    */
   open(run: SharedRun): Promise<OpenedBranches>
+  /** The changes to disks that this page made in a branch and its past, oldest first. */
+  diskChanges(branch: string): readonly DiskChange[]
   /** Renames a branch. Rejects empty names and those of other branches. */
   rename(branch: string, name: string): void
   setBreakpoints(breakpoints: readonly SetBreakpoint[]): void

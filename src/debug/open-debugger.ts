@@ -9,7 +9,7 @@ import type { ClusterRuns } from './branches/cluster-runs'
 import type { Breakpoint } from './breakpoints/breakpoint'
 import { createTimeStopper } from './breakpoints/time-stopper'
 import type { TimeStopper } from './breakpoints/time-stopper'
-import type { Debugger, OpenedBranches, Recorded } from './debugger'
+import type { Debugger, DiskChange, OpenedBranches, Recorded } from './debugger'
 import { createDebuggerContext } from './debugger-context'
 import type { DebuggerContext } from './debugger-context'
 import type { Moves } from './moves/moves'
@@ -27,11 +27,26 @@ export function openDebugger(cluster: Cluster): Debugger {
   const loadMoves = loadOnce(async () => (await import('./moves/moves')).createMoves(context))
   const stopper = createTimeStopper(context, loadMoves)
   const runs = newClusterRuns()
-  const parts: Parts = { context, runs, stopper, loadMoves, latest: new Map(), isHeld: false }
+  const parts: Parts = {
+    context,
+    runs,
+    stopper,
+    loadMoves,
+    latest: new Map(),
+    isHeld: false,
+    diskChanges: [],
+  }
   const stopHearing = cluster.subscribe((event) => hear(parts, event))
 
   return {
-    request: (asked) => carryOut(parts, asked),
+    request: (asked) =>
+      asked?.type === 'disk' ? changeDisk(parts, asked) : carryOut(parts, asked),
+    diskChanges: (id) =>
+      parts.diskChanges.filter(
+        ({ branch, event }) =>
+          branch === id ||
+          (tree.has(branch) && tree.sharing(branch, event + 1).some((each) => each.id === id)),
+      ),
     move: async (to) => (await loadMoves()).move(to),
     settled: async () => (await loadMoves()).settled(),
     fork: async () => (await loadMoves()).fork(),
@@ -79,6 +94,7 @@ interface Parts {
   readonly latest: Map<ClusterEvent['type'], ClusterEvent>
   /** The own cluster was paused because a run was opened, and not by the user. */
   isHeld: boolean
+  readonly diskChanges: DiskChange[]
 }
 
 function hear(parts: Parts, event: ClusterEvent): void {
@@ -169,6 +185,13 @@ async function carryOut(parts: Parts, asked: Request): Promise<RequestResult> {
   if (context.state().moment === null || ofThePresent.has(type))
     return context.cluster.request(asked)
   return (await loadMoves()).requestInPast(asked)
+}
+
+async function changeDisk(parts: Parts, request: DiskChange['request']): Promise<RequestResult> {
+  const event = parts.context.shownWorld().count
+  const result = await carryOut(parts, request)
+  parts.diskChanges.push({ branch: parts.context.live(), event, request })
+  return result
 }
 
 async function runUntil(

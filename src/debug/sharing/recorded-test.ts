@@ -1,14 +1,19 @@
 import { RequestError } from '../../cluster/cluster'
 import { entries, get } from '../../lib/persistent-map'
 import { isOperationType } from '../../kv/operation'
+import { defaultRaftOptions, productionElections } from '../../raft/index'
 import { requestReader } from '../../scenario/from-run/requests-in'
 import { worldHash } from '../../world/hash'
 import { newWorld } from '../../world/new-world'
 import { recordedStep, standing } from '../../world/recorded-step'
 import type { RecordedStep } from '../../world/recorded-step'
+import { isSubmitted } from '../../world/request'
 import type { Request } from '../../world/request'
 import { fieldsOfRequest } from '../../world/request-fields'
-import type { World } from '../../world/world'
+import type { RunHeader, World } from '../../world/world'
+import type { DiskChange } from '../debugger'
+import { encodeRunFile } from '../recording/run-file'
+import { firstEventOf } from '../recording/shared-run'
 import type { SharedRun } from '../recording/shared-run'
 import { shareAsLink } from './share-run'
 
@@ -17,44 +22,176 @@ import { shareAsLink } from './share-run'
  * person did, under the same leaders. What was done step by step begins from a link to the moment at which time was
  * stopped, so that every message is there again.
  */
-export async function testOfRun(run: SharedRun): Promise<string> {
+export async function testOfRun(
+  run: SharedRun,
+  diskChanges: readonly DiskChange[] = [],
+): Promise<string> {
   const { header, records, stood } = run
   const read = requestReader()
-  const lines: string[] = []
   let world = newWorld(header)
-  /** The leader that the test has made, and whether it stands at the moment of a link. */
-  let [leader, isOpened] = [leaderOf(world), false]
-  for (const [i, record] of records.entries()) {
+  const draft: Draft = {
+    run,
+    lines: [],
+    leader: null,
+    mode: 'new',
+    pending: new Map(),
+    disks: new Map(),
+  }
+  const changeDisks = async (before: World) => {
+    for (const { request } of diskChanges.filter(({ event }) => event === before.count)) {
+      await prepare(draft, before)
+      draft.lines.push(lineFor(request, before))
+      draft.disks.set(request.server, request)
+    }
+  }
+  for (const record of records) {
     const before = standing(world, stood)
+    await changeDisks(before)
     const step = recordedStep(before, record)
     ;({ world } = step.applied)
-    const isStopped = before.perMille === 0
-    const done = read(step, before).filter((request) => isByPerson(request, step, isStopped))
-    if (done.length === 0) continue
-    if (!isStopped) isOpened = false
-    const now = leaderOf(before)
-    if (!isStopped && now !== null && now !== leader) lines.push(`await cluster.elect('${now}')`)
-    leader = now ?? leader
-    if (isStopped && !isOpened && done.some(({ type }) => type !== 'play')) {
-      const moment = { moment: before.count, hash: worldHash(before), beside: null }
-      const link = await shareAsLink({ ...run, records: records.slice(0, i), ...moment })
-      if (link === null)
-        throw new RequestError('This run is too long for a test: stop time earlier.')
-      lines.push(`await cluster.open(${literal(link)})`)
-      isOpened = true
+    const requests = read(step, before).filter((request) =>
+      isByPerson(request, step, before.perMille === 0),
+    )
+    // A test's cluster runs already, unless it has opened a link.
+    const isNeeded = requests.some(({ type }) => type !== 'play' || draft.mode === 'stopped')
+    if (isNeeded) {
+      await prepare(draft, before)
+      writeRequests(draft, requests, step, before)
     }
-    lines.push(...done.map((request) => lineFor(request, before, isStopped)))
+    writeAnswers(draft, step)
   }
-  const last = leaderOf(world)
+  const last = standing(world, stood)
+  await changeDisks(last)
   // The last election may have ended after the last request.
-  if (standing(world, stood).perMille > 0 && last !== null && last !== leader)
-    lines.push(`await cluster.elect('${last}')`)
-  return written([...lines, ...expectations(world)])
+  await prepare(
+    draft,
+    last,
+    draft.mode === 'stopped' || (draft.mode === 'new' && last.perMille === 0),
+  )
+  return written([...draft.lines, ...expectations(world)])
+}
+
+/** A test that is being written, and the state in which its lines leave the cluster. */
+interface Draft {
+  readonly run: SharedRun
+  readonly lines: string[]
+  leader: string | null
+  mode: 'new' | 'running' | 'stopped'
+  /** The commands without an answer, by client and serial number, each with the index of its line. */
+  readonly pending: Map<string, { readonly line: number; readonly call: string }>
+  /** The disk settings of running servers. */
+  readonly disks: Map<string, DiskChange['request']>
+}
+
+/** Writes the lines that bring the test's cluster to where the recorded one is. */
+async function prepare(
+  draft: Draft,
+  world: World,
+  isStopped = world.perMille === 0,
+): Promise<void> {
+  const { run, lines, mode } = draft
+  const leader = leaderOf(world)
+  if (isStopped ? mode !== 'stopped' : mode === 'new' && !beginsEmpty(run)) {
+    lines.push(`await cluster.open(${literal(await sourceOf(run, world))})`)
+    lines.push(...[...draft.disks.values()].map((request) => lineFor(request, world)))
+    if (!isStopped) lines.push('await cluster.play()')
+    draft.pending.clear()
+  } else if (mode === 'new') lines.push(...setupLines(run.header))
+  if (!isStopped && leader !== null && leader !== draft.leader)
+    lines.push(`await cluster.elect('${leader}')`)
+  draft.leader = leader ?? draft.leader
+  draft.mode = isStopped ? 'stopped' : 'running'
+}
+
+function beginsEmpty({ header, records }: SharedRun): boolean {
+  const hasWritten = (id: string) => {
+    const boot = records.find((record) => record.type === 'boot' && record.server === id)
+    return boot?.type === 'boot' && (boot.disk?.serial ?? 0) > 0
+  }
+  return header.image === null && header.spares.length === 0 && !header.servers.some(hasWritten)
+}
+
+/** How the run's cluster differs from the kit's. Pre-vote and check quorum stay on, so that leaders are stable. */
+function setupLines({ servers, options, rules }: RunHeader): readonly string[] {
+  const changed = Object.entries({ ...options, ...productionElections }).filter(
+    ([name, value]) => value !== Reflect.get(defaultRaftOptions, name),
+  )
+  return [
+    ...(servers.length === 5 ? [] : [`await cluster.newCluster(${servers.length})`]),
+    ...(changed.length === 0
+      ? []
+      : [`await cluster.setOptions(${literal(Object.fromEntries(changed))})`]),
+    ...Object.entries(rules).flatMap(([rule, isOn]) =>
+      isOn ? [] : [`await cluster.setRule(${literal(rule)}, false)`],
+    ),
+  ]
+}
+
+const maxSourceLength = 1_000_000
+
+/** A link to a moment of the run, or the text of a file if a link can't hold it. */
+async function sourceOf(run: SharedRun, world: World): Promise<string> {
+  const records = run.records.slice(0, world.count - firstEventOf(run.header))
+  const stood = run.stood.filter((event) => event <= world.count)
+  const part = { ...run, records, stood, moment: world.count, hash: worldHash(world), beside: null }
+  const source = (await shareAsLink(part)) ?? encodeRunFile(part)
+  if (source.length > maxSourceLength)
+    throw new RequestError('This run is too long for a test: stop time earlier.')
+  return source
+}
+
+function writeRequests(
+  draft: Draft,
+  requests: readonly Request[],
+  { record }: RecordedStep,
+  before: World,
+): void {
+  const { lines, pending, disks } = draft
+  if (record.type === 'crash') {
+    const isByFullDisk = record.failure !== null && disks.get(record.server)?.isFull === true
+    disks.delete(record.server)
+    if (isByFullDisk) {
+      lines.push(
+        `await cluster.until(({ servers }) => servers.some(({ id, isUp }) => id === '${record.server}' && !isUp))`,
+      )
+      return
+    }
+  }
+  const client = record.type === 'clientStep' ? before.clients[record.client] : undefined
+  let serial = client?.nextSerial ?? 0
+  for (const request of requests) {
+    if (isSubmitted(request))
+      pending.set(`${client?.id}/${serial++}`, { line: lines.length, call: callOf(request) })
+    // The kit's partitions add to the cuts that are there, and the page's replace them.
+    if (request.type === 'partition' && before.links.cuts.length > 0 && draft.mode === 'running')
+      lines.push('await cluster.heal()')
+    lines.push(lineFor(request, before))
+    if (request.type === 'play') draft.mode = 'running'
+  }
+}
+
+/** The test waits for a command where the recorded client got its result, and expects the same kind of reply. */
+function writeAnswers({ lines, pending }: Draft, { record, applied }: RecordedStep): void {
+  if (record.type !== 'clientStep') return
+  for (const { serial, result } of applied.settled) {
+    const { line, call } = pending.get(`${record.client}/${serial}`) ?? {}
+    if (line === undefined) continue
+    const reply = result.type === 'done' ? result.reply.type : null
+    const check = (answer: string) =>
+      reply === null
+        ? `await ${answer} // recorded: ${result.type}`
+        : `expect(await ${answer}).toMatchObject({ reply: { type: '${reply}' } })`
+    if (line < lines.length - 1) {
+      lines[line] = `const answer${line} = cluster.ask.${call}`
+      lines.push(check(`answer${line}`))
+    } else lines[line] = reply === 'ok' ? `await cluster.${call}` : check(`cluster.ask.${call}`)
+  }
 }
 
 /** Whether a person asked for this, not a clock or the network. */
 function isByPerson(request: Request, { record }: RecordedStep, isStopped: boolean): boolean {
-  if (isStopped) return true
+  // Servers that start while time stands report that it does.
+  if (isStopped) return request.type !== 'pause'
   switch (request.type) {
     case 'deliver':
     case 'drop':
@@ -71,22 +208,33 @@ function isByPerson(request: Request, { record }: RecordedStep, isStopped: boole
   }
 }
 
-function lineFor(request: Request, { inFlight }: World, isStopped: boolean): string {
+function lineFor(request: Request, { inFlight, perMille }: World): string {
   if ('message' in request) {
     const flying = get(inFlight, request.message)
     if (flying === undefined) return `await cluster.${request.type}(${literal(request.message)})`
     const { from, to, message } = flying
     return `await cluster.${request.type}(${literal(request.message)}) // ${message.type} ${from} → ${to}`
   }
+  // This line stays if the recording has no answer. The test may end before one comes.
+  if (isSubmitted(request)) return `cluster.ask.${callOf(request)}.catch(() => {})`
+  // The kit's partition takes a step for each link, which would change the ids of later messages.
+  if (isOperationType(request.type) || (request.type === 'partition' && perMille === 0))
+    return `await cluster.request(${literal(request)})`
+  return `await cluster.${callOf(request)}`
+}
+
+/** A request as a call of the kit: `put('x', '1')`. */
+function callOf(request: Request): string {
+  if (request.type === 'partition') return `partition(${request.groups.map(literal).join(', ')})`
+  if (request.type === 'disk') {
+    const { server, delayMs, isFull } = request
+    return `disk(${literal(server)}, ${literal({ delayMs, isFull })})`
+  }
   const given: Readonly<Record<string, unknown>> = { ...request }
-  const values = fieldsOfRequest(request.type).map((name) => given[name] ?? null)
-  const last = values.findLastIndex((value) => value !== null)
-  const words = (request.type === 'partition' ? request.groups : values.slice(0, last + 1)).map(
-    literal,
+  const words = fieldsOfRequest(request.type).map((name) =>
+    (given[name] ?? null) === null && name !== 'expected' ? 'undefined' : literal(given[name]),
   )
-  const isWaiting = isStopped && isOperationType(request.type)
-  // While time stands, a command has no answer yet.
-  return `${isWaiting ? 'void cluster.ask' : 'await cluster'}.${request.type}(${words.join(', ')})`
+  return `${request.type}(${words.slice(0, words.findLastIndex((word) => word !== 'undefined') + 1).join(', ')})`
 }
 
 /** What holds at the end: the leader, and some values that all running servers have. */

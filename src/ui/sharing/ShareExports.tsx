@@ -1,5 +1,6 @@
 import { useState } from 'react'
 
+import type { DiskChange } from '../../debug/debugger'
 import { fileNameOf, maxFileSize, writeRunFile } from '../../debug/recording/run-file'
 import { putInPicture } from '../../debug/recording/run-picture'
 import { sizeText } from '../../debug/recording/shared-run'
@@ -24,6 +25,7 @@ interface ShareExportsProps {
 interface ExportSource {
   readonly name: string
   readonly run: () => Promise<SharedRun>
+  readonly diskChanges: () => readonly DiskChange[]
   /** The last events, for tools that draw every event. */
   readonly steps: () => Promise<readonly RecordedStep[]>
   /** What is on the stage, as an SVG file. */
@@ -54,17 +56,17 @@ const exportFormats: readonly ExportFormat[] = [
     label: 'ShiViz log',
     ending: 'shiviz.log',
     write: async ({ steps }) => {
-      const { shivizLog, shivizParser } = await import('../space-time/shiviz')
+      const { shivizLog } = await import('../space-time/shiviz')
       const file = new Blob([shivizLog(await steps())], { type: 'text/plain' })
-      return [file, `Enter this as the parser expression in ShiViz: ${shivizParser}`]
+      return [file, 'Upload this file in ShiViz. Its first line tells ShiViz how to read it.']
     },
   },
   {
     label: 'Playwright test',
     ending: 'spec.ts',
-    write: async ({ run }) => {
+    write: async ({ run, diskChanges }) => {
       const { testOfRun } = await import('../../debug/sharing/recorded-test')
-      const file = new Blob([await testOfRun(await run())], { type: 'text/plain' })
+      const file = new Blob([await testOfRun(await run(), diskChanges())], { type: 'text/plain' })
       return [file, 'A test that does the same. It needs the package raft-playground.']
     },
   },
@@ -115,6 +117,7 @@ export function ShareExports({ shown, extent }: ShareExportsProps) {
   const source: ExportSource = {
     name,
     run: () => sharedFrom(stores, shown, extent),
+    diskChanges: () => stores.cluster.diskChanges(shown.branch),
     steps,
     picture: async () => (stage === 'space' ? diagramOf(await steps()) : pictureOf(still)),
     scenario: () => scenarioShown(stores, shown),

@@ -5,9 +5,8 @@ import { causalityOf, processOf } from './causality'
 
 /**
  * A part of a run as a log for ShiViz (https://bestchai.bitbucket.io/shiviz/). Each event has two lines: its host
- * with the vector clock, and its description. ShiViz needs this expression to read them:
- *
- *     (?<host>\S*) (?<clock>{.*})\n(?<event>.*)
+ * with the vector clock, and its description. ShiViz takes the first line of a file as the expression that parses
+ * events, and the second as the delimiter between executions, which is empty here.
  *
  * The clocks count from the beginning of this part. Changes made on the page belong to a host called `page`, so they
  * are in order. Discarded messages belong to a host called `lost`, from which no other host receives anything.
@@ -17,7 +16,7 @@ export function shivizLog(steps: readonly RecordedStep[]): string {
   const { causes } = causalityOf(steps)
   const clocks = new Map<number, Clock>()
   const rows = new Map<string, Clock>()
-  return steps
+  const events = steps
     .map((step) => {
       const { record, event } = step
       const host = hostOf(step)
@@ -31,10 +30,11 @@ export function shivizLog(steps: readonly RecordedStep[]): string {
         : ''
     })
     .join('')
+  return `${shivizParser}\n\n${events}`
 }
 
 /** The regular expression with which ShiViz reads the log, two lines for each event. */
-export const shivizParser = String.raw`(?<host>\S*) (?<clock>{.*})\n(?<event>.*)`
+const shivizParser = String.raw`(?<host>\S*) (?<clock>{.*})\n(?<event>.*)`
 
 type Clock = ReadonlyMap<string, number>
 

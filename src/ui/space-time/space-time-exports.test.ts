@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { simulatedSteps } from '../../sim/testing/simulated-steps'
 import type { RecordedStep } from '../../world/recorded-step'
 import { causalityOf, causesOf } from './causality'
-import { shivizLog, shivizParser } from './shiviz'
+import { shivizLog } from './shiviz'
 import { spaceTimeSvg } from './space-time-svg'
 
 interface Parsed {
@@ -13,9 +13,12 @@ interface Parsed {
 }
 
 /** Parses the log as ShiViz does. There may be no text between the matches. */
-function parse(log: string): readonly Parsed[] {
+function parse(file: string): readonly Parsed[] {
+  const [parser, delimiter, ...lines] = file.split('\n')
+  expect(delimiter).toBe('')
+  const log = lines.join('\n')
   let end = 0
-  const parsed = [...log.matchAll(new RegExp(shivizParser, 'gm'))].map((match) => {
+  const parsed = [...log.matchAll(new RegExp(`^${parser}$`, 'gm'))].map((match) => {
     expect(log.slice(end, match.index).trim()).toBe('')
     end = match.index + match[0].length
     const { host = '', clock = '', event = '' } = match.groups ?? {}

@@ -1,0 +1,188 @@
+import type { Page } from '@playwright/test'
+
+import type { Audit } from '../../src/cluster/cluster'
+import type { Recorded } from '../../src/debug/debugger'
+import { reasonOf } from '../../src/lib/reason-of'
+
+/** A cluster from a page load or `newCluster` to the next one. The page forgets its runs after that. */
+export interface Session {
+  /** The branch of the page's own cluster, which a reload continues. */
+  readonly own: string
+  readonly name: string
+  /** The session whose databases it started from; null for a new cluster. */
+  readonly previous: Session | null
+  /** The branches whose servers ran, by id. */
+  readonly branches: Map<string, BranchCopy>
+}
+
+/** What the kit knows of a branch, outside the page. */
+export interface BranchCopy {
+  /** The recording as last read, or the reason why there is none. */
+  recording: Recorded | string
+  /** The number of events that it shares with its parent. */
+  readonly base: number
+  readonly findings: Finding[]
+  /** Whether the recorder was asked for its audit at the branch's end. */
+  isVerified: boolean
+}
+
+export interface Finding {
+  /** Null for a recording that differs from the servers. */
+  readonly invariant: string | null
+  readonly sentence: string
+}
+
+/** What the page reports about its live branch, whenever that changes. */
+interface Report extends Pick<Audit, 'divergence' | 'violations'> {
+  readonly own: string
+  readonly live: string
+  readonly base: number
+  readonly name: string
+  readonly isRestored: boolean
+}
+
+const unread =
+  'the page left a run before the kit could read it. Use cluster.reload(), cluster.newCluster(), page.goto() or page.close().'
+
+/**
+ * Everything that happened to a cluster in a test, kept outside the page so that it survives forks, reloads and closed
+ * pages. The page pushes its findings at once. Recordings are large, so they are read only when they are needed.
+ */
+export class Ledger {
+  readonly sessions: Session[] = []
+  private page: Page | null = null
+  /** The session whose recordings were read for the last time, because it was about to end. */
+  private sealed: Session | null = null
+
+  private readonly site: string
+
+  constructor(site: string) {
+    this.site = site
+  }
+
+  /** Follows this page from now on, through all its navigations. */
+  async attach(page: Page): Promise<void> {
+    this.page = page
+    await page.exposeFunction('raftKitReport', (report: Report) => void this.add(report))
+    page.on('domcontentloaded', () => {
+      page
+        .waitForFunction(() => 'raft' in window, null, { timeout: 0 })
+        .then(() => page.evaluate(watchInPage))
+        // The page was closed, or runs no cluster.
+        .catch(() => undefined)
+    })
+  }
+
+  /** Whether the page is open and shows the playground. */
+  async isRunning(): Promise<boolean> {
+    const { page } = this
+    if (page === null || page.isClosed()) return false
+    const { origin, pathname, search } = new URL(page.url())
+    const isPlayground =
+      `${origin}${pathname}` === this.site && !/[?&](embed|server|bench)\b/.test(search)
+    if (!isPlayground) return page.evaluate(() => 'raft' in window)
+    await page.waitForFunction(() => 'raft' in window)
+    return true
+  }
+
+  /**
+   * Catches up with the page. `findings` reads only the branches that were left, `recordings` reads all, and `final`
+   * does so for a session that is about to end.
+   */
+  async update(depth: 'findings' | 'recordings' | 'final'): Promise<void> {
+    const { page } = this
+    if (page === null || !(await this.isRunning())) return this.endSession()
+    const report = await page.evaluate(watchInPage)
+    const { divergence, violations } = await page.evaluate(async () => {
+      const audit = await window.raft.verify()
+      await window.raft.debug.caughtUp()
+      return audit
+    })
+    const session = this.add({ ...report, divergence, violations })
+    for (const [id, branch] of session.branches) {
+      branch.isVerified = id === report.live
+      if (depth !== 'findings' || id !== report.live)
+        branch.recording = await readRecording(page, id)
+    }
+    this.sealed = depth === 'final' ? session : null
+  }
+
+  private add({ own, live, base, name, isRestored, ...audit }: Report): Session {
+    let session = this.sessions.find((each) => each.own === own)
+    if (session === undefined) {
+      this.endSession()
+      const previous = this.sessions.findLast((each) => isRestored && each.name === name) ?? null
+      session = { own, name, previous, branches: new Map([[own, newBranch(0)]]) }
+      this.sessions.push(session)
+    }
+    const branch = session.branches.get(live) ?? newBranch(base)
+    session.branches.set(live, branch)
+    addFindings(branch, audit)
+    return session
+  }
+
+  /** If the last session ended without warning, earlier copies of its recordings lack their ends. */
+  private endSession(): void {
+    const last = this.sessions.at(-1)
+    if (last === undefined || last === this.sealed) return
+    for (const branch of last.branches.values()) branch.recording = unread
+  }
+}
+
+function newBranch(base: number): BranchCopy {
+  return { recording: unread, base, findings: [], isVerified: false }
+}
+
+/** Adds each invariant, and the divergence, once. */
+export function addFindings(
+  { findings }: BranchCopy,
+  { divergence, violations }: Pick<Audit, 'divergence' | 'violations'>,
+): void {
+  const add = (invariant: string | null, sentence: string) => {
+    if (!findings.some((each) => each.invariant === invariant))
+      findings.push({ invariant, sentence })
+  }
+  if (divergence !== null) add(null, `The recording differs from the servers: ${divergence}`)
+  for (const { invariant, detail } of violations)
+    add(invariant, `${invariant} is broken: ${detail}`)
+}
+
+async function readRecording(page: Page, branch: string): Promise<Recorded | string> {
+  try {
+    // Playwright transfers text many times as fast as objects.
+    const { text, ...rest } = await page.evaluate(async (id) => {
+      const { header, records, stood } = await window.raft.debug.recording(Infinity, id)
+      return { header, stood, text: JSON.stringify(records) }
+    }, branch)
+    return { ...rest, records: JSON.parse(text) }
+  } catch (error) {
+    return `a recording could not be read. ${reasonOf(error)}`
+  }
+}
+
+/** Starts the reports, once for each document, and resolves with the latest when the kit has it. Runs in the page. */
+async function watchInPage(): Promise<Report> {
+  const host = window as unknown as {
+    raftKitReport: (report: Report) => Promise<void>
+    raftKitLatest?: Promise<Report>
+  }
+  if (host.raftKitLatest !== undefined) return host.raftKitLatest
+  const { debug } = window.raft
+  const name = new URL(location.href).searchParams.get('cluster') ?? 'main'
+  const restored = window.raft.state().storage === 'memory' ? null : debug.state().own
+  let audit: Audit | null = null
+  let sent = ''
+  debug.subscribe((event) => {
+    if (event.type === 'audit') ({ audit } = event)
+    if (event.type === 'world' && event.isNewRun) audit = null
+  })
+  debug.watch(({ own, live, branches }) => {
+    const base = branches.find(({ id }) => id === live)?.base ?? 0
+    const { divergence = null, violations = [] } = audit ?? {}
+    const report = { own, live, base, name, isRestored: own === restored, divergence, violations }
+    const text = JSON.stringify(report)
+    if (text !== sent) host.raftKitLatest = host.raftKitReport(report).then(() => report)
+    sent = text
+  })
+  return watchInPage()
+}

@@ -1,0 +1,16 @@
+import { unknownName } from '../../src/lib/near-word'
+
+/** Throws for a name that is not among the known ones. A misspelt name must not make a test pass. */
+export function checkName(what: string, name: unknown, known: readonly string[]): void {
+  if (!known.includes(name as string)) throw new Error(unknownName(what, String(name), known))
+}
+
+/** The same for the keys of an object. Playwright runs tests without checking their types. */
+export function checkOptions<Options extends object>(
+  options: Options,
+  known: readonly (keyof Options & string)[],
+): void {
+  if (typeof options !== 'object' || options === null)
+    throw new Error(`Expected options such as { ${known.join(', ')} }, not ${String(options)}.`)
+  for (const name of Object.keys(options)) checkName('option', name, known)
+}

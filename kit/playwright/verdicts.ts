@@ -1,0 +1,82 @@
+import { createCheckedFold } from '../../src/check/checked-fold'
+import { initialClient, joinHistories } from '../../src/check/linearizability/history'
+import type { HistoryOperation } from '../../src/check/linearizability/history'
+import { checkLinearizability } from '../../src/check/linearizability/linearizability'
+import { describeVerdict } from '../../src/check/linearizability/linearizability-words'
+import { historyOfRun } from '../../src/debug/sharing/run-history'
+import { emptyMap } from '../../src/lib/persistent-map'
+import { newWorld } from '../../src/world/new-world'
+import { addFindings } from './ledger'
+import type { BranchCopy, Finding, Session } from './ledger'
+
+/** `unknown` fails an assertion and its negation alike. */
+export interface Verdict {
+  readonly type: 'holds' | 'broken' | 'unknown'
+  readonly sentence: string
+}
+
+/** The broken invariants and divergences of all branches, oldest first. */
+export function findingsOf(sessions: readonly Session[]): readonly Finding[] {
+  const branches = sessions.flatMap((session) => [...session.branches.values()])
+  for (const branch of branches) recheck(branch)
+  return branches.flatMap(({ findings }) => findings)
+}
+
+/** How many records of a branch were checked here. */
+const checkedLengths = new WeakMap<BranchCopy, number>()
+
+/** A fork may come before the recorder has judged the last events of the branch that is left. */
+function recheck(branch: BranchCopy): void {
+  const { recording, base, isVerified } = branch
+  if (isVerified || typeof recording === 'string') return
+  if (checkedLengths.get(branch) === recording.records.length) return
+  checkedLengths.set(branch, recording.records.length)
+  const fold = createCheckedFold(newWorld(recording.header), { stood: recording.stood })
+  for (const record of recording.records) fold.add(record)
+  addFindings(branch, {
+    divergence: fold.divergence(),
+    violations: fold.violations().filter(({ event }) => event > base),
+  })
+}
+
+/** Whether every branch is linearizable, each together with the sessions that it continues. */
+export function linearizabilityOf(sessions: readonly Session[]): Verdict {
+  let unknown: string | null = null
+  let isAnswered = false
+  for (const session of sessions) {
+    for (const id of session.branches.keys()) {
+      const operations = historyOf(session, id)
+      if (typeof operations === 'string') {
+        unknown ??= `Not known: ${operations}`
+        continue
+      }
+      const history = { initial: emptyMap<string>(), operations }
+      const verdict = checkLinearizability(history)
+      if (verdict.type === 'illegal')
+        return { type: 'broken', sentence: describeVerdict(verdict, history) }
+      if (verdict.type === 'unknown') unknown ??= describeVerdict(verdict, history)
+      isAnswered ||= operations.some(
+        ({ client, response }) => client !== initialClient && response !== null,
+      )
+    }
+  }
+  if (!isAnswered)
+    unknown ??=
+      'Not known: no command was answered, so there is nothing to judge. Local reads do not count.'
+  if (unknown !== null) return { type: 'unknown', sentence: unknown }
+  return { type: 'holds', sentence: 'The history is linearizable.' }
+}
+
+/** The operations that lead to the end of a branch, or the reason why they are not known. */
+function historyOf(
+  { branches, own, previous }: Session,
+  id: string,
+): readonly HistoryOperation[] | string {
+  const recording = branches.get(id)?.recording ?? `there is no branch ${id}.`
+  if (typeof recording === 'string') return recording
+  const operations = historyOfRun(recording)
+  // A scenario or an opened run owes nothing to the cluster's databases.
+  if (previous === null || recording.header.run !== own) return operations
+  const earlier = historyOf(previous, previous.own)
+  return typeof earlier === 'string' ? earlier : joinHistories([earlier, operations])
+}
