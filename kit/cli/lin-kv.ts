@@ -1,15 +1,20 @@
 import { createInterface } from 'node:readline'
 
+import { Option } from 'commander'
+import * as v from 'valibot'
+
 import { createWorldClock, realNow } from '../../src/adapters/clock-world'
 import { createMemoryStorage, newMemoryDisk } from '../../src/adapters/disk/storage-memory'
 import { takePost } from '../../src/adapters/network-broadcastchannel'
 import { defaultClientOptions } from '../../src/client/client'
-import type { ClientResult } from '../../src/client/client'
+import type { ClientOptions, ClientResult } from '../../src/client/client'
 import { startClientHost } from '../../src/client/host'
+import { isKey, isValue, maxKeyBytes, maxValueBytes } from '../../src/kv/operation'
 import type { Operation } from '../../src/kv/operation'
+import { reasonOf } from '../../src/lib/reason-of'
 import { seedOf } from '../../src/lib/seed-of'
-import { allRules, defaultRaftOptions, micros, serverId } from '../../src/raft/index'
-import type { ServerId } from '../../src/raft/index'
+import { allRules, defaultRaftOptions, fromMs, micros, serverId } from '../../src/raft/index'
+import type { RaftOptions, ServerId } from '../../src/raft/index'
 import { startHost } from '../../src/server/host'
 import type { Host } from '../../src/server/host'
 import type { HostPorts } from '../../src/server/host-options'
@@ -17,46 +22,131 @@ import { defaultLinks } from '../../src/server/links'
 import { clientId } from '../../src/server/messages'
 import type { Peer } from '../../src/server/messages'
 import type { Envelope, Network } from '../../src/server/ports'
+import { wholeNumber } from './command'
 import type { Command } from './command'
+import { RawJson, parseExact, stringifyExact } from './lin-kv-json'
+import { print, printError } from './output'
 
-export const linKv: Command = {
+/** Milliseconds. */
+type Flags = Readonly<Record<'electionTimeout' | 'heartbeatInterval' | 'requestTimeout', string>>
+
+export const linKv: Command<Flags> = {
   name: 'lin-kv',
   about: 'a node for Maelstrom’s lin-kv workload',
-  options: [],
-  async run() {
-    const node = createLinKvNode((message) => console.log(JSON.stringify(message)))
-    for await (const line of createInterface(process.stdin)) node.receive(JSON.parse(line))
+  options: [
+    timeFlag(
+      'election-timeout',
+      'the shortest election timeout; the longest is twice that',
+      defaultRaftOptions.electionTimeoutMin,
+    ),
+    timeFlag(
+      'heartbeat-interval',
+      'the time between heartbeats',
+      defaultRaftOptions.heartbeatInterval,
+    ),
+    timeFlag(
+      'request-timeout',
+      'how long a request is retried before it ends in error 0',
+      defaultClientOptions.giveUpAfter,
+    ),
+  ],
+  async run(flags) {
+    const node = createLinKvNode(print, timingOf(flags))
+    let [lineNumber, exitCode] = [0, 0]
+    for await (const line of createInterface(process.stdin)) {
+      lineNumber++
+      try {
+        if (line.trim() !== '') node.receive(line.trim())
+      } catch (error) {
+        printError(`Line ${lineNumber} is skipped: ${reasonOf(error)}`)
+        exitCode = 2
+      }
+    }
+    await node.drain()
     node.close()
-    return 0
+    return exitCode
   },
 }
 
-/** A message of Maelstrom's protocol. */
-export interface NodeMessage {
-  readonly src: string
-  readonly dest: string
-  readonly body: Readonly<Record<string, unknown>>
+function timeFlag(name: string, help: string, usual: number): Option {
+  return new Option(`--${name} <ms>`, help).default(String(usual / 1000))
 }
 
-/** One server and one client of this project's Raft, which talk to other nodes through Maelstrom's network. */
-export function createLinKvNode(send: (message: NodeMessage) => void) {
-  let life: ReturnType<typeof startNode> | null = null
+interface Timing {
+  readonly raft: RaftOptions
+  readonly client: ClientOptions
+}
+
+export function timingOf(flags: Flags): Timing {
+  const election = wholeNumber('--election-timeout', flags.electionTimeout, 2, 30_000)
+  const heartbeat = wholeNumber('--heartbeat-interval', flags.heartbeatInterval, 1, election - 1)
+  const request = wholeNumber('--request-timeout', flags.requestTimeout, 1, 600_000)
   return {
-    receive({ src, dest, body }: NodeMessage) {
-      const reply = (answer: Readonly<Record<string, unknown>>) =>
-        send({ src: dest, dest: src, body: { ...answer, in_reply_to: body['msg_id'] } })
-      if (body['type'] === 'init') {
-        life = startNode(dest, body['node_ids'] as readonly string[], send)
-        reply({ type: 'init_ok' })
-      } else if (body['type'] === 'raft') life?.take(body['envelopes'])
-      else {
-        const operation = operationIn(body)
-        if (operation === null || life === null)
-          return reply(problem(10, `${String(body['type'])} is not supported here.`))
-        life.submit(operation, (result) => reply(answerFor(operation, result)))
-      }
+    raft: {
+      ...defaultRaftOptions,
+      electionTimeoutMin: fromMs(election),
+      electionTimeoutMax: fromMs(2 * election),
+      heartbeatInterval: fromMs(heartbeat),
     },
-    close: () => life?.close(),
+    client: {
+      ...defaultClientOptions,
+      attemptTimeout: fromMs(2 * election),
+      giveUpAfter: fromMs(request),
+    },
+  }
+}
+
+const messageSchema = v.object({
+  src: v.string(),
+  dest: v.string(),
+  body: v.record(v.string(), v.unknown()),
+})
+
+/** A message of Maelstrom's protocol. */
+export type NodeMessage = v.InferOutput<typeof messageSchema>
+type Body = NodeMessage['body']
+
+/**
+ * One server and one client of this project's Raft, which talk to other nodes through Maelstrom's network. It takes and
+ * writes lines of JSON. `receive` throws for a line that has no sender to answer.
+ */
+export function createLinKvNode(write: (line: string) => void, timing: Timing) {
+  let node: ReturnType<typeof startNode> | null = null
+  let answered: Promise<unknown> = Promise.resolve()
+
+  function init(id: string, ids: unknown): Body {
+    if (!v.is(v.array(v.string()), ids) || !ids.includes(id))
+      return problem(12, `node_ids must be a list of names that includes ${id}.`)
+    node ??= startNode(id, ids, timing, (message) => write(JSON.stringify(message)))
+    return { type: 'init_ok' }
+  }
+
+  return {
+    receive(line: string): void {
+      const message = parseExact(line)
+      if (!v.is(messageSchema, message)) throw new Error('A message needs src, dest and body.')
+      const { src, dest, body } = message
+      const reply = (answer: Body) =>
+        write(
+          stringifyExact({
+            src: dest,
+            dest: src,
+            body: { ...answer, in_reply_to: body['msg_id'] },
+          }),
+        )
+      if (body['type'] === 'init') return reply(init(dest, body['node_ids']))
+      if (body['type'] === 'raft') return node?.take(body['envelopes'])
+      // An answer to an answer could go back and forth for ever.
+      if ('in_reply_to' in body) return
+      const operation = operationIn(body)
+      if (operation.type === 'error') return reply(operation)
+      if (node === null) return reply(problem(11, 'This node has had no init yet.'))
+      const answer = node.submit(operation).then((result) => reply(answerFor(operation, result)))
+      answered = answered.then(() => answer)
+    },
+    /** Resolves when every request so far has its answer. */
+    drain: () => answered,
+    close: () => node?.close(),
   }
 }
 
@@ -69,7 +159,12 @@ const common = {
   image: null,
 }
 
-function startNode(node: string, nodes: readonly string[], send: (message: NodeMessage) => void) {
+function startNode(
+  node: string,
+  nodes: readonly string[],
+  timing: Timing,
+  send: (message: NodeMessage) => void,
+) {
   const servers = nodes.map((_, i) => serverId(`S${i + 1}`))
   const own = nodes.indexOf(node)
   const [id, asks] = [serverId(`S${own + 1}`), clientId(`C${own + 1}`)]
@@ -88,10 +183,10 @@ function startNode(node: string, nodes: readonly string[], send: (message: NodeM
   const newClock = () => createWorldClock(mapping, { onLate: () => {}, lateAfterMs: null })
   const clocks = [newClock(), newClock()] as const
   const ports = { network, report: () => {} }
-  const server = startServer(id, servers, { ...ports, clock: clocks[0] })
+  const server = startServer(id, servers, timing.raft, { ...ports, clock: clocks[0] })
   const seed = seedOf(Date.now(), asks)
   const client = startClientHost(
-    { ...common, id: asks, servers, options: defaultClientOptions, seed },
+    { ...common, id: asks, servers, options: timing.client, seed },
     { ...ports, clock: clocks[1], schedule: queueMicrotask },
   )
 
@@ -108,8 +203,10 @@ function startNode(node: string, nodes: readonly string[], send: (message: NodeM
 
   return {
     take,
-    submit: (operation: Operation, onSettled: (result: ClientResult) => void) =>
-      client.submit(operation, null, onSettled),
+    submit: (operation: Operation) =>
+      new Promise<ClientResult>((resolve) => {
+        client.submit(operation, null, resolve)
+      }),
     close() {
       client.close()
       server.close()
@@ -121,6 +218,7 @@ function startNode(node: string, nodes: readonly string[], send: (message: NodeM
 function startServer(
   id: ServerId,
   voters: readonly ServerId[],
+  options: RaftOptions,
   { network, clock, report }: Pick<HostPorts, 'clock' | 'report'> & { readonly network: Network },
 ): Host {
   return startHost(
@@ -129,7 +227,7 @@ function startServer(
       id,
       voters,
       incarnation: 1,
-      options: defaultRaftOptions,
+      options,
       rules: allRules,
       seed: seedOf(Date.now(), id),
       ratePerMille: 1000,
@@ -147,21 +245,29 @@ function startServer(
   )
 }
 
+const requiredFields = new Map<unknown, readonly string[]>([
+  ['read', ['key']],
+  ['write', ['key', 'value']],
+  ['cas', ['key', 'from', 'to']],
+])
+
 /** Keys and values may be any JSON. */
-function operationIn(body: NodeMessage['body']): Operation | null {
-  const [key, value, from, to] = ['key', 'value', 'from', 'to'].map((name) =>
-    JSON.stringify(body[name] ?? null),
-  ) as [string, string, string, string]
-  switch (body['type']) {
-    case 'read':
-      return { type: 'get', key }
-    case 'write':
-      return { type: 'put', key, value }
-    case 'cas':
-      return { type: 'cas', key, expected: from, value: to }
-    default:
-      return null
-  }
+function operationIn(body: Body): Operation | ReturnType<typeof problem> {
+  const { type } = body
+  const names = requiredFields.get(type)
+  if (names === undefined) return problem(10, `${String(type)} is not supported here.`)
+  if (body['create_if_not_exists'] === true)
+    return problem(10, 'create_if_not_exists is not supported here.')
+  const missing = names.find((name) => !(name in body))
+  if (missing !== undefined) return problem(12, `The request has no ${missing}.`)
+  const [key = '', first = '', second = ''] = names.map((name) => stringifyExact(body[name]))
+  if (!isKey(key)) return problem(12, `The key is longer than ${maxKeyBytes / 1024} KiB of JSON.`)
+  if (!isValue(first) || !isValue(second))
+    return problem(12, `The value is longer than ${maxValueBytes / 1024} KiB of JSON.`)
+  if (type === 'read') return { type: 'get', key }
+  return type === 'write'
+    ? { type: 'put', key, value: first }
+    : { type: 'cas', key, expected: first, value: second }
 }
 
 function answerFor({ type }: Operation, result: ClientResult) {
@@ -173,7 +279,7 @@ function answerFor({ type }: Operation, result: ClientResult) {
   switch (reply.type) {
     case 'ok':
       if (type === 'get' && reply.value === null) return problem(20, 'There is no such key.')
-      if (type === 'get') return { type: 'read_ok', value: JSON.parse(reply.value ?? 'null') }
+      if (type === 'get') return { type: 'read_ok', value: new RawJson(reply.value ?? 'null') }
       return { type: type === 'cas' ? 'cas_ok' : 'write_ok' }
     case 'mismatch':
       return reply.actual === null
@@ -186,5 +292,5 @@ function answerFor({ type }: Operation, result: ClientResult) {
 
 /** An error of Maelstrom's protocol, by its number. */
 function problem(code: number, text: string) {
-  return { type: 'error', code, text }
+  return { type: 'error', code, text } as const
 }
