@@ -1,5 +1,6 @@
 import type { RecordedStep } from '../../cluster/cluster'
 import { decodeCommand } from '../../kv/command'
+import { definitionOf } from '../../kv/operation'
 import { entries as entriesOfMap } from '../../lib/persistent-map'
 import {
   currentConfiguration,
@@ -16,7 +17,7 @@ import type { ServerSlot, World } from '../../world/world'
 import type { LogTerm, NodeSetting, Statement } from '../language/syntax'
 import { defaultScenarioOptions } from '../language/options'
 import { scenarioOptionsOf, settingsBetween } from './from-run-options'
-import { writableKey, writableValue } from './from-run-requests'
+import type { TextWriter } from './from-run-texts'
 
 /** The declarations at the beginning of a scenario, and notes on what they cannot express. */
 export interface Head {
@@ -28,13 +29,13 @@ export interface Head {
  * Declares the initial world of a run. Servers that first boot from their disks are declared with
  * the state that their first boot found.
  */
-export function headOf(first: World, steps: readonly RecordedStep[]): Head {
+export function headOf(first: World, steps: readonly RecordedStep[], texts: TextWriter): Head {
   const notes: string[] = []
   const slots = Object.values(first.servers).map((slot) => bootedSlot(slot, steps))
   const voters = votersOf(first, slots)
   const spares = slots.flatMap(({ id }) => (voters.includes(id) ? [] : [id]))
   const settings = settingsBetween(defaultScenarioOptions, scenarioOptionsOf(first))
-  const nodes = slots.flatMap((slot) => nodeOf(slot, voters, notes))
+  const nodes = slots.flatMap((slot) => nodeOf(slot, voters, notes, texts))
   const flying = [...entriesOfMap(first.inFlight)].length
   if (flying > 0) notes.push(`${flying} messages were in flight when the run began; here none are.`)
   return {
@@ -69,12 +70,18 @@ function bootedSlot(slot: ServerSlot, steps: readonly RecordedStep[]): ServerSlo
   return boot?.applied.world.servers[slot.id] ?? slot
 }
 
-function nodeOf(slot: ServerSlot, voters: readonly ServerId[], notes: string[]): Statement[] {
+function nodeOf(
+  slot: ServerSlot,
+  voters: readonly ServerId[],
+  notes: string[],
+  texts: TextWriter,
+): Statement[] {
   const { id, server, disk, status } = slot
   const { currentTerm, votedFor, log, snapshot } = server?.raft ?? disk
   const role = server?.raft.role.type ?? 'follower'
   const isBehind = (snapshot?.lastIncludedIndex ?? 0) > 0
-  const entries = isBehind ? snapshotLog(snapshot, log) : entriesOf(log)
+  const write = (entry: Entry) => logTermOf(entry, notes, texts)
+  const entries = isBehind ? snapshotLog(snapshot, log, write) : entriesOf(log).map(write)
   if (isBehind)
     notes.push(`${id} begins with a snapshot; here the entries it stands for have no commands.`)
   if (role === 'candidate' || role === 'preCandidate')
@@ -108,26 +115,34 @@ function configurationOf({ id, server, voters }: ServerSlot, notes: string[]) {
   return current.voters.length === 0 ? null : current.voters
 }
 
-function entriesOf(log: Log): readonly LogTerm[] {
-  return entriesBetween(log, logIndex(log.baseIndex + 1), lastIndex(log)).map(logTermOf)
+function entriesOf(log: Log): readonly Entry[] {
+  return entriesBetween(log, logIndex(log.baseIndex + 1), lastIndex(log))
 }
 
 /** Entries covered by a snapshot are written with its last term. */
-function snapshotLog(snapshot: ServerSlot['disk']['snapshot'], log: Log): readonly LogTerm[] {
+function snapshotLog(
+  snapshot: ServerSlot['disk']['snapshot'],
+  log: Log,
+  write: (entry: Entry) => LogTerm,
+): readonly LogTerm[] {
   const until = snapshot?.lastIncludedIndex ?? logIndex(0)
   const lastTerm = Math.max(1, snapshot?.lastIncludedTerm ?? term(0))
   const behind = entriesBetween(log, logIndex(until + 1), lastIndex(log))
   const length = Math.min(until, mostOnALine)
   const stand = Array.from({ length }, () => ({ term: lastTerm, put: null }))
-  return [...stand, ...behind.map(logTermOf)]
+  return [...stand, ...behind.map(write)]
 }
 
-function logTermOf(entry: Entry): LogTerm {
+function logTermOf(entry: Entry, notes: string[], texts: TextWriter): LogTerm {
   const command = entry.type === 'command' ? decodeCommand(entry.command) : null
   const operation = command?.type === 'operation' ? command.operation : null
+  if (operation !== null && operation.type !== 'put' && !definitionOf(operation).isRead)
+    notes.push(
+      `The logs begin with ${operation.type} commands; here those entries have no command.`,
+    )
   if (operation?.type !== 'put') return { term: entry.term, put: null }
   const { key, value } = operation
-  const put = { key: writableKey(key), value: writableValue(value).replace(/[,~]/g, '_') }
+  const put = { key: texts.key(key), value: texts.value(value, true) }
   return { term: entry.term, put }
 }
 

@@ -15,6 +15,8 @@ export interface Paper {
   expect(words: readonly string[]): void
   /** Adds a note about something that was left out or differs; each note appears once. */
   note(sentence: string): void
+  /** Adds a note about a changed key or value. There may be many, so they come last. */
+  noteRenamed(sentence: string): void
   /** Counts something that was left out because it cannot be done here, with the reason. */
   pass(why: string): void
   /** Notes a difference between the recording's end and this one: `S1.commit is 3, here 2`. */
@@ -33,9 +35,10 @@ const commentColumn = 29
 const mostNotes = 30
 const mostDifferences = 4
 
-export function createPaper(first: readonly string[]): Paper {
+export function createPaper(): Paper {
   const texts: string[] = []
-  const notes = new Set(first)
+  const notes = new Set<string>()
+  const renamed: string[] = []
   const passed = new Map<string, number>()
   const differences: string[] = []
   let length = 0
@@ -54,6 +57,7 @@ export function createPaper(first: readonly string[]): Paper {
         ([why, count]) => `Left out ${times(count)}, since it cannot be done here: ${why}`,
       ),
       ...(differences.length > 0 ? [differenceNote()] : []),
+      ...renamed,
     ]
     const more = all.length - mostNotes
     return more > 0 ? [...all.slice(0, mostNotes), `And ${more} more.`] : all
@@ -88,6 +92,7 @@ export function createPaper(first: readonly string[]): Paper {
       if (words.length > 0) push(['expect', ...words].join(' '))
     },
     note: (sentence) => void notes.add(sentence),
+    noteRenamed: (sentence) => void renamed.push(sentence),
     pass: (why) => void passed.set(why, (passed.get(why) ?? 0) + 1),
     differ: (words) => void differences.push(words),
     length: () => texts.length,

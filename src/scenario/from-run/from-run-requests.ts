@@ -1,4 +1,4 @@
-import { isKey, isValue, withTexts } from '../../kv/operation'
+import { withTexts } from '../../kv/operation'
 import type { Operation } from '../../kv/operation'
 import type { ReadMode, ServerId } from '../../raft/index'
 import { addressOf } from '../../server/messages'
@@ -6,6 +6,7 @@ import type { RecordedStep } from '../../world/recorded-step'
 import type { Request } from '../../world/request'
 import type { World } from '../../world/world'
 import type { Read, Registration, Write } from '../language/syntax'
+import type { TextWriter } from './from-run-texts'
 import { askedWith, requestsIn } from './requests-in'
 
 /**
@@ -21,7 +22,7 @@ export interface RequestWriter {
   line(request: Request, before: World): Read | Write | Registration | null
 }
 
-export function createRequestWriter(): RequestWriter {
+export function createRequestWriter(texts: TextWriter): RequestWriter {
   const names = new Map<string, string>()
   const counts = new Map<string, number>()
   const serials = new Map<string, number>()
@@ -81,7 +82,7 @@ export function createRequestWriter(): RequestWriter {
       if (asked.type === 'register') return { ...asked, client: clientName(asked.client) }
       if (!('mode' in asked) || asked.as === null || asked.server === null) return null
       const { server, mode, as } = asked
-      const operation = writableOperation(asked)
+      const operation = withTexts<Operation>(asked, texts.key, texts.value)
       if (operation.type === 'get')
         return read(as.client, operation.key, server, mode ?? before.options.reads)
       const { client, name } = nameOf(as.client)
@@ -92,25 +93,6 @@ export function createRequestWriter(): RequestWriter {
 
 /** The core's names of the read modes, and the language's. */
 const words = { readIndex: 'readindex', lease: 'lease', local: 'local' } as const
-
-/** A key in the scenario language. Characters that it doesn't allow become underscores. */
-export function writableKey(key: string): string {
-  const written = key.replace(/[=~,@#\s\p{Cc}\p{Cs}]/gu, '_')
-  return isKey(written) ? written : 'key'
-}
-
-/** A value in the scenario language. `,` and `~` are only allowed outside lists. */
-export function writableValue(value: string): string {
-  const written = value.replace(/[#\s\p{Cc}\p{Cs}]/gu, '_')
-  return isValue(written) && written !== 'nil' && written.length <= longest ? written : 'long'
-}
-
-/** A line has at most two thousand characters. */
-const longest = 1000
-
-function writableOperation(operation: Operation): Operation {
-  return withTexts(operation, writableKey, writableValue)
-}
 
 /** `C1` of `C1.k3f9`: the first part of a request's name. */
 function writableClient(client: string): string {

@@ -170,12 +170,34 @@ describe('a run by hand, written down', () => {
       () => put('x', '2', 2),
       () => ({ type: 'get', key: 'x', server: s1, mode: 'lease', as: { client: 'A', serial: 3 } }),
     )
-    expect(lines.slice(4, 8)).toEqual([
+    expect(lines.filter((line) => line.includes('@'))).toEqual([
       'put A x=a_b @S1',
       'put A.2 a_b=_1 @S1',
       'put A.3 x=2 @S1 seq=2',
       'get A.4 x @S1 mode=lease',
     ])
+  })
+
+  it('notes each key and value that it changes, and keeps different ones apart', async () => {
+    const { lines, notes, text } = await written(
+      () => put('a b', 'nil', 1),
+      () => put('a=b', '1', 2),
+      () => put('a_b', '2', 3),
+      () => put('a b', '3', 4),
+    )
+    expect(lines.filter((line) => line.includes('@')).map((line) => line.split(' ')[2])).toEqual([
+      'a_b=nil_',
+      'a_b_2=1',
+      'a_b_3=2',
+      'a_b=3',
+    ])
+    expect(notes).toEqual([
+      'The value "nil" is written as nil_.',
+      'The key "a b" is written as a_b.',
+      'The key "a=b" is written as a_b_2.',
+      'The key "a_b" is written as a_b_3.',
+    ])
+    await rerun(text)
   })
 
   it('keeps rules that are switched off, and on again, and limits that are set and lifted', async () => {

@@ -21,6 +21,7 @@ import { createPaper } from './from-run-paper'
 import type { Paper } from './from-run-paper'
 import { createRequestWriter } from './from-run-requests'
 import type { RequestWriter } from './from-run-requests'
+import { createTextWriter } from './from-run-texts'
 import { rename } from './rename'
 import { requestReader } from './requests-in'
 
@@ -41,10 +42,12 @@ export async function scenarioOf(
   steps: readonly RecordedStep[],
   breathe: (done: number) => Promise<void> = async () => {},
 ): Promise<WrittenScenario> {
-  const head = headOf(first, steps)
-  const paper = createPaper(head.notes)
+  const paper = createPaper()
+  const texts = createTextWriter(paper.noteRenamed)
+  const head = headOf(first, steps, texts)
+  for (const note of head.notes) paper.note(note)
   const cluster = openSimulatedCluster(scenarioHeader)
-  const requests = createRequestWriter()
+  const requests = createRequestWriter(texts)
   const declared = declaredLines(head.statements, requests.clientsOf(first, steps))
   const running = startScenario({ lines: declared }, cluster)
   const options = scenarioOptionsOf(first)
