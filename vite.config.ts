@@ -67,6 +67,8 @@ export default defineConfig({
         test: {
           ...patience,
           name: 'unit',
+          // The SVG export reads its colours from this file.
+          css: { include: [/tokens\.css/] },
           environment: 'node',
           isolate: false,
           include: ['{src,kit}/**/*.test.ts', 'scripts/*.test.ts'],

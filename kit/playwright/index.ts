@@ -93,8 +93,9 @@ export function defineClusterFixture(options: ClusterOptions = {}): ClusterFixtu
       { scope: 'worker' },
     ],
 
-    // oxlint-disable-next-line no-unused-vars -- It depends on `context`, so that the pages are still open when it checks them.
     openCluster: async ({ raft, raftSite, context }, provide, testInfo) => {
+      // Depending on it keeps the pages open until they are checked.
+      void context
       checkName('value of keepRun', raft.keepRun ?? 'never', ['on-failure', 'always', 'never'])
       if (raft.patient === true) testInfo.setTimeout(Math.max(testInfo.timeout, 300_000))
       const timeoutMs = raft.patient === true ? 60_000 : 10_000

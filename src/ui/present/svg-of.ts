@@ -1,3 +1,5 @@
+import { withoutIllegalXml } from '../../lib/xml-text'
+
 /**
  * Draws a part of the page as an SVG file, just as it is laid out now. The file has shapes and text only, without
  * styles, so that it looks the same in every program.
@@ -8,7 +10,7 @@ export function svgOf(root: Element): string {
   const svg = shape('svg', { viewBox: `${x} ${y} ${width} ${height}`, width, height })
   svg.append(shape('rect', { x, y, width, height, fill: '#ffffff' }))
   draw(root, svg, frame)
-  return new XMLSerializer().serializeToString(svg)
+  return withoutIllegalXml(new XMLSerializer().serializeToString(svg))
 }
 
 type Attributes = Readonly<Record<string, string | number>>

@@ -1,16 +1,25 @@
-import { useMemo } from 'react'
+import { memo, useMemo } from 'react'
 import type { KeyboardEvent, MouseEvent } from 'react'
 
 import type { MessageId } from '../../server/messages'
 import type { RecordedStep } from '../../world/recorded-step'
 import styles from './SpaceTime.module.css'
-import { SpaceTimeLanes, SpaceTimeLabels, SpaceTimeLines, SpaceTimePoints } from './SpaceTimeLanes'
+import {
+  SpaceTimeLanes,
+  SpaceTimeLabels,
+  SpaceTimeLines,
+  SpaceTimePoints,
+} from './SpaceTimeDrawing'
 import type { SpaceTime } from './space-time'
 import type { Lit } from './space-time-cone'
 import { placeLabels } from './space-time-labels'
 import { columnsOf, layOut } from './space-time-layout'
 import type { View, At, Layout } from './space-time-layout'
-import { conePaths } from './space-time-shapes'
+
+const Lanes = memo(SpaceTimeLanes)
+const Lines = memo(SpaceTimeLines)
+const Points = memo(SpaceTimePoints)
+const Labels = memo(SpaceTimeLabels)
 
 export interface Picking {
   readonly onEvent: (event: number) => void
@@ -40,10 +49,9 @@ export function SpaceTimeDiagram({ model, steps, view, lit, moment, picking }: D
   const drawn = useMemo(() => {
     const layout = layOut(model, view, lit)
     const labels = placeLabels(layout, view, lit)
-    const cone = lit === null ? null : conePaths(layout, lit)
-    return { layout, labels, cone }
+    return { layout, labels }
   }, [model, view, lit])
-  const { layout, labels, cone } = drawn
+  const { layout, labels } = drawn
   const { begin, end, isDown } = layout
 
   function hitOf(event: MouseEvent<SVGSVGElement>) {
@@ -82,10 +90,9 @@ export function SpaceTimeDiagram({ model, steps, view, lit, moment, picking }: D
           )}
         </clipPath>
       </defs>
-      {cone !== null && <path className={styles.cone} d={cone.past + cone.future} />}
-      <SpaceTimeLanes layout={layout} />
-      <g clipPath="url(#space-time-plot)">
-        <SpaceTimeLines layout={layout} />
+      <Lanes layout={layout} lit={lit} />
+      <g aria-hidden="true" clipPath="url(#space-time-plot)">
+        <Lines layout={layout} />
       </g>
       <Playhead layout={layout} view={view} column={columnsOf(model.points)(moment)} />
       <g
@@ -94,9 +101,9 @@ export function SpaceTimeDiagram({ model, steps, view, lit, moment, picking }: D
         aria-orientation={isDown ? 'vertical' : 'horizontal'}
         onKeyDown={(event) => moveInList(event, picking)}
       >
-        <SpaceTimePoints layout={layout} steps={steps} focused={lit?.last ?? moment} />
+        <Points layout={layout} steps={steps} focused={lit?.last ?? moment} />
       </g>
-      <SpaceTimeLabels labels={labels} />
+      <Labels labels={labels} />
     </svg>
   )
 }

@@ -1,6 +1,6 @@
 import type { Point } from './space-time'
 import type { Lit, Standing } from './space-time-cone'
-import type { At, Layout, PointAt, View } from './space-time-layout'
+import type { At, Layout, LineAt, PointAt, View } from './space-time-layout'
 
 /** A label with its position. */
 export interface PlacedLabel {
@@ -11,6 +11,7 @@ export interface PlacedLabel {
   readonly x: number
   /** The position of the baseline. */
   readonly y: number
+  readonly width: number
   readonly standing: Standing
 }
 
@@ -29,7 +30,7 @@ const longest = 18
 
 /**
  * Places the labels so that they don't overlap: first those of the selection, then by weight. A label that has
- * no room beside its event is left out.
+ * no room beside its event is left out. Of the free places, it takes the one that the fewest messages cross.
  */
 export function placeLabels(
   layout: Layout,
@@ -44,13 +45,17 @@ export function placeLabels(
     (a, b) => b.weight - a.weight || a.event - b.event,
   )
   return wanted.flatMap(({ at, event, text, term, standing }) => {
-    const size = { width: term === null ? text.length * letter : chipWidth(term), height: line }
-    const spot = places(layout, at, size).find(
+    const size = { width: term === null ? text.length * letter + 4 : chipWidth(term), height: line }
+    const free = places(layout, at, size).filter(
       (box) => isInside(box) && !taken.some((other) => overlaps(box, other)),
     )
+    const crossings = free.map(
+      (box) => layout.lines.filter((each) => crosses(layout, each, box)).length,
+    )
+    const spot = free[crossings.indexOf(Math.min(...crossings))]
     if (spot === undefined) return []
     taken.push(spot)
-    return [{ event, text, term, x: spot.x, y: spot.y + 11.5, standing }]
+    return [{ event, text, term, x: spot.x, y: spot.y + 11.5, width: size.width, standing }]
   })
 }
 
@@ -140,6 +145,16 @@ function places(
 function around({ isDown }: Layout, { t, u }: At): Box {
   const [x, y] = isDown ? [u, t] : [t, u]
   return { x: x - 4, y: y - 4, width: 8, height: 8 }
+}
+
+/** Whether a message's line passes through a box. */
+function crosses({ isDown }: Layout, { from, to }: LineAt, { x, y, width, height }: Box): boolean {
+  const [t0, t1, u0, u1] = isDown ? [y, y + height, x, x + width] : [x, x + width, y, y + height]
+  if (Math.max(from.t, to.t) < t0 || Math.min(from.t, to.t) > t1) return false
+  if (Math.max(from.u, to.u) < u0 || Math.min(from.u, to.u) > u1) return false
+  const side = (t: number, u: number) =>
+    Math.sign((to.t - from.t) * (u - from.u) - (to.u - from.u) * (t - from.t))
+  return Math.abs(side(t0, u0) + side(t0, u1) + side(t1, u0) + side(t1, u1)) < 4
 }
 
 function overlaps(a: Box, b: Box): boolean {

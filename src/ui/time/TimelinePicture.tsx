@@ -44,10 +44,10 @@ export const TimelinePicture = memo(function TimelinePicture({
       {picture.ticks.map(({ x, text, time }) => (
         <g key={text} transform={`translate(${x} 0)`}>
           <path className={styles.grid} d={`M0 ${top}V${bottom}`} />
-          {x <= width - (text.length + 1 + time.length) * letter && (
+          {x <= width - (text.length + 3 + time.length) * letter && (
             <text className={styles.axis} x="0" y={bottom + 12}>
               {text}
-              <tspan className={styles.time}>{time === '' ? '' : ` ${time}`}</tspan>
+              <tspan className={styles.time}>{time === '' ? '' : ` (${time})`}</tspan>
             </text>
           )}
         </g>

@@ -1,0 +1,108 @@
+import { isValidElement } from 'react'
+import type { PropsWithChildren, ReactNode } from 'react'
+
+import { count } from '../../explain/words'
+import { withoutIllegalXml } from '../../lib/xml-text'
+import type { RecordedStep } from '../../world/recorded-step'
+import tokens from '../page/tokens.css?raw'
+import {
+  SpaceTimeLabels,
+  SpaceTimeLanes,
+  SpaceTimeLines,
+  SpaceTimePoints,
+  laneName,
+} from './SpaceTimeDrawing'
+import { causalityOf } from './causality'
+import { spaceTimeOf } from './space-time'
+import type { SpaceTime, SpaceTimeOptions } from './space-time'
+import { litBy } from './space-time-cone'
+import type { Picked } from './space-time-cone'
+import { placeLabels } from './space-time-labels'
+import { layOut, margin } from './space-time-layout'
+import type { View } from './space-time-layout'
+import { round } from './space-time-shapes'
+
+export interface SvgOptions {
+  readonly filter: SpaceTimeOptions['filter']
+  readonly picked: Picked | null
+}
+
+/** The most columns of one picture. A wider one would be hard to read. */
+const mostColumns = 2000
+const pitch = 16
+const gap = 58
+
+/**
+ * The diagram as an SVG file in the colours of the light theme. It has no external styles, scripts or fonts, so
+ * it looks the same in every program. Of a long run only the last part is drawn, and the title says which
+ * events it shows.
+ */
+export function spaceTimeSvg(steps: readonly RecordedStep[], options: SvgOptions): string {
+  const whole = spaceTimeOf(steps, { filter: options.filter, expanded: new Set() })
+  const columns = Math.min(mostColumns, Math.max(1, whole.points.length))
+  const from = whole.points.length - columns
+  const { begin, end, before, after } = margin.across
+  const width = begin + Math.max(24, columns) * pitch + end
+  const height = before + Math.max(0, whole.lanes.length - 1) * gap + after
+  const view: View = { isDown: false, width, height, from, columns: Math.max(24, columns) }
+  const lit = options.picked === null ? null : litBy(whole, causalityOf(steps), options.picked)
+  const layout = layOut(whole, view, lit)
+  const frame = { width, height, viewBox: `0 0 ${width} ${height}` }
+  return xmlOf(
+    <svg xmlns="http://www.w3.org/2000/svg" {...frame} fontFamily="var(--sans)" fontSize="12">
+      <title>{titleOf(whole, from)}</title>
+      <desc>{descriptionOf(whole)}</desc>
+      <rect width={width} height={height} fill="var(--surface)" />
+      <SpaceTimeLanes layout={layout} lit={lit} />
+      <SpaceTimeLines layout={layout} />
+      <SpaceTimePoints layout={layout} steps={[]} focused={0} />
+      <SpaceTimeLabels labels={placeLabels(layout, view, lit)} />
+    </svg>,
+  ).replace('>', ' role="img">')
+}
+
+function titleOf({ points }: SpaceTime, from: number): string {
+  const [first, last] = [points[from]?.event ?? 0, points.at(-1)?.events.at(-1) ?? 0]
+  return `Space-time diagram of events ${first} to ${last}`
+}
+
+function descriptionOf({ lanes, lines, points }: SpaceTime): string {
+  const lost = lines.filter(({ fate }) => fate.type === 'dropped').length
+  const late = lines.filter(({ fate }) => fate.type === 'late').length
+  const names = lanes.map(({ id }) => laneName(id)).join(', ')
+  const messages = `${count(lines.length, 'message')}, ${lost} of them lost and ${late} late`
+  return `${count(points.length, 'point')} on the lanes ${names}; ${messages}. From left to right in the order of events.`
+}
+
+/**
+ * Renders components without hooks, with tokens resolved and without the attributes for interaction. React's server
+ * renderer would be a larger download than the whole diagram.
+ */
+function xmlOf(node: ReactNode): string {
+  if (Array.isArray(node)) return node.map(xmlOf).join('')
+  if (typeof node === 'string' || typeof node === 'number') return escaped(String(node))
+  if (!isValidElement<PropsWithChildren>(node)) return ''
+  const { type, props } = node
+  if (typeof type !== 'string') return xmlOf((type as (props: object) => ReactNode)(props))
+  const attributes = Object.entries(props as Record<string, string | number | undefined>).map(
+    ([key, value]) => {
+      if (value === undefined || /^(children|role|tabIndex|aria-|data-)/.test(key)) return ''
+      const name = key === 'viewBox' ? key : key.replaceAll(/[A-Z]/g, '-$&').toLowerCase()
+      return ` ${name}="${typeof value === 'number' ? round(value) : escaped(lightTheme.get(value) ?? value)}"`
+    },
+  )
+  return `<${type}${attributes.join('')}>${xmlOf(props.children)}</${type}>\n`
+}
+
+/** The first definition of each colour token. Not every program reads an alpha channel, so it is dropped. */
+const lightTheme = new Map([
+  ...[...tokens.matchAll(/(--[\w-]+): (?:light-dark\()?(#\w{6})/g)]
+    .map(([, name, colour]) => [`var(${name})`, colour] as const)
+    .toReversed(),
+  ['var(--sans)', 'system-ui, sans-serif'],
+  ['var(--mono)', 'monospace'],
+] as readonly (readonly [string, string])[])
+
+function escaped(text: string): string {
+  return withoutIllegalXml(text).replaceAll(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`)
+}
