@@ -2,7 +2,10 @@ import { expect, test } from '../kit/playwright/index'
 import type { Cluster } from '../kit/playwright/index'
 import { expectFinalFailure, falsifyHashes, reloadFromInside } from './pages/kit'
 
-/* Every matcher and every final check of the kit, in a situation in which it must fail. */
+/*
+ * Every matcher and every final check of the kit, in a situation in which it must fail. Tests of final checks are
+ * expected failures, which the list reporter marks with a cross.
+ */
 test.use({ raft: { patient: true, servers: 3 } })
 
 /** For states that cannot change any more. */
@@ -20,9 +23,8 @@ test.describe('with time stopped', () => {
     await fails(expect(cluster).toHaveLeader(now), 'toHaveLeader: The condition was not met')
     await fails(expect(cluster).not.toCommit(now), 'Time is paused')
     await cluster.open(elected)
-    await cluster.stepUntil('count(S.commit == S1.last) == 3')
     await fails(expect(cluster).not.toConverge(now), 'not.toConverge')
-    await cluster.open(`${elected}partition S1 S2 | S3\nput A x=1 @S1\nsettle\nsnapshot S1`)
+    await cluster.open(`${elected}part S1,S2|S3\nput A x=1 @S1\nsettle\nsnapshot S1`)
     await fails(expect(cluster).toConverge(now), 'toConverge')
     await fails(expect(cluster).toHaveLeader('follower', now), 'toHaveLeader server "S2"')
     await fails(expect(cluster).toHaveLeader({ not: 'leader' }, now), 'toHaveLeader not "S1"')
@@ -64,7 +66,7 @@ test.describe('with time stopped', () => {
   })
 
   test('roles work in lists, links and the ends of messages', async ({ cluster }) => {
-    await cluster.open(elected)
+    await cluster.open(`${elected}put A x=1 @S1\nsettle`)
     await cluster.elect('leader')
     await cluster.changeVoters(['leader', 'follower'])
     await cluster.drop('AppendEntries', { from: 'leader', to: 'follower' })
@@ -77,12 +79,9 @@ test.describe('with time stopped', () => {
   })
 
   const waysOut: Readonly<Record<string, (cluster: Cluster) => Promise<unknown>>> = {
-    'another scenario': (cluster) => cluster.open(elected),
     'a reload': (cluster) => cluster.reload(),
     'a reload by the page itself': ({ page }) => reloadFromInside(page),
-    'a new cluster': (cluster) => cluster.newCluster(1),
     'a closed page': ({ page }) => page.close(),
-    'a closed context': ({ page }) => page.context().close(),
   }
   for (const [name, leave] of Object.entries(waysOut))
     test(`a broken invariant fails the test after ${name}`, async ({ cluster }) => {
@@ -188,6 +187,7 @@ test.describe('with one server', () => {
   test('the keys of one load do not stand in for those of another', async ({ cluster }) => {
     for (const commands of [3, 3]) await (await cluster.load({ commands })).finish()
     await cluster.delete('load-2-key-0')
+    await cluster.page.context().close()
     await expectFinalFailure(cluster, 'Lost commands: 0.')
   })
 

@@ -206,9 +206,7 @@ test.describe('with time stopped', () => {
   })
 
   test('a recorded test repeats a scenario', async ({ cluster, another }) => {
-    await cluster.open(
-      'cluster S1 S2 S3\ntimeout S1\nsettle\npartition S1 S2 | S3\nput A x=1 @S1\nsettle',
-    )
+    await cluster.open('cluster S1 S2 S3\ntimeout S1\nsettle\npart S1,S2|S3\nput A x=1 @S1\nsettle')
     const replay = await another({ speed: 0 })
     await runRecorded(await cluster.asTest(), replay, expect)
     await expect(replay).toHold('x', '1', { on: 'leader' })

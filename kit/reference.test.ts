@@ -2,11 +2,14 @@ import { readFileSync, writeFileSync } from 'node:fs'
 
 import { expect, it } from 'vitest'
 
-const document = 'docs/reference/playwright-kit.md'
+import { parameters, statuses } from '../src/api/endpoint'
+import { endpoints } from '../src/api/http'
+import { metricsText } from '../src/api/metrics'
+
 const heading = '## Reference\n'
 
 /** The parts of the reference: a title, and the members of an interface or an object in a file. */
-const parts = [
+const kitParts = [
   ['Options: `test.use({ raft: { … } })`', 'kit/playwright/index.ts', 'interface ClusterOptions {'],
   ['Fixtures', 'kit/playwright/index.ts', 'interface ClusterFixtures {'],
   ['`cluster`: commands', 'src/api/requests-by-name.ts', 'interface Commands<Answer> {'],
@@ -18,27 +21,80 @@ const parts = [
     'kit/playwright/cluster.ts',
     'interface Messages {',
   ],
-  ['`cluster`: all other requests', 'src/api/requests-by-name.ts', 'interface Actions {'],
+  ['`cluster`: all other requests', 'src/api/requests-by-name.ts', 'interface Actions<'],
+  ['Load options', 'kit/playwright/load.ts', 'interface LoadOptions {'],
+  ['A load', 'kit/playwright/load.ts', 'class Load {'],
+  ['A fault', 'kit/playwright/faults.ts', 'interface Fault '],
   ['`expect(cluster)`', 'kit/playwright/matchers.ts', 'base.extend({'],
 ] as const
 
-it('the reference is made of the doc comments; `UPDATE=1` writes it anew', () => {
+const raftParts = [
+  ['The cluster', 'src/api/window-raft.ts', 'interface RaftApi '],
+  ['Commands', 'src/api/requests-by-name.ts', 'interface Commands<'],
+  ['Actions', 'src/api/requests-by-name.ts', 'interface Actions<'],
+  ['Time and branches', 'src/api/debug-by-name.ts', 'interface DebugByName '],
+  ['Runs and stored clusters', 'src/api/runs-by-name.ts', 'interface RunsByName '],
+  ['`state()`', 'src/api/snapshot.ts', 'interface RaftState '],
+  ['`state().servers[i]`', 'src/api/server-state.ts', 'interface ServerState '],
+] as const
+
+it.each([
+  ['playwright-kit', () => sectionsOf(kitParts)],
+  ['window-raft', () => sectionsOf(raftParts)],
+  ['http', httpSections],
+])('the reference of %s matches the source; `UPDATE=1` writes it anew', (name, generate) => {
+  const document = `docs/reference/${name}.md`
   const written = readFileSync(document, 'utf8')
-  const intro = written.slice(0, written.indexOf(heading) + heading.length)
+  const whole = written.slice(0, written.indexOf(heading) + heading.length) + generate().join('')
+  if (process.env['UPDATE'] === '1') writeFileSync(document, whole)
+  else expect(written).toBe(whole)
+})
+
+function section(title: string, items: readonly string[]): string {
+  expect(items.length, title).toBeGreaterThan(1)
+  return `\n### ${title}\n\n${items.map((item) => `- ${item}\n`).join('')}`
+}
+
+function sectionsOf(parts: readonly (readonly [string, string, string])[]): readonly string[] {
   const known = new Set<string>()
-  const made = parts.map(([title, file, begin]) => {
-    // The kit has functions of its own in place of some of the page's.
+  return parts.map(([title, file, begin]) => {
+    // The kit's cluster has functions of its own in place of some of the page's.
+    if (!title.startsWith('`cluster`')) known.clear()
     const members = membersOf(readFileSync(file, 'utf8'), begin).filter(
       ({ name }) => !known.has(name),
     )
-    expect(members.length, begin).toBeGreaterThan(1)
     for (const { name } of members) known.add(name)
-    return `\n### ${title}\n\n${members.map(({ text }) => `- ${text}\n`).join('')}`
+    return section(
+      title,
+      members.map(({ text }) => text),
+    )
   })
-  const whole = `${intro}${made.join('')}`
-  if (process.env['UPDATE'] === '1') writeFileSync(document, whole)
-  expect(written).toBe(whole)
-})
+}
+
+function httpSections(): readonly string[] {
+  const routes = endpoints.map(({ method, path, does, takes, statuses: codes }) => {
+    const taken = takes.length === 0 ? '' : ` Takes \`${takes.join('`, `')}\`.`
+    return `\`${method} ${path}\`: ${does}${taken} Answers ${codes.toSorted((a, b) => a - b).join(', ')}.`
+  })
+  const metrics = [...metricsText([], {}).matchAll(/# HELP (\w+) (.*)\n# TYPE \w+ (\w+)/g)]
+  return [
+    section('Routes under `api/v1/`', routes),
+    section(
+      'Parameters',
+      Object.entries(parameters).map(
+        ([name, each]) => `\`${name}\` (${each.in}): ${each.does.replace('*', '`*`')}`,
+      ),
+    ),
+    section(
+      'Status codes',
+      Object.entries(statuses).map(([code, meaning]) => `${code}: ${meaning}`),
+    ),
+    section(
+      'Metrics of each server',
+      metrics.map(([, name, help, type]) => `\`${name}\` (${type}): ${help}`),
+    ),
+  ]
+}
 
 interface Member {
   readonly name: string
@@ -47,7 +103,8 @@ interface Member {
 }
 
 function membersOf(text: string, begin: string): readonly Member[] {
-  const start = text.indexOf(begin) + begin.length
+  expect(text).toContain(begin)
+  const start = text.indexOf('{\n', text.indexOf(begin)) + 1
   const body = text.slice(start, text.indexOf('\n}', start))
   const pattern =
     /\n {2}(?:\/\*\*((?:(?!\*\/)[^])*)\*\/\n {2})?(?:async |readonly )?(\w+\??)(\(|:)/g
@@ -55,12 +112,13 @@ function membersOf(text: string, begin: string): readonly Member[] {
     ({ index, 0: match, 1: comment = '', 2: name = '', 3: sign }) => {
       const words = comment.replaceAll(/\s*\n\s*\*?\s*/g, ' ').trim()
       const parameters = sign === '(' ? parametersAfter(body, index + match.length) : ''
-      return { name, text: `\`${name}${parameters}\`${words === '' ? '' : `: ${words}`}` }
+      expect.soft(words, `${name} needs a doc comment`).not.toBe('')
+      return { name, text: `\`${name}${parameters}\`: ${words}` }
     },
   )
 }
 
-/** The names of the parameters, up to the closing bracket: `(key, value, { on })`. */
+/** The names of the parameters, up to the closing bracket: `(key, value, options?)`. */
 function parametersAfter(text: string, from: number): string {
   const found: string[] = []
   let [depth, start, end] = [1, from, from]
@@ -73,5 +131,5 @@ function parametersAfter(text: string, from: number): string {
     if (')]}'.includes(sign) || (sign === '>' && text[end - 1] !== '=')) depth--
   }
   const names = found.filter((each) => each !== '' && !each.startsWith('cluster: '))
-  return `(${names.map((each) => /^(\{.*?\}|[^:]+)/.exec(each)?.[1] ?? each).join(', ')})`
+  return `(${names.map((each) => each.replace(/:[^]*/, each.includes(' = ') ? '?' : '')).join(', ')})`
 }

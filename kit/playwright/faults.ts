@@ -13,6 +13,7 @@ import type { Finding, Who } from './servers'
 export interface Fault extends AsyncDisposable {
   /** The first of the servers that it struck. */
   readonly server: string
+  /** All servers that it struck. */
   readonly servers: readonly string[]
   /** Ends the fault. Does nothing the second time. */
   undo(): Promise<void>

@@ -40,7 +40,7 @@ function recheck(branch: BranchCopy): void {
 }
 
 /** Whether every branch is linearizable, each together with the sessions that it continues. */
-export function linearizabilityOf(sessions: readonly Session[]): Verdict {
+export function linearizabilityOf(sessions: readonly Session[], maxSteps?: number): Verdict {
   let unknown: string | null = null
   let isAnswered = false
   for (const session of sessions) {
@@ -51,7 +51,7 @@ export function linearizabilityOf(sessions: readonly Session[]): Verdict {
         continue
       }
       const history = { initial: emptyMap<string>(), operations }
-      const verdict = checkLinearizability(history)
+      const verdict = checkLinearizability(history, maxSteps)
       if (verdict.type === 'illegal')
         return { type: 'broken', sentence: describeVerdict(verdict, history) }
       if (verdict.type === 'unknown') unknown ??= describeVerdict(verdict, history)

@@ -34,7 +34,7 @@ export interface DebugByName {
   where(): Whereabouts
   /** Shows a branch as it was after an event. The default is the branch that is shown. */
   goTo(event: number, branch?: string): Promise<void>
-  /** Moves by one event or one milestone, or to an end of the branch. */
+  /** Moves in the branch: `next`, `previous`, `nextMilestone`, `previousMilestone`, `start` or `end`. */
   move(to: Move): Promise<void>
   /**
    * Stops time and goes on step by step until a condition is true, such as `count(S.role == leader) > 0`. Takes

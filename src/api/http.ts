@@ -114,7 +114,7 @@ export const endpoints: readonly Answered[] = [
     answer: (call) => json(logOf(call)),
   },
   {
-    ...page('metrics', 'The same and more for Prometheus.'),
+    ...page('metrics', 'Metrics in the text format of Prometheus.'),
     type: 'text/plain',
     answer: ({ raft, healths }) =>
       text(metricsText(raft.state().servers, healths()), {

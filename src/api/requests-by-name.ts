@@ -41,7 +41,10 @@ export interface Actions<Answer = { readonly type: 'accepted' }> {
    * Opens a session for a client. The servers keep the `limit` sessions that were used last, by default 512.
    */
   register(client: string, server: string, limit?: number): Promise<Answer>
-  /** Ends the server's thread. `fault` damages its disk. */
+  /**
+   * Ends the server's thread. `fault` damages its disk: `{ type }` with `erase`, `loseVote`, `tearLast`,
+   * `loseEntries` (and `count`), `flipBit` (and `record`, `bit`) or `several` (and `faults`).
+   */
   crash(server: string, fault?: Field<'crash', 'fault'>): Promise<Answer>
   /** Starts a crashed server from its disk. */
   restart(server: string): Promise<Answer>
@@ -60,6 +63,8 @@ export interface Actions<Answer = { readonly type: 'accepted' }> {
   partition(...groups: readonly (readonly string[])[]): Promise<Answer>
   /**
    * Sets the delay in milliseconds of world time, and the percentages of messages that are lost or duplicated.
+   * `which` is `{ type: 'servers' }`, `{ type: 'clients' }` or `{ type: 'one', from, to }`, and `rule` is
+   * `{ delayMinMs, delayMaxMs, lossPercent, duplicatePercent }`.
    */
   link(which: Field<'link', 'which'>, rule: Field<'link', 'rule'>): Promise<Answer>
   /** Stops time for servers, links and clients. */
@@ -68,7 +73,7 @@ export interface Actions<Answer = { readonly type: 'accepted' }> {
   play(): Promise<Answer>
   /** World time per real time: 0.01 to 1, where 1 is real time. */
   setSpeed(speed: number): Promise<Answer>
-  /** Fires a server's timer now, by default the election timer. */
+  /** Fires a server's timer now: `election` (the default), `heartbeat`, `quorumCheck` or `transfer`. */
   timeout(server: string, timer?: Field<'timeout', 'timer'>): Promise<Answer>
   /** Transfers leadership to the server `to`. `server` is the one to ask, by default the leader. */
   transfer(to: string, server?: string): Promise<Answer>

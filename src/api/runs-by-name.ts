@@ -49,10 +49,10 @@ export interface RunsByName {
   scenario(text: string): Promise<void>
   /**
    * What clients asked and saw in the run that is shown, up to this moment. Local reads are left out, because they
-   * guarantee nothing. Rejects if the recording begins with stored values, as after a reload.
+   * guarantee nothing. Values that the run began with come first, as writes of the client `initial`.
    */
   history(): Promise<readonly HistoryOperation[]>
-  /** The last event of this kind up to the moment that is shown, for `goTo`; null if there is none. */
+  /** The last event of this kind, such as `leader`, `crash` or `violation`, up to the moment that is shown, for `goTo`; null if there is none. */
   event(kind: EventKind): number | null
   /** The clusters with databases in this browser; null if it can't list them. */
   clusters(): Promise<readonly KeptCluster[] | null>

@@ -25,26 +25,37 @@ import type { ServerSlot } from '../world/world'
 
 /** One server as plain data, under the paper's names. */
 export interface ServerState {
+  /** `S1` to `S9`. */
   readonly id: string
+  /** Whether it runs or is frozen. */
   readonly isUp: boolean
+  /** `starting`, `up`, `frozen`, `down`, or `refused` if its disk is too damaged to start from. */
   readonly status: ServerSlot['status']
+  /** How often it has started. */
   readonly incarnation: number
   /** The rate of its own clock; 1 is correct. */
   readonly clockRate: number
+  /** `follower`, `preCandidate`, `candidate`, `leader` or `down`. */
   readonly role: 'follower' | 'preCandidate' | 'candidate' | 'leader' | 'down'
-  /** According to the configuration that the server itself knows. */
+  /** `voter`, `learner` or `none`, according to the configuration that the server itself knows. */
   readonly membership: 'voter' | 'learner' | 'none'
   /** The configuration in force on this server, committed or not; null while it is crashed. */
   readonly configuration: ConfigurationState | null
+  /** Its current term. */
   readonly term: number
+  /** The candidate that it voted for in this term, or null. */
   readonly votedFor: string | null
+  /** The leader that it knows, or null. */
   readonly leader: string | null
+  /** The last entry that it knows is committed; 0 while it is crashed. */
   readonly commitIndex: number
+  /** The last entry that it has applied. */
   readonly lastApplied: number
   /** The entries that are still in the log. */
   readonly log: readonly LogEntryState[]
   /** The index of the last entry, compacted or not. */
   readonly lastIndex: number
+  /** The last index and term, length and configuration of its snapshot, or null. */
   readonly snapshot: SnapshotState | null
   /** What its disk is known to store: entries, term and vote. */
   readonly disk: {
@@ -54,9 +65,11 @@ export interface ServerState {
     /** The last entry that its snapshot covers; 0 without a snapshot. */
     readonly snapshotIndex: number
   }
-  /** For a leader, by follower; otherwise null. */
+  /** For a leader, the next entry to send to each follower; otherwise null. */
   readonly nextIndex: Readonly<Record<string, number>> | null
+  /** For a leader, the last entry that each follower is known to have; otherwise null. */
   readonly matchIndex: Readonly<Record<string, number>> | null
+  /** For a leader, `probe`, `replicate` or `snapshot` for each follower; otherwise null. */
   readonly progress: Readonly<Record<string, Progress['state']>> | null
   /** When a leader's lease ends, in milliseconds of its own clock; null without a lease. */
   readonly leaseEnd: number | null
@@ -64,6 +77,7 @@ export interface ServerState {
   readonly transferringTo: string | null
   /** The clients' reads that are waiting on this server. */
   readonly reads: readonly { readonly key: string; readonly mode: ReadMode }[]
+  /** Its keys and values; empty while it is crashed. */
   readonly values: Readonly<Record<string, string>>
 }
 

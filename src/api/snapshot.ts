@@ -17,17 +17,25 @@ export interface RaftState {
   readonly speed: number
   /** The number of the last event that is included. */
   readonly events: number
+  /** Every server, running or not, with the fields below. */
   readonly servers: readonly ServerState[]
   /** The last committed entry, even if every server that knew of it has crashed. */
   readonly committed: number
+  /** The cuts, such as `S1>S2`, and the delay, loss and duplication of the links. */
   readonly links: World['links']
+  /** Raft's options. Times are in microseconds. */
   readonly options: RaftOptions
+  /** Each safety rule, and whether it is on. */
   readonly rules: Rules
+  /** The messages in flight, each with `id`, `from`, `to` and `message`. */
   readonly messages: readonly InFlight[]
+  /** The sentences that the page shows as notices. */
   readonly notices: readonly string[]
+  /** `indexedDb`, or `memory` if the browser stores nothing. */
   readonly storage: ClusterState['storage']
   /** The first place where the recording's fold and a server disagreed, or null. */
   readonly divergence: string | null
+  /** The invariants that broke in the live branch, as `Name: what happened`. Linearizability is not among them. */
   readonly violations: readonly string[]
 }
 
