@@ -191,6 +191,19 @@ test.describe('with one server', () => {
     await expectFinalFailure(cluster, 'Lost commands: 0.')
   })
 
+  test('a load whose results were lost with the page fails the test', async ({ cluster }) => {
+    await cluster.load({ commands: 3 })
+    await reloadFromInside(cluster.page)
+    await expectFinalFailure(cluster, 'The results of a load were lost')
+  })
+
+  test('a load in a branch that was left fails the test', async ({ cluster }) => {
+    await cluster.open('cluster S1\ntimeout S1')
+    await cluster.load({ commands: 3 })
+    await cluster.page.evaluate(() => window.raft.backToOwn())
+    await expectFinalFailure(cluster, 'A load cannot be checked')
+  })
+
   test('correct loads pass after a new cluster, a fork and a closed page', async ({ cluster }) => {
     await (await cluster.load({ commands: 3 })).finish()
     await cluster.newCluster(1)

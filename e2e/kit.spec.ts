@@ -167,11 +167,13 @@ test('what was done is written as a test', async ({ cluster, another }) => {
   await cluster.put('x', '1')
   await (await cluster.crash('leader')).undo()
   await cluster.increment('x')
-  await runRecorded(await cluster.asTest(), await another(), expect)
+  const text = await cluster.asTest()
+  await cluster.page.close()
+  await runRecorded(text, await another(), expect)
 })
 
 test('a recorded test repeats a cas mismatch and disk faults', async ({ another }) => {
-  const [cluster, replay] = [await another({ servers: 3 }), await another()]
+  const cluster = await another({ servers: 3 })
   await cluster.put('x', '1')
   await cluster.ask.cas('x', null, '2')
   await cluster.disk('leader', { delayMs: 5 })
@@ -181,7 +183,8 @@ test('a recorded test repeats a cas mismatch and disk faults', async ({ another 
   await full.undo()
   const text = await cluster.asTest()
   expect(text).toMatch(/newCluster\(3\).*'mismatch'.*"delayMs":5.*"isFull":true.*until.*restart/s)
-  await runRecorded(text, replay, expect)
+  await cluster.page.close()
+  await runRecorded(text, await another(), expect)
 })
 
 test('a recorded test begins with the values from before a reload', async ({ another }) => {
@@ -189,7 +192,7 @@ test('a recorded test begins with the values from before a reload', async ({ ano
   await cluster.put('n', '41')
   await cluster.reload()
   await cluster.increment('n')
-  const replay = await another()
+  const replay = await another({ speed: 0 })
   await runRecorded(await cluster.asTest(), replay, expect)
   await expect(replay).toHold('n', '42')
 })

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 
 import { createHttp } from '../src/api/http'
 import { createRaftApi } from '../src/api/window-raft'
+import { openSimulatedCluster } from '../src/cluster/simulated/simulated-cluster'
 import { openRunningCluster } from '../src/cluster/testing/running-cluster'
 import { openDebugger } from '../src/debug/open-debugger'
 import { parseScenario } from '../src/scenario/language/parse'
@@ -13,13 +14,14 @@ import { embedOptions } from '../src/ui/embed/embed-options'
 import { readCommand } from '../src/ui/embed/frame-messages'
 import { lessonFiles } from '../src/ui/learn/lesson-files'
 import { fieldsOfRequest } from '../src/world/request-fields'
+import { plainHeader } from '../src/world/testing/header'
 import { cli, tempFolder } from './cli/testing/cli'
 import { released, releasedParameters } from './testing/released'
 
 /* What releases have offered must keep working. The parts that need a browser are in `e2e/public-surface.spec.ts`. */
 
-function open() {
-  const debug = openDebugger(openRunningCluster())
+function open(cluster = openRunningCluster()) {
+  const debug = openDebugger(cluster)
   const store = createClusterStore(debug)
   return { raft: createRaftApi(debug, store), http: createHttp(debug, store) }
 }
@@ -120,7 +122,7 @@ describe('addresses and frames', () => {
   })
 
   it('links to scenarios and runs open', async () => {
-    const { raft } = open()
+    const { raft } = open(openSimulatedCluster(plainHeader))
     await raft.open('#/scenario?text=cluster+S1+S2%0Aready&title=Two')
     expect(raft.state().servers).toHaveLength(2)
     await raft.open(readFileSync('src/debug/testing/format-3.link.txt', 'utf8'))

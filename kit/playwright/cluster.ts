@@ -174,8 +174,13 @@ async function elect(cluster: Cluster, who: Who): Promise<void> {
   for (let transfers = 0; leader.id !== server; transfers++) {
     if (transfers === maxTransfers)
       throw new Error(`${server} was not elected: ${leader.id} leads.`)
-    await cluster.transfer(server)
-    leader = await cluster.leader({ after: leader.term })
+    const { id, term } = leader
+    await cluster.transfer(server).catch(async (error: unknown) => {
+      // The refusal counts only if the leader is still in office.
+      const now = await cluster.leader()
+      if (now.id === id && now.term === term) throw error
+    })
+    leader = await cluster.leader({ after: term })
   }
 }
 

@@ -266,7 +266,8 @@ function hasSnapshot(
   { on, isNot }: Negatable & { readonly on: readonly string[] },
 ): boolean {
   return (
-    on.every((name) => servers.some(({ id, snapshot }) => id === name && snapshot !== null)) !==
-    isNot
+    on.every((name) =>
+      servers.some(({ id, snapshot }) => id === name && (snapshot?.lastIncludedIndex ?? 0) > 0),
+    ) !== isNot
   )
 }

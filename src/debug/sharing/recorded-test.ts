@@ -53,7 +53,9 @@ export async function testOfRun(
       isByPerson(request, step, before.perMille === 0),
     )
     // A test's cluster runs already, unless it has opened a link.
-    const isNeeded = requests.some(({ type }) => type !== 'play' || draft.mode === 'stopped')
+    const isNeeded = requests.some(
+      ({ type }) => (type !== 'play' && type !== 'advance') || draft.mode === 'stopped',
+    )
     if (isNeeded) {
       await prepare(draft, before)
       writeRequests(draft, requests, step, before)
@@ -190,7 +192,6 @@ function writeAnswers({ lines, pending }: Draft, { record, applied }: RecordedSt
 
 /** Whether a person asked for this, not a clock or the network. */
 function isByPerson(request: Request, { record }: RecordedStep, isStopped: boolean): boolean {
-  // Servers that start while time stands report that it does.
   if (isStopped) return request.type !== 'pause'
   switch (request.type) {
     case 'deliver':
