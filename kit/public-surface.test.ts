@@ -9,10 +9,10 @@ import { openRunningCluster } from '../src/cluster/testing/running-cluster'
 import { openDebugger } from '../src/debug/open-debugger'
 import { parseScenario } from '../src/scenario/language/parse'
 import { createClusterStore } from '../src/store/cluster-store'
-import { lessonIn } from '../src/store/lesson-store'
+import { placeIn } from '../src/store/address'
 import { embedOptions } from '../src/ui/embed/embed-options'
 import { readCommand } from '../src/ui/embed/frame-messages'
-import { lessonFiles } from '../src/ui/learn/lesson-files'
+import { lessonFiles } from '../src/scenario/lesson/course'
 import { fieldsOfRequest } from '../src/world/request-fields'
 import { plainHeader } from '../src/world/testing/header'
 import { cli, tempFolder } from './cli/testing/cli'
@@ -118,7 +118,7 @@ describe('addresses and frames', () => {
     expect(lessonFiles.map(({ name }) => name)).toEqual(
       expect.arrayContaining([...released.lessons]),
     )
-    expect(lessonIn('#/learn/figure-8/4')).toMatchObject({ name: 'figure-8', step: 4 })
+    expect(placeIn('#/learn/figure-8/4')).toMatchObject({ name: 'figure-8', step: 4 })
   })
 
   it('links to scenarios and runs open', async () => {
