@@ -30,8 +30,12 @@ test('keys alone: a put, a crash, a cut link, a pause @journey', async ({ raft, 
 test('keys alone: a partition by choosing sides', async ({ raft, view }) => {
   await raft.open()
   const leader = await raft.pauseWithLeader()
-  await view.tabTo(view.button('Leader alone'))
+  await view.tabTo(view.fold('More faults'))
   await view.press('Enter')
+  for (const id of ['S1', 'S2', 'S3', 'S4', 'S5']) {
+    await view.tabTo(view.radio(`${id} keeps all links`))
+    await view.press(id === leader.id ? 'ArrowDown' : 'ArrowUp')
+  }
   await view.tabTo(view.button('Apply partition'))
   await view.press('Enter', '.')
   await raft.untilLeader({ after: leader.term })

@@ -58,7 +58,6 @@ test('what a minority leader is asked has no answer, and the screen does not cal
   await raft.setOptions({ checkQuorum: false })
   const old = await raft.pauseWithLeader()
   await view.button('Leader alone').click()
-  await view.button('Apply partition').click()
   await raft.play()
   await view.command(`put x 1 @${old.id}`)
   await expect(view.commandResult).toHaveText('no answer in time: it may have happened')
@@ -107,6 +106,8 @@ test.describe('to a new visitor', () => {
       view,
     }) => {
       await raft.page.setViewportSize(viewport)
+      // The typeface comes later still, and changes the widths of words.
+      await raft.page.route('**/*.woff2', () => {})
       const letAppCome = await view.holdBack('start')
       await raft.page.goto('./', { waitUntil: 'commit' })
       await expect(view.firstFrame).toBeVisible()
@@ -173,6 +174,7 @@ test('a new cluster runs the paper’s Raft, and one of before keeps what it had
   otherTab,
 }) => {
   await raft.open({ speed: 0 })
+  await view.fold('Settings').click()
   await expect(view.inProduction).not.toBeChecked()
   await view.inProduction.click()
   await expect(view.inProduction).toBeChecked()

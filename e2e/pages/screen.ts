@@ -78,6 +78,46 @@ export class Screen {
     return this.page.getByRole('button', { name, exact: true })
   }
 
+  radio(name: string): Locator {
+    return this.page.getByRole('radio', { name })
+  }
+
+  slider(name: string): Locator {
+    return this.page.getByRole('slider', { name })
+  }
+
+  /** The values at the end of each log. */
+  get values(): Locator {
+    return this.logs.locator('[data-values]')
+  }
+
+  /** The cells of a server's log that show this command. */
+  entriesWith(server: string, command: string): Locator {
+    return this.logs.locator(`[data-entry^="${server}:"]`, { hasText: command })
+  }
+
+  /** The heading of a section of the sandbox that can be folded. */
+  fold(title: string): Locator {
+    return this.page.locator('summary').filter({ hasText: new RegExp(`^${title}`) })
+  }
+
+  /** The controls that are not hidden, without those of the picture and the list of events. */
+  controls(): Promise<readonly string[]> {
+    const all = this.page.locator(
+      'button, a[href], input, select, textarea, summary, [role=slider]',
+    )
+    return all
+      .filter({ visible: true })
+      .evaluateAll((controls) =>
+        controls
+          .filter(
+            (one) =>
+              !one.closest('[aria-label=Servers], [role=grid], [aria-labelledby=feed-title] li'),
+          )
+          .map((one) => one.ariaLabel ?? one.textContent),
+      )
+  }
+
   /** Expects a notice, which the page shows above all panels. */
   async expectNotice(words: string | RegExp): Promise<void> {
     await expect(this.notices.filter({ hasText: words }).first()).toBeVisible()

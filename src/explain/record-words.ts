@@ -69,7 +69,13 @@ export function describeRecord(
       ]
     case 'speed':
       return [
-        network('Time', record.perMille === 0 ? 'is paused' : `runs at ${speed(record.perMille)}`),
+        {
+          ...network(
+            'Time',
+            record.perMille === 0 ? 'is paused' : `runs at ${speed(record.perMille)}`,
+          ),
+          isMilestone: false,
+        },
       ]
     default:
       return unreachable(record)

@@ -30,6 +30,8 @@ export interface ViewState {
   readonly compared: { readonly a: string; readonly b: string } | null
   /** The servers that the user has moved. All others are on the ring. */
   readonly moved: Readonly<Record<string, Spot>>
+  /** The titles of the sandbox's sections that are open. */
+  readonly unfolded: readonly string[]
   readonly phoneTab: PhoneTab
   /** Whether the page is a slide for a lecture hall. */
   readonly isPresenting: boolean
@@ -55,6 +57,7 @@ export function createViewStore(initial: Partial<ViewState>): ViewStore {
     stage: 'ring',
     compared: null,
     moved: {},
+    unfolded: [],
     phoneTab: 'control',
     isPresenting: false,
     theme: 'auto',

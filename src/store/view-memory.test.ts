@@ -24,6 +24,7 @@ it('what was kept comes back', () => {
   expect(recallView(memory)).toEqual({
     theme: 'dark',
     hasKeys: true,
+    unfolded: [],
     speech: 'milestones',
     hasStarted: true,
     mode: 'debug',

@@ -7,6 +7,7 @@ const schema = v.partial(
   v.object({
     theme: v.picklist(['auto', 'light', 'dark']),
     hasKeys: v.boolean(),
+    unfolded: v.array(v.string()),
     speech: v.picklist(['off', 'milestones', 'all']),
     hasStarted: v.boolean(),
     mode: v.picklist(['learn', 'sandbox', 'debug']),
@@ -33,8 +34,8 @@ export function recallView(memory: Memory): Partial<ViewState> {
 
 /** Stores the view from now on. Returns a function that stops it. */
 export function keepView(store: ViewStore, memory: Memory): () => void {
-  return store.subscribe(({ theme, hasKeys, speech, hasStarted, mode, lessonsDone }) => {
-    memory.save(name, { theme, hasKeys, speech, hasStarted, mode, lessonsDone })
+  return store.subscribe(({ theme, hasKeys, speech, hasStarted, mode, lessonsDone, unfolded }) => {
+    memory.save(name, { theme, hasKeys, speech, hasStarted, mode, lessonsDone, unfolded })
   })
 }
 
@@ -48,10 +49,11 @@ export function keepMoved(store: ViewStore, memory: Memory, cluster: string): vo
 }
 
 function withoutUndefined(found: v.InferOutput<typeof schema>): Partial<ViewState> {
-  const { theme, hasKeys, speech, hasStarted, mode, lessonsDone } = found
+  const { theme, hasKeys, speech, hasStarted, mode, lessonsDone, unfolded } = found
   return {
     ...(theme !== undefined && { theme }),
     ...(hasKeys !== undefined && { hasKeys }),
+    ...(unfolded !== undefined && { unfolded }),
     ...(speech !== undefined && { speech }),
     ...(hasStarted !== undefined && { hasStarted }),
     ...(mode !== undefined && { mode }),

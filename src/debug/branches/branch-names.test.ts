@@ -4,7 +4,7 @@ import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
 import { scenarioHeader } from '../../scenario/run/first-world'
 import { openDebugger } from '../open-debugger'
 import { branchCalled, figure8 } from '../testing/shared-pairs'
-import { freeName, givenName, nextName } from './branch-names'
+import { freeName, givenName, nextName, withFreeNames } from './branch-names'
 
 /** Branches that only have names. */
 function named(...names: readonly string[]) {
@@ -58,4 +58,10 @@ describe('the name of a branch', () => {
     await other.open(run)
     expect(other.state().branches.map(({ name }) => name)).toEqual(['main', '(d)', '(d) (2)'])
   })
+})
+
+it('branches of earlier visits are listed under names that differ', () => {
+  const kept = ['run 2', 'run 2', 'run 3'].map((name) => ({ name }))
+  const names = withFreeNames(['main', 'run 2'], kept).map(({ name }) => name)
+  expect(names).toEqual(['run 2 (2)', 'run 2 (3)', 'run 3'])
 })

@@ -1,5 +1,3 @@
-import { flushSync } from 'react-dom'
-
 import type { Move } from '../../debug/debugger'
 import type { ServerId } from '../../raft/index'
 import { isCut } from '../../server/links'
@@ -238,10 +236,7 @@ export const actions = {
   command: {
     label: 'Enter a client command',
     key: key('/'),
-    run: ({ viewStore }) => {
-      flushSync(() => viewStore.setState({ phoneTab: 'control' }))
-      focusCommandLine()
-    },
+    run: ({ viewStore }) => focusCommandLine(viewStore),
   },
   present: {
     label: 'Present',
@@ -279,8 +274,7 @@ export const actions = {
   themeDark: shows('Theme: dark', { theme: 'dark' }),
   themeAuto: shows('Theme: system', { theme: 'auto' }),
   share: opens('Share, save and open…', 'share'),
-  options: opens('Options…', 'options'),
-  rules: opens('Rules…', 'rules'),
+  options: opens('Options and rules…', 'options'),
   voters: opens('Change voters…', 'voters'),
   newCluster: opens('New cluster…', 'newCluster'),
   clusters: opens('Saved clusters…', 'clusters'),

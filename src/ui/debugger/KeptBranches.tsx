@@ -1,4 +1,5 @@
 import type { KeptBranch } from '../../adapters/branches-indexeddb'
+import { withFreeNames } from '../../debug/branches/branch-names'
 import { mostBranches, mostEvents } from '../../debug/branches/kept-branches'
 import { count, grouped } from '../../explain/words'
 import { addNotice } from '../../store/cluster-store'
@@ -14,6 +15,7 @@ export function KeptBranches() {
   const { open, opening } = useOpenRun()
   const kept = useFrameStore(keptBranchesStore, ({ branches }) => branches ?? [])
   const here = useFrameStore(debugStore, ({ branches }) => branches.map(({ id }) => id))
+  const names = useFrameStore(debugStore, ({ branches }) => branches.map(({ name }) => name))
 
   async function openKept({ id, name }: KeptBranch): Promise<void> {
     const text = await keptBranchesStore.getState().read(id)
@@ -21,24 +23,25 @@ export function KeptBranches() {
     else await open(new File([text], name))
   }
 
-  return kept
-    .filter(({ id }) => !here.includes(id))
-    .map((branch) => (
-      <li key={branch.id} data-branch={branch.id}>
-        <button
-          type="button"
-          className={styles.branch}
-          tabIndex={-1}
-          title="Open"
-          disabled={opening !== null}
-          onClick={() => void openKept(branch)}
-        >
-          <span className={styles.dot} data-live={false} aria-hidden="true" />
-          <b>{branch.name}</b>
-          <span>{count(branch.length, 'event')}, from before</span>
-        </button>
-      </li>
-    ))
+  return withFreeNames(
+    names,
+    kept.filter(({ id }) => !here.includes(id)),
+  ).map((branch) => (
+    <li key={branch.id} data-branch={branch.id}>
+      <button
+        type="button"
+        className={styles.branch}
+        tabIndex={-1}
+        title="Open"
+        disabled={opening !== null}
+        onClick={() => void openKept(branch)}
+      >
+        <span className={styles.dot} data-live={false} aria-hidden="true" />
+        <b>{branch.name}</b>
+        <span>{count(branch.length, 'event')}, from before</span>
+      </button>
+    </li>
+  ))
 }
 
 /** Says how many branches are stored, and how much of each. Empty if branches can't be stored. */

@@ -103,7 +103,7 @@ function NextList({ world, isPast, send }: NextListProps) {
       )}
       <div className={styles.foot}>
         <DiskSwitch disk={world.disk} send={send} />
-        <button type="button" className={styles.quiet} onClick={focusCommandLine}>
+        <button type="button" className={styles.quiet} onClick={() => focusCommandLine(viewStore)}>
           Send a command…
         </button>
       </div>

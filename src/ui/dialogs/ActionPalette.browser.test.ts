@@ -103,7 +103,7 @@ describe('the palette of actions', () => {
     await patiently(() => expect(document.body.textContent).toContain('No match'))
     press('Enter')
     write('options')
-    await patiently(() => expect(found()).toEqual(['Options…']))
+    await patiently(() => expect(found()).toEqual(['Options and rules…']))
     options()[0]?.click()
     expect(opened).toEqual(['options'])
   })

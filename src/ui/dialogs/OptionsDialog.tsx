@@ -5,9 +5,11 @@ import type { RaftOptions } from '../../raft/index'
 import { Dialog } from '../parts/Dialog'
 import styles from '../parts/Dialog.module.css'
 import { Problem } from '../parts/Section'
+import { Tabs } from '../parts/Tabs'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { useRequest } from '../parts/use-request'
+import { RuleList } from './RuleList'
 import { optionGroups, optionWords, shownOptions } from './option-words'
 import type { OptionWords, ShownOption } from './option-words'
 
@@ -16,14 +18,39 @@ interface OptionsDialogProps {
   readonly onClose: () => void
 }
 
-/** The options that don't affect safety. A change applies to every server at once. */
+const tabs = [
+  { id: 'options', words: 'Options' },
+  { id: 'rules', words: 'Rules' },
+] as const
+
+/** Everything about Raft that can be changed. */
 export function OptionsDialog({ isOpen, onClose }: OptionsDialogProps) {
+  const [tab, setTab] = useState<'options' | 'rules'>('options')
+  return (
+    <Dialog title="Options and rules" isOpen={isOpen} onClose={onClose}>
+      <Tabs
+        name="settings"
+        label="Settings"
+        className={styles.tabs}
+        tabs={tabs}
+        chosen={tab}
+        onChoose={setTab}
+      />
+      <div id="settings-panel" role="tabpanel" aria-labelledby={`settings-${tab}`}>
+        {tab === 'options' ? <OptionList /> : <RuleList />}
+      </div>
+    </Dialog>
+  )
+}
+
+/** The options that don't affect safety. A change applies to every server at once. */
+function OptionList() {
   const { clusterStore } = useStores()
   const { send, problem } = useRequest()
   const options = useFrameStore(clusterStore, ({ world }) => world?.options ?? defaultRaftOptions)
   const set = (changed: Partial<RaftOptions>) => send({ type: 'setOptions', options: changed })
   return (
-    <Dialog title="Options" isOpen={isOpen} onClose={onClose}>
+    <>
       <p className={styles.text}>
         These options don’t affect safety, except for lease and local reads. Changes apply
         immediately.
@@ -46,7 +73,7 @@ export function OptionsDialog({ isOpen, onClose }: OptionsDialogProps) {
           Reset to defaults
         </button>
       </div>
-    </Dialog>
+    </>
   )
 }
 

@@ -12,7 +12,7 @@ const most = 12
 
 /** One client: the server that it takes for the leader, and its pending commands. */
 export function ClientPanel({ id }: { readonly id: string }) {
-  const { cluster, clusterStore } = useStores()
+  const { cluster, clusterStore, viewStore } = useStores()
   const world = usePolled(() => clusterStore.getState().world, 120)
   const client = world?.clients[id]
   if (client === undefined) return <ScenarioClient id={id} />
@@ -24,7 +24,7 @@ export function ClientPanel({ id }: { readonly id: string }) {
         <span>client</span>
       </PanelHead>
       <div className={panel.actions}>
-        <button type="button" className="btn" onClick={focusCommandLine}>
+        <button type="button" className="btn" onClick={() => focusCommandLine(viewStore)}>
           Put…
         </button>
       </div>

@@ -24,7 +24,7 @@ export function ServerActions({ world, slot, send }: ServerActionsProps) {
   const isDown = status === 'down' || status === 'refused'
   const isFrozen = status === 'frozen'
   const isLeader = slot.server?.raft.role.type === 'leader'
-  const { clusterStore } = useStores()
+  const { clusterStore, viewStore } = useStores()
   const isOut = useFrameStore(windowsStore, ({ servers }) => servers.includes(server))
   return (
     <>
@@ -48,7 +48,7 @@ export function ServerActions({ world, slot, send }: ServerActionsProps) {
             send({ type: 'timeout', server, timer: isLeader ? 'heartbeat' : 'election' })
           }
         />
-        <Action words="Put…" onClick={focusCommandLine} />
+        <Action words="Put…" onClick={() => focusCommandLine(viewStore)} />
         <LeadershipAction world={world} slot={slot} send={send} />
         <Action
           words="Compact"

@@ -43,7 +43,7 @@ export function kindFor({ width, height }: Size, isHero: boolean): StageKind {
 
 /** Below this height, the ring is stretched sideways and its discs are small. */
 const lowHeight = 180
-const flat: Measure = { disc: 40, rx: 112, ry: 104, label: 58, below: 0 }
+const flat: Measure = { disc: 40, rx: 140, ry: 104, label: 58, below: 0 }
 
 /** The space that the halo of a selected server needs around its disc. */
 export const haloRoom = 14
@@ -93,8 +93,10 @@ export function layoutRing(
   const roomY = size.height - measure.disc - measure.below - 2 * (haloRoom + 2)
   const ry = Math.max(0, Math.min(measure.ry, roomY / (bottom - top || 1)))
   const isRound = measure.rx === measure.ry
+  // A phone in landscape has more width than a round ring can use.
+  const least = kind === 'phone' && size.width >= 480 ? flat.rx : 0
   const widest = isRound ? Math.max(ry, Math.min(measure.rx, ry * 1.6)) : measure.rx
-  const rx = Math.max(0, Math.min(widest, roomX / (right - left || 1)))
+  const rx = Math.max(0, Math.min(Math.max(least, widest), roomX / (right - left || 1)))
   const neighbours = neighbourDistance(angles, rx, ry)
   const disc = Math.max(24, Math.min(measure.disc, neighbours * (kind === 'desktop' ? 0.56 : 0.68)))
   const cx = size.width / 2 - ((left + right) / 2) * rx

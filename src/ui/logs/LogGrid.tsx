@@ -24,7 +24,7 @@ import type { ColumnWindow } from './use-column-window'
 
 interface LogGridProps {
   /** On a slide the logs fill their box, and each row shows only what its own server knows to be committed. */
-  readonly size?: 'slide' | 'lesson' | undefined
+  readonly size?: 'slide'
   /** Whether the leader's matchIndex and nextIndex are marked. By default they are, except on a slide. */
   readonly showsProgress?: boolean
   /** Shows the log of this server only, and not its name. */
@@ -53,7 +53,6 @@ export function LogGrid({ size, only, showsProgress = size === undefined }: LogG
       ref={box}
       className={styles.logs}
       style={variablesOf(layout)}
-      hidden={size === 'lesson' && view.isEmpty}
       data-size={size}
       data-form={layout.form}
       data-names={layout.head === 0 ? 'none' : layout.head === nameWidth ? 'short' : 'long'}
@@ -112,7 +111,7 @@ function useLogLayout(view: LogsView, size: LogGridProps['size'], hasNames: bool
     const room = { width, height: hasNames ? height : 90 }
     return { ...shared, layout: fitLogs(content, room, hasNames ? nameWidth : 0) }
   }
-  const isFlat = size === 'lesson' || (!isNarrow && (isLow || rows > 5))
+  const isFlat = !isNarrow && (isLow || rows > 5)
   const head =
     isNarrow || size !== undefined ? nameWidth : 112 + 8 * Math.max(2, content.indexLength)
   return { ...shared, layout: logLayout(content, isFlat ? 'inline' : 'stacked', head) }

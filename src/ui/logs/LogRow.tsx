@@ -56,7 +56,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
         term={cell?.term ?? null}
         state={cell?.state ?? 'stored'}
         seal={sealOf(row, cell, column)}
-        command={entry === undefined ? '' : commandText(entry)}
+        command={entry === undefined ? '' : commandText(entry) || (view.isLocal ? '' : 'no-op')}
         isSnapshotEnd={column === row.log.baseIndex}
         isSelected={selected === column}
         matchOf={row.matchIndex === column ? leader : null}
@@ -226,7 +226,9 @@ const LogCell = memo(function LogCell(props: LogCellProps) {
       {term !== null && !isCut && (
         <span className={styles.entry} data-tint={tintOf(term)}>
           <b>{term}</b>
-          {command !== '' && <span data-quiet={command === sessionText}>{command}</span>}
+          {command !== '' && (
+            <span data-quiet={command === sessionText || command === 'no-op'}>{command}</span>
+          )}
         </span>
       )}
       {matchOf !== null && (

@@ -3,12 +3,9 @@ import { useRef } from 'react'
 import { useDialogs } from '../parts/Dialog'
 import { Icon, Logo } from '../parts/Icon'
 import { Region, lazy } from '../parts/Region'
-import { useStores } from '../parts/stores'
-import { useFrameStore } from '../parts/use-frame-store'
 import { useIsPhone } from '../parts/use-media'
 import styles from './Header.module.css'
 import menuStyles from './Menu.module.css'
-import { nextTheme, themeWords } from './use-theme'
 
 /** Loaded later, because the first page doesn't have it. */
 const HeaderState = lazy(async () => ({ default: (await import('./HeaderState')).HeaderState }))
@@ -19,13 +16,10 @@ interface HeaderProps {
   readonly isPlain: boolean
 }
 
-/** The top bar: the mode, the state of the invariants, and buttons for sharing, help, theme and menu. */
+/** The top bar: the mode, the state of the invariants, and buttons for sharing, help and menu. */
 export function Header({ isPlain }: HeaderProps) {
   const open = useDialogs()
-  const { viewStore } = useStores()
   const isPhone = useIsPhone()
-  const theme = useFrameStore(viewStore, (state) => state.theme)
-  const onTheme = () => viewStore.setState({ theme: nextTheme(theme) })
   const showsState = isPhone && !isPlain
   return (
     <header className={styles.header} data-plain={isPlain}>
@@ -45,16 +39,6 @@ export function Header({ isPlain }: HeaderProps) {
         {!isPhone && !isPlain && (
           <button type="button" aria-label="Help" title="Help (?)" onClick={() => open('help')}>
             <Icon name="help" />
-          </button>
-        )}
-        {!showsState && (
-          <button
-            type="button"
-            aria-label={`Theme: ${themeWords[theme]}`}
-            title={`Theme: ${themeWords[theme]}`}
-            onClick={onTheme}
-          >
-            <Icon name="theme" />
           </button>
         )}
         <Menu />

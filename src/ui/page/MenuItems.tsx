@@ -13,7 +13,7 @@ const speeches: readonly (readonly [Speech, string])[] = [
   ['all', 'everything'],
 ]
 
-const dialogs = ['newCluster', 'clusters', 'share', 'options', 'rules', 'http', 'help'] as const
+const dialogs = ['newCluster', 'clusters', 'share', 'options', 'http', 'help'] as const
 
 interface MenuItemsProps {
   readonly onLeave: () => void

@@ -35,6 +35,7 @@ const CompareView = lazy(async () => ({
 export function Screen() {
   const { cluster, viewStore } = useStores()
   const stage = useFrameStore(viewStore, (state) => state.stage)
+  const isDebug = useFrameStore(viewStore, (state) => state.mode === 'debug')
   const frame = useFrame()
   useShortcuts()
   const isLow = useMedia('(max-height: 799px)')
@@ -63,7 +64,7 @@ export function Screen() {
         <Region key={stage} name="This view">
           {stage === 'ring' ? <Stage /> : stage === 'space' ? <SpaceTime /> : <CompareView />}
         </Region>
-        {!isTight && stage !== 'compare' && (
+        {isDebug && !isTight && stage !== 'compare' && (
           <Region name="The command line" isSmall>
             <CommandBar />
           </Region>
@@ -196,7 +197,6 @@ function Tabbed({ tabs, frame, isTight, isNarrow }: TabbedProps) {
         className={styles.panel}
         data-tab={tab}
       >
-        {isTight && tab === 'control' && mode === 'sandbox' && <CommandBar />}
         {tab === 'logs' ? (
           <Region name="The logs">
             <LogGrid />
@@ -205,13 +205,9 @@ function Tabbed({ tabs, frame, isTight, isNarrow }: TabbedProps) {
           <div className={styles.padded}>
             {tab === 'control' && (
               <>
-                {isNarrow && (
-                  <div className={styles.switches}>
-                    {frame === 'phone' && <ModeSwitch />}
-                    <StageSwitch />
-                  </div>
-                )}
+                {frame === 'phone' && <ModeSwitch />}
                 <LeftPanel />
+                {isNarrow && <StageSwitch />}
               </>
             )}
             <Region key={tab} name="This panel">

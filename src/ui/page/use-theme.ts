@@ -10,11 +10,6 @@ export const themeWords: Readonly<Record<Theme, string>> = {
   dark: 'dark',
 }
 
-export function nextTheme(theme: Theme): Theme {
-  if (theme === 'auto') return matchMedia('(prefers-color-scheme: dark)').matches ? 'light' : 'dark'
-  return theme === 'dark' ? 'light' : 'dark'
-}
-
 /** Applies the chosen theme to the page. */
 export function useTheme(): void {
   const { viewStore } = useStores()

@@ -51,16 +51,7 @@ function DialogVoice() {
 }
 
 export type DialogName =
-  | 'clusters'
-  | 'commands'
-  | 'help'
-  | 'http'
-  | 'newCluster'
-  | 'options'
-  | 'real'
-  | 'rules'
-  | 'share'
-  | 'voters'
+  'clusters' | 'commands' | 'help' | 'http' | 'newCluster' | 'options' | 'real' | 'share' | 'voters'
 
 /** Opens one of the page's dialogs. */
 export const DialogContext = createContext<((name: DialogName) => void) | null>(null)

@@ -3,14 +3,14 @@ import { useCallback, useEffect, useRef, useState } from 'react'
 import type { RequestResult } from '../../cluster/cluster'
 import type { Request } from '../../world/request'
 import styles from '../parts/Controls.module.css'
-import { Section } from '../parts/Section'
 import { useStores } from '../parts/stores'
+import { Fold } from './Fold'
 
 /** Sends many writes to the cluster, so that there is something that could be lost. */
 export function LoadSection() {
   const { counts, rate, setRate, burst } = useLoad()
   return (
-    <Section title="Load" note={counts.asked === 0 ? 'none' : `${counts.asked} puts sent`}>
+    <Fold title="Load" note={counts.asked === 0 ? 'none' : `${counts.asked} puts sent`}>
       <div className={styles.row}>
         {[2, 10].map((perSecond) => (
           <button
@@ -28,7 +28,7 @@ export function LoadSection() {
         </button>
       </div>
       {counts.asked > 0 && <p className={styles.say}>{summary(counts)}</p>}
-    </Section>
+    </Fold>
   )
 }
 

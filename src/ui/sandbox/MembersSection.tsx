@@ -5,10 +5,11 @@ import { halvesOf, membersOf, serversOf, standingOf } from '../../world/queries'
 import type { Members, Standing } from '../../world/queries'
 import styles from '../parts/Controls.module.css'
 import { useDialogs } from '../parts/Dialog'
-import { Section, Problem } from '../parts/Section'
+import { Problem } from '../parts/Section'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { useRequest } from '../parts/use-request'
+import { Fold } from './Fold'
 
 /** The most servers of a cluster. */
 const most = 9
@@ -25,7 +26,7 @@ export function MembersSection() {
   if (members === null) return null
   const isFull = servers.length >= most
   return (
-    <Section title="Members" note={noteOf(members)}>
+    <Fold title="Members" note={noteOf(members)}>
       <p className={styles.say}>{sentenceOf(members, servers)}</p>
       <div className={styles.row} style={{ marginTop: 6 }}>
         <button
@@ -51,7 +52,7 @@ export function MembersSection() {
         </button>
       </div>
       <Problem text={problem} />
-    </Section>
+    </Fold>
   )
 }
 

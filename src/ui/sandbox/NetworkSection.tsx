@@ -1,11 +1,48 @@
+import { useState } from 'react'
+
 import { defaultLinkRule, defaultLinks, faultsOf } from '../../server/links'
 import type { LinkRule } from '../../server/links'
 import styles from '../parts/Controls.module.css'
-import { Problem } from '../parts/Section'
+import { Problem, Section } from '../parts/Section'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { useRequest } from '../parts/use-request'
+import { Fold } from './Fold'
 import { RuleDials } from './RuleDials'
+
+/** The share of the messages between servers that is lost. */
+export function LossSection() {
+  const { clusterStore } = useStores()
+  const { send, problem } = useRequest()
+  const rule = useFrameStore(clusterStore, ({ world }) => (world?.links ?? defaultLinks).servers)
+  // The slider keeps its value until the cluster has reported a new rule.
+  const [draft, setDraft] = useState<{ readonly of: LinkRule; readonly percent: number } | null>(
+    null,
+  )
+  if (draft !== null && draft.of !== rule) setDraft(null)
+  const lossPercent = draft?.percent ?? rule.lossPercent
+  const commit = () => {
+    if (lossPercent !== rule.lossPercent)
+      send({ type: 'link', which: { type: 'servers' }, rule: { ...rule, lossPercent } })
+  }
+  return (
+    <Section title="Lose messages" note={`${lossPercent} %`}>
+      <input
+        type="range"
+        className={styles.slider}
+        aria-label="Lose messages"
+        aria-valuetext={`${lossPercent} %`}
+        step={5}
+        value={lossPercent}
+        onChange={({ target }) => setDraft({ of: rule, percent: target.valueAsNumber })}
+        onPointerUp={commit}
+        onKeyUp={commit}
+        onBlur={commit}
+      />
+      <Problem text={problem} />
+    </Section>
+  )
+}
 
 /** The delay, loss and copies of messages, for the links between servers and for those of clients. */
 export function NetworkSection() {
@@ -15,10 +52,7 @@ export function NetworkSection() {
   const set = (type: 'servers' | 'clients') => (rule: LinkRule) =>
     send({ type: 'link', which: { type }, rule })
   return (
-    <details className={styles.folded}>
-      <summary>
-        Network <span>{summary(links.servers)}</span>
-      </summary>
+    <Fold title="Network" note={summary(links.servers)}>
       <h4>Between servers</h4>
       <RuleDials rule={links.servers} onChange={set('servers')} />
       <h4>To clients</h4>
@@ -50,7 +84,7 @@ export function NetworkSection() {
         </button>
       </div>
       <Problem text={problem} />
-    </details>
+    </Fold>
   )
 }
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import { serverId } from '../../raft/index'
 import { sampleWorld } from '../../world/testing/sample-world'
-import { allFree, cutLinks, groupsOf, halves, leaderAlone, sidesNow } from './PartitionSection'
+import { cutLinks, groupsOf, halves, leaderAlone, sidesNow } from './PartitionSection'
 
 const servers = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)
 const [, , S3] = servers
@@ -31,8 +31,8 @@ describe('sides of a partition', () => {
         ['S2', 'S4', 'S5'],
       ],
     ],
-    ['nobody on a side', allFree(servers), null],
-    ['only one side taken', { ...allFree(servers), S1: 'A' as const }, null],
+    ['nobody on a side', { S1: 'free', S2: 'free' } as const, null],
+    ['only one side taken', { S1: 'A', S2: 'free' } as const, null],
   ])('%s', (_why, sides, groups) => {
     expect(groupsOf(servers, sides)).toEqual(groups)
   })

@@ -11,12 +11,10 @@ import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { useRequest } from '../parts/use-request'
 
-/** Partitions the network: the user chooses a side for each server, then applies the partition. */
+/** The two usual partitions, and the button that heals every link. */
 export function PartitionSection() {
   const { clusterStore } = useStores()
   const { send, problem } = useRequest()
-  /** The user's choice before it is applied. Null shows the current partition. */
-  const [chosen, setChosen] = useState<Sides | null>(null)
   const servers = useFrameStore(clusterStore, ({ world }) => serversOf(world))
   const leader = useFrameStore(clusterStore, ({ world }) =>
     world === null ? null : leaderOf(world),
@@ -24,53 +22,67 @@ export function PartitionSection() {
   const cuts = useFrameStore(clusterStore, ({ world }) =>
     world === null ? { cut: 0, oneWay: 0 } : cutLinks(world),
   )
-  const now = useFrameStore(clusterStore, ({ world }) => (world === null ? {} : sidesNow(world)))
   if (servers.length < 2) return null
-  const current = chosen ?? now
-  const groups = groupsOf(servers, current)
   const preset = (label: string, made: Sides) => (
-    <button type="button" className={styles.small} onClick={() => setChosen(made)}>
+    <button
+      type="button"
+      className={styles.small}
+      onClick={() => send({ type: 'partition', groups: groupsOf(servers, made) ?? [] })}
+    >
       {label}
     </button>
   )
   return (
-    <Section title="Partition" note={cuts.cut === 0 ? 'none' : describeCuts(cuts)}>
+    <Section title="Partition" note={cuts.cut === 0 ? undefined : describeCuts(cuts)}>
       <div className={styles.row}>
         {preset('Leader alone', leaderAlone(servers, leader))}
         {preset('Halves', halves(servers, leader))}
-        {preset('None', allFree(servers))}
-      </div>
-      <SideTable
-        servers={servers}
-        chosen={current}
-        onChoose={(id, side) => setChosen({ ...current, [id]: side })}
-      />
-      <div className={styles.row}>
-        <button
-          type="button"
-          className={styles.small}
-          disabled={groups === null}
-          onClick={() => {
-            if (groups !== null) send({ type: 'partition', groups })
-            setChosen(null)
-          }}
-        >
-          Apply partition
-        </button>
         <button
           type="button"
           className={styles.small}
           disabled={cuts.cut === 0}
-          onClick={() => {
-            send({ type: 'heal', from: null, to: null })
-            setChosen(null)
-          }}
+          onClick={() => send({ type: 'heal', from: null, to: null })}
         >
           Heal all
         </button>
       </div>
       <Problem text={problem} />
     </Section>
+  )
+}
+
+/** Any partition in two: the user chooses a side for each server, then applies it. */
+export function SideChooser() {
+  const { clusterStore } = useStores()
+  const { send, problem } = useRequest()
+  /** The user's choice before it is applied. Null shows the current partition. */
+  const [chosen, setChosen] = useState<Sides | null>(null)
+  const servers = useFrameStore(clusterStore, ({ world }) => serversOf(world))
+  const now = useFrameStore(clusterStore, ({ world }) => (world === null ? {} : sidesNow(world)))
+  if (servers.length < 2) return null
+  const current = chosen ?? now
+  const groups = groupsOf(servers, current)
+  return (
+    <>
+      <h4>Choose sides</h4>
+      <SideTable
+        servers={servers}
+        chosen={current}
+        onChoose={(id, side) => setChosen({ ...current, [id]: side })}
+      />
+      <button
+        type="button"
+        className={styles.small}
+        disabled={groups === null}
+        onClick={() => {
+          if (groups !== null) send({ type: 'partition', groups })
+          setChosen(null)
+        }}
+      >
+        Apply partition
+      </button>
+      <Problem text={problem} />
+    </>
   )
 }
 
@@ -141,10 +153,6 @@ export function halves(servers: readonly ServerId[], leader: ServerId | null): S
   const ordered = leader === null ? servers : [leader, ...servers.filter((id) => id !== leader)]
   const minority = new Set(ordered.slice(0, Math.floor(servers.length / 2)))
   return sidesBy(servers, (id) => (minority.has(id) ? 'A' : 'B'))
-}
-
-export function allFree(servers: readonly ServerId[]): Sides {
-  return sidesBy(servers, () => 'free')
 }
 
 /** The groups for the partition request, or null while one side is empty. */

@@ -1,27 +1,39 @@
+import { CommandBar } from '../actions/CommandBar'
 import styles from '../parts/Controls.module.css'
-import { ClusterSection, SettingsSection } from './ClusterSection'
-import { Legend } from './Legend'
+import { Section } from '../parts/Section'
+import { PictureKey } from '../stage/PictureKey'
+import { Fold } from './Fold'
 import { LoadSection } from './LoadSection'
 import { MembersSection } from './MembersSection'
-import { NetworkSection } from './NetworkSection'
-import { PartitionSection } from './PartitionSection'
-import { ServersSection } from './ServersSection'
-import { TimingSection } from './TimingSection'
+import { LossSection, NetworkSection } from './NetworkSection'
+import { PartitionSection, SideChooser } from './PartitionSection'
+import { CrashButtons, ServersSection } from './ServersSection'
+import { SettingsSection } from './SettingsSection'
 
-/** The Sandbox panel: everything that can be done to the cluster. */
+/** The Sandbox panel: the four main actions, and below them everything else, folded. */
 export function Controls() {
   return (
     <div className={styles.controls}>
       <h2 className="vh">Controls</h2>
-      <ServersSection />
-      <MembersSection />
-      <PartitionSection />
-      <LoadSection />
+      <div className={styles.main}>
+        <Section title="Send a command">
+          <CommandBar isInPanel />
+        </Section>
+        <ServersSection />
+        <PartitionSection />
+        <LossSection />
+      </div>
+      <Fold title="More faults">
+        <CrashButtons />
+        <SideChooser />
+      </Fold>
       <NetworkSection />
-      <TimingSection />
+      <LoadSection />
+      <MembersSection />
       <SettingsSection />
-      <ClusterSection />
-      <Legend />
+      <div className={styles.legend}>
+        <PictureKey isOnSlide={false} />
+      </div>
     </div>
   )
 }

@@ -1,4 +1,3 @@
-import { select } from '../../store/selection-store'
 import { leaderOf, serversOf } from '../../world/queries'
 import styles from '../parts/Controls.module.css'
 import { Section, Problem } from '../parts/Section'
@@ -7,9 +6,26 @@ import { useFrameStore } from '../parts/use-frame-store'
 import { useRequest } from '../parts/use-request'
 import { ServerControl } from './ServerControl'
 
-/** A row of buttons for each server, and buttons for all servers. */
+/** A button for each server that crashes or restarts it. */
 export function ServersSection() {
-  const { clusterStore, viewStore } = useStores()
+  const { clusterStore } = useStores()
+  const { send, problem } = useRequest()
+  const servers = useFrameStore(clusterStore, ({ world }) => serversOf(world))
+  return (
+    <Section title="Crash or restart a server">
+      <div className={styles.serverButtons}>
+        {servers.map((id) => (
+          <ServerControl key={id} id={id} send={send} />
+        ))}
+      </div>
+      <Problem text={problem} />
+    </Section>
+  )
+}
+
+/** Buttons for the leader, and for all servers at once. */
+export function CrashButtons() {
+  const { clusterStore } = useStores()
   const { send, problem } = useRequest()
   const servers = useFrameStore(clusterStore, ({ world }) => serversOf(world))
   const leader = useFrameStore(clusterStore, ({ world }) =>
@@ -26,18 +42,8 @@ export function ServersSection() {
   if (servers.length === 0) return null
   const up = servers.filter((id) => !down.includes(id))
   return (
-    <Section title="Servers" note={`${up.length} of ${servers.length} running`}>
-      <ul className={styles.servers}>
-        {servers.map((id) => (
-          <ServerControl
-            key={id}
-            id={id}
-            send={send}
-            onSelect={() => select(viewStore, { type: 'server', server: id })}
-          />
-        ))}
-      </ul>
-      <div className={styles.row} style={{ marginTop: 6 }}>
+    <>
+      <div className={styles.row}>
         <button
           type="button"
           className={styles.small}
@@ -68,6 +74,7 @@ export function ServersSection() {
         </button>
       </div>
       <Problem text={problem} />
-    </Section>
+      <p className={styles.say}>Select a server to freeze it, time it out or damage its disk.</p>
+    </>
   )
 }

@@ -20,13 +20,8 @@ export function TimingSection() {
       options: { electionTimeoutMin: fromMs(from), electionTimeoutMax: fromMs(to) },
     })
   return (
-    <details className={styles.folded}>
-      <summary>
-        Timing{' '}
-        <span>
-          election {min}–{max} ms
-        </span>
-      </summary>
+    <>
+      <h4>Timing</h4>
       <Dial
         label="Election from"
         unit="ms"
@@ -57,6 +52,6 @@ export function TimingSection() {
         </p>
       )}
       <Problem text={problem} />
-    </details>
+    </>
   )
 }

@@ -147,11 +147,10 @@ describe('a disk', () => {
 })
 
 describe('options and rules', () => {
-  it('are switched in their dialogs', async () => {
-    await click('Options…')
+  it('are switched in their dialog', async () => {
+    await click('Options and rules…')
     await click('Pre-vote', 'dialog')
-    await click('Close', 'dialog')
-    await click('Rules…')
+    await click('Rules', 'dialog')
     await click('A restarted server remembers its vote', 'dialog')
     expect(asked).toEqual([
       { type: 'setOptions', options: { preVote: false } },

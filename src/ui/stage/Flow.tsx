@@ -8,6 +8,7 @@ import { ClientNode, RequestLines } from './ClientNode'
 import { Flights } from '../links/Flights'
 import { Halves } from './Halves'
 import { Links } from '../links/Links'
+import { SelectionBar } from './SelectionBar'
 import { ServerNode } from './ServerNode'
 import { SideNode } from './SideNode'
 import styles from './Stage.module.css'
@@ -63,6 +64,7 @@ export function Flow() {
           <RequestLines />
         </div>
         <Flights />
+        <SelectionBar />
       </ViewportPortal>
       <StageTools />
     </ReactFlow>

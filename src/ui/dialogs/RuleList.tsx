@@ -4,7 +4,6 @@ import { capital, count } from '../../explain/words'
 import { allRules } from '../../raft/index'
 import type { Rules } from '../../raft/index'
 import type { Request } from '../../world/request'
-import { Dialog } from '../parts/Dialog'
 import styles from '../parts/Dialog.module.css'
 import { Problem } from '../parts/Section'
 import { useStores } from '../parts/stores'
@@ -13,19 +12,14 @@ import { useRequest } from '../parts/use-request'
 import { ruleGroups, ruleWords, ruleNames, rulesOff } from './rule-table'
 import type { RuleName } from './rule-table'
 
-interface RulesDialogProps {
-  readonly isOpen: boolean
-  readonly onClose: () => void
-}
-
 /** Every rule of Raft that can be switched off, to see what goes wrong without it. */
-export function RulesDialog({ isOpen, onClose }: RulesDialogProps) {
+export function RuleList() {
   const { clusterStore } = useStores()
   const { send, problem } = useRequest()
   const rules = useFrameStore(clusterStore, ({ world }) => world?.rules ?? allRules)
   const off = ruleNames.filter((name) => !rules[name])
   return (
-    <Dialog title="Rules" isOpen={isOpen} onClose={onClose}>
+    <>
       <p className={styles.text}>
         If you turn a rule off, all servers break it from now on. The page keeps checking the
         invariants, and pauses when one is violated. {offText(rules)}{' '}
@@ -63,7 +57,7 @@ export function RulesDialog({ isOpen, onClose }: RulesDialogProps) {
           )
         })}
       </div>
-    </Dialog>
+    </>
   )
 }
 

@@ -1,0 +1,95 @@
+import { get } from '../../lib/persistent-map'
+import type { ServerId } from '../../raft/index'
+import { isCut, ruleOf } from '../../server/links'
+import type { Peer } from '../../server/messages'
+import type { Selection } from '../../store/selection-store'
+import { serversOf } from '../../world/queries'
+import type { Request } from '../../world/request'
+import type { World } from '../../world/world'
+
+interface SelectionAction {
+  readonly label: string
+  /** Completes the label for screen readers. */
+  readonly object: string
+  readonly requests: readonly Request[]
+}
+
+/** The sandbox's main actions for the selected server, link or message. */
+export function selectionActions(
+  world: World | null,
+  selection: Selection,
+): readonly SelectionAction[] {
+  if (world === null) return []
+  if (selection.type === 'server') return serverActions(world, selection.server)
+  if (selection.type === 'link') return linkActions(world, selection.a, selection.b)
+  if (selection.type !== 'message' || get(world.inFlight, selection.id) === undefined) return []
+  return [action('Lose', 'this message', { type: 'drop', message: selection.id })]
+}
+
+function serverActions(world: World, server: ServerId): readonly SelectionAction[] {
+  const slot = world.servers[server]
+  if (slot === undefined) return []
+  const object = 'this server'
+  if (slot.status === 'down' || slot.status === 'refused')
+    return [action('Restart', object, { type: 'restart', server })]
+  // A new value each time, so that the write can be followed.
+  const value = String(Math.max(1, ...Object.values(world.clients).map((one) => one.nextSerial)))
+  return [
+    action('Crash', object, { type: 'crash', server, fault: null }),
+    ...isolation(world, server),
+    action('Write', 'to this server', {
+      type: 'put',
+      key: 'x',
+      value,
+      server,
+      mode: null,
+      as: null,
+    }),
+  ]
+}
+
+/** Cuts or heals all links of a server, and no others. One request does that if no other link is cut. */
+function isolation(world: World, server: ServerId): readonly SelectionAction[] {
+  const others = serversOf(world).filter((id) => id !== server)
+  if (others.length === 0) return []
+  const ways = others.flatMap((other) => bothWays(server, other))
+  const cuts = ways.filter(({ from, to }) => isCut(world.links, from, to)).length
+  const type = cuts === ways.length ? 'heal' : 'cut'
+  const atOnce: Request =
+    type === 'heal'
+      ? { type, from: null, to: null }
+      : { type: 'partition', groups: [[server], others] }
+  const requests =
+    cuts === world.links.cuts.length ? [atOnce] : ways.map((way): Request => ({ type, ...way }))
+  return [action(type === 'heal' ? 'Reconnect' : 'Cut off', 'this server', ...requests)]
+}
+
+function linkActions({ links }: World, a: Peer, b: Peer): readonly SelectionAction[] {
+  const ways = bothWays(a, b)
+  const type = ways.some(({ from, to }) => isCut(links, from, to)) ? 'heal' : 'cut'
+  const isLossy = ways.some(({ from, to }) => ruleOf(links, from, to).lossPercent > 0)
+  const losses = ways.map(({ from, to }): Request => ({
+    type: 'link',
+    which: { type: 'one', from, to },
+    rule: { ...ruleOf(links, from, to), lossPercent: isLossy ? 0 : 50 },
+  }))
+  return [
+    action(
+      type === 'heal' ? 'Heal' : 'Cut',
+      'this link',
+      ...ways.map((way): Request => ({ type, ...way })),
+    ),
+    action(isLossy ? 'Lose none' : 'Lose half', 'of its messages', ...losses),
+  ]
+}
+
+function bothWays(a: Peer, b: Peer) {
+  return [
+    { from: a, to: b },
+    { from: b, to: a },
+  ]
+}
+
+function action(label: string, object: string, ...requests: readonly Request[]): SelectionAction {
+  return { label, object, requests }
+}
