@@ -1,13 +1,14 @@
 import { memo, useLayoutEffect, useRef } from 'react'
 import type { RefObject } from 'react'
 
-import { captionOf, messageName, spokenFlight } from '../../explain/messages'
+import { captionOf, spokenFlight } from '../../explain/messages'
 import { select } from '../../store/selection-store'
 import type { InFlight } from '../../world/world'
 import { MessageGlyph, reachOf } from '../parts/MessageGlyph'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import styles from './Flights.module.css'
+import { labelOf } from './detail'
 import type { Detail } from './detail'
 import { headingOf } from '../layout/lane'
 import { useStage } from '../layout/stage-context'
@@ -66,7 +67,7 @@ export const FlightBody = memo(function FlightBody({
       </span>
       {isNamed && (
         <span className={styles.name} data-above={heading > 20 && heading < 160} aria-hidden="true">
-          {messageName(message)}
+          {labelOf(message)}
         </span>
       )}
     </li>

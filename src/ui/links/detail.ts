@@ -1,3 +1,4 @@
+import { messageName } from '../../explain/messages'
 import { serverId } from '../../raft/index'
 import { isServer } from '../../server/links'
 import type { Message } from '../../server/messages'
@@ -24,6 +25,11 @@ export function partGone(flight: InFlight, now: number): number {
 /** Whether the message's receiver is down, so that it will be lost. */
 export function isDead({ to }: InFlight, world: World): boolean {
   return isServer(to) && world.servers[serverId(to)]?.server === null
+}
+
+/** The name beside a message. It has to fit between two servers. */
+export function labelOf(message: Message): string {
+  return messageName(message).replace('acknowledgement', 'ack')
 }
 
 /** The most messages that are drawn at the same time. */

@@ -1,13 +1,12 @@
 import { useLayoutEffect } from 'react'
 import type { RefObject } from 'react'
 
-import { messageName } from '../../explain/messages'
 import { isCut } from '../../server/links'
 import type { InFlight, World } from '../../world/world'
 import { useStage } from '../layout/stage-context'
 import { reachOf } from '../parts/MessageGlyph'
 import { useMedia } from '../parts/use-media'
-import { isDead, partGone } from './detail'
+import { isDead, labelOf, partGone } from './detail'
 import { placeFlights } from './place-flights'
 
 /** With reduced motion a message doesn't move. It is drawn here, before the middle. */
@@ -27,7 +26,7 @@ export function useFlying(
     const bodies = flights.flatMap((flight, i) => {
       const [lane, element] = [layout.lane(flight.from, flight.to), list.current?.children[i]]
       if (lane === null || !(element instanceof HTMLElement)) return []
-      const name = areNamed ? 6 * messageName(flight.message).length : 0
+      const name = areNamed ? 6 * labelOf(flight.message).length : 0
       const width = Math.max(name, 2 * reachOf(flight.message) + 8)
       return [{ flight, lane, style: element.style, width, height: areNamed ? 40 : 24 }]
     })

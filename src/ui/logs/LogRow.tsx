@@ -151,7 +151,7 @@ export const LogAxis = memo(function LogAxis({
 }: Columns) {
   const indexes = []
   for (let column = first; column <= last; column++) {
-    const isCut = column === view.start && view.start <= view.reference.baseIndex
+    const isCut = column > 1 && column === view.start && view.start <= view.reference.baseIndex
     indexes.push(
       <th key={column - first} scope="col" aria-colindex={column + 1}>
         {isCut ? `≤${column}` : column}

@@ -30,7 +30,6 @@ const characterWidth = 7.3
 const axisHeight = 24
 /** Text that is scaled below this can't be read. */
 const minZoom = 0.8
-const maxZoom = 1.8
 /** Short logs have room for this many entries, so that the first ones don't change the scale. */
 export const minColumns = 4
 /** Longer logs scroll. */
@@ -59,6 +58,7 @@ export function logLayout(content: LogContent, form: CellForm, head: number): Lo
 export function fitLogs(content: LogContent, box: Size, head: number): LogLayout {
   const isLong = content.columns > maxColumns
   const columns = Math.max(minColumns, content.columns)
+  const maxZoom = Math.max(1.8, box.height / 280)
   const fit = (form: CellForm) => {
     const layout = logLayout(content, form, head)
     const byWidth = (box.width - 2) / widthOfLogs(layout, columns)
@@ -67,9 +67,9 @@ export function fitLogs(content: LogContent, box: Size, head: number): LogLayout
     return { ...layout, zoom: Math.min(maxZoom, byHeight, Math.max(least, byWidth)) }
   }
   const term = fit('term')
-  if (content.commandLength === 0) return term
-  const forms = [fit('stacked'), fit('inline')]
-  return forms.find(({ zoom }) => zoom >= Math.min(minZoom, term.zoom)) ?? term
+  const stacked = fit('stacked')
+  if (content.commandLength === 0) return stacked.zoom >= 1.3 ? stacked : term
+  return [stacked, fit('inline')].find(({ zoom }) => zoom >= Math.min(minZoom, term.zoom)) ?? term
 }
 
 export function widthOfLogs({ head, pitch, values, voters }: LogLayout, columns: number): number {

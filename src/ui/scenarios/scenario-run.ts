@@ -3,6 +3,7 @@ import type { Scenario } from '../../scenario/language/syntax'
 import { startSteppedScenario } from '../../scenario/run/stepped-scenario'
 import { moveScenario, scenarioRunStore } from '../../store/scenario-run-store'
 import { problemText } from '../parts/use-request'
+import { runOutTimer } from '../stage/timer-run-out'
 
 /** Continues the paused run, or starts a new one that pauses after its first line or runs to the end. */
 export function runScenarioHere(
@@ -18,6 +19,10 @@ export function runScenarioHere(
     isFree: how === 'run',
     prepare: async () => {
       if (cluster.state().moment !== null) await cluster.backToPresent()
+      const next = scenarioRunStore.getState().run?.next
+      const statement = scenario.parsed.lines.find(({ number }) => number === next)?.statement
+      if (how === 'step' && statement?.type === 'timeout')
+        await Promise.all(statement.servers.map(runOutTimer))
     },
     told: (state) => scenarioRunStore.setState({ run: state, branch: cluster.state().live }),
     onError: (error) => scenarioRunStore.setState({ run: null, problem: problemText(error) }),

@@ -9,6 +9,7 @@ import { useStage } from '../layout/stage-context'
 import { logRestMs } from '../logs/log-view'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
+import { useWrongAnswers } from '../verdicts/use-client-verdict'
 import styles from './ClientNode.module.css'
 import { lastRequestOf } from './client-requests'
 import { clientTexts } from './client-texts'
@@ -31,7 +32,11 @@ export const ClientNode = memo(function ClientNode({
   })
   const name = peerName(id)
   const { request, answer, state } = clientTexts(last)
-  const badge = pending > 1 ? `${pending} pending` : null
+  const isWrong = useWrongAnswers().some(
+    ({ client, serial, event }) => client === id && serial === last?.serial && event === last.event,
+  )
+  const fault = last?.operation?.type === 'get' ? 'stale' : 'wrong'
+  const badge = isWrong ? fault : pending > 1 ? `${pending} pending` : null
   const label = [`Client ${name}`, last && request, answer, badge].filter(Boolean).join(', ')
   return (
     <button
@@ -41,7 +46,7 @@ export const ClientNode = memo(function ClientNode({
       title={label}
       aria-pressed={isSelected}
       data-client={name}
-      data-state={state}
+      data-state={isWrong ? 'wrong' : state}
       onClick={() => select(viewStore, isSelected ? null : { type: 'client', client: id })}
     >
       <span>
@@ -69,7 +74,15 @@ export function RequestLines() {
         if (request?.server == null || (request.result !== null && request.event < latest))
           return null
         const line = layout.line(clientId(id), request.server)
-        return line && <path key={id} d={pathOf(line)} data-state={clientTexts(request).state} />
+        return (
+          line && (
+            <path
+              key={id}
+              d={pathOf(line)}
+              data-state={request.result === null ? 'waiting' : 'answered'}
+            />
+          )
+        )
       })}
     </svg>
   )

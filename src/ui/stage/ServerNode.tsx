@@ -74,9 +74,9 @@ function isWide(word: string | null): boolean {
   return word !== null && word.length > 'leader'.length
 }
 
-function voteText({ tally, votedFor }: ServerView, id: string, isTerse: boolean): string {
+function voteText({ tally, votedFor, role }: ServerView, id: string, isTerse: boolean): string {
   if (tally !== '') return isTerse || tally.includes(',') ? tally : `${tally} votes`
-  if (votedFor === null) return ''
+  if (votedFor === null || role === 'leader') return ''
   return isTerse ? `vote ${votedFor}` : `voted for ${votedFor === id ? 'itself' : votedFor}`
 }
 
