@@ -1,5 +1,5 @@
 import type { Decision, Position, Timer, VoteRefusal, Rules } from '../raft/index'
-import { phrase } from './words'
+import { phrase, roleName } from './words'
 import type { Phrase, SentenceContext } from './words'
 
 type DecisionOf<T extends Decision['type']> = Extract<Decision, { readonly type: T }>
@@ -75,7 +75,7 @@ function timersAnew(timers: readonly Timer[]): string {
 }
 
 function becameFollower({ term, because, from, wasRole }: DecisionOf<'becameFollower'>): Phrase {
-  const role = wasRole === 'preCandidate' ? 'pre-candidate' : wasRole
+  const role = roleName(wasRole)
   switch (because) {
     case 'leaderOfTerm':
       if (wasRole === 'follower') {

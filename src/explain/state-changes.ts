@@ -1,11 +1,12 @@
 import { commonPrefix } from '../lib/common-prefix'
 import { currentConfiguration, lastIndex, termAt } from '../raft/index'
 import { logIndex } from '../raft/index'
-import type { Log, RaftNode, Role, ServerId } from '../raft/index'
+import type { Log, RaftNode, ServerId } from '../raft/index'
 import type { Server } from '../server/server'
 import type { AppliedRecord } from '../world/recorded-step'
 import type { ServerSlot, World } from '../world/world'
 import { describeConfiguration } from './member-words'
+import { roleName } from './words'
 
 /** One part of a server's state that an event changed, as text. */
 export interface Change {
@@ -76,7 +77,7 @@ function fieldsOf(slot: ServerSlot): readonly Field[] {
 function ofServer(server: Server): readonly Field[] {
   const { raft } = server
   return [
-    field('role', roleText(raft.role)),
+    field('role', roleName(raft.role.type)),
     field('currentTerm', `${raft.currentTerm}`),
     field('votedFor', raft.votedFor ?? 'null'),
     ['log', logText(raft.log), raft.log.entries],
@@ -126,10 +127,6 @@ function timer(deadline: number): Field {
 
 function field(name: string, text: string): Field {
   return [name, text, text]
-}
-
-function roleText(role: Role): string {
-  return role.type === 'preCandidate' ? 'pre-candidate' : role.type
 }
 
 function logText(log: Log): string {

@@ -47,6 +47,11 @@ export function peerName(peer: Peer | string): string {
   return dot < 0 ? peer : peer.slice(0, dot)
 }
 
+/** A role as it is written in sentences. */
+export function roleName(role: string): string {
+  return role === 'preCandidate' ? 'pre-candidate' : role
+}
+
 export function capital(text: string): string {
   return text.slice(0, 1).toUpperCase() + text.slice(1)
 }

@@ -1,4 +1,5 @@
 import type { RaftMessage, Role, ServerId } from '../../raft/index'
+import { roleName } from '../../explain/words'
 
 /**
  * A condition at which time stops. Null means any. To add a kind, add it here, then follow the
@@ -138,8 +139,4 @@ export function titleOf(type: BreakpointType): string | null {
 export function breakpointText(breakpoint: Breakpoint): string {
   const definition: Definition<Breakpoint> = definitions[breakpoint.type]
   return definition.sentence(breakpoint)
-}
-
-export function roleName(role: Role['type']): string {
-  return role === 'preCandidate' ? 'pre-candidate' : role
 }

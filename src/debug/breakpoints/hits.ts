@@ -3,11 +3,11 @@ import type { Role, ServerId } from '../../raft/index'
 import type { ServerDecision } from '../../server/step'
 import type { RecordedStep } from '../../world/recorded-step'
 import type { ServerSlot, World } from '../../world/world'
-import { roleName } from './breakpoint'
 import type { Breakpoint, BreakpointOf, BreakpointType } from './breakpoint'
 import type { Predicate } from '../../world/predicate/predicate'
 import { judgePredicate } from '../../world/predicate/predicate-holds'
 import { parsePredicate } from '../../world/predicate/predicate-parse'
+import { roleName } from '../../explain/words'
 
 /**
  * One sentence if this event hits a breakpoint, else null. A breakpoint is hit only when its

@@ -1,7 +1,7 @@
 import { currentConfiguration, isJoint, lastPosition } from '../../raft/index'
 import type { PreVoteResponse, RequestVoteResponse, Substep } from '../../raft/index'
 import { neededWords } from '../election-words'
-import { roleName, elapsed } from './figure-2-terms'
+import { elapsed } from './figure-2-terms'
 import {
   done,
   fails,
@@ -17,6 +17,7 @@ import {
   place,
 } from './rule-box'
 import type { RuleBox, RuleLine } from './rule-box'
+import { roleName } from '../words'
 
 const increments = printed('Candidates 1a', 'A new candidate moves on to the next term', '§5.2')
 const votesForItself = printed('Candidates 1b', 'It gives its vote to itself', '§5.2')

@@ -11,6 +11,7 @@ import {
   newTimer,
 } from './rule-box'
 import type { RuleBox, RuleLine } from './rule-box'
+import { roleName } from '../words'
 
 /** The rules that apply to every message first (Figure 2, Rules for Servers, All Servers). */
 export function allServers(substep: Substep, message: RaftMessage): RuleBox {
@@ -61,10 +62,6 @@ function stale(substep: Substep, { term }: RaftMessage): readonly RuleLine[] {
 
 function stays(role: Substep['after']['role']['type']): string {
   return `but stepping down is switched off: it stays ${roleName(role)}`
-}
-
-export function roleName(role: Substep['after']['role']['type']): string {
-  return role === 'preCandidate' ? 'pre-candidate' : role
 }
 
 /** The term in which a message is handled after those rules. */

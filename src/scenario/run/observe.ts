@@ -15,6 +15,7 @@ import { mayBeMissing } from '../language/parse-expect'
 import { chosenBy } from '../language/pattern'
 import { outcomeOf } from './operations'
 import type { ScenarioOperation } from './operations'
+import { roleName } from '../../explain/words'
 
 /** What expectations are compared with, besides the world. */
 export interface Observed {
@@ -65,7 +66,7 @@ export function fieldText(
   const value = read(slot, argument, world)
   if (value === undefined) return undefined
   if (kind === 'text') return storedText(value === null ? null : String(value))
-  return value === 'preCandidate' ? 'pre-candidate' : String(value ?? '-')
+  return roleName(String(value ?? '-'))
 }
 
 export function leadersText({ servers }: World): string {

@@ -3,7 +3,7 @@ import { useMemo } from 'react'
 import type { DebugState } from '../../debug/debugger'
 import { useDialogs } from '../parts/Dialog'
 import { useStores } from '../parts/stores'
-import { useAsk, useRun } from '../parts/use-request'
+import { useRequest } from '../parts/use-request'
 import { useMove } from '../time/use-move'
 import { usePlayback } from '../time/use-playback'
 import { shownOf } from '../time/use-shown'
@@ -12,8 +12,7 @@ import type { ActionPage, ActionState } from './actions'
 /** The parts of the page that actions need, from React's contexts. */
 export function useActionPage(): ActionPage {
   const stores = useStores()
-  const ask = useAsk()
-  const attempt = useRun()
+  const { send: ask, run: attempt } = useRequest('notice')
   const move = useMove()
   const open = useDialogs()
   const { send: playback } = usePlayback()

@@ -6,7 +6,7 @@ import { select } from '../../store/selection-store'
 import type { RecordedStep } from '../../world/recorded-step'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
-import { useRun } from '../parts/use-request'
+import { useRequest } from '../parts/use-request'
 import { Diamond } from './CompareStates'
 import styles from './CompareView.module.css'
 import { countWords, sideOf } from './compare-words'
@@ -26,7 +26,7 @@ const page = 150
 /** Every event since the two branches parted. Events that are not in both are marked. */
 export function CompareEvents({ compared, names, side }: CompareEventsProps) {
   const { cluster, viewStore, debugStore } = useStores()
-  const going = useRun()
+  const { run: going } = useRequest('notice')
   const [isFiltered, setFiltered] = useState(false)
   const [most, setMost] = useState(page)
   const here = useFrameStore(debugStore, ({ moment }) =>

@@ -7,6 +7,7 @@ import styles from './CompareView.module.css'
 import { columnsOf, termsOf, cellsOf } from './compare-words'
 import type { FieldPair, ServerDifference } from './differences-state'
 import type { Compared } from './use-comparison'
+import { roleName } from '../../explain/words'
 
 interface CompareStatesProps {
   readonly compared: Compared
@@ -136,7 +137,7 @@ export function Diamond() {
 
 function roleText(role: string): string {
   if (role === 'down') return 'crashed'
-  return role === 'preCandidate' ? 'pre-candidate' : role
+  return roleName(role)
 }
 
 interface CompareLogProps {

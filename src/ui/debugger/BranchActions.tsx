@@ -8,7 +8,7 @@ import { addNotice } from '../../store/cluster-store'
 import controls from '../parts/Controls.module.css'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
-import { problemText, useRun } from '../parts/use-request'
+import { problemText, useRequest } from '../parts/use-request'
 import styles from './BranchesSection.module.css'
 
 interface BranchActionsProps {
@@ -21,7 +21,7 @@ interface BranchActionsProps {
 /** The actions for one branch: show its end, fork there, compare it, rename it. */
 export function BranchActions({ id, shown, live, onRename }: BranchActionsProps) {
   const { cluster, debugStore, viewStore } = useStores()
-  const go = useRun()
+  const { run: go } = useRequest('notice')
   const { branches } = debugStore.getState()
   const isAtEnd = useFrameStore(debugStore, (state) => isShownAtEnd(state, id))
   const other = id === shown ? nearestTo(branches, id) : shown

@@ -4,13 +4,13 @@ import { shownBranch } from '../../store/debug-store'
 import { Icon } from '../parts/Icon'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
-import { useRun } from '../parts/use-request'
+import { useRequest } from '../parts/use-request'
 import styles from './BranchesSection.module.css'
 
 /** The shown branch with its ancestors and its forks in one line. Each is a button that shows that branch. */
 export function BranchStrip() {
   const { cluster, debugStore } = useStores()
-  const go = useRun()
+  const { run: go } = useRequest('notice')
   const stations = useFrameStore(debugStore, stationsOf)
   const shown = useFrameStore(debugStore, (state) => state.shown)
   const name = useFrameStore(debugStore, (state) => shownBranch(state).name)

@@ -9,7 +9,7 @@ import controls from '../parts/Controls.module.css'
 import { Section } from '../parts/Section'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
-import { useRun } from '../parts/use-request'
+import { useRequest } from '../parts/use-request'
 import { BranchActions, BranchName } from './BranchActions'
 import styles from './BranchesSection.module.css'
 import { KeptBranches, KeptLimit } from './KeptBranches'
@@ -23,7 +23,7 @@ export function BranchesSection() {
   const list = useRef<HTMLUListElement>(null)
   const [chosen, setChosen] = useState<string | null>(null)
   const [renamed, setRenamed] = useState<string | null>(null)
-  const go = useRun()
+  const { run: go } = useRequest('notice')
   const branches = useFrameStore(debugStore, (state) => state.branches, restMs)
   const shown = useFrameStore(debugStore, (state) => state.shown)
   const live = useFrameStore(debugStore, (state) => state.live)

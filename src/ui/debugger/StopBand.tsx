@@ -1,7 +1,7 @@
 import { count, grouped } from '../../explain/words'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
-import { useRun } from '../parts/use-request'
+import { useRequest } from '../parts/use-request'
 import styles from './StopBand.module.css'
 
 /**
@@ -14,7 +14,7 @@ export function StopBand() {
   const shown = useFrameStore(debugStore, ({ moment }) => moment?.event ?? null)
   const behind = useFrameStore(debugStore, (state) => state.behind, 100)
   const unread = useFrameStore(debugStore, (state) => state.unread)
-  const run = useRun()
+  const { run } = useRequest('notice')
   const late = lateText(behind, unread)
   if (stop === null)
     return late === null ? null : (

@@ -1,6 +1,6 @@
 import { useId } from 'react'
 
-import { breakpointTypes, fieldsOf, roleName, titleOf } from '../../debug/breakpoints/breakpoint'
+import { breakpointTypes, fieldsOf, titleOf } from '../../debug/breakpoints/breakpoint'
 import type { Field, FieldName } from '../../debug/breakpoints/breakpoint'
 import { messageTypes, roles } from '../../debug/breakpoints/breakpoint-code'
 import { serversOf } from '../../world/queries'
@@ -10,6 +10,7 @@ import { useFrameStore } from '../parts/use-frame-store'
 import { ConditionField } from './ConditionField'
 import styles from './StopWhen.module.css'
 import type { StopDraft } from './stop-draft'
+import { roleName } from '../../explain/words'
 
 interface StopFieldsProps {
   readonly draft: StopDraft

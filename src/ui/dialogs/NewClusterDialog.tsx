@@ -5,7 +5,7 @@ import { serversOf } from '../../world/queries'
 import { Dialog } from '../parts/Dialog'
 import styles from '../parts/Dialog.module.css'
 import { useStores } from '../parts/stores'
-import { useAsk } from '../parts/use-request'
+import { useRequest } from '../parts/use-request'
 
 interface NewClusterDialogProps {
   readonly isOpen: boolean
@@ -17,7 +17,7 @@ const presets = [3, 5, 7]
 /** Asks for the number of servers, and says what will be deleted. */
 export function NewClusterDialog({ isOpen, onClose }: NewClusterDialogProps) {
   const { clusterStore, viewStore } = useStores()
-  const ask = useAsk()
+  const { send: ask } = useRequest('notice')
   const [chosen, setChosen] = useState<string | null>(null)
   const now = serversOf(clusterStore.getState().world).length
   const text = chosen ?? String(now)

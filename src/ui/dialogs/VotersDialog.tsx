@@ -10,7 +10,7 @@ import { Dialog } from '../parts/Dialog'
 import styles from '../parts/Dialog.module.css'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
-import { useAsk } from '../parts/use-request'
+import { useRequest } from '../parts/use-request'
 
 interface VotersDialogProps {
   readonly isOpen: boolean
@@ -40,7 +40,7 @@ export function VotersDialog({ isOpen, onClose }: VotersDialogProps) {
 
 function VotersForm({ onClose }: Pick<VotersDialogProps, 'onClose'>) {
   const { clusterStore } = useStores()
-  const ask = useAsk()
+  const { send: ask } = useRequest('notice')
   const world = useFrameStore(clusterStore, (state) => state.world, 200)
   const configuration = world === null ? null : configurationIn(world)
   const [before] = useState(configuration?.voters ?? [])

@@ -5,7 +5,7 @@ import { hasEntries } from '../learn/use-lesson-slide'
 import { headlineOf } from '../page/stage-words'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
-import { useAsk, useRun } from '../parts/use-request'
+import { useRequest } from '../parts/use-request'
 import { useShownSentence } from '../time/shown-sentence'
 import { usePlayback } from '../time/use-playback'
 import { useReplay } from '../time/use-replay'
@@ -24,8 +24,7 @@ export function FramedRun({ options }: { readonly options: EmbedOptions }) {
   const sentence = useShownSentence().text
   const headline = useFrameStore(clusterStore, ({ world }) => headlineOf(world).sentence)
   const text = isLive ? headline : sentence
-  const run = useRun()
-  const ask = useAsk()
+  const { run, send: ask } = useRequest('notice')
   const { state, isReplaying, stopReplay, send } = playback
   const replay = async () => {
     const { moment } = cluster.state()
@@ -67,7 +66,7 @@ export function FramedRun({ options }: { readonly options: EmbedOptions }) {
 /** Crashes the leader, or the server that the reader has selected. A crashed one is restarted. */
 function Crash() {
   const { clusterStore, viewStore } = useStores()
-  const ask = useAsk()
+  const { send: ask } = useRequest('notice')
   const selection = useFrameStore(viewStore, (state) => state.selection)
   const target = useFrameStore(clusterStore, ({ world }) => {
     if (world === null) return null

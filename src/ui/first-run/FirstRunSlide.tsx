@@ -4,7 +4,7 @@ import type { World } from '../../world/world'
 import { Logo } from '../parts/Icon'
 import { useStores } from '../parts/stores'
 import { useFrameStore, usePolled } from '../parts/use-frame-store'
-import { useAsk } from '../parts/use-request'
+import { useRequest } from '../parts/use-request'
 import { SlidePage } from '../present/SlidePage'
 import {
   drainingText,
@@ -20,7 +20,7 @@ import type { FirstRun } from './use-first-run'
 /** Explains what happens after the visitor's first crash, with the numbers of this run. */
 export function FirstRunSlide({ firstRun }: { readonly firstRun: FirstRun }) {
   const { clusterStore, viewStore } = useStores()
-  const ask = useAsk()
+  const { send: ask } = useRequest('notice')
   const { state, story, send } = firstRun
   const isDown = useFrameStore(clusterStore, ({ world }) =>
     Object.values(world?.servers ?? {}).some(

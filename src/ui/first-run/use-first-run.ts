@@ -7,7 +7,7 @@ import { serverId } from '../../raft/index'
 import type { World } from '../../world/world'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
-import { useAsk } from '../parts/use-request'
+import { useRequest } from '../parts/use-request'
 import { committedIn, glanceAt, nextFirstWrite, rivalWrite, splitRequest } from './first-run-words'
 import { firstRunMachine } from './first-run.machine'
 import type { FirstRunEvent, Story } from './first-run.machine'
@@ -37,7 +37,7 @@ export function FirstRunProgress({ onChange }: { readonly onChange: (now: FirstR
 
 function useFirstRun(): FirstRun {
   const { cluster, clusterStore, debugStore, viewStore } = useStores()
-  const ask = useAsk()
+  const { send: ask } = useRequest('notice')
   const machine = useMemo(
     () =>
       firstRunMachine.provide({
@@ -103,7 +103,7 @@ function useFirstRun(): FirstRun {
 
 function useRepair(): FirstRun['repair'] {
   const { clusterStore } = useStores()
-  const ask = useAsk()
+  const { send: ask } = useRequest('notice')
   const isCut = useFrameStore(clusterStore, ({ world }) => (world?.links.cuts.length ?? 0) > 0)
   const crashed = useFrameStore(clusterStore, ({ world }) =>
     Object.values(world?.servers ?? {}).flatMap(({ id, status }) =>

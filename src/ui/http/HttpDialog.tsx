@@ -13,7 +13,7 @@ import { Dialog } from '../parts/Dialog'
 import { Problem, Section } from '../parts/Section'
 import { useStores } from '../parts/stores'
 import type { Stores } from '../parts/stores'
-import { useDoing } from '../parts/use-request'
+import { useRequest } from '../parts/use-request'
 import { useSpoken } from '../parts/use-spoken'
 import styles from './HttpDialog.module.css'
 
@@ -43,7 +43,7 @@ export function HttpDialog({ isOpen, onClose }: HttpDialogProps) {
   const stores = useStores()
   const [asked, setAsked] = useState<Asked>({ method: 'GET', path: 'kv/x', body: '', header: '' })
   const [answer, setAnswer] = useState<Answer | null>(null)
-  const { run, isBusy, problem } = useDoing()
+  const { run, isBusy, problem } = useRequest()
   const goToEvent = useGoToEvent()
   const onSubmit = (event: SubmitEvent) => {
     event.preventDefault()

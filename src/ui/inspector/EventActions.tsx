@@ -7,7 +7,7 @@ import panel from '../parts/Panel.module.css'
 import { Problem } from '../parts/Section'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
-import { useDoing } from '../parts/use-request'
+import { useRequest } from '../parts/use-request'
 import styles from './EventPanel.module.css'
 import { findSend } from './find-message'
 import { useGoToEvent } from './use-event'
@@ -24,7 +24,7 @@ export interface EventActionsProps {
 /** The actions for an event: go there, fork there, replay the run without it, or go to its cause. */
 export function EventActions({ event, seen }: EventActionsProps) {
   const { cluster, debugStore, viewStore } = useStores()
-  const { run, isBusy, problem } = useDoing()
+  const { run, isBusy, problem } = useRequest()
   const goToEvent = useGoToEvent()
   const isHere = useFrameStore(debugStore, ({ moment }) => moment?.event === event)
   const { step, before } = seen

@@ -18,7 +18,7 @@ import { Section, Fields, PanelHead, Problem } from '../parts/Section'
 import { tintOf } from '../parts/server-view'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
-import { useDoing } from '../parts/use-request'
+import { useRequest } from '../parts/use-request'
 import { EventActions } from './EventActions'
 import styles from './EventPanel.module.css'
 import { WhySection } from './WhySection'
@@ -171,7 +171,7 @@ export interface SentSectionProps {
 /** The messages that the event sent. Each can be selected, or followed to its arrival. */
 export function SentSection({ event, sent, lost }: SentSectionProps) {
   const { cluster, viewStore } = useStores()
-  const { run, problem } = useDoing()
+  const { run, problem } = useRequest()
   const goToEvent = useGoToEvent()
   if (sent.length + lost.length === 0) return null
   const follow = async (id: MessageId) => {

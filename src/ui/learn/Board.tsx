@@ -20,7 +20,7 @@ import { Problem } from '../parts/Section'
 import { drawnRole, roleWord } from '../parts/server-view'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
-import { useDoing } from '../parts/use-request'
+import { useRequest } from '../parts/use-request'
 import { useSpoken } from '../parts/use-spoken'
 import type { PuzzleState } from './Puzzle'
 import styles from './Puzzle.module.css'
@@ -67,7 +67,7 @@ interface MovesProps {
 function Moves({ lesson, goal, world }: MovesProps) {
   const { cluster, clusterStore, viewStore } = useStores()
   const selected = useFrameStore(viewStore, ({ selection }) => JSON.stringify(selection))
-  const { run, isBusy, problem } = useDoing()
+  const { run, isBusy, problem } = useRequest()
   const messages = [...queueOf(world), ...heldIn(world)].filter(({ isStray }) => !isStray)
   const pieces = [
     ...Object.values(world.servers).map((slot) => serverPiece(slot, world, lesson)),

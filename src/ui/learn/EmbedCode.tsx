@@ -2,7 +2,7 @@ import { useState } from 'react'
 
 import { RequestError } from '../../cluster/cluster'
 import { Problem } from '../parts/Section'
-import { useDoing } from '../parts/use-request'
+import { useRequest } from '../parts/use-request'
 import { useSpoken } from '../parts/use-spoken'
 import styles from './EmbedCode.module.css'
 
@@ -11,7 +11,7 @@ export function EmbedCode({ fragment }: { readonly fragment: string }) {
   const address = new URL(`?embed${fragment}`, location.href).href.replaceAll('&', '&amp;')
   const code = `<iframe src="${address}" title="Raft playground" width="800" height="580"></iframe>`
   const [copied, setCopied] = useState('')
-  const { run, problem } = useDoing()
+  const { run, problem } = useRequest()
   useSpoken(copied === code ? 'Code copied' : '')
   async function copy(): Promise<void> {
     try {

@@ -9,7 +9,7 @@ import type { World } from '../../world/world'
 import { Source } from '../course/Source'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
-import { useAsk } from '../parts/use-request'
+import { useRequest } from '../parts/use-request'
 import styles from './Lesson.module.css'
 import type { LessonPlayer } from './lesson-player'
 import { StepText } from './use-lesson-slide'
@@ -90,7 +90,7 @@ interface EndingButtonsProps {
 
 export function EndingButtons({ player, label = 'More lessons', onNext }: EndingButtonsProps) {
   const { clusterStore, viewStore } = useStores()
-  const ask = useAsk()
+  const { send: ask } = useRequest('notice')
   const { phase } = usePlayerState(player)
   function tryIt(): void {
     const { world } = clusterStore.getState()

@@ -5,7 +5,7 @@ import type { Goal } from '../../scenario/lesson/lesson'
 import { openLesson } from '../../store/lesson-store'
 import { select } from '../../store/selection-store'
 import { useStores } from '../parts/stores'
-import { useRun } from '../parts/use-request'
+import { useRequest } from '../parts/use-request'
 import styles from './Puzzle.module.css'
 import type { LessonPlayer } from './lesson-player'
 import { usePlayerState } from './use-player'
@@ -27,7 +27,7 @@ export interface PuzzleState {
 /** The learner's attempt at a puzzle. Null in a lesson, and while a solution is shown. */
 export function usePuzzle(player: LessonPlayer): PuzzleState | null {
   const { cluster, viewStore } = useStores()
-  const run = useRun()
+  const { run } = useRequest('notice')
   const { index, phase, text } = usePlayerState(player)
   const goal = index === 0 && text !== '' ? player.lesson.goal : null
   const progress = useProgress(player, phase === 'ready' ? goal : null)

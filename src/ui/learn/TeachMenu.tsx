@@ -6,13 +6,13 @@ import { ending, lessonAddress, lessonStore } from '../../store/lesson-store'
 import menuStyles from '../page/Menu.module.css'
 import { Dialog } from '../parts/Dialog'
 import { useStores } from '../parts/stores'
-import { useRun } from '../parts/use-request'
+import { useRequest } from '../parts/use-request'
 import { EmbedCode } from './EmbedCode'
 
 /** What a teacher does with a lesson: present, print, edit and embed it. */
 export function TeachMenu({ name, lesson }: { readonly name: string; readonly lesson: Lesson }) {
   const { viewStore } = useStores()
-  const run = useRun()
+  const { run } = useRequest('notice')
   const menu = useRef<HTMLDivElement>(null)
   const [embedded, setEmbedded] = useState<string | null>(null)
   const items = {

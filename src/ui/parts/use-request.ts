@@ -1,4 +1,4 @@
-import { useCallback, useState } from 'react'
+import { useMemo, useState } from 'react'
 
 import { RequestError } from '../../cluster/cluster'
 import { reasonOf } from '../../lib/reason-of'
@@ -6,74 +6,46 @@ import { addNotice } from '../../store/cluster-store'
 import type { Request } from '../../world/request'
 import { useStores } from './stores'
 
-/**
- * Sends requests to the cluster. `problem` says in one sentence why a request was refused, to be shown beside
- * the control.
- */
-export function useRequest(): {
+interface Requester {
+  /** Sends requests to the cluster. */
   readonly send: (...requests: readonly Request[]) => void
+  /** Runs any other task that may fail. */
+  readonly run: (task: () => Promise<unknown>) => void
+  readonly isBusy: boolean
+  /** Why the last attempt failed, in one sentence, to be shown beside the control. */
   readonly problem: string | null
-} {
-  const { cluster } = useStores()
+}
+
+/**
+ * Does what a control asks for, and reports a failure. With `notice`, the failure becomes a notice of the page, and
+ * `isBusy` and `problem` never change.
+ */
+export function useRequest(report: 'inline' | 'notice' = 'inline'): Requester {
+  const { cluster, clusterStore } = useStores()
+  const [running, setRunning] = useState(0)
   const [problem, setProblem] = useState<string | null>(null)
-  const send = useCallback(
-    (...requests: readonly Request[]) => {
-      setProblem(null)
-      for (const request of requests) {
-        cluster.request(request).catch((error: unknown) => setProblem(problemText(error)))
+  const actions = useMemo(() => {
+    const run: Requester['run'] = (task) => {
+      if (report === 'notice') {
+        task().catch((error: unknown) => addNotice(clusterStore, problemText(error)))
+        return
       }
-    },
-    [cluster],
-  )
-  return { send, problem }
+      setProblem(null)
+      setRunning((count) => count + 1)
+      task()
+        .catch((error: unknown) => setProblem(problemText(error)))
+        .finally(() => setRunning((count) => count - 1))
+    }
+    const send: Requester['send'] = (...requests) => {
+      for (const request of requests) run(() => cluster.request(request))
+    }
+    return { run, send }
+  }, [cluster, clusterStore, report])
+  return { ...actions, isBusy: running > 0, problem }
 }
 
 /** The cluster's own message for a refused request. Any other error is a bug of the playground. */
 export function problemText(error: unknown): string {
   if (error instanceof RequestError) return error.message
   return `Unexpected error: ${reasonOf(error)}`
-}
-
-/** Like `useRequest`, for actions without a control that could show the problem. A refusal becomes a notice. */
-export function useAsk(): (...requests: readonly Request[]) => void {
-  const { cluster, clusterStore } = useStores()
-  return useCallback(
-    (...requests: readonly Request[]) => {
-      for (const request of requests) {
-        cluster.request(request).catch((error: unknown) => {
-          addNotice(clusterStore, problemText(error))
-        })
-      }
-    },
-    [cluster, clusterStore],
-  )
-}
-
-/** Runs something that takes a while. `problem` says in one sentence why it failed. */
-export function useDoing(): {
-  readonly run: (what: () => Promise<unknown>) => void
-  readonly isBusy: boolean
-  readonly problem: string | null
-} {
-  const [isBusy, setBusy] = useState(false)
-  const [problem, setProblem] = useState<string | null>(null)
-  const run = (what: () => Promise<unknown>) => {
-    setBusy(true)
-    setProblem(null)
-    what()
-      .catch((error: unknown) => setProblem(problemText(error)))
-      .finally(() => setBusy(false))
-  }
-  return { run, isBusy, problem }
-}
-
-/** Runs something that takes a while. If it fails, the reason becomes a notice. */
-export function useRun(): (what: () => Promise<unknown>) => void {
-  const { clusterStore } = useStores()
-  return useCallback(
-    (what) => {
-      what().catch((error: unknown) => addNotice(clusterStore, problemText(error)))
-    },
-    [clusterStore],
-  )
 }

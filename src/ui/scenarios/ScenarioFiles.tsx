@@ -17,7 +17,7 @@ import { CopyLink } from '../parts/CopyLink'
 import { Problem } from '../parts/Section'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
-import { useDoing } from '../parts/use-request'
+import { useRequest } from '../parts/use-request'
 import styles from './Scenario.module.css'
 
 /** Buttons that load a scenario from the shown run, from a file or from the examples, and one that saves it. */
@@ -26,7 +26,7 @@ export function ScenarioFiles() {
   const text = useFrameStore(scenarioStore, (state) => state.text)
   const drafts = useFrameStore(scenarioStore, (state) => state.drafts)
   const [latest] = drafts
-  const { run: attempt, problem } = useDoing()
+  const { run: attempt, problem } = useRequest()
 
   return (
     <>

@@ -3,7 +3,7 @@ import { useEffect, useEffectEvent, useState } from 'react'
 import { wordsIn } from '../../debug/sharing/scenario-link'
 import { addNotice } from '../../store/cluster-store'
 import { useStores } from '../parts/stores'
-import { useRun } from '../parts/use-request'
+import { useRequest } from '../parts/use-request'
 import { useSpoken } from '../parts/use-spoken'
 import styles from './OpenRun.module.css'
 import { openScenarioLink } from './open-scenario'
@@ -15,7 +15,7 @@ import { useOpenRun } from './use-open-run'
  */
 export function OpenRun() {
   const stores = useStores()
-  const run = useRun()
+  const { run } = useRequest('notice')
   const { opening, open } = useOpenRun()
   useSpoken(opening === null ? '' : `Opening ${opening.name}`)
   const onAddress = useEffectEvent(() => {

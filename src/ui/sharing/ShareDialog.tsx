@@ -7,7 +7,7 @@ import { Dialog } from '../parts/Dialog'
 import styles from '../parts/Dialog.module.css'
 import { Problem } from '../parts/Section'
 import { useStores } from '../parts/stores'
-import { useDoing } from '../parts/use-request'
+import { useRequest } from '../parts/use-request'
 import { OpenButton } from './OpenButton'
 import own from './ShareDialog.module.css'
 import { ShareExports } from './ShareExports'
@@ -32,7 +32,7 @@ export function ShareDialog({ isOpen, onClose }: ShareDialogProps) {
 
 /** The address of a lesson's step. It is shorter than a run and has the words. */
 function LessonLink({ fragment }: { readonly fragment: string }) {
-  const { run, problem } = useDoing()
+  const { run, problem } = useRequest()
   const link = `${location.origin}${location.pathname}${fragment}`
   return (
     <div className={own.link}>

@@ -8,7 +8,7 @@ import { EmbedCode } from '../learn/EmbedCode'
 import { CopyLink } from '../parts/CopyLink'
 import { Problem } from '../parts/Section'
 import { useStores } from '../parts/stores'
-import { problemText, useDoing } from '../parts/use-request'
+import { problemText, useRequest } from '../parts/use-request'
 import { useSpoken } from '../parts/use-spoken'
 import styles from './ShareDialog.module.css'
 import { eventsIn, sharedFrom } from './shared-from'
@@ -52,7 +52,7 @@ function Link({ link: bare }: { readonly link: string }) {
   const id = useId()
   const [words, setWords] = useState({ title: '', note: '' })
   const link = withWords(bare, words)
-  const { run, problem } = useDoing()
+  const { run, problem } = useRequest()
   return (
     <div className={styles.link}>
       <label htmlFor={id}>Link to this moment</label>

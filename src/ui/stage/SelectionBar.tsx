@@ -12,7 +12,7 @@ import { logRestMs } from '../logs/log-view'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { useIsPhone } from '../parts/use-media'
-import { useAsk } from '../parts/use-request'
+import { useRequest } from '../parts/use-request'
 import styles from './StageTools.module.css'
 import { selectionActions } from './selection-actions'
 
@@ -28,7 +28,7 @@ export function SelectionBar() {
 function Buttons({ selection }: { readonly selection: Selection }) {
   const { clusterStore } = useStores()
   const { layout } = useStage()
-  const ask = useAsk()
+  const { send: ask } = useRequest('notice')
   const isPhone = useIsPhone()
   const world = useFrameStore(clusterStore, (state) => state.world, logRestMs)
   const actions = selectionActions(world, selection)

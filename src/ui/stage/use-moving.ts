@@ -6,7 +6,7 @@ import { serverId } from '../../raft/index'
 import type { ServerId } from '../../raft/index'
 import { changeSide, withServerOn } from '../../world/partition'
 import { useStores } from '../parts/stores'
-import { useAsk } from '../parts/use-request'
+import { useRequest } from '../parts/use-request'
 import type { Point } from '../layout/lane'
 import { sideAt } from '../layout/sides'
 import { useStage } from '../layout/stage-context'
@@ -27,7 +27,7 @@ const steps: Readonly<Record<string, Point>> = {
 export function useMoving() {
   const { clusterStore, viewStore } = useStores()
   const { layout, sides } = useStage()
-  const ask = useAsk()
+  const { send: ask } = useRequest('notice')
   const [drag, setDrag] = useState<{ readonly server: ServerId; readonly from: Point } | null>(null)
 
   const middleOf = ({ x, y }: Point) => ({ x: x + layout.disc / 2, y: y + layout.disc / 2 })

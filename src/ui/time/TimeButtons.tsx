@@ -8,7 +8,7 @@ import { actions } from '../actions/actions'
 import { Icon } from '../parts/Icon'
 import { backToOwn, useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
-import { useRun } from '../parts/use-request'
+import { useRequest } from '../parts/use-request'
 import styles from './Transport.module.css'
 import { useMove } from './use-move'
 import { usePlayback } from './use-playback'
@@ -40,7 +40,7 @@ export function MoveButton({ to }: { readonly to: Step }) {
 /** The number of the shown event. The user can type another one to go there. */
 export function EventField() {
   const { cluster } = useStores()
-  const run = useRun()
+  const { run } = useRequest('notice')
   const { event, last, isPast } = useShown(100)
   const [written, setWritten] = useState<string | null>(null)
   const text = written ?? grouped(event)
@@ -102,7 +102,7 @@ export function PlayButton() {
 export function ReviewButtons() {
   const stores = useStores()
   const { cluster, debugStore, viewStore } = stores
-  const run = useRun()
+  const { run } = useRequest('notice')
   const { isPast, isAway, event, last, firstError } = useShown(100)
   const isLearning = useFrameStore(viewStore, ({ mode }) => mode === 'learn')
   const hasLesson = useFrameStore(lessonStore, ({ name }) => name !== null) && !isLearning

@@ -8,7 +8,7 @@ import { grouped } from '../../explain/words'
 import { slice } from '../../lib/persistent-list'
 import { addNotice } from '../../store/cluster-store'
 import { useStores } from '../parts/stores'
-import { useRun, problemText } from '../parts/use-request'
+import { problemText, useRequest } from '../parts/use-request'
 import { useShownSentence } from './shown-sentence'
 import { eventAtX, eventsIn, exactEventAtX, xOf } from './timeline-view'
 import type { View } from './timeline-view'
@@ -119,7 +119,7 @@ function useSliderKeys({
   shown,
 }: Omit<Picture, 'timeline'>): (key: KeyboardEvent) => void {
   const { cluster } = useStores()
-  const run = useRun()
+  const { run } = useRequest('notice')
   const move = useMove()
   const { event, last, earliest } = shown
   /** The target of Page Up and Page Down: a tenth of the width away. */

@@ -4,7 +4,7 @@ import { shownBranch } from '../../store/debug-store'
 import { Icon } from '../parts/Icon'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
-import { useRun } from '../parts/use-request'
+import { useRequest } from '../parts/use-request'
 import { useClientVerdict } from './use-client-verdict'
 import { replayWords, safetyWords } from './verdict-words'
 import type { VerdictWords } from './verdict-words'
@@ -58,7 +58,7 @@ export function SafetyVerdict() {
 
 function Safety({ isUpToMoment }: { readonly isUpToMoment: boolean }) {
   const { cluster, clusterStore, debugStore } = useStores()
-  const run = useRun()
+  const { run } = useRequest('notice')
   const { violations, until } = useFrameStore(debugStore, (state) => ({
     violations: shownBranch(state).violations,
     until: isUpToMoment ? (state.moment?.event ?? Infinity) : Infinity,
