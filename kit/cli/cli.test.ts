@@ -34,6 +34,10 @@ describe('the exit code and the output of', () => {
     expect((await cli('replay', recorded)).stdout).toMatch(/^\d+ events were computed again\./)
   })
 
+  it('run, given a recording', async () => {
+    expect(await cli('run', recorded)).toEqual(await cli('replay', recorded))
+  })
+
   it('a picture, which is a run as well', async () => {
     const picture = join(folder, 'run.svg')
     expect((await cli('svg', recorded, '--out', picture)).exitCode).toBe(0)
@@ -80,6 +84,11 @@ describe.each([
     expect(await cli(command, '-')).toEqual({ ...(await cli(command, path)), exitCode: 0 })
   })
 
+  it('reads a Markdown code block', async () => {
+    const fenced = file('fenced', ['```text', text, '```\n'].join('\n'))
+    expect(await cli(command, fenced)).toMatchObject({ exitCode: 0, stderr: '' })
+  })
+
   it('reads a link, also from a file', async () => {
     const opened = decodeRunFile(text)
     const fragment = opened.type === 'opened' ? await shareAsLink(opened.run) : scenarioLink(text)
@@ -87,6 +96,8 @@ describe.each([
     const result = await cli(command, link)
     expect(result).toMatchObject({ exitCode: 0, stderr: '' })
     expect(await cli(command, file('a.link', `${link}\r\n`))).toEqual(result)
+    const mailed = `<${link.replaceAll('&', '&amp;')}>`.replaceAll(/.{72}/g, '$&\r\n')
+    expect(await cli(command, file('mail.txt', mailed))).toEqual(result)
   })
 
   it('goes on after a missing file, and prints JSON for each', async () => {
@@ -125,6 +136,8 @@ it.each([
   [['run', '-', '-'], 'only once'],
   [['run', '#/nothing'], 'This link has no run or scenario'],
   [['svg', recorded, recorded], '--out must name a folder'],
+  [['replay', scenario], 'This is a scenario'],
+  [['replay', file('empty', '')], 'This file is empty.'],
   [['replay', 'package.json'], /^package\.json: /],
   [['check', file('field.json', '[{"client": 7}]')], /field\.json: .*client/],
   [['fuzz', '--seeds', 'many'], '--seeds takes 7 or 1..1000, not many.'],

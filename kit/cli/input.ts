@@ -1,6 +1,6 @@
 import { createReadStream } from 'node:fs'
 
-import { decodeText } from '../../src/adapters/decode-text'
+import { decodeText, withoutFence } from '../../src/adapters/decode-text'
 import type { Opened } from '../../src/debug/recording/shared-run'
 import { parseScenarioLink } from '../../src/debug/sharing/scenario-link'
 import { openLink, openRunText } from '../../src/debug/sharing/share-run'
@@ -69,6 +69,9 @@ export async function openRun({
   text,
   progress,
 }: Input): Promise<Extract<Opened, { type: 'opened' }>> {
+  if (text.trim() === '') throw new Error('This file is empty.')
+  if (!/^\s*[{<]/.test(text) && /^cluster\s/im.test(text))
+    throw new Error('This is a scenario, not a recorded run. Give it to `run`.')
   const onProgress = (done: number) => progress('opening', done)
   const opened = (await openLink(text, onProgress)) ?? (await openRunText(text, onProgress))
   if (opened.type === 'refused') throw new Error(opened.refusal)
@@ -83,12 +86,20 @@ function nameOf(file: string): string {
 }
 
 async function readInput(file: string): Promise<string> {
-  const text = isLink(file) ? file : decodeText(await readBytes(file))
-  const fragment = /^(?:https?:\/\/[^#\s]*)?(#\/(?:run|scenario)\?.*)$/i.exec(text.trim())?.[1]
+  const text = isLink(file) ? file : withoutFence(decodeText(await readBytes(file)))
+  const fragment = fragmentIn(text)
   if (fragment !== undefined) return parseScenarioLink(fragment)?.text ?? fragment
   if (isLink(file))
     throw new Error('This link has no run or scenario after its #. Nothing is downloaded.')
   return text
+}
+
+/** Mail programs put brackets around a link and break it into lines, and HTML escapes its `&`. */
+function fragmentIn(text: string): string | undefined {
+  const [, fragment] =
+    /^[<"“]?(?:https?:\/\/[^#\s]*)?(#\/(?:run|scenario)\?[^]*)$/i.exec(text.trim()) ?? []
+  const bare = /^\s*[<"“]/.test(text) ? fragment?.replace(/[>"”]$/, '') : fragment
+  return bare?.replaceAll(/[\r\n]+[ \t]*/g, '').replaceAll('&amp;', '&')
 }
 
 const maxMegabytes = 500

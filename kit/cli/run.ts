@@ -7,14 +7,16 @@ import { transcriptText } from '../../src/scenario/run/transcript'
 import type { Command } from './command'
 import { reportEach } from './input'
 import type { Input } from './input'
+import { replayReport } from './replay'
 
 export const run: Command = {
   name: 'run',
   about: 'runs scenarios, and says which expectations fail',
-  files: 'scenarios',
+  files: 'scenarios or runs',
   options: [],
   run: ({ json }, files) =>
     reportEach(files, { json, isAlwaysList: true }, async (input) => {
+      if (/^\s*([{<]|#\/run\?)/.test(input.text)) return replayReport(input)
       const { transcript, failures } = await runText(input)
       return {
         exitCode: failures.length > 0 ? 1 : 0,

@@ -16,6 +16,15 @@ export async function readText(file: Pick<Blob, 'arrayBuffer'>): Promise<string>
   return decodeText(new Uint8Array(await file.arrayBuffer()))
 }
 
+/** The content of a text that is one Markdown code block, with the same line numbers. Other texts stay as they are. */
+export function withoutFence(text: string): string {
+  if (!text.startsWith('```')) return text
+  return text
+    .trimEnd()
+    .replace(/^```\w*/, '')
+    .replace(/```$/, '')
+}
+
 /** Without a byte order mark, the zero bytes of the first two characters show the order. */
 function detectUtf16([a, b, c, d]: Uint8Array): 'utf-16le' | 'utf-16be' | null {
   if ((a === 0xff && b === 0xfe) || (a !== 0 && b === 0 && d === 0)) return 'utf-16le'

@@ -17,3 +17,9 @@ it.each([
   await expect(openScenarioFile(new File([text], 'x.raft'))).rejects.toThrow(tooLong)
   expect(scenarioStore.getState()).toBe(before)
 })
+
+it.each(['latin1', 'utf16le'] as const)('opens a scenario file in %s', async (encoding) => {
+  const text = 'cluster S1\nput A bär=1 @S1\nput B bür=2 @S1\n'
+  await openScenarioFile(new File([Buffer.from(text, encoding)], 'keys.raft'))
+  expect(scenarioStore.getState().text).toBe(text)
+})

@@ -1,5 +1,5 @@
 import { pack, unpack } from '../../adapters/compress'
-import { readText } from '../../adapters/decode-text'
+import { readText, withoutFence } from '../../adapters/decode-text'
 import { formatOf, formatOfLong, isKnown, readRun, writeRun } from '../recording/run-codec'
 import { maxFileSize, readRunFile, tooLarge } from '../recording/run-file'
 import {
@@ -60,7 +60,7 @@ export async function openFile(
   onProgress?: OnProgress,
 ): Promise<Opened> {
   if (file.size > maxFileSize) return refused(tooLarge(file.size))
-  return openRunText(await readText(file), onProgress)
+  return openRunText(withoutFence(await readText(file)), onProgress)
 }
 
 /** The same for the text of such a file. */

@@ -1,0 +1,21 @@
+import { readFileSync, writeFileSync } from 'node:fs'
+
+import { expect, it } from 'vitest'
+
+import { withSection } from '../../src/lib/testing/generated-section'
+import { cli } from './testing/cli'
+
+const path = 'docs/reference/cli.md'
+
+it('the reference has the help of every command; `UPDATE=1` writes it', async () => {
+  const names = (await cli('--help')).stdout.match(/(?<=^ {2})[\w-]+(?= \[options\])/gm) ?? []
+  expect(names).toContain('lin-kv')
+  let expected = readFileSync(path, 'utf8')
+  for (const name of names) {
+    const { exitCode, stdout } = await cli(name, '--help')
+    expect(exitCode).toBe(0)
+    expected = withSection(expected, name, `\`\`\`\n${stdout}\n\`\`\``)
+  }
+  if (process.env['UPDATE'] === '1') writeFileSync(path, expected)
+  expect(readFileSync(path, 'utf8')).toBe(expected)
+})
