@@ -89,6 +89,28 @@ test('a lesson shows its own servers, and the own cluster comes back after it', 
   await raft.until(({ servers }) => servers.some(({ values }) => values['mine'] === '1'), null)
 })
 
+test('a link shows its picture and takes keys before the servers start, and keeps stored progress', async ({
+  raft,
+  learn,
+  view,
+}) => {
+  await raft.page.addInitScript(() =>
+    localStorage.setItem('raft-view/view', '{"theme":"dark","lessonsDone":["figure-8"]}'),
+  )
+  const startCluster = await learn.delayCluster()
+  await raft.visit('./?speed=0#/learn/first-leader')
+  await expect(learn.text).toContainText(election.say(1))
+  await expect(view.servers).toHaveCount(3)
+  await expect(view.isDark).toBeVisible()
+  await view.press('ArrowRight')
+  await expect(learn.text).toContainText(election.say(2))
+  await startCluster()
+  await learn.expectStep(election.say(2))
+  await expect(view.server('S1')).toHaveAttribute('data-role', 'candidate')
+  await learn.all.click()
+  await expect(learn.card(figure8.title)).toContainText('done')
+})
+
 test('a server or a message of the picture can be the answer', async ({ raft, learn, view }) => {
   const text = `cluster S1 S2 S3\ntimeout S1\nsay "S1 asks."\nask "Which?"\nright RV S1>S2 "Yes."\nwrong S3 "No."`
   await raft.visit(`./?speed=0#/scenario?text=${encodeURIComponent(text)}`)

@@ -13,7 +13,13 @@ export function sitePlugins(): Plugin[] {
 
 /** How the site's code is split into files. */
 export const chunkGroups = [
-  { name: startOf, debugName: 'start', priority: 1 },
+  { name: withImports('start', 'src/main.tsx'), debugName: 'start', priority: 2 },
+  {
+    name: withImports('lesson', 'src/ui/learn/LessonPage.tsx'),
+    debugName: 'lesson',
+    priority: 1,
+    includeDependenciesRecursively: false,
+  },
   { name: featureOf, debugName: 'feature', includeDependenciesRecursively: false },
 ]
 
@@ -22,19 +28,20 @@ interface Build {
 }
 
 const root = fileURLToPath(new URL('..', import.meta.url))
-/** The app. In the built page, the first script starts it. */
-const app = join(root, 'src/main.tsx')
 
-/** The app, and everything that it imports statically. */
-const start = new Set([app])
-
-/** Puts all of that into one file. It compresses better than many small ones and needs one request. */
-function startOf(id: string, build: Build): string | null {
-  // The loop also visits the items that it adds.
-  if (start.size === 1)
-    for (const known of start)
-      for (const next of build.getModuleInfo(known)?.importedIds ?? []) start.add(next)
-  return start.has(id) ? 'start' : null
+/**
+ * Puts a module and everything that it imports statically into one file. That compresses better than many small ones
+ * and needs one request.
+ */
+function withImports(name: string, entry: string): (id: string, build: Build) => string | null {
+  const modules = new Set<string>()
+  return (id, build) => {
+    // The loop also visits the items that it adds.
+    if (modules.size === 0)
+      for (const known of modules.add(join(root, entry)))
+        for (const next of build.getModuleInfo(known)?.importedIds ?? []) modules.add(next)
+    return modules.has(id) && !stateMachines.test(id) ? name : null
+  }
 }
 
 /** Folders of `src` that get a file of their own when they are loaded later. */

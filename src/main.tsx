@@ -1,3 +1,4 @@
+import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 // Before all components, so that their styles override these.
 import './ui/page/tokens.css'
@@ -5,12 +6,14 @@ import './ui/page/base.css'
 import { createLocalSettings } from './adapters/settings-localstorage'
 import { keepOffline, loadRest, trustOwnScripts } from './hosting'
 import { reasonOf } from './lib/reason-of'
+import type { Cluster } from './cluster/cluster'
+import { pendingCluster } from './cluster/pending-cluster'
 import { openCluster } from './cluster/open-cluster'
 import type { Opened } from './cluster/open-cluster'
 import { followAddress, isLink } from './store/address'
 import { addNotice, windowsStore } from './store/cluster-store'
 import { keepMoved, keepView, recallView } from './store/view-memory'
-import { isGreeted } from './ui/first-run/first-frame'
+import { isGreeted, isLessonAddress, nextFrame } from './ui/first-run/first-frame'
 import { App, preloadPage } from './ui/page/App'
 import { PlainPage } from './ui/page/PlainPage'
 import type { Way } from './ui/page/PlainPage'
@@ -46,54 +49,84 @@ async function start(): Promise<void> {
   } else if (import.meta.env.DEV && address.searchParams.has('preview')) {
     const { preview } = await import('./ui/page/preview')
     preview(root)
-  } else {
-    loadAhead()
-    show(await openCluster(address))
+  } else await (isLessonAddress(address) ? openLessonFirst() : openClusterFirst())
+}
+
+async function openClusterFirst(): Promise<void> {
+  const isLanding = document.querySelector('#first-frame:not([hidden])') !== null
+  const page = isLanding ? null : preloadPage(address)
+  const opened = await openCluster(address)
+  if (opened.type !== 'open') return explainRefusal(opened)
+  const stores = openStores(opened.cluster, {
+    ...recallView(createLocalSettings('raft-view', opened.site)),
+    isPresenting,
+    ...(!isGreeted(address) && { hasStarted: true }),
+  })
+  followAddress(stores.viewStore, stores.clusterStore)
+  await page
+  draw(root, stores)
+  startServices(stores, opened)
+}
+
+/** A lesson's first picture comes from its rehearsal, so it needn't wait for threads and databases. */
+async function openLessonFirst(): Promise<void> {
+  let provide = (_: Cluster): void => {}
+  const cluster = pendingCluster(new Promise((resolve) => (provide = resolve)))
+  // The first script has applied the stored theme.
+  const { theme } = document.documentElement.dataset
+  const stores = openStores(cluster, {
+    isPresenting,
+    theme: theme === 'light' || theme === 'dark' ? theme : 'auto',
+  })
+  followAddress(stores.viewStore, stores.clusterStore)
+  await preloadPage(address)
+  const remove = flushSync(() => draw(root, stores))
+  await nextFrame()
+  const opened = await openCluster(new URL(location.href))
+  if (opened.type !== 'open') {
+    remove()
+    return explainRefusal(opened)
   }
+  const stored = recallView(createLocalSettings('raft-view', opened.site))
+  stores.viewStore.setState(({ mode, hasStarted, lessonsDone }) => ({
+    ...stored,
+    mode,
+    hasStarted,
+    lessonsDone: [...new Set([...(stored.lessonsDone ?? []), ...lessonsDone])],
+  }))
+  provide(opened.cluster)
+  startServices(stores, opened)
 }
 
-/** Loads what a returning visitor sees first, while the cluster opens. If that fails, its `Region` says so. */
-function loadAhead(): void {
-  if (document.querySelector('#first-frame:not([hidden])') !== null) return
-  void preloadPage(address.hash)
+/** Starts what the first picture doesn't need: saving, `window.raft`, windows for servers, and offline use. */
+function startServices(stores: Stores, opened: OpenCluster): void {
+  keepView(stores.viewStore, createLocalSettings('raft-view', opened.site))
+  keepMoved(stores.viewStore, createLocalSettings('raft-stage', opened.site), opened.name)
+  // The lesson editor must find the user's drafts when it opens.
+  const drafts = stores.viewStore.getState().hasStarted ? keepScenario(opened) : null
+  drafts?.catch(unlessKept)
+  if (opened.problem !== null) addNotice(stores.clusterStore, opened.problem)
+  whenIdle(loadRest)
+  // On a busy machine the browser may never be idle.
+  whenIdle(() => {
+    void giveApi(stores)
+    if (drafts === null) keepScenario(opened).catch(unlessKept)
+    keepBranches(stores, opened).catch(unlessKept)
+  }, 1000)
+  whenIdle(() => {
+    offerWindows(opened).catch(unlessKept)
+    keepOffline(() =>
+      addNotice(
+        stores.clusterStore,
+        'There is a new version of this page. A reload shows it, and your cluster stays.',
+        'info',
+      ),
+    ).catch(unlessKept)
+  }, 5000)
 }
 
-function show(opened: Opened): void {
+function explainRefusal(opened: Exclude<Opened, OpenCluster>): void {
   switch (opened.type) {
-    case 'open': {
-      const settings = createLocalSettings('raft-view', opened.site)
-      const stores = openStores(opened.cluster, {
-        ...recallView(settings),
-        isPresenting,
-        ...(!isGreeted(address) && { hasStarted: true }),
-      })
-      keepView(stores.viewStore, settings)
-      followAddress(stores.viewStore, stores.clusterStore)
-      // The lesson editor must find the user's drafts when it opens.
-      const drafts = stores.viewStore.getState().hasStarted ? keepScenario(opened) : null
-      drafts?.catch(unlessKept)
-      keepMoved(stores.viewStore, createLocalSettings('raft-stage', opened.site), opened.name)
-      if (opened.problem !== null) addNotice(stores.clusterStore, opened.problem)
-      draw(root, stores)
-      whenIdle(loadRest)
-      // On a busy machine the browser may never be idle.
-      whenIdle(() => {
-        void giveApi(stores)
-        if (drafts === null) keepScenario(opened).catch(unlessKept)
-        keepBranches(stores, opened).catch(unlessKept)
-      }, 1000)
-      whenIdle(() => {
-        offerWindows(opened).catch(unlessKept)
-        keepOffline(() =>
-          addNotice(
-            stores.clusterStore,
-            'There is a new version of this page. A reload shows it, and your cluster stays.',
-            'info',
-          ),
-        ).catch(unlessKept)
-      }, 5000)
-      return
-    }
     case 'taken':
       if (isRunLink) return location.replace(opened.ownAddress)
       return refuse(

@@ -1,5 +1,5 @@
 import { isBrowserSupported, tooOld } from './browser-support'
-import { showFirstFrame } from './ui/first-run/first-frame'
+import { isLessonAddress, nextFrame, showFirstFrame } from './ui/first-run/first-frame'
 
 /*
  * The first script. It is small, and everything else waits until its picture is drawn. The build puts it into the page,
@@ -24,6 +24,7 @@ async function start(file: string): Promise<void> {
   const drawn = showFirstFrame(new URL(location.href)) ? nextFrame() : null
   // Not in the HTML: there, the browser would read the app before it draws.
   void addLink('modulepreload', app)
+  if (isLessonAddress(new URL(location.href))) preloadLesson()
   await drawn
   await import(/* @vite-ignore */ app)
 }
@@ -47,11 +48,9 @@ function showSentence(text: string): void {
   document.body.style.padding = '2em'
 }
 
-/** Resolves once the browser has drawn a frame, or at once in a hidden tab, which draws none. */
-function nextFrame(): Promise<void> {
-  return new Promise((resolve) => {
-    if (document.hidden) return resolve()
-    requestAnimationFrame(() => setTimeout(resolve))
-    document.addEventListener('visibilitychange', () => resolve(), { once: true })
-  })
+/** Requests the files of a lesson's page together with the app, which would ask for them only once it runs. */
+function preloadLesson(): void {
+  const later = document.querySelector('meta[name=later]')?.getAttribute('content') ?? ''
+  for (const file of later.split(' ').filter((name) => /\/(lesson|xstate)-.*\.js$/.test(name)))
+    void addLink('modulepreload', file)
 }

@@ -33,7 +33,10 @@ export class Learn {
   }
 
   card(title: string): Locator {
-    return this.page.getByRole('listitem').getByRole('button', { name: title })
+    return this.page
+      .getByRole('listitem')
+      .getByRole('button')
+      .filter({ has: this.page.getByText(title, { exact: true }) })
   }
 
   /** A button of a puzzle: `Time out S2`, `Deliver S2→S3`. */
@@ -97,6 +100,18 @@ export class Learn {
     await this.expectStep('The end.')
     await this.expectFewControls()
     await activate(this.next)
+  }
+
+  /** Keeps pages opened from now on waiting for their cluster's lock. Returns a function that lets the page go on. */
+  async delayCluster(): Promise<() => Promise<void>> {
+    await this.page.addInitScript(() => {
+      const released = new Promise((resolve) => addEventListener('release', resolve))
+      const request = navigator.locks.request.bind(navigator.locks)
+      Object.assign(navigator.locks, {
+        request: (...all: Parameters<typeof request>) => released.then(() => request(...all)),
+      })
+    })
+    return () => this.page.evaluate(() => void dispatchEvent(new Event('release')))
   }
 
   /** Expects at most 15 controls outside the picture. */

@@ -36,7 +36,10 @@ export function followAddress(view: ViewStore, notices: ClusterStore, isFrame = 
     const place = placeIn(fragment)
     isLinkEntry = isLink(fragment)
     if (place !== null) {
-      resumeLesson(place.name, place.step, place.isEditing)
+      // Between sandbox and debugger, the servers stay those that the learner has brought from a lesson.
+      const modes = [view.getState().mode, place.view.mode]
+      if (modes.includes('learn') || place.view.hasStarted === false)
+        resumeLesson(place.name, place.step, place.isEditing)
       view.setState(place.view)
     } else if (fragment !== '' && !isLinkEntry)
       addNotice(notices, 'This address opens nothing: is it complete?')

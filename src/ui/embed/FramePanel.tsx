@@ -5,6 +5,7 @@ import { Icon } from '../parts/Icon'
 import { useMedia } from '../parts/use-media'
 import { Slide } from '../present/Slide'
 import type { SlideContent } from '../present/Slide'
+import { SafetyVerdict } from '../verdicts/Verdicts'
 import styles from './Embed.module.css'
 import type { EmbedOptions } from './embed-options'
 import { useCommands, useRest } from './use-frame'
@@ -35,17 +36,22 @@ export function FramePanel({ options, player, content, pages, children }: FrameP
   useCommands({ ...player, pause })
   const hasRoom = useMedia('(min-width: 560px) and (min-height: 400px), (min-height: 560px)')
   const wanted = options.view === 'auto' ? content.view : options.view
-  const all: readonly Page[] = wanted === 'both' ? [...pages, 'Logs'] : pages
+  const isSmall = useMedia(smallFrame)
+  const fitsBoth = !isSmall && (hasRoom || options.view === 'both')
+  const all: readonly Page[] = [
+    ...(isSmall ? pages : (['Picture'] as const)),
+    ...(wanted === 'both' && !fitsBoth ? (['Logs'] as const) : []),
+  ]
   const { shown, following, turn } = usePages(player.step, options.hasControls ? all : [])
   function view(): SlideContent['view'] & string {
     if (content.view === 'none') return 'none'
     if (shown === 'Logs' || wanted === 'logs') return 'logs'
-    const fits = shown === undefined && (hasRoom || options.view === 'both')
-    return wanted === 'both' && fits ? 'both' : 'ring'
+    return wanted === 'both' && fitsBoth ? 'both' : 'ring'
   }
+  const verdict = <div className={styles.verdict}>{content.still == null && <SafetyVerdict />}</div>
   const playLabel = player.isPlaying ? 'Pause' : 'Play'
   return (
-    <Slide {...content} size="frame" view={view()} page={shown}>
+    <Slide {...content} size="frame" view={view()} page={shown} bar={verdict}>
       {options.hasControls ? (
         <>
           {children}
@@ -74,13 +80,12 @@ export function FramePanel({ options, player, content, pages, children }: FrameP
   )
 }
 
-/** The page that a small frame shows and the one that follows, if there is another. A larger frame shows everything. */
+/** The page that is shown and the one that follows, unless there is room for everything. */
 function usePages(step: number, pages: readonly Page[]) {
-  const isSmall = useMedia(smallFrame)
   const [turned, setTurned] = useState({ step, times: 0 })
   const times = turned.step === step ? turned.times : 0
   const turn = () => setTurned({ step, times: (times + 1) % pages.length })
-  if (!isSmall || pages.length <= 1) return { turn }
+  if (pages.length <= 1) return { turn }
   return { shown: pages[times], following: pages[(times + 1) % pages.length], turn }
 }
 

@@ -63,3 +63,17 @@ function arrange(frame: HTMLElement): void {
       if (way !== null) path.setAttribute('d', pathOf(way))
   }
 }
+
+/** Whether the address opens a lesson of the page. */
+export function isLessonAddress({ hash }: URL): boolean {
+  return /^#\/learn\/./u.test(hash)
+}
+
+/** Resolves once the browser has drawn a frame, or at once in a hidden tab, which draws none. */
+export function nextFrame(): Promise<void> {
+  return new Promise((resolve) => {
+    if (document.hidden) return resolve()
+    requestAnimationFrame(() => setTimeout(resolve))
+    document.addEventListener('visibilitychange', () => resolve(), { once: true })
+  })
+}

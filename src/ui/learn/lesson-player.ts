@@ -158,6 +158,8 @@ export class LessonPlayer {
         before: (request) => restBefore(request, requests++, signal),
       }
       await lessonQueue(cluster).run(async () => {
+        // The page's cluster may still be opening.
+        if (run.picture(0) === null) await cluster.caughtUp()
         if (signal.aborted) return
         const text = await run.show(index, isMoving(start) ? pacer : undefined)
         for (const move of this.position.getState().moves)

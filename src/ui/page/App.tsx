@@ -4,6 +4,7 @@ import { lessonStore } from '../../store/lesson-store'
 import type { ViewState } from '../../store/selection-store'
 import { Dialogs } from '../dialogs/Dialogs'
 import { FirstRunPage } from '../first-run/FirstRunPage'
+import { isLessonAddress } from '../first-run/first-frame'
 import type { FirstRun } from '../first-run/use-first-run'
 import { DialogContext } from '../parts/Dialog'
 import type { DialogName } from '../parts/Dialog'
@@ -52,14 +53,14 @@ function pageOf(view: ViewState, lesson: string | null, isEditing: boolean): key
   return view.isPresenting ? 'present' : 'panels'
 }
 
-/** Loads the page that an address most likely opens. */
-export function preloadPage(fragment: string): Promise<void> {
-  const page = /^#\/learn\/./u.test(fragment)
+/** Loads the page that an address most likely opens. On a slow network it resolves first, so that the app can say so. */
+export async function preloadPage(address: URL): Promise<void> {
+  const page = isLessonAddress(address)
     ? LessonPage
-    : fragment === '#/learn'
+    : address.hash === '#/learn'
       ? LearnPage
       : Screen
-  return page.preload()
+  await Promise.race([page.preload(), new Promise((resolve) => setTimeout(resolve, 1000))])
 }
 
 /** The page of the place where the user is, with what all pages share. */

@@ -8,12 +8,14 @@ const shown = 2
 
 /** Messages for the user, shown above all panels until dismissed. */
 export function Notices() {
-  const { clusterStore } = useStores()
+  const { clusterStore, viewStore } = useStores()
+  // A slide names what is broken at its own step, which may be earlier than the servers' present.
+  const isLesson = useFrameStore(viewStore, ({ mode }) => mode === 'learn')
   const notices = useFrameStore(clusterStore, (state) => state.notices)
   const newest = notices.slice(-shown)
   return (
     <div className={styles.notices}>
-      <Alarm />
+      {!isLesson && <Alarm />}
       {newest.map(({ id, kind, text }) => (
         <div key={id} className={styles.notice} data-kind={kind}>
           <Icon name={kind === 'problem' ? 'warn' : 'help'} />

@@ -1,8 +1,12 @@
 import { useMemo } from 'react'
 import type { ReactNode } from 'react'
 
+import { shownBranch } from '../../store/debug-store'
+import { Icon } from '../parts/Icon'
 import { StoresContext, useStores } from '../parts/stores'
 import type { Stores } from '../parts/stores'
+import { useFrameStore } from '../parts/use-frame-store'
+import { shownOf } from '../time/use-shown'
 import styles from './Slide.module.css'
 import { SlidePicture } from './SlidePicture'
 import type { PictureView } from './SlidePicture'
@@ -54,7 +58,10 @@ export function Slide(props: SlideProps) {
         <section className={styles.panel} aria-label="What happens">
           <span className={styles.progress} style={{ scale: `${progress} 1` }} />
           <div className={styles.words}>
-            <div className={styles.text}>{text}</div>
+            <div className={styles.text}>
+              {text}
+              {still == null && view !== 'none' && <BrokenRules />}
+            </div>
             {task != null && <div className={styles.task}>{task}</div>}
           </div>
           {children != null && (
@@ -71,4 +78,20 @@ export function Slide(props: SlideProps) {
 function keyOf(still: Stores | null | undefined): string {
   const world = still?.clusterStore.getState().world
   return world == null ? 'live' : `${world.header.run} ${world.count}`
+}
+
+/** The invariants that were broken up to the moment that is shown. */
+function BrokenRules() {
+  const { debugStore } = useStores()
+  const broken = useFrameStore(debugStore, (state) => {
+    const { event } = shownOf(state)
+    const found = shownBranch(state).violations.filter((violation) => violation.event <= event)
+    return [...new Set(found.map(({ invariant }) => invariant))].join(', ')
+  })
+  if (broken === '') return null
+  return (
+    <p className={styles.broken} role="alert">
+      <Icon name="bad" /> Broken: {broken}
+    </p>
+  )
 }

@@ -1,7 +1,6 @@
 import { useState } from 'react'
 import type { ReactNode } from 'react'
 
-import { shownBranch } from '../../store/debug-store'
 import { useShortcuts } from '../actions/use-shortcuts'
 import type { StepKeys } from '../actions/use-shortcuts'
 import { Menu } from '../page/Header'
@@ -9,7 +8,6 @@ import { Icon } from '../parts/Icon'
 import { Region, lazy } from '../parts/Region'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
-import { shownOf } from '../time/use-shown'
 import { SafetyVerdict } from '../verdicts/Verdicts'
 import { Slide } from './Slide'
 import type { SlideContent } from './Slide'
@@ -65,36 +63,14 @@ export function SlidePage({ title, exit, tools, keys, ...slide }: SlidePageProps
       )}
     </div>
   )
-  const text = (
-    <>
-      {slide.text}
-      {isPresenting && isLive && <BrokenRules />}
-    </>
-  )
   return (
     <main className={styles.page} data-inspecting={hasDetails}>
-      <Slide {...slide} text={text} size={isPresenting ? 'hall' : 'page'} bar={bar} />
+      <Slide {...slide} size={isPresenting ? 'hall' : 'page'} bar={bar} />
       {hasDetails && (
         <Region name="The inspector">
           <Inspect />
         </Region>
       )}
     </main>
-  )
-}
-
-/** The invariants that were broken up to the moment that is shown. */
-function BrokenRules() {
-  const { debugStore } = useStores()
-  const broken = useFrameStore(debugStore, (state) => {
-    const { event } = shownOf(state)
-    const found = shownBranch(state).violations.filter((violation) => violation.event <= event)
-    return [...new Set(found.map(({ invariant }) => invariant))].join(', ')
-  })
-  if (broken === '') return null
-  return (
-    <p className={styles.broken}>
-      <Icon name="bad" /> Broken: {broken}
-    </p>
   )
 }

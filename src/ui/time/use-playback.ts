@@ -21,7 +21,7 @@ export interface Playback {
   /** Whether a recording of the past is playing. */
   readonly isReplaying: boolean
   readonly stopReplay: () => void
-  /** `toggle` plays or pauses what is shown: a lesson, the past, a paused scenario, or the cluster. */
+  /** `toggle` plays or pauses what is shown: the past, a paused scenario, or the cluster. */
   readonly send: (event: PlaybackEvent) => void
 }
 
