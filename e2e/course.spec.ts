@@ -1,0 +1,43 @@
+import { Course } from './pages/course'
+import { expect, test } from './pages/test'
+
+test('a card shows its lesson, whose words explain themselves', async ({ raft, learn, view }) => {
+  const course = new Course(raft.page)
+  await raft.visit('./?speed=0#/learn')
+  await expect(course.entriesOn(learn.card('One computer, one value'))).toHaveCount(2)
+  await learn.card('nextIndex and matchIndex').click()
+  await learn.expectStep('S1 has just been elected')
+  await course.word('matchIndex').press('Enter')
+  await expect(course.meaning).toContainText('It begins at 0.')
+  await expect(course.meaning).toBeInViewport({ ratio: 0.99 })
+  await expect(course.paperLink).toHaveAttribute('href', /raft\.pdf#page=4$/)
+  await learn.press('Escape', 'S1 has just been elected')
+  await expect(course.meaning).toBeHidden()
+  await learn.act('Glossary').click()
+  await expect(course.glossary).toContainText('A term has at most one leader.')
+  expect(await view.axe()).toEqual([])
+})
+
+test('a seed is a question that can be run and printed', async ({ raft, learn }) => {
+  const course = new Course(raft.page)
+  await raft.visit('./?speed=0#/learn/practice-commit-4')
+  await learn.expectStep('S4 leads term 6')
+  await learn.answer('Up to entry 2').click()
+  await expect(learn.reason).toContainText('Not quite.')
+  await learn.act('Show me').click()
+  await learn.expectStep('S4’s commitIndex is 5.')
+
+  await learn.print()
+  await raft.page.emulateMedia({ media: 'print' })
+  await expect(course.sheetQuestions).toHaveCount(6)
+  await expect(course.sheetQuestions.first()).toBeVisible()
+  await expect(learn.text).toBeHidden()
+  const key = await course.answerKey.innerText()
+  const [, answer = 'no key'] = /1\. (\([a-d]\) Up to entry 5)/.exec(key) ?? []
+  await expect(course.sheetQuestions.first()).toContainText(answer)
+  await expect(course.answerKey).toHaveCSS('break-before', 'page')
+  await raft.page.emulateMedia({ media: 'screen' })
+
+  await learn.act('Another question').click()
+  await expect(raft.page).toHaveURL(/practice-commit-5$/)
+})
