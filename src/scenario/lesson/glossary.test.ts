@@ -39,7 +39,7 @@ const explanations: Record<string, string> = {
   'Log Matching': 'calls this Log Matching',
   nextIndex: 'nextIndex is the entry to send next',
   matchIndex: 'matchIndex is how far',
-  'up-to-date': 'The later last term is more up-to-date',
+  'up-to-date': 'ends in the later term is more up-to-date',
   'election restriction': 'This is the election restriction:',
   'no-op': 'a no-op, an entry without a command',
   'commit rule': 'the commit rule: a leader',

@@ -29,9 +29,11 @@ const momentsOf = (text: string) => lessonMoments(readLesson({ name: 'practice',
 type Oracle = (worlds: readonly World[], text: string) => string | Promise<readonly string[]>
 
 const oracles = {
-  majority(worlds) {
+  async majority(shown, text) {
+    expect(shown).toHaveLength(2)
+    const worlds = await momentsOf(text.replaceAll('\nsettle', '\nsettle\nsay "."'))
     const committed = worlds.find((world) => leadersOf(world)[0]?.commitIndex === 1)
-    return String(nodesOf(committed).length - nodesOf(worlds[0]).length)
+    return [String(nodesOf(committed).length - nodesOf(worlds[0]).length)]
   },
   vote: ([, after]) =>
     String(messagesOf(after).filter((reply) => 'voteGranted' in reply && reply.voteGranted).length),

@@ -39,8 +39,7 @@ export function majorityExercise(random: Random, variant: number): Exercise | nu
   })
   if (needed !== variant) return null
   const running = ids.length - down.length
-  const report = (count: number) =>
-    `say "x=1 is on ${running + count} of ${ids.length} servers. ${count === needed ? 'That is a majority: it is committed, and the client has its answer.' : 'That is no majority, so the client waits.'}"`
+  const restarted = down.slice(0, needed)
   return {
     opening: withRestarted(0).lines,
     situation: `${leader} leads a cluster of ${ids.length} servers. ${listOf(down)} ${down.length === 1 ? 'has' : 'have'} crashed, and a client is about to write x=1.`,
@@ -58,13 +57,12 @@ export function majorityExercise(random: Random, variant: number): Exercise | nu
             ? `That makes ${running + count} of ${ids.length}, which is not more than half.`
             : 'Fewer will do. It takes more than half of all servers, and the leader counts too.',
       })),
+    // Always one step, or the number of steps would give the answer away.
     solution: [
       `put A x=1 @${leader}`,
       'settle',
-      report(0),
-      ...down
-        .slice(0, needed)
-        .flatMap((id, i) => [`restart ${id}`, `hb ${leader}`, 'settle', report(i + 1)]),
+      ...restarted.flatMap((id) => [`restart ${id}`, `hb ${leader}`, 'settle']),
+      `say "With ${listOf(restarted) || 'no server'} back, x=1 is on ${running + needed} of ${ids.length} servers. That is a majority: it is committed, and the client has its answer."`,
     ],
   }
 }

@@ -58,12 +58,10 @@ export function LessonCard({
   )
 }
 
-/** The moment of the first question, which gives no answer away. For a puzzle, its beginning. */
+/** The moment of the first question, which gives no answer away. For a puzzle, its goal. */
 async function cardMoment(name: string): Promise<World | null> {
   const { scenario, steps } = readLesson({ name, text: courseText(name) ?? '' })
-  const step = Math.max(
-    0,
-    steps.findIndex(({ question }) => question !== null),
-  )
-  return (await lessonMoments(scenario, step + 1))[step] ?? null
+  const asked = steps.findIndex(({ question }) => question !== null)
+  const worlds = await lessonMoments(scenario, asked < 0 ? steps.length : asked + 1)
+  return worlds.at(-1) ?? null
 }

@@ -6,9 +6,9 @@ import type { ServerSlot, World } from '../../world/world'
 import { tintOf } from '../parts/server-view'
 import styles from './MomentPicture.module.css'
 
-const width = 240
+const width = 210
 const height = 96
-const logsLeft = 108
+const logsLeft = 102
 
 /** A thumbnail of a moment: servers with their terms, working links, messages and logs. Empty while `world` is null. */
 export function MomentPicture({ world }: { readonly world: World | null }) {
