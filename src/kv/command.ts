@@ -25,19 +25,26 @@ export function encodeCommand(command: Command): string {
 
 /**
  * Decodes the command of a log entry. Returns null if the text is invalid or beyond the limits. A server does so
- * when the request arrives and when it executes the entry, so short commands are remembered for a while.
+ * when the request arrives and when it executes the entry, and the screen in every frame, so results are cached.
  */
 export function decodeCommand(text: string): Command | null {
-  if (text.length > 128) return decode(text)
-  const known = lately.get(text)
+  const known = decodeCache.get(text)
   if (known !== undefined) return known
+  if (decodeCache.size >= maxCachedCommands || cachedLength >= maxCachedLength) {
+    decodeCache.clear()
+    cachedLength = 0
+  }
   const decoded = decode(text)
-  if (lately.size >= 4096) lately.clear()
-  lately.set(text, decoded)
+  decodeCache.set(text, decoded)
+  cachedLength += text.length
   return decoded
 }
 
-const lately = new Map<string, Command | null>()
+const decodeCache = new Map<string, Command | null>()
+let cachedLength = 0
+const maxCachedCommands = 4096
+/** Enough for a screen full of the largest commands. */
+const maxCachedLength = 4 * 1024 * 1024
 
 function decode(text: string): Command | null {
   const fields = parseJson(text)
@@ -50,8 +57,22 @@ function decode(text: string): Command | null {
     return isGood ? { type, client, serial: 0, lowest: 0, limit: subject } : null
   }
   if (!isKeyText(subject)) return null
-  const operation = operationOf(type, subject, more)
+  const operation = operationOf(
+    type,
+    subject,
+    more.map((value) => asSlice(text, value)),
+  )
   return operation === null ? null : { type: 'operation', client, serial, lowest, operation }
+}
+
+/**
+ * Returns a large value at the end of a command as a slice of the command's text. Engines don't copy slices, so the log
+ * and the store share the memory.
+ */
+function asSlice(command: string, value: unknown): unknown {
+  if (typeof value !== 'string' || value.length < 1024) return value
+  const slice = command.slice(-2 - value.length, -2)
+  return slice === value ? slice : value
 }
 
 function valuesOf(operation: Operation): readonly unknown[] {

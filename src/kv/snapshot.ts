@@ -31,6 +31,8 @@ interface Memory {
 const texts = new WeakMap<Store, string>()
 let lately: readonly Memory[] = []
 const maxLately = 4
+/** Only the newest snapshot may be longer: each one keeps a whole store alive, in every thread. */
+const maxOlderLength = 1024 * 1024
 
 /** Servers that execute the same commands have equal stores, but not the same one. They share the text. */
 function recallText(text: string): Memory | undefined {
@@ -40,5 +42,8 @@ function recallText(text: string): Memory | undefined {
 function remember(text: string, store: Store): void {
   texts.set(store, text)
   const others = lately.filter((memory) => memory.text !== text)
-  lately = [{ text, store }, ...others].slice(0, maxLately)
+  lately = [{ text, store }, ...others.filter((old) => old.text.length <= maxOlderLength)].slice(
+    0,
+    maxLately,
+  )
 }

@@ -1,3 +1,5 @@
+import { utf8Length } from '../../lib/utf8'
+
 /**
  * Writes numbers and text into a byte array that grows as needed.
  *
@@ -49,7 +51,8 @@ export function createByteWriter(): ByteWriter {
   }
   const utf8 = (value: string) => {
     // The length comes first but is known only afterwards, so it has a fixed size of four bytes.
-    reserve(4 + value.length * 3)
+    // A large text is measured, with room for a checksum after it: the worst case would triple a snapshot.
+    reserve(8 + (value.length * 3 > mostKept ? utf8Length(value) : value.length * 3))
     const { written } = encoder.encodeInto(value, bytes.subarray(end + 4))
     uint32(written)
     end += written
