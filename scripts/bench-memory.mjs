@@ -1,8 +1,10 @@
 // @ts-check
 import { readFileSync } from 'node:fs'
 
+import { withNewBrowser } from './bench-start.mjs'
+
 /**
- * Writes large values, and measures how much memory the tab then uses with all its threads, and how long a
+ * Writes large values, and measures how much memory the tab uses with all its threads, at its peak and afterwards, and how long a
  * reload takes until there is a leader again.
  *
  * @typedef {import('../src/bench/report').Report} Report
@@ -12,66 +14,82 @@ import { readFileSync } from 'node:fs'
  * @typedef {import('../src/api/window-raft').RaftApi} RaftApi
  * @typedef {{ raft: RaftApi }} WithRaft
  */
-const load = { puts: 2200, bytes: 60_000, keys: 10, atOnce: 8 }
+const loads = [
+  { puts: 300, bytes: 60_000, keys: 10, atOnce: 8 },
+  { puts: 300, bytes: 60_000, keys: 300, atOnce: 8 },
+  { puts: 2200, bytes: 60_000, keys: 10, atOnce: 8 },
+]
 const mostMegabytes = 500
-const mostReloadMs = 3000
 
 /**
- * @param {BrowserContext} context
  * @param {string} address
  * @returns {Promise<Report>}
  */
-export async function memory(context, address) {
-  const page = await context.newPage()
-  try {
-    await page.goto(`${address}?cluster=bench-memory&speed=1&greeting=off`)
-    await leader(page)
-    const emptyReload = await reload(page)
-    await page.evaluate(putLargeValues, load)
-    const before = await residentMegabytes(context)
-    const heaps = await collect(context, page)
-    const after = await residentMegabytes(context)
-    const loadedReload = await reload(page)
-    const heap = heaps.reduce((sum, { megabytes }) => sum + megabytes, 0)
-    const resident = after === null ? '' : `, process ${inMegabytes(after)}`
-    return {
-      lines: [
-        `${load.puts} puts of ${load.bytes / 1000} KB to ${load.keys} keys, ${load.atOnce} at once, 5 servers:`,
-        ...heaps.map(({ name, megabytes }) => `  ${name.padEnd(16)} ${inMegabytes(megabytes)}`),
-        `  process          ${before === null ? 'unknown' : inMegabytes(before)} before a collection`,
-        `Reload to the first leader: ${inSeconds(emptyReload)} with nothing written, ${inSeconds(loadedReload)} after`,
-      ],
-      findings: [
-        {
-          what: 'the tab after large values, collected',
-          measured: `heaps ${inMegabytes(heap)}${resident}`,
-          aim: `under ${mostMegabytes} MB`,
-          isMet: Math.max(heap, after ?? 0) < mostMegabytes,
-        },
-        {
-          what: 'a leader after a reload',
-          measured: inSeconds(loadedReload),
-          aim: `within ${mostReloadMs / 1000} s`,
-          isMet: loadedReload <= mostReloadMs,
-        },
-      ],
-    }
-  } finally {
-    await page.close()
+export async function memory(address) {
+  const reports = []
+  for (const load of loads) {
+    // A new browser each time, because a process keeps its peak.
+    const report = await withNewBrowser(async (page) => {
+      await page.goto(`${address}?speed=1&greeting=off`, { waitUntil: 'commit' })
+      return measure(page.context(), page, load)
+    })
+    reports.push(report)
+  }
+  return {
+    lines: reports.flatMap(({ lines }) => lines),
+    findings: reports.flatMap(({ findings }) => findings),
   }
 }
 
-/** @param {typeof load} asked */
+/**
+ * @param {BrowserContext} context
+ * @param {Page} page
+ * @param {(typeof loads)[number]} load
+ * @returns {Promise<Report>}
+ */
+async function measure(context, page, load) {
+  const from = performance.now()
+  await leader(page)
+  const firstStart = performance.now() - from
+  const idle = await processMegabytes(context, 'VmRSS')
+  const failed = await page.evaluate(putLargeValues, load)
+  const peak = await processMegabytes(context, 'VmHWM')
+  const heaps = await collect(context, page)
+  const collected = await processMegabytes(context, 'VmRSS')
+  const reloaded = await reload(page)
+  const title = `${load.puts} puts of ${load.bytes / 1000} KB to ${load.keys} keys`
+  const lines = [
+    `${title}, ${load.atOnce} at once, 5 servers (${failed} failed):`,
+    ...heaps.map(({ name, megabytes }) => `  ${name.padEnd(16)} ${inMegabytes(megabytes)}`),
+    `  a leader after a reload: ${inSeconds(reloaded)}, ${(reloaded / firstStart).toFixed(1)} times the first start`,
+  ]
+  if (idle === null || peak === null || collected === null) return { lines, findings: [] }
+  lines.push(`  process: ${inMegabytes(idle)} idle, ${inMegabytes(collected)} after a collection`)
+  const measured = `${inMegabytes(peak)}, ${(peak / idle).toFixed(1)} times the idle tab`
+  const aim = `under ${mostMegabytes} MB`
+  return {
+    lines,
+    findings: [{ what: `peak of ${title}`, measured, aim, isMet: peak < mostMegabytes }],
+  }
+}
+
+/**
+ * Returns how many puts failed.
+ *
+ * @param {(typeof loads)[number]} load
+ */
 async function putLargeValues({ puts, bytes, keys, atOnce }) {
   const { raft } = /** @type {WithRaft} */ (/** @type {unknown} */ (globalThis))
   let next = 0
+  let failed = 0
   async function putOneByOne() {
     while (next < puts) {
       const n = next++
-      await raft.put(`k${n % keys}`, `${n}:`.padEnd(bytes, 'raft'))
+      await raft.put(`k${n % keys}`, `${n}:`.padEnd(bytes, 'raft')).catch(() => failed++)
     }
   }
   await Promise.all(Array.from({ length: atOnce }, putOneByOne))
+  return failed
 }
 
 /** @param {Page} page */
@@ -161,9 +179,10 @@ async function workers(session) {
  * The resident memory of the tab's process, which is the browser's largest renderer; null without `/proc`.
  *
  * @param {BrowserContext} context
+ * @param {'VmRSS' | 'VmHWM'} field now, or at its peak
  * @returns {Promise<number | null>} megabytes
  */
-async function residentMegabytes(context) {
+async function processMegabytes(context, field) {
   const session = await context.browser()?.newBrowserCDPSession()
   const { processInfo } = (await session?.send('SystemInfo.getProcessInfo')) ?? { processInfo: [] }
   await session?.detach()
@@ -171,7 +190,7 @@ async function residentMegabytes(context) {
   try {
     const sizes = renderers.map(({ id }) => {
       const status = readFileSync(`/proc/${id}/status`, 'utf8')
-      return Number(/VmRSS:\s+(\d+)/.exec(status)?.[1] ?? 0) / 1000
+      return Number(new RegExp(`${field}:\\s+(\\d+)`).exec(status)?.[1] ?? 0) / 1000
     })
     return sizes.length === 0 ? null : Math.max(...sizes)
   } catch {

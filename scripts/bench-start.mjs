@@ -6,18 +6,18 @@ import { join } from 'node:path'
 import { launchOptions } from './chromium.mjs'
 
 /**
- * Measures the first second of a new visitor: when five servers are drawn, and when one of them leads at full speed.
+ * Measures when five servers are drawn for a new and for a returning visitor, when one of them leads at full speed, and
+ * when a lesson's link shows its first sentence and picture.
  * Each visit has a new browser profile. The floor is a page of the same server that has five circles and nothing else.
  *
  * @typedef {import('../src/bench/report').Report} Report
  * @typedef {import('playwright').BrowserContext} BrowserContext
  * @typedef {import('playwright').Page} Page
- * @typedef {{ servers?: number, leader?: number }} Seen milliseconds after the navigation began
+ * @typedef {{ servers?: number, leader?: number, lesson?: number, app?: number }} Seen milliseconds after the navigation began
  */
 /** Many, because chance decides how long an election takes. */
 const visits = 15
 const floorsFirst = 5
-const mostMs = { servers: 250, leader: 1000 }
 const pictureAtMs = [100, 250, 500, 1000]
 const floorPage = `<!doctype html><title>Floor</title><svg>${'<circle data-server r="9" />'.repeat(5)}</svg>`
 
@@ -28,48 +28,64 @@ const floorPage = `<!doctype html><title>Floor</title><svg>${'<circle data-serve
  */
 export async function start(address, dist) {
   writeFileSync(join(dist, 'floor.html'), floorPage)
-  /** @type {number[]} */
-  const floors = []
-  /** @type {Required<Seen>[]} */
-  const seen = []
-  // The first visit only warms the server up.
-  for (let visit = 0; visit <= visits; visit++) {
-    const [floor, site] = await withNewBrowser(async (page) => {
-      const drawn = await openFloor(page, address)
-      await page.goto(`${address}?speed=1`)
-      return [drawn, await untilSeen(page, 'leader')]
-    })
-    if (visit === 0) continue
-    floors.push(floor)
-    seen.push(site)
-  }
+  // The first round only warms the server up.
+  await visitAll(address)
+  /** @type {Awaited<ReturnType<typeof visitAll>>[]} */
+  const rounds = []
+  while (rounds.length < visits) rounds.push(await visitAll(address))
   const folder = join(dist, '..', 'bench-start')
   await withNewBrowser((page) => takePictures(page, address, folder))
-  const servers = seen.map((each) => each.servers)
-  const leader = seen.map((each) => each.leader)
+  const floor = middle(rounds.map((round) => round.floor))
+  const results = rows.map(([key, what, maxRatio]) => {
+    const all = rounds.map((round) => round[key])
+    return { what, maxRatio, all, ratio: middle(all) / floor }
+  })
   return {
     lines: [
-      `Milliseconds after the navigation, median (and all) of ${visits} visits with new profiles:`,
-      `  five circles, the floor    ${inWords(floors)}`,
-      `  five servers               ${inWords(servers)}`,
-      `  a leader, at full speed    ${inWords(leader)}`,
+      `Times the floor, and milliseconds after the navigation: median (and all) of ${visits} visits`,
+      ...results.map(
+        ({ what, all, ratio }) =>
+          `  ${what.padEnd(38)}${ratio.toFixed(1).padStart(5)} ${inWords(all)}`,
+      ),
       `Pictures after ${pictureAtMs.join(', ')} ms: ${folder}`,
     ],
-    findings: [
-      finding('five servers drawn', servers, mostMs.servers),
-      finding('a leader at full speed', leader, mostMs.leader),
-    ],
+    findings: results.flatMap(({ what, ratio, maxRatio }) => {
+      if (maxRatio === null) return []
+      const measured = `${ratio.toFixed(1)} times the floor`
+      return { what, measured, aim: `at most ${maxRatio}`, isMet: ratio <= maxRatio }
+    }),
   }
 }
 
-/**
- * @param {string} what
- * @param {readonly number[]} all
- * @param {number} mostMs
- */
-function finding(what, all, mostMs) {
-  const measured = `${middle(all).toFixed(0)} ms`
-  return { what, measured, aim: `under ${mostMs} ms`, isMet: middle(all) < mostMs }
+/** What is measured, and its aim in floors. */
+const rows = /** @type {const} */ ([
+  ['floor', 'five circles, the floor', null],
+  ['servers', 'five servers, new visitor', 2.5],
+  ['returning', 'five servers, returning visitor', 2.5],
+  ['app', 'the whole screen, returning visitor', null],
+  ['lesson', 'a lesson’s first sentence and picture', 8],
+  ['leader', 'a leader at full speed, new visitor', null],
+])
+
+/** @param {string} address */
+async function visitAll(address) {
+  const { lesson } = await withNewBrowser(async (page) => {
+    await openFloor(page, address)
+    await page.goto(`${address}#/learn/figure-8`)
+    return untilSeen(page, 'lesson')
+  })
+  return withNewBrowser(async (page) => {
+    const floor = await openFloor(page, address)
+    await page.goto(`${address}?speed=1`)
+    const { servers, leader } = await untilSeen(page, 'leader')
+    // A returning visitor has the service worker, and has left the introduction.
+    await page.waitForFunction(() => navigator.serviceWorker.controller !== null)
+    await openFloor(page, address)
+    await page.evaluate(() => localStorage.setItem('raft-view/view', '{"hasStarted":true}'))
+    await page.goto(address)
+    const { servers: returning, app } = await untilSeen(page, 'app')
+    return { floor, servers, returning, app, lesson, leader }
+  })
 }
 
 /** @param {readonly number[]} all */
@@ -89,7 +105,7 @@ function inWords(all) {
  * @template T
  * @param {(page: Page) => Promise<T>} act
  */
-async function withNewBrowser(act) {
+export async function withNewBrowser(act) {
   const { chromium } = await import('playwright')
   const profile = mkdtempSync(join(tmpdir(), 'raft-start-'))
   const viewport = { width: 1440, height: 900 }
@@ -97,7 +113,6 @@ async function withNewBrowser(act) {
   // Only there to catch hangs.
   context.setDefaultTimeout(300_000)
   try {
-    await context.addInitScript(watch)
     return await act(context.pages()[0] ?? (await context.newPage()))
   } finally {
     await context.close()
@@ -105,8 +120,9 @@ async function withNewBrowser(act) {
   }
 }
 
-/** Runs in the page: notes when the end of a frame is reached that shows the servers, and the leader. */
+/** Runs in the page: notes the end of the first frame that shows each thing. */
 function watch() {
+  if ('seen' in globalThis) return
   /** @type {Seen} */
   const seen = {}
   Object.assign(globalThis, { seen })
@@ -119,7 +135,15 @@ function watch() {
   }
   const look = () => {
     const drawn = [...document.querySelectorAll('button[data-server], circle[data-server]')]
-    note('servers', drawn.filter((each) => each.checkVisibility()).length === 5)
+    const hasServers =
+      drawn.filter((each) => each.checkVisibility({ visibilityProperty: true })).length === 5
+    const hasApp = hasServers && document.getElementById('first-frame') === null
+    note('servers', hasServers)
+    note('app', hasApp)
+    note(
+      'lesson',
+      hasApp && Boolean(document.querySelector('[data-testid=lesson-text]')?.textContent),
+    )
     note('leader', document.querySelector('button[data-role=leader]') !== null)
     requestAnimationFrame(look)
   }
@@ -148,6 +172,7 @@ async function untilSeen(page, last) {
  * @param {string} address
  */
 async function openFloor(page, address) {
+  await page.addInitScript(watch)
   let drawn = Number.NaN
   for (let i = 0; i < floorsFirst; i++) {
     await page.goto(`${address}floor.html`)

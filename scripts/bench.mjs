@@ -33,7 +33,7 @@ const parts = {
   frames,
   framesUnderLoad,
   scrolling,
-  memory,
+  memory: (_, address) => memory(address),
   size,
 }
 
