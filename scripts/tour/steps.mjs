@@ -1,0 +1,239 @@
+// @ts-check
+import assert from 'node:assert/strict'
+
+import { poll } from './wait.mjs'
+
+/**
+ * @typedef {import('./browsers.mjs').Tab} Tab
+ * @typedef {import('../../src/api/window-raft').RaftApi} Raft
+ * @typedef {{ readonly fragment: string, readonly hash: string }} Link a run, and the hash of its last state
+ * @typedef {{ tab: Tab, host: import('./host.mjs').Host, share(link: Link): void }} Visit
+ */
+
+/** Slow enough that a busy machine keeps a leader, and that a command has most of a minute before it gives up. */
+const query = '?greeting=off&speed=0.1'
+const value = 'bär 🛶'
+
+/**
+ * One visit, in order: each step continues where the last one ended.
+ *
+ * @type {Readonly<Record<string, (visit: Visit) => Promise<void>>>}
+ */
+export const steps = {
+  async 'elects a leader'({ tab, host }) {
+    await tab.goto(host.address + query)
+    await untilConverged(tab)
+    assert.equal(await call(tab, (raft) => raft.state().storage), 'indexedDb')
+  },
+
+  async 'replicates a put'({ tab }) {
+    await call(tab, (raft, text) => raft.put('x', text), value)
+    await untilAllHave(tab, 'x', value)
+  },
+
+  async 'keeps the body of a PUT that a follower redirects'({ tab }) {
+    await until(tab, 'api/v1 answers', async () => (await fetch('api/v1/members')).ok)
+    // During an election, the answer is 503.
+    await until(tab, 'the PUT succeeds', async (raft) => {
+      const follower = raft.state().servers.find(({ role }) => role === 'follower')
+      return (await fetch(`api/v1/kv/y?server=${follower?.id}`, { method: 'PUT', body: 'sent' })).ok
+    })
+    await untilAllHave(tab, 'y', 'sent')
+  },
+
+  async 'loses nothing in 30 crashes under load'({ tab }) {
+    const acknowledged = await call(tab, crashUnderLoad, 30)
+    assert.ok(acknowledged.length >= 30)
+    await call(tab, (raft) => raft.put('last', 'put'))
+    await untilAllHave(tab, 'last', 'put')
+    for (const values of await call(tab, (raft) => raft.state().servers.map((each) => each.values)))
+      assert.deepEqual(
+        acknowledged.filter((key) => values[key] !== key),
+        [],
+      )
+    const { divergence, violations } = await call(tab, (raft) => raft.verify())
+    assert.deepEqual({ divergence, violations }, { divergence: null, violations: [] })
+  },
+
+  async 'keeps the values over a reload'({ tab }) {
+    await navigate(tab, 'location.reload()')
+    await untilAllHave(tab, 'x', value)
+  },
+
+  async 'starts again in a tab that left and returned'({ tab, host }) {
+    await tab.goto(`${host.address}elsewhere`)
+    await tab.goto(host.address + query)
+    await untilAllHave(tab, 'x', value)
+  },
+
+  async 'starts again after Back'({ tab, host }) {
+    await call(tab, () => void Object.assign(window, { isOldPage: true }))
+    await tab.goto(`${host.address}elsewhere`)
+    await navigate(tab, 'history.back()')
+    await untilAllHave(tab, 'x', value)
+  },
+
+  async 'opens index.html without a network'({ tab, host }) {
+    host.isOffline = true
+    await navigate(tab, `location.assign('index.html${query}&cluster=offline')`)
+    await untilConverged(tab)
+    host.isOffline = false
+  },
+
+  async "restarts a server on a host that sends default-src 'self'"({ tab, host }) {
+    host.policy = "default-src 'self'"
+    await tab.goto(`${host.address}${query}&cluster=strict`)
+    await untilConverged(tab)
+    await untilDrawn(tab)
+    assert.equal(await call(tab, () => getComputedStyle(document.body).marginTop), '0px')
+    await call(tab, (raft) => raft.crash('S1').then(() => raft.restart('S1')))
+    await untilConverged(tab)
+    host.policy = null
+  },
+
+  async 'steps through a lesson'({ tab, host }) {
+    await tab.goto(`${host.address}?cluster=lesson#/learn/figure-8`)
+    const sentence = () =>
+      call(tab, () => document.querySelector('[data-testid=lesson-text]')?.textContent)
+    const first = await poll('the lesson begins', sentence)
+    await untilDrawn(tab)
+    await tab.pressRight()
+    await poll('the next sentence is shown', async () => ((await sentence()) || first) !== first)
+  },
+
+  async 'makes a link to a run'({ tab, host, share }) {
+    await tab.goto(`${host.address}?greeting=off&speed=0&cluster=shared`)
+    await until(tab, 'all servers run', (raft) => raft.state().servers.every(({ isUp }) => isUp))
+    const link = await call(tab, async (raft) => {
+      await raft.stepUntil('count(S.role == leader) > 0')
+      return { fragment: new URL(await raft.address()).hash, hash: raft.where().hash }
+    })
+    assert.match(link.hash, /^[\da-f]{8}$/)
+    share(link)
+  },
+}
+
+/**
+ * @param {Visit} visit
+ * @param {Link} link
+ */
+export async function openLink({ tab, host }, { fragment, hash }) {
+  await tab.goto(`${host.address}?cluster=link${fragment}`)
+  await until(tab, 'the same state is shown', (raft, wanted) => raft.where().hash === wanted, hash)
+}
+
+/**
+ * What the page says, for the report of a failure.
+ *
+ * @param {Tab} tab
+ */
+export function describePage(tab) {
+  return call(tab, (raft) => {
+    const { servers, notices } = raft.state()
+    const rows = servers.map(
+      (s) => `${s.id} ${s.status} ${s.role}, term ${s.term}, applied ${s.lastApplied}`,
+    )
+    return [location.href, ...rows, ...notices].join('\n')
+  }).catch(() => call(tab, () => `${location.href}\n${document.body.innerText.slice(0, 500)}`))
+}
+
+/**
+ * Runs in the page. Every tenth crash hits the leader. Returns the keys whose puts were acknowledged.
+ *
+ * @param {Raft} raft
+ * @param {number} crashes
+ */
+async function crashUnderLoad(raft, crashes) {
+  /** @type {string[]} */
+  const acknowledged = []
+  const load = { isOn: true, puts: 0 }
+  const writers = Array.from({ length: 8 }, async () => {
+    while (load.isOn) {
+      const key = `k${load.puts++}`
+      await raft.put(key, key).then(
+        () => acknowledged.push(key),
+        () => null,
+      )
+    }
+  })
+  for (let crash = 1; crash <= crashes; crash++) {
+    const before = acknowledged.length
+    const { servers } = await raft.until(() => acknowledged.length > before)
+    const victims = servers.filter(({ role }) => (role === 'leader') === (crash % 10 === 0))
+    const id = victims[crash % victims.length]?.id ?? 'S1'
+    await raft.crash(id)
+    await raft.restart(id)
+    await raft.until((state) => state.servers.every(({ isUp }) => isUp))
+  }
+  load.isOn = false
+  await Promise.all(writers)
+  return acknowledged
+}
+
+/**
+ * Runs a function in the page. It can only use its parameters.
+ *
+ * @template T, A
+ * @param {Tab} tab
+ * @param {(raft: Raft, argument: A) => T | Promise<T>} inPage
+ * @param {A} [argument]
+ * @returns {Promise<T>}
+ */
+function call(tab, inPage, argument) {
+  return tab.evaluate(`(${String(inPage)})(window.raft, ${JSON.stringify(argument)})`)
+}
+
+/**
+ * @template A
+ * @param {Tab} tab
+ * @param {string} what
+ * @param {(raft: Raft, argument: A) => unknown} isReached runs in the page
+ * @param {A} [argument]
+ */
+async function until(tab, what, isReached, argument) {
+  await poll(what, () => call(tab, isReached, argument))
+}
+
+/**
+ * Lets the page navigate, and waits for the new one. A driver's own reload would bypass the service worker.
+ *
+ * @param {Tab} tab
+ * @param {string} script
+ */
+async function navigate(tab, script) {
+  // The page may be gone before it has answered.
+  await tab.evaluate(`void (window.isOldPage = setTimeout(() => ${script}, 100))`).catch(() => null)
+  await until(tab, 'a new page has loaded', () => !('isOldPage' in window))
+}
+
+/** @param {Tab} tab */
+function untilConverged(tab) {
+  return until(tab, 'five servers follow one leader', (raft) => {
+    const { servers } = raft.state()
+    const leader = servers.find(({ role }) => role === 'leader')
+    return servers.filter((each) => each.isUp && each.leader === leader?.id).length === 5
+  })
+}
+
+/** @param {Tab} tab */
+function untilDrawn(tab) {
+  return until(tab, 'five servers are drawn', () => {
+    const discs = [...document.querySelectorAll('button[data-server]')]
+    return discs.filter((disc) => disc.checkVisibility({ visibilityProperty: true })).length >= 5
+  })
+}
+
+/**
+ * @param {Tab} tab
+ * @param {string} key
+ * @param {string} text
+ */
+function untilAllHave(tab, key, text) {
+  return until(
+    tab,
+    `five servers have ${key} = ${text}`,
+    (raft, wanted) =>
+      raft.state().servers.filter(({ values }) => values[wanted.key] === wanted.text).length === 5,
+    { key, text },
+  )
+}
