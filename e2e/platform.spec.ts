@@ -1,5 +1,12 @@
 import { Http } from './pages/http'
-import { hardReload, holdDatabase, holdLock, serverInFrame, test } from './pages/platform'
+import {
+  hardReload,
+  holdDatabase,
+  holdLock,
+  serverInFrame,
+  test,
+  visibleServers,
+} from './pages/platform'
 import { Screen } from './pages/screen'
 import { expect } from './pages/test'
 
@@ -35,6 +42,16 @@ test('servers that do not start say why, until they have started', async ({ raft
   await raft.until(
     ({ servers, notices }) => servers.every(({ isUp }) => isUp) && notices.length === 0,
   )
+})
+
+test('a returning visitor sees five servers before any script has arrived', async ({
+  page,
+  hosting,
+}) => {
+  await hosting.remove('**/*.js')
+  await page.goto('./')
+  await expect(visibleServers(page)).toHaveCount(5)
+  await expect(new Screen(page).text('Starting your cluster')).toBeVisible()
 })
 
 test('a browser that is too old gets one sentence', async ({ page }) => {

@@ -53,7 +53,7 @@ async function start(): Promise<void> {
 }
 
 async function openClusterFirst(): Promise<void> {
-  const isLanding = document.querySelector('#first-frame:not([hidden])') !== null
+  const isLanding = document.querySelector('#first-frame:not([hidden], [data-returning])') !== null
   const page = isLanding ? null : preloadPage(address)
   const opened = await openCluster(address)
   if (opened.type !== 'open') return explainRefusal(opened)

@@ -93,15 +93,16 @@ function cacheKey(address) {
 
 /** The names in `assets/` change with their content. All other files are asked for again. */
 async function answer(request) {
-  const cache = await caches.open(ours + version)
-  const kept = await cache.match(cacheKey(request.url), { ignoreVary: true })
-  if (kept === undefined) return fetch(request)
-  if (request.url.startsWith(`${self.registration.scope}assets/`)) return kept
-  const late = new Promise((resolve) => setTimeout(resolve, slowMs, kept))
+  const stored = caches
+    .match(cacheKey(request.url), { cacheName: ours + version, ignoreVary: true })
+    .catch(() => null)
+  if (request.url.startsWith(`${self.registration.scope}assets/`))
+    return (await stored) ?? fetch(request)
+  const fresh = fetch(request).catch(() => Response.error())
+  const found = await Promise.race([fresh, new Promise((resolve) => setTimeout(resolve, slowMs))])
   // The visitor has to see a redirect, which is opaque, and a request to log in.
-  const isAnswer = ({ ok, type, status }) => ok || type.startsWith('opaque') || status === 401
-  const fresh = fetch(request).then((found) => (isAnswer(found) ? found : kept))
-  return Promise.race([late, fresh.catch(() => kept)])
+  if (found?.ok || found?.type.startsWith('opaque') || found?.status === 401) return found
+  return (await stored) ?? fresh
 }
 
 async function deleteOldVersions() {

@@ -20,6 +20,10 @@ export function serverInFrame(page: Page): Locator {
   return page.locator('iframe').first().contentFrame().locator('[data-server]').first()
 }
 
+export function visibleServers(page: Page): Locator {
+  return page.locator('button[data-server]:visible')
+}
+
 /** Reloads as Shift does: past the cache and the service worker. */
 export async function hardReload(page: Page): Promise<void> {
   const devtools = await page.context().newCDPSession(page)

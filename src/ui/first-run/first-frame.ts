@@ -9,29 +9,52 @@ import { layoutStage } from '../layout/stage-layout'
  * address says `greeting=off` or asks for another kind of page.
  */
 export function isGreeted({ hash, searchParams }: URL): boolean {
-  const isOther = ['bench', 'embed', 'present', 'preview', 'server'].some((name) =>
-    searchParams.has(name),
+  return (
+    !hash.startsWith('#/') && !isOtherPage(searchParams) && searchParams.get('greeting') !== 'off'
   )
-  return !hash.startsWith('#/') && !isOther && searchParams.get('greeting') !== 'off'
+}
+
+function isOtherPage(parameters: URLSearchParams): boolean {
+  return ['bench', 'embed', 'present', 'preview', 'server'].some((name) => parameters.has(name))
 }
 
 /**
  * Shows a new visitor the first page, which is in the HTML (`first-frame-html.tsx`), until the app draws the same.
- * Returns false if there is nothing to show.
+ * A visitor who returns to the cluster sees only its servers. Returns false if there is nothing to show.
  */
 export function showFirstFrame(address: URL): boolean {
-  const { theme, hasStarted } = keptView(address)
+  const { theme, hasStarted, mode } = keptView(address)
   if (typeof theme === 'string' && theme !== 'auto')
     document.documentElement.dataset['theme'] = theme
   const frame = document.getElementById('first-frame')
-  if (frame === null || hasStarted === true || !isGreeted(address)) return false
+  if (frame === null) return false
+  if (hasStarted === true || !isGreeted(address)) {
+    const place = address.hash.startsWith('#/') ? address.hash.slice(2) : (mode ?? 'sandbox')
+    if (isOtherPage(address.searchParams) || (place !== 'sandbox' && place !== 'debug'))
+      return false
+    reduceToServers(frame)
+  }
   frame.hidden = false
   arrange(frame)
   return true
 }
 
+/** Leaves the header, and the servers about where the app will draw them. */
+function reduceToServers(frame: HTMLElement): void {
+  const caption = document.createElement('p')
+  caption.textContent = 'Starting your cluster…'
+  caption.style.cssText = 'text-align: center; color: var(--muted)'
+  frame.replaceChildren(
+    ...frame.querySelectorAll('header, [role=group][data-kind], template'),
+    caption,
+  )
+  frame.dataset['returning'] = ''
+  frame.style.cssText = `display: grid; height: 100dvh; background: var(--surface);
+    grid-template: 'head' var(--head) '.' min(440px, 70dvh) / 100%`
+}
+
 /** What the browser keeps of the view. Only a database knows which of the two names the site has (`nameSite`). */
-function keptView({ pathname }: URL): { readonly theme?: unknown; readonly hasStarted?: unknown } {
+function keptView({ pathname }: URL): Readonly<Record<string, unknown>> {
   const folder = encodeURIComponent(pathname.replace(/[^/]*$/, ''))
   const keptAs = (site: string) => {
     return createLocalSettings('raft-view', site).load('view') as object | null
