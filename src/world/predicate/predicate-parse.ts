@@ -48,7 +48,8 @@ export function parsePredicate(text: string): ParsedPredicate {
   return wrong(column, sentence)
 }
 
-function wrong(column: number, sentence: string): ParsedPredicate {
+function wrong(column: number, text: string): ParsedPredicate {
+  const sentence = text.replaceAll(/\p{Cc}/gu, '\ufffd')
   const problem = /[.?]$/.test(sentence) ? sentence : `${sentence}.`
   return { type: 'wrong', column, problem, sentence: `Column ${column}: ${problem}` }
 }

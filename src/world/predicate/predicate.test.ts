@@ -98,6 +98,7 @@ describe('a text that is none is told in one sentence', () => {
     ['any(xy: xy.up)', 'Column 5: a server that stands for each is one letter, such as “T”.'],
     ['S.up', 'Column 1: “S” stands for a server only inside any(S: …), all(…) or count(…).'],
     ['S1.up # now', 'Column 7: “#” means nothing here.'],
+    ['\x1b', 'Column 1: “\ufffd” means nothing here.'],
     ['😀', 'Column 1: “😀” means nothing here.'],
     ['S1.up S2.up', 'Column 7: “S2” is not expected here.'],
     ['leader + 1 > 2', 'Column 1: a role cannot be added or taken away.'],
