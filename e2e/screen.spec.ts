@@ -134,6 +134,7 @@ test.describe('to a new visitor', () => {
 
     await view.button(/^Cut S\d off$/).click()
     await expect(view.caption).toContainText(/got z=9 and can’t commit it/)
+    await expect(view.logs).toContainText('z=9')
     await view.button('Heal the network').click()
     await expect(view.caption).toContainText(/It never committed z=9/)
   })

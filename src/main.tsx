@@ -70,7 +70,7 @@ async function openClusterFirst(): Promise<void> {
 
 /** A lesson's first picture comes from its rehearsal, so it needn't wait for threads and databases. */
 async function openLessonFirst(): Promise<void> {
-  let provide = (_: Cluster): void => {}
+  let provide: (cluster: Cluster) => void = () => {}
   const cluster = pendingCluster(new Promise((resolve) => (provide = resolve)))
   // The first script has applied the stored theme.
   const { theme } = document.documentElement.dataset

@@ -17,8 +17,6 @@ interface LessonState extends LessonPosition {
   readonly name: string | null
   /** Whether the lesson editor is open. */
   readonly isEditing: boolean
-  /** Whether a question waits for its answer, which the rest of the page must not give away. */
-  readonly isAsking: boolean
 }
 
 /** The step of the closing slide, which follows the last sentence. */
@@ -31,7 +29,6 @@ export const lessonStore = createStore<LessonState>(() => ({
   ...firstPosition,
   name: null,
   isEditing: false,
-  isAsking: false,
 }))
 
 /** Opens a lesson, or the list of lessons. */

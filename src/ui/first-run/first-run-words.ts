@@ -118,8 +118,8 @@ export function settledText(story: Story, world: World): string {
   return isAllKept(story, world) ? `${elected} No committed entry was lost.` : elected
 }
 
-/** The command that only the cut-off leader gets. It changes nothing if the key exists. */
-export const rivalWrite: Operation = { type: 'cas', key: 'z', expected: null, value: '9' }
+/** The command that only the cut-off leader gets. It is never committed. */
+export const rivalWrite: Operation = { type: 'put', key: 'z', value: '9' }
 
 /** The caption while the leader is cut off from the majority. */
 export function partedText({ rival }: Story): string {
@@ -128,7 +128,7 @@ export function partedText({ rival }: Story): string {
 
 /** The caption while two servers lead, in different terms. */
 export function rivalsText({ rival, leader, term }: Story): string {
-  return `${leader} leads term ${term}, and ${rival} does not know it. Both take writes, but only ${leader} reaches a majority: ${rival} got z=9 and can’t commit it, however often the client tries.`
+  return `${leader} leads term ${term}, and ${rival} does not know it. Both take writes, but only ${leader} reaches a majority: ${rival} got z=9 and can’t commit it, so client B waits.`
 }
 
 /** The caption after the network was healed. */

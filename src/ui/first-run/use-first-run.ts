@@ -58,8 +58,9 @@ function useFirstRun(): FirstRun {
           },
           writeToRival: ({ context }) => {
             const server = context.rival === null ? null : serverId(context.rival)
-            // Nobody waits for the answer, which never comes.
-            cluster.request({ ...rivalWrite, server, mode: null, as: null }).catch(() => undefined)
+            // A second client, because the page's own may still wait for its session.
+            const as = { client: 'B', serial: context.term }
+            cluster.request({ ...rivalWrite, server, mode: null, as }).catch(() => undefined)
           },
           runDraining: () => ask({ type: 'setSpeed', speed: 0.125 }),
           runVoting: () => ask({ type: 'setSpeed', speed: 0.04 }),

@@ -2,7 +2,7 @@ import { useEffect, useLayoutEffect, useMemo, useSyncExternalStore } from 'react
 
 import type { Lesson } from '../../scenario/lesson/lesson'
 import { addNotice } from '../../store/cluster-store'
-import { ending, lessonStore } from '../../store/lesson-store'
+import { ending } from '../../store/lesson-store'
 import type { LessonPosition } from '../../store/lesson-store'
 import { select } from '../../store/selection-store'
 import { useStores } from '../parts/stores'
@@ -22,10 +22,6 @@ export function usePlayer(lesson: Lesson, position: PositionStore): LessonPlayer
     addNotice(clusterStore, `This lesson has no step ${step}: its last one is ${length}.`)
     player.goTo(length)
   }, [clusterStore, player, step, length])
-  useLayoutEffect(() => {
-    lessonStore.setState({ isAsking })
-    return () => lessonStore.setState({ isAsking: false })
-  }, [isAsking])
   // The highlight could give the answer away.
   const look = isAsking || phase !== 'ready' ? null : (lesson.steps[index]?.look ?? null)
   useEffect(() => {

@@ -1,4 +1,3 @@
-import { lessonStore } from '../../store/lesson-store'
 import type { Mode } from '../../store/selection-store'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
@@ -21,11 +20,9 @@ export function HeaderState({ isPhone }: { readonly isPhone: boolean }) {
 export function Headline() {
   const { clusterStore } = useStores()
   const { sentence, detail } = useFrameStore(clusterStore, (state) => headlineOf(state.world))
-  const isAsking = useFrameStore(lessonStore, (state) => state.isAsking)
   return (
     <p className={styles.headline} data-testid="headline">
-      <b>{isAsking ? 'What do you expect?' : sentence}</b>{' '}
-      <span className={styles.detail}>{detail}</span>
+      <b>{sentence}</b> <span className={styles.detail}>{detail}</span>
     </p>
   )
 }
