@@ -78,7 +78,11 @@ export function guardDoubleClicks(page: Document): () => void {
     if (event.detail === 0) return
     const control = controlAt(event.target)
     const says = control === null ? null : wordsOf(control)
-    if (first === null || (event.detail === 1 && !isMeantFor(first, event))) {
+    // A slide's Next changes its words from step to step, and a reader may press it quickly.
+    const isNextAgain = [first?.control, control].every((each) =>
+      each?.matches('nav > [data-next]'),
+    )
+    if (first === null || isNextAgain || (event.detail === 1 && !isMeantFor(first, event))) {
       first = control === null || says === null ? null : { control, says, event }
     } else if (says !== null && says !== first.says) {
       event.preventDefault()
