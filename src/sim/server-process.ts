@@ -1,7 +1,6 @@
 import type { VirtualTime } from '../adapters/clock-virtual'
 import type { SimulatedHub } from '../adapters/network-simulated'
 import { fromMs, micros } from '../raft/index'
-import type { Micros } from '../raft/index'
 import { startHost } from '../server/host'
 import type { Host } from '../server/host'
 import type { DoneStep, HostOptions } from '../server/host-options'
@@ -17,18 +16,18 @@ export interface Surroundings {
   readonly servers: SimulatedHub
   readonly clients: SimulatedHub
   readonly disk: SimulatedDisk
-  /** Draws how long the next write takes. */
-  readonly writeTakes: () => Micros
+  /** Calls back when a write is to end. */
+  readonly onWrite: (complete: () => void) => void
   readonly report: (reports: readonly ServerReport[], done?: DoneStep) => void
   readonly onDeath: (death: Death) => void
 }
 
 /** How a process ended. */
-export interface Death {
+interface Death {
   /** The last step that was reported. */
   readonly lastN: number
   readonly at: CrashPoint
-  /** The message of an exception, which is a bug; null for an ordinary crash. */
+  /** Why the server could not go on; null for an ordinary crash. */
   readonly failure: string | null
 }
 
@@ -39,6 +38,10 @@ export interface ServerProcess {
    * Kills the process when it reaches this point. If it doesn't get there soon, it dies between two steps.
    */
   crash(at: CrashPoint): void
+  /** Kills the process because its server can't go on. */
+  fail(reason: string): void
+  /** Ends the process without a crash. */
+  close(): void
 }
 
 /** How long a process may take to reach the point where it is to crash. */
@@ -51,7 +54,7 @@ const longestAgony = fromMs(50)
 export function startProcess(options: HostOptions, world: Surroundings): ServerProcess {
   const life: Life = { armed: null, diedAt: null }
   let isBuried = false
-  let lastN = 0
+  let lastN = options.image?.server.n ?? 0
 
   /** Every call of the host goes through here, so that a crash or an exception ends the process. */
   function enter(run: () => void): void {
@@ -89,12 +92,10 @@ export function startProcess(options: HostOptions, world: Surroundings): ServerP
     if (isStep && isUrgent) diesAt(life, 'afterReport')
   }
 
-  const after = (delay: Micros, run: () => void) =>
-    world.time.schedule(micros(world.time.now() + delay), run)
   const storage = openDisk(world.disk, {
     isDead: () => life.diedAt !== null,
     dies: () => diesAt(life, 'beforeWrite'),
-    inTime: (land) => after(world.writeTakes(), () => enter(() => endWrite(life, land))),
+    inTime: (land) => world.onWrite(() => enter(() => endWrite(life, land))),
   })
   const { now, alarm } = world.time.clock()
   const host = startHost(options, {
@@ -107,10 +108,12 @@ export function startProcess(options: HostOptions, world: Surroundings): ServerP
 
   return {
     order: (what) => enter(() => what(host)),
+    fail: (reason) => bury('idle', reason),
+    close: () => host.close(),
     crash(at) {
       life.armed = at
       if (at === 'idle') bury('idle', null)
-      else after(longestAgony, () => bury('idle', null))
+      else world.time.schedule(micros(world.time.now() + longestAgony), () => bury('idle', null))
     },
   }
 }

@@ -19,12 +19,12 @@ export interface SimulatedDisk {
   readonly records: MemoryDisk
   /** The extra time that each write takes. */
   delay: Micros
-  /** Whether it refuses writes. */
-  isFull: boolean
+  /** Why it refuses writes; null while it takes them. */
+  refusal: string | null
 }
 
 export function newSimulatedDisk(): SimulatedDisk {
-  return { records: newMemoryDisk(), delay: fromMs(0), isFull: false }
+  return { records: newMemoryDisk(), delay: fromMs(0), refusal: null }
 }
 
 /** The storage of one process. `onDeath` decides what happens to a write in progress. */
@@ -58,7 +58,8 @@ export function openDisk(disk: SimulatedDisk, process: WritingProcess): DiskOfPr
 
   function write(persist: Persist, onDone: (failure: string | null) => void): void {
     if (process.isDead() || process.dies()) return
-    if (disk.isFull) return process.inTime(() => onDone('The disk is full.'))
+    const { refusal } = disk
+    if (refusal !== null) return process.inTime(() => onDone(refusal))
     issued = persist
     storage.write(persist, onDone)
   }

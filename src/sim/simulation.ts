@@ -1,12 +1,6 @@
-import { createVirtualTime } from '../adapters/clock-virtual'
-import type { VirtualTime } from '../adapters/clock-virtual'
-import { createSimulatedHub } from '../adapters/network-simulated'
-import type { SimulatedHub } from '../adapters/network-simulated'
-import { allCheckers } from '../check/all-checkers'
-import type { Checker, Judged } from '../check/checker'
+import { createCheckedFold } from '../check/checked-fold'
+import type { Judged } from '../check/checker'
 import type { ClientOptions, ClientResult } from '../client/client'
-import { startClientHost } from '../client/host'
-import type { ClientHost } from '../client/host'
 import type { Operation } from '../kv/operation'
 import { assert } from '../lib/assert'
 import { version } from '../lib/version'
@@ -17,18 +11,15 @@ import type { DiskFault } from '../server/disk-fault'
 import type { Host } from '../server/host'
 import type { LinkRules } from '../server/links'
 import type { ClientId } from '../server/messages'
-import { apply } from '../world/apply'
-import type { Done } from '../world/apply'
 import { newWorld } from '../world/new-world'
-import type { RunHeader, WorldRecord } from '../world/record'
+import type { RunHeader } from '../world/record'
+import type { RecordedStep } from '../world/recorded-step'
 import type { World } from '../world/world'
 import type { CrashPoint } from './crash-point'
 import { createDice } from './dice'
 import type { Dice } from './dice'
-import { startProcess } from './server-process'
-import type { Death, ServerProcess } from './server-process'
-import { faultDisk, newSimulatedDisk } from './simulated-disk'
-import type { SimulatedDisk } from './simulated-disk'
+import { emit, newInProcessCluster, settle, startClient, startServer } from './in-process-cluster'
+import type { InProcessCluster } from './in-process-cluster'
 
 export interface SimulationOptions {
   readonly seed: number
@@ -99,11 +90,11 @@ export interface Simulation {
  */
 export function createSimulation(options: SimulationOptions): Simulation {
   const state = newState(options)
-  const { time, processes, clients } = state
-  for (const id of state.disks.keys()) startServer(state, id)
-  for (const id of options.clients) startClient(state, id)
+  const { fold, time, processes, clients } = state
+  for (const { id } of Object.values(fold.world().servers)) boot(state, id)
+  for (const id of options.clients) startClient(state, id, options.clientOptions, nextSeed(state))
   return {
-    world: () => state.world,
+    world: fold.world,
     finding: () => state.finding,
     crash: (id, point) => processes.get(id)?.crash(point),
     corrupt(id, fault) {
@@ -111,26 +102,26 @@ export function createSimulation(options: SimulationOptions): Simulation {
       processes.get(id)?.crash('idle')
     },
     restart(id) {
-      if (!processes.has(id)) startServer(state, id)
+      if (!processes.has(id)) boot(state, id)
     },
     order: (id, what) => processes.get(id)?.order(what),
     setLinks(change) {
-      const links = { ...state.links, ...change, version: state.links.version + 1 }
-      state.links = links
+      const links = { ...fold.world().links, ...change, version: fold.world().links.version + 1 }
       emit(state, [{ type: 'links', links, at: time.now() }])
       orderAll(state, (host) => host.setLinks(links))
       for (const host of clients.values()) host.setLinks(links)
     },
     configure(change) {
       const { rules } = options
-      const raftOptions = { ...state.raftOptions, ...change }
-      state.raftOptions = raftOptions
+      const raftOptions = { ...fold.world().options, ...change }
       emit(state, [{ type: 'options', options: raftOptions, rules, at: time.now() }])
       orderAll(state, (host) => host.configure(raftOptions, rules))
     },
     setDisk(id, delayMs, isFull) {
       const disk = state.disks.get(id)
-      if (disk !== undefined) Object.assign(disk, { delay: fromMs(delayMs), isFull })
+      if (disk === undefined) return
+      disk.delay = fromMs(delayMs)
+      disk.refusal = isFull ? 'The disk is full.' : null
     },
     submit(client, operation, server, onSettled, mode = null) {
       const host = clients.get(client)
@@ -144,160 +135,65 @@ export function createSimulation(options: SimulationOptions): Simulation {
   }
 }
 
-/** A cluster in virtual time, and the world that was folded from its records. */
-interface State {
-  readonly options: SimulationOptions
-  readonly time: VirtualTime
-  /** Calls to run before time advances, such as posts that arrive. */
-  readonly tasks: (() => void)[]
-  readonly hubs: { readonly servers: SimulatedHub; readonly clients: SimulatedHub }
-  readonly disks: ReadonlyMap<ServerId, SimulatedDisk>
-  /** The servers that are running. */
-  readonly processes: Map<ServerId, ServerProcess>
-  readonly incarnations: Map<ServerId, number>
-  readonly clients: Map<ClientId, ClientHost>
-  /** The fault to apply to a server's disk when it has died. */
-  readonly faults: Map<ServerId, DiskFault>
+interface State extends InProcessCluster {
   readonly seeds: Dice
-  readonly diskDice: Dice
-  readonly checkers: readonly Checker[]
-  links: LinkRules
-  raftOptions: RaftOptions
-  world: World
   finding: Finding | null
 }
 
 function newState(options: SimulationOptions): State {
-  const { seed, servers, spares = [], links } = options
-  const tasks: (() => void)[] = []
-  const createHub = () => createSimulatedHub((task) => tasks.push(task), { isTrusted: true })
-  const world = newWorld(headerOf(options))
-  return {
-    options,
-    time: createVirtualTime(),
-    tasks,
-    hubs: { servers: createHub(), clients: createHub() },
-    disks: new Map([...servers, ...spares].map((id) => [id, newSimulatedDisk()])),
-    processes: new Map(),
-    incarnations: new Map(),
-    clients: new Map(),
-    faults: new Map(),
-    seeds: createDice(seed, 'boots'),
-    diskDice: createDice(seed, 'disk'),
-    checkers: options.isJudged === false ? [] : allCheckers(world),
-    links,
-    raftOptions: options.options,
-    world,
-    finding: null,
-  }
-}
-
-function emit(state: State, records: readonly WorldRecord[], done?: Done): void {
-  for (const record of records) {
-    const applied = apply(state.world, record, done)
-    state.world = applied.world
-    if (applied.divergence !== null) found(state, 'Divergence', applied.divergence)
-    const judged = { record, applied }
-    for (const checker of state.checkers) {
-      const violation = checker(judged)
-      if (violation !== null) found(state, violation.invariant, violation.detail)
-    }
-    state.options.watch(judged)
-  }
-}
-
-function found(state: State, what: string, detail: string): void {
-  state.finding ??= { what, detail, event: state.world.count }
-}
-
-function startServer(state: State, id: ServerId): void {
-  const { options, time, hubs, processes, incarnations, diskDice } = state
-  const disk = state.disks.get(id)
-  assert(disk !== undefined && !processes.has(id), `${id} can be started`)
-  const incarnation = (incarnations.get(id) ?? 0) + 1
-  incarnations.set(id, incarnation)
-  const { seed, servers, rules } = options
-  const [diskMin, diskMax] = [fromMs(options.diskMinMs), fromMs(options.diskMaxMs)]
-  const process = startProcess(
-    {
-      id,
-      incarnation,
-      voters: servers.includes(id) ? servers : [],
-      options: state.raftOptions,
-      rules,
-      links: state.links,
-      runSeed: seed,
-      seed: state.seeds.integer(0, 2 ** 31),
-      ratePerMille: 1000,
-      isDiskKnown: !isLeftToRecovery(state.world.servers[id]?.fault ?? null),
-      isRunning: true,
-      isHolding: false,
-      firstDisk: null,
-      image: null,
-    },
-    {
-      time,
-      ...hubs,
-      disk,
-      writeTakes: () => micros(disk.delay + diskDice.integer(diskMin, diskMax)),
-      report: (reports, step) => emit(state, reports, step && { step }),
-      onDeath: (death) => recordDeath(state, { id, incarnation, disk }, death),
-    },
+  const fold = createCheckedFold(
+    newWorld(headerOf(options)),
+    options.isJudged === false ? { checkers: [] } : {},
   )
-  processes.set(id, process)
+  const diskDice = createDice(options.seed, 'disk')
+  const [diskMin, diskMax] = [fromMs(options.diskMinMs), fromMs(options.diskMaxMs)]
+  const cluster = newInProcessCluster(fold, {
+    isRunning: true,
+    onWrite({ delay }, complete) {
+      const { time } = state
+      time.schedule(micros(time.now() + delay + diskDice.integer(diskMin, diskMax)), complete)
+    },
+    onStep(step) {
+      state.finding ??= findingIn(state, step)
+      options.watch(step)
+    },
+    onCrash({ server, incarnation, lastN }, at) {
+      options.onDeath?.(at)
+      orderAll(state, (host) => host.bury(server, incarnation, lastN))
+      for (const host of state.clients.values()) host.bury(server, incarnation, lastN)
+    },
+  })
+  const state: State = { ...cluster, seeds: createDice(options.seed, 'boots'), finding: null }
+  return state
 }
 
-interface Dead {
-  readonly id: ServerId
-  readonly incarnation: number
-  readonly disk: SimulatedDisk
+function findingIn({ fold }: State, { record, applied, event }: RecordedStep): Finding | null {
+  if (record.type === 'crash' && record.failure !== null)
+    return { what: 'Failure', detail: `${record.server}: ${record.failure}`, event: event - 1 }
+  if (applied.divergence !== null) return { what: 'Divergence', detail: applied.divergence, event }
+  const broken = fold.violations()[0]
+  return broken === undefined ? null : { what: broken.invariant, detail: broken.detail, event }
 }
 
-function recordDeath(state: State, { id, incarnation, disk }: Dead, death: Death): void {
-  const { processes, faults, clients, time } = state
-  const { lastN, at, failure } = death
-  processes.delete(id)
-  if (failure !== null) found(state, 'Failure', `${id}: ${failure}`)
-  const fault = faults.get(id) ?? null
-  faults.delete(id)
-  if (fault !== null) faultDisk(disk, fault)
-  state.options.onDeath?.(at)
-  const end = { incarnation, lastN, at: time.now(), failure, fault }
-  emit(state, [{ type: 'crash', server: id, ...end }])
-  orderAll(state, (host) => host.bury(id, incarnation, lastN))
-  for (const host of clients.values()) host.bury(id, incarnation, lastN)
+function boot(state: State, id: ServerId): void {
+  const { incarnation = 0, fault = null } = state.fold.world().servers[id] ?? {}
+  startServer(state, {
+    id,
+    incarnation: incarnation + 1,
+    seed: nextSeed(state),
+    ratePerMille: 1000,
+    isDiskKnown: !isLeftToRecovery(fault),
+    firstDisk: null,
+    image: null,
+  })
+}
+
+function nextSeed({ seeds }: State): number {
+  return seeds.integer(0, 2 ** 31)
 }
 
 function orderAll({ processes }: State, what: (host: Host) => void): void {
   for (const process of processes.values()) process.order(what)
-}
-
-function startClient(state: State, id: ClientId): void {
-  const { options, time, clients, tasks } = state
-  const network = state.hubs.clients.join({
-    self: id,
-    onEnvelopes: (envelopes) => clients.get(id)?.receive(envelopes),
-    onMalformed: (reason) => found(state, 'Failure', `${id}: ${reason}`),
-  })
-  const host = startClientHost(
-    {
-      id,
-      servers: [...state.disks.keys()],
-      options: options.clientOptions,
-      links: state.links,
-      runSeed: options.seed,
-      seed: state.seeds.integer(0, 2 ** 31),
-      isRunning: true,
-      image: null,
-    },
-    {
-      network,
-      clock: time.clock(),
-      report: (reports, _, clientStep) => emit(state, reports, clientStep && { clientStep }),
-      schedule: (task) => tasks.push(task),
-    },
-  )
-  clients.set(id, host)
 }
 
 function runUntil(state: State, isReached: () => boolean, withinMs: number): boolean {
@@ -314,11 +210,6 @@ function runUntil(state: State, isReached: () => boolean, withinMs: number): boo
   time.advance(end)
   settle(state)
   return isReached()
-}
-
-/** Runs everything that happens at once. */
-function settle({ tasks }: State): void {
-  for (let task = tasks.shift(); task !== undefined; task = tasks.shift()) task()
 }
 
 /** The header for the records of this run. */

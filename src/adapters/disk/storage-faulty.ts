@@ -10,6 +10,8 @@ export interface FaultyStorage extends Storage {
   set(delayMs: number, isFull: boolean): void
 }
 
+export const diskFull = 'The disk is full: it takes no more writes.'
+
 /** `later` runs a callback after this many milliseconds of world time. */
 export function createFaultyStorage(
   storage: Storage,
@@ -19,7 +21,7 @@ export function createFaultyStorage(
   let isFull = false
 
   function write(persist: Persist, onDone: (failure: string | null) => void): void {
-    if (isFull) return later(delayMs, () => onDone('The disk is full: it takes no more writes.'))
+    if (isFull) return later(delayMs, () => onDone(diskFull))
     const slow = delayMs
     storage.write(persist, (failure) => {
       if (slow === 0) onDone(failure)

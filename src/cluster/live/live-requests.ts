@@ -1,32 +1,25 @@
 import { get } from '../../lib/persistent-map'
 import { serverId } from '../../raft/index'
-import type { RaftOptions, Rules, ServerId } from '../../raft/index'
+import type { ServerId } from '../../raft/index'
 import { isLeftToRecovery } from '../../server/disk-fault'
 import type { HostOrder } from '../../server/host-order'
 import type { LinkRules } from '../../server/links'
 import type { MessageId } from '../../server/messages'
-import { inPerMille, isOperation, isSubmitted } from '../../world/request'
+import { isSubmitted } from '../../world/request'
 import type { Request } from '../../world/request'
-import { checkRequest } from '../../world/validate'
 import type { ServerSlot, World } from '../../world/world'
-import { obeyAsk } from '../ask'
-import type { AskPorts } from '../ask'
 import { RequestError } from '../cluster'
 import type { RequestResult } from '../cluster'
+import { dispatch, orderInTurn, validRequest } from '../dispatch'
+import type { Configured, DispatchPorts } from '../dispatch'
 import { startFromInitialSnapshot } from '../host-start'
 import type { HostStart } from '../host-start'
 import { inboxOf } from '../inbox-of'
-import { changeLinks, isLinkRequest } from '../links-change'
-import { misfitOf } from '../reload/settings'
-import { isStoppedRequest, obeyStopped } from '../stopped'
-import type { StoppedPorts } from '../stopped'
+import { isStoppedRequest } from '../stopped'
 import type { TaskQueue } from '../task-queue'
 import { alignOnPause, notYetUp } from './align-on-pause'
 import type { FoldWaits } from './fold-waits'
 import type { LiveRun } from './live-run'
-import type { LiveServer } from './live-server'
-
-type Configured = Pick<World, 'options' | 'rules'>
 
 /** The parts of a live cluster that requests work on. */
 export interface LiveParts {
@@ -46,9 +39,7 @@ export interface LiveParts {
 
 /** Checks a request from outside and carries it out. Rejects with one sentence. */
 export async function takeRequest(asked: Request, parts: LiveParts): Promise<RequestResult> {
-  const checked = checkRequest(asked, parts.world())
-  if (checked.type === 'bad') throw new RequestError(checked.sentence)
-  const { request } = checked
+  const request = validRequest(asked, parts.world())
   if (request.type === 'newCluster') {
     // Without waiting: later requests go to the new cluster.
     await parts.startOver(request.servers)
@@ -83,17 +74,13 @@ async function carryOutLive(wanted: Request, live: LiveParts): Promise<RequestRe
   if (isAwaited(wanted)) await waits.until(({ count }) => count > (run.header.image?.count ?? 0))
   const isStopped = world().perMille === 0 && wanted.type !== 'play'
   const ports = portsOf({ ...live, isStopped })
-  if (isStoppedRequest(wanted) && (isStopped || wanted.type !== 'drop')) {
-    await obeyStopped(wanted, ports)
-    return accepted
-  }
-  if (await obeyAsk(wanted, ports)) return accepted
   // The run may have ended in the meantime.
   waits.check()
   const isPause = wanted.type === 'pause'
   const wereNotUp = isPause && !isStopped ? notYetUp(world()) : []
   const outcome = await carryOut(wanted, ports)
-  if (isStopped || isPause) {
+  // A move by hand has waited for each of its effects.
+  if ((isStopped || isPause) && !isStoppedRequest(wanted)) {
     await run.idle()
     // If the run ends first, which also ends its operations, there is nothing left to wait for.
     await waits.caughtUp().catch(() => undefined)
@@ -102,7 +89,7 @@ async function carryOutLive(wanted: Request, live: LiveParts): Promise<RequestRe
   return outcome
 }
 
-interface Ports extends LiveParts, StoppedPorts, AskPorts {
+interface Ports extends LiveParts, DispatchPorts {
   /** Whether time was stopped when the request came. */
   readonly isStopped: boolean
 }
@@ -111,7 +98,7 @@ type Moment = LiveParts & Pick<Ports, 'isStopped'>
 
 function portsOf(live: Moment): Ports {
   const { run, waits } = live
-  return {
+  const ports: Ports = {
     ...live,
     order: (server, given) => order(live, server, given),
     async orderClient(client, given) {
@@ -124,7 +111,6 @@ function portsOf(live: Moment): Ports {
       await waits.caughtUp()
     },
     async ask(server, ask) {
-      running(run, server)
       const answer = waits.answered(server, ask)
       // While time is stopped, wait until the server's write has landed too, so that the next scenario
       // line finds it done.
@@ -132,13 +118,21 @@ function portsOf(live: Moment): Ports {
       return outcome
     },
     addServer: () => addServer(live),
+    isRunning: (server) => run.live(server) !== null,
+    links: () => run.links(),
+    setLinks: (links) => setLinks(links, ports),
+    configure: (changed) => configure(changed, ports),
+    crash: (server, fault) => run.crash(server, null, fault),
+    async restart(server) {
+      await start(live, server)
+      await run.ready(server)
+    },
+    setRate: async (server, ratePerMille) => run.setRate(server, ratePerMille),
+    async setDisk(server, delayMs, isFull) {
+      await run.live(server)?.ask((worker) => worker.setDisk(delayMs, isFull))
+    },
   }
-}
-
-function running(run: LiveRun, server: ServerId): LiveServer {
-  const live = run.live(server)
-  if (live === null) throw new RequestError(`${server} has crashed.`)
-  return live
+  return ports
 }
 
 async function order(
@@ -146,7 +140,6 @@ async function order(
   server: ServerId,
   given: HostOrder,
 ): Promise<void> {
-  running(run, server)
   const wasEnding = isEnding(world().servers[server])
   await run.order(server, given)
   await waits.caughtUp()
@@ -185,59 +178,16 @@ async function start({ run, world, firstStart }: LiveParts, server: ServerId): P
 const accepted: RequestResult = { type: 'accepted' }
 
 async function carryOut(request: Request, ports: Ports): Promise<RequestResult> {
-  if (isOperation(request)) {
+  if (isSubmitted(request)) {
     const { server, mode, as: _, ...operation } = request
     return ports.run.clients.submit(operation, server, mode)
   }
-  await changeCluster(request, ports)
+  if (request.type === 'pause' || request.type === 'play' || request.type === 'setSpeed') {
+    ports.setSpeed(request)
+    await ports.waits.caughtUp()
+  } else if (request.type === 'drop' && !ports.isStopped) await drop(request.message, ports)
+  else await dispatch(request, ports)
   return accepted
-}
-
-async function changeCluster(request: Request, ports: Ports): Promise<void> {
-  if (isLinkRequest(request)) return setLinks(changeLinks(ports.run.links(), request), ports)
-  switch (request.type) {
-    case 'pause':
-    case 'play':
-    case 'setSpeed':
-      ports.setSpeed(request)
-      return ports.waits.caughtUp()
-    case 'setOptions':
-      return configure(request.options, {}, ports)
-    case 'setRule':
-      return configure({}, { [request.rule]: request.isOn }, ports)
-    case 'drop':
-      return drop(request.message, ports)
-    default:
-      return changeServer(request, ports)
-  }
-}
-
-async function changeServer(request: Request, ports: Ports): Promise<void> {
-  const { run } = ports
-  switch (request.type) {
-    case 'crash':
-      running(run, request.server)
-      return run.crash(request.server, null, request.fault)
-    case 'restart':
-      if (run.live(request.server) !== null) throw new RequestError(`${request.server} is running.`)
-      await start(ports, request.server)
-      return run.ready(request.server)
-    case 'freeze':
-    case 'thaw':
-      return ports.order(request.server, { type: request.type })
-    case 'timeout':
-      return ports.order(request.server, { type: 'timeout', timer: request.timer })
-    case 'skewClock':
-      running(run, request.server)
-      return run.setRate(request.server, inPerMille(request.rate))
-    case 'disk': {
-      const { server, delayMs, isFull } = request
-      await running(run, server).ask((worker) => worker.setDisk(delayMs, isFull))
-      return
-    }
-    default:
-      throw new RequestError(`“${request.type}” is only possible while time is paused.`)
-  }
 }
 
 async function setLinks(links: LinkRules, ports: Ports): Promise<void> {
@@ -249,30 +199,13 @@ async function setLinks(links: LinkRules, ports: Ports): Promise<void> {
   await orderInTurn({ type: 'links', links }, ports)
 }
 
-async function configure(
-  options: Partial<RaftOptions>,
-  rules: Partial<Rules>,
-  ports: Ports,
-): Promise<void> {
+async function configure(changed: Configured, ports: Ports): Promise<void> {
   const { run } = ports
-  const before = ports.world()
-  const changed = {
-    options: { ...before.options, ...options },
-    rules: { ...before.rules, ...rules },
-  }
-  const misfit = misfitOf(changed.options)
-  if (misfit !== null) throw new RequestError(misfit)
   await ports.keepOptions(changed)
   if (!ports.isStopped) return run.configure(changed.options, changed.rules)
   run.keepOptions(changed.options, changed.rules)
   await ports.record({ type: 'options', ...changed, at: run.now() })
   await orderInTurn({ type: 'configure', ...changed }, ports)
-}
-
-/** Gives an order to one server after the other, so that its effects have one order. */
-async function orderInTurn(given: HostOrder, { run, world, order }: Ports): Promise<void> {
-  for (const { id } of Object.values(world().servers))
-    if (run.live(id) !== null) await order(id, given)
 }
 
 async function drop(id: MessageId, { run, world }: Ports): Promise<void> {
