@@ -1,0 +1,41 @@
+import { describe, expect, it } from 'vitest'
+
+import type { ClientVerdict } from '../../debug/verdicts/watch-clients'
+import { replayWords, safetyWords } from './verdict-words'
+
+const fine: ClientVerdict = { wrong: [], unknown: null, progress: 'current' }
+const operation = { type: 'get', key: 'x' } as const
+const stale = {
+  ...fine,
+  wrong: [{ client: 'C', serial: 1, event: 7, operation, sentence: 'Old.' }],
+}
+const broken = [{ invariant: 'Log Matching', detail: 'Differs.', event: 9 }]
+
+describe('the safety verdict', () => {
+  it.each([
+    ['nothing is wrong', safetyWords([], fine, false), 'ok', null],
+    ['an invariant is broken', safetyWords(broken, fine, false), 'bad', 9],
+    ['a read is stale', safetyWords([], stale, false), 'bad', 7],
+    ['both are wrong', safetyWords(broken, stale, false), 'bad', 7],
+    ['the search gave up', safetyWords([], { ...fine, unknown: 'Why.' }, false), 'unknown', null],
+    ['the replay differs', safetyWords([], fine, true), 'unknown', null],
+    ['the check is behind', safetyWords([], { ...fine, progress: 'behind' }, false), 'open', null],
+  ])('if %s', (_, words, state, event) => {
+    expect(words).toMatchObject({ state, event })
+  })
+})
+
+describe('the replay verdict', () => {
+  const same = { divergence: null, isCompared: true }
+
+  it.each([
+    ['ok', same, null],
+    ['open', { ...same, isCompared: false }, null],
+    ['bad', { ...same, divergence: { event: 1, sentence: 'Differs.' } }, null],
+    ['ok', same, { divergence: null, hashesCompared: 1 }],
+    ['open', same, { divergence: null, hashesCompared: 0 }],
+    ['bad', same, { divergence: 'Differs.', hashesCompared: 1 }],
+  ])('is %s for %j and the audit %j', (state, branch, audit) => {
+    expect(replayWords(branch, audit).state).toBe(state)
+  })
+})
