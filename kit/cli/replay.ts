@@ -31,9 +31,9 @@ export const replay: Command<{ events?: true }> = {
 
 export async function replayReport(input: Input, events = false): Promise<Report> {
   const { run, complaints: damage } = await openRun(input)
-  const main = judge(run, input)
+  const main = judgeRun(run, input)
   const otherBranch = otherBranchOf(run)
-  const other = otherBranch && judge(otherBranch, input)
+  const other = otherBranch && judgeRun(otherBranch, input)
   const onlyThere = (other?.violations ?? [])
     .filter(({ event }) => event > (run.beside?.parting ?? 0))
     .map((each) => ({ ...each, detail: `In the other branch: ${each.detail}` }))
@@ -80,7 +80,7 @@ export function stepsOf(
 }
 
 /** Each broken invariant once, and why the answers to clients could not be judged, if so. */
-function judge(
+export function judgeRun(
   { header, records, stood }: Recorded,
   { progress }: Input,
 ): { readonly violations: readonly ViolationAt[]; readonly unknown: string | null } {
@@ -92,12 +92,10 @@ function judge(
   }
   const { initial, requests: operations } = requestsOf(history)
   const { wrong, unknown } = findWrongAnswers(flatHistory({ initial, operations }))
-  const ofClients = wrong
-    .slice(0, 1)
-    .map(({ event, sentence }): ViolationAt => ({
-      invariant: 'Linearizability',
-      detail: sentence,
-      event,
-    }))
+  const ofClients = wrong.slice(0, 1).map(({ event, sentence }): ViolationAt => ({
+    invariant: 'Linearizability',
+    detail: sentence,
+    event,
+  }))
   return { violations: [...fold.violations(), ...ofClients], unknown }
 }

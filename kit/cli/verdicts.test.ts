@@ -85,6 +85,13 @@ describe.each(['check', 'replay'])('%s', (command) => {
   })
 })
 
+it('run names what broke, also if no line asks', async () => {
+  expect((await cli('run', file('fine.raft', lagging))).stdout).not.toContain('breaks')
+  expect(await cli('run', file('stale.raft', staleRead))).toMatchObject(
+    result(0, 'breaks Linearizability'),
+  )
+})
+
 it('check says so if no operation was answered', async () => {
   expect((await cli('check', file('empty.json', '[]'))).stdout).toMatch(/^Nothing to check/)
 })

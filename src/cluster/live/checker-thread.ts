@@ -27,6 +27,7 @@ async function startChecker(): Promise<Check> {
   const worker = startThread('checker', 'raft-checker')
   const answers = createOpenAnswers()
   worker.onerror = (event) => {
+    event.preventDefault()
     worker.terminate()
     answers.end(event.message || 'The checker could not be started.')
   }

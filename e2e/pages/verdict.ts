@@ -1,0 +1,21 @@
+import { expect } from '@playwright/test'
+import type { Locator, Page } from '@playwright/test'
+
+/** The verdict on invariants and on what clients saw, in the header or above a lesson. */
+export class SafetyVerdict {
+  private readonly item: Locator
+
+  constructor(page: Page) {
+    this.item = page.getByTestId('verdict-invariants')
+  }
+
+  /** Waits until the verdict covers all answers and has this text. */
+  async expect(text: string): Promise<void> {
+    await expect(this.item).toHaveAttribute('data-busy', 'false')
+    await expect(this.item).toHaveText(text)
+  }
+
+  async showError(): Promise<void> {
+    await this.item.getByRole('button').click()
+  }
+}

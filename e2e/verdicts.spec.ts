@@ -1,0 +1,68 @@
+import { readFileSync } from 'node:fs'
+
+import { lessonFile } from './pages/lesson-file'
+import { expect, test } from './pages/test'
+import { SafetyVerdict } from './pages/verdict'
+
+const released = (ending: string) =>
+  readFileSync(new URL(`../src/debug/testing/stale-read.${ending}`, import.meta.url), 'utf8')
+
+test('values from before a reload are judged, and a stale read turns the header red', async ({
+  raft,
+}) => {
+  const verdict = new SafetyVerdict(raft.page)
+  await raft.openWithLeader()
+  await raft.put('x', 'old')
+  await raft.reload()
+  const [alone = ''] = await raft.othersThan((await raft.untilLeader()).id)
+  await raft.page.evaluate(() => window.raft.get('x'))
+  await verdict.expect('invariants hold')
+
+  await raft.untilConverged()
+  await raft.partition([alone], await raft.othersThan(alone))
+  await raft.put('x', 'new')
+  await raft.page.evaluate((server) => window.raft.get('x', { server, mode: 'local' }), alone)
+  await verdict.expect('a read was wrong')
+  await verdict.showError()
+  await raft.screen.expectNotice('get x → old')
+  await raft.until(({ mode }) => mode === 'review')
+})
+
+test('a released recording of a stale read opens red, as a file and as a link', async ({
+  raft,
+  view,
+}) => {
+  await raft.openWithLeader()
+  for (const ending of ['raftrun.json', 'link.txt']) {
+    await raft.page.evaluate((text) => window.raft.open(text), released(ending))
+    await new SafetyVerdict(raft.page).expect('a read was wrong')
+    await expect(view.verdicts).toContainText('replay matches')
+  }
+})
+
+test('a lesson is red at its stale read, and green a step before', async ({ raft, learn }) => {
+  const verdict = new SafetyVerdict(raft.page)
+  const lesson = lessonFile('minority-leader')
+  await raft.visit(`./?speed=0#/learn/minority-leader/${lesson.steps}`)
+  await learn.expectStep(lesson.say(lesson.steps))
+  await verdict.expect('a read was wrong')
+  await learn.press('ArrowLeft', lesson.say(lesson.steps - 1))
+  await verdict.expect('invariants hold')
+})
+
+test('a broken first state is red, and a checker that cannot start gives no verdict', async ({
+  raft,
+}) => {
+  const verdict = new SafetyVerdict(raft.page)
+  const run = (text: string) => raft.page.evaluate((lines) => window.raft.scenario(lines), text)
+  await raft.page
+    .context()
+    .route('**/checker.worker*', (route) =>
+      route.fulfill({ contentType: 'text/javascript', body: 'throw new Error("Damaged.")' }),
+    )
+  await raft.openWithLeader()
+  await run('cluster S1 S2\nnode S1 term=4 log=1,2,4\nnode S2 term=4 log=1,3,4\nready')
+  await verdict.expect('1 invariant broken')
+  await run('cluster S1\ntimeout S1\nput A x=1 @S1')
+  await verdict.expect('safety not known')
+})
