@@ -21,10 +21,10 @@ test('values from before a reload are judged, and a stale read turns the header 
   await raft.untilConverged()
   await raft.partition([alone], await raft.othersThan(alone))
   await raft.put('x', 'new')
-  await raft.page.evaluate((server) => window.raft.get('x', { server, mode: 'local' }), alone)
+  await raft.page.evaluate((server) => window.raft.get('x', server, 'local'), alone)
   await verdict.expect('a read was wrong')
   await verdict.showError()
-  await raft.screen.expectNotice('get x → old')
+  await raft.screen.expectNotice('C1 read x as old after C1 was told that x=new is done.')
   await raft.until(({ mode }) => mode === 'review')
 })
 

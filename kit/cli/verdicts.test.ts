@@ -55,9 +55,12 @@ const lagging = 'cluster S1 S2 S3\ntimeout S1\nsettle\npart S1,S2|S3\nput A x=1 
 const staleRead = `${lagging}get B x @S3 mode=local\n`
 
 describe.each(['check', 'replay'])('%s', (command) => {
+  const sentence =
+    command === 'check' ? 'B get x → ∅' : 'B read x as absent after A was told that x=1 is done.'
+
   it('fails on a stale local read', async () => {
     expect((await cli(command, await save(lagging))).exitCode).toBe(0)
-    expect(await cli(command, await save(staleRead))).toMatchObject(result(1, 'B get x → ∅'))
+    expect(await cli(command, await save(staleRead))).toMatchObject(result(1, sentence))
   })
 
   it('fails on a stale read in the other branch of a comparison', async () => {
@@ -67,7 +70,7 @@ describe.each(['check', 'replay'])('%s', (command) => {
     const beside = { ...view, parting, records: records.slice(parting), hash }
     const pair = encodeRunFile({ ...sharedRun(header, records.slice(0, parting)), beside })
     const { exitCode, stdout } = await cli(command, file('pair.json', pair))
-    expect(stdout).toMatch(/other branch: No order/)
+    expect(stdout).toMatch(new RegExp(`other branch: .*${sentence}`))
     expect(exitCode).toBe(1)
   })
 

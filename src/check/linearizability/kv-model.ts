@@ -186,7 +186,7 @@ function valueSeenBy({ operation, seen }: Call): KeyState | undefined {
   return seen?.type !== 'outcome' || operation.type === 'exists' ? undefined : valueIn(seen.outcome)
 }
 
-function kindOf(seen: Observation): OperationReply['type'] {
+export function kindOf(seen: Observation): OperationReply['type'] {
   return seen.type === 'kind' ? seen.kind : seen.outcome.type
 }
 

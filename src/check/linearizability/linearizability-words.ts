@@ -1,8 +1,9 @@
-import { withTexts } from '../../kv/operation'
+import { definitionOf, withTexts } from '../../kv/operation'
 import { describeOperation } from '../../kv/spelling'
 import type { Violation } from '../checker'
 import { initialClient } from './history'
 import type { History, HistoryOperation, Observation } from './history'
+import { kindOf } from './kv-model'
 import type { Verdict } from './linearizability'
 
 /**
@@ -38,6 +39,25 @@ export function describeVerdict(verdict: Verdict, { operations }: History): stri
   )
 }
 
+/** Plainer words for a read that missed a write which was complete; null for every other verdict. */
+export function describeStaleRead(verdict: Verdict): string | null {
+  if (verdict.type !== 'illegal') return null
+  const { order, stuck } = verdict.longest
+  const write = order.findLast(({ operation }) => !definitionOf(operation).isRead)
+  if (stuck?.operation.type !== 'get' || stuck.response === null || write?.response == null)
+    return null
+  if (write.response.at >= stuck.invokedAt || kindOf(write.response.seen) !== 'ok') return null
+  // The page's clients have the name of their run behind a dot.
+  const [reader, writer] = [stuck, write].map(({ client }) => client.split('.')[0])
+  const read = `${shorten(verdict.key)} as ${describeSeen(stuck.response.seen, 'absent')}`
+  const written = describeOperation(withTexts(write.operation, shorten))
+  const before =
+    write.client === initialClient
+      ? `${written} was committed`
+      : `${writer} was told that ${written} is done`
+  return `${reader} read ${read} after ${before}.`
+}
+
 /** How many of the preceding operations the sentence lists. */
 const mostTold = 4
 
@@ -46,11 +66,13 @@ function tell({ client, operation, response }: HistoryOperation): string {
   return `${client} ${describeOperation(withTexts(operation, shorten))} → ${seen}`
 }
 
-function describeSeen(seen: Observation): string {
+function describeSeen(seen: Observation, absent = '∅'): string {
   if (seen.type === 'kind') return seen.kind
   const { outcome } = seen
-  if (outcome.type === 'ok') return shorten(outcome.value ?? '∅')
-  return 'actual' in outcome ? `${outcome.type} (${shorten(outcome.actual ?? '∅')})` : outcome.type
+  if (outcome.type === 'ok') return shorten(outcome.value ?? absent)
+  return 'actual' in outcome
+    ? `${outcome.type} (${shorten(outcome.actual ?? absent)})`
+    : outcome.type
 }
 
 /** Appended texts differ at their ends, so the middle is left out. */

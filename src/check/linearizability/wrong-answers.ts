@@ -3,7 +3,7 @@ import { emptyMap } from '../../lib/persistent-map'
 import type { RequestedOperation } from './client-history'
 import type { HistoryOperation } from './history'
 import { checkLinearizability } from './linearizability'
-import { describeVerdict } from './linearizability-words'
+import { describeStaleRead, describeVerdict } from './linearizability-words'
 
 /** An answer that no order of the operations explains. */
 export interface WrongAnswer {
@@ -37,7 +37,7 @@ export function findWrongAnswers(
   for (;;) {
     const history = { initial: emptyMap<string>(), operations }
     const verdict = checkLinearizability(history)
-    const words = describeVerdict(verdict, history)
+    const words = describeStaleRead(verdict) ?? describeVerdict(verdict, history)
     const stuck = operations.find(
       (each) => verdict.type === 'illegal' && each === verdict.longest.stuck,
     )

@@ -35,6 +35,8 @@ interface Watcher extends WatchPorts {
 
 /** The number of events read at a time. The debugger has that many recent ones ready. */
 const readSlice = 1000
+/** Reading waits while so many windows wait for their check, which bounds the memory. */
+const maxUnchecked = 16
 /** In milliseconds: the rest between slices of a live branch, and the time after which a check counts as slow. */
 const restMs = 50
 const slowMs = 1000
@@ -92,7 +94,8 @@ async function readAll(watcher: Watcher): Promise<void> {
     const { branch, all } = shown
     if (!watcher.isChecking) void checkAll(watcher)
     if (all.cursor >= branch.length) break
-    await read(watcher, branch, all).catch(() => skipUnreadable(branch, all))
+    if (all.windows.at(-maxUnchecked)?.isDirty === true) await afterMs(restMs)
+    else await read(watcher, branch, all).catch(() => skipUnreadable(branch, all))
     publish(watcher)
     // Older events have to be folded again, which must leave time for drawing.
     if (all.cursor < branch.length)
