@@ -4,9 +4,11 @@ import type { Locator, Page } from '@playwright/test'
 /** The verdict on invariants and on what clients saw, in the header or above a lesson. */
 export class SafetyVerdict {
   private readonly item: Locator
+  readonly alarm: Locator
 
   constructor(page: Page) {
     this.item = page.getByTestId('verdict-invariants')
+    this.alarm = page.getByRole('alert')
   }
 
   /** Waits until the verdict covers all answers and has this text. */

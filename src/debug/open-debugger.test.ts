@@ -237,7 +237,7 @@ describe('a run from elsewhere', () => {
       name: null,
       beside: null,
       moment: 17,
-      hash: 0,
+      hash: Number.parseInt(hash, 16),
       selection: null,
       stage: 'ring',
       breakpoints: [],

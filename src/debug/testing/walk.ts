@@ -76,7 +76,8 @@ export function startWalk(): Walk {
     const copy: typeof shared = { ...shared, records: JSON.parse(JSON.stringify(shared.records)) }
     const first = copy.header.image?.count ?? 0
     const moment = first + Math.floor(part * copy.records.length)
-    await debug.open(handedOn(copy, moment, worldHash(shown())))
+    const [step] = await debug.events(moment, moment, branch)
+    await debug.open(handedOn(copy, moment, step && worldHash(step.applied.world)))
   }
 
   async function perform(act: Act): Promise<void> {
