@@ -39,6 +39,7 @@ const long = [
   build,
   { ...vitest(['stress']), needs: [chromium.name] },
   { ...playwright('end to end', ['--grep-invert', '@journey']), needs: site },
+  { ...command('tour', '..', 'scripts/tour.mjs', []), needs: site },
   { ...command('example', '..', 'scripts/example.mjs', []), needs: site },
 ]
 
