@@ -134,6 +134,10 @@ test('a bad address is explained, until a good one is opened', async ({ raft, le
   await expect(view.notices).toHaveCount(0)
   await raft.visit('./?speed=0#/learn/first-leader/2')
   await learn.expectStep(election.say(2))
+  // A step that the lesson before doesn't have.
+  await raft.visit('./?speed=0#/learn/split-vote/6')
+  await learn.expectStep(lessonFile('split-vote').say(6))
+  await expect(view.notices).toHaveCount(0)
 })
 
 test('Inspect shows the events and the timeline beside the lesson', async ({

@@ -36,6 +36,27 @@ export function openLesson(name: string | null, step = 1): void {
   lessonStore.setState({ ...firstPosition, name, step, isEditing: false })
 }
 
+/** A player's view of the step. The editor's preview has a store of its own. */
+export interface PositionStore {
+  readonly getState: () => LessonPosition
+  readonly setState: (change: Partial<LessonPosition>) => void
+  readonly subscribe: (listener: () => void) => () => void
+}
+
+/**
+ * The position in one lesson. It stands still once another lesson is open, because the old lesson's player lives until
+ * the next render and must not act on the new one's step.
+ */
+export function positionIn(name: string): PositionStore {
+  let last = firstPosition
+  const isOpen = () => lessonStore.getState().name === name
+  return {
+    getState: () => (isOpen() ? (last = lessonStore.getState()) : last),
+    setState: (change) => void (isOpen() && lessonStore.setState(change)),
+    subscribe: lessonStore.subscribe,
+  }
+}
+
 /** Whether a lesson is not one of the page's own. */
 export function isLinked(name: string): boolean {
   return name.startsWith('#')

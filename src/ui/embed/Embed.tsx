@@ -32,8 +32,8 @@ export function Embed(options: EmbedOptions) {
         {(mode !== 'learn' || lesson !== null) && <Notices />}
         {mode !== 'learn' ? (
           <FramedRun options={options} />
-        ) : lesson !== null ? (
-          <FramedLesson key={name} lesson={lesson} options={options} />
+        ) : name !== null && lesson !== null ? (
+          <FramedLesson key={name} name={name} lesson={lesson} options={options} />
         ) : (
           problem !== null && <FramedProblem text={problem} />
         )}

@@ -1,7 +1,7 @@
-import { useEffect, useState } from 'react'
+import { useEffect, useMemo, useState } from 'react'
 
 import type { Lesson } from '../../scenario/lesson/lesson'
-import { lessonStore } from '../../store/lesson-store'
+import { positionIn } from '../../store/lesson-store'
 import { PuzzleButtons } from '../learn/Puzzle'
 import { StepButtons } from '../learn/StepButtons'
 import { useLessonSlide } from '../learn/use-lesson-slide'
@@ -11,13 +11,15 @@ import type { EmbedOptions } from './embed-options'
 import type { FramePlayer } from './use-frame'
 
 interface FramedLessonProps {
+  readonly name: string
   readonly lesson: Lesson
   readonly options: EmbedOptions
 }
 
 /** A lesson or a puzzle in a frame. It can play by itself, up to the next question. */
-export function FramedLesson({ lesson, options }: FramedLessonProps) {
-  const player = usePlayer(lesson, lessonStore)
+export function FramedLesson({ name, lesson, options }: FramedLessonProps) {
+  const position = useMemo(() => positionIn(name), [name])
+  const player = usePlayer(lesson, position)
   const { step: wanted, index, text, phase, isAsking } = usePlayerState(player)
   const { content, puzzle } = useLessonSlide(player)
   const steps = lesson.steps.length
@@ -30,7 +32,7 @@ export function FramedLesson({ lesson, options }: FramedLessonProps) {
     text,
     isPlaying: isAuto && step < steps,
     goTo: (to) => player.goTo(to),
-    next: () => player.goTo(lessonStore.getState().step + 1),
+    next: () => player.goTo(position.getState().step + 1),
     previous: () => player.previous(),
     play: () => setAuto(true),
     pause: () => setAuto(false),

@@ -3,7 +3,7 @@ import { useEffect, useMemo } from 'react'
 import { chapterAfter, lessonAfter, progressName, readLesson } from '../../scenario/lesson/course'
 import type { Lesson } from '../../scenario/lesson/lesson'
 import { practiceOf } from '../../scenario/practice/practice'
-import { ending, isLinked, lessonStore, openLesson } from '../../store/lesson-store'
+import { ending, isLinked, openLesson, positionIn } from '../../store/lesson-store'
 import { GlossaryButton } from '../course/Glossary'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
@@ -43,12 +43,13 @@ const allLessons = (
 function PlayedLesson({ name, lesson }: { readonly name: string; readonly lesson: Lesson }) {
   const stores = useStores()
   const isPresenting = useFrameStore(stores.viewStore, (state) => state.isPresenting)
-  const player = usePlayer(lesson, lessonStore)
+  const position = useMemo(() => positionIn(name), [name])
+  const player = usePlayer(lesson, position)
   const { step, solved, phase } = usePlayerState(player)
   const after = wayOn(name, player)
   function next(): void {
     const { isPresenting: isInHall } = stores.viewStore.getState()
-    const { step: now } = lessonStore.getState()
+    const { step: now } = position.getState()
     if (now === ending) return openLesson(lessonAfter(name)?.name ?? null)
     // A key must not give a puzzle's solution away.
     if (lesson.goal !== null && now === 1 && !isInHall) return

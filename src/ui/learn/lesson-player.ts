@@ -6,20 +6,13 @@ import type { TaskQueue } from '../../cluster/task-queue'
 import type { Debugger } from '../../debug/debugger'
 import type { Answer, Lesson, Question } from '../../scenario/lesson/lesson'
 import { ending } from '../../store/lesson-store'
-import type { LessonPosition } from '../../store/lesson-store'
+import type { PositionStore } from '../../store/lesson-store'
 import type { Stores } from '../parts/stores'
 import { problemText } from '../parts/use-request'
 import { isRewind, startLessonRun } from './lesson-run'
 import type { LessonRun, Pacer } from './lesson-run'
 import { rest, restBefore, restMs } from './pace'
 import { rehearse } from './rehearsal'
-
-/** The store that owns the step: `lessonStore`, or that of the editor's preview. */
-export interface PositionStore {
-  readonly getState: () => LessonPosition
-  readonly setState: (change: Partial<LessonPosition>) => void
-  readonly subscribe: (listener: () => void) => () => void
-}
 
 /** What is on the screen. It follows the position. */
 export interface Playback {

@@ -3,11 +3,11 @@ import { useEffect, useLayoutEffect, useMemo, useSyncExternalStore } from 'react
 import type { Lesson } from '../../scenario/lesson/lesson'
 import { addNotice } from '../../store/cluster-store'
 import { ending } from '../../store/lesson-store'
-import type { LessonPosition } from '../../store/lesson-store'
+import type { LessonPosition, PositionStore } from '../../store/lesson-store'
 import { select } from '../../store/selection-store'
 import { useStores } from '../parts/stores'
 import { LessonPlayer } from './lesson-player'
-import type { Playback, PositionStore } from './lesson-player'
+import type { Playback } from './lesson-player'
 import { selectionOf } from './targets'
 
 /** Plays a lesson on the cluster of the stores, and highlights what each step speaks of. */

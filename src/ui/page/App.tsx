@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useState } from 'react'
+import { useCallback, useEffect, useState, useSyncExternalStore } from 'react'
 
 import { lessonStore } from '../../store/lesson-store'
 import type { ViewState } from '../../store/selection-store'
@@ -63,10 +63,13 @@ export async function preloadPage(address: URL): Promise<void> {
   await Promise.race([page.preload(), new Promise((resolve) => setTimeout(resolve, 1000))])
 }
 
+const openLessonName = () => lessonStore.getState().name
+
 /** The page of the place where the user is, with what all pages share. */
 export function App() {
   const { viewStore } = useStores()
-  const lesson = useFrameStore(lessonStore, (state) => state.name)
+  // Read at once, so that the next key goes to the new lesson.
+  const lesson = useSyncExternalStore(lessonStore.subscribe, openLessonName, openLessonName)
   const isEditing = useFrameStore(lessonStore, (state) => state.isEditing)
   const page = useFrameStore(viewStore, (view) => pageOf(view, lesson, isEditing))
   const isSlide = layouts[page] === 'slide'
