@@ -32,7 +32,7 @@ test('a scenario of the page runs on real workers, and all it expects holds @jou
   await raft.open({ speed: 0 })
   await scenario.show()
   await scenario.open('first-leader')
-  await scenario.expectText(/^# 01 Electing a leader/)
+  await scenario.expectText(/^title "Electing a leader"/)
   await scenario.run()
   await expect(scenario.state).toHaveText('Done: all expectations are met.')
   expect((await raft.state()).servers).toMatchObject([
@@ -96,7 +96,7 @@ test('what was typed outlives a reload, and an example that takes its place', as
   await scenario.show()
   await scenario.expectText(mine)
   await scenario.open('first-leader')
-  await scenario.expectText(/^# 01 Electing a leader/)
+  await scenario.expectText(/^title "Electing a leader"/)
   await raft.reload()
   await scenario.show()
   await scenario.button('My draft of scenario').click()
@@ -122,7 +122,7 @@ test('the editor completes words, undoes, finds, and keeps its keys to itself', 
   await scenario.expectText(mine)
 
   await scenario.open('first-leader')
-  await scenario.expectText(/^# 01 Electing a leader/)
+  await scenario.expectText(/^title "Electing a leader"/)
   await scenario.text.press('Control+z')
   await scenario.expectText(mine)
 
