@@ -30,7 +30,7 @@ const longest = 18
 
 /**
  * Places the labels so that they don't overlap: first those of the selection, then by weight. A label that has
- * no room beside its event is left out. Of the free places, it takes the one that the fewest messages cross.
+ * no room beside its event is left out. Of the free places, it takes the one that hides the least.
  */
 export function placeLabels(
   layout: Layout,
@@ -49,10 +49,8 @@ export function placeLabels(
     const free = places(layout, at, size).filter(
       (box) => isInside(box) && !taken.some((other) => overlaps(box, other)),
     )
-    const crossings = free.map(
-      (box) => layout.lines.filter((each) => crosses(layout, each, box)).length,
-    )
-    const spot = free[crossings.indexOf(Math.min(...crossings))]
+    const costs = free.map((box) => costOf(layout, box))
+    const spot = free[costs.indexOf(Math.min(...costs))]
     if (spot === undefined) return []
     taken.push(spot)
     return [{ event, text, term, x: spot.x, y: spot.y + 11.5, width: size.width, standing }]
@@ -145,6 +143,15 @@ function places(
 function around({ isDown }: Layout, { t, u }: At): Box {
   const [x, y] = isDown ? [u, t] : [t, u]
   return { x: x - 4, y: y - 4, width: 8, height: 8 }
+}
+
+/** How much a label would hide. A lane counts most, because a gap in it looks like a crash. */
+function costOf(layout: Layout, box: Box): number {
+  const [from, size] = layout.isDown ? [box.x, box.width] : [box.y, box.height]
+  const lanes = layout.lanes.filter(
+    ({ lane, u }) => lane.kind === 'server' && u > from && u < from + size,
+  )
+  return 100 * lanes.length + layout.lines.filter((each) => crosses(layout, each, box)).length
 }
 
 /** Whether a message's line passes through a box. */
