@@ -128,7 +128,10 @@ export class Learn {
     const list = this.page.getByRole('combobox', { name: 'Server or message' })
     const option = list.getByRole('option', { name: new RegExp(`^${piece}[, ]`) })
     await list.selectOption(await option.first().getAttribute('value'))
-    await this.act(`${action} ${piece}`).click()
+    // Without a click on the list between them, two quick clicks on one spot would count as a double click.
+    const button = this.act(`${action} ${piece}`)
+    await expect(button).toBeEnabled()
+    await button.press('Enter')
   }
 
   async teach(item: 'Present' | 'Print' | 'Edit' | 'Embed…'): Promise<void> {

@@ -91,7 +91,7 @@ function PlayedLesson({ name, lesson }: { readonly name: string; readonly lesson
           skipLabel={isPresenting ? 'Show the answer' : skipLabel}
           lastLabel={after.label}
         >
-          {step >= lesson.steps.length && <NextChapter name={name} />}
+          {step > 1 && <NextChapter name={name} />}
         </StepButtons>
       )}
     </SlidePage>
