@@ -179,7 +179,7 @@ function Foreseen({ selection, world }: { readonly selection: Selection; readonl
 }
 
 function ForeseenOf({ choice, world }: { readonly choice: NextEvent; readonly world: World }) {
-  return <p>{useForeseen(choice, world) ?? ' '}</p>
+  return <p>{useForeseen(choice, world)?.replace('If it runs', 'If its timer runs') ?? ' '}</p>
 }
 
 /** A client writes to x. The value tells this entry from others in the logs. */

@@ -11,6 +11,7 @@ import type { DialogName } from '../parts/Dialog'
 import { Region, lazy } from '../parts/Region'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
+import { useIsPhone } from '../parts/use-media'
 import { useFullScreen } from '../present/use-full-screen'
 import styles from './App.module.css'
 import { Header } from './Header'
@@ -74,6 +75,7 @@ export function App() {
   const page = useFrameStore(viewStore, (view) => pageOf(view, lesson, isEditing))
   const isSlide = layouts[page] === 'slide'
   const isPresenting = useFrameStore(viewStore, (state) => state.isPresenting) && isSlide
+  const isPhone = useIsPhone()
   const landings = useLandings(page === 'landing')
   const [firstRun, setFirstRun] = useState<FirstRun | null>(null)
   useEffect(() => {
@@ -94,7 +96,7 @@ export function App() {
       <div className={styles.app} data-page={layouts[page]}>
         {!isSlide && (
           <Region name="The header" area="head">
-            <Header isPlain={page === 'landing'} />
+            <Header isPlain={page === 'landing' || (page === 'list' && isPhone)} />
           </Region>
         )}
         {!isPresenting && (
