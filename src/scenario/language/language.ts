@@ -96,7 +96,7 @@ const time: LanguageSection = {
     { line: 'hb S1', does: 'the leader sends AppendEntries to all, with the entries they lack' },
     { line: 'run 0.1s', does: 'up to 10 seconds; needs a seed' },
     { line: 'wait 150', does: 'in milliseconds; 0.25 is a quarter of one' },
-    { line: 'clock S3 rate=0.5', does: 'from here on, S3’s clock runs at half speed; 0.1 to 10' },
+    { line: 'clock S4 rate=0.5', does: 'from here on, S4’s clock runs at half speed; 0.1 to 10' },
     { line: 'timeout S2', does: 'its election timer fires; timeout S2 S3: first S2’s, then S3’s' },
     { line: 'checkquorum S1', does: 'the leader checks whether it hears from a majority' },
   ],
