@@ -15,6 +15,7 @@ import { hasQuorum, countVotes, committedIndex, commitRules } from './quorum'
 import { beginRound, confirmReads } from './reads'
 import {
   backtrack,
+  isNextBatchDue,
   isSettled,
   newProgress,
   onMatched,
@@ -80,12 +81,13 @@ export function onAppendEntriesResponse(t: Transition, response: AppendEntriesRe
   const { leader, progress } = heard
   const { node } = t
   const { from } = response
-  const { matchIndex } = progress
+  const { matchIndex, nextIndex } = progress
   if (response.matchIndex < matchIndex && node.rules.matchOnlyGrows)
     ignoreAnswer(t, response, 'stale')
   else {
     onMatched(node, progress, response.matchIndex)
     if (progress.matchIndex !== matchIndex) advanceWith(t, leader, from, progress)
+    if (progress.nextIndex > nextIndex && isNextBatchDue(t, nextIndex, progress)) t.due.push(from)
   }
   lookForLosses(t, leader, from, progress, response.round)
 }

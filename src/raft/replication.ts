@@ -187,6 +187,22 @@ function sendAll(t: Transition, leader: DraftLeader, to: ServerId, progress: Dra
   send(t, leader, to, logIndex(progress.nextIndex - 1), entries, t.node.commitIndex)
 }
 
+/**
+ * Whether an acknowledgement of the entries from `start` leaves some that didn't fit into their message. Without
+ * flow control they would wait for the next heartbeat, and a follower might never catch up.
+ */
+export function isNextBatchDue(
+  t: Transition,
+  start: LogIndex,
+  { nextIndex }: DraftProgress,
+): boolean {
+  const { options, rules, log } = t.node
+  const last = lastIndex(log)
+  if (options.flow || !rules.sendNextBatch || start <= log.baseIndex || nextIndex > last)
+    return false
+  return start + batchFrom(t, start).entries.length <= last
+}
+
 function send(
   t: Transition,
   { round }: DraftLeader,

@@ -367,6 +367,16 @@ const rows: readonly Row[] = [
     off: [7],
   },
   {
+    rule: 'sendNextBatch',
+    why: 'entry 1 filled the message, and is acknowledged',
+    situation: { options: { flow: false, maxAppendBytes: 1 } },
+    run: (situation) =>
+      step(step(leaderOf(situation), propose('a')).node, receive(accepted(s2, 1, 1))),
+    see: ({ messages }) => spans(messages, s2),
+    on: [[1, 1]],
+    off: [],
+  },
+  {
     rule: 'echoOnlyWithinTerm',
     why: 'round 9 of term 1 arrives in term 2',
     situation: { currentTerm: 2 },

@@ -47,6 +47,8 @@ export interface Rules {
   readonly answerOlderTerms: boolean
   /** A refusal that was overtaken by a later answer doesn't move nextIndex (§5.3): liveness. */
   readonly ignoreStaleRefusals: boolean
+  /** Without flow control, entries that didn't fit into a message follow once it is acknowledged (§5.3): liveness. */
+  readonly sendNextBatch?: boolean
   /**
    * Answers are ignored that a server sent before it was removed and added again, or before it lost entries:
    * liveness.
@@ -137,6 +139,7 @@ export const allRules: Required<Rules> = {
   preVoteNamesAskedTerm: true,
   answerOlderTerms: true,
   ignoreStaleRefusals: true,
+  sendNextBatch: true,
   ignoreFormerMembers: true,
   countOwnCopyWhenDurable: true,
   answerWhenDurable: true,

@@ -1,4 +1,4 @@
-import { serverId } from '../../raft/index'
+import { fromMs, serverId } from '../../raft/index'
 import type { Rules } from '../../raft/index'
 import { all } from './puppets'
 import type { Puppets, Setting } from './puppets'
@@ -138,6 +138,23 @@ export const mutantStories: readonly MutantStory[] = [
       delay(s3, [s1], 15)
       restart(s3)
       for (let i = 0; i < 10; i++) timeout(s1, 'heartbeat')
+      demandAgreement(s1, s3)
+    },
+  },
+  {
+    rule: 'sendNextBatch',
+    why: 'a follower that is behind gets one batch for each heartbeat',
+    breaks: 'Agreement',
+    setting: {
+      voters: three,
+      options: { flow: false, maxAppendBytes: 1, heartbeatInterval: fromMs(never) },
+    },
+    tell({ elect, gather, put, timeout, demandAgreement }) {
+      elect(s1)
+      gather(s1, s2)
+      for (const value of ['a', 'b', 'c']) put(s1, value)
+      gather(...three)
+      timeout(s1, 'heartbeat')
       demandAgreement(s1, s3)
     },
   },

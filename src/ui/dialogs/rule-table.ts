@@ -133,6 +133,12 @@ export const ruleWords: Readonly<Record<keyof Rules, RuleWords>> = {
     '§5.1',
     'liveness',
   ),
+  sendNextBatch: rule(
+    'replication',
+    'Entries that didn’t fit into a message follow once it is acknowledged',
+    '§5.3',
+    'liveness',
+  ),
   ignoreStaleRefusals: rule(
     'replication',
     'An outdated refusal doesn’t move nextIndex',
