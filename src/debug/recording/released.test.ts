@@ -2,10 +2,17 @@ import { readFileSync } from 'node:fs'
 
 import { expect, it } from 'vitest'
 
+import {
+  clientHistoryFrom,
+  foldClients,
+  historyOf,
+} from '../../check/linearizability/client-history'
+import { checkLinearizability } from '../../check/linearizability/linearizability'
 import { version } from '../../lib/version'
 import { apply } from '../../world/apply'
 import { newWorld } from '../../world/new-world'
-import { openFile, openLink } from '../sharing/share-run'
+import { openFile, openLink, shareAsLink } from '../sharing/share-run'
+import { encodeRunFile } from './run-file'
 
 /* Never replace these recordings: users have others like them. If one fails, put the change behind a new rule. */
 const read = (file: string): string => readFileSync(`src/debug/testing/${file}`, 'utf8')
@@ -19,13 +26,29 @@ it.each([
   expect(opened.complaints).toEqual([])
   expect(opened.run.records).toHaveLength(75)
   let world = newWorld(opened.run.header)
+  let history = clientHistoryFrom(world)
   const reads = opened.run.records.flatMap((record) => {
     const applied = apply(world, record)
     world = applied.world
+    history = foldClients(history, { record, applied })
     return applied.decisions.filter(({ type }) => type === 'readAnswered')
   })
   expect(reads).toMatchObject([{ key: 'x', mode: 'readIndex', value: '1' }])
+  expect(checkLinearizability(historyOf(history))).toMatchObject({ type: 'illegal', key: 'x' })
+  // A branch is kept as a file. Neither that nor a new link may add today's rules.
+  expect(await openFile(new Blob([encodeRunFile(opened.run)]))).toEqual(opened)
+  expect(await openLink((await shareAsLink(opened.run)) ?? '')).toEqual(opened)
 })
+
+/** Fuzzed runs with crashes, partitions, snapshots, transfers and membership changes, from earlier versions. */
+const fuzzedRuns = read('faults.links.txt').trim().split(/\s+/)
+
+it.each([...fuzzedRuns.entries()])(
+  'fuzzed run %i still folds to the same hashes',
+  async (_, link) => {
+    expect(await openLink(link)).toMatchObject({ type: 'opened', complaints: [] })
+  },
+)
 
 it('recordings name the version of the package', () => {
   expect(JSON.parse(readFileSync('package.json', 'utf8'))).toMatchObject({ version })
