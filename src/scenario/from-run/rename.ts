@@ -8,7 +8,7 @@ import type { InFlight, World } from '../../world/world'
 /**
  * Translates a request into another world. Messages have different ids there if something before was left out,
  * so a message is looked up by its content: first under its own id, then anywhere on its link, then the oldest
- * of its type on that link. Null if there is none.
+ * of its type on that link, preferring its own round. Null if there is none.
  */
 export function rename(request: Request, from: World, to: World): Request | null {
   if (!('message' in request)) return request
@@ -34,7 +34,17 @@ function alike(meant: InFlight, to: World): InFlight | null {
         isSamePeer(flying.to, meant.to, to),
     )
     .sort((a, b) => a.place - b.place)
-  return ofItsKind.find((flying) => saysTheSame(flying, meant)) ?? ofItsKind[0] ?? null
+  return (
+    ofItsKind.find((flying) => saysTheSame(flying, meant)) ??
+    ofItsKind.find((flying) => roundOf(flying) === roundOf(meant)) ??
+    ofItsKind[0] ??
+    null
+  )
+}
+
+/** Entries and snapshots differ if clients have other names, but term and round don't. */
+function roundOf({ message }: InFlight): string {
+  return 'round' in message ? `${message.term}/${message.round}` : ''
 }
 
 function saysTheSame(a: InFlight, b: InFlight): boolean {
