@@ -1,6 +1,7 @@
 import { cpus, loadavg } from 'node:os'
 
 import { measureCore } from '../src/bench/core-speed'
+import { measureFuzzer } from '../src/bench/fuzzer-speed'
 import { measureLogLength } from '../src/bench/log-length'
 import { findingLine } from '../src/bench/report'
 import type { Report } from '../src/bench/report'
@@ -20,6 +21,7 @@ const parts: Readonly<Record<string, () => Report | Promise<Report>>> = {
   },
   log: measureLogLength,
   simulator: measureSimulator,
+  fuzzer: () => measureFuzzer(() => process.cpuUsage().user / 1e6),
   seek: seekInFiles,
 }
 

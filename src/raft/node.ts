@@ -102,7 +102,7 @@ export interface Transfer {
 
 /** What the leader knows about one follower (Figure 2; the states are those of etcd). */
 export interface Progress {
-  /** The next entry to send (Figure 2). */
+  /** The next entry to send (Figure 2). Invariant: matchIndex < nextIndex ≤ lastIndex + 1. */
   readonly nextIndex: LogIndex
   /** The highest entry known to be stored there (Figure 2). */
   readonly matchIndex: LogIndex
@@ -117,15 +117,18 @@ export interface Progress {
   readonly inflight: readonly InflightAppend[]
   /** snapshot: the position of the piece that was sent last. */
   readonly snapshotOffset: number
-  /** The round in which the last piece was sent. An answer to a later round means that the piece was lost. */
+  /**
+   * The round in which the last piece was sent. An answer to a later round means that the piece was lost.
+   * Invariant: snapshotRound ≤ round.
+   */
   readonly snapshotRound: number
   /** Whether the follower has answered since the last quorum check. */
   readonly isActive: boolean
-  /** The latest round that the follower has answered. */
+  /** The latest round that the follower has answered. Invariant: ackedRound ≤ round. */
   readonly ackedRound: number
   /**
    * Answers to earlier rounds are ignored. In this round, the server became a member, or the leader asked
-   * again because it had refused what it had acknowledged.
+   * again because it had refused what it had acknowledged. Invariant: sinceRound ≤ round.
    */
   readonly sinceRound: number
 }
@@ -139,12 +142,14 @@ export interface InflightAppend {
 
 /**
  * One Raft server as plain data: the state of Figure 2, with the extensions. `structuredClone` preserves it.
- * currentTerm, votedFor, log and snapshot are persistent; a crash loses the rest.
+ * currentTerm, votedFor, log and snapshot are persistent; a crash loses the rest. The fuzzers check the
+ * invariants on its fields after every step (`sim/local-invariants.ts`).
  */
 export interface RaftNode {
   readonly id: ServerId
   readonly options: RaftOptions
   readonly rules: Rules
+  /** Invariant: no entry has a higher term. */
   readonly currentTerm: Term
   readonly votedFor: ServerId | null
   readonly log: Log
@@ -155,9 +160,11 @@ export interface RaftNode {
    * force, committed or not (§6).
    */
   readonly configurations: readonly PlacedConfiguration[]
+  /** Invariant: baseIndex ≤ lastIncludedIndex ≤ commitIndex ≤ lastIndex. */
   readonly commitIndex: LogIndex
   /**
    * The last entry known to be durable on this server's own disk, which counts as its own acknowledgement.
+   * Invariant: storedIndex ≤ lastIndex, and they are equal unless a write is in progress.
    */
   readonly storedIndex: LogIndex
   /** A snapshot that has not arrived completely; null if there is none. */

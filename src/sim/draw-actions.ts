@@ -115,19 +115,18 @@ function drawTarget({ servers, spares }: Drawn, dice: Dice): Target {
 }
 
 /** Options that a user may change during the run, except those that leases depend on. */
-function drawChangeOfOptions({ options, troubles }: Drawn, dice: Dice): Partial<RaftOptions> {
-  const areMembersNew = troubles.includes('members')
+function drawChangeOfOptions({ options }: Drawn, dice: Dice): Partial<RaftOptions> {
   return dice.pick<Partial<RaftOptions>>([
     { checkQuorum: !options.checkQuorum },
     { noop: !options.noop },
     { flow: false },
-    { flow: true, maxUncommittedBytes: 500 },
-    { maxInflight: dice.pick([1, 4]), maxUncommittedBytes: 500 },
-    { maxEntries: 1, maxUncommittedBytes: 500 },
+    { flow: true },
+    { maxInflight: dice.pick([1, 4]) },
+    { maxEntries: 1 },
     { snapshotThreshold: dice.pick([0, 5, 40]) },
     { forward: !options.forward },
-    { backtrack: options.backtrack === 'naive' || areMembersNew ? 'fast' : 'naive' },
-    { preVote: true },
+    { backtrack: options.backtrack === 'naive' ? 'fast' : 'naive' },
+    { preVote: !options.preVote },
   ])
 }
 
@@ -135,7 +134,7 @@ function drawChangeOfOptions({ options, troubles }: Drawn, dice: Dice): Partial<
  * Draws a membership change: a server is added, removed or promoted, or the whole set of voters is replaced.
  * A server that is replaced goes into `leaving` and never returns.
  */
-export function drawChange(
+function drawChange(
   { servers, spares }: Omit<Plan, 'actions'>,
   dice: Dice,
   leaving: Set<ServerId>,

@@ -8,7 +8,6 @@ import type { Dice } from './dice'
 import { drawActions } from './draw-actions'
 import type { Plan } from './plan'
 import { drawTroubles, drawWeather } from './troubles'
-import type { Trouble } from './troubles'
 
 /** Draws a whole run from a seed. `change` switches rules of Raft off. */
 export function drawPlan(seed: number, change: Partial<Rules> = {}): Plan {
@@ -18,14 +17,14 @@ export function drawPlan(seed: number, change: Partial<Rules> = {}): Plan {
   const spares = troubles.includes('members') ? dice.integer(1, 3) : 0
   const names = Array.from({ length: count + spares }, (_, i) => serverId(`S${i + 1}`))
   const clients = Array.from({ length: dice.integer(1, 4) }, (_, i) => clientId(`C${i + 1}.sim`))
-  // A lease relies on clocks, and on voters that don't campaign while it is valid.
+  // A lease assumes equal clock rates and no early timeouts (thesis §6.4.1; see assumptions.test.ts).
   const isLeased = !troubles.includes('skew') && !troubles.includes('timeout') && dice.chance(50)
   const drawn = {
     seed,
     servers: names.slice(0, count),
     spares: names.slice(count),
     clients,
-    options: drawOptions(dice, isLeased, troubles),
+    options: drawOptions(dice),
     rules: { ...allRules, ...change },
     links: { ...defaultLinks, servers: drawWeather(dice), clients: drawWeather(dice) },
     clientOptions: {
@@ -43,18 +42,12 @@ export function drawPlan(seed: number, change: Partial<Rules> = {}): Plan {
   return { ...drawn, actions: drawActions(drawn) }
 }
 
-function drawOptions(dice: Dice, isLeased: boolean, troubles: readonly Trouble[]): RaftOptions {
+function drawOptions(dice: Dice): RaftOptions {
   const preVote = dice.chance(65)
-  // Either option keeps a removed server from disturbing the cluster before it learns of its removal.
-  const sticky = isLeased || (troubles.includes('members') && !preVote) || dice.chance(65)
+  const sticky = dice.chance(65)
   const maxInflight = dice.pick([256, 8, 2, 1])
   const maxEntries = dice.pick([1_000_000, 8, 1])
   const maxAppendBytes = dice.pick([256 * 1024, 256 * 1024, 400, 1])
-  // If little fits into the window, few operations may be pending. Otherwise clients retry faster than their
-  // commands get through.
-  const isNarrow = maxInflight * Math.min(maxEntries, maxAppendBytes / 50) < 32
-  // Going back one entry at a time is rare: a new voter with an empty log would take too long to catch up,
-  // and nothing could commit meanwhile.
   const backtrack = dice.pick<RaftOptions['backtrack']>(['fast', 'fast', 'naive'])
   const options: RaftOptions = {
     ...defaultRaftOptions,
@@ -65,13 +58,13 @@ function drawOptions(dice: Dice, isLeased: boolean, troubles: readonly Trouble[]
     checkQuorum: dice.chance(65),
     reads: dice.pick(['readIndex', 'readIndex', 'log']),
     forward: dice.chance(60),
-    backtrack: troubles.includes('members') ? 'fast' : backtrack,
+    backtrack,
     flow: dice.chance(75),
     maxInflight,
     maxInflightBytes: dice.pick([1024 * 1024, 1024 * 1024, 1000]),
     maxEntries,
     maxAppendBytes,
-    maxUncommittedBytes: isNarrow ? 500 : dice.pick([8 * 1024 * 1024, 8 * 1024 * 1024, 500]),
+    maxUncommittedBytes: dice.pick([8 * 1024 * 1024, 8 * 1024 * 1024, 500]),
     snapshotThreshold: dice.pick([0, 10, 3, 3]),
     snapshotTail: dice.pick([0, 0, 2, 10]),
     maxSnapshotPiece: dice.pick([64 * 1024, 500, 100]),

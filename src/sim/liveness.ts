@@ -40,6 +40,18 @@ export function whyNotAgreed(world: World): string | null {
   return null
 }
 
+/** Whether one leader has moved a follower by more entries than a single client's retries explain. */
+export function isCatchingUp(before: World, after: World): boolean {
+  const [was, is] = [leaderOf(before)?.raft, leaderOf(after)?.raft]
+  if (was?.role.type !== 'leader' || is?.role.type !== 'leader') return false
+  if (was.currentTerm !== is.currentTerm) return false
+  const { progress } = is.role
+  return Object.entries(was.role.progress).some(([id, old]) => {
+    const { matchIndex, nextIndex } = progress[serverId(id)] ?? old
+    return matchIndex - old.matchIndex + Math.max(0, old.nextIndex - nextIndex) >= 20
+  })
+}
+
 /** Explains why nothing is committed: for each server, why it can't win an election. */
 export function whyNoProgress(world: World): string {
   const leader = leaderOf(world)

@@ -13,8 +13,8 @@ export interface Mutant {
 }
 
 /**
- * The rules whose absence random runs detect, each with the first such seed. `npm run fuzz -- --mutants`
- * searches again. The other rules need an order of events that random runs seldom produce, so each has a
+ * The rules whose absence the timed fuzzer detects, each with a seed to try first.
+ * The other rules need an order of events that random runs seldom produce, so each has a
  * written story (`testing/mutant-stories.ts`).
  */
 export const mutants: readonly Mutant[] = [

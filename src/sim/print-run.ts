@@ -39,6 +39,7 @@ export function printRecording(
   for (const record of records) {
     const applied = apply(world, record)
     world = applied.world
+    if (record.type === 'discard') continue
     const at = (world.at / 1000).toFixed(1).padStart(8)
     for (const line of sentencesOf({ record, applied }))
       if (line.isMilestone) told.push(`${at} ms  ${sentenceText(line)}`)

@@ -1,8 +1,5 @@
 import type { Judged } from '../check/checker'
-import { foldClients, historyOf, newClientHistory } from '../check/linearizability/client-history'
-import type { History } from '../check/linearizability/history'
-import { checkLinearizability } from '../check/linearizability/linearizability'
-import { violationOf } from '../check/linearizability/linearizability-words'
+import { foldClients, newClientHistory } from '../check/linearizability/client-history'
 import { digest } from '../lib/digest'
 import { emptyMap } from '../lib/persistent-map'
 import type { Micros, ServerId } from '../raft/index'
@@ -12,7 +9,9 @@ import type { WorldRecord } from '../world/record'
 import { whyNotRefolded } from '../world/refold'
 import { count } from './coverage'
 import type { Coverage } from './coverage'
-import { hasAgreed, whyNoProgress, whyNotAgreed } from './liveness'
+import { hasAgreed, isCatchingUp, whyNoProgress, whyNotAgreed } from './liveness'
+import { checkHistory, checkLocalInvariants } from './oracles'
+import type { Found } from './oracles'
 import { perform } from './perform'
 import type { Plan } from './plan'
 import { createSimulation } from './simulation'
@@ -36,8 +35,8 @@ export interface PlanRun {
 /** After healing, the cluster must commit something within this many of its longest election timeouts. */
 const patience = 20
 /**
- * Within this many, it must also answer all clients and settle. Catching up may take one message for each
- * entry.
+ * Within this many, it must also answer all clients and settle. Time in which a follower is catching up counts
+ * for neither limit: a narrow window or naive backtracking takes a round trip for each entry.
  */
 const longPatience = 120
 /**
@@ -45,8 +44,6 @@ const longPatience = 120
  * lacks, most of them lack.
  */
 const seedsPerRecording = 4
-/** The most steps to search for an order that explains what the clients saw. */
-const searchSteps = 200_000
 
 /**
  * Runs a plan: a cluster under load and faults, with every record checked. At the end everything is healed.
@@ -57,14 +54,15 @@ export function runPlan(plan: Plan, coverage: Coverage): PlanRun {
   const records: WorldRecord[] = []
   const sees = watchInto(coverage)
   let history = newClientHistory(emptyMap(), 'leftOut')
-  let falseAlarm: Found | null = null
+  /** Reported last, since a failure that clients can see tells more. */
+  let latent: Found | null = null
   const simulation = createSimulation({
     ...plan,
     watch: (judged) => {
       records.push(judged.record)
       sees(judged)
       history = foldClients(history, judged)
-      falseAlarm ??= accusationIn(judged, plan)
+      latent ??= checkLocalInvariants(judged) ?? accusationIn(judged, plan)
     },
     onDeath: (point) => count(coverage, `crash: ${point}`),
   })
@@ -86,9 +84,9 @@ export function runPlan(plan: Plan, coverage: Coverage): PlanRun {
   const judges: readonly (() => Found | null)[] = [
     () => judgePeace(simulation, plan, retired, workload),
     () => judgeWords(simulation, workload),
-    () => violationIn(historyOf(history)),
+    () => checkHistory(history),
     () => (plan.seed % seedsPerRecording === 0 ? judgeRecording(simulation, records) : null),
-    () => falseAlarm,
+    () => latent,
   ]
   let finding = simulation.finding()
   for (const judge of judges) {
@@ -99,8 +97,6 @@ export function runPlan(plan: Plan, coverage: Coverage): PlanRun {
   }
   return { finding, digest: digest(simulation.world()), at: simulation.world().at, records }
 }
-
-type Found = Omit<Finding, 'event'>
 
 /** Heals everything and requires that the cluster commits, answers and settles in time. */
 function judgePeace(
@@ -117,23 +113,27 @@ function judgePeace(
   const committedBefore = committed()
   const isAnswered = () => workload.written() > before
   let hasEnded = false
+  let isAsking = false
   /** Repeated, so that a leader elected late also has an entry of its own term to commit. */
   const ask = () => {
-    if (client === undefined || hasEnded) return
+    if (client === undefined || hasEnded || isAsking) return
+    isAsking = true
     const operation = { type: 'put', key: 'end', value: 'end' } as const
     simulation.submit(client, operation, null, (result) => {
+      isAsking = false
       if (result.type === 'done') workload.onWritten()
       else simulation.later(timeoutMs, ask)
     })
   }
-  const asks = Math.ceil(longPatience / askEvery)
   let isAgreed = false
-  for (let i = 0; i < asks && !isAgreed; i++) {
+  for (let asks = 0, waited = 0; asks < maxAsks && waited < longPatience && !isAgreed; asks++) {
+    const worldBefore = simulation.world()
     ask()
     const isReached = () => isAnswered() && hasAgreed(simulation.world())
     isAgreed = simulation.runUntil(isReached, askEvery * timeoutMs)
     hasEnded = isAgreed
-    const isTooLate = committed() === committedBefore && (i + 1) * askEvery >= patience
+    if (!isCatchingUp(worldBefore, simulation.world())) waited += askEvery
+    const isTooLate = committed() === committedBefore && waited >= patience
     if (simulation.finding() !== null) return null
     if (isTooLate) return { what: 'Liveness', detail: whyNoProgress(simulation.world()) }
   }
@@ -145,6 +145,8 @@ function judgePeace(
 
 /** The time between two of these requests, in longest election timeouts. */
 const askEvery = 10
+/** Ends a run that would catch up for ever. */
+const maxAsks = 200
 
 /** Repairs all faults, and repeats that soon for servers that were still about to crash. */
 function heal(simulation: Simulation, plan: Plan, retired: ReadonlySet<ServerId>): void {
@@ -181,11 +183,6 @@ function judgeWords(simulation: Simulation, workload: Workload): Found | null {
 
 function mostOf(simulation: Simulation, what: (server: Server) => number): number {
   return Math.max(0, ...runningServers(simulation.world()).map(what))
-}
-
-function violationIn(history: History): Found | null {
-  const violation = violationOf(checkLinearizability(history, searchSteps))
-  return violation === null ? null : { what: violation.invariant, detail: violation.detail }
 }
 
 /** A leader reports that a follower lost acknowledged entries, although no disk in this run loses any. */

@@ -21,6 +21,13 @@ describe('whatever goes wrong', () => {
     expect(runSeed(seed, newCoverage()).finding).toBeNull()
   })
 
+  it.each([
+    { seed: 290, why: 'a window of one entry' },
+    { seed: 535, why: 'naive backtracking' },
+  ])('seed $seed catches up with hundreds of entries through $why', ({ seed }) => {
+    expect(runSeed(seed, newCoverage()).finding).toBeNull()
+  })
+
   it.each([1, 2, 3])('seed %i is the same story each time', (seed) => {
     expect(runSeed(seed, newCoverage())).toEqual(runSeed(seed, newCoverage()))
   })

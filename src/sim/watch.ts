@@ -107,7 +107,7 @@ function countSessions(
 }
 
 /** Counts what a single decision shows. */
-export function countDecision(decision: Decided, count: Count): void {
+function countDecision(decision: Decided, count: Count): void {
   switch (decision.type) {
     case 'becameLeader':
       return count('elected')
@@ -173,7 +173,7 @@ export function countDecision(decision: Decided, count: Count): void {
 }
 
 /** Counts leadership transfers that reached the intended server. */
-export function watchTransfers(count: Count): (server: ServerId, decision: Decided) => void {
+function watchTransfers(count: Count): (server: ServerId, decision: Decided) => void {
   const asked = new Map<ServerId, number>()
   return (server, decision) => {
     if (decision.type === 'timeoutNowTaken') asked.set(server, decision.term + 1)
@@ -183,7 +183,7 @@ export function watchTransfers(count: Count): (server: ServerId, decision: Decid
 }
 
 /** Counts snapshots that a new leader continued where the previous one stopped. */
-export function watchPieces(count: Count): (server: ServerId, decision: Decided) => void {
+function watchPieces(count: Count): (server: ServerId, decision: Decided) => void {
   const lastOf = new Map<string, { readonly from: ServerId; readonly nextOffset: number }>()
   return (server, decision) => {
     if (decision.type !== 'snapshotPieceTaken') return
@@ -197,7 +197,7 @@ export function watchPieces(count: Count): (server: ServerId, decision: Decided)
 }
 
 /** Counts what restarts found of the write that was in progress at the crash. */
-export function watchDisks(count: Count): (judged: Judged) => void {
+function watchDisks(count: Count): (judged: Judged) => void {
   const out = new Map<ServerId, number | null>()
   const outAtCrash = new Map<ServerId, number>()
   return ({ record, applied }) => {
@@ -216,7 +216,7 @@ export function watchDisks(count: Count): (judged: Judged) => void {
 }
 
 /** Counts messages that were lost, copied, or overtaken. */
-export function watchMessages(count: Count): (judged: Judged) => void {
+function watchMessages(count: Count): (judged: Judged) => void {
   /** By link: when the latest message was sent that has arrived. */
   const latest = new Map<string, Micros>()
   return ({ applied }) => {

@@ -31,7 +31,7 @@ export interface InteractionStep {
   readonly checkpoint?: Checkpoint
 }
 
-export interface Checkpoint {
+interface Checkpoint {
   readonly configSwitches?: readonly { readonly id: number; readonly config: string }[]
   readonly roleChanges?: readonly {
     readonly id: number

@@ -26,7 +26,7 @@ export interface MitOptions {
 }
 
 /** The result of giving a word to one server. */
-export interface Started {
+interface Started {
   /** Its position among all words of the log; null if it is in no log. */
   readonly place: number | null
   readonly isRefused: boolean

@@ -253,6 +253,7 @@ export function createPuppets(change: Partial<Rules>, setting: Setting = {}): Pu
     },
     found() {
       const verdict = checkLinearizability({ initial: emptyMap(), operations: history })
+      if (verdict.type === 'unknown') return 'Undecided History'
       return simulation.finding()?.what ?? violationOf(verdict)?.invariant ?? stalled
     },
   }

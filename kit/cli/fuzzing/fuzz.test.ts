@@ -1,0 +1,75 @@
+import { describe, expect, it } from 'vitest'
+
+import { cli, tempFolder } from '../testing/cli'
+import { mutantScenarios } from './mutant-scenarios'
+import { failureOfLastLine } from './scenario-failures'
+
+const { folder, file } = tempFolder()
+const fuzz = (args: string) => cli('fuzz', '--jobs', '1', '--out', folder, ...args.split(' '))
+
+it.each([
+  ['--seeds 9..1', 'is empty. Did you mean 1..9?'],
+  ['--mutants --seeds 9..1', 'is empty'],
+  ['--seeds 4294967296', 'from 0 to 4294967295'],
+  ['--jobs 0', '--jobs takes a number'],
+  ['--fuzzer other', 'timed, clockless'],
+  ['--mutants --rule other', 'There is no rule other'],
+])('fuzz %s exits with 2', async (args, why) => {
+  expect(await fuzz(args)).toMatchObject({ exitCode: 2, stderr: expect.stringContaining(why) })
+})
+
+it('a seed runs in both fuzzers', async () => {
+  const { exitCode, stdout } = await fuzz('--seeds 1 --json')
+  expect(JSON.parse(stdout)).toMatchObject({ runs: 2, failure: null })
+  expect(exitCode).toBe(0)
+})
+
+it.each([
+  { args: '--fuzzer timed --rule majorityCommits', what: 'Durability', judge: 'replay' },
+  { args: '--fuzzer clockless --rule oneVotePerTerm', what: 'Terms and Votes', judge: 'replay' },
+  {
+    args: '--fuzzer clockless --seeds 10 --rule echoOnlyWithinTerm',
+    what: 'Linearizability',
+    judge: 'check',
+  },
+])('the files of fuzz $args fail in $judge and run', async ({ args, what, judge }) => {
+  const { exitCode, stdout } = await fuzz(`--json ${args}`)
+  const { shrunk, runFile, scenarioFile } = JSON.parse(stdout).failure
+  expect([exitCode, shrunk.what]).toEqual([1, what])
+  expect(shrunk.events).toBeLessThan(200)
+  expect(JSON.parse((await cli('replay', '--json', runFile)).stdout).complaints).toEqual([])
+  expect(await cli(judge, runFile)).toMatchObject({ exitCode: 1 })
+  expect(await cli('run', scenarioFile)).toMatchObject({
+    exitCode: 1,
+    stderr: expect.stringMatching(/Durability|VoteOnce|false/),
+  })
+})
+
+describe('fuzz --mutants', () => {
+  it('exits with 1 if a rule is not found', async () => {
+    const { exitCode, stdout } = await fuzz(
+      '--mutants --seeds 1 --rule majorityCommits commitOnlyOwnTerm',
+    )
+    expect(stdout).toMatch(/^majorityCommits +timed: seed 1, .* s, Durability/)
+    expect(stdout).toContain('Not found: commitOnlyOwnTerm.')
+    expect(exitCode).toBe(1)
+  })
+
+  it('exits with 0 if a scenario finds what the fuzzers miss', async () => {
+    const { exitCode, stdout } = await fuzz('--mutants --json --seeds 1 --rule ignoreFormerMembers')
+    const attempts = [{ what: null }, { what: null }, { by: 'scenario' }]
+    expect(JSON.parse(stdout).mutants).toMatchObject([{ isFound: true, attempts }])
+    expect(exitCode).toBe(0)
+  })
+
+  it.each(Object.entries(mutantScenarios))(
+    'the scenario for %s fails only without it',
+    async (rule, scenario) => {
+      expect(await cli('run', file(`${rule}.raft`, scenario(true)))).toMatchObject({
+        exitCode: 0,
+        stderr: '',
+      })
+      expect(await failureOfLastLine(scenario(false))).not.toBeNull()
+    },
+  )
+})
