@@ -18,7 +18,9 @@ test('a last record that is one byte short is dropped with a notice', async ({ r
 })
 
 test('a cluster of the first release keeps pre-vote and check quorum', async ({ raft, page }) => {
-  await raft.openWithLeader()
+  await raft.visit('./?speed=1')
+  await raft.ready()
+  await raft.untilLeader()
   expect((await raft.state()).options).toMatchObject({ preVote: false, checkQuorum: false })
   // That release stored only the servers' databases until an option was changed.
   await page.evaluate(() => localStorage.clear())
