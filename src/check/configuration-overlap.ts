@@ -82,7 +82,10 @@ function judgeCommit(seen: Seen, raft: RaftNode): Violation | null {
   const apart = seen.elected.find((leader) => {
     if (leader.term <= latest.term) return false
     const held = leader.configurations.findLast(({ index }) => index <= latest.index)
-    const isHeld = held === undefined || sameConfiguration(held.configuration, latest.configuration)
+    // A server that was added later begins with no voters, in place of the first configuration.
+    if (held === undefined || (latest.index === 0 && held.configuration.voters.length === 0))
+      return false
+    const isHeld = sameConfiguration(held.configuration, latest.configuration)
     return !isHeld && !overlaps(latest.configuration, inForce(leader), raft.rules)
   })
   return apart === undefined ? null : violation(apart.id, inForce(apart), latest.configuration)
