@@ -22,11 +22,11 @@ function planWithLosses(seed: number) {
 }
 
 /**
- * With these seeds, a follower was once refused forever. In other runs a majority loses entries, which can't be
+ * With these seeds, the leader has to notice that a follower lost entries. In other runs a majority loses entries, which can't be
  * repaired.
  */
 describe('disks that lose acknowledged entries of a minority', () => {
-  it.each([26, 31, 44, 51, 54, 58, 59, 76, 107, 111])(
+  it.each([26, 31, 44, 52, 54, 59, 60, 76, 107, 111])(
     'stop nobody, and all agree in the end: seed %i',
     (seed) => {
       const coverage = newCoverage()

@@ -39,7 +39,14 @@ function comesBack(run: SharedRun): void {
   if (bytes === null) throw new Error('there is no limit')
   const back = finish(readRun(bytes))
   const recording = { header, records, stood, beside }
-  expectSame(back, { type: 'read', recording, ending: null, besideEnding: null, lost: null })
+  expectSame(back, {
+    type: 'read',
+    recording,
+    ending: null,
+    besideEnding: null,
+    lost: null,
+    hasBadChecksum: false,
+  })
   expectSame(finish(verifyRun(run)), { run, divergences: [] })
 }
 
