@@ -9,7 +9,7 @@ import { shrink } from './shrink'
 import { headerOf } from './simulation'
 
 /** A plan that fails because a rule is off. */
-const failing = drawPlan(25, { voteOnlyForUpToDateLog: false })
+const failing = drawPlan(33, { voteOnlyForUpToDateLog: false })
 
 it('cuts a failing plan down to one that fails alike, the same each time', () => {
   const whole = runPlan(failing, newCoverage())

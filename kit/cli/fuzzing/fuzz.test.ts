@@ -48,10 +48,10 @@ it.each([
 describe('fuzz --mutants', () => {
   it('exits with 1 if a rule is not found', async () => {
     const { exitCode, stdout } = await fuzz(
-      '--mutants --seeds 1 --rule majorityCommits commitOnlyOwnTerm',
+      '--mutants --seeds 1 --rule majorityCommits countOwnTermsVotesOnly',
     )
     expect(stdout).toMatch(/^majorityCommits +timed: seed 1, .* s, Durability/)
-    expect(stdout).toContain('Not found: commitOnlyOwnTerm.')
+    expect(stdout).toContain('Not found: countOwnTermsVotesOnly.')
     expect(exitCode).toBe(1)
   })
 

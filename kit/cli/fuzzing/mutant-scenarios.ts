@@ -24,6 +24,67 @@ timeout S1 S1
 settle
 expect violation=none`,
 
+  commitOnlyOwnTerm: (isOn) => `cluster S1 S2 S3
+opt commitRule=${isOn ? 'paper' : 'naive'}
+node S1 term=2 log=1
+node S2 term=2
+node S3 term=2 log=2 down=true
+ready
+timeout S1
+settle
+crash S1
+restart S3
+timeout S3 S3
+settle
+expect violation=none`,
+
+  giveUpTransfer: (isOn) => `cluster S1 S2 S3
+opt giveUpTransfer=${isOn}
+timeout S1
+settle
+transfer S1>S2
+drop TN
+abort S1
+put A x=1 @S1
+settle
+expect op.A=ok`,
+
+  snapshotCarriesConfiguration: (isOn) => `cluster S1 S2 S3
+spare S4 S5
+opt noop=true snapshotCarriesConfiguration=${isOn}
+timeout S1
+settle
+crash S3
+joint S1 S1,S2,S3,S4,S5
+settle
+snapshot S1
+restart S3
+hb S1
+settle
+part S2,S3|S1,S4,S5
+timeout S3
+settle
+expect broken=none`,
+
+  confirmByNewRounds: (isOn) => `cluster S1 S2 S3
+opt confirmByNewRounds=${isOn}
+timeout S1
+settle
+put A x=1 @S1
+deliver AE
+hold AER S2>S1
+settle
+part S1|S2,S3
+timeout S2
+settle
+put B x=2 @S2
+settle
+get C x @S1 mode=readindex
+heal S2>S1
+release
+settle
+expect lin=true`,
+
   leaseEndsWithTransfer: (isOn) => `cluster S1 S2 S3
 opt sticky=true leaseEndsWithTransfer=${isOn}
 timeout S1
