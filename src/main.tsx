@@ -18,7 +18,7 @@ import { App, preloadPage } from './ui/page/App'
 import { PlainPage } from './ui/page/PlainPage'
 import type { Way } from './ui/page/PlainPage'
 import { loadFonts } from './ui/page/load-fonts'
-import { Region } from './ui/parts/Region'
+import { Region, delayLazyParts } from './ui/parts/Region'
 import { StoresContext, openStores } from './ui/parts/stores'
 import type { Stores } from './ui/parts/stores'
 
@@ -80,8 +80,10 @@ async function openLessonFirst(): Promise<void> {
   })
   followAddress(stores.viewStore, stores.clusterStore)
   await preloadPage(address)
+  const drawn = nextFrame()
+  delayLazyParts(drawn)
   const remove = flushSync(() => draw(root, stores))
-  await nextFrame()
+  await drawn
   const opened = await openCluster(new URL(location.href))
   if (opened.type !== 'open') {
     remove()

@@ -34,10 +34,13 @@ export function count(n: number, one: string, many = `${one}s`): string {
 }
 
 // `toLocaleString` would take 20 times as long in Chrome.
-const format = new Intl.NumberFormat('en')
+// Created on first use, because it loads locale data.
+let format: Intl.NumberFormat | undefined
 
 /** `12,345`. */
 export function grouped(n: number): string {
+  if (Number.isInteger(n) && Math.abs(n) < 1000) return String(n)
+  format ??= new Intl.NumberFormat('en')
   return format.format(n)
 }
 

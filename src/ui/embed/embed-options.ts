@@ -1,7 +1,7 @@
 import type { Theme } from '../../store/selection-store'
 
 /** What a frame shows besides its sentences. auto: the logs as well, if there is room for them. */
-export type FrameView = 'ring' | 'logs' | 'both' | 'auto'
+type FrameView = 'ring' | 'logs' | 'both' | 'auto'
 
 /** The parameters of `?embed`. The lesson, scenario or run is in the fragment, as in every other address. */
 export interface EmbedOptions {

@@ -9,7 +9,7 @@ const commandSchema = v.variant('raft', [
 export type FrameCommand = v.InferOutput<typeof commandSchema>
 
 /** What a frame tells the page around it. */
-export interface FrameState {
+interface FrameState {
   readonly raft: 'state'
   /** The step or event that is shown, and how many there are. */
   readonly step: number

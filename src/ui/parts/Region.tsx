@@ -74,6 +74,13 @@ export class Region extends Component<RegionProps, RegionState> {
 /** A part of the page could not be loaded. */
 export class LoadError extends Error {}
 
+let gate: Promise<unknown> = Promise.resolve()
+
+/** Keeps further lazy parts from loading until then, so that they take no time from a first picture. */
+export function delayLazyParts(until: Promise<unknown>): void {
+  gate = until
+}
+
 const failures = new Set<() => void>()
 
 /** Makes failed parts load again when they are next rendered. */
@@ -92,7 +99,7 @@ export function lazy<P extends object>(
   let loading: Promise<ComponentType<P>> | null = null
 
   function start(): Promise<ComponentType<P>> {
-    const started: Promise<ComponentType<P>> = load().then(
+    const started: Promise<ComponentType<P>> = gate.then(load).then(
       ({ default: value }) => {
         // React reads a promise with these fields at once.
         void Object.assign(started, { status: 'fulfilled', value })
