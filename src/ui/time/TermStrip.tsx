@@ -6,6 +6,7 @@ import { serversOf } from '../../world/queries'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { useSize } from '../parts/use-size'
+import { ExtraLanes } from './ExtraLanes'
 import styles from './TermStrip.module.css'
 import { drawTimeline } from './timeline-picture'
 import { foldsOf, placeOf, viewOf, xOf } from './timeline-view'
@@ -28,13 +29,16 @@ export function TermStrip() {
   const view = useMemo(() => wholeOf(timeline), [timeline])
   const { props } = useTimelineSlider(timeline, view, width, scrub)
   return (
-    <div ref={track} className={styles.track} {...props}>
-      <Strip timeline={timeline} servers={servers} width={width} view={view} />
-      <div
-        className={styles.playhead}
-        style={{ transform: `translateX(${xOf(view, width, event)}px)` }}
-      />
-    </div>
+    <>
+      <ExtraLanes view={view} width={width} left={0} />
+      <div ref={track} className={styles.track} {...props}>
+        <Strip timeline={timeline} servers={servers} width={width} view={view} />
+        <div
+          className={styles.playhead}
+          style={{ transform: `translateX(${xOf(view, width, event)}px)` }}
+        />
+      </div>
+    </>
   )
 }
 

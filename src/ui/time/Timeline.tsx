@@ -7,6 +7,7 @@ import { Icon } from '../parts/Icon'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { useSize } from '../parts/use-size'
+import { ExtraLanes } from './ExtraLanes'
 import styles from './Timeline.module.css'
 import { TimelinePicture, TimelineHover } from './TimelinePicture'
 import { foldsOf, maxZoom, placeOf, viewOf, xOf } from './timeline-view'
@@ -36,32 +37,35 @@ export function Timeline() {
   const bottom = 13 + servers.length * pitch
   const x = xOf(view, width, event)
   return (
-    <div className={styles.timeline} style={{ height: bottom + 15 }}>
-      <TimelineLabels servers={servers} pitch={pitch} />
-      <div ref={track} className={styles.track} {...props}>
-        {width > 0 && (
-          <>
-            <TimelinePicture
-              timeline={timeline}
-              servers={servers}
-              view={view}
-              width={width}
-              pitch={pitch}
-            />
-            <div
-              className={styles.playhead}
-              data-past={past !== null || scrub.at !== null}
-              hidden={x < 0 || x > width}
-              style={{ height: bottom, transform: `translateX(${x}px)` }}
-            />
-            {hover !== null && (
-              <TimelineHover timeline={timeline} view={view} width={width} x={hover} />
-            )}
-          </>
-        )}
+    <>
+      <ExtraLanes view={view} width={width} left={40} />
+      <div className={styles.timeline} style={{ height: bottom + 15 }}>
+        <TimelineLabels servers={servers} pitch={pitch} />
+        <div ref={track} className={styles.track} {...props}>
+          {width > 0 && (
+            <>
+              <TimelinePicture
+                timeline={timeline}
+                servers={servers}
+                view={view}
+                width={width}
+                pitch={pitch}
+              />
+              <div
+                className={styles.playhead}
+                data-past={past !== null || scrub.at !== null}
+                hidden={x < 0 || x > width}
+                style={{ height: bottom, transform: `translateX(${x}px)` }}
+              />
+              {hover !== null && (
+                <TimelineHover timeline={timeline} view={view} width={width} x={hover} />
+              )}
+            </>
+          )}
+        </div>
+        <TimelineZoom zoom={zoom} nearest={nearest} onZoom={setZoom} />
       </div>
-      <TimelineZoom zoom={zoom} nearest={nearest} onZoom={setZoom} />
-    </div>
+    </>
   )
 }
 
