@@ -50,3 +50,10 @@ test('the stage zooms at the pointer, and fits again', async ({ raft, view, stag
   await view.button('Fit').click()
   await expect.poll(() => stage.widthOf('S3')).toBe(width)
 })
+
+test('the lowest servers are wholly on the stage', async ({ raft, view }) => {
+  await raft.page.setViewportSize({ width: 1280, height: 720 })
+  await raft.visit('./?greeting=off')
+  await view.expectOneLeader()
+  await expect(view.server('S3')).toBeInViewport({ ratio: 0.99 })
+})

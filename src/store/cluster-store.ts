@@ -26,6 +26,8 @@ export interface ClusterState {
    * the others. The number is bounded.
    */
   readonly recent: readonly RecordedStep[]
+  /** The steps of the last short runs that were left. A scenario may return to a mark in one of them. */
+  readonly leftRuns: readonly { readonly run: string; readonly recent: readonly RecordedStep[] }[]
   /** No less than the size of their records. */
   readonly recentBytes: number
   /** The very last steps of any kind, oldest first. */
@@ -57,12 +59,15 @@ const maxTurningPoints = 60
 /** The most bytes of their records: large values would otherwise fill the memory. */
 const maxRecentBytes = 4 * 1024 * 1024
 const maxLately = 12
+const maxLeftRuns = 4
+const maxLeftSteps = 300
 const maxLost = 60
 /** Enough for one about each server. */
 const maxNotices = 9
 
 export const emptyClusterState: ClusterState = {
   ...emptyScene,
+  leftRuns: [],
   present: null,
   audit: null,
   notices: [],
@@ -98,6 +103,7 @@ function reduce(state: ClusterState, event: ClusterEvent): ClusterState {
             notices: state.notices.filter(({ server }) => server === null),
             world: event.world,
             recent: sharedWith(event.world, state),
+            leftRuns: leftRunsAfter(state),
             recentBytes: state.recentBytes,
           }
         : withPresent(state, { ...presentOf(state), world: event.world, lost: [] })
@@ -123,13 +129,20 @@ function reduce(state: ClusterState, event: ClusterEvent): ClusterState {
 /** The recent steps that a new run shares with the one that was shown, if it continues from it. */
 function sharedWith(
   { header, count }: World,
-  { world: shown, recent }: ClusterState,
+  { world: shown, recent, leftRuns }: ClusterState,
 ): ClusterState['recent'] {
   const run = header.parent?.run
   const last = recent.findLastIndex(({ applied }) => applied.world.header.run === run)
+  const left = leftRuns.findLast((each) => each.run === run)
   // A parent without steps of its own has those of the run that it continued.
-  const shared = run === shown?.header.run ? recent : recent.slice(0, last + 1)
+  const shared = run === shown?.header.run ? recent : (left?.recent ?? recent.slice(0, last + 1))
   return shared.filter(({ event }) => event <= count)
+}
+
+function leftRunsAfter(state: ClusterState): ClusterState['leftRuns'] {
+  const { world, recent } = presentOf(state)
+  if (world === null || recent.length > maxLeftSteps) return state.leftRuns
+  return keepLast(maxLeftRuns, state.leftRuns, [{ run: world.header.run, recent }])
 }
 
 function presentOf({ present, ...shown }: ClusterState): Scene {

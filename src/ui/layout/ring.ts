@@ -62,8 +62,8 @@ export function measureOf(count: number, kind: StageKind): Measure {
   if (count === 1) return { disc: 84, rx: 0, ry: 0, label: 104, below: 0 }
   if (count <= 5) return { disc: 68, rx: 150, ry: 150, label: 104, below: 0 }
   return count <= 7
-    ? { disc: 56, rx: 200, ry: 133, label: 72, below: 0 }
-    : { disc: 48, rx: 220, ry: 131, label: 72, below: 0 }
+    ? { disc: 56, rx: 200, ry: 133, label: 84, below: 0 }
+    : { disc: 48, rx: 220, ry: 131, label: 84, below: 0 }
 }
 
 /** On a large screen the ring grows with the space, and the discs grow half as much. */

@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react'
 
 import { entries } from '../../lib/persistent-map'
+import { isCut } from '../../server/links'
 import { useStores } from '../parts/stores'
 import styles from './BusyLinks.module.css'
 import { peerOf } from './Links'
@@ -37,11 +38,12 @@ function useBusyLinks(): readonly string[] {
     const lastSeen = new Map<string, number>()
     const look = () => {
       const { world } = clusterStore.getState()
+      if (world === null) return
       const now = performance.now()
-      for (const [, flight] of world === null ? [] : entries(world.inFlight)) {
+      for (const [, flight] of entries(world.inFlight)) {
         const { from, to } = flight
-        const isDrawn = detailOf(flight, world?.perMille ?? 0) !== 'none'
-        if (!flight.isStray && !isDrawn)
+        const isDrawn = detailOf(flight, world.perMille) !== 'none'
+        if (!flight.isStray && !isDrawn && !isCut(world.links, from, to))
           lastSeen.set(from < to ? `${from}>${to}` : `${to}>${from}`, now)
       }
       for (const [key, seen] of lastSeen) if (now - seen > staysMs) lastSeen.delete(key)

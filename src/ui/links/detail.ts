@@ -37,7 +37,7 @@ const maxBodies = 40
 
 /** The messages to draw. If there are too many, heartbeats and their responses are left out first. */
 export function chooseFlights(flights: readonly InFlight[], most = maxBodies): readonly InFlight[] {
-  const inOrder = flights.toSorted((a, b) => a.sentAt - b.sentAt || (a.id < b.id ? -1 : 1))
+  const inOrder = flights.toSorted((a, b) => a.sentAt - b.sentAt || a.place - b.place)
   if (inOrder.length <= most) return inOrder
   const telling = inOrder.toSorted((a, b) => weight(a.message) - weight(b.message))
   const kept = new Set(telling.slice(0, most))

@@ -26,7 +26,7 @@ export function placeFlights(
     const [dx, dy] = [lane.to.x - lane.from.x, lane.to.y - lane.from.y]
     const length = Math.hypot(dx, dy) || 1
     const pointAfter = ({ along, aside } = { along: 0, aside: 0 }): Point => {
-      const { x, y } = pointAt(lane, Math.min(1, Math.max(0, part + along / length)))
+      const { x, y } = pointAt(lane, Math.min(1, Math.max(0, Math.min(1, part) + along / length)))
       return { x: x - (dy / length) * aside, y: y + (dx / length) * aside }
     }
     const isFree = ({ x, y }: Point) =>

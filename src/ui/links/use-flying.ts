@@ -14,6 +14,8 @@ const calmPart = 0.38
 /** While time is stopped on a slide, a new message is drawn this far, where it is clear which link it is on. */
 const slidePart = 0.3
 
+const linkOf = ({ from, to }: InFlight) => `${from}>${to}`
+
 /** Moves the items of the list, one for each flight, by CSS transform only. */
 export function useFlying(
   list: RefObject<HTMLElement | null>,
@@ -28,22 +30,30 @@ export function useFlying(
       if (lane === null || !(element instanceof HTMLElement)) return []
       const name = areNamed ? 6 * labelOf(flight.message).length : 0
       const width = Math.max(name, 2 * reachOf(flight.message) + 8)
-      return [{ flight, lane, style: element.style, width, height: areNamed ? 40 : 24 }]
+      const behind = flights.filter(
+        (other) => linkOf(other) === linkOf(flight) && other.place > flight.place,
+      )
+      const lead =
+        (behind.length * (areNamed ? 48 : 36)) /
+        (Math.hypot(lane.to.x - lane.from.x, lane.to.y - lane.from.y) || 1)
+      return [{ flight, lane, lead, style: element.style, width, height: areNamed ? 40 : 24 }]
     })
     const side = 0.8 * layout.disc
     const discs = [...layout.servers.values()].map((at) => ({ ...at, width: side, height: side }))
-    const linkOf = ({ from, to }: InFlight) => `${from}>${to}`
     const byLink = [...new Set(flights.map(linkOf))].map((link) =>
       bodies.filter(({ flight }) => linkOf(flight) === link),
     )
     return loop.add((now, world) => {
       // Moving messages only avoid those on their own link: they would jump at every crossing.
       const isStopped = world.perMille === 0
-      const least = isStopped && isOnSlide ? slidePart : 0
+      const least = isOnSlide ? slidePart : 0
       for (const group of isStopped ? [bodies] : byLink) {
         const boxes = group.map((body) => ({
           ...body,
-          part: isCalm ? calmPart : Math.max(least, partGone(body.flight, now)),
+          // Messages that were sent at the same time stand in the order of their queue.
+          part: isCalm
+            ? calmPart + body.lead
+            : Math.max(isStopped ? least + body.lead : 0, partGone(body.flight, now)),
         }))
         const points = placeFlights(boxes, isStopped ? discs : [])
         group.forEach(({ flight, style }, i) => {

@@ -95,7 +95,7 @@ const nameWidth = 52
 function useLogLayout(view: LogsView, size: LogGridProps['size'], hasNames: boolean) {
   const { clusterStore } = useStores()
   const [box, measured] = useSize<HTMLElement>()
-  const isLow = useMedia('(max-height: 799px)')
+  const isLow = useMedia('(max-height: 879px)')
   const { width, height } = measured ?? { width: 0, height: 0 }
   const isNarrow = width < 480
   const lengths = useFrameStore(

@@ -61,7 +61,7 @@ export function fitLogs(content: LogContent, box: Size, head: number): LogLayout
   const maxZoom = Math.max(1.8, box.height / 280)
   const fit = (form: CellForm) => {
     const layout = logLayout(content, form, head)
-    const byWidth = (box.width - 2) / widthOfLogs(layout, columns)
+    const byWidth = (box.width - 16) / widthOfLogs(layout, columns)
     const byHeight = box.height / (axisHeight + content.rows * layout.rowHeight)
     const least = isLong ? 1 : form === 'term' ? minZoom : 0
     return { ...layout, zoom: Math.min(maxZoom, byHeight, Math.max(least, byWidth)) }

@@ -67,17 +67,16 @@ export function textLengths(
   valuesRoom: number,
 ): Pick<LogContent, 'commandLength' | 'valuesLength' | 'votersLength'> {
   const slots = Object.values(world?.servers ?? {})
-  const commands = slots
-    .flatMap((slot) => tailOf(logOf(slot), lastIndex(logOf(slot))).map(commandText))
-    .map((text) => (text === sessionText ? ' ' : text))
+  const newest = slots.flatMap((slot) => tailOf(logOf(slot), lastIndex(logOf(slot))))
+  const commands = newest.map(commandText).map((text) => (text === sessionText ? ' ' : text))
   const values = slots.map(({ server }) => (server ? valueTexts(server, valuesRoom).join(' ') : ''))
-  const hasValues = longest(values) > 0 || commands.some((text) => text !== '')
+  const hasValues = longest(values) > 0 || newest.some(({ type }) => type === 'command')
   const lists = slots.map((slot) => placedOf(slot).configuration)
   const hasVoters = lists.some(isJoint) || new Set(lists.map(asText).filter(Boolean)).size > 1
   return {
     commandLength: Math.min(maxCommandLength, longest(commands)),
     valuesLength: hasValues ? Math.min(valuesRoom, Math.max(6, longest(values))) : 0,
-    votersLength: hasVoters ? longest(slots.flatMap(voterTexts)) : 0,
+    votersLength: hasVoters ? Math.max(7, longest(slots.flatMap(voterTexts))) : 0,
   }
 }
 

@@ -124,7 +124,7 @@ function upOf(world: World): string {
   const withStatus = (status: string) => ids.filter((id) => world.servers[id]?.status === status)
   const frozen = withStatus('frozen')
   const up = withStatus('up').length + frozen.length
-  const said = up === ids.length ? `all ${up} running` : `${up} of ${ids.length} running`
+  const said = up === ids.length && up > 1 ? `all ${up} running` : `${up} of ${ids.length} running`
   return frozen.length === 0 ? said : `${said}, ${frozen.join(' ')} frozen`
 }
 

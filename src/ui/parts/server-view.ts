@@ -2,14 +2,7 @@ import { count } from '../../explain/words'
 import { entries } from '../../lib/persistent-map'
 import { hasQuorum, lastPosition, termAt, votersOf } from '../../raft/index'
 import type { ServerId } from '../../raft/index'
-import {
-  configurationIn,
-  halvesOf,
-  logOf,
-  placedOf,
-  serversOf,
-  standingOf,
-} from '../../world/queries'
+import { halvesOf, logOf, membersOf, placedOf, serversOf, standingOf } from '../../world/queries'
 import type { Standing } from '../../world/queries'
 import type { ServerSlot, World } from '../../world/world'
 
@@ -50,7 +43,7 @@ export function serverView(world: World | null, id: ServerId): ServerView | null
   return {
     status,
     role: drawnRole(world, slot),
-    standing: standingOf(configurationIn(world), id),
+    standing: standingIn(world, slot),
     term: server === null ? slot.disk.currentTerm : server.raft.currentTerm,
     commitIndex: server?.raft.commitIndex ?? 0,
     lastIndex: last.index,
@@ -62,13 +55,21 @@ export function serverView(world: World | null, id: ServerId): ServerView | null
   }
 }
 
-export function drawnRole(world: World, { id, server, status }: ServerSlot): DrawnRole {
+export function drawnRole(world: World, slot: ServerSlot): DrawnRole {
+  const { server, status } = slot
   if (server === null && status !== 'starting') return 'down'
   // Servers start as followers (§5.2).
   const role = server?.raft.role.type ?? 'follower'
   if (role !== 'follower') return role
-  const standing = standingOf(configurationIn(world), id)
+  const standing = standingIn(world, slot)
   return standing === 'voter' ? 'follower' : standing
+}
+
+/** By the cluster's configuration, unless the server's own is as new and makes it a voter. */
+function standingIn(world: World, slot: ServerSlot): Standing {
+  const [own, { index, configuration }] = [placedOf(slot), membersOf(world)]
+  const isOwnVoter = own.index >= index && standingOf(own.configuration, slot.id) === 'voter'
+  return isOwnVoter ? 'voter' : standingOf(configuration, slot.id)
 }
 
 /** The voters are those of the candidate's own configuration. */

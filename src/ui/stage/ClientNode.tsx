@@ -32,9 +32,15 @@ export const ClientNode = memo(function ClientNode({
   })
   const name = peerName(id)
   const { request, answer, state } = clientTexts(last)
-  const isWrong = useWrongAnswers().some(
-    ({ client, serial, event }) => client === id && serial === last?.serial && event === last.event,
-  )
+  const wrongAnswers = useWrongAnswers()
+  // A put or delete returns the value before it, which the card doesn't show.
+  const showsValue = last?.operation?.type !== 'put' && last?.operation?.type !== 'delete'
+  const isWrong =
+    showsValue &&
+    wrongAnswers.some(
+      ({ client, serial, event }) =>
+        client === id && serial === last?.serial && event === last.event,
+    )
   const fault = last?.operation?.type === 'get' ? 'stale' : 'wrong'
   const badge = isWrong ? fault : pending > 1 ? `${pending} pending` : null
   const label = [`Client ${name}`, last && request, answer, badge].filter(Boolean).join(', ')

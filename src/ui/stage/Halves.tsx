@@ -40,7 +40,7 @@ export function Halves() {
               <path className={styles.half} data-half={name} d="M0 4h22" />
             </svg>
             <span>
-              {name} <span className={styles.word}>majority</span> {needed} of {voters.length}
+              {name} {layout.kind === 'phone' ? '≥' : 'majority'} {needed} of {voters.length}
             </span>
           </li>
         ))}

@@ -75,7 +75,8 @@ function isWide(word: string | null): boolean {
 }
 
 function voteText({ tally, votedFor, role }: ServerView, id: string, isTerse: boolean): string {
-  if (tally !== '') return isTerse || tally.includes(',') ? tally : `${tally} votes`
+  if (tally !== '' && tally !== '1 of 1')
+    return isTerse || tally.includes(',') ? tally : `${tally} votes`
   if (votedFor === null || role === 'leader') return ''
   return isTerse ? `vote ${votedFor}` : `voted for ${votedFor === id ? 'itself' : votedFor}`
 }
@@ -91,7 +92,9 @@ function Label({ id, view, side, onSelect }: LabelProps) {
   const isHero = kind === 'hero' || kind === 'smallHero'
   const hasWord =
     !isTerse ||
-    (!isHero && (kind === 'desktop' || layout.servers.size <= 5) && view.role !== 'follower')
+    (!isHero &&
+      ((kind === 'desktop' && roleWord(view).length < 10) || layout.servers.size <= 5) &&
+      view.role !== 'follower')
   const word = hasWord ? roleWord(view) : null
   const isBelow = kind === 'phone' && isWide(word) && isOutermost(layout.servers, id)
   const isOut = useFrameStore(windowsStore, ({ servers }) => servers.includes(serverId(id)))
@@ -101,7 +104,7 @@ function Label({ id, view, side, onSelect }: LabelProps) {
   const vote = isOnSlide && layout.servers.size > 1 ? voteText(view, id, isTerse) : ''
   const role =
     word === null ? null : (
-      <span className={styles.role} data-long={word.length > 10}>
+      <span className={styles.role} data-long={isTerse || word.length > 10}>
         {word}
       </span>
     )

@@ -1,4 +1,5 @@
 import { useReactFlow, useStore } from '@xyflow/react'
+import { useEffect } from 'react'
 
 import { Icon } from '../parts/Icon'
 import { useStores } from '../parts/stores'
@@ -13,6 +14,11 @@ export function StageTools() {
   const isZoomed = useStore(({ transform: [, , zoom] }) => zoom > 1)
   const isMoved = useFrameStore(viewStore, ({ moved }) => Object.keys(moved).length > 0)
   const isCalm = useMedia('(prefers-reduced-motion: reduce)')
+  // While the stage is resized, React Flow centres it in the old size and leaves it there.
+  const isShifted = useStore(({ transform: [x, y, zoom] }) => zoom === 1 && (x !== 0 || y !== 0))
+  useEffect(() => {
+    if (isShifted) void setViewport({ x: 0, y: 0, zoom: 1 })
+  }, [isShifted, setViewport])
   const how = { duration: isCalm ? 0 : 180 }
   return (
     <div className={styles.tools}>

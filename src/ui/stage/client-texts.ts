@@ -26,7 +26,9 @@ function requestText(operation: Operation | null): string {
   if (operation.type === 'get') return `read ${quoted(operation.key)}`
   if (operation.type === 'delete' || operation.type === 'exists')
     return `${operation.type} ${quoted(operation.key)}`
-  return `write ${shortOperation(operation)}`
+  const command = shortOperation(operation)
+  // A long command needs the whole line.
+  return command.length > 5 ? command : `write ${command}`
 }
 
 const failures = {

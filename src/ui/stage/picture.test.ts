@@ -33,6 +33,10 @@ async function after(lines: string) {
 describe('the clients on the stage', () => {
   it.each([
     ['hb S1', []],
+    [
+      'mark a; put A x=1 @S1; mark b; fork a; put B x=2 @S1; fork b; settle',
+      ['A write x=1, S1: done'],
+    ],
     ['put A x=1 @S1', ['A write x=1, waits for S1']],
     ['put A x=1 @S2', ['A write x=1, S2: ask S1']],
     ['put A x=1 @S1; crash S1', ['A write x=1, S1: no answer']],
