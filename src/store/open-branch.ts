@@ -53,5 +53,6 @@ async function reopen(
   const { run } = opened
   // A long branch is stored without its beginning.
   const isStored = event !== null && event <= run.moment && event >= firstEventOf(run.header)
-  await cluster.open(isStored ? { ...run, moment: event } : run)
+  // The run's hash is that of its own moment, and says nothing about another.
+  await cluster.open(isStored ? { ...run, moment: event, hash: NaN } : run)
 }

@@ -25,7 +25,7 @@ export interface HistoryOperation {
   readonly response: HistoryResponse | null
 }
 
-export interface HistoryResponse {
+interface HistoryResponse {
   readonly at: number
   readonly seen: Observation
 }
