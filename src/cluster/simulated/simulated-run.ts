@@ -153,7 +153,9 @@ function open(run: State): void {
   const first = run.fold.world()
   const { run: name, seed } = first.header
   const known = Object.values(first.clients).map(({ id }) => id)
-  for (const id of known.length > 0 ? known : [clientId(`C1.${name}`)])
+  // In a message's id, a slash ends the sender's name.
+  const own = clientId(`C1.${name.replaceAll('/', '-')}`)
+  for (const id of known.length > 0 ? known : [own])
     startClient(run, id, pageClientOptions, seedOf(seed, id)).receive(inboxOf(first, id))
   for (const slot of Object.values(first.servers))
     if (isToStart(slot)) boot(run, slot, startFrom(slot), true)
