@@ -17,7 +17,7 @@ import { playedCluster } from '../testing/played-cluster'
 import type { PlayedCluster } from '../testing/played-cluster'
 import { yieldToBrowser } from '../../cluster/task-queue'
 
-const drawn = drawnRecords(11)
+const drawn = drawnRecords(15)
 const { header } = drawn
 const running: WorldRecord = { type: 'speed', perMille: 1000, at: newWorld(header).at }
 const records: readonly WorldRecord[] = [running, ...drawn.records]

@@ -72,7 +72,7 @@ const roleOf = (world: World, id: string) =>
   world.servers[serverId(id)]?.server?.raft.role.type ?? null
 
 describe('a run under faults', () => {
-  const runs = [3, 11, 24].map(drawnRun)
+  const runs = [3, 16, 17].map(drawnRun)
   const events = runs.flat()
 
   function hitEvents(breakpoint: Breakpoint): readonly (readonly [World, RecordedStep, string])[] {

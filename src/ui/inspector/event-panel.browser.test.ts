@@ -86,7 +86,7 @@ describe('the panel of an event', () => {
     await patiently(() => expect(text()).toContain(`Event ${vote.event}`))
     await patiently(() => expect(text()).toContain('RequestVote RPC'))
     const [decided] = rows('li[data-decides="true"]')
-    expect(decided).toContain('grant vote')
+    expect(decided).toContain('The candidate gets the vote')
     expect(decided).toContain('votedFor is null; both logs end at (0, t0): granted')
     expect(rows('li[data-state="false"]')[0]).toContain('1 < 1 is false')
     expect(rows('table tr').map((row) => row.replace(/\s+/g, ' '))).toContain('votedFornull → S1')
