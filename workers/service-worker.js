@@ -55,7 +55,10 @@ async function askPage(clientId, forwarded) {
   const page = pages.find(({ id }) => id === clientId) ?? pages[0]
   if (page === undefined) {
     const error = 'No open page of this site runs a cluster.'
-    return Response.json({ error }, { status: 503, headers: { 'Retry-After': '1' } })
+    return Response.json(
+      { error },
+      { status: 503, headers: { ...noAnswer.headers, 'Retry-After': '1' } },
+    )
   }
   const { port1, port2 } = new MessageChannel()
   const over = new AbortController()
@@ -72,7 +75,7 @@ async function askPage(clientId, forwarded) {
 
 const noAnswer = {
   status: 504,
-  headers: { 'Content-Type': 'application/json' },
+  headers: { 'Content-Type': 'application/json', 'X-Content-Type-Options': 'nosniff' },
   body: '{"error":"The page that runs the cluster was closed, so the outcome is unknown."}',
 }
 
