@@ -137,8 +137,15 @@ describe('a run under faults', () => {
       const log = before.servers[record.server]?.server?.raft.log
       const logNow = applied.world.servers[record.server]?.server?.raft.log
       if (log === undefined || logNow === undefined) throw new Error('a log was cut')
-      expect(at).toBeLessThanOrEqual(lastIndex(log))
-      expect(termAt(logNow, at)).not.toBe(termAt(log, at))
+      // One batch can append an entry, and replace it with that of a later leader.
+      const [received] = applied.taken.flatMap(({ message }) =>
+        message.type === 'AppendEntries'
+          ? (message.entries[at - message.prevLogIndex - 1] ?? [])
+          : [],
+      )
+      const oldTerm = at <= lastIndex(log) ? termAt(log, at) : received?.term
+      expect(oldTerm).toBeTypeOf('number')
+      expect(termAt(logNow, at)).not.toBe(oldTerm)
     }
   })
 

@@ -157,6 +157,6 @@ describe('options and rules', () => {
       { type: 'setRule', rule: 'rememberVote', isOn: false },
     ])
     // A dialog opens right after it is drawn.
-    await patiently(() => expect(all('dialog[open] input[role=switch]')).toHaveLength(43))
+    await patiently(() => expect(all('dialog[open] input[role=switch]')).toHaveLength(45))
   })
 })
