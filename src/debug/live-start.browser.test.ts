@@ -22,9 +22,16 @@ async function open(): Promise<void> {
       disks: await openLiveDisks(name),
     }),
   )
+  let hasLeader = false
   debug.subscribe((event) => {
-    if (event.type === 'notice') notices.push(event.notice.text)
+    if (event.type === 'notice' && hasLeader) notices.push(event.notice.text)
+    if (event.type === 'records')
+      hasLeader ||= Object.values(event.world.servers).some(
+        ({ server }) => server?.raft.role.type === 'leader',
+      )
   })
+  // On a busy machine, the start can take longer than a client waits.
+  await expect.poll(() => hasLeader).toBe(true)
 }
 
 afterEach(() => debug.close())

@@ -47,7 +47,12 @@ it('who comes up while time is stopped takes in what waited for it', async () =>
   const had = new Set(waiting().map(({ id }) => id))
   const { at } = world
   await cluster.request({ type: 'play' })
-  await until(() => world.at > at + 500_000)
+  // On a busy machine, S2 may lag behind the world's time.
+  await until(() =>
+    [...entries(world.inFlight)].some(
+      ([, { from, sentAt }]) => from === s2 && sentAt > at + 500_000,
+    ),
+  )
   expect(waiting().filter(({ id }) => had.has(id))).toEqual([])
   expect((await cluster.verify()).divergence).toBeNull()
 })

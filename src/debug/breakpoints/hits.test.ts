@@ -137,13 +137,10 @@ describe('a run under faults', () => {
       const log = before.servers[record.server]?.server?.raft.log
       const logNow = applied.world.servers[record.server]?.server?.raft.log
       if (log === undefined || logNow === undefined) throw new Error('a log was cut')
-      // One batch can append an entry, and replace it with that of a later leader.
-      const [received] = applied.taken.flatMap(({ message }) =>
-        message.type === 'AppendEntries'
-          ? (message.entries[at - message.prevLogIndex - 1] ?? [])
-          : [],
-      )
-      const oldTerm = at <= lastIndex(log) ? termAt(log, at) : received?.term
+      // Within one batch, a leader can append an entry, step down, and lose it again.
+      const raft = before.servers[record.server]?.server?.raft
+      const isOwnEntry = raft?.role.type === 'leader' && at > lastIndex(log)
+      const oldTerm = isOwnEntry ? raft.currentTerm : termAt(log, at)
       expect(oldTerm).toBeTypeOf('number')
       expect(termAt(logNow, at)).not.toBe(oldTerm)
     }
