@@ -1,6 +1,8 @@
+import { readFileSync } from 'node:fs'
 import { cpus, loadavg } from 'node:os'
 
 import { measureCore } from '../src/bench/core-speed'
+import { measureFate } from '../src/bench/fate-speed'
 import { measureFuzzer } from '../src/bench/fuzzer-speed'
 import { measureLogLength } from '../src/bench/log-length'
 import { findingLine } from '../src/bench/report'
@@ -22,6 +24,11 @@ const parts: Readonly<Record<string, () => Report | Promise<Report>>> = {
   log: measureLogLength,
   simulator: measureSimulator,
   fuzzer: () => measureFuzzer(() => process.cpuUsage().user / 1e6),
+  fate: () =>
+    measureFate(
+      readFileSync('src/scenario/lessons/08-figure-8.raft', 'utf8'),
+      () => process.cpuUsage().user / 1e6,
+    ),
   seek: seekInFiles,
 }
 

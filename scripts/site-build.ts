@@ -52,6 +52,7 @@ const features = [
   'debugger',
   'dialogs',
   'embed',
+  'fate',
   'first-run',
   'http',
   'inspector',

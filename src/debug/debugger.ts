@@ -1,5 +1,5 @@
 import type { Audit, Cluster, RecordedStep } from '../cluster/cluster'
-import type { RunHeader } from '../world/record'
+import type { RunHeader, WorldRecord } from '../world/record'
 import type { Request } from '../world/request'
 import type { World } from '../world/world'
 import type { Breakpoint, SetBreakpoint } from './breakpoints/breakpoint'
@@ -166,6 +166,14 @@ export interface Debugger extends Cluster {
    * Adds a run from a link or a file to the branches and shows its moment. The cluster is paused.
    */
   open(run: SharedRun): Promise<OpenedBranches>
+  /** Adds a branch that continues another with these records, and returns its id. No server runs it. */
+  addFork(
+    parent: NonNullable<Branch['parent']>,
+    name: string,
+    records: readonly WorldRecord[],
+  ): Promise<string>
+  /** The world after an event of a branch. Rejects if it is no longer kept. */
+  worldAt(event: number, branch: string): Promise<World>
   /** The changes to disks that this page made in a branch and its past, oldest first. */
   diskChanges(branch: string): readonly DiskChange[]
   /** Renames a branch. Rejects empty names and those of other branches. */

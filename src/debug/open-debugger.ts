@@ -62,6 +62,12 @@ export function openDebugger(cluster: Cluster): Debugger {
     recording: (until, branch = context.state().shown, most = Infinity) =>
       recordingOf(tree, branch, until, most),
     open: (run) => open(parts, run),
+    async addFork(...fork) {
+      const id = await (await import('./sharing/open-branches')).addFork(tree, ...fork)
+      context.change({})
+      return id
+    },
+    worldAt: (event, branch) => tree.worldAt(branch, event),
     rename(branch, name) {
       tree.rename(branch, givenName(tree, branch, name))
       context.change({})

@@ -36,13 +36,17 @@ function terminateIfCached({ persisted }: PageTransitionEvent): void {
 export async function keepThreadScripts(): Promise<void> {
   // In development a script consists of many files.
   if (import.meta.env.DEV || !(await canStartCopies())) return
-  for (const [script, address] of Object.entries(addresses)) {
-    const response = await fetch(address)
-    if (!response.ok) throw new Error(`${address} did not arrive.`)
-    // The block and strict mode give a classic script the semantics of a module.
-    const parts = ['"use strict";{', await response.text(), '\n}']
-    copies.set(script, scriptUrl(parts))
-  }
+  for (const [script, address] of Object.entries(addresses))
+    copies.set(script, await copyScript(address))
+}
+
+/** The object URL of a copy, to be started as a classic script. */
+export async function copyScript(address: string): Promise<string> {
+  const response = await fetch(address)
+  if (!response.ok) throw new Error(`${address} did not arrive.`)
+  // The block and strict mode give a classic script the semantics of a module.
+  const parts = ['"use strict";{', await response.text(), '\n}']
+  return scriptUrl(parts)
 }
 
 /** A host's Content-Security-Policy may forbid workers from `blob:` addresses. */

@@ -5,7 +5,7 @@ import { standing } from '../../world/recorded-step'
 import type { World } from '../../world/world'
 import { freeName } from '../branches/branch-names'
 import type { BranchTree } from '../branches/branch-tree'
-import type { OpenedBranches } from '../debugger'
+import type { Branch, OpenedBranches } from '../debugger'
 import type { SharedRun } from '../recording/shared-run'
 
 /** The number of records folded before the page gets the thread back. */
@@ -43,6 +43,21 @@ export async function openRun(
   await add(tree, first, other, (done) => report(run.records.length + done, whole))
   await compare(id, beside.isShown)
   return { branch, beside: id }
+}
+
+/** Adds a branch that continues another with these records, which are checked like those of a shared run. */
+export async function addFork(
+  tree: BranchTree,
+  parent: NonNullable<Branch['parent']>,
+  name: string,
+  records: SharedRun['records'],
+): Promise<string> {
+  const left = await tree.worldAt(parent.branch, parent.event)
+  const id = freeId(tree, parent.branch)
+  const header = { ...left.header, run: id }
+  const fork = { id, name: freeName(tree, name), header, parent, records, stood: [] }
+  await add(tree, { ...left, header }, fork, () => {})
+  return id
 }
 
 type Added = Pick<Parameters<BranchTree['add']>[0], 'id' | 'name' | 'header' | 'parent'> &

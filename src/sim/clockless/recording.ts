@@ -13,7 +13,12 @@ import type { ClocklessRun } from './run'
  * is duplicated first, and one that never arrives is dropped at once. The hashes at the end are those of the
  * fuzzer's servers, so a replay proves that it has reached the same states.
  */
-export function recordingOf({ first, last, records, moves }: ClocklessRun): readonly WorldRecord[] {
+export function recordingOf({
+  first,
+  last,
+  records,
+  moves,
+}: Pick<ClocklessRun, 'first' | 'last' | 'records' | 'moves'>): readonly WorldRecord[] {
   const arrivals = new Map<MessageId, number>()
   for (const input of records.flatMap((record) => (record.type === 'step' ? record.inputs : [])))
     if (input.type === 'receive')

@@ -14,6 +14,7 @@ import { Section, Fields, PanelHead } from '../parts/Section'
 import { tintOf } from '../parts/server-view'
 import { useStores } from '../parts/stores'
 import { usePolled } from '../parts/use-frame-store'
+import { useRequest } from '../parts/use-request'
 
 /** One log entry: its command and client, which servers have it, and whether it can still be lost. */
 export function EntryPanel({
@@ -23,12 +24,15 @@ export function EntryPanel({
   readonly server: ServerId
   readonly index: LogIndex
 }) {
-  const { clusterStore, viewStore } = useStores()
+  const { cluster, clusterStore, viewStore } = useStores()
+  const { run } = useRequest('notice')
   const world = usePolled(() => clusterStore.getState().world, 120)
   const slot = world?.servers[server]
   if (world === null || slot === undefined) return <PanelHead title={`Index ${index}`} />
   const entry = entryAt(logOf(slot), index)
   const words = entryWords(world, server, index)
+  const askFate = async ({ term }: Entry) =>
+    (await import('../fate/FateLane')).showFate(cluster, { index, term }, world.count)
   return (
     <>
       <PanelHead title={`Index ${index}`}>
@@ -47,6 +51,11 @@ export function EntryPanel({
         >
           Show {server}
         </button>
+        {entry !== undefined && (
+          <button type="button" className="btn" onClick={() => run(() => askFate(entry))}>
+            Will it survive?
+          </button>
+        )}
       </div>
       <p className={panel.why}>{sentenceOf(words.fate)}</p>
       {entry !== undefined && (

@@ -1,0 +1,47 @@
+import type { Debugger } from '../../debug/debugger'
+import type { Position } from '../../raft/index'
+import { shownBranch } from '../../store/debug-store'
+import { Icon } from '../parts/Icon'
+import { useStores } from '../parts/stores'
+import { useRequest } from '../parts/use-request'
+import { addLane } from '../time/ExtraLanes'
+import type { LaneProps } from '../time/ExtraLanes'
+import { xOf } from '../time/timeline-view'
+import { useShown } from '../time/use-shown'
+import styles from './Fate.module.css'
+import { FateChart } from './FateChart'
+import { trackEntry } from './moments'
+import type { TrackedEntry } from './moments'
+
+/** Opens the lane for an entry that a log holds at an event of the shown branch. */
+export async function showFate(cluster: Debugger, entry: Position, heldAt: number): Promise<void> {
+  const { id, earliest } = shownBranch(cluster.state())
+  const tracked = await trackEntry((event) => cluster.worldAt(event, id), entry, earliest, heldAt)
+  addLane('fate', (props) => <FateLane {...props} tracked={tracked} />)
+}
+
+function FateLane({ view, width, tracked }: LaneProps & { readonly tracked: TrackedEntry }) {
+  const { cluster } = useStores()
+  const { run } = useRequest('notice')
+  const { last } = useShown(250)
+  return (
+    <div className={styles.lane}>
+      <FateChart
+        tracked={tracked}
+        scale={(event) => xOf(view, width, event) / width}
+        last={last}
+        onPick={(event) => run(() => cluster.goTo(event))}
+      >
+        <button
+          type="button"
+          className={styles.close}
+          aria-label="Close the fate of the entry"
+          title="Close"
+          onClick={() => addLane('fate', () => null)}
+        >
+          <Icon name="close" />
+        </button>
+      </FateChart>
+    </div>
+  )
+}

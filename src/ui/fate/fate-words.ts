@@ -1,0 +1,30 @@
+import { grouped } from '../../explain/words'
+import type { Tally } from '../../sim/fate/futures'
+import type { Sample } from './fate-sampler'
+
+export function futuresIn(tally: Tally | null): number {
+  return tally === null ? 0 : tally.survived + tally.lost + tally.undecided
+}
+
+/** Continues a sentence that begins with the entry. */
+export function tallyWords(tally: Tally | null): string {
+  if (tally === null) return 'can’t be followed into a snapshot'
+  const undecided = tally.undecided > 0 ? ` (${tally.lost} lost, ${tally.undecided} undecided)` : ''
+  return `survives in ${tally.survived} of ${futuresIn(tally)} futures${undecided}`
+}
+
+/** The answer at an event. It names the event of its sample if that is an earlier one. */
+export function answerWords(samples: readonly Sample[] | null, event: number): string {
+  if (samples === null) return 'is being followed into random futures…'
+  if (samples.length === 0) return 'is not in this recording'
+  const sample = samples.findLast((each) => each.event <= event)
+  if (sample === undefined) return 'does not exist yet'
+  const when = sample.event === event ? '' : ` from event ${grouped(sample.event)}`
+  return tallyWords(sample.tally) + when
+}
+
+export function caveatWords(samples: readonly Sample[]): string {
+  const total = samples.reduce((sum, { tally }) => sum + futuresIn(tally), 0)
+  const ran = total === 0 ? '' : `${grouped(total)} futures ran. `
+  return `${ran}The share depends on the faults drawn: a sample, not a proof.`
+}

@@ -1,0 +1,6 @@
+import { expose } from 'comlink'
+
+import { recordLoss, sampleFutures } from '../src/sim/fate/futures'
+
+/** Runs the random futures of a log entry. */
+expose({ recordLoss, sampleFutures })
