@@ -91,7 +91,7 @@ function runFuture(first: World, entry: Position, schedule: number | readonly Mo
       moves.push(move)
       execute(execution, move)
     }
-    isHealed = heal(execution, clientOf(first, 'C')) === null
+    isHealed = heal(execution, clientOf(first, 'F')) === null
   } catch {
     // With a rule off or a damaged disk, a server may fail an assertion. Its step is the last record.
     execution.records.pop()

@@ -37,7 +37,7 @@ export function FateChart({ tracked, scale, last, onPick, children }: FateChartP
   const clamped = (at: number) => Math.min(1, Math.max(0, scale(at)))
   return (
     <section className={styles.fate} aria-label="Fate of the entry">
-      <div className={styles.head}>
+      <div className={styles.layout}>
         <p className={styles.answer} role={fate.problem === null ? undefined : 'alert'}>
           {fate.problem ?? (
             <>
@@ -54,22 +54,22 @@ export function FateChart({ tracked, scale, last, onPick, children }: FateChartP
           <LossButton tracked={tracked} fate={fate} sample={shown} />
           {children}
         </div>
-      </div>
-      <div
-        className={styles.bars}
-        role="img"
-        aria-label={`Futures that keep it, moment by moment: ${shares.join(', ')}`}
-      >
-        {samples.map((sample, i) => (
-          <Bar
-            key={sample.event}
-            sample={sample}
-            from={clamped(sample.event - 0.5)}
-            to={clamped((samples[i + 1]?.event ?? last + 1) - 0.5)}
-            isShown={sample === shown}
-            onPick={onPick}
-          />
-        ))}
+        <div
+          className={styles.bars}
+          role="img"
+          aria-label={`Futures that keep it, moment by moment: ${shares.join(', ')}`}
+        >
+          {samples.map((sample, i) => (
+            <Bar
+              key={sample.event}
+              sample={sample}
+              from={clamped(sample.event - 0.5)}
+              to={clamped((samples[i + 1]?.event ?? last + 1) - 0.5)}
+              isShown={sample === shown}
+              onPick={onPick}
+            />
+          ))}
+        </div>
       </div>
     </section>
   )

@@ -7,6 +7,7 @@ import { Problem } from '../parts/Section'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { problemText } from '../parts/use-request'
+import { useSize } from '../parts/use-size'
 import { useShown } from '../time/use-shown'
 import styles from './Fate.module.css'
 import { FateChart } from './FateChart'
@@ -20,8 +21,8 @@ interface SlideFateProps {
   readonly index: LogIndex
 }
 
-/** The fewest events on the axis, so that the first bar doesn't fill it. */
-const minSpan = 12
+/** The part of the width for earlier moments. The shown one gets the rest. */
+const pastShare = 0.93
 
 /** The fate of an entry of a lesson's initial logs. It ends at the shown moment, and so gives no ending away. */
 export function SlideFate({ server, index }: SlideFateProps) {
@@ -36,15 +37,15 @@ export function SlideFate({ server, index }: SlideFateProps) {
       (error: unknown) => setProblem(problemText(error)),
     )
   }, [cluster, root, earliest, server, index])
-  if (tracked === null) return <Problem text={problem} />
-  const span = Math.max(minSpan, event + 1 - tracked.createdAt)
+  const [box, size] = useSize<HTMLDivElement>()
+  const scale = (at: number) =>
+    at > event ? 1 : (pastShare * (at + 0.5 - earliest)) / Math.max(1, event - earliest)
+  // No futures run where the slide has no room to show them.
+  const isVisible = size !== null && size.width > 0
   return (
-    <div className={styles.slide}>
-      <FateChart
-        tracked={tracked}
-        scale={(at) => (at + 0.5 - tracked.createdAt) / span}
-        last={event}
-      />
+    <div ref={box} className={styles.slide}>
+      <Problem text={problem} />
+      {tracked !== null && isVisible && <FateChart tracked={tracked} scale={scale} last={event} />}
     </div>
   )
 }

@@ -58,7 +58,7 @@ export function openFateSampler(cluster: Debugger, tracked: TrackedEntry): FateS
       decisions.set(branch, decidedAt)
       const events = new Set(chooseMoments(createdAt, decidedAt, length))
       if (state.moment !== null) events.add(Math.max(createdAt, state.moment.event))
-      else if ((await worldAt(length)).perMille === 0) events.add(length)
+      if (branch !== state.live || (await worldAt(length)).perMille === 0) events.add(length)
       const sorted = [...events].sort((a, b) => a - b)
       return { branch, samples: await Promise.all(sorted.map((event) => sampleAt(branch, event))) }
     },
