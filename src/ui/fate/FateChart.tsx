@@ -59,16 +59,17 @@ export function FateChart({ tracked, scale, last, onPick, children }: FateChartP
           role="img"
           aria-label={`Futures that keep it, moment by moment: ${shares.join(', ')}`}
         >
-          {samples.map((sample, i) => (
-            <Bar
-              key={sample.event}
-              sample={sample}
-              from={clamped(sample.event - 0.5)}
-              to={clamped((samples[i + 1]?.event ?? last + 1) - 0.5)}
-              isShown={sample === shown}
-              onPick={onPick}
-            />
-          ))}
+          {!fate.isPreview &&
+            samples.map((sample, i) => (
+              <Bar
+                key={sample.event}
+                sample={sample}
+                from={clamped(sample.event - 0.5)}
+                to={clamped((samples[i + 1]?.event ?? last + 1) - 0.5)}
+                isShown={sample === shown}
+                onPick={onPick}
+              />
+            ))}
         </div>
       </div>
     </section>

@@ -17,11 +17,13 @@ export interface Samples {
   readonly branch: string
   /** In the order of their events. Empty if the branch doesn't have the entry. */
   readonly samples: readonly Sample[]
+  /** Only the answer for the shown moment is there so far. */
+  readonly isPreview?: true
 }
 
 export interface FateSampler {
   /** Samples the shown branch, and the shown moment unless time runs. Known moments are not run again. */
-  sample(): Promise<Samples>
+  sample(onPreview: (preview: Samples) => void): Promise<Samples>
   /** Adds the future with this seed as a branch, and shows its end. */
   openLoss(branch: string, event: number, seed: number): Promise<void>
   close(): void
@@ -47,7 +49,7 @@ export function openFateSampler(cluster: Debugger, tracked: TrackedEntry): FateS
   }
 
   return {
-    async sample() {
+    async sample(onPreview) {
       const state = cluster.state()
       const { id: branch, earliest, length } = shownBranch(state)
       const worldAt = (event: number) => cluster.worldAt(event, branch)
@@ -60,7 +62,15 @@ export function openFateSampler(cluster: Debugger, tracked: TrackedEntry): FateS
       if (state.moment !== null) events.add(Math.max(createdAt, state.moment.event))
       if (branch !== state.live || (await worldAt(length)).perMille === 0) events.add(length)
       const sorted = [...events].sort((a, b) => a - b)
-      return { branch, samples: await Promise.all(sorted.map((event) => sampleAt(branch, event))) }
+      const shown =
+        sorted.findLast((event) => event <= (state.moment?.event ?? length)) ?? createdAt
+      const [, ...samples] = await Promise.all([
+        sampleAt(branch, shown).then((first) =>
+          onPreview({ branch, samples: [first], isPreview: true }),
+        ),
+        ...sorted.map((event) => sampleAt(branch, event)),
+      ])
+      return { branch, samples }
     },
     async openLoss(branch, event, seed) {
       const key = `${branch} ${event}`

@@ -10,6 +10,7 @@ import type { TrackedEntry } from './moments'
 export interface Fate {
   /** Null until the first futures of the shown branch have run. */
   readonly samples: readonly Sample[] | null
+  readonly isPreview: boolean
   readonly problem: string | null
   readonly openLoss: (event: number, seed: number) => Promise<void>
 }
@@ -26,13 +27,15 @@ export function useFate(tracked: TrackedEntry): Fate {
   useEffect(() => {
     const sampler = (current.current = openFateSampler(cluster, tracked))
     const loop = { isBusy: false, isStale: false, isClosed: false }
+    const preview = (first: Samples) =>
+      setResult((old) => (old?.branch === first.branch ? old : first))
     async function refresh(): Promise<void> {
       loop.isStale = true
       if (loop.isBusy) return
       loop.isBusy = true
       while (loop.isStale && !loop.isClosed) {
         loop.isStale = false
-        const next = await sampler.sample().catch(problemText)
+        const next = await sampler.sample(preview).catch(problemText)
         if (loop.isClosed) return
         setProblem(typeof next === 'string' ? next : null)
         setResult(typeof next === 'string' ? null : next)
@@ -49,6 +52,7 @@ export function useFate(tracked: TrackedEntry): Fate {
   }, [cluster, tracked])
   return {
     samples: result?.branch === shown ? result.samples : null,
+    isPreview: result?.isPreview === true,
     problem,
     openLoss: async (event, seed) => current.current?.openLoss(shown, event, seed),
   }
