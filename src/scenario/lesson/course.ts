@@ -137,7 +137,9 @@ export const chapters: readonly Chapter[] = [
     ...optional,
     title: 'Famous failures',
     about: 'What went wrong in real systems, and which rule or option would have prevented it.',
-    files: filesOf('cloudflare-2020 stale-reads-2014 membership-2015 unsaved-vote-2019'),
+    files: filesOf(
+      'cloudflare-2020 stale-reads-2014 membership-2015 unsaved-vote-2019 late-heartbeat',
+    ),
   },
 ]
 
