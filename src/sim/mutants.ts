@@ -14,8 +14,8 @@ export interface Mutant {
 
 /**
  * The rules whose absence the timed fuzzer detects, each with a seed to try first.
- * The other rules need an order of events that random runs seldom produce, so each has a
- * written story (`testing/mutant-stories.ts`).
+ * The other rules need an order of events that random runs seldom produce. Every rule has a
+ * written scenario in `scenario/rules`.
  */
 export const mutants: readonly Mutant[] = [
   { rule: 'oneVotePerTerm', breaks: ['Terms and Votes', 'Election Safety'], seed: 1 },

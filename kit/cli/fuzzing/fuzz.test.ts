@@ -1,10 +1,8 @@
 import { describe, expect, it } from 'vitest'
 
 import { cli, tempFolder } from '../testing/cli'
-import { mutantScenarios } from './mutant-scenarios'
-import { failureOfLastLine } from './scenario-failures'
 
-const { folder, file } = tempFolder()
+const { folder } = tempFolder()
 const fuzz = (args: string) => cli('fuzz', '--jobs', '1', '--out', folder, ...args.split(' '))
 
 it.each([
@@ -61,15 +59,4 @@ describe('fuzz --mutants', () => {
     expect(JSON.parse(stdout).mutants).toMatchObject([{ isFound: true, attempts }])
     expect(exitCode).toBe(0)
   })
-
-  it.each(Object.entries(mutantScenarios))(
-    'the scenario for %s fails only without it',
-    async (rule, scenario) => {
-      expect(await cli('run', file(`${rule}.raft`, scenario(true)))).toMatchObject({
-        exitCode: 0,
-        stderr: '',
-      })
-      expect(await failureOfLastLine(scenario(false))).not.toBeNull()
-    },
-  )
 })

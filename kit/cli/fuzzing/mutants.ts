@@ -1,7 +1,7 @@
 import type { Rules } from '../../../src/raft/index'
+import { ruleScenarios } from '../../../src/scenario/rules/rule-scenarios'
 import { print, printJson } from '../output'
 import type { FuzzerName } from './fuzzers'
-import { mutantScenarios } from './mutant-scenarios'
 import { failureOfLastLine } from './scenario-failures'
 import { search } from './search'
 import type { Seeds } from './search'
@@ -26,6 +26,18 @@ const defaultSeeds: Readonly<Record<FuzzerName, Seeds>> = {
   timed: { from: 1, to: 50 },
   clockless: { from: 1, to: 600 },
 }
+
+/** Rules that need an order of events, or a lost disk, that the fuzzers seldom or never draw. Their scenarios count too. */
+const rareRules: readonly (keyof Rules)[] = [
+  'changeAfterOwnTermCommit',
+  'commitOnlyOwnTerm',
+  'giveUpTransfer',
+  'snapshotCarriesConfiguration',
+  'confirmByNewRounds',
+  'leaseEndsWithTransfer',
+  'ignoreFormerMembers',
+  'sendNextBatch',
+]
 
 /** Switches off one rule at a time, and prints what notices it and how fast. The exit code is 1 if one goes unnoticed. */
 export async function reportMutants(
@@ -60,11 +72,10 @@ async function attemptsFor(
     const { runs, cpuSeconds } = totals
     attempts.push({ by, what: failed?.what ?? null, seed: failed?.seed ?? null, runs, cpuSeconds })
   }
-  const scenario = mutantScenarios[rule]
   // With --fuzzer, the question is what that fuzzer finds.
-  if (scenario === undefined || fuzzers.length === 1) return attempts
+  if (!rareRules.includes(rule) || fuzzers.length === 1) return attempts
   const before = process.cpuUsage()
-  const what = await failureOfLastLine(scenario(false))
+  const what = await failureOfLastLine(ruleScenarios(rule).mutant)
   return [
     ...attempts,
     { by: 'scenario', what, seed: null, runs: 1, cpuSeconds: process.cpuUsage(before).user / 1e6 },

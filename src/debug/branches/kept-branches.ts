@@ -59,7 +59,8 @@ export function keepBranches(
   function changed(): readonly Branch[] {
     const { branches, own } = cluster.state()
     return branches.filter(
-      (branch) => branch.id !== own && written.get(branch.id) !== stamp(branch),
+      (branch) =>
+        branch.id !== own && !isRuleRun(branch) && written.get(branch.id) !== stamp(branch),
     )
   }
 
@@ -97,6 +98,11 @@ function tooMany(others: readonly KeptBranch[]): readonly string[] {
   const named = others.filter(({ name }) => isGiven(name))
   const rest = others.filter((other) => !named.includes(other))
   return [...named, ...rest].slice(mostBranches - 1).map(({ id }) => id)
+}
+
+/** A rule's run (`rules/rule-run.ts`) can be made again, so it must not push out the user's branches. */
+function isRuleRun({ id, name }: Branch): boolean {
+  return id.startsWith('rule-') && /^rule (on|off)\b/u.test(name)
 }
 
 function stamp({ name, length }: Branch): string {

@@ -5,20 +5,10 @@ import { defaultClientOptions } from '../../client/client'
 import { encodeCommand } from '../../kv/command'
 import type { Operation } from '../../kv/operation'
 import { emptyMap } from '../../lib/persistent-map'
-import {
-  allRules,
-  currentConfiguration,
-  defaultRaftOptions,
-  entryAt,
-  fromMs,
-  isVoter,
-  lastPosition,
-  logIndex,
-  serverId,
-} from '../../raft/index'
-import type { AdminRequest, RaftOptions, ReadMode, Rules, ServerId, Timer } from '../../raft/index'
+import { allRules, defaultRaftOptions, fromMs, lastPosition, serverId } from '../../raft/index'
+import type { RaftOptions, ReadMode, Rules, ServerId, Timer } from '../../raft/index'
 import type { DiskFault } from '../../server/disk-fault'
-import { defaultLinkRule, defaultLinks, linkKey } from '../../server/links'
+import { defaultLinks, linkKey } from '../../server/links'
 import { clientId } from '../../server/messages'
 import type { ClientRead, ClientRequest, ClientResponse } from '../../server/messages'
 import type { ServerSlot, World } from '../../world/world'
@@ -26,28 +16,20 @@ import type { CrashPoint } from '../crash-point'
 import { createSimulation } from '../simulation'
 
 /** A cluster whose servers do nothing by themselves. */
-export interface Puppets {
+interface Puppets {
   /** From now on, only these servers reach each other. */
   gather(...group: readonly ServerId[]): void
-  /** From now on, messages from `from` to these servers take this long. */
-  delay(from: ServerId, to: readonly ServerId[], ms: number): void
   /** Fires a timer, by default the election timer, and waits for the effects. */
   timeout(server: ServerId, timer?: Timer): void
   /** Fires the election timer until the server leads, at most three times. */
   elect(server: ServerId): void
   /** Waits until one of these servers leads, at most ten seconds. */
   awaitLeader(among: readonly ServerId[]): ServerId
-  /** Sends an admin request to a server and waits for the effects. */
-  ask(server: ServerId, ask: AdminRequest): void
   /** Opens the client's session at a leader. Without one, puts are added to the log but not executed. */
   open(server: ServerId): void
   /** Puts a value at this server only, and waits for the effects. Each put uses a new key. */
   put(server: ServerId, value: string): void
   get(server: ServerId, mode: ReadMode): void
-  /** The same without waiting. */
-  getAtOnce(server: ServerId, mode: ReadMode): void
-  /** Compacts the server's log through the last applied entry. */
-  compact(server: ServerId): void
   crash(server: ServerId): void
   /** Crashes a server and damages its disk. */
   corrupt(server: ServerId, fault: DiskFault): void
@@ -56,28 +38,23 @@ export interface Puppets {
   restart(server: ServerId): void
   skew(server: ServerId, ratePerMille: number): void
   run(ms: number): void
-  /** The servers whose first entry puts this value. */
-  holders(value: string): readonly ServerId[]
-  leads(server: ServerId): boolean
   slot(server: ServerId): ServerSlot | undefined
   world(): World
   /** Asserts that a put at this server gets committed. */
   demandProgress(server: ServerId): void
   /** Asserts that the follower gets the same log as the leader. */
   demandAgreement(leader: ServerId, follower: ServerId): void
-  /** Asserts that a leader is a voter of its committed configuration. */
-  demandMembership(leader: ServerId): void
   /** The failure that was found in the servers or the clients' history, or null. */
   found(): string | null
 }
 
-export interface Setting {
+interface Setting {
   readonly voters?: readonly ServerId[]
   readonly spares?: readonly ServerId[]
   readonly options?: Partial<RaftOptions>
 }
 
-export const all = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)
+const all = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)
 const client = clientId('C1.story')
 /** How long to wait for the effects. */
 const whatFollows = 200
@@ -174,7 +151,6 @@ export function createPuppets(change: Partial<Rules>, setting: Setting = {}): Pu
   }
 
   return {
-    leads,
     timeout,
     gather(...group) {
       const pairs = everybody.flatMap((from) => everybody.map((to) => ({ from, to })))
@@ -182,12 +158,6 @@ export function createPuppets(change: Partial<Rules>, setting: Setting = {}): Pu
         ({ from, to }) => from !== to && !(group.includes(from) && group.includes(to)),
       )
       simulation.setLinks({ cuts: areCut.map(({ from, to }) => linkKey(from, to)) })
-    },
-    delay(from, to, ms) {
-      const rule = { ...defaultLinkRule, delayMinMs: ms, delayMaxMs: ms }
-      const { single } = simulation.world().links
-      const added = Object.fromEntries(to.map((id) => [linkKey(from, id), rule]))
-      simulation.setLinks({ single: { ...single, ...added } })
     },
     elect(id) {
       for (let attempts = 0; attempts < 3 && !leads(id); attempts++) timeout(id)
@@ -201,10 +171,6 @@ export function createPuppets(change: Partial<Rules>, setting: Setting = {}): Pu
     },
     world: () => simulation.world(),
     slot: (id) => simulation.world().servers[id],
-    ask(id, ask) {
-      simulation.order(id, (host) => host.ask(ask))
-      simulation.run(whatFollows)
-    },
     open(id) {
       const register = { type: 'register', client, serial: 0, lowest: 0, limit: 8 } as const
       const command = encodeCommand(register)
@@ -218,23 +184,12 @@ export function createPuppets(change: Partial<Rules>, setting: Setting = {}): Pu
       read(id, mode)
       simulation.run(whatFollows)
     },
-    getAtOnce: read,
-    compact(id) {
-      simulation.order(id, (host) => host.ask({ type: 'snapshot' }))
-      simulation.run(whatFollows)
-    },
     crash: (id) => simulation.crash(id, 'idle'),
     corrupt: (id, fault) => simulation.corrupt(id, fault),
     crashAt: (id, point) => simulation.crash(id, point),
     restart: (id) => simulation.restart(id),
     skew: (id, ratePerMille) => simulation.order(id, (host) => host.setRate(ratePerMille)),
     run: (ms) => simulation.run(ms),
-    holders: (value) =>
-      everybody.filter((id) => {
-        const log = serverOf(id)?.raft.log
-        const entry = log === undefined ? undefined : entryAt(log, logIndex(1))
-        return entry?.type === 'command' && entry.command.includes(`"${value}"`)
-      }),
     demandProgress(id) {
       const before = serverOf(id)?.raft.commitIndex ?? 0
       send(id, { type: 'put', key: 'x', value: 'progress' })
@@ -245,11 +200,6 @@ export function createPuppets(change: Partial<Rules>, setting: Setting = {}): Pu
       const logs = [leader, follower].map((id) => serverOf(id)?.raft.log)
       const [theirs, mine] = logs.map((log) => log && lastPosition(log))
       if (theirs?.index !== mine?.index || theirs?.term !== mine?.term) stalled = 'Agreement'
-    },
-    demandMembership(id) {
-      const raft = serverOf(id)?.raft
-      const isMember = raft !== undefined && isVoter(currentConfiguration(raft), id)
-      if (leads(id) && !isMember) stalled = 'Agreement'
     },
     found() {
       const verdict = checkLinearizability({ initial: emptyMap(), operations: history })

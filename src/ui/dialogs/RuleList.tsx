@@ -13,7 +13,7 @@ import { ruleGroups, ruleWords, ruleNames, rulesOff } from './rule-table'
 import type { RuleName } from './rule-table'
 
 /** Every rule of Raft that can be switched off, to see what goes wrong without it. */
-export function RuleList() {
+export function RuleList({ onLeave }: { readonly onLeave: () => void }) {
   const { clusterStore } = useStores()
   const { send, problem } = useRequest()
   const rules = useFrameStore(clusterStore, ({ world }) => world?.rules ?? allRules)
@@ -49,6 +49,7 @@ export function RuleList() {
                 <RuleRow
                   key={name}
                   name={name}
+                  onLeave={onLeave}
                   isOn={rules[name] === true}
                   onChange={(isOn) => send({ type: 'setRule', rule: name, isOn })}
                 />
@@ -65,11 +66,19 @@ interface RuleRowProps {
   readonly name: RuleName
   readonly isOn: boolean
   readonly onChange: (isOn: boolean) => void
+  /** Called when the user follows the link to the rule’s run. */
+  readonly onLeave: () => void
 }
 
-function RuleRow({ name, isOn, onChange }: RuleRowProps) {
+function RuleRow({ name, isOn, onChange, onLeave }: RuleRowProps) {
   const id = useId()
   const { text, section, protects } = ruleWords[name]
+  const href = `#/run?rule=${name}`
+  const onFollow = () => {
+    onLeave()
+    // The browser reports no change for a link to the current address.
+    if (location.hash === href) dispatchEvent(new HashChangeEvent('hashchange'))
+  }
   return (
     <div className={styles.setting} data-type="rule" data-off={!isOn}>
       <input
@@ -81,8 +90,19 @@ function RuleRow({ name, isOn, onChange }: RuleRowProps) {
         onChange={(event) => onChange(event.target.checked)}
       />
       <label htmlFor={id}>{text}</label>
-      <p id={`${id}-help`}>
-        {section} · {protects === 'liveness' ? 'progress' : protects}
+      <p>
+        <span id={`${id}-help`}>
+          {section} · {protects === 'liveness' ? 'progress' : protects}
+        </span>
+        {' · '}
+        <a
+          href={href}
+          className={styles.inline}
+          aria-label={`Show what breaks without: ${text}`}
+          onClick={onFollow}
+        >
+          Show&nbsp;what&nbsp;breaks
+        </a>
       </p>
     </div>
   )

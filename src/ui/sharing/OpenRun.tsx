@@ -22,7 +22,10 @@ export function OpenRun() {
     const { title, note } = wordsIn(location.hash)
     const words = [title, note].filter((text) => text !== null).join(': ')
     if (words !== '') addNotice(stores.clusterStore, words, 'info')
-    if (location.hash.startsWith('#/run?')) void open(location.hash)
+    const rule = /^#\/run\?rule=(\w*)/u.exec(location.hash)?.[1]
+    if (rule !== undefined)
+      run(async () => (await import('../rules/open-rule-run')).openRuleRun(rule, stores))
+    else if (location.hash.startsWith('#/run?')) void open(location.hash)
     run(() => openScenarioLink(location.hash, stores))
   })
   const isOver = useDroppedFile((file) => void open(file))

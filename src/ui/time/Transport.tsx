@@ -28,6 +28,7 @@ import { useShown } from './use-shown'
 const BranchStrip = lazy(async () => ({
   default: (await import('../debugger/BranchStrip')).BranchStrip,
 }))
+const RuleBand = lazy(async () => ({ default: (await import('../debugger/RuleBand')).RuleBand }))
 const StopBand = lazy(async () => ({ default: (await import('../debugger/StopBand')).StopBand }))
 
 /** The time bar: buttons that move through time, the shown event, and the timeline. */
@@ -42,6 +43,7 @@ function WideTransport() {
   return (
     <footer className={styles.footer} aria-label="Time">
       <Region name="A part of the time bar" isSmall>
+        <RuleBand />
         <StopBand />
       </Region>
       <div className={styles.transport}>
@@ -69,6 +71,7 @@ function PhoneTransport() {
   return (
     <footer className={styles.footer} aria-label="Time">
       <Region name="A part of the time bar" isSmall>
+        <RuleBand />
         <StopBand />
       </Region>
       <TermStrip />

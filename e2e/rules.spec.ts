@@ -1,0 +1,29 @@
+import { RuleRun } from './pages/rules'
+import { expect, test } from './pages/test'
+
+test('Show what breaks opens both runs of a rule, and leaves the own cluster alone', async ({
+  raft,
+}) => {
+  const { page, screen } = raft
+  const run = new RuleRun(page)
+  const { band } = run
+  await raft.openWithLeader()
+  await raft.put('x', 'mine')
+  await screen.fold('Settings').click()
+  await screen.button('Options and rules…').click()
+  await run.showWhatBreaks('A server votes for at most one candidate')
+  await expect(band).toContainText('term 1 has two leaders')
+  await run.choose('With the rule')
+  await expect(band).toContainText('Only S1 leads.')
+  await run.choose('Compare')
+  await expect(run.firstCompared).toHaveText('rule off')
+
+  await raft.reload()
+  await expect(band).toContainText('term 1 has two leaders')
+  await screen.button('Back to my cluster').click()
+  await expect(band).toBeHidden()
+  expect(await raft.get('x')).toMatchObject({ reply: { value: 'mine' } })
+
+  await page.evaluate(() => (location.hash = '#/run?rule=other'))
+  await screen.expectNotice('This link names no rule.')
+})
