@@ -54,6 +54,7 @@ const features = [
   'embed',
   'fate',
   'first-run',
+  'history',
   'http',
   'inspector',
   'learn',

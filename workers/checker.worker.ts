@@ -1,6 +1,6 @@
 import { expose } from 'comlink'
 
-import { findWrongAnswers } from '../src/check/linearizability/wrong-answers'
+import { checkerService } from '../src/cluster/live/checker-service'
 
 /** Judges what clients saw. A search can take seconds, which neither the page nor the recorder can spare. */
-expose((json: string) => findWrongAnswers(JSON.parse(json)))
+expose(checkerService)

@@ -3,29 +3,34 @@ import { basename, join } from 'node:path'
 
 import { Option } from 'commander'
 
+import { looksLikeHistory } from '../../src/check/formats/detect-history'
+import { readHistory } from '../../src/check/formats/read-history'
+import { explainHistory } from '../../src/check/linearizability/explain-history'
 import { encodeRunFile } from '../../src/debug/recording/run-file'
 import { putInPicture } from '../../src/debug/recording/run-picture'
+import { historySvg, runHistorySvg } from '../../src/ui/history/history-svg'
 import { spaceTimeSvg } from '../../src/ui/space-time/space-time-svg'
 import type { Command } from './command'
 import { openRun, reportEach } from './input'
+import type { Input } from './input'
 import { printXml } from './output'
 import { stepsOf } from './replay'
 
-export const svg: Command<{ out?: string }> = {
+export const svg: Command<{ out?: string; history?: boolean }> = {
   name: 'svg',
-  about: 'draws what each server did, and the messages between them',
-  files: 'runs',
-  options: [new Option('--out <path>', 'the file to write, or a folder for several pictures')],
-  async run({ out, json }, files) {
+  about: 'draws the servers and messages of a run, or a history',
+  files: 'runs or histories',
+  options: [
+    new Option('--out <path>', 'the file to write, or a folder for several pictures'),
+    new Option('--history', 'of a run, draw what its clients saw'),
+  ],
+  async run({ out, json, history = false }, files) {
     const isFolder = out !== undefined && statSync(out, { throwIfNoEntry: false })?.isDirectory()
     if (files.length > 1 && !isFolder && !(json && out === undefined))
       throw new Error('For several pictures, --out must name a folder that exists.')
     const usedNames = new Set<string>()
     return reportEach(files, { json }, async (input) => {
-      const { run, complaints } = await openRun(input)
-      const diagram = spaceTimeSvg(stepsOf(run, input), { filter: 'all', picked: null })
-      // Dropped onto the page, the picture opens as the run.
-      const picture = putInPicture(diagram, encodeRunFile(run))
+      const { picture, complaints } = await draw(input, history)
       const path = isFolder ? join(out, pictureName(input.name, usedNames)) : out
       if (path !== undefined) writeFileSync(path, picture)
       else if (!json) printXml(picture)
@@ -37,6 +42,24 @@ export const svg: Command<{ out?: string }> = {
       }
     })
   },
+}
+
+async function draw(
+  input: Input,
+  asHistory: boolean,
+): Promise<{ readonly picture: string; readonly complaints: readonly string[] }> {
+  const { text, progress } = input
+  if (looksLikeHistory(text)) {
+    const history = readHistory(text, (done) => progress('reading', done))
+    const explained = explainHistory(history, (done) => progress('searching', done))
+    return { picture: historySvg(explained), complaints: [] }
+  }
+  const { run, complaints } = await openRun(input)
+  const diagram = asHistory
+    ? runHistorySvg(run, complaints.length === 0)
+    : spaceTimeSvg(stepsOf(run, input), { filter: 'all', picked: null })
+  // Dropped onto the page, the picture opens as the run.
+  return { picture: putInPicture(diagram, encodeRunFile(run)), complaints }
 }
 
 /** `a.raftrun.json` becomes `a.svg`, and another input of that name `a-2.svg`. */

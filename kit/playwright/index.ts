@@ -48,7 +48,7 @@ export interface ClusterOptions {
   readonly options?: Partial<{ readonly [Name in keyof RaftOptions]: unknown }>
   /** For busy machines: waits for a state take up to a minute, and the test may take five. */
   readonly patient?: boolean
-  /** When the run is attached to the report: as a file, as a link and in sentences. `on-failure` by default. */
+  /** When the run is attached to the report: as a file, a link, sentences and a picture of its history. `on-failure` by default. */
   readonly keepRun?: 'on-failure' | 'always' | 'never'
 }
 

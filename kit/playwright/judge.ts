@@ -8,7 +8,7 @@ import { sentenceText, sentencesOf } from '../../src/explain/sentences'
 import { worldHash } from '../../src/world/hash'
 import { newWorld } from '../../src/world/new-world'
 import { recordedStep, standing } from '../../src/world/recorded-step'
-import { findingsOf } from './verdicts'
+import { findingsOf, historyPicture } from './verdicts'
 import type { Watched } from './watched'
 
 /**
@@ -46,6 +46,8 @@ export async function keepRun({ ledger }: Watched, testInfo: TestInfo): Promise<
   const { run, story } = replay(branch.recording)
   await attach('what-happened.txt', 'text/plain', story.join('\n'))
   await attach('run.raftrun.json', 'application/json', encodeRunFile(run))
+  const picture = historyPicture(ledger.sessions, branch)
+  if (picture !== null) await attach('history.svg', 'image/svg+xml', picture)
   const link = await shareAsLink(run)
   // Links are too long for an annotation.
   if (link === null) annotate('This run is too long for a link: open run.raftrun.json.')

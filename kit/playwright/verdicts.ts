@@ -1,10 +1,12 @@
 import { createCheckedFold } from '../../src/check/checked-fold'
+import { explainHistory } from '../../src/check/linearizability/explain-history'
 import { initialClient, joinHistories } from '../../src/check/linearizability/history'
 import type { HistoryOperation } from '../../src/check/linearizability/history'
 import { checkLinearizability } from '../../src/check/linearizability/linearizability'
 import { describeVerdict } from '../../src/check/linearizability/linearizability-words'
 import { historyOfRun } from '../../src/debug/sharing/run-history'
 import { emptyMap } from '../../src/lib/persistent-map'
+import { historySvg, runHistorySvg } from '../../src/ui/history/history-svg'
 import { newWorld } from '../../src/world/new-world'
 import { addFindings } from './ledger'
 import type { BranchCopy, Finding, Session } from './ledger'
@@ -65,6 +67,25 @@ export function linearizabilityOf(sessions: readonly Session[], maxSteps?: numbe
       'Not known: no command was answered, so there is nothing to judge. Local reads do not count.'
   if (unknown !== null) return { type: 'unknown', sentence: unknown }
   return { type: 'holds', sentence: 'The history is linearizable.' }
+}
+
+/** Draws the first history that is not linearizable, or else that of `fallback`. Null if it was not recorded. */
+export function historyPicture(sessions: readonly Session[], fallback: BranchCopy): string | null {
+  for (const session of sessions)
+    for (const [id, branch] of session.branches) {
+      const operations = historyOf(session, id)
+      if (typeof operations === 'string') continue
+      const explained = explainHistory({ initial: emptyMap(), operations })
+      // Across reloads, positions are no events, so leaders and faults have no place.
+      if (explained.verdict === 'illegal')
+        return session.previous === null ? branchPicture(branch) : historySvg(explained)
+    }
+  return branchPicture(fallback)
+}
+
+function branchPicture({ recording, findings }: BranchCopy): string | null {
+  const isReplayExact = findings.every(({ invariant }) => invariant !== null)
+  return typeof recording === 'string' ? null : runHistorySvg(recording, isReplayExact)
 }
 
 /** The operations that lead to the end of a branch, or the reason why they are not known. */

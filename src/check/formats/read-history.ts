@@ -10,13 +10,16 @@ import { readOwnHistory } from './own-history'
 
 const maxMegabytes = 100
 
+export function checkHistorySize(size: number): void {
+  if (size > maxMegabytes * 1e6) throw new Error(`A history has ${maxMegabytes} MB at most.`)
+}
+
 /**
  * Reads a history in our own format, or one of Jepsen, Maelstrom or Porcupine as EDN, JSON or text. The content
  * tells the format. Throws an error with the line and the reason.
  */
 export function readHistory(given: string, onProgress: (done: number) => void = () => {}): History {
-  if (given.length > maxMegabytes * 1e6)
-    throw new Error(`A history has ${maxMegabytes} MB at most.`)
+  checkHistorySize(given.length)
   if (given.trim() === '') throw new Error('The file is empty.')
   const text = given.replaceAll(/\r\n?/g, '\n')
   const isTable = !/^\s*[[({;#]/.test(text)

@@ -12,6 +12,8 @@ export interface KeySearch {
   /** Continues for about this many steps. Only wrong choices cost steps. */
   readonly advance: (steps: number) => 'open' | 'linearizable' | 'illegal'
   readonly longest: () => Longest
+  /** The legal order, once it is found. */
+  readonly order: () => readonly HistoryOperation[]
 }
 
 /** The longest part of a history that could be ordered, and the operation that has to come next but can't. */
@@ -51,7 +53,12 @@ export function createKeySearch(
     farthest: null,
     steps: 0,
   }
-  return { key, advance: (steps) => advance(search, steps), longest: () => longestOf(search) }
+  return {
+    key,
+    advance: (steps) => advance(search, steps),
+    longest: () => longestOf(search),
+    order: () => orderOf(search.node),
+  }
 }
 
 interface Answered extends Call {
@@ -258,11 +265,15 @@ function hasFailed(search: Search, frontier: Frontier): boolean {
 }
 
 function longestOf({ farthest, unwritten }: Search): Longest {
+  return { order: orderOf(farthest?.node ?? null), stuck: farthest?.due.source ?? unwritten }
+}
+
+function orderOf(last: Node | null): readonly HistoryOperation[] {
   const order: HistoryOperation[] = []
-  for (let node = farthest?.node ?? null; node?.call != null; node = node.parent) {
+  for (let node = last; node?.call != null; node = node.parent) {
     const { call, uses } = node
     const source = call.seen === null ? call.members[uses?.member ?? 0] : call.source
     if (source !== undefined) order.push(source)
   }
-  return { order: order.reverse(), stuck: farthest?.due.source ?? unwritten }
+  return order.reverse()
 }

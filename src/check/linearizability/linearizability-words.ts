@@ -66,7 +66,7 @@ function tell({ client, operation, response }: HistoryOperation): string {
   return `${client} ${describeOperation(withTexts(operation, shorten))} → ${seen}`
 }
 
-function describeSeen(seen: Observation, absent = '∅'): string {
+export function describeSeen(seen: Observation, absent = '∅'): string {
   if (seen.type === 'kind') return seen.kind
   const { outcome } = seen
   if (outcome.type === 'ok') return shorten(outcome.value ?? absent)
@@ -76,6 +76,6 @@ function describeSeen(seen: Observation, absent = '∅'): string {
 }
 
 /** Appended texts differ at their ends, so the middle is left out. */
-function shorten(text: string): string {
+export function shorten(text: string): string {
   return text.length <= 48 ? text : `${text.slice(0, 16)}…${text.slice(-31)}`
 }

@@ -28,6 +28,7 @@ export function checkLinearizability(
   history: History,
   steps: number = defaultSteps(history),
   onProgress: (shareOfSteps: number) => void = () => {},
+  onLegalOrder?: (ofOneKey: readonly HistoryOperation[]) => void,
 ): Verdict {
   let open = searchesOf(history)
   let left = steps
@@ -38,6 +39,7 @@ export function checkLinearizability(
       const result = search.advance(Math.min(steps, stepsPerTurn))
       if (result === 'illegal') return { type: result, key: search.key, longest: search.longest() }
       if (result === 'open') still.push(search)
+      else onLegalOrder?.(search.order())
     }
     left -= still.length * stepsPerTurn
     open = still

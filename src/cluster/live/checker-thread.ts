@@ -1,36 +1,74 @@
-import { wrap } from 'comlink'
+import { proxy, wrap } from 'comlink'
+import type { Remote } from 'comlink'
 
+import type { ExplainedHistory } from '../../check/linearizability/explain-history'
 import type { HistoryOperation } from '../../check/linearizability/history'
 import type { AnswerCheck } from '../../check/linearizability/wrong-answers'
+import type { CheckProgress, checkerService } from './checker-service'
 import { createOpenAnswers } from './open-answers'
 import { keepThreadScripts, startThread } from './thread-scripts'
 
-type Check = (json: string) => Promise<AnswerCheck>
+type Call<T> = (remote: Remote<typeof checkerService>) => Promise<T>
 
-let thread: Promise<Check> | null = null
+interface Checker {
+  call<T>(call: Call<T>): Promise<T>
+  terminate(reason: string): void
+}
 
-/** Runs `findWrongAnswers` in a worker, which starts at the first call, and again after it has failed. */
-export async function checkInWorker(operations: readonly HistoryOperation[]): Promise<AnswerCheck> {
+let shared: Promise<Checker> | null = null
+
+/** Runs `findWrongAnswers` in a worker. */
+export function checkInWorker(operations: readonly HistoryOperation[]): Promise<AnswerCheck> {
+  return callShared((remote) => remote.findWrongAnswers(JSON.stringify(operations)))
+}
+
+/** Runs `explainHistory` in the same worker. */
+export async function explainInWorker(
+  operations: readonly HistoryOperation[],
+): Promise<ExplainedHistory> {
+  return JSON.parse(await callShared((remote) => remote.explain(JSON.stringify(operations))))
+}
+
+/** Reads and explains a file in a worker of its own, which the signal ends at once. */
+export async function explainFileInWorker(
+  file: File,
+  onProgress: (progress: CheckProgress) => void,
+  signal: AbortSignal,
+): Promise<ExplainedHistory> {
+  const checker = await startChecker()
+  const stop = () => checker.terminate('The check was cancelled.')
+  signal.addEventListener('abort', stop)
   try {
-    const check = await (thread ??= startChecker())
-    // Text crosses to another thread several times as fast as objects.
-    return await check(JSON.stringify(operations))
+    signal.throwIfAborted()
+    return JSON.parse(await checker.call((remote) => remote.explainFile(file, proxy(onProgress))))
+  } finally {
+    stop()
+  }
+}
+
+/** The shared worker starts at the first call, and again after it has failed. */
+async function callShared<T>(call: Call<T>): Promise<T> {
+  try {
+    return await (await (shared ??= startChecker())).call(call)
   } catch (error) {
-    thread = null
+    shared = null
     throw error
   }
 }
 
-async function startChecker(): Promise<Check> {
+async function startChecker(): Promise<Checker> {
   // A frame with an opaque origin can start workers only from copies.
   if (origin === 'null') await keepThreadScripts()
   const worker = startThread('checker', 'raft-checker')
   const answers = createOpenAnswers()
+  function terminate(reason: string): void {
+    worker.terminate()
+    answers.end(reason)
+  }
   worker.onerror = (event) => {
     event.preventDefault()
-    worker.terminate()
-    answers.end(event.message || 'The checker could not be started.')
+    terminate(event.message || 'The checker could not be started.')
   }
-  const remote = wrap<(json: string) => AnswerCheck>(worker)
-  return (json) => answers.orEnd(remote(json))
+  const remote = wrap<typeof checkerService>(worker)
+  return { call: (call) => answers.orEnd(call(remote)), terminate }
 }

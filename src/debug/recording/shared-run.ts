@@ -4,7 +4,7 @@ import type { RunHeader, WorldRecord } from '../../world/record'
 import type { SetBreakpoint } from '../breakpoints/breakpoint'
 
 /** The view in the middle of the page: servers in a ring, lanes of events, or two branches. */
-export type StageView = 'ring' | 'space' | 'compare'
+export type StageView = 'ring' | 'space' | 'history' | 'compare'
 
 /** A run as links and files contain it: all its inputs, and the moment and view to open it with. */
 export interface SharedRun {

@@ -22,7 +22,7 @@ const breakpoints = v.pipe(
   v.array(v.object({ id: count, breakpoint: breakpointSchema, isOn: v.boolean() })),
   v.maxLength(100),
 )
-const stage = v.picklist(['ring', 'space', 'compare'])
+const stage = v.picklist(['ring', 'space', 'history', 'compare'])
 
 /** Reads a selection; null if it is invalid. */
 export function readSelection(value: unknown): Selection | null {

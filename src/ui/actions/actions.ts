@@ -269,6 +269,7 @@ export const actions = {
   debugScenario: shows('Debug: scenario', { mode: 'debug', debugTab: 'scenario' }),
   viewRing: shows('View: ring', { stage: 'ring' }),
   viewSpaceTime: shows('View: space-time', { stage: 'space' }),
+  viewHistory: shows('View: history', { stage: 'history' }),
   viewCompare: shows('View: compare branches', { stage: 'compare' }),
   themeLight: shows('Theme: light', { theme: 'light' }),
   themeDark: shows('Theme: dark', { theme: 'dark' }),

@@ -7,6 +7,7 @@ import { speak } from '../../store/spoken-store'
 import { logOf } from '../../world/queries'
 import type { World } from '../../world/world'
 import { Sentence } from '../course/Sentence'
+import { Region, lazy } from '../parts/Region'
 import { Problem } from '../parts/Section'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
@@ -19,6 +20,10 @@ import { Question } from './Question'
 import type { LessonPlayer } from './lesson-player'
 import { isRewind } from './lesson-run'
 import { usePlayerState } from './use-player'
+
+const SlideHistory = lazy(async () => ({
+  default: (await import('../history/SlideHistory')).SlideHistory,
+}))
 
 interface LessonSlide {
   readonly content: SlideContent
@@ -60,6 +65,11 @@ export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): Less
       ),
     view: text === '' ? 'none' : hasWrites || hasLogs ? 'both' : 'ring',
     showsProgress: mentionsProgress(lesson),
+    inset: showsHistory(lesson) ? (
+      <Region name="The history" isSmall>
+        {still == null && <SlideHistory />}
+      </Region>
+    ) : null,
     still,
     banner: phase === 'rewinding' ? `↺ ${rewindWords}, for another ending` : null,
     progress: puzzle === null ? (index + 1) / lesson.steps.length : 0,
@@ -71,6 +81,16 @@ export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): Less
 export function mentionsProgress({ steps }: Lesson): boolean {
   return steps.some(({ say, question }) =>
     /nextIndex|matchIndex/u.test(`${say.text} ${question?.text}`),
+  )
+}
+
+/** Whether clients read or retry in a lesson, and its few servers leave room for their history. */
+function showsHistory({ scenario, goal }: Lesson): boolean {
+  const statements = scenario.lines.flatMap(({ statement }) => statement ?? [])
+  return (
+    goal === null &&
+    statements.some((each) => each.type === 'cluster' && each.servers.length <= 3) &&
+    statements.some((each) => each.type === 'read' || (each.type === 'write' && each.seq !== null))
   )
 }
 

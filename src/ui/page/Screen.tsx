@@ -27,6 +27,9 @@ const DebugPanel = lazy(async () => ({
 const SpaceTime = lazy(async () => ({
   default: (await import('../space-time/SpaceTime')).SpaceTime,
 }))
+const HistoryView = lazy(async () => ({
+  default: (await import('../history/HistoryView')).HistoryView,
+}))
 const CompareView = lazy(async () => ({
   default: (await import('../compare/CompareView')).CompareView,
 }))
@@ -62,7 +65,10 @@ export function Screen() {
           </div>
         )}
         <Region key={stage} name="This view">
-          {stage === 'ring' ? <Stage /> : stage === 'space' ? <SpaceTime /> : <CompareView />}
+          {stage === 'ring' && <Stage />}
+          {stage === 'space' && <SpaceTime />}
+          {stage === 'history' && <HistoryView />}
+          {stage === 'compare' && <CompareView />}
         </Region>
         {isDebug && !isTight && stage !== 'compare' && (
           <Region name="The command line" isSmall>
@@ -111,6 +117,7 @@ function TimeBar() {
 const views: readonly { readonly id: StageView; readonly words: string }[] = [
   { id: 'ring', words: 'Ring' },
   { id: 'space', words: 'Space-time' },
+  { id: 'history', words: 'History' },
   { id: 'compare', words: 'Compare' },
 ]
 

@@ -18,6 +18,8 @@ export interface SlideContent {
   readonly task?: ReactNode
   readonly view?: PictureView
   readonly showsProgress?: boolean
+  /** A drawing below the logs. */
+  readonly inset?: ReactNode
   /** A picture to show instead of the cluster's. */
   readonly still?: Stores | null
   /** Words that cover the picture. */
@@ -51,7 +53,7 @@ export function Slide(props: SlideProps) {
         <div className={styles.picture} data-covered={banner != null}>
           {/* A picture's animation is bound to the stores that it began with. */}
           <StoresContext key={keyOf(still)} value={pictured}>
-            <SlidePicture view={view} showsProgress={props.showsProgress} />
+            <SlidePicture view={view} showsProgress={props.showsProgress} inset={props.inset} />
           </StoresContext>
           {banner != null && <p className={styles.banner}>{banner}</p>}
         </div>

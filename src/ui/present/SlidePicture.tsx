@@ -1,3 +1,5 @@
+import type { ReactNode } from 'react'
+
 import { LogGrid } from '../logs/LogGrid'
 import { Region } from '../parts/Region'
 import { PictureKey } from '../stage/PictureKey'
@@ -10,10 +12,11 @@ interface SlidePictureProps {
   readonly view?: PictureView | undefined
   /** Whether the logs mark the leader's nextIndex and matchIndex. */
   readonly showsProgress?: boolean | undefined
+  readonly inset?: ReactNode
 }
 
 /** The servers and their logs, as large as their box allows: side by side, or in an upright box one above the other. */
-export function SlidePicture({ view = 'both', showsProgress = false }: SlidePictureProps) {
+export function SlidePicture({ view = 'both', showsProgress = false, inset }: SlidePictureProps) {
   if (view === 'none') return null
   return (
     <div className={styles.box} data-slide>
@@ -32,6 +35,7 @@ export function SlidePicture({ view = 'both', showsProgress = false }: SlidePict
             </Region>
           </div>
         )}
+        {view === 'both' && inset != null && <div className={styles.inset}>{inset}</div>}
       </div>
       <div className={styles.key}>
         <PictureKey showsProgress={showsProgress} />

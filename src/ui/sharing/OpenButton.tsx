@@ -23,7 +23,7 @@ export function OpenButton({ onOpened }: { readonly onOpened: () => void }) {
         </button>
         <p>
           {opening === null
-            ? 'You can also drop a .raftrun.json, .svg or .raft file anywhere on the page.'
+            ? 'You can also drop a .raftrun.json, .svg or .raft file, or a history, anywhere on the page.'
             : `Opening ${opening.name}`}
           {opening !== null && <span aria-hidden="true">: {Math.round(opening.done * 100)} %</span>}
         </p>
@@ -32,7 +32,7 @@ export function OpenButton({ onOpened }: { readonly onOpened: () => void }) {
           type="file"
           hidden
           aria-label="Run or scenario to open"
-          accept=".json,.raftrun.json,.svg,.raft"
+          accept=".json,.raftrun.json,.svg,.raft,.edn,.txt,.log,.jsonl"
           onChange={(event) => void onPick(event.target.files)}
         />
       </div>

@@ -1,13 +1,19 @@
-import { useEffect, useEffectEvent, useState } from 'react'
+import { useEffect, useEffectEvent, useState, useSyncExternalStore } from 'react'
 
 import { wordsIn } from '../../debug/sharing/scenario-link'
 import { addNotice } from '../../store/cluster-store'
+import { Region, lazy } from '../parts/Region'
 import { useStores } from '../parts/stores'
 import { useRequest } from '../parts/use-request'
 import { useSpoken } from '../parts/use-spoken'
 import styles from './OpenRun.module.css'
+import { historyFileStore } from './history-file'
 import { openScenarioLink } from './open-scenario'
 import { useOpenRun } from './use-open-run'
+
+const HistoryDialog = lazy(async () => ({
+  default: (await import('../history/HistoryDialog')).HistoryDialog,
+}))
 
 /**
  * Opens runs and scenarios from outside: the one in the page's address, now and whenever the address changes, and
@@ -17,6 +23,7 @@ export function OpenRun() {
   const stores = useStores()
   const { run } = useRequest('notice')
   const { opening, open } = useOpenRun()
+  const history = useSyncExternalStore(historyFileStore.subscribe, historyFileStore.getState)
   useSpoken(opening === null ? '' : `Opening ${opening.name}`)
   const onAddress = useEffectEvent(() => {
     const { title, note } = wordsIn(location.hash)
@@ -41,7 +48,7 @@ export function OpenRun() {
     <>
       {isOver && (
         <div className={styles.drop}>
-          <p>Drop a run (.raftrun.json or .svg) or a scenario (.raft) to open it.</p>
+          <p>Drop a run (.raftrun.json or .svg), a scenario (.raft) or a history to open it.</p>
         </div>
       )}
       {opening !== null && (
@@ -49,6 +56,14 @@ export function OpenRun() {
           Opening {opening.name}
           <span aria-hidden="true">: {Math.round(opening.done * 100)} %</span>
         </p>
+      )}
+      {history.file !== null && (
+        <Region name="The history" isSmall>
+          <HistoryDialog
+            file={history.file}
+            onClose={() => historyFileStore.setState({ file: null })}
+          />
+        </Region>
       )}
     </>
   )

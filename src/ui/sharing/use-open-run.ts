@@ -5,6 +5,7 @@ import { addNotice } from '../../store/cluster-store'
 import { useStores } from '../parts/stores'
 import type { Stores } from '../parts/stores'
 import { problemText } from '../parts/use-request'
+import { openHistoryFile } from './history-file'
 import { openScenarioLink } from './open-scenario'
 
 /** A file, or the fragment of an address. */
@@ -28,6 +29,7 @@ export function useOpenRun(): Opening {
       onProgress(0)
       try {
         if (typeof source !== 'string' && (await openScenarioIn(source, stores))) return true
+        if (typeof source !== 'string' && (await openHistoryFile(source))) return true
         const opened = await openAny(source, onProgress)
         return opened !== null && (await show(opened, stores))
       } catch (error) {

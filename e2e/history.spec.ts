@@ -1,0 +1,45 @@
+import { HistoryView } from './pages/history'
+import { expect, test } from './pages/test'
+
+test('a local read behind a partition gives a red history that names it', async ({ raft }) => {
+  const history = new HistoryView(raft.page)
+  await raft.openWithLeader()
+  await raft.put('x', '1')
+  await raft.put('y', '5')
+  await history.tab.click()
+  await expect(history.verdict).toContainText('Linearizable')
+
+  await raft.untilConverged()
+  const [alone = ''] = await raft.othersThan((await raft.untilLeader()).id)
+  await raft.partition([alone], await raft.othersThan(alone))
+  await raft.put('x', '2')
+  await raft.page.evaluate((server) => window.raft.get('x', server, 'local'), alone)
+  await expect(history.verdict).toHaveText('C1 read x=1 after C1 was told that x=2.')
+  await history.jump.click()
+  await raft.until(({ mode }) => mode === 'review')
+  await expect(history.contradiction).toHaveText(['C1: x=2', 'C1: get x → 1'])
+  await history.filter.selectOption('Key y')
+  await expect(history.contradiction).toHaveCount(0)
+})
+
+test('a dropped history is judged or refused, and the cluster goes on', async ({ raft, share }) => {
+  const history = new HistoryView(raft.page)
+  await raft.openWithLeader()
+  await raft.put('x', 'mine')
+  await share.drop({ name: 'half.txt', text: '0 :invoke :write 1\n1 :ok :read 1' })
+  await expect(history.dialog).toContainText(/line 2.*returns without a call/i)
+  await share.drop({
+    name: 'history.txt',
+    text: '0 :invoke :write 1\n1 :invoke :read nil\n1 :ok :read 1',
+  })
+  await expect(history.verdict).toContainText('Linearizable')
+  await expect(history.operations).toHaveText([
+    'process 0: put 1, no answer',
+    'process 1: read → 1',
+  ])
+  await raft.page.keyboard.press('Escape')
+  await expect(history.dialog).toBeHidden()
+  await raft.page.evaluate(() => window.raft.get('x'))
+  await history.tab.click()
+  await expect(history.operations.last()).toHaveText('C1: get x → mine')
+})

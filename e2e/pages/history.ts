@@ -1,0 +1,22 @@
+import type { Locator, Page } from '@playwright/test'
+
+/** A history: in the sandbox, in a lesson, or of a file. */
+export class HistoryView {
+  readonly tab: Locator
+  readonly verdict: Locator
+  readonly operations: Locator
+  readonly contradiction: Locator
+  readonly filter: Locator
+  readonly jump: Locator
+  readonly dialog: Locator
+
+  constructor(page: Page) {
+    this.tab = page.getByRole('button', { name: 'History', exact: true })
+    this.verdict = page.getByTestId('history-verdict')
+    this.operations = page.locator('[data-operation] > title')
+    this.contradiction = page.locator('[data-contradicting=true] > title')
+    this.filter = page.getByLabel('Filter by key')
+    this.jump = page.getByRole('button', { name: 'Go there' })
+    this.dialog = page.getByRole('dialog')
+  }
+}

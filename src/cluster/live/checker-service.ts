@@ -1,0 +1,30 @@
+import { readText, withoutFence } from '../../adapters/decode-text'
+import { checkHistorySize, readHistory } from '../../check/formats/read-history'
+import { explainHistory } from '../../check/linearizability/explain-history'
+import { findWrongAnswers } from '../../check/linearizability/wrong-answers'
+import { emptyMap } from '../../lib/persistent-map'
+
+export interface CheckProgress {
+  readonly activity: 'Reading' | 'Searching for an order'
+  readonly percent: number
+}
+
+/** What the checker's worker offers. Text crosses to another thread several times as fast as objects. */
+export const checkerService = {
+  findWrongAnswers: (json: string) => findWrongAnswers(JSON.parse(json)),
+  explain: (json: string): string =>
+    JSON.stringify(explainHistory({ initial: emptyMap(), operations: JSON.parse(json) })),
+  async explainFile(file: File, onProgress: (progress: CheckProgress) => void): Promise<string> {
+    function reporter(activity: CheckProgress['activity']): (done: number) => void {
+      let reported = -1
+      return (done) => {
+        const percent = Math.floor(done * 100)
+        if (percent !== reported) onProgress({ activity, percent })
+        reported = percent
+      }
+    }
+    checkHistorySize(file.size)
+    const history = readHistory(withoutFence(await readText(file)), reporter('Reading'))
+    return JSON.stringify(explainHistory(history, reporter('Searching for an order')))
+  },
+}

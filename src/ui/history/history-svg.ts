@@ -1,0 +1,120 @@
+import {
+  clientHistoryFrom,
+  foldClients,
+  historyOf,
+} from '../../check/linearizability/client-history'
+import { explainHistory } from '../../check/linearizability/explain-history'
+import type { ExplainedHistory } from '../../check/linearizability/explain-history'
+import { flatHistory } from '../../check/linearizability/history'
+import type { Recorded } from '../../debug/debugger'
+import { extendTimeline, newTimeline } from '../../debug/timeline/timeline'
+import { count } from '../../explain/words'
+import { emptyMap } from '../../lib/persistent-map'
+import { withoutIllegalXml } from '../../lib/xml-text'
+import { newWorld } from '../../world/new-world'
+import { recordedStep, standing } from '../../world/recorded-step'
+import { bandsOf } from './history-bands'
+import type { Band } from './history-bands'
+import { chartOf, defaultFilter, firstColumn } from './history-chart'
+import { drawHistory, legendOf, shape } from './history-drawing'
+import type { Shape } from './history-drawing'
+
+const maxColumns = 120
+const pitch = 56
+const margin = 16
+
+/** A history as an SVG file without styles or fonts. Of a long one, it has the contradiction or else the end. */
+export function historySvg(history: ExplainedHistory, bands: readonly Band[] = []): string {
+  const { sentence, verdict, operations } = history
+  // A contradiction should be in sight without scrolling.
+  const most =
+    verdict === 'illegal' ? Math.min(maxColumns, 24 + 2 * history.contradiction.length) : maxColumns
+  const chart = chartOf(history, bands, defaultFilter(history, bands, most))
+  const columns = Math.min(most, chart.positions.length)
+  const from = firstColumn(chart, columns, chart.focus)
+  const inner = Math.max(760, 120 + columns * pitch, 9 * sentence.length)
+  const drawing = drawHistory(chart, { width: inner, from, columns })
+  const [width, height] = [inner + 2 * margin, drawing.height + 84]
+  const isPart = columns < chart.positions.length || chart.bars.length < operations.length
+  const caption = `${isPart ? 'A part of ' : ''}${count(operations.length, 'operation')}. ${legendOf(chart)}`
+  const fill = verdict === 'illegal' ? 'var(--bad)' : 'var(--text)'
+  const frame = { width, height, viewBox: `0 0 ${width} ${height}`, role: 'img' }
+  return xmlOf(
+    shape(
+      'svg',
+      { xmlns: 'http://www.w3.org/2000/svg', ...frame, fontFamily: 'var(--sans)', fontSize: 12 },
+      shape('title', {}, sentence),
+      shape('rect', { width, height, fill: 'var(--surface)' }),
+      shape('text', { x: margin, y: 28, fontSize: 15, fill }, sentence),
+      shape('g', { transform: `translate(${margin} 44)` }, ...drawing.shapes),
+      shape('text', { x: margin, y: height - margin, fill: 'var(--muted)' }, caption),
+    ),
+  )
+}
+
+/** The history of a run, with its leaders and faults. Local reads count. */
+export function runHistorySvg({ header, records, stood }: Recorded, isReplayExact = true): string {
+  let world = newWorld(header)
+  let clients = clientHistoryFrom(world)
+  let timeline = newTimeline(world)
+  for (const record of records) {
+    const step = recordedStep(standing(world, stood), record)
+    ;({ world } = step.applied)
+    clients = foldClients(clients, step)
+    timeline = extendTimeline(timeline, step)
+  }
+  const history = explainHistory({
+    initial: emptyMap(),
+    operations: flatHistory(historyOf(clients)),
+  })
+  return historySvg(
+    isReplayExact ? history : { ...history, ...diverged },
+    bandsOf(timeline, timeline.first.event, world.count),
+  )
+}
+
+/** Replaces the verdict on a history that was folded from a replay that differs. */
+export const diverged = {
+  verdict: 'unknown',
+  sentence: 'Not known: the run could not be replayed as it was recorded.',
+} as const
+
+/** The light theme. The kit can't import the style sheet, so a test keeps the two equal. */
+export const fileColours: Readonly<Record<string, string>> = {
+  surface: '#ffffff',
+  text: '#1a1e24',
+  muted: '#55606c',
+  border: '#7d8793',
+  hairline: '#dfe3e8',
+  link: '#bfc7cf',
+  ok: '#1b7a3d',
+  warn: '#8a5a00',
+  bad: '#b0003a',
+  ink: '#14181d',
+  t1: '#99abeb',
+  t2: '#f9d6bf',
+  t3: '#9dae68',
+  t4: '#9dedfa',
+  t5: '#e790ab',
+  t6: '#f3dc62',
+  t7: '#5fc4ab',
+  t8: '#e3cdfb',
+}
+
+const tokens: typeof fileColours = {
+  ...fileColours,
+  sans: 'system-ui, sans-serif',
+  mono: 'monospace',
+}
+
+/** Only text nodes hold users' text. */
+function xmlOf(node: Shape | string): string {
+  if (typeof node === 'string')
+    return withoutIllegalXml(node).replaceAll(/[&<>]/g, (sign) => `&#${sign.charCodeAt(0)};`)
+  const attributes = Object.entries(node.attributes).map(([key, value]) => {
+    const name = key === 'viewBox' ? key : key.replaceAll(/[A-Z]/g, '-$&').toLowerCase()
+    if (typeof value === 'number') return ` ${name}="${Math.round(value * 10) / 10}"`
+    return ` ${name}="${value.replace(/var\(--(\w+)\)/, (all, token: string) => tokens[token] ?? all)}"`
+  })
+  return `<${node.tag}${attributes.join('')}>${node.children.map(xmlOf).join('')}</${node.tag}>\n`
+}
