@@ -179,7 +179,7 @@ export const ruleWords: Readonly<Record<keyof Rules, RuleWords>> = {
     'snapshots',
     'A log that conflicts with an installed snapshot is dropped completely',
     '§7',
-    'liveness',
+    'State Machine Safety',
   ),
   keepMatchingSuffix: rule(
     'snapshots',
