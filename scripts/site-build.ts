@@ -82,6 +82,7 @@ function featureOf(id: string): string | null {
   if (reactFlow.test(id)) return 'react-flow'
   if (stateMachines.test(id)) return 'xstate'
   if (textEditor.test(id)) return 'codemirror'
+  if (/\/src\/(scenario|debug|ui)\/rules\//.test(id)) return 'rules'
   const path = /\/src\/(ui\/)?([\w-]+)\//.exec(id)
   if (path === null) return null
   const [, ui, folder = ''] = path
