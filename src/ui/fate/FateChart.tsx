@@ -45,7 +45,9 @@ export function FateChart({ tracked, scale, last, onPick, children }: FateChartP
               <span className="chip" data-tint={tintOf(term)}>
                 term {term}
               </span>{' '}
-              <b>{answerWords(fate.samples, event)}</b>
+              <b>
+                {answerWords(fate.isPreview && shown === undefined ? null : fate.samples, event)}
+              </b>
             </>
           )}
         </p>
@@ -59,6 +61,7 @@ export function FateChart({ tracked, scale, last, onPick, children }: FateChartP
           role="img"
           aria-label={`Futures that keep it, moment by moment: ${shares.join(', ')}`}
         >
+          {fate.isPreview && <p className={styles.caveat}>Running the other moments…</p>}
           {!fate.isPreview &&
             samples.map((sample, i) => (
               <Bar

@@ -25,6 +25,8 @@ const SlideHistory = lazy(async () => ({
   default: (await import('../history/SlideHistory')).SlideHistory,
 }))
 
+const SlideFate = lazy(async () => ({ default: (await import('../fate/SlideFate')).SlideFate }))
+
 interface LessonSlide {
   readonly content: SlideContent
   /** Null unless the learner is at a puzzle's first step. Its other steps are a solution. */
@@ -37,7 +39,7 @@ export const rewindWords = 'Back in time'
 export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): LessonSlide {
   const stores = useStores()
   const { lesson } = player
-  const { index, text, phase, still, problem } = usePlayerState(player)
+  const { index, text, phase, still, problem, isAsking } = usePlayerState(player)
   const puzzle = usePuzzle(player)
   const question = text === '' ? null : (lesson.steps[index]?.question ?? null)
   const hasWrites = useMemo(
@@ -69,7 +71,9 @@ export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): Less
       <Region name="The history" isSmall>
         {still == null && <SlideHistory />}
       </Region>
-    ) : null,
+    ) : (
+      fateInset(lesson, still == null && !isAsking)
+    ),
     still,
     banner: phase === 'rewinding' ? `↺ ${rewindWords}, for another ending` : null,
     progress: puzzle === null ? (index + 1) / lesson.steps.length : 0,
@@ -91,6 +95,23 @@ function showsHistory({ scenario, goal }: Lesson): boolean {
     goal === null &&
     statements.some((each) => each.type === 'cluster' && each.servers.length <= 3) &&
     statements.some((each) => each.type === 'read' || (each.type === 'write' && each.seq !== null))
+  )
+}
+
+/**
+ * A lesson that speaks of random futures shows those of the entry that its first step looks at. Their place stays
+ * empty while they would give an answer away.
+ */
+function fateInset({ steps }: Lesson, isShown: boolean): ReactNode {
+  const look = steps[0]?.look
+  if (look?.type !== 'entry' || !steps.some(({ say }) => say.text.includes('random futures')))
+    return null
+  return (
+    <div data-compact>
+      <Region name="The fate of the entry" isSmall>
+        {isShown && <SlideFate server={look.server} index={look.index} />}
+      </Region>
+    </div>
   )
 }
 
