@@ -55,7 +55,9 @@ export function findContradiction(history: History, stuck: HistoryOperation): Op
     const found = [anchor, ...shrink(suffix, between, stuck)]
     if (best === null || found.length < best.length) best = found
   }
-  return best ?? shrink(whole, answered, stuck)
+  if (best === null) return shrink(whole, answered, stuck)
+  // The anchor itself may not be needed.
+  return best.length > 2 && isIllegal(whole, best.slice(1)) ? best.slice(1) : best
 }
 
 /** Forgets ever smaller runs of answers, as long as the rest is proven illegal. */
