@@ -7,10 +7,13 @@ import type { Done } from '../../src/api/commands'
 import type { RaftState } from '../../src/api/snapshot'
 import type { ClientResult } from '../../src/client/client'
 import type { RequestResult } from '../../src/cluster/cluster'
+import type { ChaosResult } from '../../src/debug/chaos/report'
+import type { ChaosOptions } from '../../src/debug/chaos/settings'
 import { operationTypes } from '../../src/kv/operation'
 import type { RaftMessage } from '../../src/raft/index'
 import { fieldsOfRequest } from '../../src/world/request-fields'
 import type { Asked } from '../../src/world/request-schemas'
+import { chaos } from './chaos'
 import { faultsOf } from './faults'
 import type { Faults } from './faults'
 import { call, until } from './in-page'
@@ -74,6 +77,11 @@ export interface Cluster
    * must have taken effect once. A load of which nothing was acknowledged fails the test.
    */
   load(options?: LoadOptions): Promise<Load>
+  /**
+   * Runs [chaos](../guide/chaos.md) on an empty cluster with this one's size, options and rules, then returns to this one.
+   * The options are `seed` and `faults`. Throws unless the verdict is `pass`.
+   */
+  chaos(options?: ChaosOptions): Promise<ChaosResult>
   /** Reloads the page in mid-work. All threads end, and the servers start from their databases. */
   reload(): Promise<void>
   /** Opens a link, the text of a run's file, or a scenario, and goes on from its moment. Time stands. */
@@ -109,6 +117,8 @@ export function clusterIn(watched: Watched): Cluster {
     stepUntil: (condition: string) =>
       step(`step until ${condition}`, () => call(page, 'stepUntil', [condition, { timeoutMs }])),
     load: (options: LoadOptions = {}) => watched.startLoad(options),
+    chaos: (options: ChaosOptions = {}) =>
+      step(`chaos ${asWord(options)}`, () => chaos(watched, options)),
     async reload() {
       await page.reload()
       await untilReady(page)

@@ -28,6 +28,8 @@ export type { Cluster, Ends, Messages, MessageType } from './cluster'
 export type { Fault, Faults } from './faults'
 export type { Load, LoadOptions } from './load'
 export type { LeaderWanted, Who } from './servers'
+export type { ChaosResult } from '../../src/debug/chaos/report'
+export type { ChaosOptions } from '../../src/debug/chaos/settings'
 export type { RaftState, ServerState } from '../../src/api/snapshot'
 
 /** How a test's cluster begins. All are optional. */

@@ -3,11 +3,14 @@ import type { KeptCluster } from '../adapters/kept-clusters'
 import { nameSite } from '../adapters/site-indexeddb'
 import type { HistoryOperation } from '../check/linearizability/history'
 import { RequestError } from '../cluster/cluster'
+import type { ChaosResult } from '../debug/chaos/report'
+import type { ChaosOptions } from '../debug/chaos/settings'
 import type { Debugger } from '../debug/debugger'
 import { marksBetween } from '../debug/timeline/milestones'
 import type { TimelineMark } from '../debug/timeline/mark'
 import type { SharedRun } from '../debug/recording/shared-run'
 import { brief, unknownName } from '../lib/near-word'
+import { chaosStoreOf } from '../store/chaos-store'
 import { worldHash } from '../world/hash'
 import type { World } from '../world/world'
 
@@ -48,6 +51,11 @@ export interface RunsByName {
    */
   scenario(text: string): Promise<void>
   /**
+   * Runs [chaos](../guide/chaos.md) in a branch of its own; the options are `seed` and `faults`. Resolves with a `verdict`
+   * (`pass`, `fail` or `unknown`), its `reason` and a `link`. Time is stopped afterwards.
+   */
+  chaos(options?: ChaosOptions): Promise<ChaosResult>
+  /**
    * What clients asked and saw in the run that is shown, up to this moment. Local reads are left out, because they
    * guarantee nothing. Values that the run began with come first, as writes of the client `initial`.
    */
@@ -80,6 +88,13 @@ export function runsByName(cluster: Debugger, shown: () => World): RunsByName {
     },
     open,
     scenario,
+    async chaos(options) {
+      const [{ runChaos }, { chaosSettings }] = await Promise.all([
+        import('../debug/chaos/run-chaos'),
+        import('../debug/chaos/settings'),
+      ])
+      return runChaos(cluster, chaosSettings(shown(), options), chaosStoreOf(cluster))
+    },
     async history() {
       const { historyOfRun } = await import('../debug/sharing/run-history')
       return historyOfRun(await runShown(cluster, shown()))

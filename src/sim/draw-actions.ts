@@ -12,6 +12,7 @@ import { drawWeather } from './troubles'
 import type { Trouble } from './troubles'
 
 type Drawn = Omit<Plan, 'actions'>
+type Setup = Pick<Plan, 'servers' | 'spares' | 'clients' | 'links' | 'options'>
 
 /** Draws all actions of a run, sorted by time: the operations of its clients, and its faults. */
 export function drawActions(plan: Drawn): readonly TimedAction[] {
@@ -47,8 +48,9 @@ function drawLeaving(dice: Dice, leaving: ReadonlySet<ServerId>): readonly Actio
   )
 }
 
-function drawTrouble(
-  plan: Drawn,
+/** Draws one fault or change of this kind. */
+export function drawTrouble(
+  plan: Setup,
   dice: Dice,
   trouble: Trouble,
   leaving: Set<ServerId>,
@@ -110,12 +112,12 @@ function drawTrouble(
   }
 }
 
-function drawTarget({ servers, spares }: Drawn, dice: Dice): Target {
+function drawTarget({ servers, spares }: Setup, dice: Dice): Target {
   return dice.chance(40) ? 'leader' : (dice.oneOf([...servers, ...spares]) ?? serverId('S1'))
 }
 
 /** Options that a user may change during the run, except those that leases depend on. */
-function drawChangeOfOptions({ options }: Drawn, dice: Dice): Partial<RaftOptions> {
+function drawChangeOfOptions({ options }: Setup, dice: Dice): Partial<RaftOptions> {
   return dice.pick<Partial<RaftOptions>>([
     { checkQuorum: !options.checkQuorum },
     { noop: !options.noop },
@@ -135,7 +137,7 @@ function drawChangeOfOptions({ options }: Drawn, dice: Dice): Partial<RaftOption
  * A server that is replaced goes into `leaving` and never returns.
  */
 function drawChange(
-  { servers, spares }: Omit<Plan, 'actions'>,
+  { servers, spares }: Setup,
   dice: Dice,
   leaving: Set<ServerId>,
 ): readonly Action[] {

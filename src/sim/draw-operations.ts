@@ -56,7 +56,7 @@ const kinds = [
 ] as const
 const allKeys = ['a', 'b', 'c']
 
-function drawOperation(
+export function drawOperation(
   dice: Dice,
   client: ClientId,
   count: number,

@@ -107,9 +107,9 @@ export function placeIn(fragment: string): Place | null {
 
 const debugTabs: readonly DebugTab[] = ['next', 'branches', 'scenario']
 
-/** Whether the fragment contains a run or a scenario. */
+/** Whether the fragment contains a run, a scenario or the settings of chaos. */
 export function isLink(fragment: string): boolean {
-  return /^#\/(run|scenario)\?/u.test(fragment)
+  return /^#\/(run|scenario|chaos)\?/u.test(fragment)
 }
 
 function fragmentOf({ hasStarted, isTouring, mode, debugTab }: ViewState, step: number): string {

@@ -74,7 +74,12 @@ const as = v.optional(
   ),
   null,
 )
-const asking = { server, mode: v.optional(v.nullable(readMode), null), as }
+const asking = {
+  server,
+  mode: v.optional(v.nullable(readMode), null),
+  as,
+  client: v.exactOptional(v.string('the name of a client')),
+}
 const message = v.string('the id of a message')
 const servers = v.pipe(
   v.array(peer, "a list of servers, such as ['S1', 'S2']"),

@@ -117,6 +117,8 @@ export type Request =
   | { readonly type: 'newCluster'; readonly servers: number }
 
 export interface Asking {
+  /** Which of the run's clients sends it, unless `as` is given; by default the first. */
+  readonly client?: string
   readonly server: ServerId | null
   /** How to answer a `get`; null uses the cluster's option. Other commands ignore it. */
   readonly mode: ReadMode | null

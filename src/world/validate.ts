@@ -80,8 +80,9 @@ function againstTheRest(request: Request, { servers }: World): Request {
 function strangerIn(request: Request, world: World): string | null {
   const named: (string | null)[] = []
   if ('server' in request) named.push(request.server)
-  if (request.type === 'wake' && !Object.hasOwn(world.clients, request.client))
-    return `There is no client ${brief(request.client)}.`
+  const client = request.type === 'wake' || 'key' in request ? request.client : undefined
+  if (client !== undefined && !Object.hasOwn(world.clients, client))
+    return `There is no client ${brief(client)}.`
   if ('from' in request) named.push(request.from, request.to)
   if (request.type === 'transfer') named.push(request.to)
   if ('voters' in request) named.push(...request.voters)

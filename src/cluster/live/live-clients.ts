@@ -25,11 +25,12 @@ import { clientsChannel } from './worker-types'
  * new one starts.
  */
 export interface LiveClients {
-  /** Submits an operation through the page's own client, the first one. */
+  /** Submits an operation through a client, by default the page's own, which is the first. */
   submit(
     operation: Operation,
     server: ServerId | null,
     mode: ReadMode | null,
+    client?: string,
   ): Promise<ClientResult>
   /** Sends an order to a client, and returns the number of its last step. */
   order(client: ClientId, order: ClientOrder): number
@@ -68,8 +69,15 @@ export function startLiveClients(ports: LiveClientsPorts): LiveClients {
   let registeredAt = -Infinity
 
   return {
-    submit: (operation, server, mode) =>
-      new Promise((resolve) => hosts[0]?.submit(operation, server, resolve, mode)),
+    submit: (operation, server, mode, client) =>
+      new Promise((resolve) =>
+        hosts[client === undefined ? 0 : ids.indexOf(clientId(client))]?.submit(
+          operation,
+          server,
+          resolve,
+          mode,
+        ),
+      ),
     order(id, given) {
       const found = clients.find((client) => client.id === id)
       if (found === undefined) throw new RequestError(`There is no client ${id}.`)

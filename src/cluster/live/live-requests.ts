@@ -179,8 +179,8 @@ const accepted: RequestResult = { type: 'accepted' }
 
 async function carryOut(request: Request, ports: Ports): Promise<RequestResult> {
   if (isSubmitted(request)) {
-    const { server, mode, as: _, ...operation } = request
-    return ports.run.clients.submit(operation, server, mode)
+    const { server, mode, client, as: _, ...operation } = request
+    return ports.run.clients.submit(operation, server, mode, client)
   }
   if (request.type === 'pause' || request.type === 'play' || request.type === 'setSpeed') {
     ports.setSpeed(request)

@@ -28,8 +28,8 @@ export function openSimulatedCluster(header: RunHeader): Cluster {
       await queue.run(() => dispatch(wanted, current))
       return { type: 'accepted' }
     }
-    const { server, mode, as: _, ...operation } = wanted
-    return current.submit(operation, server, mode)
+    const { server, mode, client, as: _, ...operation } = wanted
+    return current.submit(operation, server, mode, client)
   }
 
   function begin(image: World): void {

@@ -42,11 +42,12 @@ export interface SimulatedRun extends DispatchPorts {
   /** Starts the clients and servers. */
   open(): void
   now(): Micros
-  /** Submits an operation through the first client. It ends when its answer is delivered. */
+  /** Submits an operation through a client, by default the first. It ends when its answer is delivered. */
   submit(
     operation: Operation,
     server: ServerId | null,
     mode: ReadMode | null,
+    client?: string,
   ): Promise<ClientResult>
   readDisk(server: ServerId): DiskDump
   readonly tape: Tape
@@ -78,10 +79,11 @@ export function startSimulatedRun(header: RunHeader, tell: State['tell']): Simul
     ...portsOf(run),
     open: () => open(run),
     now: () => run.time.now(),
-    submit: (operation, server, mode) =>
+    submit: (operation, server, mode, client) =>
       new Promise((resolve) => {
         const [first] = run.clients.values()
-        first?.submit(operation, server, resolve, mode)
+        const host = client === undefined ? first : run.clients.get(clientId(client))
+        host?.submit(operation, server, resolve, mode)
         settle(run)
       }),
     tape,

@@ -1,4 +1,5 @@
 import { CommandBar } from '../actions/CommandBar'
+import { ChaosSection } from '../chaos/ChaosSection'
 import styles from '../parts/Controls.module.css'
 import { Section } from '../parts/Section'
 import { PictureKey } from '../stage/PictureKey'
@@ -10,7 +11,7 @@ import { PartitionSection, SideChooser } from './PartitionSection'
 import { CrashButtons, ServersSection } from './ServersSection'
 import { SettingsSection } from './SettingsSection'
 
-/** The Sandbox panel: the four main actions, and below them everything else, folded. */
+/** The Sandbox panel: the four main actions and chaos, and below them everything else, folded. */
 export function Controls() {
   return (
     <div className={styles.controls}>
@@ -22,6 +23,7 @@ export function Controls() {
         <ServersSection />
         <PartitionSection />
         <LossSection />
+        <ChaosSection />
       </div>
       <Fold title="More faults">
         <CrashButtons />

@@ -33,6 +33,9 @@ export function OpenRun() {
     if (rule !== undefined)
       run(async () => (await import('../rules/open-rule-run')).openRuleRun(rule, stores))
     else if (location.hash.startsWith('#/run?')) void open(location.hash)
+    const { hash } = location
+    if (hash.startsWith('#/chaos?'))
+      run(async () => (await import('../chaos/start-chaos')).openChaosLink(hash, stores))
     run(() => openScenarioLink(location.hash, stores))
   })
   const isOver = useDroppedFile((file) => void open(file))

@@ -154,7 +154,7 @@ export function ShareExports({ shown, extent }: ShareExportsProps) {
   )
 }
 
-function save(file: Blob, name: string): void {
+export function save(file: Blob, name: string): void {
   const address = URL.createObjectURL(file)
   const link = document.createElement('a')
   link.href = address

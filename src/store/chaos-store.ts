@@ -1,0 +1,14 @@
+import { createStore } from 'zustand/vanilla'
+import type { StoreApi } from 'zustand/vanilla'
+
+import type { ChaosState } from '../debug/chaos/report'
+import type { Debugger } from '../debug/debugger'
+
+const stores = new WeakMap<Debugger, StoreApi<ChaosState>>()
+
+/** The latest chaos run of a cluster, whether a button, a link or a script began it. */
+export function chaosStoreOf(cluster: Debugger): StoreApi<ChaosState> {
+  const store = stores.get(cluster) ?? createStore<ChaosState>(() => ({ report: null }))
+  stores.set(cluster, store)
+  return store
+}
