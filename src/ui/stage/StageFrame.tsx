@@ -77,11 +77,11 @@ function zoomFor({ width, height }: Size): number {
   return Math.max(small, Math.min(2.4, width / 510, height / 340))
 }
 
-/** The page's own client is there before its first command, unless a scenario's clients are. */
+/** The page's own client is there before its first command, except in a loaded world such as a scenario's. */
 function sandboxClients(state: ClusterState): readonly string[] {
   const own = Object.keys(state.world?.clients ?? {})
   const active = activeClients(state)
-  if (active.length === 0) return own.slice(0, 1)
+  if (active.length === 0) return state.world?.header.image === null ? own.slice(0, 1) : []
   return active.map(
     (id) => own.findLast((each) => peerName(each) === peerName(id) && id !== peerName(id)) ?? id,
   )
