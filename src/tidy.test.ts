@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path/posix'
 import { fileURLToPath } from 'node:url'
 
@@ -185,6 +185,22 @@ describe('every file keeps the rules', () => {
       )
       expect(missing).toEqual([])
     }
+  })
+
+  it('links between documents lead to files, and the README lists every page', () => {
+    const paths = filesIn('.')
+    const linksOf = (path: string) =>
+      [...readFileSync(join(root, path), 'utf8').matchAll(/\]\(([\w./-]+)(?:#[\w-]*)?\)/g)].map(
+        ([, target = '']) => join(dirname(path), target),
+      )
+    const documents = paths.filter((path) => path.endsWith('.md'))
+    expect(documents.flatMap(linksOf).filter((target) => !existsSync(join(root, target)))).toEqual(
+      [],
+    )
+    const listed = linksOf('README.md')
+    expect(documents.filter((path) => path.startsWith('docs/') && !listed.includes(path))).toEqual(
+      [],
+    )
   })
 
   it.each(platform)('$name is known to no other file', ({ pattern, files: knowers }) => {
