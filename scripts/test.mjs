@@ -24,6 +24,7 @@ const quick = [
     '.',
   ]),
   command('lint', 'oxlint', 'bin/oxlint', ['--type-aware', '--deny-warnings']),
+  command('unused code', 'knip', 'bin/knip.js', ['--no-progress']),
   command('types', 'typescript', 'bin/tsc', ['-b']),
   vitest(['unit', 'simulation']),
   chromium,

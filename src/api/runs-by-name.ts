@@ -27,7 +27,7 @@ const eventKinds = [
   'commit',
   'violation',
 ] as const
-export type EventKind = (typeof eventKinds)[number]
+type EventKind = (typeof eventKinds)[number]
 
 /** Runs, scenarios and clusters as texts and names. */
 export interface RunsByName {

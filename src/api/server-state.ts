@@ -81,13 +81,13 @@ export interface ServerState {
   readonly values: Readonly<Record<string, string>>
 }
 
-export interface ConfigurationState extends Configuration {
+interface ConfigurationState extends Configuration {
   /** Its index in the log; 0 for the initial configuration. */
   readonly index: number
   readonly isCommitted: boolean
 }
 
-export interface SnapshotState {
+interface SnapshotState {
   readonly lastIncludedIndex: number
   readonly lastIncludedTerm: number
   /** The length of its data in UTF-16 units. */
@@ -95,7 +95,7 @@ export interface SnapshotState {
   readonly configuration: Configuration
 }
 
-export interface LogEntryState {
+interface LogEntryState {
   readonly index: number
   readonly term: number
   readonly type: 'noop' | 'command' | 'configuration'

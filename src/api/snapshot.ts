@@ -5,7 +5,7 @@ import type { InFlight, World } from '../world/world'
 import { serverState } from './server-state'
 import type { ServerState } from './server-state'
 
-export type { LogEntryState, ServerState } from './server-state'
+export type { ServerState } from './server-state'
 
 /** The whole cluster as plain data, under the paper's names. */
 export interface RaftState {

@@ -24,7 +24,7 @@ export interface Registration extends Attempts {
 }
 
 /** The request to send. A retry sends exactly the same. */
-export type Request =
+type Request =
   /** The command waits for a session and was not sent yet. */
   | { readonly type: 'queued' }
   /** The encoded command and its session. */

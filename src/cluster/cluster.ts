@@ -32,7 +32,7 @@ export type ClusterEvent =
   | { readonly type: 'storage'; readonly kind: StorageKind }
 
 /** A past world, and the steps before it, newest last. */
-export interface ShownMoment {
+interface ShownMoment {
   readonly world: World
   readonly recent: readonly RecordedStep[]
 }

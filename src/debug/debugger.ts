@@ -54,7 +54,7 @@ export interface Stop {
 }
 
 /** A long task and its progress. */
-export interface Work {
+interface Work {
   /** `Running on until S2 becomes leader`. */
   readonly what: string
   readonly done: number

@@ -63,7 +63,7 @@ interface Definition<Asked extends Operation> {
 }
 
 /** All operations. Links refer to an operation by its position here, so add new ones at the end. */
-export const operations = {
+const operations = {
   put: {
     fields: { value: 'text' },
     isRead: false,

@@ -13,13 +13,13 @@ export interface PersistentMap<V> {
   readonly root: MapNode<V> | null
 }
 
-export type MapNode<V> = MapBranch<V> | MapLeaf<V>
-export interface MapBranch<V> {
+type MapNode<V> = MapBranch<V> | MapLeaf<V>
+interface MapBranch<V> {
   /** One bit for each of the 32 children that exist. */
   readonly bitmap: number
   readonly children: readonly MapNode<V>[]
 }
-export interface MapLeaf<V> {
+interface MapLeaf<V> {
   readonly hash: number
   /** The entries whose keys have this hash, sorted by key. More than one only if hashes collide. */
   readonly entries: readonly (readonly [string, V])[]

@@ -19,7 +19,7 @@ export interface Gathered {
 export type Order = Exclude<Input, { readonly type: 'receive' }>
 
 /** The conditions that decide which of the waiting inputs can be handled now. */
-export interface Moment {
+interface Moment {
   readonly at: Micros
   /** Whether a write is in progress. Then nothing comes before its completion. */
   readonly isWriting: boolean

@@ -59,7 +59,7 @@ export interface BootReport {
 }
 
 /** A server did not start, because its disk is damaged or can't be opened. */
-export interface RefusedReport {
+interface RefusedReport {
   readonly type: 'refused'
   readonly server: ServerId
   readonly incarnation: number
@@ -88,14 +88,14 @@ export interface HashReport {
 }
 
 /** The server receives nothing and no timer fires; messages wait in its inbox. */
-export interface FreezeReport {
+interface FreezeReport {
   readonly type: 'freeze' | 'thaw'
   readonly server: ServerId
   readonly at: Micros
 }
 
 /** The rate of the server's own clock changed. */
-export interface ClockReport {
+interface ClockReport {
   readonly type: 'clock'
   readonly server: ServerId
   readonly at: Micros

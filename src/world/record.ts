@@ -22,7 +22,7 @@ export interface CrashRecord {
 }
 
 /** A server was added that waits to become a member. */
-export interface NewServerRecord {
+interface NewServerRecord {
   readonly type: 'newServer'
   readonly server: ServerId
   readonly at: Micros
@@ -44,13 +44,13 @@ export interface DuplicateRecord {
 }
 
 /** World time advanced while it was stopped. */
-export interface AdvanceRecord {
+interface AdvanceRecord {
   readonly type: 'advance'
   readonly at: Micros
 }
 
 /** From here on, each write waits until the user releases it, or no longer does. */
-export interface DiskRecord {
+interface DiskRecord {
   readonly type: 'setDisk'
   readonly disk: 'auto' | 'hand'
   readonly at: Micros

@@ -63,7 +63,7 @@ export interface BranchTree {
   sharing(id: string, event: number): readonly Branch[]
 }
 
-export interface AddedBranch {
+interface AddedBranch {
   readonly id: string
   readonly name: string
   readonly header: RunHeader

@@ -18,7 +18,7 @@ export interface Checkpoints {
   count(): number
 }
 
-export interface CheckpointLimits {
+interface CheckpointLimits {
   /** The initial number of events between two worlds. */
   readonly interval: number
   readonly most: number

@@ -10,7 +10,7 @@ export interface ChaosSample extends Span {
   readonly latencyMs: number | null
 }
 
-export interface ChaosFault extends Span {
+interface ChaosFault extends Span {
   readonly kind: string
   readonly text: string
   /** The longest latency from this fault to the next one. */

@@ -37,7 +37,7 @@ export const peer = v.union([server, client])
 export const messageId = v.pipe(name, v.regex(/^.+\.\d+\/\d+\.\d+\+\d+$/s))
 
 /** Files contain the items of lists and maps. The structures are rebuilt when a file is read, see `packed`. */
-export const listOf = <T extends v.GenericSchema>(item: T) =>
+const listOf = <T extends v.GenericSchema>(item: T) =>
   v.pipe(
     v.object({ list: v.array(item) }),
     v.transform(({ list }) => append(emptyList<v.InferOutput<T>>(), list)),

@@ -9,7 +9,7 @@ import { firstEventOf } from './shared-run'
 import type { BesideBranch, SharedRun, Progress } from './shared-run'
 
 /** The first place where the fold of a branch and its recording disagree. */
-export interface Divergence {
+interface Divergence {
   readonly event: number
   readonly sentence: string
 }

@@ -23,7 +23,7 @@ import { preVote, requestVote } from './figure-2-votes'
 import { boxes } from './rule-box'
 import type { RuleBox } from './rule-box'
 
-export type { LineState, RuleBox, RuleLine } from './rule-box'
+export type { RuleBox } from './rule-box'
 
 /**
  * The boxes of Figure 2 and of the thesis that took part in an event, in the order in which they

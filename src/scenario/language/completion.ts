@@ -12,7 +12,7 @@ export interface Completion {
   readonly choices: readonly CompletionWord[]
 }
 
-export interface CompletionWord {
+interface CompletionWord {
   readonly text: string
   /** Empty if the description of the language doesn't explain the word. */
   readonly means: string

@@ -20,13 +20,13 @@ export interface LanguageSection {
 }
 
 /** An example, and what it does. */
-export interface LanguageLine {
+interface LanguageLine {
   readonly line: string
   readonly does: string
 }
 
 /** A word that can appear in a line, and what it means. */
-export interface LanguageWord {
+interface LanguageWord {
   readonly word: string
   readonly means: string
 }

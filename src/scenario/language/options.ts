@@ -117,7 +117,7 @@ export type NamedSetting = {
 }[keyof NamedOptions]
 
 /** Whether a rule is in force. */
-export interface RuleSetting {
+interface RuleSetting {
   readonly key: RuleName
   readonly value: boolean
 }

@@ -116,7 +116,7 @@ export type LessonStatement =
 /** Something in the picture: `S1`, `S1>S2`, `S1.log[2]`, or a message in flight, `RV S1>S2`. */
 export type Target = Extract<About, { readonly type: 'server' | 'link' | 'entry' }> | MessageTarget
 
-export interface MessageTarget {
+interface MessageTarget {
   readonly type: 'message'
   readonly code: MessageCode
   readonly from: ServerId
@@ -130,7 +130,7 @@ export type MembersStatement = Extract<
 >
 
 export const messageVerbs = ['deliver', 'drop', 'hold', 'dup'] as const
-export type MessageVerb = (typeof messageVerbs)[number]
+type MessageVerb = (typeof messageVerbs)[number]
 
 /** Keywords of lines with a single server as their only word: a timer that fires, and so on. */
 export const serverVerbs = [
@@ -152,7 +152,7 @@ export type DiskFault =
 
 /** The disk loses its vote, loses everything, or loses half of the last write. */
 export const wordFaults = ['losevote', 'erase', 'tear'] as const
-export type WordFault = (typeof wordFaults)[number]
+type WordFault = (typeof wordFaults)[number]
 
 /** `get C x @S1 mode=lease`. Without a mode the option `reads` decides. */
 export interface Read {
@@ -164,7 +164,7 @@ export interface Read {
 }
 
 export const readModes = ['log', 'readindex', 'lease', 'local'] as const
-export type ReadMode = (typeof readModes)[number]
+type ReadMode = (typeof readModes)[number]
 
 /**
  * `put A x=2 @S1`. `seq` is the request's serial number in its client's session, if the line says

@@ -36,7 +36,7 @@ interface Condition {
   readonly condition: Predicate
 }
 
-export interface LessonHead {
+interface LessonHead {
   readonly title: string
   readonly about: string
   /** From 1, for beginners, to 5. */

@@ -89,7 +89,7 @@ export interface ScenarioFailure {
 }
 
 /** A line that was carried out, or failed. */
-export interface TakenLine {
+interface TakenLine {
   /** The line with its effects. */
   readonly transcript: TranscriptLine
   readonly failures: readonly ScenarioFailure[]

@@ -20,7 +20,7 @@ export interface SteppedState {
  * A line that was carried out, and its effects. Lines that declare the initial state are not
  * listed.
  */
-export interface DoneLine {
+interface DoneLine {
   readonly number: number
   readonly text: string
   readonly says: readonly string[]

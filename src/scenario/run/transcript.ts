@@ -11,7 +11,7 @@ export interface TranscriptLine {
   readonly followed: readonly Followed[]
 }
 
-export interface Followed {
+interface Followed {
   /** One sentence, or empty if there is nothing to say. */
   readonly says: string
   /**

@@ -32,14 +32,14 @@ export interface FieldPair {
   readonly isSame: boolean
 }
 
-export interface LogDifference {
+interface LogDifference {
   readonly index: LogIndex
   /** null: the log has no entry at this index. */
   readonly a: Entry | null
   readonly b: Entry | null
 }
 
-export interface ValueDifference {
+interface ValueDifference {
   readonly key: string
   readonly a: string | null
   readonly b: string | null

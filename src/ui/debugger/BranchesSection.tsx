@@ -182,7 +182,7 @@ function roveBranches(event: KeyboardEvent, list: HTMLElement | null): void {
 }
 
 /** The result of replaying a run without one of its inputs. Empty if there was no such replay. */
-export function ReplayReportSection() {
+function ReplayReportSection() {
   const { debugStore } = useStores()
   const report = useFrameStore(debugStore, (state) => state.report)
   if (report === null) return null

@@ -86,7 +86,7 @@ interface StopItemProps {
 }
 
 /** One breakpoint of the list. The one for broken invariants can be switched off, but not removed. */
-export function StopItem({ stop, runs, onSwitch, onRun, onRemove }: StopItemProps) {
+function StopItem({ stop, runs, onSwitch, onRun, onRemove }: StopItemProps) {
   const { breakpoint, isOn } = stop
   const words = breakpointText(breakpoint)
   const isCondition = breakpoint.type === 'predicate'
@@ -136,7 +136,7 @@ interface StopProgressProps {
 }
 
 /** The progress of the debugger's current work. */
-export function StopProgress({ hasOwnStop }: StopProgressProps) {
+function StopProgress({ hasOwnStop }: StopProgressProps) {
   const { cluster, debugStore } = useStores()
   const work = useFrameStore(debugStore, (state) => state.work, 100)
   if (work === null) return null
@@ -164,7 +164,7 @@ export interface RunUntil {
 }
 
 /** Runs the cluster until a breakpoint is hit or the user stops it. */
-export function useRunUntil(): RunUntil {
+function useRunUntil(): RunUntil {
   const { cluster } = useStores()
   const [running, setRunning] = useState<string | null>(null)
   const [problem, setProblem] = useState<string | null>(null)

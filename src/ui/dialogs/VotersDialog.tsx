@@ -145,7 +145,7 @@ function HowField({ how, onPick }: HowFieldProps) {
   )
 }
 
-export type How = 'single' | 'joint'
+type How = 'single' | 'joint'
 
 /** A change from the current voters to the chosen ones. */
 export interface VotersChange {

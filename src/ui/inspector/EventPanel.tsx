@@ -126,7 +126,7 @@ function ms(at: number): string {
   return (at / 1000).toLocaleString('en', { maximumFractionDigits: 1 })
 }
 
-export interface ChangesSectionProps {
+interface ChangesSectionProps {
   readonly changes: readonly Change[]
   /** Whether the state before the event is known. */
   readonly isKnown: boolean
@@ -134,7 +134,7 @@ export interface ChangesSectionProps {
 }
 
 /** The fields of the server that the event changed, as before → after. */
-export function ChangesSection({ changes, isKnown, server }: ChangesSectionProps) {
+function ChangesSection({ changes, isKnown, server }: ChangesSectionProps) {
   if (server === null) return null
   return (
     <Section title="Changes" note={`at ${server}`}>
@@ -162,14 +162,14 @@ export function ChangesSection({ changes, isKnown, server }: ChangesSectionProps
   )
 }
 
-export interface SentSectionProps {
+interface SentSectionProps {
   readonly event: number
   readonly sent: readonly InFlight[]
   readonly lost: readonly InFlight[]
 }
 
 /** The messages that the event sent. Each can be selected, or followed to its arrival. */
-export function SentSection({ event, sent, lost }: SentSectionProps) {
+function SentSection({ event, sent, lost }: SentSectionProps) {
   const { cluster, viewStore } = useStores()
   const { run, problem } = useRequest()
   const goToEvent = useGoToEvent()

@@ -68,7 +68,7 @@ function inFlight(world: World, a: Peer, b: Peer): string {
   return n === 0 ? 'No messages in flight.' : `${count(n, 'message')} in flight.`
 }
 
-export interface LinkDirectionProps {
+interface LinkDirectionProps {
   readonly from: Peer
   readonly to: Peer
   readonly links: LinkRules
@@ -76,7 +76,7 @@ export interface LinkDirectionProps {
 }
 
 /** The rules of one direction: whether it is cut, and the delay, loss and copies of its messages. */
-export function LinkDirection({ from, to, links, send }: LinkDirectionProps) {
+function LinkDirection({ from, to, links, send }: LinkDirectionProps) {
   const cut = isCut(links, from, to)
   const isOwn = linkKey(from, to) in links.single
   const which = { type: 'one', from, to } as const

@@ -140,7 +140,7 @@ function ms(micros: number): string {
 }
 
 /** The event in which the message arrived, and the rules that were applied. */
-export function ArrivalSection({ arrival }: { readonly arrival: RecordedStep }) {
+function ArrivalSection({ arrival }: { readonly arrival: RecordedStep }) {
   const { viewStore } = useStores()
   const { event } = arrival
   const seen = useEvent(event)
@@ -162,7 +162,7 @@ export function ArrivalSection({ arrival }: { readonly arrival: RecordedStep }) 
  * The event in which a message was received or lost. It is searched among the latest events, then further back.
  * Undefined during the search, null if the event is not found.
  */
-export function useArrival(id: MessageId, isGone: boolean): RecordedStep | null | undefined {
+function useArrival(id: MessageId, isGone: boolean): RecordedStep | null | undefined {
   const { cluster, clusterStore, debugStore } = useStores()
   const branch = useFrameStore(debugStore, (state) => state.shown)
   const [found, setFound] = useState<Found | null>(null)

@@ -55,7 +55,7 @@ export function Announcer() {
 }
 
 /** Describes the shown moment of the past. While the user scrubs, only the moment where they stop is announced. */
-export function momentOf({ world, recent }: ClusterState): string {
+function momentOf({ world, recent }: ClusterState): string {
   const last = recent.at(-1)
   const event = `Event ${world?.count ?? 0}.`
   if (last === undefined) return event

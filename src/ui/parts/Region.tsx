@@ -72,7 +72,7 @@ export class Region extends Component<RegionProps, RegionState> {
 }
 
 /** A part of the page could not be loaded. */
-export class LoadError extends Error {}
+class LoadError extends Error {}
 
 let gate: Promise<unknown> = Promise.resolve()
 

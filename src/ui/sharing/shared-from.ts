@@ -30,7 +30,7 @@ export interface Shown {
   readonly compared: Compared | null
 }
 
-export interface Compared {
+interface Compared {
   readonly names: readonly [string, string]
   /** null: the branches have no event in common, so they can't be shared as one run. */
   readonly roles: Roles | null

@@ -9,7 +9,7 @@ import { openHistoryFile } from './history-file'
 import { openScenarioLink } from './open-scenario'
 
 /** A file, or the fragment of an address. */
-export type Source = File | string
+type Source = File | string
 
 interface Opening {
   /** The name of what is being opened, and the progress from 0 to 1. Null while nothing is. */

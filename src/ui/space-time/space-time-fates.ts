@@ -7,7 +7,7 @@ import type { RecordedStep } from '../../world/recorded-step'
 import type { InFlight, World } from '../../world/world'
 
 /** What happened to a message, as far as the given steps show it. */
-export type Fate =
+type Fate =
   | { readonly type: 'delivered'; readonly event: number }
   /** Received too late: its term was over, or its sender had crashed. */
   | { readonly type: 'late'; readonly event: number; readonly because: 'oldTerm' | 'senderDied' }

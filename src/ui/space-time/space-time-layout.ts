@@ -31,7 +31,7 @@ export interface Layout {
   readonly breaks: readonly number[]
 }
 
-export interface LaneAt {
+interface LaneAt {
   readonly lane: Lane
   readonly u: number
   readonly bars: readonly Bar[]

@@ -4,7 +4,7 @@ import type { At, Bar, Layout, LineAt } from './space-time-layout'
 /** The diagram's paths as SVG text. Shapes of a kind share one path, to keep the number of elements small. */
 
 /** How a message is drawn. */
-export type Stroke = 'delivered' | 'late' | 'dropped' | 'waiting'
+type Stroke = 'delivered' | 'late' | 'dropped' | 'waiting'
 
 export interface MessagePath {
   readonly stroke: Stroke

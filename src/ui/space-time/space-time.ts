@@ -65,7 +65,7 @@ export interface SpaceTimeOptions {
   readonly expanded: ReadonlySet<number>
 }
 
-export const pageLane = 'page'
+const pageLane = 'page'
 
 export function spaceTimeOf(steps: readonly RecordedStep[], options: SpaceTimeOptions): SpaceTime {
   const sendings = sendingsOf(steps)

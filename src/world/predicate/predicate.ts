@@ -24,7 +24,7 @@ export type Predicate =
   | { readonly type: 'sum'; readonly first: Predicate; readonly rest: readonly Addend[] }
 
 /** A predicate that is always true or false, and never a number. */
-export type Condition =
+type Condition =
   | { readonly type: 'boolean'; readonly value: boolean }
   | { readonly type: 'not'; readonly of: Predicate }
   | { readonly type: 'and' | 'or'; readonly of: readonly Predicate[] }
@@ -53,7 +53,7 @@ export type Reference =
 
 export type Operator = (typeof operators)[number]
 export type Quantifier = (typeof quantifiers)[number]
-export type RoleWord = (typeof roleWords)[number]
+type RoleWord = (typeof roleWords)[number]
 
 /** The type of an expression. */
 export type Kind = Exclude<FieldKind, 'millis' | 'terms' | 'servers'> | 'null'
