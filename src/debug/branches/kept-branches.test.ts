@@ -155,6 +155,19 @@ describe('a branch that is kept', () => {
     expect(kept.map(({ name }) => name)).toEqual([...forks, 'mine'])
   })
 
+  it.each(['chaos 7', 'entry 2 lost'])(
+    'is not evicted by runs like “%s” if the user named it',
+    async (name) => {
+      await debug.request({ type: 'timeout', server: s1, timer: 'election' })
+      for (let i = 0; i <= mostBranches + 1; i++) {
+        await debug.fork()
+        debug.rename(debug.state().live, i === 0 ? 'mine' : `${name} (${i})`)
+        await flush()
+      }
+      expect(kept.map((branch) => branch.name)).toContain('mine')
+    },
+  )
+
   it(`has its last ${mostEvents} events, and the same state after them`, async () => {
     await debug.request({ type: 'timeout', server: s1, timer: 'election' })
     await steps(30)

@@ -21,6 +21,8 @@ const mostLetters = 5_000_000
  */
 const usualRestMs = 5000
 const restPerWork = 20
+/** The names that chaos and the futures of an entry give their branches. */
+const generatedName = /^(chaos \d+|entry \d+ lost)( \(\d+\))?$/u
 
 /**
  * Stores each branch, so that a later page can open it. The own cluster's branch is left out,
@@ -95,7 +97,7 @@ export function keepBranches(
  * named before the others.
  */
 function tooMany(others: readonly KeptBranch[]): readonly string[] {
-  const named = others.filter(({ name }) => isGiven(name))
+  const named = others.filter(({ name }) => isGiven(name) && !generatedName.test(name))
   const rest = others.filter((other) => !named.includes(other))
   return [...named, ...rest].slice(mostBranches - 1).map(({ id }) => id)
 }

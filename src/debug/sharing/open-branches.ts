@@ -53,7 +53,8 @@ export async function addFork(
   records: SharedRun['records'],
 ): Promise<string> {
   const left = await tree.worldAt(parent.branch, parent.event)
-  const id = freeId(tree, parent.branch)
+  // Random, so that it doesn't replace a branch that an earlier page has stored.
+  const id = `future-${Math.random().toString(36).slice(2, 10)}`
   const header = { ...left.header, run: id }
   const fork = { id, name: freeName(tree, name), header, parent, records, stood: [] }
   await add(tree, { ...left, header }, fork, () => {})
