@@ -107,6 +107,7 @@ test('a broken invariant fails the test after the undo has forked the run', asyn
 test('a recording that differs from the servers fails the test', async ({ cluster }) => {
   await falsifyHashes(cluster.page)
   await fails(expect(cluster).not.toBreak('Election Safety'), 'Not known')
+  await fails(expect(cluster).toBeLinearizable(), 'The recording differs')
   await expectFinalFailure(cluster, 'The recording differs from the servers')
 })
 

@@ -33,7 +33,11 @@ async function checkReport(input: Input): Promise<Report> {
   const worst = (type: string) => checked.find(({ verdict }) => verdict.type === type)
   const failed = worst('illegal') ?? worst('unknown')
   if (failed !== undefined)
-    return { exitCode: 1, lines, json: { ...failed.verdict, sentence: failed.sentence } }
+    return {
+      exitCode: 1,
+      lines,
+      json: { ...failed.verdict, sentence: [...complaints, failed.sentence].join(' ') },
+    }
   if (complaints.length === 0) {
     const answered = histories.flatMap(answersIn).length
     const said = answered > 0 ? lines : ['Nothing to check: no operation was answered.']

@@ -147,19 +147,25 @@ async function judgeInvariant(cluster: Cluster, name: string): Promise<Verdict> 
   const findings = findingsOf(ledger.sessions)
   const broken = findings.find(({ invariant }) => invariant === name)
   if (broken !== undefined) return { type: 'broken', sentence: broken.sentence }
-  const divergence = findings.find(({ invariant }) => invariant === null)
-  if (divergence !== undefined)
-    return { type: 'unknown', sentence: `Not known. ${divergence.sentence}` }
-  return {
-    type: 'holds',
-    sentence: [`${name} holds.`, ...findings.map(({ sentence }) => sentence)].join('\n'),
-  }
+  return (
+    unknownIfDiverged(findings) ?? {
+      type: 'holds',
+      sentence: [`${name} holds.`, ...findings.map(({ sentence }) => sentence)].join('\n'),
+    }
+  )
 }
 
 async function judgeHistory(cluster: Cluster): Promise<Verdict> {
   const { ledger } = watchedOf(cluster)
   await ledger.update('recordings')
-  return linearizabilityOf(ledger.sessions)
+  return unknownIfDiverged(findingsOf(ledger.sessions)) ?? linearizabilityOf(ledger.sessions)
+}
+
+/** A recording that differs from the servers proves nothing about them. */
+function unknownIfDiverged(findings: ReturnType<typeof findingsOf>): Verdict | null {
+  const divergence = findings.find(({ invariant }) => invariant === null)
+  if (divergence === undefined) return null
+  return { type: 'unknown', sentence: `Not known. ${divergence.sentence}` }
 }
 
 let probeCount = 0
