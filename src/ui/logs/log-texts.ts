@@ -30,7 +30,7 @@ const maxCommandLength = 8
 const tailLength = 16
 
 /**
- * A server's values in about `room` characters: `x=1`, `y=2`, and `+3` for the rest. If not all fit, those of its
+ * A server's values in about `room` characters: `x=1`, `y=2`, and `…` for the rest. If not all fit, those of its
  * latest commands are chosen.
  */
 export function valueTexts(server: Server, room: number): readonly string[] {
@@ -48,8 +48,7 @@ export function valueTexts(server: Server, room: number): readonly string[] {
   const texts = [...keys]
     .slice(0, maxValues)
     .map((key) => `${quoted(key)}=${quoted(get(values, key) ?? '')}`)
-  const shown = () =>
-    texts.toSorted().concat(values.size > texts.length ? [`+${values.size - texts.length}`] : [])
+  const shown = () => texts.toSorted().concat(values.size > texts.length ? ['…'] : [])
   while (texts.length > 1 && shown().join(' ').length > room) texts.pop()
   return shown()
 }

@@ -70,7 +70,7 @@ it.each([
   ['put A x=1 @S1; settle; crash S3; restart S3; hb S1; deliver AE S1>S2', ['x=1', 'x=1', '']],
   [
     'part S1,S2|S3; put A a=1 @S1; put B b=2 @S1; put C d=3 @S1; put D c=4 @S1; settle; hb S1; settle',
-    ['c=4 d=3 +2', 'c=4 d=3 +2', ''],
+    ['c=4 d=3 …', 'c=4 d=3 …', ''],
   ],
 ])('each row has the values that its server has applied after %s', async (lines, values) => {
   const { slots } = await after(lines)
