@@ -57,7 +57,11 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     // `scripts/size.mjs` checks the size.
     chunkSizeWarningLimit: 1000,
-    rolldownOptions: { output: { codeSplitting: { groups: chunkGroups } } },
+    rolldownOptions: {
+      // `chunkGroups` decides where a module goes, and the first frame is meant to take time.
+      checks: { ineffectiveDynamicImport: false, bundlerTimings: false },
+      output: { codeSplitting: { groups: chunkGroups } },
+    },
   },
   test: {
     // One for each core, since the tests only compute. Those in Node share modules, which have no state.
