@@ -17,5 +17,5 @@ test('after the first visit, the cluster and the lessons need no network @journe
   await learn.show()
   await learn.card('Electing a leader').click()
   await expect(learn.text).toContainText('Three servers have just started')
-  await learn.press('ArrowRight', 'It started term 1')
+  await learn.press('ArrowRight', 'S1 began term 1')
 })

@@ -62,11 +62,17 @@ test('a browser that is too old gets one sentence', async ({ page }) => {
   await expect(new Screen(page).text('This browser is too old')).toBeVisible()
 })
 
-test("servers restart on a host that sends script-src 'self'", async ({ host, raft, hosting }) => {
+test("servers restart on a host that sends script-src 'self'", async ({ host, raft }) => {
   host.policy = "script-src 'self'"
+  await raft.page.addInitScript(() =>
+    addEventListener('securitypolicyviolation', ({ blockedURI }) => {
+      if (blockedURI.startsWith('blob')) Object.assign(window, { isBlobBlocked: true })
+    }),
+  )
   await raft.visit(host.address)
   await raft.openedWithLeader()
-  await hosting.untilAllIsLoaded(raft.page)
+  // By then the page has tried to start a worker from a copy.
+  await raft.page.waitForFunction(() => 'isBlobBlocked' in window)
   await raft.crash('S1')
   await raft.restart('S1')
   const { notices } = await raft.until(({ servers }) => servers.every(({ isUp }) => isUp))

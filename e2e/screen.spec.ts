@@ -157,14 +157,16 @@ test.describe('to a new visitor', () => {
   })
 })
 
-test('a visitor who comes back never sees the first page', async ({ raft, view }) => {
+test('a visitor who comes back never sees the greeting', async ({ raft, view }) => {
   await raft.page.addInitScript(() =>
     localStorage.setItem('raft-view/view', '{"hasStarted":true,"theme":"dark"}'),
   )
   const letAppCome = await view.holdBack('start')
   await raft.page.goto('./', { waitUntil: 'commit' })
   await expect(view.isDark).toHaveCount(1)
-  await expect(view.firstFrame).toBeHidden()
+  await expect(view.text('Starting your cluster')).toBeVisible()
+  await expect(view.text('Crash the leader')).toHaveCount(1)
+  await expect(view.text('Crash the leader')).toBeHidden()
   await letAppCome()
   await expect(view.headline).toBeVisible()
 })

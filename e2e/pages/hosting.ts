@@ -60,7 +60,12 @@ export class Hosting {
       const wanted = [...later.split(' ').map((file) => file.slice(1)), 'raft-server.worker']
       return later !== '' && wanted.every((file) => loaded.some((name) => name.includes(file)))
     })
-    await page.waitForLoadState('networkidle')
+    // The threads' scripts are copied one after the other, and this one last.
+    await page.waitForFunction(() =>
+      (performance.getEntriesByType('resource') as PerformanceResourceTiming[]).some(
+        ({ name, initiatorType }) => initiatorType === 'fetch' && name.includes('checker.worker'),
+      ),
+    )
   }
 
   /** Cuts the browser off from the network, once the site is kept for that. */
