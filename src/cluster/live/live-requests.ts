@@ -74,7 +74,8 @@ async function carryOutLive(wanted: Request, live: LiveParts): Promise<RequestRe
   if (isAwaited(wanted)) await waits.until(({ count }) => count > (run.header.image?.count ?? 0))
   const isStopped = world().perMille === 0 && wanted.type !== 'play'
   const ports = portsOf({ ...live, isStopped })
-  // The run may have ended in the meantime.
+  // If the caller starts a new cluster in the same tick, refuse the request rather than leave its outcome unknown.
+  await Promise.resolve()
   waits.check()
   const isPause = wanted.type === 'pause'
   const wereNotUp = isPause && !isStopped ? notYetUp(world()) : []
