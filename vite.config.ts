@@ -29,9 +29,13 @@ const browserDependencies = [
 ]
 const browserTests = 'src/**/*.browser.test.ts'
 /** Browser tests that take too long for `npm test`. `npm run check` runs them. */
-const stressTests = ['src/**/{live-reload,live-walk,live-at-once,stops-jump}.browser.test.ts']
+const stressTests = [
+  'src/**/{live-reload,live-walk,live-at-once,live-debugger,stops-jump}.browser.test.ts',
+]
 const conformanceTests = '{src,kit}/**/*.conformance.test.ts'
 const simulationTests = 'src/sim/**/*.test.ts'
+/** Simulations make many short-lived objects, so a larger young generation saves collections. */
+const execArgv = ['--max-semi-space-size=64']
 /** Only there to catch hangs: a busy machine may need many times as long as an idle one. */
 const patience = {
   testTimeout: 300_000,
@@ -75,6 +79,7 @@ export default defineConfig({
           css: { include: [/tokens\.css/] },
           environment: 'node',
           isolate: false,
+          execArgv,
           include: ['{src,kit}/**/*.test.ts', 'scripts/*.test.ts'],
           exclude: [browserTests, simulationTests, conformanceTests],
         },
@@ -85,6 +90,7 @@ export default defineConfig({
           name: 'simulation',
           environment: 'node',
           isolate: false,
+          execArgv,
           include: [simulationTests],
         },
       },

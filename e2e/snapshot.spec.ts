@@ -1,6 +1,6 @@
 import { expect, test } from './pages/test'
 
-test('a follower that missed what was compacted installs the snapshot, and keeps it @journey', async ({
+test('a follower that missed what was compacted installs the snapshot, and keeps it', async ({
   raft,
   debug,
   view,

@@ -1,6 +1,6 @@
 import { expect, test } from './pages/test'
 
-test('a second tab leaves the cluster alone, says so, and offers its own @journey', async ({
+test('a second tab leaves the cluster alone, says so, and offers its own', async ({
   raft,
   otherTab,
   view,

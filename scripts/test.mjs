@@ -17,12 +17,6 @@ const site = [chromium.name, build.name]
 
 /** @type {readonly Stage[]} */
 const quick = [
-  command('format', 'prettier', 'bin/prettier.cjs', [
-    '--check',
-    '--cache',
-    '--log-level=warn',
-    '.',
-  ]),
   command('lint', 'oxlint', 'bin/oxlint', ['--type-aware', '--deny-warnings']),
   command('unused code', 'knip', 'bin/knip.js', ['--no-progress']),
   command('types', 'typescript', 'bin/tsc', ['-b']),
@@ -36,6 +30,12 @@ const quick = [
 
 /** @type {readonly Stage[]} */
 const long = [
+  command('format', 'prettier', 'bin/prettier.cjs', [
+    '--check',
+    '--cache',
+    '--log-level=warn',
+    '.',
+  ]),
   chromium,
   build,
   { ...vitest(['stress']), needs: [chromium.name] },
