@@ -323,7 +323,10 @@ export function backtrack(
     return probeFrom(progress, logIndex(progress.matchIndex + 1))
   }
   const hint = node.options.backtrack === 'fast' ? hintOf(node, refused) : refused.prevLogIndex
-  const lowest = node.options.flow ? progress.matchIndex + 1 : 1
+  // The hint of a late refusal may point at entries that the follower has acknowledged since.
+  const { sendNextBatch = false, ignoreStaleRefusals } = node.rules
+  const lowest =
+    node.options.flow || (sendNextBatch && ignoreStaleRefusals) ? progress.matchIndex + 1 : 1
   const next = Math.min(hint, refused.prevLogIndex, progress.nextIndex)
   probeFrom(progress, logIndex(Math.max(lowest, next)))
 }

@@ -47,7 +47,10 @@ export interface Rules {
   readonly answerOlderTerms: boolean
   /** A refusal that was overtaken by a later answer doesn't move nextIndex (§5.3): liveness. */
   readonly ignoreStaleRefusals: boolean
-  /** Without flow control, entries that didn't fit into a message follow once it is acknowledged (§5.3): liveness. */
+  /**
+   * Without flow control, the leader goes on after what was acknowledged: entries that didn't fit into a message follow
+   * at once, and nextIndex stays above matchIndex (§5.3): liveness.
+   */
   readonly sendNextBatch?: boolean
   /**
    * Answers are ignored that a server sent before it was removed and added again, or before it lost entries:
