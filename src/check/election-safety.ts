@@ -1,11 +1,18 @@
 import type { ServerId, Term } from '../raft/index'
 import type { World } from '../world/world'
-import { movedServer, runningServers, withInitial } from './checker'
+import { messagesOf, movedServer, runningServers, withInitial } from './checker'
 import type { Checker, Violation } from './checker'
 
-/** At most one leader can be elected in a given term (§5.2). */
+/**
+ * At most one leader can be elected in a given term (§5.2). The only voter leads before its vote is durable. If a crash
+ * undoes that vote before it has sent anything as leader, the election did not happen.
+ */
 export function electionSafety(first: World): Checker {
   const leaderOf = new Map<Term, ServerId>()
+  /** For each server, the highest term that was ever on its disk, or in which it sent a leader's message. */
+  const exposedTerms = new Map<ServerId, number>(
+    Object.values(first.servers).map(({ id, disk }) => [id, disk.currentTerm]),
+  )
 
   function judge(id: ServerId, term: Term): Violation | null {
     const known = leaderOf.get(term) ?? id
@@ -21,6 +28,17 @@ export function electionSafety(first: World): Checker {
     const server = movedServer(judged)
     if (server === null) return null
     const { id, raft } = server
+    let exposed = Math.max(
+      exposedTerms.get(id) ?? 0,
+      judged.applied.world.servers[id]?.disk.currentTerm ?? 0,
+    )
+    for (const { message } of messagesOf(judged.applied))
+      if (message.type === 'AppendEntries' || message.type === 'InstallSnapshot')
+        exposed = Math.max(exposed, message.term)
+    exposedTerms.set(id, exposed)
+    if (judged.record.type === 'boot')
+      for (const [term, leader] of leaderOf)
+        if (leader === id && term > exposed) leaderOf.delete(term)
     for (const decision of judged.applied.decisions) {
       const broken = decision.type === 'becameLeader' ? judge(id, decision.term) : null
       if (broken !== null) return broken
