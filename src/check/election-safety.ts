@@ -1,3 +1,4 @@
+import { currentConfiguration, votersOf } from '../raft/index'
 import type { ServerId, Term } from '../raft/index'
 import type { World } from '../world/world'
 import { messagesOf, movedServer, runningServers, withInitial } from './checker'
@@ -9,7 +10,7 @@ import type { Checker, Violation } from './checker'
  */
 export function electionSafety(first: World): Checker {
   const leaderOf = new Map<Term, ServerId>()
-  /** For each server, the highest term that was ever on its disk, or in which it sent a leader's message. */
+  /** For each server, the highest term that was ever on its disk, that it led among other voters, or in which it sent a leader's message. */
   const exposedTerms = new Map<ServerId, number>(
     Object.values(first.servers).map(({ id, disk }) => [id, disk.currentTerm]),
   )
@@ -35,6 +36,8 @@ export function electionSafety(first: World): Checker {
     for (const { message } of messagesOf(judged.applied))
       if (message.type === 'AppendEntries' || message.type === 'InstallSnapshot')
         exposed = Math.max(exposed, message.term)
+    if (raft.role.type === 'leader' && votersOf(currentConfiguration(raft)).length > 1)
+      exposed = Math.max(exposed, raft.currentTerm)
     exposedTerms.set(id, exposed)
     if (judged.record.type === 'boot')
       for (const [term, leader] of leaderOf)
