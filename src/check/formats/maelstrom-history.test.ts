@@ -1,0 +1,70 @@
+import { expect, it } from 'vitest'
+
+import { checkLinearizability } from '../linearizability/linearizability'
+import { createMaelstromHistory } from './maelstrom-history'
+
+type Message = readonly [src: string, dest: string, body: unknown]
+
+function historyOf(messages: readonly Message[]) {
+  const collector = createMaelstromHistory((name) => name.startsWith('n'))
+  for (const [i, [src, dest, body]] of messages.entries()) collector.add({ src, dest, body }, i + 1)
+  return collector.history()
+}
+
+/** The verdict on calls that follow each other. */
+function verdictOf(...calls: readonly (readonly [request: object, reply: object])[]) {
+  const messages = calls.flatMap(([request, reply], id): Message[] => [
+    ['c1', 'n1', { key: 0, msg_id: id, ...request }],
+    ['n1', 'c1', { in_reply_to: id, ...reply }],
+  ])
+  return checkLinearizability(historyOf(messages)).type
+}
+
+const write = { type: 'write', key: 0, value: 1 }
+const read = { type: 'read' }
+const cas = (from: number) => ({ type: 'cas', from, to: 9 })
+const error = (code: number) => ({ type: 'error', code })
+const readOk = (value: unknown) => ({ type: 'read_ok', value })
+
+it.each([1, 10, 11, 12, 14, 20, 21, 22, 30])('a write with error %i must not happen', (code) => {
+  expect(verdictOf([write, error(code)], [read, readOk(1)])).toBe('illegal')
+})
+
+it.each([0, 13, 1000])('a write with error %i may happen later', (code) => {
+  expect(verdictOf([write, error(code)], [read, error(20)], [read, readOk(1)])).toBe('linearizable')
+})
+
+it.each([
+  [read, readOk(1), 'linearizable'],
+  [read, readOk('1'), 'illegal'],
+  [read, readOk(null), 'illegal'],
+  [read, error(20), 'illegal'],
+  [read, error(11), 'linearizable'],
+  [cas(1), { type: 'cas_ok' }, 'linearizable'],
+  [cas(2), { type: 'cas_ok' }, 'illegal'],
+  [cas(1), error(22), 'illegal'],
+  [cas(2), error(22), 'linearizable'],
+])('after writing 1, %j with %j is %s', (request, reply, verdict) => {
+  expect(verdictOf([write, { type: 'write_ok' }], [request, reply])).toBe(verdict)
+})
+
+it('the order in a map does not matter', () => {
+  const written = [{ ...write, value: { a: 1, b: 2 } }, { type: 'write_ok' }] as const
+  expect(verdictOf(written, [read, readOk({ b: 2, a: 1 })])).toBe('linearizable')
+})
+
+it('a forwarded request counts once, any server may answer, and a late answer is ignored', () => {
+  const { operations } = historyOf([
+    ['c1', 'n1', { ...write, msg_id: 1 }],
+    ['c1', 'n1', { ...write, msg_id: 2 }],
+    ['n1', 'n2', { ...write, msg_id: 2 }],
+    ['c1', 'n3', { ...write, msg_id: 2 }],
+    ['n1', 'c1', { type: 'write_ok', in_reply_to: 1 }],
+    ['n3', 'c1', { type: 'write_ok', in_reply_to: 2 }],
+    ['n3', 'c1', null],
+  ])
+  expect(operations).toMatchObject([
+    { invokedAt: 1, response: null },
+    { invokedAt: 2, response: { at: 6 } },
+  ])
+})

@@ -1,0 +1,101 @@
+import type { Operation } from '../../kv/operation'
+import { emptyMap } from '../../lib/persistent-map'
+import type { History, HistoryOperation, Observation } from '../linearizability/history'
+
+type Body = Readonly<Record<string, unknown>>
+type Call = { -readonly [K in keyof HistoryOperation]: HistoryOperation[K] }
+
+export interface MaelstromHistory {
+  /** Takes each sent message of a trace, in order. `at` is its position, such as its line number. */
+  add(
+    message: { readonly src: string; readonly dest: string; readonly body: unknown },
+    at: number,
+  ): void
+  history(): History
+}
+
+/**
+ * Collects the history of Maelstrom's lin-kv clients from a trace's messages. Keys and values become their JSON.
+ *
+ * As in Maelstrom, a client waits for one answer at a time, from any server. An operation with a definite error is left
+ * out. One with another error, or without an answer before the client's next request, has an unknown outcome. Unlike
+ * Maelstrom, this also keeps what errors 20 and 22 say about the key's value.
+ */
+export function createMaelstromHistory(isServer: (name: string) => boolean): MaelstromHistory {
+  const operations = new Set<Call>()
+  const pending = new Map<string, { readonly id: unknown; readonly call: Call }>()
+  const requestIds = new Set<string>()
+
+  function invoke(client: string, body: Body, at: number): void {
+    const operation = operationOf(body)
+    const id = body['msg_id']
+    // Some recorders show a forwarded request under the client's name again.
+    const requestId = JSON.stringify([client, id])
+    if (operation === null || id === undefined || requestIds.has(requestId)) return
+    requestIds.add(requestId)
+    const call = { client, operation, invokedAt: at, response: null }
+    operations.add(call)
+    pending.set(client, { id, call })
+  }
+
+  function complete(client: string, body: Body, at: number): void {
+    const request = pending.get(client)
+    if (request === undefined || request.id !== body['in_reply_to']) return
+    pending.delete(client)
+    const seen = observationOf(request.call.operation, body)
+    if (seen !== null) request.call.response = { at, seen }
+    else if (definiteErrors.has(errorCodeOf(body))) operations.delete(request.call)
+  }
+
+  return {
+    add({ src, dest, body }, at) {
+      if (typeof body !== 'object' || body === null) return
+      if (!isServer(dest)) complete(dest, body as Body, at)
+      else if (!isServer(src)) invoke(src, body as Body, at)
+    },
+    history: () => ({ initial: emptyMap(), operations: [...operations] }),
+  }
+}
+
+/** The errors which promise that the operation never happens (Maelstrom's `doc/protocol.md`). */
+const definiteErrors: ReadonlySet<unknown> = new Set([1, 10, 11, 12, 14, 20, 21, 22, 30])
+const keyDoesNotExist = 20
+const preconditionFailed = 22
+
+function operationOf(body: Body): Operation | null {
+  const key = textOf(body['key'])
+  if (key === null) return null
+  if (body['type'] === 'read') return { type: 'get', key }
+  const value = textOf(body[body['type'] === 'cas' ? 'to' : 'value'])
+  if (body['type'] === 'write')
+    return value === null ? { type: 'delete', key } : { type: 'put', key, value }
+  if (body['type'] !== 'cas' || value === null) return null
+  return { type: 'cas', key, expected: textOf(body['from']), value }
+}
+
+function observationOf({ type }: Operation, reply: Body): Observation | null {
+  const code = errorCodeOf(reply)
+  if (type === 'get') {
+    if (code === keyDoesNotExist) return { type: 'outcome', outcome: { type: 'ok', value: null } }
+    if (reply['type'] !== 'read_ok' || !('value' in reply)) return null
+    return { type: 'outcome', outcome: { type: 'ok', value: textOf(reply['value']) } }
+  }
+  if (type === 'cas' && (code === keyDoesNotExist || code === preconditionFailed))
+    return { type: 'kind', kind: 'mismatch' }
+  const isOk = reply['type'] === (type === 'cas' ? 'cas_ok' : 'write_ok')
+  return isOk ? { type: 'kind', kind: 'ok' } : null
+}
+
+function errorCodeOf(reply: Body): unknown {
+  return reply['type'] === 'error' ? reply['code'] : undefined
+}
+
+/** JSON with sorted keys, so that equal values have equal texts. null stands for an absent key, as in Jepsen. */
+function textOf(value: unknown): string | null {
+  if (value === null || value === undefined) return null
+  return JSON.stringify(value, (_, part: unknown) =>
+    typeof part === 'object' && part !== null && !Array.isArray(part)
+      ? Object.fromEntries(Object.entries(part).toSorted(([a], [b]) => (a < b ? -1 : 1)))
+      : part,
+  )
+}
