@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest'
 
 /** The folders of `src` that each folder may import. Other imports between folders are not allowed. */
 const core = ['lib', 'raft', 'kv', 'server', 'client', 'world']
-const simulated = [...core, 'adapters', 'explain', 'check', 'sim']
+const simulated = [...core, 'adapters', 'explain', 'check', 'judge', 'sim']
 const layers: Readonly<Record<string, readonly string[]>> = {
   lib: [],
   raft: ['lib'],
@@ -17,7 +17,8 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   adapters: core,
   explain: core,
   check: core,
-  sim: [...core, 'adapters', 'explain', 'check'],
+  judge: ['lib'],
+  sim: [...core, 'adapters', 'explain', 'check', 'judge'],
   cluster: simulated,
   scenario: [...simulated, 'cluster'],
   debug: [...simulated, 'cluster', 'scenario'],

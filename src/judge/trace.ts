@@ -1,0 +1,133 @@
+/**
+ * The events of a trace of somebody else's Raft, with Figure 2's field names. Names of servers, terms and
+ * indexes are the author's own: the first entry may have index 0, 1 or 2. See docs/reference/traces.md.
+ */
+export type TraceEvent = {
+  /** The line of the file, from 1. Two events may share one. */
+  readonly line: number
+  /** In milliseconds, for display only. */
+  readonly t: number | null
+} & (
+  | ({ readonly ev: 'start' } & RunSettings)
+  | {
+      readonly ev: 'send'
+      readonly sent: Sent
+      /** The message that `re` or `in_reply_to` names. */
+      readonly request: Sent | null
+      /** As written, except that integers too large for a double are strings. */
+      readonly body: JsonObject
+      /** Of an AppendEntries. Empty if the trace gives only their number. */
+      readonly entries: readonly TraceEntry[]
+    }
+  | { readonly ev: 'recv'; readonly sent: Sent }
+  | { readonly ev: 'crash' | 'boot'; readonly node: string }
+  | {
+      readonly ev: 'apply'
+      readonly node: string
+      readonly index: number
+      readonly command: string | null
+      /** The state machine was replaced by a snapshot that ends at `index`. */
+      readonly isSnapshot: boolean
+    }
+  /** An event is missing or damaged here. */
+  | { readonly ev: 'gap'; readonly reason: string }
+  /** An event that the judge has no use for, such as a tester's fault. */
+  | { readonly ev: 'other'; readonly json: JsonObject }
+)
+
+export type JsonObject = Readonly<Record<string, unknown>>
+
+export interface RunSettings {
+  readonly nodes: readonly string[]
+  readonly compacts: boolean
+  readonly membersChange: boolean
+  /** The last index of the entries that all servers had at first. */
+  readonly base: number | null
+  /** The beginning of the run is missing. */
+  readonly late: boolean
+}
+
+/** A message that was sent. Its `recv` events and its replies refer to the same object. */
+export interface Sent<M extends Message = Message> {
+  readonly line: number
+  /** Counts the messages of a run, from 0. */
+  readonly serial: number
+  readonly src: string
+  readonly dest: string
+  /** The author's name for the message, or ''. */
+  readonly name: string
+  readonly message: M
+}
+
+export interface TraceEntry {
+  readonly term: number
+  /** JSON with sorted keys, or null if the trace doesn't show the command. */
+  readonly command: string | null
+}
+
+/** The term before the first entry is always 0 here, also where the author writes -1 or null. */
+export type Message =
+  | {
+      readonly kind: 'RequestVote'
+      readonly term: number
+      readonly lastLogIndex: number
+      readonly lastLogTerm: number
+    }
+  | {
+      readonly kind: 'RequestVoteReply'
+      readonly term: number | null
+      readonly voteGranted: boolean
+    }
+  | {
+      readonly kind: 'AppendEntries'
+      readonly term: number
+      readonly prevLogIndex: number
+      readonly prevLogTerm: number
+      readonly entryCount: number
+      readonly leaderCommit: number
+    }
+  | {
+      readonly kind: 'AppendEntriesReply'
+      readonly term: number | null
+      readonly success: boolean
+      readonly matchIndex: number | null
+      /** The field's name, such as `index`, may also mean the end of the follower's log. */
+      readonly isMatchAmbiguous: boolean
+    }
+  | {
+      readonly kind: 'InstallSnapshot'
+      readonly term: number
+      readonly lastIncludedIndex: number
+      readonly lastIncludedTerm: number | null
+    }
+  | {
+      readonly kind: 'InstallSnapshotReply'
+      readonly term: number | null
+      readonly matchIndex: number | null
+    }
+  /** A leader's message that names no position in the log, as in etcd. */
+  | { readonly kind: 'Heartbeat'; readonly term: number; readonly leaderCommit: number | null }
+  | { readonly kind: 'HeartbeatReply'; readonly term: number | null }
+  /** `client`: from or to a client. `zombie`: from an instance that was killed. */
+  | { readonly kind: 'PreVote' | 'client' | 'zombie' }
+  /** Between servers, but not of Figure 2. It may still pass on a commit index. */
+  | { readonly kind: 'other'; readonly leaderCommit: number | null }
+  /** It seems to be Raft's, but these keys of a mapping are needed to read it. */
+  | { readonly kind: 'unreadable'; readonly missing: readonly string[] }
+
+export type MessageOf<Kind extends Message['kind']> = Extract<Message, { kind: Kind }>
+
+/** A trace or a mapping that is refused as a whole. The message says why. */
+export class TraceError extends Error {}
+
+export const traceLimits = {
+  lineLength: 16_000_000,
+  servers: 100,
+  /** In one run. */
+  messages: 3_000_000,
+  /** In one run, counted once for each leader that sends them. */
+  entries: 5_000_000,
+} as const
+
+export const isObject = (value: unknown): value is JsonObject =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)

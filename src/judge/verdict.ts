@@ -1,0 +1,65 @@
+import type { JsonObject } from './trace'
+
+export type RuleName =
+  | 'two-votes'
+  | 'vote-for-stale-log'
+  | 'accepts-older-term'
+  | 'term-falls'
+  | 'two-leaders'
+  | 'leads-unelected'
+  | 'leader-rewrites'
+  | 'leader-lacks-committed'
+  | 'entry-differs'
+  | 'malformed'
+  | 'commit-without-majority'
+  | 'commit-of-older-term'
+  | 'accepts-mismatch'
+  | 'acks-too-much'
+  | 'forgets-entries'
+  | 'applies-out-of-order'
+  | 'applies-differently'
+
+/** A sentence about a line of the trace, without a full stop and without control characters. */
+export interface Citation {
+  readonly line: number
+  readonly text: string
+}
+
+/** A message that no correct server could have sent. */
+export interface Finding extends Citation {
+  readonly rule: RuleName
+  readonly node: string
+  /** Earlier lines, in order. */
+  readonly proof: readonly Citation[]
+}
+
+export interface Verdict {
+  readonly result: 'forbidden' | 'nothing forbidden' | 'cannot be judged'
+  /** The first finding, if the result is `forbidden`. */
+  readonly finding: Finding | null
+  /** Later findings mostly follow from the first: each rule's count and first line. */
+  readonly later: readonly {
+    readonly rule: RuleName
+    readonly line: number
+    readonly count: number
+  }[]
+  /** What could not be read. Never empty if the result is `cannot be judged`. */
+  readonly problems: readonly string[]
+  /** A mapping for the author to complete, if one would help. */
+  readonly draftMapping: JsonObject | null
+  readonly remarks: readonly { readonly name: string; readonly text: string }[]
+  readonly notApplied: readonly { readonly rules: readonly RuleName[]; readonly reason: string }[]
+  readonly read: {
+    readonly lines: number
+    readonly runs: number
+    readonly servers: number
+    /** Raft's messages that were understood. */
+    readonly messages: number
+    readonly leaders: number
+    readonly applies: number
+    /** The highest leaderCommit that is known to cover an entry. */
+    readonly committed: number | null
+  }
+  /** Counts by what was skipped, such as `lines of other output`. */
+  readonly skipped: Readonly<Record<string, number>>
+}
