@@ -1,4 +1,5 @@
 import { createServer } from 'node:http'
+import type { RequestListener } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { fileURLToPath } from 'node:url'
 
@@ -12,10 +13,21 @@ export interface Site {
 }
 
 /** Serves the page of this package. Without a port, a free one is chosen. */
-export async function serveSite(port = 0, host = '127.0.0.1'): Promise<Site> {
+export function serveSite(port = 0, host = '127.0.0.1'): Promise<Site> {
+  return serveSiteWith(new Map(), port, host)
+}
+
+/** Serves the page, and further paths beside it. */
+export async function serveSiteWith(
+  routes: ReadonlyMap<string, RequestListener>,
+  port: number,
+  host: string,
+): Promise<Site> {
   const serve = sirv(fileURLToPath(new URL('../dist/', import.meta.url)))
   const server = createServer((request, response) =>
     serve(request, response, () => {
+      const route = routes.get(request.url ?? '')
+      if (route !== undefined) return route(request, response)
       response.statusCode = 404
       response.end('There is no such page.')
     }),
