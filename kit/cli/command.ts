@@ -7,6 +7,8 @@ export interface Command<Options = object> {
   readonly about: string
   /** What its files are, if it takes any. */
   readonly files?: string
+  /** False if a link can't stand for a file. */
+  readonly takesLinks?: boolean
   /** Its flags, besides `--json` and `--help`, which every command has. */
   readonly options: readonly Option[]
   /** Returns the exit code. Throws one sentence if the arguments make no sense. */

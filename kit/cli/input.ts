@@ -4,6 +4,8 @@ import { decodeText, withoutFence } from '../../src/adapters/decode-text'
 import type { Opened } from '../../src/debug/recording/shared-run'
 import { parseScenarioLink } from '../../src/debug/sharing/scenario-link'
 import { openLink, openRunText } from '../../src/debug/sharing/share-run'
+import { objectsOnLine } from '../../src/judge/json-lines'
+import { looksLikeTrace } from '../../src/judge/reader'
 import { brief } from '../../src/lib/near-word'
 import { reasonOf } from '../../src/lib/reason-of'
 import { print, printError, printJson, startProgress } from './output'
@@ -31,10 +33,41 @@ export interface Report {
  * Reads each input and prints its report. If one can't be read or `examine` throws, the error is printed with the
  * input's name, and the others are still examined. Returns the highest exit code.
  */
-export async function reportEach(
+export function reportEach(
   files: readonly string[],
-  format: { readonly json: boolean; readonly isAlwaysList?: boolean; readonly indent?: number },
+  format: Format,
   examine: (input: Input) => Promise<Report>,
+): Promise<number> {
+  return reportEachFile(files, format, async (file, input) => {
+    const text = await readInput(file)
+    if (isTrace(text)) throw new Error("This is a trace of a Raft's messages. Give it to `judge`.")
+    return examine({ ...input, text })
+  })
+}
+
+/** Scenarios and histories may have any text in their values, so only an event at the start of a line counts. */
+const isTrace = (text: string): boolean =>
+  text
+    .slice(0, 100_000)
+    .split('\n')
+    .some(
+      (line) =>
+        line.startsWith('{') &&
+        looksLikeTrace(line) &&
+        objectsOnLine(line).objects.some((json) => 'ev' in json && !('process' in json)),
+    )
+
+interface Format {
+  readonly json: boolean
+  readonly isAlwaysList?: boolean
+  readonly indent?: number
+}
+
+/** Like `reportEach`, for a command that reads its files itself. */
+export async function reportEachFile(
+  files: readonly string[],
+  format: Format,
+  examine: (file: string, input: Omit<Input, 'text'>) => Promise<Report>,
 ): Promise<number> {
   if (files.filter((file) => file === '-').length > 1)
     throw new Error('Standard input (-) can be read only once.')
@@ -46,7 +79,7 @@ export async function reportEach(
     const progress = (activity: string, done: number) =>
       showProgress(`${name}: ${activity}, ${Math.floor(done * 100)}%`)
     try {
-      const report = await examine({ name, text: await readInput(file), progress })
+      const report = await examine(file, { name, progress })
       exitCode = Math.max(exitCode, report.exitCode)
       results.push({ file: name, ...report.json })
       if (format.json) continue
@@ -85,7 +118,7 @@ function nameOf(file: string): string {
   return isLink(file) ? brief(file.replace(/^[^#]*#/, '#')) : file
 }
 
-async function readInput(file: string): Promise<string> {
+export async function readInput(file: string): Promise<string> {
   const text = isLink(file) ? file : withoutFence(decodeText(await readBytes(file)))
   const fragment = fragmentIn(text)
   if (fragment !== undefined) return parseScenarioLink(fragment)?.text ?? fragment
@@ -110,17 +143,21 @@ const readErrors: Readonly<Record<string, string>> = {
 }
 
 async function readBytes(file: string): Promise<Uint8Array> {
-  const stream: AsyncIterable<Buffer> = file === '-' ? process.stdin : createReadStream(file)
   const chunks: Buffer[] = []
   let size = 0
+  for await (const chunk of readChunks(file)) {
+    size += chunk.length
+    if (size > maxMegabytes * 1e6) throw new Error(`It is larger than ${maxMegabytes} MB.`)
+    chunks.push(chunk)
+  }
+  return Buffer.concat(chunks)
+}
+
+/** The bytes of a file, or of standard input for `-`. */
+export async function* readChunks(file: string): AsyncGenerator<Buffer> {
   try {
-    for await (const chunk of stream) {
-      size += chunk.length
-      if (size > maxMegabytes * 1e6) throw new Error(`It is larger than ${maxMegabytes} MB.`)
-      chunks.push(chunk)
-    }
+    yield* file === '-' ? process.stdin : createReadStream(file)
   } catch (error) {
     throw new Error(readErrors[(error as NodeJS.ErrnoException).code ?? ''] ?? reasonOf(error))
   }
-  return Buffer.concat(chunks)
 }

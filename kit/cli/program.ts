@@ -5,6 +5,7 @@ import { reasonOf } from '../../src/lib/reason-of'
 import { check } from './check'
 import type { Command } from './command'
 import { fuzz } from './fuzz'
+import { judge } from './judge'
 import { linKv } from './lin-kv'
 import { clearProgress, print, printError, printJson } from './output'
 import { replay } from './replay'
@@ -12,7 +13,7 @@ import { run } from './run'
 import { serve } from './serve'
 import { svg } from './svg'
 
-const commands: readonly Command[] = [serve, run, fuzz, check, replay, svg, linKv]
+const commands: readonly Command[] = [serve, run, fuzz, check, replay, svg, judge, linKv]
 
 /**
  * `raft-playground COMMAND …`. Without a command, it serves the page. Returns the exit code: 0 if all is well, 1 if a
@@ -48,7 +49,10 @@ function createParser(onExit: (exitCode: number) => void): Parser {
   for (const command of commands) {
     const parser = program.command(command.name).description(command.about)
     if (command.files !== undefined)
-      parser.argument('<file...>', `${command.files}; a link, or - for standard input`)
+      parser.argument(
+        '<file...>',
+        `${command.files}; ${command.takesLinks === false ? '' : 'a link, or '}- for standard input`,
+      )
     for (const option of command.options) parser.addOption(option)
     parser.option('--json', 'print the result as JSON')
     parser.action(async () =>

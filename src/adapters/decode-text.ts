@@ -11,6 +11,31 @@ export function decodeText(bytes: Uint8Array): string {
   return text.replace(/^\ufeff+/, '')
 }
 
+/** Decodes a file piece by piece, as `decodeText` does at once. */
+export async function* decodeStream(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
+  let utf16: InstanceType<typeof TextDecoder> | null | undefined
+  let rest = new Uint8Array()
+  for await (const chunk of chunks) {
+    const bytes = new Uint8Array(rest.length + chunk.length)
+    bytes.set(rest)
+    bytes.set(chunk, rest.length)
+    rest = bytes
+    if (utf16 === undefined) {
+      if (bytes.length < 4) continue
+      const encoding = detectUtf16(bytes)
+      utf16 = encoding && new TextDecoder(encoding)
+    }
+    // The last character of UTF-8 may be incomplete, so it waits for the next piece.
+    const lead = utf16
+      ? -1
+      : bytes.findLastIndex((byte, at) => byte >= 0xc0 || at < bytes.length - 3)
+    const whole = bytes.subarray(0, (bytes[lead] ?? 0) >= 0xc0 ? lead : bytes.length)
+    rest = bytes.subarray(whole.length)
+    yield utf16?.decode(whole, { stream: true }) ?? decodeUtf8(whole) ?? decodeLines(whole)
+  }
+  yield decodeUtf8(rest) ?? decodeLines(rest)
+}
+
 /** Use this instead of `file.text()`, which turns every byte that is not UTF-8 into the same character. */
 export async function readText(file: Pick<Blob, 'arrayBuffer'>): Promise<string> {
   return decodeText(new Uint8Array(await file.arrayBuffer()))

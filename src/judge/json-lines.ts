@@ -94,3 +94,10 @@ export function printable(text: string, maxLength = 500): string {
     (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
   )
 }
+
+/** Two different commands, shortened to where they differ. */
+export function contrast(a: string, b: string): readonly string[] {
+  let same = 0
+  while (same < a.length && a[same] === b[same]) same++
+  return [a, b].map((text) => printable(same > 80 ? `…${text.slice(same - 40)}` : text, 120))
+}

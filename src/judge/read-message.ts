@@ -3,6 +3,7 @@ import type { Mapping } from './mapping'
 import { type Field, fieldsOfKey, kindOfName, type NameKind, normalize } from './spellings'
 import { isObject, type JsonObject, type Message, type TraceEntry } from './trace'
 
+type Kind = Exclude<Message['kind'], 'zombie'>
 type Fields = Partial<Record<Field, unknown>>
 
 /** One message while it is read. */
@@ -25,7 +26,7 @@ export function readMessage(
   body: JsonObject,
   request: Message | null,
   mapping: Mapping,
-): { message: Message; entries: readonly TraceEntry[] } {
+): { message: Message; entries: readonly TraceEntry[]; commitIndex: number | null } {
   const named = kindOfName(mapping.types.get(name) ?? name)
   const fields = fieldsOf(body, mapping)
   if (fields.term === undefined && named.family !== 'ignore') {
@@ -41,8 +42,9 @@ export function readMessage(
   const reading: Reading = { body, fields, mapping, named, omitsZero, missing: [], entries: [] }
   const message = readKind(reading, kindOf(reading, request))
   const { missing, entries } = reading
-  if (missing.length > 0) return { message: { kind: 'unreadable', missing }, entries: [] }
-  return { message, entries }
+  if (missing.length > 0)
+    return { message: { kind: 'unreadable', missing }, entries: [], commitIndex: null }
+  return { message, entries, commitIndex: integer(fields.leaderCommit) }
 }
 
 function fieldsOf(value: unknown, mapping: Mapping): Fields {
@@ -81,14 +83,14 @@ const requestKinds = {
   heartbeat: 'Heartbeat',
 } as const
 
-const replyKinds: Partial<Record<Message['kind'], Message['kind']>> = {
+const replyKinds: Partial<Record<Message['kind'], Kind>> = {
   RequestVote: 'RequestVoteReply',
   AppendEntries: 'AppendEntriesReply',
   InstallSnapshot: 'InstallSnapshotReply',
   Heartbeat: 'HeartbeatReply',
 }
 
-function kindOf({ fields, named }: Reading, request: Message | null): Message['kind'] {
+function kindOf({ fields, named }: Reading, request: Message | null): Kind {
   const { family, isReply, isEtcd } = named
   const has = (field: Field): boolean => fields[field] !== undefined
   if (family === 'ignore') return 'other'
@@ -126,7 +128,7 @@ function kindOf({ fields, named }: Reading, request: Message | null): Message['k
   return has('term') && !has('leaderCommit') ? 'unreadable' : 'other'
 }
 
-function readKind(reading: Reading, kind: Message['kind']): Message {
+function readKind(reading: Reading, kind: Kind): Message {
   const { fields } = reading
   switch (kind) {
     case 'RequestVote':
@@ -150,8 +152,6 @@ function readKind(reading: Reading, kind: Message['kind']): Message {
       return { kind, term: required(reading, 'term'), leaderCommit: integer(fields.leaderCommit) }
     case 'HeartbeatReply':
       return { kind, term: integer(fields.term) }
-    case 'other':
-      return { kind, leaderCommit: integer(fields.leaderCommit) }
     case 'unreadable':
       return { kind, missing: ['types'] }
     default:

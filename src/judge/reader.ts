@@ -6,6 +6,7 @@ import {
   type JsonObject,
   type Message,
   type Sent,
+  limitError,
   TraceError,
   type TraceEvent,
   traceLimits,
@@ -161,12 +162,11 @@ export class TraceReader {
     const request = this.requestOf(idOf(json.re), idOf(body.in_reply_to), src, dest)
     const read = readMessage(name, body, request?.message ?? null, this.mapping)
     const message: Message =
-      json.zombie === true ? { kind: 'zombie' } : this.checkEnds(read.message, src, dest, request)
+      json.zombie === true
+        ? { kind: 'zombie', original: read.message }
+        : this.checkEnds(read.message, src, dest, request)
     const sent = { line, serial: run.messages++, src, dest, name, message }
-    if (run.messages > traceLimits.messages)
-      throw new TraceError(
-        `At line ${line}, the run has more than ${traceLimits.messages.toLocaleString('en')} messages, which is the limit.`,
-      )
+    if (run.messages > traceLimits.messages) throw limitError(line, 'messages')
     const skippedAs = skippedKinds[message.kind]
     if (skippedAs !== undefined) this.skip(skippedAs)
     if (message.kind === 'other' && !isObject(json.body))
@@ -174,7 +174,16 @@ export class TraceReader {
     if (skippedAs === undefined && json.re && request === null && !run.late)
       this.onEvent(this.gap(`re names no earlier message from ${dest} to ${src}`))
     this.remember(sent, idOf(json.id), idOf(body.msg_id))
-    return { ev: 'send', line, t, sent, request, body, entries: read.entries }
+    return {
+      ev: 'send',
+      line,
+      t,
+      sent,
+      request,
+      body,
+      entries: read.entries,
+      commitIndex: read.commitIndex,
+    }
   }
 
   private requestOf(re: Id | null, inReplyTo: Id | null, src: string, dest: string): Sent | null {
@@ -219,7 +228,7 @@ export class TraceReader {
           isUnnamed ? 'src or dest is missing' : `${stranger} is not among the start line's nodes`,
         ),
       )
-      return { kind: 'other', leaderCommit: null }
+      return { kind: 'other' }
     }
     if (isRequest || (message.kind === 'PreVote' && !hasFixedMembers && !isUnnamed)) {
       this.addServer(src)
@@ -231,9 +240,7 @@ export class TraceReader {
 
   private addServer(name: string): void {
     if (this.run.servers.add(name).size > traceLimits.servers)
-      throw new TraceError(
-        `At line ${this.lines}, the run has more than ${traceLimits.servers} servers, which is the limit.`,
-      )
+      throw limitError(this.lines, 'servers')
   }
 
   private gap(reason: string): TraceEvent {

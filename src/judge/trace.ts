@@ -18,6 +18,8 @@ export type TraceEvent = {
       readonly body: JsonObject
       /** Of an AppendEntries. Empty if the trace gives only their number. */
       readonly entries: readonly TraceEntry[]
+      /** Some implementations pass it on in messages of any kind. */
+      readonly commitIndex: number | null
     }
   | { readonly ev: 'recv'; readonly sent: Sent }
   | { readonly ev: 'crash' | 'boot'; readonly node: string }
@@ -48,7 +50,7 @@ export interface RunSettings {
 }
 
 /** A message that was sent. Its `recv` events and its replies refer to the same object. */
-export interface Sent<M extends Message = Message> {
+export interface Sent {
   readonly line: number
   /** Counts the messages of a run, from 0. */
   readonly serial: number
@@ -56,7 +58,7 @@ export interface Sent<M extends Message = Message> {
   readonly dest: string
   /** The author's name for the message, or ''. */
   readonly name: string
-  readonly message: M
+  readonly message: Message
 }
 
 export interface TraceEntry {
@@ -108,10 +110,10 @@ export type Message =
   /** A leader's message that names no position in the log, as in etcd. */
   | { readonly kind: 'Heartbeat'; readonly term: number; readonly leaderCommit: number | null }
   | { readonly kind: 'HeartbeatReply'; readonly term: number | null }
-  /** `client`: from or to a client. `zombie`: from an instance that was killed. */
-  | { readonly kind: 'PreVote' | 'client' | 'zombie' }
-  /** Between servers, but not of Figure 2. It may still pass on a commit index. */
-  | { readonly kind: 'other'; readonly leaderCommit: number | null }
+  /** `client`: from or to a client. `other`: between servers, but not of Figure 2. */
+  | { readonly kind: 'PreVote' | 'client' | 'other' }
+  /** From an instance that was killed. It proves nothing, but its delivery may excuse the receiver. */
+  | { readonly kind: 'zombie'; readonly original: Message }
   /** It seems to be Raft's, but these keys of a mapping are needed to read it. */
   | { readonly kind: 'unreadable'; readonly missing: readonly string[] }
 
@@ -131,3 +133,8 @@ export const traceLimits = {
 
 export const isObject = (value: unknown): value is JsonObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
+
+export const limitError = (line: number, what: 'servers' | 'messages' | 'entries'): TraceError =>
+  new TraceError(
+    `At line ${line}, the run has more than ${traceLimits[what].toLocaleString('en')} ${what}, which is the limit.`,
+  )

@@ -1,0 +1,44 @@
+import { contrast } from './json-lines'
+import type { Knowledge } from './knowledge'
+import { limitError, type TraceEvent, traceLimits } from './trace'
+
+/** A server gives an entry or a snapshot to its state machine. */
+export function checkApply(run: Knowledge, event: Extract<TraceEvent, { ev: 'apply' }>): void {
+  const { node, index, line, command } = event
+  const server = run.server(node)
+  run.counts.applies++
+  const last = server.lastApplied
+  server.lastApplied = { index, line }
+  if (event.isSnapshot) {
+    // The state machine may take or ignore a snapshot that is behind it.
+    if (last !== null && index < last.index) server.lastApplied = null
+    return
+  }
+  if (last !== null && index !== last.index + 1 && !run.hasGap) {
+    const text = `${node} applies index ${index} after index ${last.index}`
+    const proof = [{ line: last.line, text: `${node} applies index ${last.index}` }]
+    // No-ops and configurations may never reach the state machine, but then on no server.
+    const skipped = run.applied.get(index - 1) ?? run.applied.get(last.index + 1)
+    const mayFollowSnapshot = run.late || server.mayHaveUpTo > last.index
+    if (index <= last.index) run.report.accuse('applies-out-of-order', text, proof)
+    else if (!mayFollowSnapshot && skipped !== undefined)
+      run.report.accuse('applies-out-of-order', text, [
+        ...proof,
+        { line: skipped.line, text: `${skipped.node} applies an entry between the two` },
+      ])
+    else if (!mayFollowSnapshot)
+      run.report.remark(
+        'apply-skips',
+        `${text}. That is only right if the entries between them have no commands.`,
+      )
+  }
+  const first = run.applied.get(index)
+  if (first?.command == null) run.applied.set(index, { node, line, command })
+  else if (command !== null && command !== first.command) {
+    const [now, before] = contrast(command, first.command)
+    run.report.accuse('applies-differently', `${node} applies ${now} at index ${index}`, [
+      { line: first.line, text: `${first.node} applies ${before} at index ${index}` },
+    ])
+  }
+  if (run.applied.size > traceLimits.entries) throw limitError(line, 'entries')
+}

@@ -1,0 +1,36 @@
+import type { Holding, Position, ServerFacts } from './knowledge'
+import type { Citation } from './verdict'
+
+export const entryName = ({ index, term }: Position): string => `entry ${index} of term ${term}`
+
+export const logEnding = (last: Position): string =>
+  last.term === 0
+    ? `a log that ends at index ${last.index}, without a term`
+    : `a log that ends at ${entryName(last)}`
+
+export function citeHolding({ name }: ServerFacts, holding: Holding): Citation[] {
+  const { line, ackLine, leaderTerm } = holding
+  const log = `its log up to ${entryName(holding)}`
+  if (ackLine === null) return [{ line, text: `${name}, leading term ${leaderTerm}, sends ${log}` }]
+  return [
+    { line, text: `The leader of term ${leaderTerm} sends ${name} ${log}` },
+    { line: ackLine, text: `${name} acknowledges that` },
+  ]
+}
+
+export const citeCrash = ({ name, crashLine }: ServerFacts, after: number): Citation[] =>
+  crashLine > after ? [{ line: crashLine, text: `${name} crashes` }] : []
+
+/** What probably made a server lose the entry at `index`: a crash, or an overtaken message. */
+export function citeLoss(server: ServerFacts, holding: Holding, index: number): Citation[] {
+  const overtaken = server.recent.findLast(({ line, end }) => line > holding.line && end < index)
+  const crash = citeCrash(server, holding.line)
+  if (overtaken === undefined || crash.length > 0) return crash
+  const { line, sentLine, end } = overtaken
+  return [
+    {
+      line,
+      text: `${server.name} receives the message of line ${sentLine}, which ends at index ${end}`,
+    },
+  ]
+}

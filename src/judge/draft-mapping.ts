@@ -1,0 +1,65 @@
+import { printable } from './json-lines'
+import { fieldsOfKey, normalize } from './spellings'
+import { isObject, type JsonObject, type Sent } from './trace'
+
+/** Why a message is unreadable for lack of `key`, and that key's part of a mapping for the author to complete. */
+export function explainUnreadable(
+  key: string,
+  { line, name }: Sent,
+  body: JsonObject,
+): { problem: string; draft: JsonObject } {
+  const subject = `Line ${line}: ${name === '' ? 'the message' : printable(name, 60)}`
+  const fields = `Its fields: ${listFields(body)}.`
+  if (key === 'types')
+    return {
+      problem: `${subject} has a term, but is of no known kind. ${fields}`,
+      draft: {
+        types: {
+          [name]:
+            '<RequestVote, AppendEntries, InstallSnapshot, one of them with Reply, or ignore>',
+        },
+      },
+    }
+  if (key === 'entryIndex')
+    return {
+      problem: `${subject} begins with an entry whose own index is prevLogIndex. If that is the previous entry, leave it out of the trace. If it is the next one, use the mapping.`,
+      draft: { entryIndex: null },
+    }
+  if (key === 'entryTerm') {
+    const entry: unknown = Object.values(body).find(Array.isArray)?.[0]
+    const parts = typeof entry === 'object' && entry !== null ? listFields(entry) : 'none'
+    return {
+      problem: `${subject} has an entry whose term can't be found (entryTerm). The first entry's fields: ${parts}.`,
+      draft: { entryTerm: Array.isArray(entry) ? '<position of the term, from 0>' : '<field>' },
+    }
+  }
+  const isAnswer = key === 'success' || key === 'voteGranted'
+  const unknown = Object.keys(body).filter(
+    (each) =>
+      fieldsOfKey(each).every(({ field }) => field === key) && !envelopeKeys.test(normalize(each)),
+  )
+  const flags = unknown.filter((each) => typeof body[each] === 'boolean')
+  const candidates = isAnswer && flags.length > 0 ? flags : unknown
+  const field = `<${printable(candidates.slice(0, 6).join(' or '), 200) || 'field'}>`
+  const problem = `${subject} has no ${key} that is ${isAnswer ? 'true or false' : key === 'entries' ? 'a list or a count' : 'a whole number'}. ${fields}`
+  if (unknown.length === 0 && key !== 'term')
+    return {
+      problem: `${problem} If fields that are 0 or false are left out, use omitsZero.`,
+      draft: { omitsZero: true },
+    }
+  return {
+    problem,
+    draft: {
+      [key]: isAnswer && flags.length === 0 ? { field, yes: '<the value that means yes>' } : field,
+    },
+  }
+}
+
+const envelopeKeys = /^(type|msgid|inreplyto|from|to|src|dest|leaderid|candidateid)$/
+
+function listFields(object: object): string {
+  const brief = (value: unknown): string =>
+    Array.isArray(value) ? '[…]' : isObject(value) ? '{…}' : printable(JSON.stringify(value), 24)
+  const fields = Object.entries(object).slice(0, 12)
+  return fields.map(([key, value]) => `${printable(key, 30)}=${brief(value)}`).join(', ') || 'none'
+}

@@ -1,0 +1,117 @@
+import { citeCrash, citeHolding, citeLoss, entryName, logEnding } from './citations'
+import {
+  type Holding,
+  holdingsFrom,
+  type Knowledge,
+  type Position,
+  type ServerFacts,
+} from './knowledge'
+import type { MessageOf, Sent } from './trace'
+
+/** A server stands for election. */
+export function checkCandidacy(
+  run: Knowledge,
+  sent: Sent,
+  message: MessageOf<'RequestVote'>,
+): void {
+  const server = run.server(sent.src)
+  const { term } = message
+  const last = { index: message.lastLogIndex, term: message.lastLogTerm, line: sent.line }
+  if (last.term === 0) run.origin = Math.min(run.origin ?? 1, last.index)
+  // Entries before the first leader come from an earlier run's disks, or from bootstrapping.
+  if (run.leaders.size === 0 && !run.couldHave(server, last)) run.late = true
+  castVote(run, server, server.name, term, sent.line)
+  if (server.candidacies.has(term)) return
+  const stands = `${server.name} stands in term ${term} with ${logEnding(last)}`
+  if (!run.couldHave(server, last))
+    run.report.remark(
+      'claims-unknown-entry',
+      `${stands}, which it can't have. Is lastLogIndex the log's length?`,
+    )
+  server.candidacies.set(term, last)
+  const held = holdingAhead(run, server, last, term)
+  if (held !== undefined)
+    run.report.accuse('forgets-entries', `${stands}, although it had ${entryName(held)}`, [
+      ...citeHolding(server, held),
+      ...citeLoss(server, held, held.index),
+    ])
+}
+
+/** A server grants a request. The vote is for the request's term, whatever the reply says. */
+export function checkVote(
+  run: Knowledge,
+  reply: Sent,
+  request: Sent,
+  message: MessageOf<'RequestVote'>,
+): void {
+  const voter = run.server(reply.src)
+  const { term } = message
+  castVote(run, voter, request.src, term, reply.line)
+  const last = { index: message.lastLogIndex, term: message.lastLogTerm }
+  const held = holdingAhead(run, voter, last, term)
+  if (held === undefined) return
+  run.report.accuse(
+    'vote-for-stale-log',
+    `${voter.name} votes for ${request.src} in term ${term}, although its own log, with ${entryName(held)}, is more up to date`,
+    [
+      ...citeHolding(voter, held),
+      ...citeCrash(voter, held.line),
+      { line: request.line, text: `${request.src} asks for the vote with ${logEnding(last)}` },
+    ],
+  )
+}
+
+/** A server sends its first message as the leader of a term. */
+export function checkElected(run: Knowledge, server: ServerFacts, term: number): void {
+  const { name } = server
+  const { majority } = run
+  const votes = [...(server.votes.get(term) ?? [])].filter(([voter]) => voter !== name)
+  if (majority === null || votes.length + 1 >= majority) return
+  const candidacy = server.candidacies.get(term)
+  run.report.accuse(
+    'leads-unelected',
+    `${name} leads term ${term} with ${votes.length + 1} of the ${majority} votes that it needs, counting its own`,
+    [
+      ...(candidacy === undefined
+        ? []
+        : [{ line: candidacy.line, text: `${name} stands in term ${term}` }]),
+      ...votes.map(([voter, { line }]) => ({ line, text: `${voter} votes for ${name}` })),
+    ],
+  )
+}
+
+function castVote(
+  run: Knowledge,
+  voter: ServerFacts,
+  node: string,
+  term: number,
+  line: number,
+): void {
+  const first = voter.votedFor.get(term)
+  if (first === undefined) voter.votedFor.set(term, { node, line })
+  if (first === undefined || first.node === node) return
+  const vote = (candidate: string): string =>
+    candidate === voter.name
+      ? `${voter.name} stands in term ${term}, which is a vote for itself`
+      : `${voter.name} votes for ${candidate} in term ${term}`
+  run.report.accuse(
+    'two-votes',
+    `${vote(node)}, after voting for ${first.node === voter.name ? 'itself' : first.node}`,
+    [{ line: first.line, text: vote(first.node) }],
+  )
+}
+
+/** A position from before `term` that the server holds and that is more up to date than `last` (§5.4.1). */
+function holdingAhead(
+  run: Knowledge,
+  server: ServerFacts,
+  last: Position,
+  term: number,
+): Holding | undefined {
+  return holdingsFrom(server.holding).find(
+    (held) =>
+      held.leaderTerm < term &&
+      (held.term - last.term || held.index - last.index) > 0 &&
+      run.stillHolds(server, held, held),
+  )
+}

@@ -1,0 +1,294 @@
+import type { Message, RunSettings, Sent } from './trace'
+import type { Citation, RuleName } from './verdict'
+
+export interface Position {
+  readonly index: number
+  readonly term: number
+}
+
+/** A position, and the line that shows it. */
+export interface Sighting extends Position {
+  readonly line: number
+}
+
+/** A server had this position and everything before it. */
+export interface Holding extends Sighting {
+  /** The term of the leader that sent it, at `line`. */
+  readonly leaderTerm: number
+  /** null if the server is that leader. */
+  readonly ackLine: number | null
+  /** The server's best holding under the leader before. */
+  readonly earlier: Holding | null
+}
+
+export interface Leader {
+  readonly node: string
+  readonly term: number
+  readonly line: number
+  /** The positions that it sent, by index. */
+  readonly log: Map<number, Sighting>
+  last: Sighting | null
+}
+
+export interface KnownEntry extends Sighting {
+  command: string | null
+  commandLine: number
+  previousTerm: number | null
+  previousLine: number
+}
+
+/** The entries of one term in a request. `term` is null if the trace gives only their number. */
+export interface Span {
+  readonly term: number | null
+  readonly first: number
+  last: number
+}
+
+interface TermAt {
+  readonly term: number
+  readonly line: number
+}
+
+/** A message on its way, and what its receiver had done when it first arrived. */
+export interface Transit {
+  readonly sent: Sent
+  readonly message: Message
+  readonly isZombie: boolean
+  readonly commitIndex: number | null
+  spans: readonly Span[] | null
+  /** Of a reply: the terms in which it may count as a vote, or as an acknowledgement up to an index. */
+  credits: readonly Position[] | null
+  deliveredLine: number | null
+  unanswered: number
+  termBefore: TermAt | null
+  holdingBefore: Holding | null
+}
+
+/** Requests of one sort from one server to another, for replies without an id. */
+export interface Channel {
+  open: number
+  /** The open request, if it is certain which one that is. */
+  only: Transit | null
+  /** The first request of the highest term. */
+  newest: Transit | null
+  /** The requests' terms, rising. */
+  readonly terms: number[]
+  /** False once replies can't be counted against requests. */
+  isCountable: boolean
+}
+
+/** What the traffic shows about one server. */
+export class ServerFacts {
+  readonly name: string
+  status: 'unknown' | 'up' | 'down' = 'unknown'
+  crashLine = 0
+  highestSent: TermAt | null = null
+  highestBeforeCrash: TermAt | null = null
+  highestDelivered = 0
+  holding: Holding | null = null
+  /** Its commitIndex can't be higher. */
+  commitBound = -1
+  /** It may have any entry up to here, from a snapshot or from entries that the trace only counts. */
+  mayHaveUpTo = -1
+  lastApplied: { readonly index: number; readonly line: number } | null = null
+  refusals = 0
+  /** By the entries' term, the highest index that it may have stored. */
+  readonly mayHave = new Map<number, number>()
+  /** Delivered requests with entries, which it may still refuse. */
+  readonly undecided = new Set<Transit>()
+  /** The latest deliveries from leaders, to point out an overtaken one. */
+  readonly recent: { readonly line: number; readonly sentLine: number; readonly end: number }[] = []
+  readonly channels = { vote: new Map<string, Channel>(), log: new Map<string, Channel>() }
+  /** The keys of `delivered`, rising. */
+  readonly leaderTerms: number[] = []
+  // These are by term.
+  readonly delivered = new Map<number, { lowestPrevious: number; highestEnd: number }>()
+  readonly votedFor = new Map<number, { readonly node: string; readonly line: number }>()
+  readonly candidacies = new Map<number, Sighting>()
+  readonly votes = new Map<number, Map<string, Sighting>>()
+  readonly acks = new Map<number, Map<string, Sighting>>()
+
+  constructor(name: string) {
+    this.name = name
+  }
+}
+
+/** Where the rules report to. */
+export interface Reporter {
+  accuse(rule: RuleName, text: string, proof: readonly Citation[]): void
+  remark(name: string, text: string): void
+  gap(reason: string): void
+}
+
+/** Searches go back this many terms, which keeps the time linear. Beyond that, nothing is proven. */
+export const maxTermsBack = 200
+
+/** What the trace of one run has proven so far. docs/internals/judge.md says why each fact holds. */
+export class Knowledge {
+  readonly report: Reporter
+  readonly members: Set<string>
+  readonly hasListedMembers: boolean
+  readonly base: number
+  compacts: boolean
+  membersChange: boolean
+  late: boolean
+  hasGap = false
+  hasRecv = false
+  /** A message from before the beginning was delivered. */
+  hasUnknownDelivery = false
+  /** The lowest index that was named without a term: the one before the first entry. */
+  origin: number | null = null
+  /** The highest such index, which may count as committed from the start. */
+  placeholder = -1
+  /** 1 if indexes begin at 0 and leaderCommit may be the number of committed entries. */
+  commitOffset = 0
+  sightings = 0
+  readonly counts = {
+    messages: 0,
+    otherMessages: 0,
+    whileDown: 0,
+    matchedReplies: 0,
+    unmatchedReplies: 0,
+    voteRepliesDelivered: 0,
+    appendRepliesDelivered: 0,
+    withMatchIndex: 0,
+    withCommands: 0,
+    entries: 0,
+    applies: 0,
+  }
+  readonly servers = new Map<string, ServerFacts>()
+  readonly leaders = new Map<number, Leader>()
+  /** By `Sent.serial`. */
+  readonly transits: (Transit | null)[] = []
+  /** By the entries' term. */
+  readonly entries = new Map<
+    number,
+    { lowest: KnownEntry; readonly byIndex: Map<number, KnownEntry> }
+  >()
+  /** What leaders announced as committed, rising in index and in the leader's term. */
+  readonly announcements: (Sighting & { readonly leader: Leader })[] = []
+  readonly applied = new Map<number, { node: string; line: number; command: string | null }>()
+
+  constructor(settings: Partial<RunSettings>, report: Reporter) {
+    this.report = report
+    this.members = new Set(settings.nodes)
+    this.hasListedMembers = this.members.size > 0
+    this.base = settings.base ?? -1
+    this.compacts = settings.compacts ?? true
+    this.membersChange = settings.membersChange ?? false
+    this.late = settings.late ?? false
+  }
+
+  /** Whether what isn't in the trace didn't happen. */
+  get isComplete(): boolean {
+    return !this.late && !this.hasGap && this.members.size > 0
+  }
+
+  /** null if votes and acknowledgements can't be counted. */
+  get majority(): number | null {
+    return this.isComplete && !this.membersChange ? Math.floor(this.members.size / 2) + 1 : null
+  }
+
+  server(name: string): ServerFacts {
+    return this.servers.get(name) ?? put(this.servers, name, new ServerFacts(name))
+  }
+
+  leaderOf(term: number): string | undefined {
+    return this.leaders.get(term)?.node
+  }
+
+  /** The entry at an index in the log of a term's leader, if the trace shows it. */
+  entryAt(leaderTerm: number, index: number): KnownEntry | undefined {
+    const term = this.termInLeaderLog(leaderTerm, index)
+    return term === null ? undefined : this.entries.get(term)?.byIndex.get(index)
+  }
+
+  /** The last position that a correct server in this one's place must still have. */
+  holding(node: string): Holding | null {
+    const server = this.servers.get(node)
+    if (server === undefined) return null
+    const held = holdingsFrom(server.holding).filter((each) => this.stillHolds(server, each, each))
+    return held.toSorted((a, b) => b.index - a.index)[0] ?? null
+  }
+
+  isEntry({ index, term }: Position): boolean {
+    return term > 0 && index > (this.origin ?? -1)
+  }
+
+  commitBound(server: ServerFacts): number {
+    return Math.max(server.commitBound, this.base, this.placeholder)
+  }
+
+  termInLeaderLog(leaderTerm: number, index: number): number | null {
+    const leader = this.leaders.get(leaderTerm)
+    if (leader?.last == null) return null
+    return leader.log.get(index)?.term ?? this.termBefore(leader.last, index)
+  }
+
+  /** The term at `index` in every log that has `end` (Log Matching, §5.3), or null if it is unknown. */
+  termBefore(end: Position, index: number): number | null {
+    if (index >= end.index) return index === end.index ? end.term : null
+    let term: number | null = end.term
+    for (let steps = 0; term !== null && steps < maxTermsBack; steps++) {
+      const lowest: KnownEntry | undefined = this.entries.get(term)?.lowest
+      if (lowest === undefined) return null
+      if (lowest.index <= index) return term
+      term = lowest.previousTerm
+    }
+    return null
+  }
+
+  /** Whether nothing since `holding` allows the server to have lost `position`, which is part of it. */
+  stillHolds(server: ServerFacts, holding: Holding, position: Position): boolean {
+    if (this.hasGap) return false
+    // A leader may send an entry while it writes it (thesis §10.2.1).
+    if (holding.ackLine === null && server.crashLine >= holding.line) return false
+    if (this.hasUnknownDelivery && server.highestSent?.term !== holding.leaderTerm) return false
+    for (let back = 1; back <= maxTermsBack; back++) {
+      const term = server.leaderTerms.at(-back)
+      if (term === undefined || term <= holding.leaderTerm) return true
+      // Refused requests count too: a follower may drop a conflicting entry as it refuses.
+      const mayCut = (server.delivered.get(term)?.lowestPrevious ?? Infinity) <= position.index
+      if (mayCut && this.termInLeaderLog(term, position.index) !== position.term) return false
+    }
+    return false
+  }
+
+  couldHave(server: ServerFacts, position: Position): boolean {
+    const { index, term } = position
+    if (!this.isComplete || !this.isEntry(position)) return true
+    if (index <= Math.max(this.base, server.mayHaveUpTo, server.mayHave.get(term) ?? -1))
+      return true
+    if (server.candidacies.has(term) && !this.leaders.has(term)) return true
+    return [...server.undecided].some(({ spans }) =>
+      spans?.some(
+        (span) => (span.term ?? term) === term && span.first <= index && index <= span.last,
+      ),
+    )
+  }
+}
+
+/** A holding and the few before it, latest first. */
+export function holdingsFrom(latest: Holding | null): readonly Holding[] {
+  const holdings: Holding[] = []
+  for (let each = latest; each !== null && holdings.length < 8; each = each.earlier)
+    holdings.push(each)
+  return holdings
+}
+
+export function addHolding(
+  server: ServerFacts,
+  { index, term, line }: Sighting,
+  leaderTerm: number,
+  ackLine: number | null,
+): void {
+  const known = server.holding
+  if (known !== null && (leaderTerm - known.leaderTerm || index - known.index) <= 0) return
+  const earlier = known?.leaderTerm === leaderTerm ? known.earlier : known
+  server.holding = { index, term, line, leaderTerm, ackLine, earlier }
+}
+
+export function put<K, V>(map: Map<K, V>, key: K, value: V): V {
+  map.set(key, value)
+  return value
+}

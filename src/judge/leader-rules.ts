@@ -1,0 +1,237 @@
+import { entryName, logEnding } from './citations'
+import { endOf, type LeaderMessage } from './delivery'
+import { checkElected } from './election-rules'
+import { contrast } from './json-lines'
+import {
+  addHolding,
+  type Knowledge,
+  type KnownEntry,
+  type Leader,
+  maxTermsBack,
+  type Position,
+  put,
+  type Sighting,
+} from './knowledge'
+import { type MessageOf, type Sent, type TraceEntry, limitError, traceLimits } from './trace'
+
+/** A server sends what only a leader may send. */
+export function checkLeader(
+  run: Knowledge,
+  sent: Sent,
+  message: LeaderMessage,
+  entries: readonly TraceEntry[],
+): void {
+  const { src: node, line } = sent
+  const { term } = message
+  // With neither a position nor a commit index, it may be any server's sign of life.
+  if (message.kind === 'Heartbeat' && message.leaderCommit === null) return
+  if (message.kind === 'AppendEntries') {
+    const flaw = flawOf(run, message, entries)
+    if (flaw !== null) return run.report.accuse('malformed', `${node} sends ${flaw}`, [])
+    learnIndexing(run, message)
+  }
+  const server = run.server(node)
+  if (!run.leaders.has(term)) checkElected(run, server, term)
+  const leader =
+    run.leaders.get(term) ??
+    put(run.leaders, term, { node, term, line, log: new Map(), last: null })
+  if (leader.node !== node)
+    return run.report.accuse(
+      'two-leaders',
+      `${node} leads term ${term}, which ${leader.node} leads too`,
+      [{ line: leader.line, text: `${leader.node} sends as the leader of term ${term}` }],
+    )
+  const positions = positionsIn(message, entries, line)
+  for (const position of positions) if (run.isEntry(position)) addToLog(run, leader, position)
+  checkHasCommitted(run, leader, positions)
+  for (const [at, position] of positions.entries())
+    if (run.isEntry(position))
+      checkEntry(run, node, position, entries[at - 1]?.command ?? null, positions[at - 1])
+  if (leader.last !== null) addHolding(server, leader.last, term, null)
+  if (message.kind === 'InstallSnapshot') run.compacts = true
+  else if (message.leaderCommit !== null) checkCommit(run, leader, message.leaderCommit, line)
+  // Where majorities are unknown, the leader may have committed and compacted all that it has.
+  if (run.majority === null) server.commitBound = Math.max(server.commitBound, endOf(message) + 1)
+}
+
+function flawOf(
+  run: Knowledge,
+  message: MessageOf<'AppendEntries'>,
+  entries: readonly TraceEntry[],
+): string | null {
+  const { term, prevLogIndex, prevLogTerm } = message
+  const mayCountFromZero = term === 0 || run.leaders.has(0)
+  let before = 0
+  for (let at = 0; at <= entries.length; at++) {
+    const position = {
+      index: prevLogIndex + at,
+      term: at === 0 ? prevLogTerm : (entries[at - 1]?.term ?? 0),
+    }
+    if (at === 0 && prevLogIndex <= (run.origin ?? -1)) continue
+    if (position.term > term) return `${entryName(position)} in a message of term ${term}`
+    if (position.term < before) return `${entryName(position)} after an entry of term ${before}`
+    if (position.term === 0 && position.index > Math.max(1, run.base) && !mayCountFromZero)
+      return `no term for index ${position.index}`
+    before = position.term
+  }
+  return null
+}
+
+function learnIndexing(run: Knowledge, message: MessageOf<'AppendEntries'>): void {
+  const { prevLogIndex, prevLogTerm, leaderCommit } = message
+  if (prevLogTerm !== 0 || prevLogIndex > 1) return
+  run.origin = Math.min(run.origin ?? 1, prevLogIndex)
+  run.placeholder = Math.max(run.placeholder, prevLogIndex)
+  if (run.leaders.size === 0 && prevLogIndex === -1 && leaderCommit === 0) run.commitOffset = 1
+}
+
+/** The position before the entries, then those of the entries. */
+function positionsIn(
+  message: LeaderMessage,
+  entries: readonly TraceEntry[],
+  line: number,
+): Sighting[] {
+  if (message.kind === 'Heartbeat') return []
+  if (message.kind === 'InstallSnapshot')
+    return [{ index: message.lastIncludedIndex, term: message.lastIncludedTerm ?? 0, line }]
+  const positions = [{ index: message.prevLogIndex, term: message.prevLogTerm, line }]
+  for (const { term } of entries)
+    positions.push({ index: message.prevLogIndex + positions.length, term, line })
+  return positions
+}
+
+function addToLog(run: Knowledge, leader: Leader, position: Sighting): void {
+  const earlier = leader.log.get(position.index)
+  if (earlier === undefined) {
+    if (++run.sightings > traceLimits.entries) throw limitError(position.line, 'entries')
+    leader.log.set(position.index, position)
+    if (position.index > (leader.last?.index ?? -1)) leader.last = position
+  } else if (earlier.term !== position.term)
+    run.report.accuse(
+      'leader-rewrites',
+      `${leader.node}, leading term ${leader.term}, has ${entryName(position)} where it had one of term ${earlier.term}`,
+      [
+        {
+          line: earlier.line,
+          text: `${leader.node} names ${entryName(earlier)} as part of its log`,
+        },
+      ],
+    )
+}
+
+function checkEntry(
+  run: Knowledge,
+  node: string,
+  { index, term, line }: Sighting,
+  command: string | null,
+  previous: Position | undefined,
+): void {
+  let ofTerm = run.entries.get(term)
+  let entry = ofTerm?.byIndex.get(index)
+  if (entry === undefined) {
+    entry = {
+      index,
+      term,
+      line,
+      command: null,
+      commandLine: line,
+      previousTerm: null,
+      previousLine: line,
+    }
+    ofTerm ??= put(run.entries, term, { lowest: entry, byIndex: new Map<number, KnownEntry>() })
+    ofTerm.byIndex.set(index, entry)
+    if (index < ofTerm.lowest.index) ofTerm.lowest = entry
+  }
+  const previousTerm = previous !== undefined && run.isEntry(previous) ? previous.term : null
+  if (entry.previousTerm === null) {
+    entry.previousTerm = previousTerm
+    entry.previousLine = line
+  } else if (previousTerm !== null && previousTerm !== entry.previousTerm)
+    run.report.accuse(
+      'entry-differs',
+      `${node} sends ${entryName(entry)} after an entry of term ${previousTerm}`,
+      [
+        {
+          line: entry.previousLine,
+          text: `The same entry follows one of term ${entry.previousTerm}`,
+        },
+      ],
+    )
+  if (entry.command === null) {
+    entry.command = command
+    entry.commandLine = line
+  } else if (command !== null && command !== entry.command) {
+    const [now, before] = contrast(command, entry.command)
+    run.report.accuse(
+      'entry-differs',
+      `${node} sends ${entryName(entry)} with the command ${now}`,
+      [{ line: entry.commandLine, text: `The same entry has the command ${before}` }],
+    )
+  }
+}
+
+function checkHasCommitted(run: Knowledge, leader: Leader, positions: readonly Sighting[]): void {
+  const { node, term } = leader
+  let back = 1
+  while (back < maxTermsBack && (run.announcements.at(-back)?.leader.term ?? -1) >= term) back++
+  const committed = run.announcements.at(-back)
+  if (committed === undefined || committed.leader.term >= term) return
+  const contradicts = (position: Position): boolean => {
+    if (!run.isEntry(position)) return false
+    const isBefore = position.index <= committed.index
+    const [low, high] = isBefore ? [position, committed] : [committed, position]
+    return low.term > high.term || (run.termBefore(high, low.index) ?? low.term) !== low.term
+  }
+  const stood = run.server(node).candidacies.get(term)
+  const stoodWithout = stood !== undefined && (stood.index < committed.index || contradicts(stood))
+  const conflict = stoodWithout ? undefined : positions.find(contradicts)
+  if (!stoodWithout && conflict === undefined) return
+  const because = conflict === undefined ? '' : `: no log has both that and ${entryName(conflict)}`
+  run.report.accuse(
+    'leader-lacks-committed',
+    `${node} leads term ${term} without the committed ${entryName(committed)}${because}`,
+    [
+      {
+        line: committed.line,
+        text: `${committed.leader.node}, leading term ${committed.leader.term}, announces that entry as committed`,
+      },
+      ...(stoodWithout
+        ? [{ line: stood.line, text: `${node} stands with ${logEnding(stood)}` }]
+        : []),
+    ],
+  )
+}
+
+function checkCommit(run: Knowledge, leader: Leader, leaderCommit: number, line: number): void {
+  const server = run.server(leader.node)
+  const commit = leaderCommit - run.commitOffset
+  const { majority } = run
+  // An index of 0 is only an entry where the log is known to begin there.
+  if (majority !== null && commit > run.commitBound(server) && (commit > 0 || leader.log.has(0))) {
+    const acks = [...(server.acks.get(leader.term) ?? [])].filter(([node]) => node !== leader.node)
+    const enough = acks.filter(([, { index }]) => index >= commit)
+    const isOnMajority = enough.length + 1 >= majority
+    const announces = `${leader.node} announces commit index ${leaderCommit} in term ${leader.term}`
+    run.report.accuse(
+      isOnMajority ? 'commit-of-older-term' : 'commit-without-majority',
+      isOnMajority
+        ? `${announces}, before a majority has acknowledged an entry of that term`
+        : `${announces}, when it knows of ${enough.length + 1} of the ${majority} copies that it needs, counting its own`,
+      (isOnMajority ? enough : acks).map(([node, ack]) => ({
+        line: ack.line,
+        text: `The best acknowledgement that has arrived from ${node} reaches index ${ack.index}`,
+      })),
+    )
+  }
+  server.commitBound = Math.max(server.commitBound, commit)
+  announce(run, leader, Math.min(commit, leader.last?.index ?? -1), line)
+}
+
+function announce(run: Knowledge, leader: Leader, index: number, line: number): void {
+  const latest = run.announcements.at(-1)
+  if (latest !== undefined && (index <= latest.index || leader.term < latest.leader.term)) return
+  const term = run.termInLeaderLog(leader.term, index)
+  if (term === null) return
+  if (latest?.leader === leader) run.announcements.pop()
+  run.announcements.push({ index, term, line, leader })
+}

@@ -1,0 +1,131 @@
+import { checkApply } from './apply-rules'
+import { deliver, isFromLeader, matchRequest, termOf } from './delivery'
+import { checkCandidacy } from './election-rules'
+import type { Knowledge, ServerFacts, Span, Transit } from './knowledge'
+import { checkLeader } from './leader-rules'
+import { checkReply, checkTermKept } from './reply-rules'
+import type { Message, TraceEntry, TraceEvent } from './trace'
+
+/** Checks one event against what is known, and adds what it proves. */
+export function observe(run: Knowledge, event: TraceEvent): void {
+  switch (event.ev) {
+    case 'send':
+      return observeSend(run, event)
+    case 'recv':
+      run.hasRecv = true
+      return observeDelivery(run, run.transits[event.sent.serial] ?? null, event.line)
+    case 'crash':
+      return crash(run.server(event.node), event.line)
+    case 'boot':
+      return boot(run, run.server(event.node), event.line)
+    case 'apply':
+      if (run.server(event.node).status === 'down') run.counts.whileDown++
+      else checkApply(run, event)
+      return
+    case 'gap':
+      return run.report.gap(event.reason)
+    case 'other':
+      if (event.json.ev === 'recv') run.hasRecv = run.hasUnknownDelivery = true
+  }
+}
+
+function observeSend(run: Knowledge, event: Extract<TraceEvent, { ev: 'send' }>): void {
+  const { sent, entries, commitIndex, line } = event
+  const message = sent.message.kind === 'zombie' ? sent.message.original : sent.message
+  run.transits[sent.serial] = null
+  if (message.kind === 'client' || message.kind === 'unreadable') return
+  const { counts } = run
+  const server = run.server(sent.src)
+  const isMarked = sent.message.kind === 'zombie'
+  const isZombie = isMarked || server.status === 'down'
+  const transit: Transit = {
+    sent,
+    message,
+    isZombie,
+    commitIndex,
+    spans: spansOf(message, entries),
+    credits: null,
+    deliveredLine: null,
+    unanswered: 0,
+    termBefore: null,
+    holdingBefore: null,
+  }
+  run.transits[sent.serial] = transit
+  if (message.kind === 'RequestVote' || isFromLeader(message)) {
+    if (message.kind !== 'RequestVote') server.mayHave.set(message.term, Infinity)
+    if (!isZombie) {
+      if (run.leaders.size > 0 && run.members.size > 0 && !run.members.has(sent.dest))
+        run.membersChange = true
+      checkTermKept(run, server, message.term, server.highestBeforeCrash)
+      if (message.kind === 'RequestVote') checkCandidacy(run, sent, message)
+      else checkLeader(run, sent, message, entries)
+    }
+  } else if ('term' in message) {
+    const request = matchRequest(run, transit, event.request)
+    if (!isZombie) counts[request === null ? 'unmatchedReplies' : 'matchedReplies']++
+    checkReply(run, transit, request)
+  }
+  const term = termOf(message) ?? -1
+  if (!isZombie && term > (server.highestSent?.term ?? -1)) server.highestSent = { term, line }
+  if (isZombie) counts.whileDown += !isMarked && 'term' in message ? 1 : 0
+  else count(run, message, entries)
+  if (!run.hasRecv) observeDelivery(run, transit, line)
+}
+
+function count({ counts }: Knowledge, message: Message, entries: readonly TraceEntry[]): void {
+  if ('term' in message) counts.messages++
+  if (message.kind === 'other') counts.otherMessages++
+  if (message.kind === 'AppendEntries') counts.entries += message.entryCount
+  if (entries.some(({ command }) => command !== null)) counts.withCommands++
+  if (
+    message.kind === 'AppendEntriesReply' &&
+    message.matchIndex !== null &&
+    !message.isMatchAmbiguous
+  )
+    counts.withMatchIndex++
+}
+
+function observeDelivery(run: Knowledge, transit: Transit | null, line: number): void {
+  if (transit === null) return
+  if (transit.message.kind === 'RequestVoteReply') run.counts.voteRepliesDelivered++
+  if (transit.message.kind === 'AppendEntriesReply') run.counts.appendRepliesDelivered++
+  deliver(run, transit, line)
+}
+
+function spansOf(message: Message, entries: readonly TraceEntry[]): readonly Span[] | null {
+  if (message.kind !== 'AppendEntries' || message.entryCount === 0) return null
+  const first = message.prevLogIndex + 1
+  const last = message.prevLogIndex + message.entryCount
+  let span: Span = { term: entries[0]?.term ?? null, first, last }
+  const spans = [span]
+  for (const [at, { term }] of entries.entries()) {
+    if (term === span.term) continue
+    span.last = first + at - 1
+    spans.push((span = { term, first: first + at, last }))
+  }
+  return spans
+}
+
+function crash(server: ServerFacts, line: number): void {
+  if (server.status === 'down') return
+  server.status = 'down'
+  server.crashLine = line
+  server.highestBeforeCrash = server.highestSent
+  server.lastApplied = null
+  for (const channel of [...server.channels.vote.values(), ...server.channels.log.values()])
+    Object.assign(channel, { open: 0, only: null })
+}
+
+function boot(run: Knowledge, server: ServerFacts, line: number): void {
+  // A restart may lack its crash line. But a server may also send before its first boot line is written.
+  if (server.status === 'up') crash(server, line)
+  else if (server.status === 'unknown' && server.holding !== null) server.crashLine = line
+  server.status = 'up'
+  server.lastApplied = null
+  if (!run.members.has(server.name) && run.leaders.size > 0) {
+    run.late ||= run.members.size === 0
+    run.membersChange = true
+  }
+  if (run.hasListedMembers && !run.members.has(server.name)) run.membersChange = true
+  run.members.add(server.name)
+}

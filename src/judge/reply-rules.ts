@@ -1,0 +1,177 @@
+import { citeCrash, citeHolding, citeLoss, entryName } from './citations'
+import { assumeStored, creditsOf, endOf, termOf } from './delivery'
+import { checkVote } from './election-rules'
+import {
+  addHolding,
+  holdingsFrom,
+  type Knowledge,
+  type ServerFacts,
+  type Transit,
+} from './knowledge'
+import type { MessageOf } from './trace'
+import type { Citation } from './verdict'
+
+/** A server answers. `request` is null if it is not certain what it answers. */
+export function checkReply(run: Knowledge, reply: Transit, request: Transit | null): void {
+  const { sent, message } = reply
+  const server = run.server(sent.src)
+  const isYes =
+    (message.kind === 'RequestVoteReply' && message.voteGranted) ||
+    (message.kind === 'AppendEntriesReply' && message.success)
+  if (isYes || message.kind === 'InstallSnapshotReply')
+    reply.credits = creditsOf(run, reply, request)
+  if (reply.isZombie || request?.isZombie === true) return
+  if (request !== null) checkRequestTerm(run, reply, request, isYes)
+  // Term 0 is a field that was never filled in.
+  const term = termOf(message) ?? 0
+  if (term > 0)
+    checkTermKept(
+      run,
+      server,
+      term,
+      request === null ? server.highestBeforeCrash : request.termBefore,
+    )
+  if (message.kind === 'RequestVoteReply' && isYes && request?.message.kind === 'RequestVote')
+    checkVote(run, sent, request.sent, request.message)
+  if (message.kind !== 'AppendEntriesReply') return
+  if (!isYes) server.refusals++
+  if (request?.message.kind === 'AppendEntries') {
+    if (isYes) checkAcceptance(run, sent.line, message, request, request.message)
+    else checkRefusal(run, message, request, request.message)
+  }
+  if (isYes) checkMatchIndex(run, reply, message, request)
+}
+
+/** `before` is the highest term that the server certainly sent before it decided on this message. */
+export function checkTermKept(
+  run: Knowledge,
+  server: ServerFacts,
+  term: number,
+  before: ServerFacts['highestSent'],
+): void {
+  if (before === null || term >= before.term) return
+  run.report.accuse(
+    'term-falls',
+    `${server.name} is in term ${term}, after being in term ${before.term}`,
+    [
+      { line: before.line, text: `${server.name} sends a message of term ${before.term}` },
+      ...citeCrash(server, before.line),
+    ],
+  )
+}
+
+function checkRequestTerm(run: Knowledge, reply: Transit, request: Transit, isYes: boolean): void {
+  const { src, dest } = reply.sent
+  const asked = termOf(request.message)
+  if (asked === null) return
+  const own = termOf(reply.message) ?? asked
+  if (own < asked)
+    run.report.remark(
+      'reply-term',
+      `${src} answers a request of term ${asked} with term ${own}. Figure 2 adopts the term first.`,
+    )
+  const before =
+    request.termBefore !== null && request.termBefore.term > asked ? request.termBefore : null
+  if (!isYes || (own <= asked && before === null)) return
+  run.report.accuse(
+    'accepts-older-term',
+    `${src} says yes to a request of term ${asked}, although it has reached term ${before?.term ?? own}`,
+    [
+      { line: request.sent.line, text: `${dest} sends the request, in term ${asked}` },
+      ...(before === null
+        ? []
+        : [
+            {
+              line: before.line,
+              text: `${src} sends a message of term ${before.term}, before the request arrives`,
+            },
+          ]),
+    ],
+  )
+}
+
+function checkAcceptance(
+  run: Knowledge,
+  ackLine: number,
+  { matchIndex }: MessageOf<'AppendEntriesReply'>,
+  request: Transit,
+  append: MessageOf<'AppendEntries'>,
+): void {
+  const server = run.server(request.sent.dest)
+  const previous = { index: append.prevLogIndex, term: append.prevLogTerm }
+  if (!run.couldHave(server, previous))
+    run.report.accuse(
+      'accepts-mismatch',
+      `${server.name} accepts a request that follows ${entryName(previous)}, which it can't have`,
+      [citeRequest(request)],
+    )
+  assumeStored(server, request)
+  // A follower may take only a part, and say so.
+  const index = Math.min(endOf(append), matchIndex ?? Infinity)
+  const term = run.termInLeaderLog(append.term, index)
+  const held = term === null ? previous : { index, term }
+  if (held.index <= index && run.isEntry(held))
+    addHolding(
+      server,
+      { index: held.index, term: held.term, line: request.sent.line },
+      append.term,
+      ackLine,
+    )
+}
+
+function checkRefusal(
+  run: Knowledge,
+  reply: MessageOf<'AppendEntriesReply'>,
+  request: Transit,
+  append: MessageOf<'AppendEntries'>,
+): void {
+  const server = run.server(request.sent.dest)
+  // Without recv lines, a duplicate may still arrive unseen.
+  if (--request.unanswered === 0 && run.hasRecv) server.undecided.delete(request)
+  const knownTerm = Math.max(server.highestDelivered, server.highestSent?.term ?? 0)
+  if (reply.term !== append.term || knownTerm > append.term) return
+  const previous = { index: append.prevLogIndex, term: append.prevLogTerm }
+  if (run.compacts && (!run.isComplete || previous.index < run.commitBound(server))) return
+  const earlierTerms = holdingsFrom(server.holding).filter(
+    ({ leaderTerm }) => leaderTerm < append.term,
+  )
+  const held = [...holdingsFrom(request.holdingBefore), ...earlierTerms].find(
+    (each) =>
+      run.termBefore(each, previous.index) === previous.term &&
+      run.stillHolds(server, each, previous),
+  )
+  if (held === undefined) return
+  run.report.accuse(
+    'forgets-entries',
+    `${server.name} refuses a request that follows ${entryName(previous)}, after ${held.ackLine === null ? 'sending' : 'acknowledging'} entries up to ${held.index}`,
+    [...citeHolding(server, held), citeRequest(request), ...citeLoss(server, held, previous.index)],
+  )
+}
+
+function checkMatchIndex(
+  run: Knowledge,
+  { sent, credits }: Transit,
+  { matchIndex, isMatchAmbiguous }: MessageOf<'AppendEntriesReply'>,
+  request: Transit | null,
+): void {
+  const server = run.server(sent.src)
+  if (matchIndex === null || run.majority === null) return
+  const ends = (credits ?? []).map(({ term }) => server.delivered.get(term)?.highestEnd ?? -1)
+  const delivered = Math.max(0, ...ends)
+  if (matchIndex - run.commitOffset <= Math.max(delivered, run.commitBound(server))) return
+  const text = `${sent.src} acknowledges up to index ${matchIndex}, but nothing that it has from ${sent.dest} in this term goes beyond ${delivered}`
+  if (isMatchAmbiguous)
+    run.report.remark(
+      'reply-index',
+      `${text}. If the leader takes that field as matchIndex, say so in a mapping.`,
+    )
+  else run.report.accuse('acks-too-much', text, request === null ? [] : [citeRequest(request)])
+}
+
+function citeRequest({ sent, message }: Transit): Citation {
+  const content =
+    message.kind === 'AppendEntries'
+      ? `: ${message.entryCount} ${message.entryCount === 1 ? 'entry' : 'entries'} after index ${message.prevLogIndex}`
+      : ''
+  return { line: sent.line, text: `${sent.src} sends the request${content}` }
+}

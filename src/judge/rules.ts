@@ -1,0 +1,134 @@
+import type { RuleName } from './verdict'
+
+interface Rule {
+  readonly statement: string
+  /** Of the Raft paper. */
+  readonly section: string
+  /** The mistakes in code that usually break it. */
+  readonly cause: string
+  /** The name of the lesson that teaches it, as in `#/learn/NAME`. */
+  readonly lesson: string
+}
+
+export const rules: Readonly<Record<RuleName, Rule>> = {
+  'two-votes': {
+    statement: 'A server votes for at most one candidate in a term.',
+    section: '§5.2',
+    cause:
+      'votedFor is cleared although the term stays the same, for example when a candidate steps down. Or it is not saved before the reply, or not set when the server stands.',
+    lesson: 'lost-vote',
+  },
+  'vote-for-stale-log': {
+    statement: 'A server votes only for a log that is at least as up to date as its own.',
+    section: '§5.4.1',
+    cause:
+      'The logs are compared by length first, or lastLogTerm is compared with currentTerm. Or the voter has lost entries that it acknowledged.',
+    lesson: 'figure-7',
+  },
+  'accepts-older-term': {
+    statement: 'A server refuses every request of an older term.',
+    section: '§5.1',
+    cause:
+      'The handler lacks the check term < currentTerm or goes on after it. Or currentTerm is not saved.',
+    lesson: 'terms',
+  },
+  'term-falls': {
+    statement: "A server's term never falls, not even in a crash.",
+    section: '§5.1',
+    cause:
+      'currentTerm is not saved before a message is sent, or is overwritten with the term of an old message.',
+    lesson: 'lost-vote',
+  },
+  'two-leaders': {
+    statement: 'A term has at most one leader.',
+    section: '§5.2',
+    cause:
+      'A deposed leader goes on sending, with the new term: it does not step down, or releases the lock between checking its role and reading its term.',
+    lesson: 'terms',
+  },
+  'leads-unelected': {
+    statement: 'A server leads only after a majority has voted for it in that term.',
+    section: '§5.2',
+    cause:
+      'Votes of an earlier term or repeated votes are counted, or the majority is one too small. Or a deposed leader reads its new term after checking its role.',
+    lesson: 'split-vote',
+  },
+  'leader-rewrites': {
+    statement: 'A leader never overwrites or deletes entries in its log.',
+    section: '§5.3',
+    cause:
+      'The message shares memory with the log, or is built after the server has stepped down. Or prevLogTerm is read at the wrong index, often after a snapshot.',
+    lesson: 'five-properties',
+  },
+  'leader-lacks-committed': {
+    statement: 'A leader has every entry that was committed in an earlier term.',
+    section: '§5.4',
+    cause:
+      'An entry was committed too early, or voters have lost it. If members change, two majorities may not overlap.',
+    lesson: 'figure-8',
+  },
+  'entry-differs': {
+    statement: 'An index and a term identify one entry, and all entries before it.',
+    section: '§5.3',
+    cause:
+      'Entries are stored or sent at the wrong index, or a command is changed after it was appended.',
+    lesson: 'possible-logs',
+  },
+  malformed: {
+    statement:
+      "Every entry has a term. Along a log, terms never fall, and none exceeds the leader's.",
+    section: '§5.3',
+    cause:
+      'The entries share memory with the log and change before they are sent: copy them while holding the lock. Or prevLogTerm is not filled in, often after a snapshot.',
+    lesson: 'possible-logs',
+  },
+  'commit-without-majority': {
+    statement: 'A leader commits an entry only when a majority has acknowledged it.',
+    section: '§5.3',
+    cause:
+      "matchIndex is set from the log's length when the reply arrives, instead of prevLogIndex plus the number of entries sent. Or it is kept from an earlier term, or the majority is one too small.",
+    lesson: 'next-index',
+  },
+  'commit-of-older-term': {
+    statement: 'A leader commits by counting copies only for entries of its own term.',
+    section: '§5.4.2',
+    cause: 'The check log[N].term == currentTerm is missing where commitIndex is raised.',
+    lesson: 'figure-8',
+  },
+  'accepts-mismatch': {
+    statement: 'A follower accepts only if it has an entry with prevLogTerm at prevLogIndex.',
+    section: '§5.3',
+    cause:
+      'Heartbeats skip the consistency check, or the check looks only at the length of the log.',
+    lesson: 'consistency-check',
+  },
+  'acks-too-much': {
+    statement: "A follower acknowledges only entries that are known to match the leader's.",
+    section: '§5.3',
+    cause:
+      "The reply names the end of the follower's log, instead of prevLogIndex plus the number of entries received.",
+    lesson: 'next-index',
+  },
+  'forgets-entries': {
+    statement:
+      'A server keeps the entries that it has acknowledged, unless a later leader replaces them.',
+    section: '§5.3',
+    cause:
+      'The log is cut after prevLogIndex even without a conflict, so an overtaken message deletes entries. Or an old snapshot replaces the log, or the log is not saved before the reply.',
+    lesson: 'late-message',
+  },
+  'applies-out-of-order': {
+    statement: 'A server applies each entry once, in the order of the log.',
+    section: '§5.3',
+    cause:
+      'Several threads apply entries, or a snapshot overtakes entries that were taken from the log before it. Apply from one place only.',
+    lesson: 'one-order',
+  },
+  'applies-differently': {
+    statement: 'No two servers apply different commands at one index.',
+    section: '§5.4.3',
+    cause:
+      'A follower raises commitIndex beyond the last entry that the request has matched, or applies entries before they are committed.',
+    lesson: 'five-properties',
+  },
+}
