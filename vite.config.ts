@@ -33,6 +33,8 @@ const stressTests = [
   'src/**/{live-reload,live-walk,live-at-once,live-debugger,stops-jump}.browser.test.ts',
 ]
 const conformanceTests = '{src,kit}/**/*.conformance.test.ts'
+/** Tests that run clusters of real processes. `npm run check` runs them. */
+const processTests = 'kit/**/*.process.test.ts'
 const simulationTests = 'src/sim/**/*.test.ts'
 /** Simulations make many short-lived objects, so a larger young generation saves collections. */
 const execArgv = ['--max-semi-space-size=64']
@@ -81,7 +83,7 @@ export default defineConfig({
           isolate: false,
           execArgv,
           include: ['{src,kit}/**/*.test.ts', 'scripts/*.test.ts'],
-          exclude: [browserTests, simulationTests, conformanceTests],
+          exclude: [browserTests, simulationTests, conformanceTests, processTests],
         },
       },
       {
@@ -102,6 +104,7 @@ export default defineConfig({
           include: [conformanceTests],
         },
       },
+      { test: { ...patience, name: 'process', environment: 'node', include: [processTests] } },
       inBrowser('browser', [browserTests], stressTests),
       inBrowser('stress', stressTests, []),
     ],

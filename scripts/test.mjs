@@ -38,6 +38,7 @@ const long = [
   ]),
   chromium,
   build,
+  vitest(['process']),
   { ...vitest(['stress']), needs: [chromium.name] },
   { ...playwright('end to end', ['--grep-invert', '@journey']), needs: site },
   { ...command('tour', '..', 'scripts/tour.mjs', []), needs: site },

@@ -9,6 +9,8 @@ export interface Command<Options = object> {
   readonly files?: string
   /** False if a link can't stand for a file. */
   readonly takesLinks?: boolean
+  /** What the program after `--` is, if it runs one. `run` gets it and its arguments instead of files. */
+  readonly program?: string
   /** Its flags, besides `--json` and `--help`, which every command has. */
   readonly options: readonly Option[]
   /** Returns the exit code. Throws one sentence if the arguments make no sense. */

@@ -5,6 +5,7 @@ import { reasonOf } from '../../src/lib/reason-of'
 import { check } from './check'
 import type { Command } from './command'
 import { fuzz } from './fuzz'
+import { test } from './harness/test-command'
 import { judge } from './judge'
 import { linKv } from './lin-kv'
 import { clearProgress, print, printError, printJson } from './output'
@@ -13,7 +14,7 @@ import { run } from './run'
 import { serve } from './serve'
 import { svg } from './svg'
 
-const commands: readonly Command[] = [serve, run, fuzz, check, replay, svg, judge, linKv]
+const commands: readonly Command[] = [serve, run, fuzz, check, replay, svg, judge, test, linKv]
 
 /**
  * `raft-playground COMMAND …`. Without a command, it serves the page. Returns the exit code: 0 if all is well, 1 if a
@@ -30,7 +31,8 @@ export async function runProgram(args: readonly string[]): Promise<number> {
     // Commander has printed its own errors, and also throws after --help and --version.
     if (!(error instanceof CommanderError)) printError(reasonOf(error))
     else if (error.exitCode === 0) return 0
-    if (args.includes('--json')) printJson({ error: reasonOf(error) })
+    const ownArgs = args.includes('--') ? args.slice(0, args.indexOf('--')) : args
+    if (ownArgs.includes('--json')) printJson({ error: reasonOf(error) })
     return 2
   } finally {
     clearProgress()
@@ -53,6 +55,8 @@ function createParser(onExit: (exitCode: number) => void): Parser {
         '<file...>',
         `${command.files}; ${command.takesLinks === false ? '' : 'a link, or '}- for standard input`,
       )
+    if (command.program !== undefined)
+      parser.usage('[options] -- <program...>').argument('<program...>', command.program)
     for (const option of command.options) parser.addOption(option)
     parser.option('--json', 'print the result as JSON')
     parser.action(async () =>

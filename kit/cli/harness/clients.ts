@@ -1,0 +1,123 @@
+import type { Dice } from '../../../src/sim/dice'
+import { checkReply, excerpt } from './protocol'
+import type { Body } from './protocol'
+
+type Request =
+  | { readonly type: 'read'; readonly key: number }
+  | { readonly type: 'write'; readonly key: number; readonly value: number }
+  | { readonly type: 'cas'; readonly key: number; readonly from: number; readonly to: number }
+
+interface Client {
+  readonly node: string
+  pending: { readonly id: number; readonly request: Request } | null
+}
+
+interface Ports {
+  readonly send: (src: string, dest: string, body: Body) => void
+  readonly schedule: (callback: () => void, ms: number) => void
+}
+
+/** The clients move on to new keys, since short histories are quick to search and easy to read. */
+const operationsPerKey = 100
+const keysInFinalRead = 10
+/** Maelstrom's timeout. It grows while no write succeeds, so that a slow node gets its chance. */
+const minTimeoutMs = 1000
+
+/** Two clients for each node, with one request at a time. No value is written twice, so a read names its write. */
+export class Clients {
+  readonly names: readonly string[]
+  requests = 0
+  /** How many requests got `read_ok`, `write_ok` or `cas_ok`. */
+  acknowledged = 0
+  readonly #clients: ReadonlyMap<string, Client>
+  readonly #dice: Dice
+  readonly #ports: Ports
+  readonly #lastWritten = new Map<number, number>()
+  #lastWriteId = 0
+  #lastWriteAt = performance.now()
+  #timeouts = 0
+  #lastError: Body | null = null
+  #unreadKeys: readonly number[] = []
+
+  constructor(nodes: readonly string[], dice: Dice, ports: Ports) {
+    this.#clients = new Map(
+      [...nodes, ...nodes].map((node, i) => [`c${i + 1}`, { node, pending: null }]),
+    )
+    this.names = [...this.#clients.keys()]
+    this.#dice = dice
+    this.#ports = ports
+  }
+
+  start(): void {
+    for (const [name, client] of this.#clients) this.#request(name, client)
+  }
+
+  /** Throws if the reply breaks the protocol. A reply that comes after its timeout is ignored. */
+  receive(name: string, reply: Body): void {
+    const client = this.#clients.get(name)
+    if (client?.pending == null) return
+    const { id, request } = client.pending
+    if (Number.isInteger(reply['in_reply_to']) && reply['in_reply_to'] !== id) return
+    checkReply(request.type, reply)
+    client.pending = null
+    this.#ports.schedule(() => this.#request(name, client), this.#dice.integer(5, 100))
+    const isError = reply['type'] === 'error'
+    if (isError) this.#lastError = reply
+    else this.acknowledged++
+    if (request.type === 'read') {
+      if (!isError || reply['code'] === 20)
+        this.#unreadKeys = this.#unreadKeys.filter((key) => key !== request.key)
+    } else if (!isError) {
+      this.#lastWritten.set(request.key, id)
+      this.#lastWriteAt = performance.now()
+      this.#lastError = null
+      this.#lastWriteId = Math.max(this.#lastWriteId, id)
+    }
+  }
+
+  /** Returns a function that says whether a write that began after this call has been acknowledged. */
+  watchWrites(): () => boolean {
+    const { requests } = this
+    return () => this.#lastWriteId > requests
+  }
+
+  /** Reads the latest keys once more, to find lost writes. Returns a function that says whether that is done. */
+  startFinalReads(): () => boolean {
+    this.#unreadKeys = [...this.#lastWritten.keys()].slice(-keysInFinalRead)
+    return () => this.#unreadKeys.length === 0
+  }
+
+  /** What the clients got instead of acknowledgements. */
+  describeErrors(): string {
+    if (this.#lastError !== null)
+      return `The last error was ${excerpt(JSON.stringify(this.#lastError))}`
+    if (this.acknowledged > 0) return 'The requests got no answer.'
+    return 'No request got an answer. Does the node keep reading its standard input, and flush its standard output?'
+  }
+
+  #request(name: string, client: Client): void {
+    const id = ++this.requests
+    const request = this.#draw(id)
+    client.pending = { id, request }
+    this.#ports.schedule(() => {
+      if (client.pending?.id !== id) return
+      this.#timeouts++
+      this.#request(name, client)
+    }, this.#timeoutMs())
+    this.#ports.send(name, client.node, { ...request, msg_id: id })
+  }
+
+  #timeoutMs(): number {
+    return Math.max(minTimeoutMs, (performance.now() - this.#lastWriteAt) / 3)
+  }
+
+  #draw(value: number): Request {
+    const unread = this.#dice.oneOf(this.#unreadKeys)
+    if (unread !== undefined) return { type: 'read', key: unread }
+    const key =
+      Math.floor((this.acknowledged + this.#timeouts) / operationsPerKey) + this.#dice.integer(0, 1)
+    const type = this.#dice.pick(['read', 'read', 'write', 'write', 'cas'] as const)
+    if (type === 'cas') return { type, key, from: this.#lastWritten.get(key) ?? 0, to: value }
+    return type === 'read' ? { type, key } : { type, key, value }
+  }
+}

@@ -1,0 +1,163 @@
+import { chmodSync, mkdirSync } from 'node:fs'
+import { basename, join } from 'node:path'
+
+import { describe, expect, it } from 'vitest'
+
+import { judgeTrace } from '../../../src/judge/judge'
+import { emptyMap } from '../../../src/lib/persistent-map'
+import { createDice } from '../../../src/sim/dice'
+import { cli, tempFolder } from '../testing/cli'
+import { Network } from './network'
+import { checkReply, parseOutput } from './protocol'
+import { createRunFolder } from './recorder'
+import { reportOf } from './report'
+import type { Run } from './report'
+
+const { folder, file } = tempFolder()
+const test = (...args: readonly string[]) =>
+  cli('test', '--out', folder, '--timeout', '200', ...args)
+
+describe('arguments', () => {
+  it.each([
+    [[], "missing required argument 'program'"],
+    [['--nodes', '1', 'x'], '--nodes takes a number from 2 to 9'],
+    [['--faults', 'loss,kill', 'x'], 'not "kill"'],
+    [['--out', file('taken', ''), 'x'], 'Choose another folder with --out'],
+    [['--time', 'soon', '--', 'x', '--json'], '--time takes a number'],
+  ])('refuses %j', async (args, error) => {
+    expect(await test(...args)).toEqual({
+      exitCode: 2,
+      stdout: '',
+      stderr: expect.stringContaining(error),
+    })
+  })
+
+  it('a run gets the folder after the highest one', () => {
+    const parent = join(folder, 'runs')
+    mkdirSync(join(parent, '007'), { recursive: true })
+    expect([1, 2].map(() => basename(createRunFolder(parent)))).toEqual(['008', '009'])
+  })
+})
+
+describe.runIf(process.platform !== 'win32')("a node that doesn't start", () => {
+  function script(name: string, text: string): string {
+    chmodSync(file(name, text), 0o755)
+    return join(folder, name)
+  }
+
+  it.each([
+    ['There is no such program.', './missing'],
+    ['as separate words', 'python3 node.py'],
+    ['write ./package.json', 'package.json'],
+    ['It is a folder.', folder],
+    ['chmod +x', file('plain', '#!/bin/sh\n')],
+    ['(CRLF)', script('crlf', '#!/bin/sh\r\n')],
+    ['(CRLF)', script('env-crlf', '#!/usr/bin/env sh\r\n')],
+    ["names /no/python, which doesn't exist", script('interpreter', '#!/no/python\n')],
+    ['  | \\u001b[2Joops', script('dies', '#!/bin/sh\nprintf "\\033[2Joops" >&2; exit 3')],
+  ])('%s', async (message, program) => {
+    expect(await test('--', program)).toMatchObject({
+      exitCode: 2,
+      stdout: expect.stringContaining(message),
+    })
+  })
+})
+
+describe('protocol errors', () => {
+  it.each([
+    ['became leader', 'log to standard error'],
+    ['{"a":1}{"a":2}', 'several messages on one line'],
+    ['null', 'not a message'],
+    ['{"src":"n1","dest":2,"body":{}}', 'not a message'],
+    ['{"src":"n1","dest":"seq-kv","body":{}}', "Maelstrom's seq-kv service"],
+    ['{"src":"n1","dest":"n0","body":{}}', 'neither a node nor a client'],
+    ['{"ev":"apply"}', 'index'],
+  ])('%s', (line, error) => {
+    expect(() => parseOutput(line, ['n1'])).toThrow(error)
+  })
+
+  it.each([
+    ['write', { type: 'write_ok' }, 'in_reply_to'],
+    ['write', { type: 'ok', in_reply_to: 1 }, 'the type write_ok'],
+    ['read', { type: 'read_ok', in_reply_to: 1 }, 'a value'],
+    ['cas', { type: 'error', in_reply_to: 1 }, 'code'],
+    ['init', { type: 'error', code: 13, in_reply_to: 1 }, 'the type init_ok'],
+  ])('%s answered with %j', (type, reply, error) => {
+    expect(() => checkReply(type, reply)).toThrow(error)
+  })
+})
+
+describe('the network', () => {
+  function setUp() {
+    const events: string[] = []
+    const delivered: string[] = []
+    const timers: (() => void)[] = []
+    const network = new Network(['n1', 'n2', 'n3'], createDice(1, 'network'), {
+      record: (ev) => events.push(ev),
+      deliver: ({ line }) => delivered.push(line),
+      schedule: (callback) => timers.push(callback),
+    })
+    const send = (src: string, dest: string, line = src + dest) =>
+      network.send({ src, dest, line, body: {} })
+    return { network, events, delivered, timers, send }
+  }
+
+  it('a partition cuts both directions, but no client', () => {
+    const { network, delivered, send } = setUp()
+    network.partition(['n1'])
+    send('n1', 'n2')
+    send('n2', 'n1')
+    send('n2', 'n3')
+    send('c1', 'n1')
+    network.heal()
+    send('n3', 'n1')
+    expect(delivered).toEqual(['n2n3', 'c1n1', 'n3n1'])
+    expect(network.busiestNode()).toBe('n2')
+  })
+
+  it('a paused node gets its messages when it resumes', () => {
+    const { network, events, send } = setUp()
+    network.pause('n1')
+    send('n2', 'n1')
+    network.resume('n1')
+    expect(events).toEqual(['pause', 'send', 'resume', 'recv'])
+  })
+
+  it('loses and reorders messages, and records each delivery', () => {
+    const { network, events, delivered, timers, send } = setUp()
+    network.faults = ['loss', 'reorder']
+    for (let i = 100; i < 600; i++) send('n1', 'n2', String(i))
+    for (const timer of timers) timer()
+    expect(network.counts.loss).toBeGreaterThan(0)
+    expect(delivered).toHaveLength(500 - network.counts.loss)
+    expect(delivered).not.toEqual(delivered.toSorted())
+    expect(events.filter((ev) => ev === 'recv')).toHaveLength(delivered.length)
+  })
+})
+
+describe('the result', () => {
+  const unread = judgeTrace('{"ev":"start","nodes":["n1","n2"]}\n')
+  const clean: Run = {
+    seed: 1,
+    folder,
+    problem: null,
+    traffic: { ...unread, result: 'nothing forbidden', read: { ...unread.read, leaders: 1 } },
+    history: { initial: emptyMap(), operations: [] },
+    linearizability: { type: 'linearizable' },
+    requests: 1,
+    acknowledged: 1,
+    faults: { reorder: 0, loss: 0, partition: 0, pause: 0 },
+    notes: [],
+  }
+
+  it.each<[string, Partial<Run>, number]>([
+    ['both checks decided', {}, 0],
+    ['unreadable traffic', { traffic: { ...clean.traffic, result: 'cannot be judged' } }, 2],
+    ['no leader seen', { traffic: { ...clean.traffic, read: unread.read } }, 2],
+    ['an undecided search', { linearizability: { type: 'unknown', keys: ['0'] } }, 2],
+    ['a full trace', { problem: { kind: 'trace', text: '' } }, 2],
+    ['no progress', { problem: { kind: 'progress', text: '' } }, 1],
+  ])('%s', (_, change, exitCode) => {
+    expect(reportOf({ ...clean, ...change }).exitCode).toBe(exitCode)
+  })
+})

@@ -1,0 +1,211 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdirSync, mkdtempSync, readFileSync, statSync } from 'node:fs'
+import { createServer } from 'node:net'
+import type { AddressInfo } from 'node:net'
+import { join, resolve } from 'node:path'
+import { pathToFileURL } from 'node:url'
+
+import { build } from 'vite'
+import { beforeAll, describe, it } from 'vitest'
+
+import { tempFolder } from '../testing/cli'
+import { Cluster } from './cluster'
+import { runPhases } from './phases'
+import { createRecorder, createRunFolder } from './recorder'
+import { centralStore, scriptedNode } from './testing/scripted-node'
+
+const { folder } = tempFolder()
+const node = process.execPath
+const program = join(folder, 'package', 'cli.mjs')
+const example = resolve('examples/maelstrom-node/node.mjs')
+
+beforeAll(async () => {
+  mkdirSync(join(folder, 'dist'))
+  await build({
+    configFile: false,
+    publicDir: false,
+    logLevel: 'error',
+    ssr: { noExternal: true },
+    build: {
+      ssr: 'kit/cli/main.ts',
+      outDir: join(folder, 'package'),
+      rolldownOptions: { output: { entryFileNames: 'cli.mjs', codeSplitting: false } },
+    },
+  })
+})
+
+function start(...args: readonly string[]) {
+  const child = spawn(node, [program, ...args], { env: { ...process.env, BROWSER: 'none' } })
+  const output = { stdout: '', stderr: '' }
+  child.stdout.setEncoding('utf8').on('data', (chunk: string) => (output.stdout += chunk))
+  child.stderr.setEncoding('utf8').on('data', (chunk: string) => (output.stderr += chunk))
+  const ended = once(child, 'close')
+  const result = () => ended.then(([exitCode]) => ({ exitCode, ...JSON.parse(output.stdout) }))
+  return { child, output, ended, result }
+}
+
+/** The run goes on until something ends it, unless the flags have a `--time`. */
+function startTest(flags: string, command: readonly string[]) {
+  const out = mkdtempSync(join(folder, 'run-'))
+  const args = `--json --time 250 --timeout 250 ${flags}`.trim().split(' ')
+  const saved = (name: string) => join(out, '001', name)
+  return { ...start('test', '--out', out, ...args, '--', ...command), saved }
+}
+
+describe.concurrent('verdicts', () => {
+  it('catches a node that cuts its log at every AppendEntries', async ({ expect }) => {
+    const run = startTest('--faults reorder --no-snapshots', [node, example, '--always-truncate'])
+    const { exitCode, traffic } = await run.result()
+    expect(exitCode).toBe(1)
+    // On a busy machine, an election may show the loss first.
+    expect(['forgets-entries', 'vote-for-stale-log', 'leader-lacks-committed']).toContain(
+      traffic.rule,
+    )
+    expect(await start('judge', '--json', run.saved('trace.jsonl')).result()).toMatchObject(traffic)
+  })
+
+  it('passes the repaired node, and judge and check agree', async ({ expect }) => {
+    const run = startTest('--time 4 --no-snapshots', [node, example])
+    const result = await run.result()
+    expect(result).toMatchObject({ exitCode: 0, result: 'passed' })
+    expect(result.traffic.read.applies).toBeGreaterThan(0)
+    expect(await start('judge', '--json', run.saved('trace.jsonl')).result()).toMatchObject(
+      result.traffic,
+    )
+    const checked = await start('check', '--json', run.saved('history.json')).result()
+    expect(checked.type).toBe('linearizable')
+    expect(checked.answered).toBeGreaterThanOrEqual(result.acknowledged)
+    const logs = ['n1', 'n2', 'n3'].map((name) => readFileSync(run.saved(`${name}.log`), 'utf8'))
+    expect(logs.join()).toContain('leads term')
+  })
+
+  it('passes our lin-kv, and reads its batches', async ({ expect }) => {
+    const result = await startTest('--time 4', [
+      node,
+      program,
+      'lin-kv',
+      '--election-timeout',
+      '500',
+    ]).result()
+    expect(result).toMatchObject({ exitCode: 0, result: 'passed' })
+    expect(result.traffic.read.committed).toBeGreaterThan(0)
+  })
+
+  it('a linearizable store without Raft is no pass', async ({ expect }) => {
+    expect(
+      await startTest('--time 1 --nodes 2', scriptedNode(centralStore)).result(),
+    ).toMatchObject({
+      exitCode: 2,
+      traffic: { result: 'cannot be judged' },
+      linearizability: { type: 'linearizable' },
+    })
+  })
+
+  it('a store that forgets its writes fails', async ({ expect }) => {
+    const forgetful = scriptedNode("reply({ type: body.type + '_ok', value: null })")
+    expect(await startTest('--time 1 --nodes 2', forgetful).result()).toMatchObject({
+      exitCode: 1,
+      linearizability: { type: 'illegal' },
+    })
+  })
+
+  it('--open serves the trace on loopback', async ({ expect, onTestFinished }) => {
+    const run = startTest('--open --nodes 2', scriptedNode('process.exit()'))
+    onTestFinished(() => void run.child.kill())
+    const address = /(http:\/\/127\.0\.0\.1:\d+\/)#\/trace\?file=(\S+)\n/
+    await expect.poll(() => run.output.stderr).toMatch(address)
+    const [, site = '', file = ''] = address.exec(run.output.stderr) ?? []
+    const response = await fetch(site + decodeURIComponent(file))
+    expect(await response.text()).toBe(readFileSync(run.saved('trace.jsonl'), 'utf8'))
+  })
+})
+
+describe.concurrent('a node that misbehaves', () => {
+  it.for([
+    ['exited with code 1', "throw new Error('oops')"],
+    ['not JSON', "console.log('hello')"],
+    ['more than 4 MB', "process.stdout.write('x'.repeat(5e6))"],
+    ['floods its standard output', "process.stdout.write('\\n'.repeat(1e6))"],
+    [
+      "n2 doesn't read its standard input",
+      `if (self === 'n2') return process.stdin.pause(), setInterval(() => {}, 1000)
+       for (let i = 0; i < 20; i++) send('n2', { padding: 'x'.repeat(1e6) })`,
+    ],
+  ] as const)('%s', async ([message, script], { expect }) => {
+    expect(await startTest('--nodes 2', scriptedNode(script)).result()).toMatchObject({
+      exitCode: 1,
+      reason: expect.stringContaining(message),
+    })
+  })
+
+  it('a flood on standard error is cut off', async ({ expect }) => {
+    const flood =
+      "if (src === 'c1') process.stderr.write(Buffer.alloc(55e6, 'x'), () => process.exit())"
+    const run = startTest('--nodes 2', scriptedNode(flood))
+    expect((await run.result()).notes).toEqual([expect.stringContaining('n1 flooded')])
+    expect(statSync(run.saved('n1.log')).size).toBe(50e6)
+  })
+
+  it.for([
+    ['init_ok', "n1 didn't answer init"],
+    ['the first write', 'No write was acknowledged'],
+    ['recovery', 'After the faults had ended, no write'],
+  ] as const)('silence instead of %s', async ([phase, message], { expect }) => {
+    const [nodes, out] = [['n1', 'n2'], createRunFolder(folder)]
+    const cluster = new Cluster(nodes, 1, createRecorder(out, nodes))
+    const waitFor = cluster.waitFor.bind(cluster)
+    if (phase === 'init_ok') cluster.network.pause('n1')
+    await cluster.start(scriptedNode(centralStore), out)
+    // Only the phase that can't succeed gets a short timeout.
+    await runPhases(cluster, { seed: 1, faults: [], seconds: 0, timeoutSeconds: 250 }, (name) => {
+      if (name !== `waiting for ${phase}`) return
+      cluster.network.pause('n1')
+      cluster.waitFor = (condition) => waitFor(condition, 100)
+    })
+    await cluster.close()
+    expect(cluster.problem?.text).toContain(message)
+  })
+})
+
+describe.runIf(process.platform !== 'win32').concurrent('no process outlives the command', () => {
+  it.for([
+    ['SIGINT', 130],
+    ['SIGTERM', 143],
+    ['SIGHUP', 129],
+    ['SIGKILL', null],
+    ['a closed pipe', 0],
+  ] as const)('%s', async ([ending, exitCode], { expect, onTestFinished }) => {
+    // Each node is a grandchild that ignores signals and the end of its input. Its connection closes when it dies.
+    let deaths = 0
+    const server = createServer((socket) =>
+      socket
+        .on('close', () => deaths++)
+        .on('error', () => {})
+        .resume(),
+    )
+    onTestFinished(() => void server.close())
+    await once(server.listen(0, '127.0.0.1'), 'listening')
+    const stubborn = `
+      for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP', 'uncaughtException']) process.on(name, () => {})
+      process.exit = () => {}
+      require('net')
+        .connect(${(server.address() as AddressInfo).port}, '127.0.0.1', () => import(${JSON.stringify(pathToFileURL(example))}))
+        .on('close', () => process.kill(process.pid, 'SIGKILL'))`
+    const flags = ending === 'a closed pipe' ? '--time 1' : '--faults pause'
+    const run = startTest(`--nodes 2 ${flags}`, [
+      '/bin/sh',
+      '-c',
+      '"$0" -e "$1"; exit',
+      node,
+      stubborn,
+    ])
+    if (ending === 'a closed pipe') for (const pipe of run.child.stdio) pipe?.destroy()
+    else {
+      await expect.poll(() => readFileSync(run.saved('trace.jsonl'), 'utf8')).toContain('"pause"')
+      run.child.kill(ending)
+    }
+    expect((await run.ended)[0]).toBe(exitCode)
+    await expect.poll(() => deaths).toBe(2)
+  })
+})

@@ -1,0 +1,155 @@
+import { randomInt } from 'node:crypto'
+import { constants } from 'node:os'
+import { join } from 'node:path'
+
+import { Option } from 'commander'
+
+import { checkLinearizability } from '../../../src/check/linearizability/linearizability'
+import { wholeNumber } from '../command'
+import type { Command } from '../command'
+import { readMapping } from '../judge'
+import { openTrace } from '../open-trace'
+import { print, printJson, startProgress } from '../output'
+import { Cluster } from './cluster'
+import { faultNames } from './network'
+import type { Fault } from './network'
+import { maxLogMegabytes } from './node-process'
+import { runPhases } from './phases'
+import type { Plan } from './phases'
+import { createRecorder, createRunFolder, traceFile } from './recorder'
+import { reportOf } from './report'
+import type { Run } from './report'
+
+interface Flags extends Readonly<Record<'nodes' | 'time' | 'timeout' | 'faults' | 'out', string>> {
+  readonly seed?: string
+  readonly mapping?: string
+  readonly snapshots: boolean
+  readonly open?: boolean
+}
+
+export const test: Command<Flags> = {
+  name: 'test',
+  about: 'runs your Raft under faults, and judges it',
+  program: 'a node for Maelstrom’s lin-kv protocol, and its arguments',
+  options: [
+    new Option('--nodes <number>', 'how many nodes run').default('3'),
+    new Option('--time <seconds>', 'how long the faults go on').default('30'),
+    new Option('--faults <list>', 'which faults happen, or none').default(faultNames.join(',')),
+    new Option('--seed <number>', 'for faults and requests; random if not given'),
+    new Option(
+      '--timeout <seconds>',
+      'how long to wait for init_ok, the first write, and recovery',
+    ).default('30'),
+    new Option('--no-snapshots', 'the node never compacts its log, so more can be proved'),
+    new Option('--mapping <file>', 'the names of the node’s fields, as for judge'),
+    new Option('--out <folder>', 'each run gets a new folder in this one').default('raft-runs'),
+    new Option('--open', 'show the run in the page'),
+  ],
+  async run(flags, command) {
+    const plan = planOf(flags)
+    const { seed } = plan
+    const nodes = Array.from(
+      { length: wholeNumber('--nodes', flags.nodes, 2, 9) },
+      (_, i) => `n${i + 1}`,
+    )
+    if (!command[0]) throw new Error('Name the program to test: raft-playground test -- ./my-node')
+    const mapping =
+      flags.mapping === undefined ? undefined : (await readMapping(flags.mapping)).json
+    const folder = createRunFolder(flags.out)
+    const recorder = createRecorder(folder, nodes)
+    recorder.record('start', { nodes, compacts: flags.snapshots, mapping, seed })
+    const cluster = new Cluster(nodes, seed, recorder)
+    const signal = await runCluster(cluster, plan, () => cluster.start(command, folder))
+
+    const { traffic, history } = recorder.finish()
+    const showProgress = startProgress()
+    const linearizability = checkLinearizability(history, undefined, () =>
+      showProgress('checking linearizability'),
+    )
+    const report = reportOf({
+      seed,
+      folder,
+      traffic,
+      history,
+      linearizability,
+      ...summaryOf(cluster),
+    })
+    if (flags.json) printJson(report.json)
+    else print(report.lines.join('\n'))
+    if (signal !== null) return 128 + constants.signals[signal]
+    if (flags.open && cluster.problem?.kind !== 'start') await openTrace(join(folder, traceFile))
+    return report.exitCode
+  },
+}
+
+function planOf({ seed, faults, time, timeout }: Flags): Plan {
+  return {
+    seed: seed === undefined ? randomInt(1_000_000) : wholeNumber('--seed', seed, 0, 2 ** 32 - 1),
+    faults: parseFaults(faults),
+    seconds: wholeNumber('--time', time, 1, 600),
+    timeoutSeconds: wholeNumber('--timeout', timeout, 1, 600),
+  }
+}
+
+function parseFaults(list: string): readonly Fault[] {
+  const names = list.toLowerCase().match(/[^,\s]+/g) ?? ['']
+  if (names.join() === 'none') return []
+  return names.map((name) => {
+    const fault = faultNames.find((each) => each === name)
+    if (fault !== undefined) return fault
+    throw new Error(`--faults takes none, or a list of ${faultNames.join(', ')}, not "${name}".`)
+  })
+}
+
+const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
+
+/** Runs the plan with progress, and kills all nodes. Returns the signal that interrupted it, if any. */
+async function runCluster(
+  cluster: Cluster,
+  plan: Plan,
+  start: () => Promise<void>,
+): Promise<NodeJS.Signals | null> {
+  let received: NodeJS.Signals | null = null
+  const interrupt = (signal: NodeJS.Signals) => {
+    received = signal
+    cluster.stop({ kind: 'interrupted', text: `The run was interrupted by ${signal}.` })
+  }
+  let phase = { name: 'starting', since: performance.now() }
+  const showProgress = startProgress()
+  const ticker = setInterval(() => {
+    const seconds = Math.floor((performance.now() - phase.since) / 1000)
+    const { acknowledged, requests } = cluster.clients
+    showProgress(`${phase.name}: ${seconds} s, ${acknowledged} of ${requests} requests succeeded`)
+  }, 250)
+  for (const signal of signals) process.on(signal, interrupt)
+  try {
+    await start()
+    await runPhases(cluster, plan, (name) => (phase = { name, since: performance.now() }))
+  } finally {
+    clearInterval(ticker)
+    await cluster.close()
+    for (const signal of signals) process.off(signal, interrupt)
+  }
+  return received
+}
+
+function summaryOf({
+  problem,
+  processes,
+  clients,
+  network,
+}: Cluster): Pick<Run, 'problem' | 'requests' | 'acknowledged' | 'faults' | 'notes'> {
+  const output = processes.get(problem?.node ?? '')?.lastOutput() ?? []
+  return {
+    problem: problem && { ...problem, text: [problem.text, ...output].join('\n') },
+    requests: clients.requests,
+    acknowledged: clients.acknowledged,
+    faults: network.counts,
+    notes: [...processes]
+      .filter(([, each]) => each.isLogTruncated())
+      .map(
+        ([node]) =>
+          `${node} flooded its standard error. Only the first ${maxLogMegabytes} MB are in ${node}.log.`,
+      ),
+  }
+}
