@@ -56,3 +56,18 @@ it('who comes up while time is stopped takes in what waited for it', async () =>
   expect(waiting().filter(({ id }) => had.has(id))).toEqual([])
   expect((await cluster.verify()).divergence).toBeNull()
 })
+
+it('verify waits for servers that are starting', async () => {
+  const { hashesCompared } = await cluster.verify()
+  expect(hashesCompared).toBeGreaterThanOrEqual(2 * Object.keys(world.servers).length)
+})
+
+it('verify goes on with the run that replaces its own', async () => {
+  await cluster.request({ type: 'pause' })
+  const [audit] = await Promise.all([
+    cluster.verify(),
+    cluster.request({ type: 'newCluster', servers: 1 }),
+  ])
+  expect(audit.divergence).toBeNull()
+  expect(audit.hashesCompared).toBeGreaterThan(0)
+})

@@ -6,7 +6,7 @@ import { inPerMille } from '../../world/request'
 import type { Request } from '../../world/request'
 import type { ServerSlot, World } from '../../world/world'
 import { RequestError } from '../cluster'
-import type { Cluster, RequestResult, StorageKind } from '../cluster'
+import type { Audit, Cluster, RequestResult, StorageKind } from '../cluster'
 import type { LiveDisks } from '../reload/live-disks'
 import { createKeeping } from '../reload/live-keeping'
 import { headerFrom, newHeader, newRunName } from '../reload/settings'
@@ -86,7 +86,7 @@ export function openLiveCluster(opened: LiveClusterOptions): Cluster {
     },
     // A subscriber to a run that has ended gets the next run's first world instead.
     caughtUp: () => cluster.current.waits.caughtUp().catch(unlessOver),
-    verify: () => cluster.current.run.verify(),
+    verify: () => verify(cluster),
     async close() {
       end(cluster, 'The cluster is closed.')
       threads.end()
@@ -170,6 +170,20 @@ async function request(cluster: State, asked: Request): Promise<RequestResult> {
     keepOptions: keeping.change,
     startOver: (servers) => startOver(cluster, servers),
   })
+}
+
+/** A server that is starting has no hash yet, so it is awaited. If the run is replaced meanwhile, the next one is verified. */
+async function verify(cluster: State): Promise<Audit> {
+  const { run, world } = cluster.current
+  try {
+    for (const { id, status } of Object.values(world().servers))
+      if (status === 'starting') await run.ready(id)
+    return await run.verify()
+  } catch (error) {
+    await cluster.begun
+    if (cluster.current.run === run) throw error
+    return verify(cluster)
+  }
 }
 
 function checkOpen({ whyClosed }: State): void {
