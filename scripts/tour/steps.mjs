@@ -106,9 +106,12 @@ export const steps = {
     await until(tab, 'all servers run', (raft) => raft.state().servers.every(({ isUp }) => isUp))
     const link = await call(tab, async (raft) => {
       await raft.stepUntil('count(S.role == leader) > 0')
+      // Each step is a chance for a report to be overtaken.
+      for (let step = 0; step < 100; step++) await raft.step()
       return { fragment: new URL(await raft.address()).hash, hash: raft.where().hash }
     })
     assert.match(link.hash, /^[\da-f]{8}$/)
+    assert.equal((await call(tab, (raft) => raft.verify())).divergence, null)
     share(link)
   },
 }

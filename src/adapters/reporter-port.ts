@@ -1,5 +1,5 @@
-/** Sends reports to the recorder, in order. */
-export type Reporter<T> = (reports: readonly T[], isUrgent: boolean) => void
+/** Sends reports to the recorder, in order. Returns the number of posts so far. */
+export type Reporter<T> = (reports: readonly T[], isUrgent: boolean) => number
 
 /**
  * How long a report that nothing depends on may wait for others to share its post, in real milliseconds: a frame, since
@@ -15,11 +15,13 @@ const patienceMs = 16
 export function createReporter<T>(port: MessagePort): Reporter<T> {
   let waiting: T[] = []
   let isScheduled = false
+  let posts = 0
 
   function post(): void {
     if (waiting.length === 0) return
     port.postMessage(JSON.stringify(waiting))
     waiting = []
+    posts++
   }
 
   function onTimer(): void {
@@ -29,10 +31,12 @@ export function createReporter<T>(port: MessagePort): Reporter<T> {
 
   return (reports, isUrgent) => {
     for (const report of reports) waiting.push(report)
-    if (isUrgent) return post()
-    // The timer stays set even if nothing is left to post, which is cheaper than setting it again.
-    if (isScheduled) return
-    isScheduled = true
-    setTimeout(onTimer, patienceMs)
+    if (isUrgent) post()
+    else if (!isScheduled) {
+      // The timer stays set even if nothing is left to post, which is cheaper than setting it again.
+      isScheduled = true
+      setTimeout(onTimer, patienceMs)
+    }
+    return posts
   }
 }

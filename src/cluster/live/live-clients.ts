@@ -18,6 +18,7 @@ import type { Clock, Envelope, Network } from '../../server/ports'
 import type { World } from '../../world/world'
 import { RequestError } from '../cluster'
 import { inboxOf } from '../inbox-of'
+import type { PostCounts } from '../recorder/recorder-loop'
 import { clientsChannel } from './worker-types'
 
 /**
@@ -43,7 +44,7 @@ export interface LiveClients {
   /** `servers` are all servers of the cluster, with the added one. */
   addServer(added: ServerId, servers: readonly ServerId[]): void
   /** Sends the recorder everything that is still buffered. */
-  tell(): void
+  flush(): PostCounts
   close(): void
 }
 
@@ -106,7 +107,7 @@ export function startLiveClients(ports: LiveClientsPorts): LiveClients {
         host.setServers(all)
       }
     },
-    tell: () => clients.forEach(({ tell }) => tell()),
+    flush: () => clients.map(({ id, flush }) => [id, flush()]),
     close: () => hosts.forEach((host) => host.close()),
   }
 }
@@ -115,8 +116,8 @@ interface LiveClient {
   readonly id: ClientId
   readonly host: ClientHost
   readonly network: ClientNetwork
-  /** Sends the recorder everything that is still buffered. */
-  readonly tell: () => void
+  /** Sends the recorder everything that is still buffered. Returns the number of posts so far. */
+  readonly flush: () => number
 }
 
 function startClient(id: ClientId, clock: Clock, ports: LiveClientsPorts): LiveClient {
@@ -143,7 +144,7 @@ function startClient(id: ClientId, clock: Clock, ports: LiveClientsPorts): LiveC
     { network, clock, report, schedule: (drain) => queueMicrotask(drain) },
   )
   host.receive(inboxOf(first, id))
-  return { id, host, network, tell: () => report([], true) }
+  return { id, host, network, flush: () => report([], true) }
 }
 
 interface ClientNetwork extends Network {

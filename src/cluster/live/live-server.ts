@@ -27,6 +27,10 @@ export interface LiveServer {
   order(what: (worker: Remote<ServerWorker>) => unknown): void
   /** Calls the worker and resolves with its answer; null if the server is ended first. */
   ask<T>(what: (worker: Remote<ServerWorker>) => Promise<T>): Promise<T | null>
+  /** Resolves once the server is idle (see `Host.whenIdle`), or has been ended. */
+  idle(): Promise<void>
+  /** How many posts it had sent to the recorder when it was last idle. */
+  posts(): number
   /** Ends the thread without warning, like a real crash. */
   terminate(): void
   /** Ends the server, and keeps its thread for the next run. */
@@ -49,6 +53,7 @@ export function startLiveServer(ports: LiveServerPorts): LiveServer {
   const thread = ports.threads.server(id)
   const { worker, remote } = thread
   let isEnded = false
+  let posts = 0
   const answers = createOpenAnswers()
   worker.onerror = (event) => {
     event.preventDefault()
@@ -96,6 +101,10 @@ export function startLiveServer(ports: LiveServerPorts): LiveServer {
           ),
         )
         .catch(() => null),
+    async idle() {
+      posts = (await live.ask(() => remote.idle())) ?? posts
+    },
+    posts: () => posts,
     terminate() {
       if (isEnded) return
       isEnded = true

@@ -31,7 +31,7 @@ export function startLiveRun(started: LiveRunOptions): LiveRun {
     async ready(id) {
       const slot = slotOf(run, id)
       await recorder.orEnd(slot.buried)
-      await slot.live?.ask((worker) => worker.idle())
+      await slot.live?.idle()
     },
     retire(id) {
       const slot = slotOf(run, id)
@@ -42,7 +42,7 @@ export function startLiveRun(started: LiveRunOptions): LiveRun {
     addServer: (id) => addServer(run, id),
     order: (id, given) => order(run, id, given),
     async idle() {
-      await Promise.all(running(run).map((live) => live.ask((worker) => worker.idle())))
+      await Promise.all(running(run).map((live) => live.idle()))
     },
     record: recorder.record,
     latestShown: () => latestShown(run),
@@ -64,8 +64,10 @@ export function startLiveRun(started: LiveRunOptions): LiveRun {
     keepLinks: (links) => keepLinks(run, links),
     keepOptions: (options, rules) => keepOptions(run, options, rules),
     async lastEvent() {
-      clients.tell()
-      return recorder.lastEvent()
+      const servers = running(run).map(
+        (live) => [`${live.id}.${live.incarnation}`, live.posts()] as const,
+      )
+      return recorder.lastEvent([...servers, ...clients.flush()])
     },
     next: recorder.next,
     readRecords: recorder.readRecords,
@@ -230,10 +232,8 @@ async function order(run: State, id: ServerId, given: HostOrder): Promise<void> 
   if (given.type === 'setHolding') run.isHolding = given.isHolding
   const { live } = slotOf(run, id)
   if (live === null) throw new Error(`${id} has crashed.`)
-  await live.ask(async (worker) => {
-    await worker.order(given)
-    await worker.idle()
-  })
+  await live.ask((worker) => worker.order(given))
+  await live.idle()
 }
 
 /** Makes all clocks of the run show this world time now. */

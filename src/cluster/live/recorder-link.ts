@@ -2,10 +2,12 @@ import { transfer } from 'comlink'
 import type { Remote } from 'comlink'
 
 import type { DiskDump } from '../../adapters/disk/disk-dump'
+import { createReporter } from '../../adapters/reporter-port'
 import type { ServerId } from '../../raft/index'
 import type { PageRecord, WorldRecord } from '../../world/record'
 import type { Audit } from '../cluster'
 import type { Batch } from '../recorder/recorder'
+import type { PostCounts } from '../recorder/recorder-loop'
 import type { LiveRunOptions } from './live-run'
 import { endThread } from './live-threads'
 import { createOpenAnswers } from './open-answers'
@@ -25,7 +27,7 @@ export interface RecorderLink {
   openDisk(server: ServerId): MessagePort
   record(record: PageRecord): void
   next(): Promise<Batch>
-  lastEvent(): Promise<number>
+  lastEvent(posted: PostCounts): Promise<number>
   settle(hashes: number): Promise<Audit>
   readRecords(run: string, first: number, count: number): Promise<readonly WorldRecord[]>
   readDisk(server: ServerId): Promise<DiskDump>
@@ -45,7 +47,7 @@ export function connectRecorder({
   thread.worker.onerror = (event) =>
     onFailure(null, event.message || 'The recorder could not be started.')
   void remote().begin(header, spill, storage === 'indexedDb')
-  const page = listen('page')
+  const report = createReporter<PageRecord>(listen('page'))
 
   function remote(): Remote<RecorderWorker> {
     answers.check()
@@ -67,9 +69,10 @@ export function connectRecorder({
       void remote().openDisk(id, transfer(port1, [port1]))
       return port2
     },
-    record: (record) => page.postMessage(JSON.stringify([record])),
+    record: (record) => void report([record], true),
     next: () => remote().next(),
-    lastEvent: async () => answers.orEnd(remote().lastEvent()),
+    lastEvent: async (posted) =>
+      answers.orEnd(remote().lastEvent([...posted, ['page', report([], true)]])),
     settle: async (hashes) => answers.orEnd(remote().settle(hashes)),
     readRecords: async (run, first, count) =>
       JSON.parse(await answers.orEnd(remote().read(run, first, count))),

@@ -65,7 +65,7 @@ export function createServerService(): ServerWorker {
     async idle() {
       const { host, report } = now()
       await new Promise<unknown>((resolve) => host.whenIdle(resolve))
-      report([], true)
+      return report([], true)
     },
     setDisk: (delayMs, isFull) => now().storage.set(delayMs, isFull),
     setRate: (ratePerMille) => now().host.setRate(ratePerMille),

@@ -9,6 +9,7 @@ import type { Envelope } from '../../server/ports'
 import type { RunHeader } from '../../world/record'
 import type { Audit } from '../cluster'
 import type { Batch } from '../recorder/recorder'
+import type { PostCounts } from '../recorder/recorder-loop'
 
 /** What a server's worker needs to start a server. */
 export interface StartServer {
@@ -39,9 +40,9 @@ export interface ServerWorker {
   order(order: HostOrder): void
   /**
    * Resolves once the server is idle (see `Host.whenIdle`) and has reported everything to the
-   * recorder.
+   * recorder, with the number of its posts.
    */
-  idle(): Promise<void>
+  idle(): Promise<number>
   /** Sets the disk's delay, and whether it is full. */
   setDisk(delayMs: number, isFull: boolean): void
   setRate(ratePerMille: number): void
@@ -91,8 +92,8 @@ export interface RecorderWorker {
   read(run: string, first: number, count: number): Promise<string>
   /** Resolves with the next batch for the page as soon as there is one. */
   next(): Promise<Batch>
-  /** The number of the last event, once everything reported by now is recorded. */
-  lastEvent(): Promise<number>
+  /** The number of the last event, once these posts and all that have arrived are recorded. */
+  lastEvent(posted: PostCounts): Promise<number>
   /**
    * Resolves when all reports are folded, and at least `hashes` hashes have been compared in total.
    */

@@ -3,6 +3,12 @@ import { frameMs, yieldToBrowser } from '../task-queue'
 import type { Batch, Recorder } from './recorder'
 
 /**
+ * How many posts each source has sent. Browsers keep no order between ports: in WebKit, a question to the recorder often
+ * overtakes a report that was posted before it.
+ */
+export type PostCounts = readonly (readonly [source: string, posts: number])[]
+
+/**
  * Keeps a recorder working on its thread: new records are folded between messages, and callers get
  * their answers as soon as the recorder has them. After `close`, nothing is folded or answered.
  */
@@ -11,8 +17,10 @@ export interface RecorderLoop {
   hear(source: string, post: string): void
   /** Resolves with the next batch for the page, soon after there is one. */
   next(): Promise<Batch>
-  /** The number of the last event, once everything reported by now is recorded. */
-  lastEvent(): Promise<number>
+  /** The number of the last event, once these posts and all that have arrived are recorded. */
+  lastEvent(posted: PostCounts): Promise<number>
+  /** Stops waiting for posts of a source whose thread has ended. */
+  endSource(source: string): void
   /**
    * Resolves when all records are folded, and at least `hashes` hashes have been compared in total:
    * a hash may itself wait for a record that has not arrived.
@@ -44,6 +52,7 @@ export function startRecorderLoop(recorder: Recorder): RecorderLoop {
   let heard: { readonly source: string; readonly post: string }[] = []
   /** How many callers wait for records that are on their way, so that posts are read at once. */
   let hurried = 0
+  const received = new Map<string, number>()
   const { found, answer, forget } = createCallers()
   const watch = setInterval(() => {
     recorder.checkBlocked()
@@ -69,6 +78,7 @@ export function startRecorderLoop(recorder: Recorder): RecorderLoop {
     hear(source, post) {
       if (isClosed) return
       heard.push({ source, post })
+      received.set(source, (received.get(source) ?? 0) + 1)
       if (hurried > 0) {
         read()
         answer()
@@ -79,14 +89,18 @@ export function startRecorderLoop(recorder: Recorder): RecorderLoop {
       setTimeout(fold, Math.max(restMs, foldedAt + frameMs - performance.now()))
     },
     next: () => found(() => recorder.takeBatch()),
-    async lastEvent() {
+    async lastEvent(posted) {
+      hurried++
+      await found(
+        () => posted.every(([source, posts]) => (received.get(source) ?? 0) >= posts) || null,
+      )
       read()
       const isRecorded = recorder.mark()
-      hurried++
       const last = await found(() => (isRecorded() ? recorder.tape.last() : null))
       hurried--
       return last
     },
+    endSource: (source) => void received.set(source, Infinity),
     settle: (hashes) =>
       found(() => {
         if (isFolding) return null

@@ -67,6 +67,7 @@ export function createRecorderService(ports: RecorderPorts): RecorderWorker {
       await yieldToBrowser()
       const lastN = loop.lastStepOf(source)
       const crash: CrashRecord = { type: 'crash', server, incarnation, lastN, at, failure, fault }
+      loop.endSource(source)
       loop.hear(source, JSON.stringify([crash]))
       return lastN
     },
@@ -74,10 +75,10 @@ export function createRecorderService(ports: RecorderPorts): RecorderWorker {
       return JSON.stringify((await tapes.get(name)?.read(first, count)) ?? [])
     },
     next: () => now().loop.next(),
-    async lastEvent() {
+    async lastEvent(posted) {
       const { loop } = now()
       await yieldToBrowser()
-      return loop.lastEvent()
+      return loop.lastEvent(posted)
     },
     async settle(hashes) {
       const { loop } = now()
