@@ -1,6 +1,7 @@
 import { openDB } from 'idb'
 import type { DBSchema, IDBPDatabase } from 'idb'
 
+import { abortIfCached } from './abort-if-cached'
 import { databaseName } from './disk/database-indexeddb'
 
 /** A stored branch as the list shows it, without its recording. */
@@ -32,7 +33,8 @@ interface Schema extends DBSchema {
 /** Rejects if the browser provides no database. */
 export async function openIndexedDbBranches(cluster: string): Promise<BranchStore> {
   const database = await openDB<Schema>(databaseName(cluster, 'branches'), 1, {
-    upgrade(created) {
+    upgrade(created, _from, _to, transaction) {
+      abortIfCached(transaction)
       created.createObjectStore('branches', { keyPath: 'id' })
       created.createObjectStore('recordings')
     },
@@ -42,7 +44,9 @@ export async function openIndexedDbBranches(cluster: string): Promise<BranchStor
   return {
     list: () => listOf(database),
     async put(kept, text, deleted) {
-      const transaction = database.transaction(['branches', 'recordings'], 'readwrite')
+      const transaction = abortIfCached(
+        database.transaction(['branches', 'recordings'], 'readwrite'),
+      )
       const [branches, recordings] = [
         transaction.objectStore('branches'),
         transaction.objectStore('recordings'),
@@ -54,11 +58,14 @@ export async function openIndexedDbBranches(cluster: string): Promise<BranchStor
         transaction.done,
       ])
     },
-    read: async (id) => (await database.get('recordings', id)) ?? null,
+    read: async (id) =>
+      (await abortIfCached(database.transaction('recordings')).store.get(id)) ?? null,
     close: () => database.close(),
   }
 }
 
 async function listOf(database: IDBPDatabase<Schema>): Promise<readonly KeptBranch[]> {
-  return (await database.getAll('branches')).toSorted((a, b) => b.at - a.at)
+  return (await abortIfCached(database.transaction('branches')).store.getAll()).toSorted(
+    (a, b) => b.at - a.at,
+  )
 }

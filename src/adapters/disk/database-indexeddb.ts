@@ -1,4 +1,5 @@
 import { reasonOf } from '../../lib/reason-of'
+import { abortIfCached } from '../abort-if-cached'
 import type { StoredRecord, StoredRecords } from './recover'
 import { hardStateKey, storeNames } from './store-names'
 
@@ -72,6 +73,7 @@ function openIf(
   try {
     const request = indexedDB.open(name, databaseVersion)
     request.onupgradeneeded = ({ oldVersion }) => {
+      if (request.transaction !== null) abortIfCached(request.transaction)
       if (isWanted(oldVersion)) return upgrade(request.result)
       answer(null)
       request.transaction?.abort()
@@ -98,7 +100,7 @@ export function begin(
   stores: readonly (typeof storeNames)[number][] = storeNames,
 ): IDBTransaction | string {
   try {
-    return database.transaction(stores, mode, { durability: 'strict' })
+    return abortIfCached(database.transaction(stores, mode, { durability: 'strict' }))
   } catch (error) {
     return sentenceFor(error)
   }
