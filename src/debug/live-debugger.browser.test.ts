@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 
-import { openRealCluster } from '../cluster/testing/real-cluster'
+import { openRealCluster, submit } from '../cluster/testing/real-cluster'
 import { entries, get } from '../lib/persistent-map'
 import { worldHash } from '../world/hash'
 import type { World } from '../world/world'
@@ -43,7 +43,7 @@ describe.each(['indexedDb', 'memory'] as const)('a debugger on real workers, %s'
 
   it('goes back to any event of a live run, and on from there with the same state', async () => {
     await until(isLed)
-    expect(await debug.request(put)).toMatchObject({ type: 'done' })
+    expect(await submit(debug, put)).toMatchObject({ type: 'done' })
     await debug.request({ type: 'pause' })
     const { branches, live } = debug.state()
     const { length = 0 } = branches.find(({ id }) => id === live) ?? {}
@@ -95,7 +95,7 @@ describe.each(['indexedDb', 'memory'] as const)('a debugger on real workers, %s'
     expect(await asked).toEqual({ type: 'unknown' })
     await debug.request({ type: 'play' })
     await until(({ inFlight }) => waiting.every((id) => get(inFlight, id) === undefined))
-    expect(await debug.request({ ...put, key: 'z' })).toMatchObject({ type: 'done' })
+    expect(await submit(debug, { ...put, key: 'z' })).toMatchObject({ type: 'done' })
     expect(await debug.verify()).toMatchObject({ divergence: null, violations: [] })
   })
 

@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from 'vitest'
 
 import { openLiveDisks } from '../cluster/reload/live-disks'
-import { openRealCluster } from '../cluster/testing/real-cluster'
+import { openRealCluster, submit } from '../cluster/testing/real-cluster'
 import type { World } from '../world/world'
 import type { Debugger } from './debugger'
 import { openDebugger } from './open-debugger'
@@ -41,7 +41,7 @@ const isAnyStarting = ({ servers }: World) =>
 
 it('a fork of a moment before servers had read their disks begins when they have', async () => {
   await open()
-  expect(await debug.request(put)).toMatchObject({ type: 'done' })
+  expect(await submit(debug, put)).toMatchObject({ type: 'done' })
   await debug.close()
 
   await open()

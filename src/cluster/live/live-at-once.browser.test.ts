@@ -5,7 +5,7 @@ import type { Request } from '../../world/request'
 import type { World } from '../../world/world'
 import { RequestError } from '../cluster'
 import type { Cluster } from '../cluster'
-import { openRealCluster } from '../testing/real-cluster'
+import { openRealCluster, submit } from '../testing/real-cluster'
 
 const s1 = serverId('S1')
 const put: Request = { type: 'put', key: 'x', value: '1', server: null, mode: null, as: null }
@@ -18,7 +18,7 @@ beforeEach(async () => {
   cluster.subscribe((event) => {
     if (event.type === 'world' || event.type === 'records') world = event.world
   })
-  await cluster.request(put)
+  await submit(cluster, put)
 })
 afterEach(() => cluster.close())
 
@@ -26,11 +26,11 @@ const newCluster = (servers: number) => cluster.request({ type: 'newCluster', se
 it('of two new clusters at once the later one stays', async () => {
   await Promise.all([newCluster(1), newCluster(2)])
   expect(Object.keys(world.servers)).toEqual(['S1', 'S2'])
-  await expect(cluster.request(put)).resolves.toMatchObject({ type: 'done' })
+  await expect(submit(cluster, put)).resolves.toMatchObject({ type: 'done' })
 })
 
 it('what is asked right after a new cluster is asked of that', async () => {
-  const [, answer] = await Promise.all([newCluster(1), cluster.request(put)])
+  const [, answer] = await Promise.all([newCluster(1), submit(cluster, put)])
   expect(answer).toMatchObject({ type: 'done', reply: { value: null } })
   await cluster.caughtUp()
   expect(world.servers[s1]?.server?.store.values.size).toBe(1)
@@ -65,6 +65,6 @@ it('pairs that get in each other’s way', async () => {
     const refused = ended.flatMap((one) => (one.status === 'rejected' ? [one.reason] : []))
     for (const reason of refused) expect(reason).toBeInstanceOf(RequestError)
     await cluster.request({ type: 'play' })
-    await expect(cluster.request(put)).resolves.toMatchObject({ type: 'done' })
+    await expect(submit(cluster, put)).resolves.toMatchObject({ type: 'done' })
   }
 })

@@ -8,6 +8,7 @@ import type { Request } from '../../world/request'
 import type { ServerSlot, World } from '../../world/world'
 import type { Cluster, StorageKind } from '../cluster'
 import { openLiveDisks } from '../reload/live-disks'
+import { submit } from '../testing/real-cluster'
 import { defaultSettings, openLiveCluster } from './live-cluster'
 import type { ClusterSettings } from './live-cluster'
 
@@ -90,7 +91,7 @@ const hasVoters = (count: number) => {
 
 async function put(key: string, value: string): Promise<void> {
   const asked: Request = { type: 'put', key, value, server: null, mode: null, as: null }
-  expect(await cluster.request(asked)).toMatchObject({ type: 'done' })
+  expect(await submit(cluster, asked)).toMatchObject({ type: 'done' })
 }
 
 async function get(key: string): Promise<string | null> {

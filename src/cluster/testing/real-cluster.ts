@@ -1,4 +1,5 @@
-import type { Cluster } from '../cluster'
+import type { Request } from '../../world/request'
+import type { Cluster, RequestResult } from '../cluster'
 import { defaultSettings, openLiveCluster } from '../live/live-cluster'
 import type { LiveClusterOptions } from '../live/live-cluster'
 
@@ -13,4 +14,16 @@ export function openRealCluster(wanted: Partial<LiveClusterOptions> = {}): Clust
     saveSettings: () => {},
     ...wanted,
   })
+}
+
+/**
+ * Sends a command until its client has a session. On a busy machine, a client may give up before the threads have
+ * started. The command was not sent then.
+ */
+export async function submit(
+  cluster: Pick<Cluster, 'request'>,
+  command: Request,
+): Promise<RequestResult> {
+  const result = await cluster.request(command)
+  return result.type === 'noSession' ? submit(cluster, command) : result
 }
