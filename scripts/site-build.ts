@@ -57,11 +57,13 @@ const features = [
   'history',
   'http',
   'inspector',
+  'judge',
   'learn',
   'parts',
   'scenarios',
   'sharing',
   'space-time',
+  'trace',
   'window',
 ]
 

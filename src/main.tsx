@@ -23,8 +23,8 @@ import { StoresContext, openStores } from './ui/parts/stores'
 import type { Stores } from './ui/parts/stores'
 
 const address = new URL(location.href)
-/** Whether the address is a link to a run or a lesson. */
-const isRunLink = isLink(address.hash) || /^#\/(learn|edit)/u.test(address.hash)
+/** Whether the address is a link to a run, a lesson or a trace. */
+const isRunLink = isLink(address.hash) || /^#\/(learn|edit|trace)/u.test(address.hash)
 const isPresenting = address.searchParams.has('present')
 const root = document.getElementById('root') ?? document.body
 start().catch((error: unknown) => refuse('The page could not start.', reasonOf(error)))
@@ -175,9 +175,9 @@ function draw(element: HTMLElement, stores: Stores): () => void {
 }
 
 /** Adds `window.raft` and the HTTP interface for the console and tests. The page doesn't wait for it. */
-async function giveApi({ cluster, clusterStore }: Stores): Promise<void> {
+async function giveApi({ cluster, clusterStore, viewStore }: Stores): Promise<void> {
   const { serveApi } = await import('./api/serve-api')
-  serveApi(cluster, clusterStore)
+  serveApi(cluster, clusterStore, viewStore)
 }
 
 /** Lets servers run in windows of their own. */

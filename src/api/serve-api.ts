@@ -1,6 +1,7 @@
 import { acquireServerLock } from '../adapters/lock-web'
 import type { Debugger } from '../debug/debugger'
 import type { ClusterStore } from '../store/cluster-store'
+import type { ViewStore } from '../store/selection-store'
 import { createHttp } from './http'
 import { createRaftApi } from './window-raft'
 
@@ -12,9 +13,25 @@ interface Forwarded {
   readonly body: ArrayBuffer
 }
 
+/** While a trace is shown, answers about the hidden cluster would be mistaken for answers about the trace. */
+const refusal = new Proxy(
+  {},
+  {
+    get() {
+      throw new Error(
+        'A trace is shown, and its servers do not run here. Close it to use your cluster.',
+      )
+    },
+  },
+)
+
 /** Sets `window.raft`, and answers the HTTP requests that the service worker forwards to this page. */
-export function serveApi(cluster: Debugger, store: ClusterStore): void {
-  Object.assign(window, { raft: createRaftApi(cluster, store) })
+export function serveApi(cluster: Debugger, store: ClusterStore, view: ViewStore): void {
+  const api = createRaftApi(cluster, store)
+  const expose = () =>
+    Object.assign(window, { raft: view.getState().trace === null ? api : refusal })
+  expose()
+  view.subscribe(({ trace }, before) => trace === before.trace || expose())
   if (origin === 'null' || !('serviceWorker' in navigator)) return
   const http = createHttp(cluster, store)
   const answer = async ({ url, body, ...rest }: Forwarded, port: MessagePort | undefined) => {

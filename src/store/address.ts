@@ -35,6 +35,7 @@ export function followAddress(view: ViewStore, notices: ClusterStore, isFrame = 
     const fragment = location.hash === '' ? savedInEntry().place : location.hash
     const place = placeIn(fragment)
     isLinkEntry = isLink(fragment)
+    view.setState({ trace: place?.view.trace ?? null })
     if (place !== null) {
       // Between sandbox and debugger, the servers stay those that the learner has brought from a lesson.
       const modes = [view.getState().mode, place.view.mode]
@@ -98,6 +99,7 @@ export function placeIn(fragment: string): Place | null {
     const step = label === 'end' ? ending : Math.max(1, Number(label))
     return { ...at({ mode: 'learn' }), name, step, isEditing: area === 'edit' }
   }
+  if (/^#\/trace\b/u.test(fragment)) return at({ mode: 'debug', trace: fragment })
   if (area === 'sandbox') return at({ mode: 'sandbox' })
   if (area === 'intro') return at({ mode: 'sandbox', hasStarted: false })
   const debugTab = debugTabs.find((tab) => tab === (name ?? 'next'))
@@ -112,8 +114,12 @@ export function isLink(fragment: string): boolean {
   return /^#\/(run|scenario|chaos)\?/u.test(fragment)
 }
 
-function fragmentOf({ hasStarted, isTouring, mode, debugTab }: ViewState, step: number): string {
+function fragmentOf(
+  { hasStarted, isTouring, mode, debugTab, trace }: ViewState,
+  step: number,
+): string {
   const { name, isEditing } = lessonStore.getState()
+  if (trace !== null) return trace
   if (!hasStarted || (isTouring && mode === 'sandbox')) return '#/intro'
   if (mode === 'sandbox') return '#/sandbox'
   if (mode === 'debug') return debugTab === 'next' ? '#/debug' : `#/debug/${debugTab}`
@@ -145,6 +151,11 @@ const entrySchema = v.object({
   solved: v.fallback(v.array(v.number()), []),
   // The cluster validates each request.
   moves: v.fallback(v.array(v.custom<Request>(() => true)), []),
+  /** How a trace is viewed. Its page validates this. */
+  trace: v.fallback(
+    v.custom<object>(() => true),
+    {},
+  ),
   /** The branch that is shown, unless it is the user's own cluster. A null event is its end. */
   branch: v.fallback(v.nullable(v.object({ id: v.string(), event: v.nullable(v.number()) })), null),
 })

@@ -25,6 +25,8 @@ export interface ViewState {
   readonly selection: Selection | null
   readonly mode: Mode
   readonly debugTab: DebugTab
+  /** The address of the foreign trace that is shown instead of the cluster, or null. */
+  readonly trace: string | null
   readonly stage: StageView
   /** The branches that are compared; null: the one that is shown and the nearest one. */
   readonly compared: { readonly a: string; readonly b: string } | null
@@ -54,6 +56,7 @@ export function createViewStore(initial: Partial<ViewState>): ViewStore {
     selection: null,
     mode: 'sandbox',
     debugTab: 'next',
+    trace: null,
     stage: 'ring',
     compared: null,
     moved: {},

@@ -52,6 +52,9 @@ export function DebugPanel() {
           {tab === 'scenario' && <ScenarioPanel />}
         </Region>
       </div>
+      <a className={styles.trace} href="#/trace">
+        Open your own Raft’s trace
+      </a>
     </div>
   )
 }

@@ -85,7 +85,7 @@ function useKeptFocus(element: RefObject<HTMLLIElement | null>): void {
 }
 
 /** An arrowhead before the shape and a tail behind it. */
-function Arrow({ heading, reach }: { readonly heading: number; readonly reach: number }) {
+export function Arrow({ heading, reach }: { readonly heading: number; readonly reach: number }) {
   return (
     <g transform={`rotate(${heading.toFixed(1)})`}>
       <path className={styles.tail} d={`M${-reach - 3} 0H${-reach - 20}`} />

@@ -117,7 +117,7 @@ function useLogLayout(view: LogsView, size: LogGridProps['size'], hasNames: bool
   return { ...shared, layout: logLayout(content, isFlat ? 'inline' : 'stacked', head) }
 }
 
-function variablesOf(layout: LogLayout): CSSProperties & Record<`--${string}`, string> {
+export function variablesOf(layout: LogLayout): CSSProperties & Record<`--${string}`, string> {
   return {
     '--rowhead': `${layout.head}px`,
     '--pitch': `${layout.pitch}px`,

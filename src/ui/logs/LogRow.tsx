@@ -201,7 +201,7 @@ interface LogCellProps {
  * One entry of one server. All props are primitive values, so that React draws a cell again only if it has
  * changed.
  */
-const LogCell = memo(function LogCell(props: LogCellProps) {
+export const LogCell = memo(function LogCell(props: LogCellProps) {
   const { id, column, term, state, seal, command, isSelected, matchOf, nextOf, label } = props
   const isCut = state === 'snapshot'
   return (

@@ -32,6 +32,7 @@ const FirstRunSlide = lazy(async () => ({
 const FirstRunProgress = lazy(async () => ({
   default: (await import('../first-run/use-first-run')).FirstRunProgress,
 }))
+const TracePage = lazy(async () => ({ default: (await import('../trace/TracePage')).TracePage }))
 const OpenRun = lazy(async () => ({ default: (await import('../sharing/OpenRun')).OpenRun }))
 const Notices = lazy(async () => ({ default: (await import('./Notices')).Notices }))
 const Announcer = lazy(async () => ({ default: (await import('./Announcer')).Announcer }))
@@ -40,6 +41,7 @@ const Announcer = lazy(async () => ({ default: (await import('./Announcer')).Ann
 const layouts = {
   landing: 'first-run',
   panels: 'screen',
+  trace: 'screen',
   list: 'list',
   tour: 'slide',
   lesson: 'slide',
@@ -48,6 +50,7 @@ const layouts = {
 } as const
 
 function pageOf(view: ViewState, lesson: string | null, isEditing: boolean): keyof typeof layouts {
+  if (view.trace !== null) return 'trace'
   if (!view.hasStarted) return 'landing'
   if (view.mode === 'learn') return isEditing ? 'editor' : lesson === null ? 'list' : 'lesson'
   if (view.isTouring && view.mode === 'sandbox') return 'tour'
@@ -94,7 +97,7 @@ export function App() {
   return (
     <DialogContext value={setDialog}>
       <div className={styles.app} data-page={layouts[page]}>
-        {!isSlide && (
+        {!isSlide && page !== 'trace' && (
           <Region name="The header" area="head">
             <Header isPlain={page === 'landing' || (page === 'list' && isPhone)} />
           </Region>
@@ -117,6 +120,7 @@ export function App() {
           {page === 'editor' && <LessonEditor name={lesson} />}
           {page === 'present' && <Present />}
           {page === 'panels' && <Screen />}
+          {page === 'trace' && <TracePage />}
         </Region>
       </div>
       {landings > 0 && (
@@ -125,10 +129,10 @@ export function App() {
         </Region>
       )}
       <Region name="Opening links and files">
-        <Announcer />
+        {page !== 'trace' && <Announcer />}
         <OpenRun />
       </Region>
-      <Dialogs open={dialog} onClose={close} />
+      <Dialogs open={page === 'trace' ? null : dialog} onClose={close} />
     </DialogContext>
   )
 }

@@ -12,10 +12,12 @@ export function Notices() {
   // A slide names what is broken at its own step, which may be earlier than the servers' present.
   const isLesson = useFrameStore(viewStore, ({ mode }) => mode === 'learn')
   const notices = useFrameStore(clusterStore, (state) => state.notices)
-  const newest = notices.slice(-shown)
+  // The cluster's own notices, whose ids are not negative, say nothing about a trace.
+  const isTrace = useFrameStore(viewStore, ({ trace }) => trace !== null)
+  const newest = notices.filter(({ id }) => !isTrace || id < 0).slice(-shown)
   return (
     <div className={styles.notices}>
-      {!isLesson && <Alarm />}
+      {!isLesson && !isTrace && <Alarm />}
       {newest.map(({ id, kind, text }) => (
         <div key={id} className={styles.notice} data-kind={kind}>
           <Icon name={kind === 'problem' ? 'warn' : 'help'} />

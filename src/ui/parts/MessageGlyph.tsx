@@ -1,7 +1,17 @@
-import { termOf } from '../../explain/messages'
 import type { Message } from '../../server/messages'
 import styles from './MessageGlyph.module.css'
 import { tintOf } from './server-view'
+
+/** One of our messages, or as much of a foreign one as its shape needs. */
+type DrawnMessage =
+  | Message
+  | ({ readonly term: number | null } & (
+      | { readonly type: 'RequestVote' | 'InstallSnapshot' | 'ClientRequest' }
+      | { readonly type: 'RequestVoteResponse'; readonly voteGranted: boolean }
+      | { readonly type: 'AppendEntries'; readonly entries: { readonly length: number } }
+      | { readonly type: 'AppendEntriesResponse'; readonly success: boolean }
+      | { readonly type: 'InstallSnapshotResponse'; readonly matchIndex: null }
+    ))
 
 /**
  * The shape of a message, centred on 0,0: a square for RequestVote (dotted for PreVote), a bar with a tick for
@@ -10,16 +20,16 @@ import { tintOf } from './server-view'
  * their term, responses are outlines with ✓ or ✘. Shapes are never rotated, because a rotated square looks like
  * a diamond.
  */
-export function MessageGlyph({ message }: { readonly message: Message }) {
+export function MessageGlyph({ message }: { readonly message: DrawnMessage }) {
   return (
-    <g className={styles.glyph} data-tint={tintOf(termOf(message) ?? 0)}>
+    <g className={styles.glyph} data-tint={tintOf(('term' in message && message.term) || 0)}>
       {shapeOf(message)}
     </g>
   )
 }
 
 /** Half the width of the shape. The arrow and the tail begin there. */
-export function reachOf(message: Message): number {
+export function reachOf(message: DrawnMessage): number {
   const isWide = message.type === 'InstallSnapshot' || message.type === 'InstallSnapshotResponse'
   if (isWide) return 11
   const isBar =
@@ -36,7 +46,7 @@ const check = 'm-4 .5 2.8 2.8L4-3.2'
 const cross = 'M-3.5-3.5l7 7m0-7l-7 7'
 const question = 'M-2.2-2a2.2 2.2 0 1 1 3.2 2c-.7.4-1 .8-1 1.6M0 4v.6'
 
-function shapeOf(message: Message) {
+function shapeOf(message: DrawnMessage) {
   switch (message.type) {
     case 'PreVote':
     case 'RequestVote':
@@ -91,7 +101,7 @@ function shapeOf(message: Message) {
 }
 
 /** Dotted for a pre-vote. */
-function dotsOf({ type }: Message): { readonly strokeDasharray?: string } {
+function dotsOf({ type }: DrawnMessage): { readonly strokeDasharray?: string } {
   return type === 'PreVote' || type === 'PreVoteResponse' ? { strokeDasharray: '2.2 2' } : {}
 }
 

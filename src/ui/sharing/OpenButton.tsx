@@ -23,7 +23,7 @@ export function OpenButton({ onOpened }: { readonly onOpened: () => void }) {
         </button>
         <p>
           {opening === null
-            ? 'You can also drop a .raftrun.json, .svg or .raft file, or a history, anywhere on the page.'
+            ? 'You can also drop a .raftrun.json, .svg or .raft file, a history or a trace anywhere on the page.'
             : `Opening ${opening.name}`}
           {opening !== null && <span aria-hidden="true">: {Math.round(opening.done * 100)} %</span>}
         </p>

@@ -51,7 +51,9 @@ export function OpenRun() {
     <>
       {isOver && (
         <div className={styles.drop}>
-          <p>Drop a run (.raftrun.json or .svg), a scenario (.raft) or a history to open it.</p>
+          <p>
+            Drop a run (.raftrun.json or .svg), a scenario (.raft), a history or a trace to open it.
+          </p>
         </div>
       )}
       {opening !== null && (

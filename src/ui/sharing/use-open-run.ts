@@ -1,5 +1,6 @@
 import { useCallback, useState } from 'react'
 
+import { readText } from '../../adapters/decode-text'
 import type { Opened } from '../../debug/recording/shared-run'
 import { addNotice } from '../../store/cluster-store'
 import { useStores } from '../parts/stores'
@@ -29,6 +30,7 @@ export function useOpenRun(): Opening {
       onProgress(0)
       try {
         if (typeof source !== 'string' && (await openScenarioIn(source, stores))) return true
+        if (typeof source !== 'string' && (await openTraceIn(source))) return true
         if (typeof source !== 'string' && (await openHistoryFile(source))) return true
         const opened = await openAny(source, onProgress)
         return opened !== null && (await show(opened, stores))
@@ -63,7 +65,13 @@ async function show(
   const compared = beside === null ? null : { a: branch, b: beside }
   // Compare needs a second branch, which this run doesn't have.
   const stage = run.stage === 'compare' && compared === null ? 'ring' : run.stage
-  viewStore.setState({ selection: run.selection, stage, mode: 'debug', hasStarted: true })
+  viewStore.setState({
+    selection: run.selection,
+    stage,
+    mode: 'debug',
+    trace: null,
+    hasStarted: true,
+  })
   if (compared !== null)
     viewStore.setState({ compared: run.beside?.isFirst ? swapped(compared) : compared })
   for (const complaint of complaints) addNotice(clusterStore, complaint)
@@ -79,11 +87,26 @@ async function openScenarioIn(file: File, stores: Stores): Promise<boolean> {
   if (/\.raft(\.txt)?$/i.test(file.name)) {
     const { openScenarioFile } = await import('../../store/scenario-store')
     await openScenarioFile(file)
-    stores.viewStore.setState({ mode: 'debug', debugTab: 'scenario', hasStarted: true })
+    stores.viewStore.setState({
+      mode: 'debug',
+      debugTab: 'scenario',
+      trace: null,
+      hasStarted: true,
+    })
     return true
   }
   const { linkInPicture } = await import('../../debug/sharing/share-run')
   const link = await linkInPicture(file)
-  if (link !== null) await openScenarioLink(link, stores)
-  return link !== null
+  if (link === null) return false
+  stores.viewStore.setState({ trace: null })
+  await openScenarioLink(link, stores)
+  return true
+}
+
+/** Opens the trace of a foreign Raft, which may begin with other output. Returns false if the file is something else. */
+async function openTraceIn(file: File): Promise<boolean> {
+  const { looksLikeTrace } = await import('../../judge/reader')
+  if (!looksLikeTrace(await readText(file.slice(0, 2_000_000)).catch(() => ''))) return false
+  await (await import('../trace/trace-source')).openTraceFile(file)
+  return true
 }

@@ -55,22 +55,24 @@ export function SpaceTime() {
 
   const expand = (event: number) =>
     setOptions({ ...options, expanded: new Set([...options.expanded, event]) })
+  const toggleHeartbeats = () =>
+    setOptions({ ...options, filter: options.filter === 'all' ? 'withoutHeartbeats' : 'all' })
   const picking = usePicking(model, space, expand)
   usePan(element, isDown, (events) => space.move(model, events))
   return (
     <section className={styles.space} data-tall aria-label="Space-time diagram">
       <SpaceTimeTools
         summary={lit === null ? rangeText(inView, isQuiet) : litText(countLit(inView, lit))}
-        hasHeartbeats={options.filter === 'all'}
-        onHeartbeats={() => {
-          const filter = options.filter === 'all' ? 'withoutHeartbeats' : 'all'
-          setOptions({ ...options, filter })
-        }}
+
         onEarlier={isAtStart ? null : () => space.move(model, -space.half)}
         onLater={isAtEnd ? null : () => space.move(model, space.half)}
         onIn={space.canZoom(-1) ? () => space.zoom(-1) : null}
         onOut={space.canZoom(1) ? () => space.zoom(1) : null}
-      />
+      >
+        <button type="button" aria-pressed={options.filter === 'all'} onClick={toggleHeartbeats}>
+          Heartbeats
+        </button>
+      </SpaceTimeTools>
       <div ref={element} className={styles.plot}>
         {width > 0 && height > 0 && (
           <SpaceTimeDiagram

@@ -10,7 +10,7 @@ import {
   SpaceTimeLines,
   SpaceTimePoints,
 } from './SpaceTimeDrawing'
-import type { SpaceTime } from './space-time'
+import type { Diagram } from './space-time'
 import type { Lit } from './space-time-cone'
 import { placeLabels } from './space-time-labels'
 import { columnsOf, layOut } from './space-time-layout'
@@ -31,7 +31,7 @@ export interface Picking {
 }
 
 interface DiagramProps {
-  readonly model: SpaceTime
+  readonly model: Diagram
   readonly steps: readonly RecordedStep[]
   readonly view: View
   readonly lit: Lit | null
@@ -119,7 +119,7 @@ function Playhead({ layout, view, column }: PlayheadProps) {
   const { begin, end, isDown, pitch } = layout
   const at = begin + (column - view.from + 0.5) * pitch
   if (at < begin || at > end) return null
-  const across = `M${at} ${begin - 22}V${view.height - 8}`
+  const across = `M${at} 36V${view.height - 8}`
   const down = `M${begin - 4} ${at}H${view.width - 4}`
   return <path className={styles.head} d={isDown ? down : across} />
 }

@@ -7,7 +7,16 @@ import type { Lit } from './space-time-cone'
 import { chipWidth } from './space-time-labels'
 import type { PlacedLabel } from './space-time-labels'
 import type { Bar, Layout, PointAt } from './space-time-layout'
-import { barBox, barEdges, conePaths, cross, messagePaths, round, xy } from './space-time-shapes'
+import {
+  barBox,
+  barEdges,
+  conePaths,
+  cross,
+  isEmphasized,
+  messagePaths,
+  round,
+  xy,
+} from './space-time-shapes'
 
 /*
  * The layers of the diagram, for the page and for SVG files. They use no hooks and no style sheet, because a file has
@@ -32,7 +41,7 @@ export function SpaceTimeLanes({ layout, lit }: LayerProps & { readonly lit: Lit
       <g fill={token('muted')} fontFamily={token('mono')} textAnchor={isDown ? 'start' : 'middle'}>
         {ticks.map(({ t, event }) => (
           <text key={event} x={isDown ? 4 : t} y={isDown ? t + 4 : 12}>
-            {event}
+            {Math.floor(event)}
           </text>
         ))}
       </g>
@@ -46,10 +55,10 @@ export function SpaceTimeLanes({ layout, lit }: LayerProps & { readonly lit: Lit
             fontSize="13"
             fontWeight="600"
           >
-            {laneName(lane.id)}
+            {lane.name ?? laneName(lane.id)}
           </text>
           {firstTerm(bars) > 0 && (
-            <TermChip term={firstTerm(bars)} x={isDown ? u : 40} y={isDown ? 32 : u} />
+            <TermChip term={firstTerm(bars)} x={isDown ? u : begin - 18} y={isDown ? 32 : u} />
           )}
           {lane.kind !== 'server' && (
             <path
@@ -117,8 +126,8 @@ export function SpaceTimeLabels({ labels }: { readonly labels: readonly PlacedLa
             key={event}
             x={x + width / 2}
             y={y}
-            fill={token(standing === 'far' ? 'muted' : 'text')}
-            fontWeight={standing === 'picked' ? 600 : undefined}
+            fill={token(standing === 'far' ? 'muted' : standing === 'forbidden' ? 'bad' : 'text')}
+            fontWeight={isEmphasized(standing) ? 600 : undefined}
           >
             {text}
           </text>
@@ -147,6 +156,8 @@ const tones = {
   far: { stroke: token('border'), strokeWidth: 1 },
   lit: { stroke: token('text'), strokeWidth: 1.25 },
   picked: { stroke: token('focus'), strokeWidth: 2.5 },
+  proof: { stroke: token('warn'), strokeWidth: 2.5 },
+  forbidden: { stroke: token('bad'), strokeWidth: 3.5 },
 }
 const dashes = { delivered: undefined, late: '9 3', dropped: '3 3', waiting: '3 3' }
 const crossed = { stroke: token('bad'), strokeWidth: 2, strokeLinecap: 'round' } as const
@@ -194,7 +205,7 @@ export function SpaceTimePoints({ layout, steps, focused }: PointsProps) {
         data-run={point.events.length > 1}
         data-standing={standing}
         aria-selected={standing === 'picked'}
-        aria-label={nameOf(point, steps[point.event - first])}
+        aria-label={point.name ?? nameOf(point, steps[point.event - first])}
         d={shapeOf(each, x, y, layout.pitch < 8 ? 2.5 : 3.5)}
       />
     )
@@ -204,7 +215,7 @@ export function SpaceTimePoints({ layout, steps, focused }: PointsProps) {
 function paintOf({ point, standing }: PointAt) {
   const [ink, surface] = [token(standing === 'far' ? 'muted' : 'text'), token('surface')]
   if (point.kind === 'crash') return crossed
-  if (standing === 'picked') return { fill: surface, ...tones.picked }
+  if (isEmphasized(standing)) return { fill: surface, ...tones[standing] }
   if (point.events.length > 1) return { fill: surface, stroke: ink, strokeWidth: 2 }
   return { fill: ink, stroke: surface, strokeWidth: 1.25 }
 }
@@ -214,8 +225,8 @@ function paintOf({ point, standing }: PointAt) {
  * change made on the page.
  */
 function shapeOf({ point, standing }: PointAt, x: number, y: number, small: number): string {
-  if (point.kind === 'crash') return cross(x, y, standing === 'picked' ? 6 : 4)
-  const r = standing === 'picked' ? 6 : point.events.length > 1 ? small + 1.5 : small
+  if (point.kind === 'crash') return cross(x, y, isEmphasized(standing) ? 6 : 4)
+  const r = isEmphasized(standing) ? 6 : point.events.length > 1 ? small + 1.5 : small
   if (point.kind === 'page') return `M${x - r} ${y - r}h${2 * r}v${2 * r}h${-2 * r}z`
   return `M${x - r} ${y}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`
 }

@@ -1,10 +1,12 @@
+import type { ReactNode } from 'react'
+
 import styles from './SpaceTime.module.css'
 
 interface ToolsProps {
   /** Describes the visible part, or how many events come before and after the selection. */
   readonly summary: string
-  readonly hasHeartbeats: boolean
-  readonly onHeartbeats: () => void
+  /** Buttons that filter the events. */
+  readonly children: ReactNode
   /** Null if there is nothing earlier. */
   readonly onEarlier: (() => void) | null
   readonly onLater: (() => void) | null
@@ -13,21 +15,11 @@ interface ToolsProps {
 }
 
 /** The line above the diagram: a summary, and buttons that choose the visible part. */
-export function SpaceTimeTools({
-  summary,
-  hasHeartbeats,
-  onHeartbeats,
-  onEarlier,
-  onLater,
-  onIn,
-  onOut,
-}: ToolsProps) {
+export function SpaceTimeTools({ summary, children, onEarlier, onLater, onIn, onOut }: ToolsProps) {
   return (
     <div className={styles.tools}>
       <p>{summary}</p>
-      <button type="button" aria-pressed={hasHeartbeats} onClick={onHeartbeats}>
-        Heartbeats
-      </button>
+      {children}
       <Move name="Zoom in" sign="+" onMove={onIn} />
       <Move name="Zoom out" sign="−" onMove={onOut} />
       <Move name="Earlier events" sign="‹" onMove={onEarlier} />

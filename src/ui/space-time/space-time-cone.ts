@@ -1,7 +1,7 @@
 import type { MessageId } from '../../server/messages'
 import { causesOf, effectsOf } from './causality'
 import type { Causality } from './causality'
-import type { Point, SpaceTime } from './space-time'
+import type { Point, SpaceTime, Standing } from './space-time'
 
 /** The selection in the diagram, with the events that happened before and after it. All others are concurrent. */
 export interface Lit {
@@ -60,5 +60,3 @@ export function standing(events: readonly number[], lit: Lit | null): Standing {
   if (events.some((event) => lit.past.has(event))) return 'past'
   return events.some((event) => lit.future.has(event)) ? 'future' : 'far'
 }
-
-export type Standing = 'plain' | 'picked' | 'past' | 'future' | 'far'

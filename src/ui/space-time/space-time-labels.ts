@@ -1,5 +1,5 @@
-import type { Point } from './space-time'
-import type { Lit, Standing } from './space-time-cone'
+import type { Point, Standing } from './space-time'
+import type { Lit } from './space-time-cone'
 import type { At, Layout, LineAt, PointAt, View } from './space-time-layout'
 
 /** A label with its position. */
@@ -109,6 +109,7 @@ export function chipWidth(term: number): number {
 
 function weightOf({ point, standing }: PointAt): number {
   const weight = point.label?.weight ?? 0
+  if (standing === 'forbidden' || standing === 'proof') return weight + 20
   return standing === 'picked' ? weight + 10 : standing === 'far' ? weight - 1 : weight
 }
 

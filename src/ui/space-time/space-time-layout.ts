@@ -1,7 +1,7 @@
 import { leastBroken } from '../../debug/timeline/quiet'
-import type { Lane, LaneStretch, MessageLine, Point, SpaceTime } from './space-time'
+import type { Diagram, DrawnLine, Lane, LaneStretch, Point, Standing } from './space-time'
 import { standing } from './space-time-cone'
-import type { Lit, Standing } from './space-time-cone'
+import type { Lit } from './space-time-cone'
 
 /** The visible part of the diagram, and its size. */
 export interface View {
@@ -50,7 +50,7 @@ export interface PointAt {
 }
 
 export interface LineAt {
-  readonly line: MessageLine
+  readonly line: DrawnLine
   readonly from: At
   /** The end of the line. For a message that was not received it is half a lane away. */
   readonly to: At
@@ -68,11 +68,14 @@ export const margin = {
   down: { begin: 44, end: 14, before: 58, after: 26 },
 }
 
-export function layOut(model: SpaceTime, view: View, lit: Lit | null): Layout {
+export function layOut(model: Diagram, view: View, lit: Lit | null): Layout {
   const { isDown, from, columns } = view
   const room = isDown ? margin.down : margin.across
   const [length, breadth] = isDown ? [view.height, view.width] : [view.width, view.height]
-  const [begin, end] = [room.begin, Math.max(room.begin + 1, length - room.end)]
+  // The margin has room for names of two letters.
+  const letters = Math.max(2, ...model.lanes.map(({ name = '' }) => name.length))
+  const begin = room.begin + (isDown ? 0 : 8 * (letters - 2))
+  const end = Math.max(begin + 1, length - room.end)
   const pitch = (end - begin) / columns
   const t = (column: number) => begin + (column - from + 0.5) * pitch
   const { lanes, points } = model
@@ -86,7 +89,7 @@ export function layOut(model: SpaceTime, view: View, lit: Lit | null): Layout {
     point,
     t: t(column),
     u: u(point.lane),
-    standing: standing(point.events, lit),
+    standing: point.standing ?? standing(point.events, lit),
   })
   return {
     isDown,
@@ -149,7 +152,7 @@ interface Scale extends Pick<Layout, 'pitch' | 'gap'> {
 }
 
 function linesOf(
-  lines: readonly MessageLine[],
+  lines: readonly DrawnLine[],
   { tOf, u, before, pitch, gap }: Scale,
   lit: Lit | null,
 ): readonly LineAt[] {
@@ -163,7 +166,7 @@ function linesOf(
       const { sent, received } = line
       const [fromU, toU] = [u(line.fromLane), u(line.toLane)]
       const from = { t: sent === null ? before : tOf(sent), u: fromU }
-      const its = lineStanding(line, lit)
+      const its = line.standing ?? lineStanding(line, lit)
       if (received !== null) return { line, from, to: { t: tOf(received), u: toU }, standing: its }
       const way = Math.sign(toU - fromU)
       const key = `${sent} ${way}`
@@ -175,7 +178,7 @@ function linesOf(
 }
 
 /** A message belongs to the past if its receipt does, and to the future if its sending does. */
-function lineStanding({ id, sent, received }: MessageLine, lit: Lit | null): Standing {
+function lineStanding({ id, sent, received }: DrawnLine, lit: Lit | null): Standing {
   if (lit === null) return 'plain'
   if (id === lit.message) return 'picked'
   if (sent === null || received === null) return 'far'

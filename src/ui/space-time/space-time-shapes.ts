@@ -1,4 +1,5 @@
-import type { Lit, Standing } from './space-time-cone'
+import type { Standing } from './space-time'
+import type { Lit } from './space-time-cone'
 import type { At, Bar, Layout, LineAt } from './space-time-layout'
 
 /** The diagram's paths as SVG text. Shapes of a kind share one path, to keep the number of elements small. */
@@ -8,7 +9,7 @@ type Stroke = 'delivered' | 'late' | 'dropped' | 'waiting'
 
 export interface MessagePath {
   readonly stroke: Stroke
-  readonly tone: 'lit' | 'far' | 'picked'
+  readonly tone: 'lit' | 'far' | 'picked' | 'proof' | 'forbidden'
   readonly d: string
   /** The filled arrowheads. */
   readonly heads: string
@@ -39,10 +40,14 @@ export function messagePaths(layout: Layout): readonly MessagePath[] {
     .toSorted((a, b) => tones.indexOf(a.tone) - tones.indexOf(b.tone))
 }
 
-const tones: readonly MessagePath['tone'][] = ['far', 'lit', 'picked']
+const tones: readonly MessagePath['tone'][] = ['far', 'lit', 'picked', 'proof', 'forbidden']
 
 function toneOf(standing: Standing): MessagePath['tone'] {
-  return standing === 'far' || standing === 'picked' ? standing : 'lit'
+  return tones.find((tone) => tone === standing) ?? 'lit'
+}
+
+export function isEmphasized(standing: Standing): standing is 'picked' | 'proof' | 'forbidden' {
+  return standing === 'picked' || standing === 'proof' || standing === 'forbidden'
 }
 
 function strokeOf({ line: { fate } }: LineAt): Stroke {
@@ -57,7 +62,7 @@ export function xy({ isDown }: Pick<Layout, 'isDown'>, { t, u }: At): string {
 
 function headOf(layout: Layout, { line, from, to, standing }: LineAt): string {
   if (line.received === null) return ''
-  const [length, back] = standing === 'picked' ? [10, 6] : [7, 4]
+  const [length, back] = isEmphasized(standing) ? [10, 6] : [7, 4]
   const [dt, du] = [to.t - from.t, to.u - from.u]
   const whole = Math.hypot(dt, du)
   if (whole < 1) return ''

@@ -13,20 +13,35 @@ import type { Label } from './space-time-words'
  * A part of a run as a space-time diagram: a lane for each client and server, a point for each event, a line
  * for each message. The points are evenly spaced in the order of events, so distances don't show time.
  */
-export interface SpaceTime {
+export interface SpaceTime<Line extends DrawnLine = MessageLine> {
   /** The clients, the servers, and last the page, if it changed anything. */
   readonly lanes: readonly Lane[]
   /** In the order of events. A point's index is its column. */
   readonly points: readonly Point[]
-  readonly lines: readonly MessageLine[]
+  readonly lines: readonly Line[]
   /** The first event of this part, even if it has no point. */
   readonly first: number
   readonly last: number
 }
 
+/** What the drawing needs. A foreign trace has this much, but none of our messages. */
+export type Diagram = SpaceTime<DrawnLine>
+
+export interface DrawnLine extends Pick<
+  MessageLine,
+  'id' | 'fate' | 'fromLane' | 'toLane' | 'sent' | 'received'
+> {
+  /** Given for a trace, where the verdict decides it and not the selection. */
+  readonly standing?: Standing
+}
+
+export type Standing = 'plain' | 'picked' | 'past' | 'future' | 'far' | 'proof' | 'forbidden'
+
 export interface Lane {
   /** A server's or client's id, or `page`. */
   readonly id: string
+  /** By default it is made from the id. */
+  readonly name?: string
   readonly kind: 'client' | 'server' | 'page'
   /** The server's states over time. Empty for clients and the page. */
   readonly stretches: readonly LaneStretch[]
@@ -48,6 +63,9 @@ export interface Point {
   readonly lane: string
   readonly kind: 'step' | 'crash' | 'boot' | 'page'
   readonly label: Label | null
+  /** The accessible name and the standing, for a point of a trace. */
+  readonly name?: string
+  readonly standing?: Standing
 }
 
 /** A message between two points. An end is null if it is outside this part of the run. */

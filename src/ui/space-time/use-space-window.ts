@@ -5,7 +5,7 @@ import { shownBranch } from '../../store/debug-store'
 import type { RecordedStep } from '../../world/recorded-step'
 import { useStores } from '../parts/stores'
 import { useFrameStore, usePolled } from '../parts/use-frame-store'
-import type { SpaceTime } from './space-time'
+import type { Diagram } from './space-time'
 import { columnsOf } from './space-time-layout'
 
 /** The shown moment, and the first and last event of the branch. */
@@ -145,18 +145,18 @@ export interface SpaceView {
   /** Half of them, but at least one: how far a press of a button moves. */
   readonly half: number
   /** The first visible column. */
-  readonly from: (model: SpaceTime) => number
+  readonly from: (model: Diagram) => number
   /** Stops following the newest events. */
-  readonly stay: (model: SpaceTime) => void
+  readonly stay: (model: Diagram) => void
   /** Moves by a number of columns. At the end, the view follows the newest events again. */
-  readonly move: (model: SpaceTime, by: number) => void
+  readonly move: (model: Diagram, by: number) => void
   readonly zoom: (by: number) => void
   readonly canZoom: (by: number) => boolean
 }
 
 /** Follows the shown moment or the newest events, until the user scrolls or zooms. */
 export function useSpaceView(
-  { branch, moment, news, across }: BranchPosition,
+  { branch, moment, news, across }: Pick<BranchPosition, 'branch' | 'moment' | 'news' | 'across'>,
   length: number,
 ): SpaceView {
   const [chosen, setZoom] = useState<number | null>(null)
@@ -170,7 +170,7 @@ export function useSpaceView(
   const columns = zooms[zoom] ?? 44
   const centre = middle ?? news
 
-  function from({ points }: SpaceTime): number {
+  function from({ points }: Diagram): number {
     const newest = Math.max(0, points.length - columns)
     const column = Math.floor(columnsOf(points)(centre))
     const wished =
@@ -183,7 +183,7 @@ export function useSpaceView(
     return Math.min(newest, Math.max(0, wished))
   }
 
-  function look(model: SpaceTime, by: number): void {
+  function look(model: Diagram, by: number): void {
     const column = Math.round(from(model) + columns / 2 + by)
     const { points } = model
     if (moment === null && column + columns / 2 > points.length && by > 0) return setLooked(null)

@@ -1,4 +1,5 @@
 import { useEffect, useRef } from 'react'
+import type { ReactNode } from 'react'
 
 import { micros } from '../../raft/index'
 import type { ServerId } from '../../raft/index'
@@ -22,13 +23,32 @@ interface ServerDiscProps {
  * if it is down. The arc around it shows the time left on its election timer.
  */
 export function ServerDisc({ id, view, isSelected }: ServerDiscProps) {
-  const { layout } = useStage()
-  const { disc } = layout
+  const { disc } = useStage().layout
+  const hasTimer =
+    view.status === 'up' && ['follower', 'candidate', 'preCandidate'].includes(view.role)
+  return (
+    <Disc name={id} disc={disc} view={view}>
+      {isSelected && <circle className={styles.halo} r={disc / 2 + haloRoom} />}
+      {hasTimer && <TimerArc id={id} radius={disc / 2 + 6} width={disc > 90 ? 4.5 : 3.5} />}
+    </Disc>
+  )
+}
+
+interface DiscProps {
+  readonly name: string
+  /** The diameter. */
+  readonly disc: number
+  readonly view: Pick<ServerView, 'role' | 'status' | 'votes' | 'standing'>
+  /** Drawn behind the disc. */
+  readonly children?: ReactNode
+}
+
+/** The drawing alone, which needs no cluster. */
+export function Disc({ name, disc, view, children }: DiscProps) {
   const radius = disc / 2
   const scale = disc / 68
   const { role, status, votes } = view
   const isAsking = role === 'candidate' || role === 'preCandidate'
-  const hasTimer = status === 'up' && (role === 'follower' || isAsking)
   const nameY = role === 'leader' ? 12.9 : isAsking ? 1.4 : 6.8
   return (
     <svg
@@ -39,8 +59,7 @@ export function ServerDisc({ id, view, isSelected }: ServerDiscProps) {
       data-standing={view.standing}
       aria-hidden="true"
     >
-      {isSelected && <circle className={styles.halo} r={radius + haloRoom} />}
-      {hasTimer && <TimerArc id={id} radius={radius + 6} width={disc > 90 ? 4.5 : 3.5} />}
+      {children}
       {role === 'learner' ? (
         <Square half={radius * 0.86} />
       ) : (
@@ -74,7 +93,7 @@ export function ServerDisc({ id, view, isSelected }: ServerDiscProps) {
         y={nameY * scale}
         fontSize={Math.max(15, (disc >= 90 ? 18.5 : 20) * scale)}
       >
-        {id}
+        {name}
       </text>
       {isAsking && <Ballots votes={votes} disc={disc} />}
       {status === 'frozen' && <Frozen radius={radius} />}

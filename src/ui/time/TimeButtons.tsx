@@ -1,4 +1,5 @@
 import { useState } from 'react'
+import type { ReactNode } from 'react'
 
 import { stepSpeed } from '../../cluster/speeds'
 import type { Move } from '../../debug/debugger'
@@ -42,8 +43,27 @@ export function EventField() {
   const { cluster } = useStores()
   const { run } = useRequest('notice')
   const { event, last, isPast } = useShown(100)
+  return (
+    <NumberField
+      label="Go to event"
+      value={event}
+      onSubmit={(wanted) => run(() => cluster.goTo(wanted))}
+    >
+      {isPast && <span className={styles.of}>of {grouped(last)}</span>}
+    </NumberField>
+  )
+}
+
+interface NumberFieldProps {
+  readonly label: string
+  readonly value: number
+  readonly onSubmit: (wanted: number) => void
+  readonly children: ReactNode
+}
+
+export function NumberField({ label, value, onSubmit, children }: NumberFieldProps) {
   const [written, setWritten] = useState<string | null>(null)
-  const text = written ?? grouped(event)
+  const text = written ?? grouped(value)
   return (
     <form
       className={styles.event}
@@ -52,14 +72,14 @@ export function EventField() {
         const wanted = Number((written ?? '').replaceAll(/[\s,]/g, ''))
         setWritten(null)
         if (written === null || !Number.isFinite(wanted)) return
-        run(() => cluster.goTo(wanted))
+        onSubmit(wanted)
       }}
     >
       <input
         id="go-to-event"
         className={styles.number}
-        aria-label="Go to event"
-        title="Go to event (G)"
+        aria-label={label}
+        title={`${label} (G)`}
         inputMode="numeric"
         autoComplete="off"
         spellCheck={false}
@@ -72,7 +92,7 @@ export function EventField() {
           if (key.key === 'Escape') setWritten(null)
         }}
       />
-      {isPast && <span className={styles.of}>of {grouped(last)}</span>}
+      {children}
     </form>
   )
 }

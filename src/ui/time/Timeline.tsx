@@ -22,7 +22,10 @@ const redrawMs = 250
  * commits are marked above. It is also a slider whose handle is at the shown event.
  */
 export function Timeline() {
-  const { clusterStore, debugStore } = useStores()
+  const { clusterStore, debugStore, viewStore } = useStores()
+  const selected = useFrameStore(viewStore, ({ selection }) =>
+    selection?.type === 'server' ? selection.server : null,
+  )
   const servers = useFrameStore(clusterStore, ({ world }) => serversOf(world))
   const timeline = useFrameStore(debugStore, (state) => shownBranch(state).timeline, redrawMs)
   const past = useFrameStore(debugStore, ({ moment }) => moment?.event ?? null)
@@ -40,7 +43,7 @@ export function Timeline() {
     <>
       <ExtraLanes view={view} width={width} left={40} />
       <div className={styles.timeline} style={{ height: bottom + 15 }}>
-        <TimelineLabels servers={servers} pitch={pitch} />
+        <TimelineLabels servers={servers} selected={selected} pitch={pitch} />
         <div ref={track} className={styles.track} {...props}>
           {width > 0 && (
             <>
@@ -73,14 +76,11 @@ interface TimelineLabelsProps {
   readonly servers: readonly string[]
   /** The distance between two lanes. */
   readonly pitch: number
+  readonly selected: string | null
 }
 
 /** The servers' names. Where there is too little room for all, only the selected server's. */
-function TimelineLabels({ servers, pitch }: TimelineLabelsProps) {
-  const { viewStore } = useStores()
-  const selected = useFrameStore(viewStore, ({ selection }) =>
-    selection?.type === 'server' ? selection.server : null,
-  )
+export function TimelineLabels({ servers, pitch, selected }: TimelineLabelsProps) {
   return (
     <div className={styles.labels} aria-hidden="true">
       {servers.map((id, i) => (
@@ -104,7 +104,7 @@ interface TimelineZoomProps {
   readonly onZoom: (zoom: number) => void
 }
 
-function TimelineZoom({ zoom, nearest, onZoom }: TimelineZoomProps) {
+export function TimelineZoom({ zoom, nearest, onZoom }: TimelineZoomProps) {
   return (
     <div className={styles.zoom} role="group" aria-label="Timeline zoom">
       <button
@@ -137,7 +137,11 @@ interface TimelineView {
 }
 
 /** The part of the run around an event that is visible. It stays where it is during a drag. */
-function useTimelineView(timeline: TimelineOfRun, event: number, isDrag: boolean): TimelineView {
+export function useTimelineView(
+  timeline: TimelineOfRun,
+  event: number,
+  isDrag: boolean,
+): TimelineView {
   const [zoom, setZoom] = useState(0)
   const [before, setBefore] = useState<View | null>(null)
   const folds = useMemo(() => foldsOf(timeline), [timeline])

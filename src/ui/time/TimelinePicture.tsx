@@ -103,7 +103,7 @@ export function TimelineHover({ timeline, view, width, x }: TimelineHoverProps) 
       aria-hidden="true"
     >
       <span data-left={isLeft}>
-        {grouped(event)}, {timeText(atOf(timeline, event))}
+        {[grouped(Math.floor(event)), timeText(atOf(timeline, event))].filter(Boolean).join(', ')}
         {words}
       </span>
     </div>

@@ -79,8 +79,9 @@ export function drawTimeline(
   }
 }
 
-/** A short text for a world time, such as `1.34 s` or `2:05`. */
+/** A short text for a world time, such as `1.34 s` or `2:05`. Empty for NaN, an unknown time. */
 export function timeText(micros: number): string {
+  if (Number.isNaN(micros)) return ''
   const seconds = micros / 1_000_000
   if (seconds < 60) return `${Number(seconds.toFixed(2))} s`
   return `${Math.floor(seconds / 60)}:${String(Math.floor(seconds % 60)).padStart(2, '0')}`

@@ -62,11 +62,11 @@ interface Picture {
   readonly timeline: Timeline
   readonly view: View
   readonly width: number
-  readonly shown: Shown
+  readonly shown: Pick<Shown, 'event' | 'earliest' | 'last' | 'isLive'>
 }
 
 /** Goes to where the pointer is, as long as its button is down. */
-function useDrag(picture: Picture, scrub: Scrub): TimelineSlider {
+export function useDrag(picture: Picture, scrub: Scrub): TimelineSlider {
   const down = useRef<{ readonly x: number; readonly isDrag: boolean } | null>(null)
   const [hover, setHover] = useState<number | null>(null)
   const xIn = (pointer: PointerEvent<HTMLDivElement>) =>

@@ -1,0 +1,174 @@
+import type { Knowledge } from '../../judge/judge'
+import type { JsonObject, Message, Sent, TraceEvent } from '../../judge/trace'
+import { unobserved } from './trace-run'
+import type { Content, ObservedServer, TraceMessage, TraceStep } from './trace-run'
+import { clip } from './trace-words'
+
+type Mutable<T> = { -readonly [K in keyof T]: T[K] }
+type DraftMessage = Mutable<TraceMessage> & { readonly received: number[] }
+type DraftStep = Mutable<Omit<TraceStep, 'message'>> & { readonly message: DraftMessage | null }
+
+/** One run of a trace while it is read. */
+export interface Observation {
+  readonly servers: Set<string>
+  readonly steps: DraftStep[]
+  readonly messages: Map<Sent | null, DraftMessage>
+  readonly clientMessages: { src: string; dest: string; body: JsonObject; event: number }[]
+  firstIndex: number
+  /** The beginning is missing, so the values that clients read can't be judged. */
+  isLate: boolean
+}
+
+export function newObservation(): Observation {
+  return {
+    servers: new Set(),
+    steps: [],
+    messages: new Map(),
+    clientMessages: [],
+    firstIndex: 1,
+    isLate: false,
+  }
+}
+
+/** Adds an event that the judge has just taken. */
+export function observe(run: Observation, traced: TraceEvent, knowledge: Knowledge): void {
+  const last = run.steps.at(-1)
+  const event = Math.max(traced.line, (last?.event ?? 0) + 2 ** -22)
+  const servers = last?.servers ?? new Map<string, ObservedServer>()
+  const { type = 'note', node = null, message = null, note = '' } = stepOf(run, traced, event)
+  const step: DraftStep = { event, type, node, message, note, mark: null, servers }
+  run.steps.push(step)
+  if (node === null || !run.servers.has(node)) return
+  const before = servers.get(node) ?? unobserved
+  let after = before
+  if (traced.ev === 'crash') after = { ...unobserved, role: 'down' }
+  if (traced.ev === 'boot') after = unobserved
+  if (traced.ev === 'send' && before.role !== 'down')
+    after = afterSending(before, traced.sent.message, traced.request?.message)
+  const held = knowledge.holding(node)
+  if (held?.index !== after.log?.through || held?.leaderTerm !== after.log?.leaderTerm)
+    after = {
+      ...after,
+      log: held && { through: held.index, leaderTerm: held.leaderTerm, knowledge },
+    }
+  if (after !== before) step.servers = new Map(servers).set(node, after)
+}
+
+function stepOf(run: Observation, traced: TraceEvent, event: number): Partial<DraftStep> {
+  if ('node' in traced) run.servers.add(traced.node)
+  switch (traced.ev) {
+    case 'start':
+      for (const node of traced.nodes) run.servers.add(node)
+      run.isLate = traced.late
+      return { note: 'the trace begins' }
+    case 'send':
+      if (traced.sent.message.kind === 'zombie')
+        return {
+          note: `a killed instance of ${clip(traced.sent.src, 40)} sends a message, which is skipped`,
+        }
+      return { type: 'send', node: traced.sent.src, message: addMessage(run, traced, event) }
+    case 'recv': {
+      const message = run.messages.get(traced.sent)
+      if (message === undefined) return { note: 'a skipped message is delivered' }
+      message.received.push(event)
+      return { type: 'recv', node: message.to, message }
+    }
+    case 'crash':
+    case 'boot':
+      return {
+        type: traced.ev,
+        node: traced.node,
+        note: traced.ev === 'boot' ? 'starts' : 'crashes',
+      }
+    case 'apply':
+      return {
+        node: traced.node,
+        note: `applies ${traced.isSnapshot ? 'snapshot ' : ''}${traced.index}`,
+      }
+    case 'gap':
+      return { note: clip(traced.reason, 200) }
+    case 'other': {
+      const { ev, node } = traced.json
+      const type = ev === 'partition' || ev === 'heal' ? ev : 'note'
+      return { type, node: typeof node === 'string' ? node : null, note: clip(String(ev), 40) }
+    }
+  }
+}
+
+function addMessage(
+  run: Observation,
+  { sent, request, body }: Extract<TraceEvent, { ev: 'send' }>,
+  event: number,
+): DraftMessage {
+  const { src, dest, message } = sent
+  if ('term' in message) run.servers.add(src).add(dest)
+  if (message.kind === 'client' && !run.isLate) run.clientMessages.push({ src, dest, body, event })
+  if (message.kind === 'AppendEntries' && message.prevLogIndex < 0) run.firstIndex = 0
+  const name = sent.name || ('term' in message ? message.kind : 'a message')
+  const added: DraftMessage = {
+    from: src,
+    to: dest,
+    name: name === request?.name ? `the reply to ${name}` : name,
+    content: contentOf(message),
+    request: run.messages.get(request) ?? null,
+    sent: event,
+    received: [],
+    mark: null,
+  }
+  run.messages.set(sent, added)
+  return added
+}
+
+function contentOf(message: Message): Content {
+  if (!('term' in message)) return { type: 'other' }
+  const { term } = message
+  switch (message.kind) {
+    case 'RequestVote':
+      return { type: 'RequestVote', term }
+    case 'RequestVoteReply':
+      return { type: 'RequestVoteResponse', term, voteGranted: message.voteGranted }
+    case 'AppendEntries':
+      return {
+        type: 'AppendEntries',
+        term,
+        prevLogIndex: message.prevLogIndex,
+        entries: { length: message.entryCount },
+      }
+    case 'Heartbeat':
+      return { type: 'AppendEntries', term, prevLogIndex: null, entries: { length: 0 } }
+    case 'AppendEntriesReply':
+      return { type: 'AppendEntriesResponse', term, success: message.success }
+    case 'InstallSnapshot':
+      return { type: 'InstallSnapshot', term, lastIncludedIndex: message.lastIncludedIndex }
+    case 'InstallSnapshotReply':
+      return { type: 'InstallSnapshotResponse', term, matchIndex: null }
+    case 'HeartbeatReply':
+      return { type: 'other' }
+  }
+}
+
+/**
+ * Only what a server sends shows its state: it may ignore what it gets. Threads may send late, so a lower term or a
+ * leader's RequestVote takes nothing back.
+ */
+function afterSending(
+  before: ObservedServer,
+  message: Message,
+  request: Message | undefined,
+): ObservedServer {
+  if (!('term' in message)) return before
+  const isYes =
+    ('voteGranted' in message && message.voteGranted) || ('success' in message && message.success)
+  // Some fill in the reply's term before they adopt the request's.
+  const accepted = isYes && request !== undefined && 'term' in request ? request.term : null
+  const term = Math.max(message.term ?? -1, accepted ?? -1)
+  if (term < (before.term ?? 0)) return before
+  let { role, commit } = term === before.term ? before : unobserved
+  if (message.kind === 'RequestVote') role ??= 'candidate'
+  else if (!message.kind.endsWith('Reply')) role = 'leader'
+  else if (isYes) [role, commit] = ['follower', null]
+  if ('leaderCommit' in message && message.leaderCommit !== null)
+    commit = Math.max(commit ?? -1, message.leaderCommit)
+  const isSame = role === before.role && term === before.term && commit === before.commit
+  return isSame ? before : { role, term, commit, log: before.log }
+}

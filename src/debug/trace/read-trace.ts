@@ -1,0 +1,103 @@
+import { createMaelstromHistory } from '../../check/formats/maelstrom-history'
+import type { HistoryOperation } from '../../check/linearizability/history'
+import { grouped } from '../../explain/words'
+import { TraceJudge } from '../../judge/judge'
+import { parseMapping } from '../../judge/mapping'
+import type { Mapping } from '../../judge/mapping'
+import type { Finding } from '../../judge/verdict'
+import { reasonOf } from '../../lib/reason-of'
+import { newObservation, observe } from './observe'
+import type { Observation } from './observe'
+import { lineOf } from './trace-run'
+import type { TraceRun } from './trace-run'
+
+/** The page keeps every line in memory. The command line doesn't. */
+export const pageLimits = { megabytes: 50, lines: 500_000, servers: 15 }
+
+const linesPerSlice = 200
+
+/**
+ * Judges a trace and prepares it for the page, yielding its progress. Of several runs in a file, that with the finding is
+ * shown, or else the last one. Throws a sentence if the trace is refused.
+ */
+export function* readTrace(text: string, mapping = parseMapping({})): Generator<number, TraceRun> {
+  checkTraceSize(text.length)
+  const lines = text.split(/\r\n?|\n/u, pageLimits.lines + 2)
+  if (lines.at(-1) === '') lines.pop()
+  if (lines.length > pageLimits.lines) throw tooLarge(`${grouped(pageLimits.lines)} lines`)
+  let current = newObservation()
+  const runs = [current]
+  const judge = new TraceJudge({
+    mapping,
+    onEvent(event, knowledge) {
+      if (event.ev === 'start') runs.push((current = newObservation()))
+      observe(current, event, knowledge)
+      if (current.servers.size > pageLimits.servers) throw tooLarge(`${pageLimits.servers} servers`)
+    },
+  })
+  for (let at = 0; at < lines.length; at += linesPerSlice) {
+    judge.write(`${lines.slice(at, at + linesPerSlice).join('\n')}\n`)
+    yield at / lines.length
+  }
+  const verdict = judge.end()
+  const { finding } = verdict
+  const shown =
+    runs.findLast(({ steps, messages }) =>
+      finding === null ? messages.size > 0 : (steps[0]?.event ?? Infinity) <= finding.line,
+    ) ?? current
+  if (finding !== null) markFinding(shown, finding)
+  const { steps, firstIndex } = shown
+  const messages = [...shown.messages.values()]
+  // As for the judge: without any `recv`, a message is delivered when it is sent.
+  if (!steps.some(({ type }) => type === 'recv'))
+    for (const { sent, received } of messages) received.push(sent)
+  const servers = [...shown.servers].sort(new Intl.Collator('en', { numeric: true }).compare)
+  const operations = runs.filter((run) => run.clientMessages.length > 0).flatMap(operationsOf)
+  return { lines, verdict, servers, firstIndex, steps, messages, operations }
+}
+
+export function checkTraceSize(bytes: number): void {
+  if (bytes > pageLimits.megabytes * 1e6) throw tooLarge(`${pageLimits.megabytes} MB`)
+}
+
+function tooLarge(limit: string): Error {
+  return new Error(
+    `This trace has more than ${limit}, which is the page’s limit. Use the command line: raft-playground judge FILE`,
+  )
+}
+
+/** Reads a mapping as the user typed it. Throws a sentence. */
+export function readMapping(text: string): Mapping {
+  try {
+    return parseMapping(JSON.parse(text.trim() || '{}'))
+  } catch (error) {
+    throw error instanceof SyntaxError
+      ? new Error(`The mapping is not valid JSON: ${reasonOf(error)}`)
+      : error
+  }
+}
+
+function markFinding({ steps }: Observation, { line, node, proof }: Finding): void {
+  const proofLines = new Set(proof.map((each) => each.line))
+  for (const step of steps) {
+    if (lineOf(step.event) === line && step.node === node && step.type !== 'recv')
+      step.mark = 'forbidden'
+    else if (proofLines.has(lineOf(step.event))) step.mark = 'proof'
+    if (step.message !== null) step.message.mark ??= step.mark
+  }
+}
+
+/** Each run begins with an empty store, so later runs get keys of their own. */
+function operationsOf(
+  { servers, clientMessages }: Observation,
+  run: number,
+): readonly HistoryOperation[] {
+  const history = createMaelstromHistory((name) => servers.has(name))
+  for (const message of clientMessages) history.add(message, message.event)
+  const { operations } = history.history()
+  if (run === 0) return operations
+  return operations.map((each) => ({
+    ...each,
+    operation: { ...each.operation, key: `${each.operation.key} of run ${run + 1}` },
+  }))
+}

@@ -1,0 +1,165 @@
+import { useState } from 'react'
+
+import { observedEntry, unobserved } from '../../debug/trace/trace-run'
+import type { ObservedServer } from '../../debug/trace/trace-run'
+import { clip, commandText, shortNames } from '../../debug/trace/trace-words'
+import { variablesOf } from '../logs/LogGrid'
+import logStyles from '../logs/LogGrid.module.css'
+import { LogCell } from '../logs/LogRow'
+import { logLayout, widthOfLogs } from '../logs/log-layout'
+import { RoleGlyph } from '../parts/RoleGlyph'
+import { useMedia } from '../parts/use-media'
+import { useSize } from '../parts/use-size'
+import styles from './Trace.module.css'
+import type { CursorProps } from './use-cursor'
+
+/** The entries that the servers have sent or acknowledged, around the index that the current message is about. */
+export function TraceLogs({ cursor: { run, step, goTo } }: CursorProps) {
+  const [box, size] = useSize<HTMLElement>()
+  const [paged, setPaged] = useState({ step, by: 0 })
+  const isFlat = useMedia('(max-height: 879px)') || run.servers.length > 5
+  const servers = run.servers.map((name) => step.servers.get(name) ?? unobserved)
+  const names = shortNames(run.servers, 6)
+  const content = (step.message?.request ?? step.message)?.content
+  const focus = content?.type === 'AppendEntries' ? content.prevLogIndex : null
+  // One more column shows that any log may be longer.
+  const end =
+    Math.max(run.firstIndex - 1, focus ?? -1, ...servers.map(({ log }) => log?.through ?? -1)) + 1
+  const lengths = {
+    commandLength: 7,
+    valuesLength: 0,
+    votersLength: 0,
+    indexLength: String(end).length,
+  }
+  const layout = logLayout(
+    { ...lengths, rows: 0, columns: 0 },
+    isFlat ? 'inline' : 'stacked',
+    44 + 9 * Math.max(...names.map(({ length }) => length)),
+  )
+  const columns = Math.max(1, Math.floor(((size?.width ?? 0) - 40 - layout.head) / layout.pitch))
+  const by = paged.step === step ? paged.by : 0
+  const clamp = (index: number) => Math.max(run.firstIndex, Math.min(end - columns + 1, index))
+  const first = clamp(clamp((focus ?? end) - Math.floor(columns / 3)) + by)
+  const indexes = Array.from({ length: columns }, (_, i) => first + i)
+
+  function goToEntry(target: EventTarget): void {
+    const { server = '', column } =
+      (target instanceof Element && target.closest('td')?.dataset) || {}
+    const entry = observedEntry(step.servers.get(server) ?? unobserved, Number(column))
+    if (entry !== null) goTo(entry.line)
+  }
+
+  return (
+    <section
+      ref={box}
+      className={`${logStyles.logs} ${styles.logs}`}
+      style={variablesOf(layout)}
+      data-form={layout.form}
+      data-mark={step.mark}
+      aria-label="Logs"
+    >
+      <div className={logStyles.bar}>
+        <h2>Logs</h2>
+        <p className={logStyles.readout}>as sent or acknowledged</p>
+        <button
+          type="button"
+          aria-label="Earlier entries"
+          disabled={first <= run.firstIndex}
+          onClick={() => setPaged({ step, by: by - columns })}
+        >
+          ‹
+        </button>
+        <button
+          type="button"
+          aria-label="Later entries"
+          disabled={first + columns > end}
+          onClick={() => setPaged({ step, by: by + columns })}
+        >
+          ›
+        </button>
+      </div>
+      <div className={logStyles.scroll}>
+        <table
+          className={logStyles.table}
+          style={{ width: widthOfLogs(layout, columns) }}
+          role="grid"
+          aria-label="Logs of all servers, one column an index"
+          onClick={({ target }) => goToEntry(target)}
+        >
+          <thead>
+            <tr className={logStyles.indexes}>
+              <th scope="col">index</th>
+              {indexes.map((index) => (
+                <th key={index} scope="col">
+                  {index}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {run.servers.map((name, i) => (
+              <Row
+                key={name}
+                name={name}
+                short={names[i] ?? ''}
+                server={servers[i] ?? unobserved}
+                indexes={indexes}
+                focus={name === step.node ? focus : null}
+              />
+            ))}
+          </tbody>
+        </table>
+      </div>
+      <p className={styles.legend}>
+        ? unknown · underlined: this leader says it is committed · outlined: prevLogIndex of this
+        request
+      </p>
+    </section>
+  )
+}
+
+interface RowProps {
+  readonly name: string
+  readonly short: string
+  readonly server: ObservedServer
+  readonly indexes: readonly number[]
+  readonly focus: number | null
+}
+
+function Row({ name, short, server, indexes, focus }: RowProps) {
+  return (
+    <tr>
+      <th scope="row" title={name}>
+        <span>
+          <RoleGlyph role={server.role ?? 'outside'} />
+          {short}
+        </span>
+      </th>
+      {indexes.map((index) => {
+        const entry = observedEntry(server, index)
+        const isCommitted = entry !== null && server.commit !== null && index <= server.commit
+        const command = clip(commandText(entry?.command ?? ''), 60)
+        const known =
+          entry === null
+            ? 'unknown'
+            : `term ${entry.term}, ${command || 'command unknown'}, from line ${entry.line}`
+        return (
+          <LogCell
+            key={index}
+            id={name}
+            column={index}
+            term={entry?.term ?? null}
+            state={isCommitted ? 'committed' : 'stored'}
+            seal={isCommitted ? 'known' : 'none'}
+            command={command || '?'}
+            isSnapshotEnd={false}
+            isSelected={index === focus}
+            matchOf={null}
+            nextOf={null}
+            label={`${name}, index ${index}, ${known}${isCommitted ? ', announced as committed' : ''}`}
+          />
+        )
+      })}
+    </tr>
+  )
+}

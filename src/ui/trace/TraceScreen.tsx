@@ -1,0 +1,166 @@
+import { useEffect, useState } from 'react'
+import type { ReactNode } from 'react'
+
+import type { ExplainedHistory } from '../../check/linearizability/explain-history'
+import { explainInWorker } from '../../cluster/live/checker-thread'
+import type { TraceRun, TraceStep } from '../../debug/trace/trace-run'
+import { reasonOf } from '../../lib/reason-of'
+import historyStyles from '../history/History.module.css'
+import { HistoryPanel } from '../history/HistoryPanel'
+import screenStyles from '../page/Screen.module.css'
+import { Region } from '../parts/Region'
+import { Tabs } from '../parts/Tabs'
+import { useFrame } from '../parts/use-media'
+import { LinePanel } from './LinePanel'
+import styles from './Trace.module.css'
+import { TraceLogs } from './TraceLogs'
+import { TraceRing } from './TraceRing'
+import { TraceSpaceTime } from './TraceSpaceTime'
+import { TraceTimeBar } from './TraceTimeBar'
+import { VerdictPanel } from './VerdictPanel'
+import type { MappingProps } from './VerdictPanel'
+import { saveTraceView, savedTraceView } from './trace-source'
+import type { TraceView } from './trace-source'
+import { useCursor, useCursorKeys } from './use-cursor'
+
+interface TraceScreenProps extends MappingProps {
+  readonly run: TraceRun
+  readonly first: TraceStep
+  readonly hasKeys: boolean
+}
+
+/** Arranges the views of a trace as `Screen` does those of a cluster. It opens at the first error, or else at the end. */
+export function TraceScreen({ run, first, hasKeys, ...mapping }: TraceScreenProps) {
+  const history = useExplained(run)
+  const wrongAt = history?.operations[history.contradiction.at(-1) ?? -1]?.response?.at
+  const forbidden = run.steps.find(({ mark }) => mark === 'forbidden')
+  const wrong = run.steps.find(({ event }) => event === wrongAt)
+  const cursor = useCursor(run, forbidden ?? wrong ?? run.steps.at(-1) ?? first)
+  useCursorKeys(cursor, hasKeys)
+  const isWide = useFrame() === 'wide'
+  const [chosen, setChosen] = useState(() => savedTraceView().stage)
+  const stage = chosen ?? (forbidden === undefined && wrongAt !== undefined ? 'history' : 'space')
+  function choose(next: TraceView['stage']): void {
+    saveTraceView({ stage: next })
+    setChosen(next)
+  }
+  const panels = {
+    verdict: <VerdictPanel cursor={cursor} history={history} wrongAt={wrong?.event} {...mapping} />,
+    logs: run.servers.length > 0 && <TraceLogs cursor={cursor} />,
+    line: <LinePanel cursor={cursor} />,
+  }
+  return (
+    <>
+      {isWide && (
+        <aside className={screenStyles.left} aria-label="Verdict">
+          {panels.verdict}
+        </aside>
+      )}
+      <main className={`${screenStyles.main} ${styles.main}`}>
+        <div className={screenStyles.switch} role="group" aria-label="View">
+          {views.map(([id, words]) => (
+            <button key={id} type="button" aria-pressed={id === stage} onClick={() => choose(id)}>
+              {words}
+            </button>
+          ))}
+        </div>
+        <Region key={stage} name="This view">
+          {stage === 'ring' && <TraceRing cursor={cursor} />}
+          {stage === 'space' && <TraceSpaceTime cursor={cursor} />}
+          {stage === 'history' && (
+            <div className={historyStyles.view}>
+              {history === null ? (
+                'Checking the answers…'
+              ) : (
+                <HistoryPanel
+                  history={history}
+                  moment={cursor.step.event}
+                  errorAt={wrong?.event}
+                  onJump={cursor.goTo}
+                />
+              )}
+            </div>
+          )}
+        </Region>
+        {isWide && panels.logs}
+      </main>
+      {isWide ? (
+        <aside className={screenStyles.right} aria-label="Line">
+          {panels.line}
+        </aside>
+      ) : (
+        <Tabbed panels={panels} />
+      )}
+      <TraceTimeBar cursor={cursor} />
+    </>
+  )
+}
+
+const views = [
+  ['ring', 'Ring'],
+  ['space', 'Space-time'],
+  ['history', 'History'],
+] as const
+
+const tabs = [
+  { id: 'verdict', words: 'Verdict' },
+  { id: 'logs', words: 'Logs' },
+  { id: 'line', words: 'Line' },
+] as const
+
+type Tab = (typeof tabs)[number]['id']
+
+function Tabbed({ panels }: { readonly panels: Readonly<Record<Tab, ReactNode>> }) {
+  const [tab, setTab] = useState<Tab>('verdict')
+  return (
+    <aside aria-label="Panels" style={{ display: 'contents' }}>
+      <Tabs
+        name="tab"
+        label="Panels"
+        className={screenStyles.tabs}
+        tabs={tabs}
+        chosen={tab}
+        onChoose={setTab}
+      />
+      <div
+        id="tab-panel"
+        role="tabpanel"
+        tabIndex={0}
+        aria-labelledby={`tab-${tab}`}
+        className={screenStyles.panel}
+      >
+        {/* Hidden and not removed, so that a half-written mapping stays. */}
+        {tabs.map(({ id }) => (
+          <div
+            key={id}
+            hidden={id !== tab}
+            className={id === 'logs' ? undefined : screenStyles.padded}
+          >
+            {panels[id]}
+          </div>
+        ))}
+      </div>
+    </aside>
+  )
+}
+
+const noHistory: ExplainedHistory = {
+  operations: [],
+  verdict: 'empty',
+  sentence:
+    'Answers to clients are not checked: that takes Maelstrom’s read, write and cas messages from the beginning of a run.',
+  orders: [],
+  contradiction: [],
+}
+
+/** Null while the check runs. */
+function useExplained({ operations }: TraceRun): ExplainedHistory | null {
+  const [history, setHistory] = useState(operations.length === 0 ? noHistory : null)
+  useEffect(() => {
+    if (operations.length > 0)
+      explainInWorker(operations).then(setHistory, (error: unknown) =>
+        setHistory({ ...noHistory, verdict: 'unknown', sentence: `Not known: ${reasonOf(error)}` }),
+      )
+  }, [operations])
+  return history
+}

@@ -1,0 +1,83 @@
+import { useState } from 'react'
+
+import { lineOf } from '../../debug/trace/trace-run'
+import { useIsPhone } from '../parts/use-media'
+import { useSize } from '../parts/use-size'
+import spaceStyles from '../space-time/SpaceTime.module.css'
+import { SpaceTimeDiagram } from '../space-time/SpaceTimeDiagram'
+import { SpaceTimeTools } from '../space-time/SpaceTimeTools'
+import { usePan, useSpaceView } from '../space-time/use-space-window'
+import styles from './Trace.module.css'
+import { traceDiagram } from './trace-diagram'
+import type { TraceFilter } from './trace-diagram'
+import type { CursorProps } from './use-cursor'
+
+/** A trace in the space-time diagram. It begins with the proof alone, whose lines may be thousands apart. */
+export function TraceSpaceTime({ cursor }: CursorProps) {
+  const {
+    run,
+    step: { event },
+    goTo,
+  } = cursor
+  const hasProof = run.steps.some(({ mark }) => mark !== null)
+  const [filter, setFilter] = useState<TraceFilter>(hasProof ? 'proof' : 'withoutHeartbeats')
+  const isDown = useIsPhone()
+  const [element, size] = useSize<HTMLDivElement>()
+  const { width = 0, height = 0 } = size ?? {}
+  const place = { branch: filter, moment: event, news: event, across: (at: number) => at }
+  const space = useSpaceView(place, (isDown ? height : width) * 0.6)
+  const model = traceDiagram(cursor, filter, space.centre)
+  const { points } = model
+  const from = space.from(model)
+  const columns = Math.min(space.columns, Math.max(4, points.length + 1))
+  const lines = points.slice(from, from + columns).map((point) => lineOf(point.event))
+  const scroll = (way: number) => space.move(model, way * space.half)
+  usePan(element, isDown, (events) => space.move(model, events))
+  return (
+    <section className={`${spaceStyles.space} ${styles.space}`} aria-label="Space-time diagram">
+      <SpaceTimeTools
+        summary={lines.length === 0 ? '' : `Lines ${lines[0]} to ${lines.at(-1)}`}
+        onEarlier={from === 0 ? null : () => scroll(-1)}
+        onLater={from + columns >= points.length ? null : () => scroll(1)}
+        onIn={space.canZoom(-1) ? () => space.zoom(-1) : null}
+        onOut={space.canZoom(1) ? () => space.zoom(1) : null}
+      >
+        <select
+          aria-label="Messages shown"
+          value={filter}
+          onChange={({ target }) => setFilter(target.value as TraceFilter)}
+        >
+          {hasProof && <option value="proof">Only the proof</option>}
+          <option value="withoutHeartbeats">Without heartbeats</option>
+          <option value="all">All messages</option>
+        </select>
+      </SpaceTimeTools>
+      <div ref={element} className={spaceStyles.plot}>
+        {width > 0 && height > 0 && (
+          <SpaceTimeDiagram
+            model={model}
+            steps={[]}
+            view={{ isDown, width, height, from, columns }}
+            lit={null}
+            moment={event}
+            picking={{
+              onEvent: goTo,
+              onGo: goTo,
+              onMessage: (sent) => goTo(Number(sent)),
+              onNothing() {},
+              onEdge: scroll,
+            }}
+          />
+        )}
+      </div>
+      <p className={styles.legend}>
+        {hasProof && (
+          <>
+            <b data-mark="forbidden">✕ forbidden</b> · <b data-mark="proof">proof</b> ·{' '}
+          </>
+        )}
+        ○ no delivery in the trace · wide bar: leader, dashed: candidate · colour: term
+      </p>
+    </section>
+  )
+}

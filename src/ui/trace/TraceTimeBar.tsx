@@ -1,0 +1,147 @@
+import { useState } from 'react'
+
+import { lineOf } from '../../debug/trace/trace-run'
+import { describeStep, shortNames } from '../../debug/trace/trace-words'
+import { grouped } from '../../explain/words'
+import { Icon } from '../parts/Icon'
+import { useMedia } from '../parts/use-media'
+import { useSize } from '../parts/use-size'
+import { NumberField, TransportIcon } from '../time/TimeButtons'
+import { TimelineLabels, TimelineZoom, useTimelineView } from '../time/Timeline'
+import timelineStyles from '../time/Timeline.module.css'
+import { TimelineHover, TimelinePicture } from '../time/TimelinePicture'
+import barStyles from '../time/Transport.module.css'
+import { xOf } from '../time/timeline-view'
+import { useDrag } from '../time/use-timeline-slider'
+import styles from './Trace.module.css'
+import type { CursorProps } from './use-cursor'
+
+const buttons = [
+  ['previousMilestone', 'Previous milestone', 'Shift ←'],
+  ['previous', 'Previous event', '←'],
+  ['next', 'Next event', '→'],
+  ['nextMilestone', 'Next milestone', 'Shift →'],
+] as const
+
+/** The buttons and the timeline that move through a trace. */
+export function TraceTimeBar({ cursor }: CursorProps) {
+  const { run, timeline, step, index, goTo, move } = cursor
+  const [forbidden] = timeline.violations
+  return (
+    <footer className={`${barStyles.footer} ${styles.footer}`}>
+      <div className={styles.transport}>
+        <div className={barStyles.moves}>
+          {buttons.map(([to, label, key]) => (
+            <button
+              key={to}
+              type="button"
+              className={barStyles.move}
+              aria-label={label}
+              title={`${label} (${key})`}
+              disabled={index === (to.startsWith('next') ? run.steps.length - 1 : 0)}
+              onClick={() => move(to)}
+            >
+              <TransportIcon name={to} />
+            </button>
+          ))}
+        </div>
+        <span className="muted">line</span>
+        <NumberField label="Go to line" value={lineOf(step.event)} onSubmit={goTo}>
+          <span className={barStyles.of}>of {grouped(run.lines.length)}</span>
+        </NumberField>
+        <p role="status">{describeStep(step)}</p>
+        {forbidden !== undefined && forbidden.event !== step.event && (
+          <button
+            type="button"
+            className={barStyles.error}
+            aria-label="Forbidden line"
+            onClick={() => goTo(forbidden.event)}
+          >
+            <Icon name="bad" /> <span>Forbidden line</span>
+          </button>
+        )}
+      </div>
+      <Track cursor={cursor} />
+    </footer>
+  )
+}
+
+function Track({ cursor: { run, timeline, step, goTo } }: CursorProps) {
+  const { servers } = run
+  const { event } = step
+  const [track, size] = useSize<HTMLDivElement>()
+  const [isDragging, setDragging] = useState(false)
+  const width = size?.width ?? 0
+  const { view, zoom, nearest, setZoom } = useTimelineView(timeline, event, isDragging)
+  const shown = { event, earliest: timeline.first.event, last: timeline.last.event, isLive: false }
+  const drag = (isDown: boolean) => (to: number) => {
+    setDragging(isDown)
+    goTo(to)
+  }
+  const { props, hover } = useDrag(
+    { timeline, view, width, shown },
+    { at: null, to: drag(true), letGo: drag(false) },
+  )
+  const isTight = useMedia('(max-width: 599px), (max-height: 499px)')
+  const pitch = isTight
+    ? Math.max(3, Math.min(7, 22 / servers.length))
+    : servers.length <= 5
+      ? 13
+      : servers.length <= 7
+        ? 11
+        : 6
+  const bottom = 13 + servers.length * pitch
+  const at = (place: number) => {
+    const x = xOf(view, width, place)
+    return {
+      hidden: x < 0 || x > width,
+      style: { height: bottom, transform: `translateX(${x}px)` },
+    }
+  }
+  return (
+    <div
+      className={timelineStyles.timeline}
+      style={{ height: bottom + 15, ...(isTight && { gridTemplateColumns: '100%' }) }}
+    >
+      {!isTight && (
+        <TimelineLabels servers={shortNames(servers, 5)} pitch={pitch} selected={null} />
+      )}
+      <div
+        ref={track}
+        className={timelineStyles.track}
+        role="slider"
+        tabIndex={0}
+        aria-label="Timeline"
+        aria-valuemin={shown.earliest}
+        aria-valuemax={lineOf(shown.last)}
+        aria-valuenow={lineOf(event)}
+        aria-valuetext={`Line ${lineOf(event)}`}
+        {...props}
+      >
+        {width > 0 && (
+          <TimelinePicture
+            timeline={timeline}
+            servers={servers}
+            view={view}
+            width={width}
+            pitch={pitch}
+          />
+        )}
+        {run.steps
+          .filter(({ mark }) => mark === 'proof')
+          .map((each) => (
+            <div key={each.event} className={styles.proofTick} {...at(each.event)} />
+          ))}
+        <div
+          className={`${timelineStyles.playhead} ${styles.playhead}`}
+          data-mark={step.mark ?? 'current'}
+          {...at(event)}
+        />
+        {hover !== null && (
+          <TimelineHover timeline={timeline} view={view} width={width} x={hover} />
+        )}
+      </div>
+      {!isTight && <TimelineZoom zoom={zoom} nearest={nearest} onZoom={setZoom} />}
+    </div>
+  )
+}

@@ -1,0 +1,198 @@
+import { useState } from 'react'
+
+import type { ExplainedHistory } from '../../check/linearizability/explain-history'
+import { readMapping } from '../../debug/trace/read-trace'
+import { lineOf } from '../../debug/trace/trace-run'
+import { headlineOf } from '../../debug/trace/trace-words'
+import { capital, count } from '../../explain/words'
+import { coverageLines } from '../../judge/report'
+import { rules } from '../../judge/rules'
+import type { Finding, Verdict } from '../../judge/verdict'
+import { reasonOf } from '../../lib/reason-of'
+import { Icon } from '../parts/Icon'
+import { LineButton } from './LinePanel'
+import styles from './Trace.module.css'
+import { lastMapping, rememberMapping } from './trace-source'
+import type { CursorProps } from './use-cursor'
+
+export interface MappingProps {
+  /** The mapping that is applied, as the user wrote it. */
+  readonly mapping: string
+  readonly onMapping: (text: string) => void
+}
+
+interface VerdictPanelProps extends CursorProps, MappingProps {
+  readonly history: ExplainedHistory | null
+  /** The event of the wrong answer to a client. */
+  readonly wrongAt: number | undefined
+}
+
+/** The judge's verdict on the whole file, and that on the clients' history. */
+export function VerdictPanel({ cursor, history, wrongAt, ...mapping }: VerdictPanelProps) {
+  const { verdict } = cursor.run
+  const { first, last } = cursor.timeline
+  const { result, finding, problems, remarks, later, read, draftMapping } = verdict
+  const { state, text } = headlineOf(result, history?.verdict ?? 'checking')
+  const isDoubted = history?.verdict === 'illegal' || history?.verdict === 'unknown'
+  return (
+    <div className={styles.prose}>
+      <h2
+        className={styles.headline}
+        data-state={state}
+        data-testid="trace-verdict"
+        aria-live="polite"
+      >
+        {state !== 'calm' && <Icon name={state === 'bad' ? 'bad' : 'warn'} />}
+        {text}
+      </h2>
+      {finding !== null && <Forbidden cursor={cursor} finding={finding} />}
+      {isDoubted && (
+        <>
+          {finding !== null && history.verdict === 'illegal' && <h3>Also not linearizable</h3>}
+          {wrongAt === undefined ? (
+            <p>{history.sentence}</p>
+          ) : (
+            <LineButton cursor={cursor} event={wrongAt} mark="forbidden">
+              {history.sentence}
+            </LineButton>
+          )}
+          {finding === null && <h3>Between the servers: {result}</h3>}
+        </>
+      )}
+      {result === 'nothing forbidden' && (
+        <p>
+          No message broke a rule that could be applied. That doesn’t show that this Raft is
+          correct.
+        </p>
+      )}
+      {finding !== null && problems.length > 0 && <h3>Could not be read</h3>}
+      {problems.map((problem) => (
+        <p key={problem}>{problem}</p>
+      ))}
+      {(result === 'cannot be judged' || draftMapping !== null || mapping.mapping !== '') && (
+        <MappingForm draft={draftMapping} {...mapping} />
+      )}
+      {remarks.length > 0 && <h3>Remarks</h3>}
+      {remarks.map((remark) => (
+        <p key={remark.text}>{remark.text}</p>
+      ))}
+      {read.runs > 1 && (
+        <p>
+          The file has {read.runs} runs, and the verdict covers all. The pictures show the run in
+          lines {first.event} to {lineOf(last.event)}.
+        </p>
+      )}
+      {later.length > 0 && (
+        <details>
+          <summary>Later findings</summary>
+          <p>They mostly follow from the first.</p>
+          {later.map(({ rule, line, count: times }) =>
+            line > last.event ? (
+              <p key={rule}>
+                line {line}: {rule}, {count(times, 'time')}
+              </p>
+            ) : (
+              <LineButton key={rule} cursor={cursor} event={line}>
+                {rule}, {count(times, 'time')}
+              </LineButton>
+            ),
+          )}
+        </details>
+      )}
+      <details open={result === 'nothing forbidden'}>
+        <summary>What was checked</summary>
+        {coverageLines(verdict).map((line) => (
+          <p key={line}>{line}</p>
+        ))}
+        {!isDoubted && <p>{history?.sentence}</p>}
+      </details>
+    </div>
+  )
+}
+
+function Forbidden({ cursor, finding }: CursorProps & { readonly finding: Finding }) {
+  const { statement, section, cause, lesson } = rules[finding.rule]
+  return (
+    <>
+      <LineButton
+        cursor={cursor}
+        event={cursor.timeline.violations[0]?.event ?? finding.line}
+        mark="forbidden"
+      >
+        {finding.text}
+      </LineButton>
+      <p>
+        {statement}{' '}
+        <span className="muted">
+          ({finding.rule}, {section})
+        </span>
+      </p>
+      {finding.proof.length > 0 && (
+        <>
+          <h3>Proof</h3>
+          <ol aria-label="Proof">
+            {finding.proof.map(({ line, text }) => (
+              <li key={`${line} ${text}`}>
+                <LineButton cursor={cursor} event={line} mark="proof">
+                  {text}
+                </LineButton>
+              </li>
+            ))}
+          </ol>
+        </>
+      )}
+      <h3>Usual cause</h3>
+      <p>{capital(cause)}</p>
+      <a href={`#/learn/${lesson}`}>See the lesson on this rule</a>
+    </>
+  )
+}
+
+function MappingForm({
+  draft,
+  mapping,
+  onMapping,
+}: MappingProps & { readonly draft: Verdict['draftMapping'] }) {
+  const [text, setText] = useState(draft === null ? mapping : JSON.stringify(draft, null, 2))
+  const [problem, setProblem] = useState('')
+  const [last] = useState(lastMapping)
+  function apply(wanted: string): void {
+    try {
+      readMapping(wanted)
+    } catch (error) {
+      return setProblem(reasonOf(error))
+    }
+    setProblem('')
+    rememberMapping(wanted)
+    onMapping(wanted)
+  }
+  return (
+    <details open={draft !== null}>
+      <summary>Mapping</summary>
+      <p>On the left the paper’s names, on the right yours. Replace each &lt;placeholder&gt;.</p>
+      <textarea
+        aria-label="Mapping"
+        rows={Math.min(12, text.split('\n').length + 2)}
+        spellCheck={false}
+        autoCapitalize="off"
+        value={text}
+        onChange={({ target }) => setText(target.value)}
+      />
+      {problem !== '' && (
+        <p role="alert" className={styles.problem}>
+          {problem}
+        </p>
+      )}
+      <div className={styles.buttons}>
+        <button type="button" className="btn ink" onClick={() => apply(text)}>
+          Apply
+        </button>
+        {last !== '' && last !== mapping && (
+          <button type="button" className="btn" title={last} onClick={() => apply(last)}>
+            Use my last mapping
+          </button>
+        )}
+      </div>
+    </details>
+  )
+}

@@ -1,0 +1,98 @@
+import { countThrough } from '../../debug/timeline/event-list'
+import { lineOf, stepIndexAt } from '../../debug/trace/trace-run'
+import type { TraceMessage, TraceRun, TraceStep } from '../../debug/trace/trace-run'
+import { clip, describeStep, labelOf, shortNames } from '../../debug/trace/trace-words'
+import { emptyList, slice } from '../../lib/persistent-list'
+import type { MessageId } from '../../server/messages'
+import type { Diagram, DrawnLine, Lane, Point } from '../space-time/space-time'
+import type { Cursor } from './use-cursor'
+
+export type TraceFilter = 'proof' | 'withoutHeartbeats' | 'all'
+
+/** How many steps to each side of the centre get a point. */
+const reach = 200
+
+/** The part of a trace around an event, for the space-time diagram. The current step is shown with every filter. */
+export function traceDiagram(
+  { run, timeline, step }: Pick<Cursor, 'run' | 'timeline' | 'step'>,
+  filter: TraceFilter,
+  centre: number,
+): Diagram {
+  const servers = new Set<string | null>(run.servers)
+  const isWanted = filterOf(run, filter)
+  const all = run.steps.filter((each) => {
+    const { message, node, mark } = each
+    if (!servers.has(node)) return false
+    if (each === step || mark !== null) return true
+    return message === null ? filter !== 'proof' : message === step.message || isWanted(message)
+  })
+  const middle = stepIndexAt(all, centre)
+  const steps = all.slice(Math.max(0, middle - reach), middle + reach)
+  const [first, last] = [steps[0]?.event ?? 0, steps.at(-1)?.event ?? 0]
+  const names = shortNames(run.servers, 6)
+  const lanes = run.servers.map((id, i): Lane => {
+    const lane = timeline.lanes[id] ?? emptyList()
+    const stretches = slice(
+      lane,
+      Math.max(0, countThrough(lane, first) - 1),
+      countThrough(lane, last),
+    )
+    return { id, name: names[i] ?? id, kind: 'server', stretches }
+  })
+  const lines = [...new Set(steps.flatMap(({ message }) => message ?? []))]
+    .filter(({ from, to }) => servers.has(from) && servers.has(to))
+    .flatMap((message) => linesOf(message, step))
+  return { lanes, points: steps.map((each) => pointOf(each, step, servers)), lines, first, last }
+}
+
+function filterOf({ messages }: TraceRun, filter: TraceFilter): (message: TraceMessage) => boolean {
+  const marked = messages.filter(({ mark }) => mark !== null)
+  // A reply can't be understood without its request.
+  const evidence = new Set(marked.flatMap((message) => [message, message.request]))
+  return (message) =>
+    filter === 'all' || evidence.has(message) || (filter !== 'proof' && !isHeartbeat(message))
+}
+
+function isHeartbeat({ content, request }: TraceMessage): boolean {
+  if (content.type === 'AppendEntries') return content.entries.length === 0
+  const isRefusal = content.type === 'AppendEntriesResponse' && !content.success
+  return !isRefusal && request?.content.type === 'AppendEntries' && isHeartbeat(request)
+}
+
+function pointOf(step: TraceStep, current: TraceStep, servers: ReadonlySet<string | null>): Point {
+  const { event, type, message, mark, note } = step
+  const isPlainArrival = type === 'recv' && servers.has(message?.from ?? null)
+  const text = message === null ? clip(note, 18) : isPlainArrival ? 'arrives' : labelOf(message)
+  const isLabelled = !isPlainArrival || mark !== null || step === current
+  return {
+    event,
+    events: [event],
+    lane: step.node ?? '',
+    kind: type === 'crash' || type === 'boot' ? type : 'step',
+    label: isLabelled
+      ? {
+          text: mark === 'forbidden' ? `✕ ${text}` : text,
+          weight: mark === 'forbidden' ? 3 : message?.mark ? 2 : 1,
+        }
+      : null,
+    name: `Line ${lineOf(event)}${mark === null ? '' : `, ${mark}`}: ${describeStep(step)}`,
+    standing: mark ?? (step === current ? 'picked' : 'plain'),
+  }
+}
+
+/** One for each delivery. Without one, the trace doesn't say whether the message was lost or is still on its way. */
+function linesOf(message: TraceMessage, current: TraceStep): readonly DrawnLine[] {
+  const { from, to, sent, received, mark } = message
+  const standing = mark ?? (message === current.message ? 'picked' : 'far')
+  const line = {
+    id: String(sent) as MessageId,
+    fromLane: from,
+    toLane: to,
+    sent,
+    standing,
+  } as const
+  if (received.length === 0) return [{ ...line, received: null, fate: { type: 'onItsWay' } }]
+  return received
+    .slice(0, reach)
+    .map((event) => ({ ...line, received: event, fate: { type: 'delivered', event } }))
+}

@@ -1,0 +1,111 @@
+import * as v from 'valibot'
+
+import { openIndexedDbBranches } from '../../adapters/branches-indexeddb'
+import type { BranchStore } from '../../adapters/branches-indexeddb'
+import { readText } from '../../adapters/decode-text'
+import { createLocalSettings } from '../../adapters/settings-localstorage'
+import { checkTraceSize } from '../../debug/trace/read-trace'
+import sample from '../../debug/trace/sample.jsonl?raw'
+import { saveInEntry, savedInEntry } from '../../store/address'
+
+export interface TraceSource {
+  readonly name: string
+  readonly text: string
+}
+
+/** How many opened traces the browser stores, for reloads and Back. */
+const maxStored = 3
+
+/** The last one, for browsers that store nothing. */
+let latest: (TraceSource & { readonly id: string }) | null = null
+
+/** Stores a file in this browser, and goes to its address. */
+export async function openTraceFile(file: File): Promise<void> {
+  checkTraceSize(file.size)
+  const [at, name, text] = [Date.now(), file.name, await readText(file)]
+  const id = at.toString(36)
+  latest = { id, name, text }
+  await withStore(async (store) => {
+    const old = (await store.list()).slice(maxStored - 1).map((each) => each.id)
+    await store.put({ id, name, at, length: 0 }, text, old)
+  })
+  location.hash = `#/trace/${id}`
+}
+
+/** The trace that an address names: `#/trace/sample`, `#/trace/ID` or `#/trace?file=URL`. Null if it names none. */
+export async function loadTrace(address: string): Promise<TraceSource | null> {
+  const file = parameterOf(address, 'file')
+  const id = /^#\/trace\/(\w+)/u.exec(address)?.[1]
+  if (file !== null) return fetchTrace(new URL(file, location.href))
+  if (id === undefined) return null
+  if (id === 'sample') return { name: 'sample.jsonl', text: sample }
+  if (id === latest?.id) return latest
+  const stored = await withStore(async (store) => ({
+    name: (await store.list()).find((each) => each.id === id)?.name ?? '',
+    text: await store.read(id),
+  }))
+  if (stored?.text == null)
+    throw new Error(
+      `This trace is not stored here. A browser keeps only the last ${maxStored} that were opened in it. Open the file again.`,
+    )
+  return { name: stored.name, text: stored.text }
+}
+
+export function parameterOf(address: string, name: string): string | null {
+  return new URLSearchParams(address.replace(/^[^?]*/u, '')).get(name)
+}
+
+async function fetchTrace(url: URL): Promise<TraceSource> {
+  if (url.origin !== location.origin)
+    throw new Error(
+      'An address can only open a trace on this site. Download the file and drop it here.',
+    )
+  const name = url.pathname.replace(/^.*\//u, '')
+  const response = await fetch(url, { cache: 'no-store' }).catch(() => null)
+  // Some hosts answer every unknown address with their page.
+  if (response?.ok !== true || response.headers.get('content-type')?.includes('html') === true)
+    throw new Error(
+      `${name} could not be loaded from this site. If you have the file, drop it here.`,
+    )
+  checkTraceSize(Number(response.headers.get('content-length')))
+  return { name, text: await readText(response) }
+}
+
+/** Null if the browser provides no storage. The dot keeps the name apart from those of clusters. */
+async function withStore<T>(act: (store: BranchStore) => Promise<T>): Promise<T | null> {
+  const store = await openIndexedDbBranches('.traces').catch(() => null)
+  return (
+    store &&
+    act(store)
+      .catch(() => null)
+      .finally(store.close)
+  )
+}
+
+const viewSchema = v.object({
+  event: v.fallback(v.nullable(v.number()), null),
+  stage: v.fallback(v.nullable(v.picklist(['ring', 'space', 'history'])), null),
+  mapping: v.fallback(v.nullable(v.string()), null),
+})
+
+export type TraceView = v.InferOutput<typeof viewSchema>
+
+/** What the user chose for the trace of this history entry. */
+export function savedTraceView(): TraceView {
+  return v.parse(viewSchema, { ...savedInEntry().trace })
+}
+
+export function saveTraceView(change: Partial<TraceView>): void {
+  saveInEntry({ trace: { ...savedTraceView(), ...change } })
+}
+
+const settings = createLocalSettings('raft-trace', '')
+
+/** The next trace of the same program needs the same mapping. It is only offered, since the program may be another one. */
+export function lastMapping(): string {
+  return v.parse(v.fallback(v.string(), ''), settings.load('mapping'))
+}
+
+export function rememberMapping(text: string): void {
+  if (text.trim() !== '') settings.save('mapping', text)
+}
