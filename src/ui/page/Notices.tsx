@@ -41,7 +41,7 @@ function Alarm() {
   const sentence = useFrameStore(clusterStore, ({ audit }) => {
     if (audit === null) return ''
     const [first] = audit.violations
-    if (first !== undefined)
+    if (first !== undefined && audit.divergence === null)
       return `${first.invariant} was violated at event ${first.event}: ${first.detail}`
     return audit.divergence === null
       ? ''

@@ -106,7 +106,7 @@ function StateIcon({ state }: Pick<VerdictWords, 'state'>) {
   return state === 'open' ? null : <Icon name={state === 'unknown' ? 'help' : state} />
 }
 
-function useReplayWords(): VerdictWords {
+export function useReplayWords(): VerdictWords {
   const { clusterStore, debugStore } = useStores()
   const branch = useFrameStore(debugStore, (state) => {
     const { id, divergence, isCompared } = shownBranch(state)

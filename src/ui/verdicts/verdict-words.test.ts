@@ -19,6 +19,8 @@ describe('the safety verdict', () => {
     ['both are wrong', safetyWords(broken, stale, false), 'bad', 7],
     ['the search gave up', safetyWords([], { ...fine, unknown: 'Why.' }, false), 'unknown', null],
     ['the replay differs', safetyWords([], fine, true), 'unknown', null],
+    ['a replay that differs breaks an invariant', safetyWords(broken, fine, true), 'unknown', null],
+    ['a replay that differs has a stale read', safetyWords([], stale, true), 'unknown', null],
     ['the check is behind', safetyWords([], { ...fine, progress: 'behind' }, false), 'open', null],
   ])('if %s', (_, words, state, event) => {
     expect(words).toMatchObject({ state, event })

@@ -19,6 +19,16 @@ export function safetyWords(
   isDiverged: boolean,
 ): VerdictWords {
   const [[violation], [answer]] = [violations, wrong]
+  if (isDiverged) {
+    const found =
+      violation === undefined ? answer?.sentence : `${violation.invariant}: ${violation.detail}`
+    return {
+      state: 'unknown',
+      text: 'safety not known',
+      detail: divergedSentence(found),
+      event: null,
+    }
+  }
   if (violation !== undefined) {
     const text = `${count(violations.length + (answer === undefined ? 0 : 1), 'invariant')} broken`
     if (answer !== undefined && answer.event < violation.event)
@@ -30,17 +40,20 @@ export function safetyWords(
     const text = answer.operation.type === 'get' ? 'a read was wrong' : 'an answer was wrong'
     return { state: 'bad', text, detail: answer.sentence, event: answer.event }
   }
-  const doubt = isDiverged
-    ? 'Not known: the checks ran on a replay that differs from the run.'
-    : unknown
-  if (doubt !== null)
-    return { state: 'unknown', text: 'safety not known', detail: doubt, event: null }
+  if (unknown !== null)
+    return { state: 'unknown', text: 'safety not known', detail: unknown, event: null }
   if (progress === 'behind') {
     const detail = 'The answers to clients are still being checked.'
     return { state: 'open', text: 'checking…', detail, event: null }
   }
   const detail = 'The servers kept every invariant, and the answers to clients are linearizable.'
   return { state: 'ok', text: 'invariants hold', detail, event: null }
+}
+
+/** What the checks find in a replay that differs may never have happened in the run. */
+export function divergedSentence(found: string | undefined): string {
+  const sentence = 'Not known: the checks ran on a replay that differs from the run.'
+  return found === undefined ? sentence : `${sentence} In the replay: ${found}`
 }
 
 /** Whether replaying the recording gives the servers' states. `audit` is that of the branch, if its servers run. */
