@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { frames, framesUnderLoad, scrolling } from './bench-frames.mjs'
 import { memory } from './bench-memory.mjs'
 import { start } from './bench-start.mjs'
+import { trace } from './bench-trace.mjs'
 import { ensureChromium, launchOptions } from './chromium.mjs'
 import { install, root, run } from './install.mjs'
 
@@ -33,6 +34,7 @@ const parts = {
   frames,
   framesUnderLoad,
   scrolling,
+  trace,
   memory: (_, address) => memory(address),
   size,
 }

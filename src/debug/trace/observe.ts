@@ -1,4 +1,4 @@
-import type { Knowledge } from '../../judge/judge'
+import type { Knowledge } from '../../judge/knowledge'
 import type { JsonObject, Message, Sent, TraceEvent } from '../../judge/trace'
 import { unobserved } from './trace-run'
 import type { Content, ObservedServer, TraceMessage, TraceStep } from './trace-run'

@@ -1,5 +1,5 @@
 import type { HistoryOperation } from '../../check/linearizability/history'
-import type { Knowledge } from '../../judge/judge'
+import type { Knowledge } from '../../judge/knowledge'
 import type { Verdict } from '../../judge/verdict'
 
 /**

@@ -1,0 +1,52 @@
+import { expect, test } from './pages/test'
+import { TracePage, sampleTrace } from './pages/trace'
+
+test('the sample trace opens at its verdict, and leaves the cluster alone', async ({ raft, page, view }) => {
+  const trace = new TracePage(page)
+  await raft.openWithLeader()
+  await raft.put('x', 'mine')
+  await trace.press('Debug')
+  await trace.press('Open your own Raft’s trace')
+  await trace.press('Try the sample')
+  await expect(trace.verdict).toHaveText('Forbidden')
+  await expect(trace.line).toHaveValue('44')
+  expect(await view.axe()).toEqual([])
+
+  await trace.proof.first().click()
+  await expect(trace.line).toHaveValue('39')
+  for (const key of ['1', 'c', 'f', 'Control+k', 'ArrowRight', 'ArrowRight']) await page.keyboard.press(key)
+  await trace.press('Ring')
+  await expect(trace.servers.first()).toHaveAccessibleName('a, crashed, term unknown')
+  await expect(trace.body).not.toContainText(/S1|invariants|replay|Fork/, { useInnerText: true })
+  await expect(page.evaluate(() => window.raft.state())).rejects.toThrow('A trace is shown')
+
+  await trace.press('Close')
+  await expect(view.servers).toHaveCount(5)
+  const { servers } = await page.evaluate(() => window.raft.state())
+  expect(servers.filter(({ status }) => status !== 'up')).toEqual([])
+  expect(JSON.stringify(await page.evaluate(() => window.raft.get('x')))).toContain('mine')
+})
+
+test('a dropped trace takes a mapping, and survives a lesson and a reload', async ({ raft, page, share, view }) => {
+  const trace = new TracePage(page)
+  await raft.openWithLeader()
+  const text = `=== RUN Test\n${sampleTrace.replaceAll('voteGranted', 'aye').replaceAll('"a"', '"<b>a"')}`
+  await share.drop({ name: 'out.txt', text })
+  await expect(trace.verdict).toHaveText('Cannot be judged')
+  await expect(trace.mapping).toHaveValue(/voteGranted/)
+  expect(await view.axe()).toEqual([])
+  await trace.mapping.fill('{"voteGranted": "aye"}')
+  await trace.press('Apply')
+  await expect(trace.proof.first()).toContainText('<b>a')
+  await trace.proof.first().click()
+
+  await trace.press('See the lesson on this rule')
+  await expect(trace.verdict).toBeHidden()
+  await page.goBack()
+  await expect(trace.line).toHaveValue('40')
+  await page.reload()
+  await expect(trace.verdict).toHaveText('Forbidden')
+  await expect(trace.line).toHaveValue('40')
+  await page.goBack()
+  await expect(view.servers).toHaveCount(5)
+})

@@ -1,0 +1,29 @@
+import { assert, expect, it } from 'vitest'
+
+import { inSlices } from '../../debug/sharing/in-slices'
+import { readTrace } from '../../debug/trace/read-trace'
+import sample from '../../debug/trace/sample.jsonl?raw'
+import { traceTimeline } from '../../debug/trace/trace-timeline'
+import { traceDiagram } from './trace-diagram'
+import type { TraceFilter } from './trace-diagram'
+
+const run = await inSlices(readTrace(sample))
+
+function linesAt(line: number, filter: TraceFilter) {
+  const step = run.steps[line - 1]
+  assert(step)
+  return traceDiagram({ run, step, timeline: traceTimeline(run) }, filter, line).lines
+}
+
+it('draws the proof with its requests, and the current message', () => {
+  expect(linesAt(2, 'proof').map(({ sent, standing }) => `${sent} ${standing}`)).toEqual(['2 picked', '34 far', '36 far', '39 proof', '44 forbidden'])
+})
+
+it('does not call a message lost that has no delivery', () => {
+  expect(linesAt(44, 'all').find(({ sent }) => sent === 35)?.fate.type).toBe('onItsWay')
+})
+
+it('leaves heartbeats out on request', () => {
+  expect(linesAt(44, 'all').at(-1)?.sent).toBe(48)
+  expect(linesAt(44, 'withoutHeartbeats').at(-1)?.sent).toBe(44)
+})
