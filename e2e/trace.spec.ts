@@ -1,7 +1,11 @@
 import { expect, test } from './pages/test'
 import { TracePage, sampleTrace } from './pages/trace'
 
-test('the sample trace opens at its verdict, and leaves the cluster alone', async ({ raft, page, view }) => {
+test('the sample trace opens at its verdict, and leaves the cluster alone', async ({
+  raft,
+  page,
+  view,
+}) => {
   const trace = new TracePage(page)
   await raft.openWithLeader()
   await raft.put('x', 'mine')
@@ -14,9 +18,10 @@ test('the sample trace opens at its verdict, and leaves the cluster alone', asyn
 
   await trace.proof.first().click()
   await expect(trace.line).toHaveValue('39')
-  for (const key of ['1', 'c', 'f', 'Control+k', 'ArrowRight', 'ArrowRight']) await page.keyboard.press(key)
+  for (const key of ['1', 'c', 'f', 'Control+k', 'ArrowRight', 'ArrowRight'])
+    await page.keyboard.press(key)
   await trace.press('Ring')
-  await expect(trace.servers.first()).toHaveAccessibleName('a, crashed, term unknown')
+  await expect(trace.servers.first()).toHaveAccessibleName('n1, crashed, term unknown')
   await expect(trace.body).not.toContainText(/S1|invariants|replay|Fork/, { useInnerText: true })
   await expect(page.evaluate(() => window.raft.state())).rejects.toThrow('A trace is shown')
 
@@ -27,10 +32,15 @@ test('the sample trace opens at its verdict, and leaves the cluster alone', asyn
   expect(JSON.stringify(await page.evaluate(() => window.raft.get('x')))).toContain('mine')
 })
 
-test('a dropped trace takes a mapping, and survives a lesson and a reload', async ({ raft, page, share, view }) => {
+test('a dropped trace takes a mapping, and survives a lesson and a reload', async ({
+  raft,
+  page,
+  share,
+  view,
+}) => {
   const trace = new TracePage(page)
   await raft.openWithLeader()
-  const text = `=== RUN Test\n${sampleTrace.replaceAll('voteGranted', 'aye').replaceAll('"a"', '"<b>a"')}`
+  const text = `=== RUN Test\n${sampleTrace.replaceAll('voteGranted', 'aye').replaceAll('"n1"', '"<b>a"')}`
   await share.drop({ name: 'out.txt', text })
   await expect(trace.verdict).toHaveText('Cannot be judged')
   await expect(trace.mapping).toHaveValue(/voteGranted/)

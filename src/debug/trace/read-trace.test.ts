@@ -11,39 +11,44 @@ import { commandText, describeStep, headlineOf, shortNames } from './trace-words
 
 const read = (text: string) => inSlices(readTrace(text))
 const head = (lines: number) => `${sample.split('\n').slice(0, lines).join('\n')}\n`
-const serverAt = ({ steps }: TraceRun, line: number, name: string) => steps[stepIndexAt(steps, line)]?.servers.get(name) ?? unobserved
+const serverAt = ({ steps }: TraceRun, line: number, name: string) =>
+  steps[stepIndexAt(steps, line)]?.servers.get(name) ?? unobserved
 const forbidden = ({ steps }: TraceRun) => steps.filter(({ mark }) => mark === 'forbidden')
 const run = await read(sample)
 
 describe('a trace in the page', () => {
   it('marks the forbidden message and its proof', () => {
-    expect(forbidden(run).map(describeStep)).toEqual(['a sends RequestVoteReply to c: vote granted, term 2'])
+    expect(forbidden(run).map(describeStep)).toEqual([
+      'n1 sends RequestVoteReply to n3: vote granted, term 2',
+    ])
     expect(run.steps.find(({ mark }) => mark === 'proof')?.event).toBe(39)
     expect(traceTimeline(run).violations).toMatchObject([{ event: 44 }])
   })
 
   it.each([
-    ['a delivery shows nothing of the receiver', 4, 'b', unobserved],
-    ['votes alone show no leader', 9, 'a', { role: 'candidate', term: 1 }],
-    ['a leader shows its commit index', 33, 'a', { role: 'leader', commit: 1 }],
-    ['a follower does not', 33, 'b', { role: 'follower', commit: null }],
-    ['a crash shows no disk', 41, 'a', { role: 'down', term: null, log: null }],
-    ['nor does a restart', 42, 'a', unobserved],
+    ['a delivery shows nothing of the receiver', 4, 'n2', unobserved],
+    ['votes alone show no leader', 9, 'n1', { role: 'candidate', term: 1 }],
+    ['a leader shows its commit index', 33, 'n1', { role: 'leader', commit: 1 }],
+    ['a follower does not', 33, 'n2', { role: 'follower', commit: null }],
+    ['a crash shows no disk', 41, 'n1', { role: 'down', term: null, log: null }],
+    ['nor does a restart', 42, 'n1', unobserved],
   ])('%s', (_, line, name, expected) => {
     expect(serverAt(run, line, name)).toMatchObject(expected)
   })
 
   it('shows an entry once it is acknowledged, not when it is delivered', () => {
-    expect(observedEntry(serverAt(run, 26, 'b'), 2)).toBeNull()
-    expect(observedEntry(serverAt(run, 27, 'b'), 2)).toMatchObject({ term: 1, command: '"x=2"' })
+    expect(observedEntry(serverAt(run, 26, 'n2'), 2)).toBeNull()
+    expect(observedEntry(serverAt(run, 27, 'n2'), 2)).toMatchObject({ term: 1, command: '"x=2"' })
   })
 
   it.each([
     ['a late RequestVote', { body: { term: 1, lastLogIndex: 0, lastLogTerm: 0 } }],
     ['a killed instance', { zombie: true, body: { term: 5, lastLogIndex: 0, lastLogTerm: 0 } }],
   ])('%s does not depose a leader', async (_, fields) => {
-    const late = await read(head(33) + JSON.stringify({ ev: 'send', src: 'a', dest: 'b', ...fields }))
-    expect(serverAt(late, 34, 'a')).toMatchObject({ role: 'leader', term: 1 })
+    const late = await read(
+      head(33) + JSON.stringify({ ev: 'send', src: 'n1', dest: 'n2', ...fields }),
+    )
+    expect(serverAt(late, 34, 'n1')).toMatchObject({ role: 'leader', term: 1 })
   })
 
   it('keeps the line numbers of a file with other output', async () => {
@@ -54,7 +59,11 @@ describe('a trace in the page', () => {
 
   it('steps through several events on one line', async () => {
     const { steps } = await read(head(3).replaceAll('\n', ''))
-    expect(steps.map(({ event }) => [Math.floor(event), stepIndexAt(steps, event)])).toEqual([[1, 0], [1, 1], [1, 2]])
+    expect(steps.map(({ event }) => [Math.floor(event), stepIndexAt(steps, event)])).toEqual([
+      [1, 0],
+      [1, 1],
+      [1, 2],
+    ])
   })
 
   it('shows the run with the finding, with its own entries, and checks the clients of all runs', async () => {
@@ -62,12 +71,12 @@ describe('a trace in the page', () => {
     const three = await read(other + sample + other)
     expect(three.steps[0]?.event).toBe(34)
     expect(forbidden(three)).toMatchObject([{ event: 77 }])
-    expect(observedEntry(serverAt(three, 66, 'b'), 1)?.command).toBe('"x=1"')
+    expect(observedEntry(serverAt(three, 66, 'n2'), 1)?.command).toBe('"x=1"')
     expect(new Set(three.operations.map(({ operation }) => operation.key)).size).toBe(3)
   })
 
   it('takes any name for a server', async () => {
-    const { lanes } = traceTimeline(await read(sample.replaceAll('"a"', '"__proto__"')))
+    const { lanes } = traceTimeline(await read(sample.replaceAll('"n1"', '"__proto__"')))
     const lane = new Map(Object.entries(lanes)).get('__proto__')
     expect(lane && slice(lane, 1, 3).map(({ role }) => role)).toEqual(['candidate', 'leader'])
   })
@@ -75,7 +84,9 @@ describe('a trace in the page', () => {
   it('refuses what is too large, and names the command line', async () => {
     expect(() => checkTraceSize(50_000_001)).toThrow(/50 MB.*raft-playground judge/)
     await expect(read('\n'.repeat(500_001))).rejects.toThrow('500,000 lines')
-    await expect(read(JSON.stringify({ ev: 'start', nodes: [...Array(16).keys()] }))).rejects.toThrow('15 servers')
+    await expect(
+      read(JSON.stringify({ ev: 'start', nodes: [...Array(16).keys()] })),
+    ).rejects.toThrow('15 servers')
   })
 
   it('says what is wrong with a mapping', () => {

@@ -1,5 +1,5 @@
 import type { HistoryOperation } from '../../check/linearizability/history'
-import type { Knowledge } from '../../judge/knowledge'
+import type { Knowledge, KnownEntry } from '../../judge/knowledge'
 import type { Verdict } from '../../judge/verdict'
 
 /**
@@ -92,10 +92,7 @@ export function lineOf(event: number): number {
 }
 
 /** Null if the trace doesn't show that the server holds an entry at this index, or which. */
-export function observedEntry(
-  { log }: ObservedServer,
-  index: number,
-): NonNullable<ReturnType<Knowledge['entryAt']>> | null {
+export function observedEntry({ log }: ObservedServer, index: number): KnownEntry | null {
   return log !== null && index <= log.through
     ? (log.knowledge.entryAt(log.leaderTerm, index) ?? null)
     : null

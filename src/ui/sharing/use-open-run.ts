@@ -106,7 +106,9 @@ async function openScenarioIn(file: File, stores: Stores): Promise<boolean> {
 /** Opens the trace of a foreign Raft, which may begin with other output. Returns false if the file is something else. */
 async function openTraceIn(file: File): Promise<boolean> {
   const { looksLikeTrace } = await import('../../judge/reader')
-  if (!looksLikeTrace(await readText(file.slice(0, 2_000_000)).catch(() => ''))) return false
+  const ends = [file.slice(0, 1_000_000), file.slice(-1_000_000)]
+  const texts = await Promise.all(ends.map((end) => readText(end).catch(() => '')))
+  if (!texts.some(looksLikeTrace)) return false
   await (await import('../trace/trace-source')).openTraceFile(file)
   return true
 }

@@ -20,10 +20,10 @@ export function SpaceTimeTools({ summary, children, onEarlier, onLater, onIn, on
     <div className={styles.tools}>
       <p>{summary}</p>
       {children}
-      <Move name="Zoom in" sign="+" onMove={onIn} />
-      <Move name="Zoom out" sign="−" onMove={onOut} />
-      <Move name="Earlier events" sign="‹" onMove={onEarlier} />
-      <Move name="Later events" sign="›" onMove={onLater} />
+      <MoveButton name="Zoom in" sign="+" onMove={onIn} />
+      <MoveButton name="Zoom out" sign="−" onMove={onOut} />
+      <MoveButton name="Earlier events" sign="‹" onMove={onEarlier} />
+      <MoveButton name="Later events" sign="›" onMove={onLater} />
     </div>
   )
 }
@@ -34,7 +34,7 @@ interface MoveProps {
   readonly onMove: (() => void) | null
 }
 
-function Move({ name, sign, onMove }: MoveProps) {
+export function MoveButton({ name, sign, onMove }: MoveProps) {
   return (
     <button
       type="button"

@@ -72,7 +72,8 @@ function wantedTexts({ points }: Layout, lit: Lit | null): readonly Wanted[] {
     .map((at) => {
       const { event } = at.point
       const { standing } = at
-      const text = brief(textOf(at.point, lit))
+      const full = textOf(at.point, lit)
+      const text = standing === 'proof' || standing === 'forbidden' ? full : brief(full)
       return { at, event, text, term: null, standing, weight: weightOf(at) }
     })
 }
@@ -94,7 +95,9 @@ function wantedTerms({ lanes, points }: Layout): readonly Wanted[] {
   const said = new Map(points.map((at) => [at.point.event, at]))
   return lanes.flatMap(({ bars, u }) =>
     bars
-      .filter(({ term, role }, i) => i > 0 && role !== 'down' && term !== bars[i - 1]?.term)
+      .filter(
+        ({ term, role }, i) => i > 0 && term > 0 && role !== 'down' && term !== bars[i - 1]?.term,
+      )
       .filter(({ event }) => said.get(event)?.point.label?.text.includes('term') !== true)
       .map(({ t, event, term }) => {
         const standing = said.get(event)?.standing ?? 'plain'

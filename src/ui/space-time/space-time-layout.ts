@@ -12,6 +12,8 @@ export interface View {
   /** The first visible column, and the number of columns. */
   readonly from: number
   readonly columns: number
+  /** The largest distance between two lanes. */
+  readonly maxGap?: number
 }
 
 /** Positions in pixels: `t` along the events, `u` across the lanes. */
@@ -79,7 +81,10 @@ export function layOut(model: Diagram, view: View, lit: Lit | null): Layout {
   const pitch = (end - begin) / columns
   const t = (column: number) => begin + (column - from + 0.5) * pitch
   const { lanes, points } = model
-  const gap = Math.min(72, (breadth - room.before - room.after) / Math.max(1, lanes.length - 1))
+  const gap = Math.min(
+    view.maxGap ?? 72,
+    (breadth - room.before - room.after) / Math.max(1, lanes.length - 1),
+  )
   const places = new Map(lanes.map(({ id }, i) => [id, room.before + i * gap]))
   const u = (lane: string) => places.get(lane) ?? 0
   const columnOf = columnsOf(points)

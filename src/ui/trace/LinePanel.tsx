@@ -14,7 +14,9 @@ export function LinePanel({ cursor }: CursorProps) {
   const { event, message } = step
   const text = (at: number) => (
     <pre tabIndex={0} role="group" aria-label={`Text of line ${lineOf(at)}`}>
-      {clip(run.lines[lineOf(at) - 1] ?? '', maxLineLength)}
+      {clip(run.lines[lineOf(at) - 1] ?? '', maxLineLength)
+        .split(/(?<=[,{])(?=")/u)
+        .flatMap((field, i) => [field, <wbr key={i} />])}
     </pre>
   )
   return (

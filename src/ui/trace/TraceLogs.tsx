@@ -10,37 +10,18 @@ import { logLayout, widthOfLogs } from '../logs/log-layout'
 import { RoleGlyph } from '../parts/RoleGlyph'
 import { useMedia } from '../parts/use-media'
 import { useSize } from '../parts/use-size'
+import { MoveButton } from '../space-time/SpaceTimeTools'
 import styles from './Trace.module.css'
-import type { CursorProps } from './use-cursor'
+import type { Cursor, CursorProps } from './use-cursor'
 
 /** The entries that the servers have sent or acknowledged, around the index that the current message is about. */
-export function TraceLogs({ cursor: { run, step, goTo } }: CursorProps) {
+export function TraceLogs({ cursor }: CursorProps) {
+  const { run, step, goTo } = cursor
   const [box, size] = useSize<HTMLElement>()
-  const [paged, setPaged] = useState({ step, by: 0 })
-  const isFlat = useMedia('(max-height: 879px)') || run.servers.length > 5
-  const servers = run.servers.map((name) => step.servers.get(name) ?? unobserved)
-  const names = shortNames(run.servers, 6)
-  const content = (step.message?.request ?? step.message)?.content
-  const focus = content?.type === 'AppendEntries' ? content.prevLogIndex : null
-  // One more column shows that any log may be longer.
-  const end =
-    Math.max(run.firstIndex - 1, focus ?? -1, ...servers.map(({ log }) => log?.through ?? -1)) + 1
-  const lengths = {
-    commandLength: 7,
-    valuesLength: 0,
-    votersLength: 0,
-    indexLength: String(end).length,
-  }
-  const layout = logLayout(
-    { ...lengths, rows: 0, columns: 0 },
-    isFlat ? 'inline' : 'stacked',
-    44 + 9 * Math.max(...names.map(({ length }) => length)),
+  const { layout, names, servers, indexes, focus, onEarlier, onLater } = useColumns(
+    cursor,
+    size?.width ?? 0,
   )
-  const columns = Math.max(1, Math.floor(((size?.width ?? 0) - 40 - layout.head) / layout.pitch))
-  const by = paged.step === step ? paged.by : 0
-  const clamp = (index: number) => Math.max(run.firstIndex, Math.min(end - columns + 1, index))
-  const first = clamp(clamp((focus ?? end) - Math.floor(columns / 3)) + by)
-  const indexes = Array.from({ length: columns }, (_, i) => first + i)
 
   function goToEntry(target: EventTarget): void {
     const { server = '', column } =
@@ -60,42 +41,21 @@ export function TraceLogs({ cursor: { run, step, goTo } }: CursorProps) {
     >
       <div className={logStyles.bar}>
         <h2>Logs</h2>
-        <p className={logStyles.readout}>as sent or acknowledged</p>
-        <button
-          type="button"
-          aria-label="Earlier entries"
-          disabled={first <= run.firstIndex}
-          onClick={() => setPaged({ step, by: by - columns })}
-        >
-          ‹
-        </button>
-        <button
-          type="button"
-          aria-label="Later entries"
-          disabled={first + columns > end}
-          onClick={() => setPaged({ step, by: by + columns })}
-        >
-          ›
-        </button>
+        <p className={logStyles.readout}>
+          what each server must hold, by what it sent or acknowledged
+        </p>
+        <MoveButton name="Earlier entries" sign="‹" onMove={onEarlier} />
+        <MoveButton name="Later entries" sign="›" onMove={onLater} />
       </div>
       <div className={logStyles.scroll}>
         <table
           className={logStyles.table}
-          style={{ width: widthOfLogs(layout, columns) }}
+          style={{ width: widthOfLogs(layout, indexes.length) }}
           role="grid"
           aria-label="Logs of all servers, one column an index"
           onClick={({ target }) => goToEntry(target)}
         >
-          <thead>
-            <tr className={logStyles.indexes}>
-              <th scope="col">index</th>
-              {indexes.map((index) => (
-                <th key={index} scope="col">
-                  {index}
-                </th>
-              ))}
-            </tr>
-          </thead>
+          <Axis indexes={indexes} />
           <tbody>
             {run.servers.map((name, i) => (
               <Row
@@ -162,4 +122,51 @@ function Row({ name, short, server, indexes, focus }: RowProps) {
       })}
     </tr>
   )
+}
+
+function Axis({ indexes }: Pick<RowProps, 'indexes'>) {
+  return (
+    <thead>
+      <tr className={logStyles.indexes}>
+        <th scope="col">index</th>
+        {indexes.map((index) => (
+          <th key={index} scope="col">
+            {index}
+          </th>
+        ))}
+      </tr>
+    </thead>
+  )
+}
+
+/** The columns that fit. They follow the cursor, until the user pages. */
+function useColumns({ run, step }: Cursor, width: number) {
+  const [paged, setPaged] = useState({ step, by: 0 })
+  const isFlat = useMedia('(max-height: 879px)') || run.servers.length > 5
+  const servers = run.servers.map((name) => step.servers.get(name) ?? unobserved)
+  const names = shortNames(run.servers, 6)
+  const content = (step.message?.request ?? step.message)?.content
+  const focus = content?.type === 'AppendEntries' ? content.prevLogIndex : null
+  // One more column shows that any log may be longer.
+  const end =
+    Math.max(run.firstIndex - 1, focus ?? -1, ...servers.map(({ log }) => log?.through ?? -1)) + 1
+  const lengths = {
+    commandLength: 7,
+    valuesLength: 0,
+    votersLength: 0,
+    indexLength: String(end).length,
+  }
+  const layout = logLayout(
+    { ...lengths, rows: 0, columns: 0 },
+    isFlat ? 'inline' : 'stacked',
+    44 + 9 * Math.max(...names.map(({ length }) => length)),
+  )
+  const columns = Math.max(1, Math.floor((width - 40 - layout.head) / layout.pitch))
+  const by = paged.step === step ? paged.by : 0
+  const clamp = (index: number) => Math.max(run.firstIndex, Math.min(end - columns + 1, index))
+  const first = clamp(clamp((focus ?? end) - Math.floor(columns / 3)) + by)
+  const indexes = Array.from({ length: columns }, (_, i) => first + i)
+  const onEarlier = first <= run.firstIndex ? null : () => setPaged({ step, by: by - columns })
+  const onLater = first + columns > end ? null : () => setPaged({ step, by: by + columns })
+  return { layout, names, servers, indexes, focus, onEarlier, onLater }
 }

@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 
+import type { KeptBranch } from '../../adapters/branches-indexeddb'
 import { inSlices } from '../../debug/sharing/in-slices'
 import { pageLimits, readMapping, readTrace } from '../../debug/trace/read-trace'
 import type { TraceRun } from '../../debug/trace/trace-run'
@@ -18,6 +19,7 @@ import {
   parameterOf,
   saveTraceView,
   savedTraceView,
+  storedTraces,
 } from './trace-source'
 
 /**
@@ -160,6 +162,8 @@ function Invitation({
   readonly problem: string | null
   readonly onPick: () => void
 }) {
+  const [stored, setStored] = useState<readonly KeptBranch[]>([])
+  useEffect(() => void storedTraces().then(setStored), [])
   return (
     <div className={styles.prose}>
       {problem !== null && (
@@ -184,6 +188,12 @@ function Invitation({
         Or drop the file here: up to {pageLimits.megabytes} MB and {grouped(pageLimits.lines)}{' '}
         lines. It stays in this browser.
       </p>
+      {stored.length > 0 && <h3>Opened before</h3>}
+      {stored.map(({ id, name, at }) => (
+        <a key={id} href={`#/trace/${id}`}>
+          {name}, {new Date(at).toLocaleString()}
+        </a>
+      ))}
       <h3>How to get a trace</h3>
       <p>
         <b>A Maelstrom node:</b> run <code>raft-playground test --open -- ./my-node</code>

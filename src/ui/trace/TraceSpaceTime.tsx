@@ -57,7 +57,7 @@ export function TraceSpaceTime({ cursor }: CursorProps) {
           <SpaceTimeDiagram
             model={model}
             steps={[]}
-            view={{ isDown, width, height, from, columns }}
+            view={{ isDown, width, height, from, columns, maxGap: 120 }}
             lit={null}
             moment={event}
             picking={{

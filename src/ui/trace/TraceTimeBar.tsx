@@ -14,7 +14,7 @@ import barStyles from '../time/Transport.module.css'
 import { xOf } from '../time/timeline-view'
 import { useDrag } from '../time/use-timeline-slider'
 import styles from './Trace.module.css'
-import type { CursorProps } from './use-cursor'
+import type { Cursor, CursorProps } from './use-cursor'
 
 const buttons = [
   ['previousMilestone', 'Previous milestone', 'Shift ←'],
@@ -66,30 +66,15 @@ export function TraceTimeBar({ cursor }: CursorProps) {
   )
 }
 
-function Track({ cursor: { run, timeline, step, goTo } }: CursorProps) {
+function Track({ cursor }: CursorProps) {
+  const { run, timeline, step } = cursor
   const { servers } = run
   const { event } = step
   const [track, size] = useSize<HTMLDivElement>()
-  const [isDragging, setDragging] = useState(false)
   const width = size?.width ?? 0
-  const { view, zoom, nearest, setZoom } = useTimelineView(timeline, event, isDragging)
-  const shown = { event, earliest: timeline.first.event, last: timeline.last.event, isLive: false }
-  const drag = (isDown: boolean) => (to: number) => {
-    setDragging(isDown)
-    goTo(to)
-  }
-  const { props, hover } = useDrag(
-    { timeline, view, width, shown },
-    { at: null, to: drag(true), letGo: drag(false) },
-  )
+  const { view, zoom, nearest, setZoom, props, hover } = useSlider(cursor, width)
   const isTight = useMedia('(max-width: 599px), (max-height: 499px)')
-  const pitch = isTight
-    ? Math.max(3, Math.min(7, 22 / servers.length))
-    : servers.length <= 5
-      ? 13
-      : servers.length <= 7
-        ? 11
-        : 6
+  const pitch = pitchOf(servers.length, isTight)
   const bottom = 13 + servers.length * pitch
   const at = (place: number) => {
     const x = xOf(view, width, place)
@@ -112,8 +97,8 @@ function Track({ cursor: { run, timeline, step, goTo } }: CursorProps) {
         role="slider"
         tabIndex={0}
         aria-label="Timeline"
-        aria-valuemin={shown.earliest}
-        aria-valuemax={lineOf(shown.last)}
+        aria-valuemin={timeline.first.event}
+        aria-valuemax={lineOf(timeline.last.event)}
         aria-valuenow={lineOf(event)}
         aria-valuetext={`Line ${lineOf(event)}`}
         {...props}
@@ -144,4 +129,25 @@ function Track({ cursor: { run, timeline, step, goTo } }: CursorProps) {
       {!isTight && <TimelineZoom zoom={zoom} nearest={nearest} onZoom={setZoom} />}
     </div>
   )
+}
+
+/** The distance between two lanes. */
+function pitchOf(lanes: number, isTight: boolean): number {
+  if (isTight) return Math.max(3, Math.min(7, 22 / lanes))
+  return lanes <= 5 ? 13 : lanes <= 7 ? 11 : 6
+}
+
+function useSlider({ timeline, step: { event }, goTo }: Cursor, width: number) {
+  const [isDragging, setDragging] = useState(false)
+  const { view, zoom, nearest, setZoom } = useTimelineView(timeline, event, isDragging)
+  const shown = { event, earliest: timeline.first.event, last: timeline.last.event, isLive: false }
+  const drag = (isDown: boolean) => (to: number) => {
+    setDragging(isDown)
+    goTo(to)
+  }
+  const { props, hover } = useDrag(
+    { timeline, view, width, shown },
+    { at: null, to: drag(true), letGo: drag(false) },
+  )
+  return { view, zoom, nearest, setZoom, props, hover }
 }

@@ -4,7 +4,7 @@ import type { ExplainedHistory } from '../../check/linearizability/explain-histo
 import { readMapping } from '../../debug/trace/read-trace'
 import { lineOf } from '../../debug/trace/trace-run'
 import { headlineOf } from '../../debug/trace/trace-words'
-import { capital, count } from '../../explain/words'
+import { count } from '../../explain/words'
 import { coverageLines } from '../../judge/report'
 import { rules } from '../../judge/rules'
 import type { Finding, Verdict } from '../../judge/verdict'
@@ -30,8 +30,7 @@ interface VerdictPanelProps extends CursorProps, MappingProps {
 /** The judge's verdict on the whole file, and that on the clients' history. */
 export function VerdictPanel({ cursor, history, wrongAt, ...mapping }: VerdictPanelProps) {
   const { verdict } = cursor.run
-  const { first, last } = cursor.timeline
-  const { result, finding, problems, remarks, later, read, draftMapping } = verdict
+  const { result, finding, problems, draftMapping } = verdict
   const { state, text } = headlineOf(result, history?.verdict ?? 'checking')
   const isDoubted = history?.verdict === 'illegal' || history?.verdict === 'unknown'
   return (
@@ -60,10 +59,7 @@ export function VerdictPanel({ cursor, history, wrongAt, ...mapping }: VerdictPa
         </>
       )}
       {result === 'nothing forbidden' && (
-        <p>
-          No message broke a rule that could be applied. That doesn’t show that this Raft is
-          correct.
-        </p>
+        <p>Other runs may differ, and traffic does not show every mistake.</p>
       )}
       {finding !== null && problems.length > 0 && <h3>Could not be read</h3>}
       {problems.map((problem) => (
@@ -72,33 +68,7 @@ export function VerdictPanel({ cursor, history, wrongAt, ...mapping }: VerdictPa
       {(result === 'cannot be judged' || draftMapping !== null || mapping.mapping !== '') && (
         <MappingForm draft={draftMapping} {...mapping} />
       )}
-      {remarks.length > 0 && <h3>Remarks</h3>}
-      {remarks.map((remark) => (
-        <p key={remark.text}>{remark.text}</p>
-      ))}
-      {read.runs > 1 && (
-        <p>
-          The file has {read.runs} runs, and the verdict covers all. The pictures show the run in
-          lines {first.event} to {lineOf(last.event)}.
-        </p>
-      )}
-      {later.length > 0 && (
-        <details>
-          <summary>Later findings</summary>
-          <p>They mostly follow from the first.</p>
-          {later.map(({ rule, line, count: times }) =>
-            line > last.event ? (
-              <p key={rule}>
-                line {line}: {rule}, {count(times, 'time')}
-              </p>
-            ) : (
-              <LineButton key={rule} cursor={cursor} event={line}>
-                {rule}, {count(times, 'time')}
-              </LineButton>
-            ),
-          )}
-        </details>
-      )}
+      <Remarks cursor={cursor} />
       <details open={result === 'nothing forbidden'}>
         <summary>What was checked</summary>
         {coverageLines(verdict).map((line) => (
@@ -142,7 +112,7 @@ function Forbidden({ cursor, finding }: CursorProps & { readonly finding: Findin
         </>
       )}
       <h3>Usual cause</h3>
-      <p>{capital(cause)}</p>
+      <p>{cause}</p>
       <a href={`#/learn/${lesson}`}>See the lesson on this rule</a>
     </>
   )
@@ -194,5 +164,41 @@ function MappingForm({
         )}
       </div>
     </details>
+  )
+}
+
+function Remarks({ cursor }: CursorProps) {
+  const { remarks, later, read } = cursor.run.verdict
+  const { first, last } = cursor.timeline
+  return (
+    <>
+      {remarks.length > 0 && <h3>Remarks</h3>}
+      {remarks.map((remark) => (
+        <p key={remark.text}>{remark.text}</p>
+      ))}
+      {read.runs > 1 && (
+        <p>
+          The file has {read.runs} runs, and the verdict covers all. The pictures show the run in
+          lines {first.event} to {lineOf(last.event)}.
+        </p>
+      )}
+      {later.length > 0 && (
+        <details>
+          <summary>Later findings</summary>
+          <p>They mostly follow from the first.</p>
+          {later.map(({ rule, line, count: times }) =>
+            line > last.event ? (
+              <p key={rule}>
+                line {line}: {rule}, {count(times, 'time')}
+              </p>
+            ) : (
+              <LineButton key={rule} cursor={cursor} event={line}>
+                {rule}, {count(times, 'time')}
+              </LineButton>
+            ),
+          )}
+        </details>
+      )}
+    </>
   )
 }

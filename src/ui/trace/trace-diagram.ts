@@ -20,11 +20,14 @@ export function traceDiagram(
 ): Diagram {
   const servers = new Set<string | null>(run.servers)
   const isWanted = filterOf(run, filter)
+  const restarts = restartInProof(run)
   const all = run.steps.filter((each) => {
     const { message, node, mark } = each
     if (!servers.has(node)) return false
     if (each === step || mark !== null) return true
-    return message === null ? filter !== 'proof' : message === step.message || isWanted(message)
+    return message === null
+      ? filter !== 'proof' || restarts.includes(each)
+      : message === step.message || isWanted(message)
   })
   const middle = stepIndexAt(all, centre)
   const steps = all.slice(Math.max(0, middle - reach), middle + reach)
@@ -53,6 +56,21 @@ function filterOf({ messages }: TraceRun, filter: TraceFilter): (message: TraceM
     filter === 'all' || evidence.has(message) || (filter !== 'proof' && !isHeartbeat(message))
 }
 
+/** The accused server's last crash and start within the proof. They prove nothing, but often explain it. */
+function restartInProof({ steps, verdict: { finding } }: TraceRun): readonly TraceStep[] {
+  if (finding === null) return []
+  const from = finding.proof[0]?.line ?? finding.line
+  return steps
+    .filter(
+      ({ type, node, event }) =>
+        (type === 'crash' || type === 'boot') &&
+        node === finding.node &&
+        event > from &&
+        event < finding.line,
+    )
+    .slice(-2)
+}
+
 function isHeartbeat({ content, request }: TraceMessage): boolean {
   if (content.type === 'AppendEntries') return content.entries.length === 0
   const isRefusal = content.type === 'AppendEntriesResponse' && !content.success
@@ -71,8 +89,9 @@ function pointOf(step: TraceStep, current: TraceStep, servers: ReadonlySet<strin
     kind: type === 'crash' || type === 'boot' ? type : 'step',
     label: isLabelled
       ? {
-          text: mark === 'forbidden' ? `✕ ${text}` : text,
-          weight: mark === 'forbidden' ? 3 : message?.mark ? 2 : 1,
+          text:
+            mark === null ? text : `${mark === 'forbidden' ? '✕ ' : ''}${lineOf(event)}: ${text}`,
+          weight: mark === 'forbidden' ? 3 : message === null || message.mark !== null ? 2 : 1,
         }
       : null,
     name: `Line ${lineOf(event)}${mark === null ? '' : `, ${mark}`}: ${describeStep(step)}`,

@@ -1,7 +1,7 @@
 import * as v from 'valibot'
 
 import { openIndexedDbBranches } from '../../adapters/branches-indexeddb'
-import type { BranchStore } from '../../adapters/branches-indexeddb'
+import type { BranchStore, KeptBranch } from '../../adapters/branches-indexeddb'
 import { readText } from '../../adapters/decode-text'
 import { createLocalSettings } from '../../adapters/settings-localstorage'
 import { checkTraceSize } from '../../debug/trace/read-trace'
@@ -49,6 +49,11 @@ export async function loadTrace(address: string): Promise<TraceSource | null> {
       `This trace is not stored here. A browser keeps only the last ${maxStored} that were opened in it. Open the file again.`,
     )
   return { name: stored.name, text: stored.text }
+}
+
+/** The newest first. */
+export async function storedTraces(): Promise<readonly KeptBranch[]> {
+  return (await withStore((store) => store.list())) ?? []
 }
 
 export function parameterOf(address: string, name: string): string | null {

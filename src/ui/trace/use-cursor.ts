@@ -32,7 +32,8 @@ export function useCursor(run: TraceRun, first: TraceStep): Cursor {
 
   // Browsers limit how often a page may write its history, and a drag moves in every frame.
   useEffect(() => {
-    const save = () => saveTraceView({ event: chosen })
+    const { hash } = location
+    const save = () => location.hash === hash && saveTraceView({ event: chosen })
     const timer = setTimeout(save, 200)
     addEventListener('click', save)
     addEventListener('beforeunload', save)
