@@ -43,6 +43,7 @@ test('a dropped trace takes a mapping, and survives a lesson and a reload', asyn
   const text = `=== RUN Test\n${sampleTrace.replaceAll('voteGranted', 'aye').replaceAll('"n1"', '"<b>a"')}`
   await share.drop({ name: 'out.txt', text })
   await expect(trace.verdict).toHaveText('Cannot be judged')
+  await expect(trace.line).toHaveValue('6')
   await expect(trace.mapping).toHaveValue(/voteGranted/)
   expect(await view.axe()).toEqual([])
   await trace.mapping.fill('{"voteGranted": "aye"}')

@@ -7,7 +7,7 @@ import type { World } from '../../world/world'
 import type { BranchTree } from '../branches/branch-tree'
 import type { Moment, Move } from '../debugger'
 import type { DebuggerContext } from '../debugger-context'
-import { milestoneAfter, milestoneBefore } from '../timeline/timeline'
+import { milestoneAfter, milestoneBefore } from '../timeline/milestones'
 import type { Travel } from './go-to'
 import { stoppingPlaceAfter, stoppingPlaceBefore } from './stopping-places'
 

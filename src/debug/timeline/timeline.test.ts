@@ -15,16 +15,13 @@ import { plainHeader, plainOptions } from '../../world/testing/header'
 import type { World } from '../../world/world'
 import { drawnRun } from '../testing/drawn-run'
 import { isMilestone, markWords } from './mark'
-import { atOf, eventAt } from './milestones'
+import { atOf, eventAt, marksBetween, milestoneAfter, milestoneBefore } from './milestones'
 import { latestNews, quietAt } from './quiet'
 import {
   extendTimeline,
   jumpTo,
-  marksBetween,
   maxMarks,
   maxTicks,
-  milestoneAfter,
-  milestoneBefore,
   newTimeline,
   placeOf,
   timelineUntil,

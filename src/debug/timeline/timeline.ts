@@ -9,8 +9,6 @@ import type { TimelineMark, Stretch, Violation } from './mark'
 import { endQuiet } from './quiet'
 import type { Quiet } from './quiet'
 
-export { marksBetween, milestoneAfter, milestoneBefore } from './milestones'
-
 /**
  * A summary of a run as a value: the states of each server over time, when links were cut, notable
  * events, and their world times. It is extended at every event, so routine events cost almost

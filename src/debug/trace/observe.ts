@@ -36,7 +36,9 @@ export function observe(run: Observation, traced: TraceEvent, knowledge: Knowled
   const event = Math.max(traced.line, (last?.event ?? 0) + 2 ** -22)
   const servers = last?.servers ?? new Map<string, ObservedServer>()
   const { type = 'note', node = null, message = null, note = '' } = stepOf(run, traced, event)
-  const step: DraftStep = { event, type, node, message, note, mark: null, servers }
+  const isUnreadable =
+    traced.ev === 'gap' || (traced.ev === 'send' && traced.sent.message.kind === 'unreadable')
+  const step: DraftStep = { event, type, node, message, note, mark: null, isUnreadable, servers }
   run.steps.push(step)
   if (node === null || !run.servers.has(node)) return
   const before = servers.get(node) ?? unobserved

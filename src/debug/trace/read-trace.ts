@@ -42,9 +42,13 @@ export function* readTrace(text: string, mapping = parseMapping({})): Generator<
   const verdict = judge.end()
   const { finding } = verdict
   const shown =
-    runs.findLast(({ steps, messages }) =>
-      finding === null ? messages.size > 0 : (steps[0]?.event ?? Infinity) <= finding.line,
-    ) ?? current
+    runs.findLast(
+      ({ steps: [first] }) =>
+        finding !== null && first !== undefined && first.event <= finding.line,
+    ) ??
+    runs.find(({ steps }) => steps.some(({ isUnreadable }) => isUnreadable)) ??
+    runs.findLast(({ messages }) => messages.size > 0) ??
+    current
   if (finding !== null) markFinding(shown, finding)
   const { steps, firstIndex } = shown
   const messages = [...shown.messages.values()]

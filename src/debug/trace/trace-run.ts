@@ -29,6 +29,8 @@ export interface TraceStep {
   /** What happens, for a step without a message. */
   readonly note: string
   readonly mark: Mark | null
+  /** The judge could not read it. */
+  readonly isUnreadable: boolean
   /** The servers after this step. One that has shown nothing yet is missing. */
   readonly servers: ReadonlyMap<string, ObservedServer>
 }

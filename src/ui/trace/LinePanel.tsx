@@ -77,7 +77,7 @@ export function LineButton({ cursor, event, mark, children }: LineButtonProps) {
       aria-current={cursor.step.event === event}
       onClick={() => cursor.goTo(event)}
     >
-      <b>line {lineOf(event)}</b> <span>{children}</span>
+      <b>line {lineOf(event)}:</b> <span>{children}</span>
     </button>
   )
 }

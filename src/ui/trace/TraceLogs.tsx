@@ -36,14 +36,13 @@ export function TraceLogs({ cursor }: CursorProps) {
       className={`${logStyles.logs} ${styles.logs}`}
       style={variablesOf(layout)}
       data-form={layout.form}
-      data-mark={step.mark}
+      data-mark={step.message?.request ? step.mark : null}
+      tabIndex={0}
       aria-label="Logs"
     >
       <div className={logStyles.bar}>
         <h2>Logs</h2>
-        <p className={logStyles.readout}>
-          what each server must hold, by what it sent or acknowledged
-        </p>
+        <p className={logStyles.readout}>as sent or acknowledged</p>
         <MoveButton name="Earlier entries" sign="‹" onMove={onEarlier} />
         <MoveButton name="Later entries" sign="›" onMove={onLater} />
       </div>
@@ -64,7 +63,7 @@ export function TraceLogs({ cursor }: CursorProps) {
                 short={names[i] ?? ''}
                 server={servers[i] ?? unobserved}
                 indexes={indexes}
-                focus={name === step.node ? focus : null}
+                focus={name === (step.message?.request ?? step.message)?.to ? focus : null}
               />
             ))}
           </tbody>
@@ -162,9 +161,12 @@ function useColumns({ run, step }: Cursor, width: number) {
     44 + 9 * Math.max(...names.map(({ length }) => length)),
   )
   const columns = Math.max(1, Math.floor((width - 40 - layout.head) / layout.pitch))
+  // A finding may be about one entry in the middle of a long request.
+  const finding = step.mark === 'forbidden' ? run.verdict.finding : null
+  const named = /\b(?:entry|index) (\d+)/u.exec(finding?.text ?? '')?.[1]
   const by = paged.step === step ? paged.by : 0
   const clamp = (index: number) => Math.max(run.firstIndex, Math.min(end - columns + 1, index))
-  const first = clamp(clamp((focus ?? end) - Math.floor(columns / 3)) + by)
+  const first = clamp(clamp(Number(named ?? focus ?? end) - Math.floor(columns / 3)) + by)
   const indexes = Array.from({ length: columns }, (_, i) => first + i)
   const onEarlier = first <= run.firstIndex ? null : () => setPaged({ step, by: by - columns })
   const onLater = first + columns > end ? null : () => setPaged({ step, by: by + columns })

@@ -115,6 +115,7 @@ function messagesAt({ run, step }: Cursor): readonly TraceMessage[] {
 
 function Messages({ cursor, layout }: CursorProps & { readonly layout: StageLayout }) {
   const { step, goTo } = cursor
+  const [scale, aside] = layout.isTerse ? [0.7, 5] : [1, 10]
   const all = messagesAt(cursor)
   return all.map((message) => {
     const { from, to, content, sent } = message
@@ -124,7 +125,7 @@ function Messages({ cursor, layout }: CursorProps & { readonly layout: StageLayo
     if (lane === null || place < 0) return null
     const isCurrent = message === step.message
     const part =
-      isCurrent && step.type === 'recv' ? 0.95 : 0.1 + (neighbours.length - 1 - place) * 0.36
+      isCurrent && step.type === 'recv' ? 0.95 : 0.5 + ((neighbours.length - 1) / 2 - place) * 0.4
     const { x, y } = pointAt(lane, part)
     const heading = headingOf(lane)
     // To the right of its direction, away from the messages that go the other way.
@@ -136,7 +137,7 @@ function Messages({ cursor, layout }: CursorProps & { readonly layout: StageLayo
         key={sent}
         className={styles.message}
         data-mark={mark}
-        transform={`translate(${x + dx * 10} ${y + dy * 10})`}
+        transform={`translate(${x + dx * aside} ${y + dy * aside}) scale(${scale})`}
         onClick={() => goTo(sent)}
       >
         <title>{`Line ${lineOf(sent)}: ${message.name}, ${labelOf(message)}`}</title>
@@ -147,10 +148,11 @@ function Messages({ cursor, layout }: CursorProps & { readonly layout: StageLayo
           <text
             x={dx * 24}
             y={dy * 28 + 4}
+            fontSize={13 / scale}
             textAnchor={dx > 0.4 ? 'start' : dx < -0.4 ? 'end' : 'middle'}
           >
             {lineOf(sent)}
-            {isCurrent && layout.kind !== 'phone' && `: ${labelOf(message)}`}
+            {isCurrent && !layout.isTerse && `: ${labelOf(message)}`}
           </text>
         )}
       </g>

@@ -35,7 +35,8 @@ export function TraceScreen({ run, first, hasKeys, ...mapping }: TraceScreenProp
   const wrongAt = history?.operations[history.contradiction.at(-1) ?? -1]?.response?.at
   const forbidden = run.steps.find(({ mark }) => mark === 'forbidden')
   const wrong = run.steps.find(({ event }) => event === wrongAt)
-  const cursor = useCursor(run, forbidden ?? wrong ?? run.steps.at(-1) ?? first)
+  const unreadable = run.steps.find(({ isUnreadable }) => isUnreadable)
+  const cursor = useCursor(run, forbidden ?? wrong ?? unreadable ?? run.steps.at(-1) ?? first)
   useCursorKeys(cursor, hasKeys)
   const isWide = useFrame() === 'wide'
   const [chosen, setChosen] = useState(() => savedTraceView().stage)

@@ -54,10 +54,10 @@ export function TraceTimeBar({ cursor }: CursorProps) {
           <button
             type="button"
             className={barStyles.error}
-            aria-label="Forbidden line"
+            title="Go to the forbidden line"
             onClick={() => goTo(forbidden.event)}
           >
-            <Icon name="bad" /> <span>Forbidden line</span>
+            <Icon name="bad" /> Forbidden
           </button>
         )}
       </div>

@@ -16,7 +16,23 @@ function linesAt(line: number, filter: TraceFilter) {
 }
 
 it('draws the proof with its requests, and the current message', () => {
-  expect(linesAt(2, 'proof').map(({ sent, standing }) => `${sent} ${standing}`)).toEqual(['2 picked', '34 far', '36 far', '39 proof', '44 forbidden'])
+  expect(linesAt(2, 'proof').map(({ sent, standing }) => `${sent} ${standing}`)).toEqual([
+    '2 picked',
+    '34 far',
+    '36 far',
+    '39 proof',
+    '44 forbidden',
+  ])
+})
+
+it('draws the restart between the two votes', () => {
+  const step = run.steps[43]
+  assert(step)
+  const { points } = traceDiagram({ run, step, timeline: traceTimeline(run) }, 'proof', 44)
+  expect(points.map(({ kind }) => kind).filter((kind) => kind !== 'step')).toEqual([
+    'crash',
+    'boot',
+  ])
 })
 
 it('does not call a message lost that has no delivery', () => {

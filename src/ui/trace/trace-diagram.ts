@@ -80,7 +80,10 @@ function isHeartbeat({ content, request }: TraceMessage): boolean {
 function pointOf(step: TraceStep, current: TraceStep, servers: ReadonlySet<string | null>): Point {
   const { event, type, message, mark, note } = step
   const isPlainArrival = type === 'recv' && servers.has(message?.from ?? null)
-  const text = message === null ? clip(note, 18) : isPlainArrival ? 'arrives' : labelOf(message)
+  // The line of a message without a delivery doesn't reach its receiver.
+  const to = message?.received.length === 0 ? ` to ${clip(message.to, 8)}` : ''
+  const text =
+    message === null ? clip(note, 18) : isPlainArrival ? 'arrives' : labelOf(message) + to
   const isLabelled = !isPlainArrival || mark !== null || step === current
   return {
     event,

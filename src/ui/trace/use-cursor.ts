@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, useMemo, useState } from 'react'
 
 import type { Move } from '../../debug/debugger'
-import { milestoneAfter, milestoneBefore } from '../../debug/timeline/timeline'
+import { milestoneAfter, milestoneBefore } from '../../debug/timeline/milestones'
 import type { Timeline } from '../../debug/timeline/timeline'
 import { stepIndexAt } from '../../debug/trace/trace-run'
 import type { TraceRun, TraceStep } from '../../debug/trace/trace-run'
