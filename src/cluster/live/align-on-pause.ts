@@ -13,9 +13,13 @@ export interface AlignmentPorts {
   record(record: PageRecord): Promise<void>
 }
 
-/** The servers that are not known to be up. Some of them may be starting. */
-export function notYetUp({ servers }: World): readonly ServerId[] {
-  return Object.values(servers).flatMap(({ id, server }) => (server === null ? [id] : []))
+/** The servers that are not known to be up. Some may be starting, even if the world has not shown their crash yet. */
+export function notYetUp({ servers }: World, run: Pick<LiveRun, 'live'>): readonly ServerId[] {
+  return Object.values(servers)
+    .filter(
+      ({ id, server, incarnation }) => server === null || run.live(id)?.incarnation !== incarnation,
+    )
+    .map(({ id }) => id)
 }
 
 /**

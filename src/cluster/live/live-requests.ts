@@ -78,7 +78,7 @@ async function carryOutLive(wanted: Request, live: LiveParts): Promise<RequestRe
   await Promise.resolve()
   waits.check()
   const isPause = wanted.type === 'pause'
-  const wereNotUp = isPause && !isStopped ? notYetUp(world()) : []
+  const wereNotUp = isPause && !isStopped ? notYetUp(world(), run) : []
   const outcome = await carryOut(wanted, ports)
   // A move by hand has waited for each of its effects.
   if ((isStopped || isPause) && !isStoppedRequest(wanted)) {
