@@ -72,6 +72,8 @@ export class Cluster {
           node_id: node,
           node_ids: this.nodes,
         })
+        // A node with a thread for each message might otherwise vote before it knows its name.
+        this.network.hold(node)
       }
     } catch (error) {
       this.stop({ kind: 'start', text: reasonOf(error) })
@@ -123,8 +125,10 @@ export class Cluster {
     if (this.isStopped) return
     if (this.nodes.includes(dest)) return this.processes.get(dest)?.write(line)
     if (dest !== initClient) return this.clients.receive(dest, body)
-    if (!this.initialized.has(src)) checkReply('init', body)
+    if (this.initialized.has(src)) return
+    checkReply('init', body)
     this.initialized.add(src)
+    this.network.release(src)
   }
 
   #record(ev: string, fields: Body): void {

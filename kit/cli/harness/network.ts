@@ -41,7 +41,7 @@ export class Network {
   readonly #nodes: readonly string[]
   readonly #dice: Dice
   readonly #ports: Ports
-  /** The messages that wait for each paused node. */
+  /** The messages that wait for each node that is paused or still starting. */
   readonly #held = new Map<string, Flight[]>()
   readonly #recentSenders: string[] = []
   #isolated: readonly string[] = []
@@ -89,14 +89,23 @@ export class Network {
 
   pause(node: string): void {
     this.counts.pause++
-    this.#held.set(node, [])
+    this.hold(node)
     this.#ports.record('pause', { node })
   }
 
   resume(node: string): void {
+    this.#ports.record('resume', { node })
+    this.release(node)
+  }
+
+  /** Keeps all messages to the node until `release`. */
+  hold(node: string): void {
+    this.#held.set(node, [])
+  }
+
+  release(node: string): void {
     const held = this.#held.get(node) ?? []
     this.#held.delete(node)
-    this.#ports.record('resume', { node })
     for (const flight of held) this.#deliver(flight)
   }
 

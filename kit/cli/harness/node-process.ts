@@ -10,7 +10,8 @@ export interface NodeProcess extends Pick<ProcessGroup, 'signal' | 'kill'> {
   write(line: string): void
   /** Its last output, as lines to put under a message about it. */
   lastOutput(): readonly string[]
-  isLogTruncated(): boolean
+  /** Remarks on the amount of its output, to follow its name. */
+  warnings(): readonly string[]
 }
 
 interface NodeEvents {
@@ -23,7 +24,7 @@ interface NodeEvents {
 
 const maxLineMegabytes = 4
 const maxUnreadMegabytes = 32
-export const maxLogMegabytes = 50
+const maxLogMegabytes = 50
 const maxLinesInWindow = 100_000
 const windowSeconds = 10
 
@@ -74,7 +75,12 @@ export async function startNodeProcess(
       ...quoted('Its standard output ends without a newline:', stdout.rest()),
       ...quoted('Its standard error ends with:', stderr.tail()),
     ],
-    isLogTruncated: stderr.isTruncated,
+    warnings: () => [
+      ...stdout.warnings(),
+      ...(stderr.isTruncated()
+        ? [`flooded its standard error. Only the first ${maxLogMegabytes} MB are kept.`]
+        : []),
+    ],
   }
 }
 
@@ -85,12 +91,25 @@ function quoted(heading: string, text: string): readonly string[] {
 }
 
 function createLineReader(onLine: (line: string) => void) {
+  const began = performance.now()
+  const total = { lines: 0, megabytes: 0 }
   let rest = ''
   let rate = { since: performance.now(), lines: 0 }
   return {
     rest: () => rest,
+    /** On a slow machine, a flood is read too slowly to reach the limit. */
+    warnings(): readonly string[] {
+      const seconds = Math.ceil((performance.now() - began) / 1000)
+      if (total.lines < 10_000 + 1000 * seconds && total.megabytes < 30) return []
+      const amount = `${total.lines.toLocaleString('en')} lines (${Math.ceil(total.megabytes)} MB)`
+      return [
+        `printed ${amount} in ${seconds} s. Does it send in a loop, or its whole log each time?`,
+      ]
+    },
     push(chunk: string): void {
       const lines = chunk.split('\n')
+      total.lines += lines.length - 1
+      total.megabytes += chunk.length / 1e6
       lines[0] = rest + lines[0]
       rest = ''
       if (lines[0].length > maxLineMegabytes * 1e6)

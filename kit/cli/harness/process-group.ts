@@ -37,16 +37,13 @@ function groupOf(child: ChildProcessWithoutNullStreams, pid: number): ProcessGro
   let killed: Promise<void> | null = null
 
   function signal(name: NodeJS.Signals): void {
-    try {
-      if (!isWindows && killed === null) process.kill(-pid, name)
-    } catch {
-      // The group has ended already.
-    }
+    if (!isWindows && killed === null) trySignal(-pid, name)
   }
 
   async function kill(): Promise<void> {
     if (isWindows && child.exitCode === null)
       spawnSync('taskkill', ['/pid', String(pid), '/t', '/f'])
+    if (!isWindows) for (const each of descendantsOf(pid)) trySignal(each, 'SIGKILL')
     signal('SIGKILL')
     child.kill('SIGKILL')
     watchdog?.kill('SIGKILL')
@@ -60,6 +57,27 @@ function groupOf(child: ChildProcessWithoutNullStreams, pid: number): ProcessGro
   }
 
   return { child, signal, kill: () => (killed ??= kill()) }
+}
+
+function trySignal(pid: number, name: NodeJS.Signals): void {
+  try {
+    process.kill(pid, name)
+  } catch {
+    // It has ended already.
+  }
+}
+
+/** A group's processes and their descendants, since wrappers such as `timeout` leave the group. Empty without `ps`. */
+function descendantsOf(group: number): ReadonlySet<number> {
+  const { stdout } = spawnSync('ps', ['-A', '-o', 'pid,ppid,pgid'], { encoding: 'utf8' })
+  const rows = [...(stdout ?? '').matchAll(/^ *(\d+) +(\d+) +(\d+) *$/gm)].map((match) => ({
+    pid: Number(match[1]),
+    ppid: Number(match[2]),
+    pgid: Number(match[3]),
+  }))
+  const found = new Set(rows.filter(({ pgid }) => pgid === group).map(({ pid }) => pid))
+  for (const parent of found) for (const { pid, ppid } of rows) if (ppid === parent) found.add(pid)
+  return found
 }
 
 /**

@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process'
+import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync, mkdtempSync, readFileSync, statSync } from 'node:fs'
 import { createServer } from 'node:net'
@@ -110,6 +110,21 @@ describe.concurrent('verdicts', () => {
     })
   })
 
+  it('a node gets no message before it has answered init', async ({ expect }) => {
+    const eager = `
+      const send = (dest, body) => console.log(JSON.stringify({ src: '', dest, body }))
+      require('readline').createInterface(process.stdin).on('line', (line) => {
+        const { type, node_id } = JSON.parse(line).body
+        if (type !== 'init') process.exit()
+        if (node_id !== 'n1') return
+        send('n1', { type: 'early' })
+        send('c0', { type: 'init_ok', in_reply_to: 1 })
+      })`
+    const run = startTest('--nodes 2', [node, '-e', eager])
+    await run.ended
+    expect(readFileSync(run.saved('trace.jsonl'), 'utf8')).toMatch(/"early".*\n.*"init_ok"/)
+  })
+
   it('--open serves the trace on loopback', async ({ expect, onTestFinished }) => {
     const run = startTest('--open --nodes 2', scriptedNode('process.exit()'))
     onTestFinished(() => void run.child.kill())
@@ -127,15 +142,21 @@ describe.concurrent('a node that misbehaves', () => {
     ['not JSON', "console.log('hello')"],
     ['more than 4 MB', "process.stdout.write('x'.repeat(5e6))"],
     ['floods its standard output', "process.stdout.write('\\n'.repeat(1e6))"],
-    [
-      "n2 doesn't read its standard input",
-      `if (self === 'n2') return process.stdin.pause(), setInterval(() => {}, 1000)
-       for (let i = 0; i < 20; i++) send('n2', { padding: 'x'.repeat(1e6) })`,
-    ],
   ] as const)('%s', async ([message, script], { expect }) => {
     expect(await startTest('--nodes 2', scriptedNode(script)).result()).toMatchObject({
       exitCode: 1,
       reason: expect.stringContaining(message),
+    })
+  })
+
+  it('unread input ends the run, and its sender is named', async ({ expect }) => {
+    const script = `
+      if (self === 'n2') return process.stdin.pause(), setInterval(() => {}, 1000)
+      for (let i = 0; i < 20; i++) send('n2', { padding: 'x'.repeat(1e6) })`
+    expect(await startTest('--nodes 2', scriptedNode(script)).result()).toMatchObject({
+      exitCode: 1,
+      reason: expect.stringContaining("n2 doesn't read its standard input"),
+      notes: [expect.stringContaining('n1 printed')],
     })
   })
 
@@ -208,4 +229,19 @@ describe.runIf(process.platform !== 'win32').concurrent('no process outlives the
     expect((await run.ended)[0]).toBe(exitCode)
     await expect.poll(() => deaths).toBe(2)
   })
+
+  it.runIf(spawnSync('ps', ['-A']).status === 0)(
+    'a grandchild in a group of its own',
+    async ({ expect }) => {
+      const script =
+        "if (body.msg_id === 1) console.log('' + require('child_process').spawn('sleep', ['200'], { detached: true }).pid)"
+      const { reason } = await startTest('--nodes 2', scriptedNode(script)).result()
+      const [, pid = ''] = /\| (\d+)/.exec(reason) ?? []
+      expect(pid).not.toBe('')
+      // Gone, or a zombie.
+      await expect
+        .poll(() => String(spawnSync('ps', ['-o', 'stat=', '-p', pid]).stdout))
+        .toMatch(/^\s*(Z|$)/)
+    },
+  )
 })

@@ -13,7 +13,6 @@ import { print, printJson, startProgress } from '../output'
 import { Cluster } from './cluster'
 import { faultNames } from './network'
 import type { Fault } from './network'
-import { maxLogMegabytes } from './node-process'
 import { runPhases } from './phases'
 import type { Plan } from './phases'
 import { createRecorder, createRunFolder, traceFile } from './recorder'
@@ -145,11 +144,8 @@ function summaryOf({
     requests: clients.requests,
     acknowledged: clients.acknowledged,
     faults: network.counts,
-    notes: [...processes]
-      .filter(([, each]) => each.isLogTruncated())
-      .map(
-        ([node]) =>
-          `${node} flooded its standard error. Only the first ${maxLogMegabytes} MB are in ${node}.log.`,
-      ),
+    notes: [...processes].flatMap(([node, each]) =>
+      each.warnings().map((text) => `${node} ${text}`),
+    ),
   }
 }
