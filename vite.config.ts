@@ -102,6 +102,7 @@ export default defineConfig({
           name: 'conformance',
           environment: 'node',
           include: [conformanceTests],
+          exclude: process.env['CONFORMANCE_TRACES'] === undefined ? ['src/judge/**'] : [],
         },
       },
       { test: { ...patience, name: 'process', environment: 'node', include: [processTests] } },

@@ -1,25 +1,39 @@
 // @ts-check
-import { statSync } from 'node:fs'
-import { resolve } from 'node:path'
+import { existsSync, statSync } from 'node:fs'
+import { join, resolve } from 'node:path'
 
 import { install } from './install.mjs'
 import { vitest } from './runners.mjs'
 import { runStages } from './stages.mjs'
 
 /**
- * `npm run conformance -- DIR [FILTER…]` runs the core and the checkers on other projects' test data, which is not in
- * this repository. docs/internals/testing.md says what the folder holds.
+ * `npm run conformance -- DIR [TRACES] [FILTER…]` runs the core, the checkers and the judge on other projects' test
+ * data, which is not in this repository. docs/internals/testing.md says what the folders hold.
  */
-const [name, ...filters] = process.argv.slice(2)
+const args = process.argv.slice(2)
 // npm starts scripts in the project's root, wherever the user typed the command.
-const folder = resolve(process.env['INIT_CWD'] ?? '.', name ?? '')
+const locate = (/** @type {string} */ name) => resolve(process.env['INIT_CWD'] ?? '.', name)
+const isFolder = (/** @type {string} */ name) =>
+  statSync(locate(name), { throwIfNoEntry: false })?.isDirectory() === true
 
-if (name === undefined || statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true) {
-  if (name !== undefined) console.error(`${folder} is not a folder.`)
-  console.error('Usage: npm run conformance -- DIR (see docs/internals/testing.md)')
+const traces = args.find((name) => existsSync(join(locate(name), 'index.json')))
+const [vectors, ...filters] = args.filter((name) => name !== traces)
+// A mistyped folder must not pass for a filter.
+const missing = [
+  vectors,
+  ...filters.filter((name) => /^(\.\.|\/)/.test(name) && !existsSync(locate(name))),
+].find((name) => name !== undefined && !isFolder(name))
+
+if (args.length === 0 || missing !== undefined) {
+  if (missing !== undefined) console.error(`${locate(missing)} is not a folder.`)
+  console.error('Usage: npm run conformance -- DIR [TRACES] (see docs/internals/testing.md)')
   process.exitCode = 2
 } else {
   install()
-  process.env['CONFORMANCE_DIR'] = folder
+  if (vectors === undefined) filters.push('src/judge/')
+  else process.env['CONFORMANCE_DIR'] = locate(vectors)
+  if (traces === undefined)
+    console.log('No folder of traces was given, so their tests are left out.')
+  else process.env['CONFORMANCE_TRACES'] = locate(traces)
   process.exitCode = runStages([vitest(['conformance'], filters)]) ? 0 : 1
 }

@@ -10,6 +10,7 @@ export function checkApply(run: Knowledge, event: Extract<TraceEvent, { ev: 'app
   const last = server.lastApplied
   server.lastApplied = { index, line }
   if (event.isSnapshot) {
+    server.mayHaveUpTo = Math.max(server.mayHaveUpTo, index)
     // The state machine may take or ignore a snapshot that is behind it.
     if (last !== null && index < last.index) server.lastApplied = null
     return

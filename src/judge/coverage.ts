@@ -63,6 +63,13 @@ export function missingTraffic(run: Knowledge, rule: RuleName | null): string | 
     return 'Most messages come from crashed servers. Write a boot line when a server restarts.'
   if (rule === null && replies > 0 && replies === counts.messages)
     return 'The trace has replies, but no requests.'
+  if (
+    rule === null &&
+    run.leaders.size === 0 &&
+    counts.appendRepliesDelivered > 0 &&
+    (isLong || !run.late)
+  )
+    return 'The trace has replies to AppendEntries, but no such request. Name it under "types" in a mapping.'
   if (rule === null)
     return isLong && replies === 0
       ? 'The trace has requests, but no replies: the servers never answer, or their replies are not recorded.'

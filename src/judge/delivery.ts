@@ -27,6 +27,9 @@ export function deliver(run: Knowledge, transit: Transit, line: number): void {
   server.highestDelivered = Math.max(server.highestDelivered, termOf(message) ?? 0)
   if (transit.commitIndex !== null)
     server.commitBound = Math.max(server.commitBound, transit.commitIndex - run.commitOffset)
+  // An unknown message with a commit index may bring the committed state along.
+  if (message.kind === 'other')
+    server.mayHaveUpTo = Math.max(server.mayHaveUpTo, transit.commitIndex ?? -1)
   // A pre-vote that only a flag marks may be answered by what looks like a vote.
   if (message.kind === 'PreVote' && kindOfName(sent.name).family !== 'preVote')
     channelOf(server, 'vote', sent.src).isCountable = false

@@ -12,7 +12,7 @@ export function explainUnreadable(
   const fields = `Its fields: ${listFields(body)}.`
   if (key === 'types')
     return {
-      problem: `${subject} has a term, but is of no known kind. ${fields}`,
+      problem: `${subject} seems to be Raft's, but its fields don't tell its kind. ${fields}`,
       draft: {
         types: {
           [name]:

@@ -40,7 +40,7 @@ export function readMessage(
   }
   const omitsZero = named.isEtcd || mapping.omitsZero
   const reading: Reading = { body, fields, mapping, named, omitsZero, missing: [], entries: [] }
-  const message = readKind(reading, kindOf(reading, request))
+  const message = readKind(reading, kindOf(reading, request, mapping.types.has(name)))
   const { missing, entries } = reading
   if (missing.length > 0)
     return { message: { kind: 'unreadable', missing }, entries: [], commitIndex: null }
@@ -90,7 +90,7 @@ const replyKinds: Partial<Record<Message['kind'], Kind>> = {
   Heartbeat: 'HeartbeatReply',
 }
 
-function kindOf({ fields, named }: Reading, request: Message | null): Kind {
+function kindOf({ fields, named }: Reading, request: Message | null, isMapped: boolean): Kind {
   const { family, isReply, isEtcd } = named
   const has = (field: Field): boolean => fields[field] !== undefined
   if (family === 'ignore') return 'other'
@@ -103,8 +103,8 @@ function kindOf({ fields, named }: Reading, request: Message | null): Kind {
   const hasAnswer = has('voteGranted') || has('success') || has('reject')
   const hasPrevious = has('prevLogIndex') || has('prevLogTerm')
   // One structure for all messages has the fields of both, and only the name can tell.
-  const isUnion = has('voteGranted') && has('prevLogTerm') && request === null
-  if (isUnion && !isReply) return asRequest ?? 'unreadable'
+  const isUnion = hasAnswer && has('prevLogTerm') && has('leaderCommit') && answered === undefined
+  if (isUnion && !isReply) return (isMapped ? asRequest : undefined) ?? 'unreadable'
   if (hasAnswer || isReply) {
     if (request?.kind === 'PreVote') return 'PreVote'
     if (answered !== undefined) return answered

@@ -31,7 +31,7 @@ export class TraceReader {
   private readonly onEvent: (event: TraceEvent) => void
   private partialLine = ''
   private endedWithReturn = false
-  /** Only a gap if an event follows: a killed process leaves half a last line. */
+  /** Only a gap if an event of the same run follows: a killed process leaves half a last line. */
   private damagedLine: number | null = null
   private run = newRun()
 
@@ -57,6 +57,10 @@ export class TraceReader {
 
   end(): void {
     if (this.partialLine !== '') this.readLine()
+    this.forgiveLastLine()
+  }
+
+  private forgiveLastLine(): void {
     if (this.damagedLine !== null) this.skip('incomplete last line')
     this.damagedLine = null
   }
@@ -67,6 +71,7 @@ export class TraceReader {
     this.lines++
     const { objects, isDamaged } = objectsOnLine(text)
     const events = objects.filter((json) => typeof json.ev === 'string')
+    if (events[0]?.ev === 'start') this.forgiveLastLine()
     if (isDamaged || events.length > 0) this.reportDamage()
     if (isDamaged) this.damagedLine = this.lines
     else if (events.length === 0 && text.trim() !== '') this.skip('lines of other output')
@@ -161,9 +166,10 @@ export class TraceReader {
     const name = nameOf(json.type) ?? nameOf(body.type) ?? nameOf(body.Type) ?? ''
     const request = this.requestOf(idOf(json.re), idOf(body.in_reply_to), src, dest)
     const read = readMessage(name, body, request?.message ?? null, this.mapping)
+    const isBetweenServers = run.servers.has(src) && run.servers.has(dest)
     const message: Message =
       json.zombie === true
-        ? { kind: 'zombie', original: read.message }
+        ? { kind: 'zombie', original: isBetweenServers ? read.message : { kind: 'client' } }
         : this.checkEnds(read.message, src, dest, request)
     const sent = { line, serial: run.messages++, src, dest, name, message }
     if (run.messages > traceLimits.messages) throw limitError(line, 'messages')
@@ -228,7 +234,7 @@ export class TraceReader {
           isUnnamed ? 'src or dest is missing' : `${stranger} is not among the start line's nodes`,
         ),
       )
-      return { kind: 'other' }
+      return { kind: 'client' }
     }
     if (isRequest || (message.kind === 'PreVote' && !hasFixedMembers && !isUnnamed)) {
       this.addServer(src)

@@ -33,7 +33,10 @@ export interface NameKind {
 
 const families: readonly (readonly [NameKind['family'], RegExp])[] = [
   ['preVote', /pre(request)?vote|preelect/],
-  ['ignore', /^(ignore|error|msgprop)$|timeoutnow|readindex|transfer|forward|redirect|snapstatus/],
+  [
+    'ignore',
+    /^(ignore|error|msgprop)$|timeoutnow|readindex|transferlead|leader(ship)?transfer|forward|redirect|snapstatus/,
+  ],
   ['snapshot', /snap/],
   ['vote', /vote/],
   ['append', /append|replicat|^msgapp|^arpc/],

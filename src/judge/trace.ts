@@ -136,5 +136,5 @@ export const isObject = (value: unknown): value is JsonObject =>
 
 export const limitError = (line: number, what: 'servers' | 'messages' | 'entries'): TraceError =>
   new TraceError(
-    `At line ${line}, the run has more than ${traceLimits[what].toLocaleString('en')} ${what}, which is the limit.`,
+    `At line ${line}, the run has more than ${traceLimits[what].toLocaleString('en')} ${what}, which is the limit. The lines before it can be judged alone.`,
   )

@@ -1,0 +1,78 @@
+import { readFileSync } from 'node:fs'
+import { Readable } from 'node:stream'
+
+import { expect, it } from 'vitest'
+
+import { decodeStream } from '../../src/adapters/decode-text'
+import { rules } from '../../src/judge/rules'
+import { spellings } from '../../src/judge/spellings'
+import { replicated } from '../../src/judge/testing/trace-builder'
+import { cli, tempFolder } from './testing/cli'
+
+const { file } = tempFolder()
+const clean = replicated().text()
+const twoVotes = replicated()
+twoVotes.grant(twoVotes.stand('c', 'b', 1))
+const reference = readFileSync(new URL('../../docs/reference/traces.md', import.meta.url), 'utf8')
+
+it('prints the finding as the reference shows it, and exits with 1', async () => {
+  const path = file('votes.jsonl', Buffer.from(`\ufeff${twoVotes.text()}`, 'utf16le'))
+  const { exitCode, stdout } = await cli('judge', path)
+  expect(exitCode).toBe(1)
+  expect(reference).toContain(`\`\`\`\n${stdout}\n\`\`\``)
+  expect(JSON.parse((await cli('judge', '--json', path)).stdout)).toMatchObject({
+    result: 'forbidden',
+    rule: 'two-votes',
+    line: 12,
+    proof: [4],
+  })
+})
+
+it('exits with 2 until a mapping makes the replies readable', async () => {
+  const path = file('fits.jsonl', clean.replace('success', 'fits'))
+  expect(await cli('judge', path)).toMatchObject({
+    exitCode: 2,
+    stdout: expect.stringContaining('{"success":"<fits>"}'),
+  })
+  expect(
+    await cli('judge', path, '--mapping', file('good.json', '\ufeff{"success":"fits"}')),
+  ).toMatchObject({
+    exitCode: 0,
+    stdout: expect.stringMatching(/^Nothing forbidden[^]*4 Raft messages/),
+  })
+  expect(await cli('judge', path, '--mapping', file('bad.json', '{success'))).toMatchObject({
+    exitCode: 2,
+    stderr: expect.stringContaining('bad.json: The mapping is not JSON'),
+  })
+})
+
+it.each([
+  ['check', 'judge', clean],
+  ['replay', 'judge', clean],
+  ['judge', 'check', '{:process 0, :type :invoke, :f :read}'],
+  ['judge', 'replay', '{"kind":"raft-playground-run"}'],
+  ['judge', 'run', 'cluster S1 S2 S3'],
+])('%s points to %s', async (command, other, text) => {
+  expect(await cli(command, file('input', text))).toMatchObject({
+    exitCode: 2,
+    stderr: expect.stringContaining(`Give it to \`${other}\``),
+  })
+})
+
+it.each([
+  ['utf8', '{"é€😀'],
+  ['utf16le', '{"é€😀'],
+  ['latin1', '{"café é'],
+] as const)('decodes %s that arrives byte by byte', async (encoding, text) => {
+  const chunks = [...Buffer.from(text, encoding)].map((byte) => Uint8Array.of(byte))
+  let decoded = ''
+  for await (const piece of decodeStream(Readable.from(chunks))) decoded += piece
+  expect(decoded).toBe(text)
+})
+
+it('the reference has every rule and spelling', () => {
+  const words = [...Object.keys(rules), ...Object.entries(spellings).flat().join(' ').split(' ')]
+  expect(
+    words.filter((word) => !reference.toLowerCase().includes(`\`${word.toLowerCase()}\``)),
+  ).toEqual([])
+})

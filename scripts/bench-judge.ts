@@ -1,0 +1,148 @@
+import { execFileSync } from 'node:child_process'
+import { appendFileSync, createReadStream, mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { createInterface } from 'node:readline'
+
+import { decodeStream } from '../src/adapters/decode-text'
+import { TraceJudge } from '../src/judge/judge'
+import { verdictLines } from '../src/judge/report'
+import { fuzzerTraces, raftMessagesIn, recorders, verdictOf } from '../src/sim/testing/run-trace'
+
+/**
+ * `npm run bench:judge` judges long traces, each in a process of its own, beside bare JSON.parse of their lines.
+ * `npm run bench:judge -- seeds [FIRST LAST]` judges correct runs of both fuzzers, and must find nothing.
+ */
+const [mode, ...args] = process.argv.slice(2)
+
+interface Cost {
+  readonly seconds: number
+  readonly megabytes: number
+}
+
+if (mode === undefined) benchmark()
+else if (mode === 'seeds') judgeSeeds(Number(args[0] ?? 1), Number(args[1] ?? 1000))
+else if (mode === 'judge' || mode === 'parse') await measureHere(mode, args[0] ?? '')
+else throw new Error('Usage: npm run bench:judge [-- seeds [FIRST LAST]]')
+
+function benchmark(): void {
+  const folder = mkdtempSync(join(tmpdir(), 'raft-bench-'))
+  process.once('exit', () => rmSync(folder, { recursive: true }))
+  const file = join(folder, 'trace.jsonl')
+  const measure = (what: string): Cost =>
+    JSON.parse(
+      execFileSync(process.execPath, [import.meta.filename, what, file], { encoding: 'utf8' }),
+    ) as Cost
+  for (const ids of ['re', 'in_reply_to', 'none'])
+    for (const size of [250_000, 1_000_000]) {
+      rmSync(file, { force: true })
+      writeTrace(file, size, ids)
+      const { seconds, megabytes } = measure('judge')
+      const ratio = seconds / measure('parse').seconds
+      console.log(
+        `${size} lines, reply ids: ${ids}. ${seconds.toFixed(2)} s of processor time, ${ratio.toFixed(1)} × JSON.parse, ${megabytes.toFixed(0)} MB at the peak.`,
+      )
+      if (seconds > 10 || megabytes > 500) process.exitCode = 1
+    }
+}
+
+async function measureHere(what: string, file: string): Promise<void> {
+  const before = process.cpuUsage()
+  if (what === 'parse')
+    await new Promise((resolve) =>
+      createInterface(createReadStream(file))
+        .on('line', (line) => void JSON.parse(line))
+        .on('close', resolve),
+    )
+  else {
+    const judge = new TraceJudge()
+    for await (const text of decodeStream(createReadStream(file))) judge.write(text)
+    const verdict = judge.end()
+    if (verdict.result !== 'nothing forbidden') throw new Error(verdictLines(verdict).join('\n'))
+  }
+  const { user, system } = process.cpuUsage(before)
+  console.log(
+    JSON.stringify({
+      seconds: (user + system) / 1e6,
+      megabytes: process.resourceUsage().maxRSS / 1024,
+    }),
+  )
+}
+
+/** One run of three servers, with a new leader every 100 entries. One follower leaves every tenth request unanswered. */
+function writeTrace(file: string, size: number, ids: string): void {
+  const nodes = ['n1', 'n2', 'n3']
+  const lines: object[] = [{ ev: 'start', nodes }]
+  let id = 0
+  const send = (src: string, dest: string, fields: object, re?: number): number => {
+    id++
+    const body = ids === 'in_reply_to' ? { ...fields, msg_id: id, in_reply_to: re } : fields
+    lines.push(
+      { ev: 'send', t: id, id, ...(ids === 're' && { re }), src, dest, body },
+      { ev: 'recv', t: id, id },
+    )
+    return id
+  }
+  for (let term = 1, index = 0, lastTerm = 0; id * 2 < size; term++) {
+    const leader = nodes[term % 3] ?? ''
+    const followers = nodes.filter((node) => node !== leader)
+    for (const node of followers) {
+      const request = { type: 'request_vote', term, last_log_index: index, last_log_term: lastTerm }
+      send(
+        node,
+        leader,
+        { type: 'request_vote_res', term, vote_granted: true },
+        send(leader, node, request),
+      )
+    }
+    for (let round = 0; round < 100; round++, index++, lastTerm = term)
+      for (const node of followers) {
+        const re = send(leader, node, {
+          type: 'append_entries',
+          term,
+          prev_log_index: index,
+          prev_log_term: lastTerm,
+          entries: [{ term, op: { type: 'write', key: index % 10, value: index } }],
+          leader_commit: round === 0 ? Math.max(0, index - 1) : index,
+        })
+        if (node === followers[0] || round % 10 > 0)
+          send(node, leader, { type: 'append_entries_res', term, success: true }, re)
+      }
+    appendFileSync(
+      file,
+      lines
+        .splice(0)
+        .map((line) => `${JSON.stringify(line)}\n`)
+        .join(''),
+    )
+  }
+}
+
+function judgeSeeds(first: number, last: number): void {
+  for (const [fuzzer, traceOf] of Object.entries(fuzzerTraces)) {
+    const total = { lines: 0, messages: 0, silent: 0, fixedMembers: 0, failures: 0 }
+    for (let seed = first; seed <= last; seed++) {
+      const trace = traceOf(seed)
+      total.lines += trace.length
+      total.messages += raftMessagesIn(trace)
+      if (raftMessagesIn(trace) === 0) total.silent++
+      else if (trace[0]?.membersChange === false) total.fixedMembers++
+      for (const [recorder, rewrite] of Object.entries(recorders)) {
+        const written = rewrite(trace, seed)
+        const messages = raftMessagesIn(written)
+        const verdict = verdictOf(written)
+        const expected = messages > 0 ? 'nothing forbidden' : 'cannot be judged'
+        if (verdict.result === expected && verdict.read.messages === messages) continue
+        total.failures++
+        console.log(
+          `${fuzzer} seed ${seed}, ${recorder}, ${messages} messages:\n${verdictLines(verdict).join('\n')}\n`,
+        )
+      }
+    }
+    console.log(
+      `${fuzzer}, seeds ${first} to ${last}: ${total.lines} lines and ${total.messages} messages, each written in ${Object.keys(recorders).length} ways. ` +
+        `${total.fixedMembers} runs have fixed members, ${total.silent} no traffic. Wrong verdicts: ${total.failures}.`,
+    )
+    if (total.failures > 0 || total.messages === 0) process.exitCode = 1
+  }
+}
