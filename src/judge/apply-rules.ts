@@ -1,3 +1,4 @@
+import { label } from './citations'
 import { contrast } from './json-lines'
 import type { Knowledge } from './knowledge'
 import { limitError, type TraceEvent, traceLimits } from './trace'
@@ -16,8 +17,8 @@ export function checkApply(run: Knowledge, event: Extract<TraceEvent, { ev: 'app
     return
   }
   if (last !== null && index !== last.index + 1 && !run.hasGap) {
-    const text = `${node} applies index ${index} after index ${last.index}`
-    const proof = [{ line: last.line, text: `${node} applies index ${last.index}` }]
+    const text = `${label(node)} applies index ${index} after index ${last.index}`
+    const proof = [{ line: last.line, text: `${label(node)} applies index ${last.index}` }]
     // No-ops and configurations may never reach the state machine, but then on no server.
     const skipped = run.applied.get(index - 1) ?? run.applied.get(last.index + 1)
     const mayFollowSnapshot = run.late || server.mayHaveUpTo > last.index
@@ -25,7 +26,7 @@ export function checkApply(run: Knowledge, event: Extract<TraceEvent, { ev: 'app
     else if (!mayFollowSnapshot && skipped !== undefined)
       run.report.accuse('applies-out-of-order', text, [
         ...proof,
-        { line: skipped.line, text: `${skipped.node} applies an entry between the two` },
+        { line: skipped.line, text: `${label(skipped.node)} applies an entry between the two` },
       ])
     else if (!mayFollowSnapshot)
       run.report.remark(
@@ -37,8 +38,8 @@ export function checkApply(run: Knowledge, event: Extract<TraceEvent, { ev: 'app
   if (first?.command == null) run.applied.set(index, { node, line, command })
   else if (command !== null && command !== first.command) {
     const [now, before] = contrast(command, first.command)
-    run.report.accuse('applies-differently', `${node} applies ${now} at index ${index}`, [
-      { line: first.line, text: `${first.node} applies ${before} at index ${index}` },
+    run.report.accuse('applies-differently', `${label(node)} applies ${now} at index ${index}`, [
+      { line: first.line, text: `${label(first.node)} applies ${before} at index ${index}` },
     ])
   }
   if (run.applied.size > traceLimits.entries) throw limitError(line, 'entries')

@@ -1,6 +1,10 @@
 import type { Holding, Position, ServerFacts } from './knowledge'
 import type { Citation } from './verdict'
 
+/** A bare number would be taken for a term or an index. */
+export const label = (server: string): string =>
+  /^\d+$/.test(server) ? `server ${server}` : server
+
 export const entryName = ({ index, term }: Position): string => `entry ${index} of term ${term}`
 
 export const logEnding = (last: Position): string =>
@@ -11,15 +15,16 @@ export const logEnding = (last: Position): string =>
 export function citeHolding({ name }: ServerFacts, holding: Holding): Citation[] {
   const { line, ackLine, leaderTerm } = holding
   const log = `its log up to ${entryName(holding)}`
-  if (ackLine === null) return [{ line, text: `${name}, leading term ${leaderTerm}, sends ${log}` }]
+  if (ackLine === null)
+    return [{ line, text: `${label(name)}, leading term ${leaderTerm}, sends ${log}` }]
   return [
-    { line, text: `The leader of term ${leaderTerm} sends ${name} ${log}` },
-    { line: ackLine, text: `${name} acknowledges that` },
+    { line, text: `The leader of term ${leaderTerm} sends ${label(name)} ${log}` },
+    { line: ackLine, text: `${label(name)} acknowledges that` },
   ]
 }
 
 export const citeCrash = ({ name, crashLine }: ServerFacts, after: number): Citation[] =>
-  crashLine > after ? [{ line: crashLine, text: `${name} crashes` }] : []
+  crashLine > after ? [{ line: crashLine, text: `${label(name)} crashes` }] : []
 
 /** What probably made a server lose the entry at `index`: a crash, or an overtaken message. */
 export function citeLoss(server: ServerFacts, holding: Holding, index: number): Citation[] {
@@ -30,7 +35,7 @@ export function citeLoss(server: ServerFacts, holding: Holding, index: number): 
   return [
     {
       line,
-      text: `${server.name} receives the message of line ${sentLine}, which ends at index ${end}`,
+      text: `${label(server.name)} receives the message of line ${sentLine}, which ends at index ${end}`,
     },
   ]
 }

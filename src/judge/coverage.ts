@@ -1,3 +1,4 @@
+import { label } from './citations'
 import type { Knowledge } from './knowledge'
 import type { RuleName, Verdict } from './verdict'
 
@@ -103,9 +104,12 @@ export function progressRemarks(run: Knowledge): Verdict['remarks'] {
     remarks.push({ name: 'many-leaders', text: `A leader was elected ${run.leaders.size} times.` })
   for (const { name, refusals } of servers)
     if (refusals >= 10)
-      remarks.push({ name: 'refusals', text: `${name} refused AppendEntries ${refusals} times.` })
+      remarks.push({
+        name: 'refusals',
+        text: `${label(name)} refused AppendEntries ${refusals} times.`,
+      })
   for (const name of run.members)
     if (run.servers.get(name)?.highestSent == null)
-      remarks.push({ name: 'silent', text: `${name} never sent a message of Raft's.` })
+      remarks.push({ name: 'silent', text: `${label(name)} never sent a message of Raft's.` })
   return remarks
 }

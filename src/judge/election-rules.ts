@@ -1,4 +1,4 @@
-import { citeCrash, citeHolding, citeLoss, entryName, logEnding } from './citations'
+import { citeCrash, citeHolding, citeLoss, entryName, label, logEnding } from './citations'
 import {
   type Holding,
   holdingsFrom,
@@ -22,7 +22,7 @@ export function checkCandidacy(
   if (run.leaders.size === 0 && !run.couldHave(server, last)) run.late = true
   castVote(run, server, server.name, term, sent.line)
   if (server.candidacies.has(term)) return
-  const stands = `${server.name} stands in term ${term} with ${logEnding(last)}`
+  const stands = `${label(server.name)} stands in term ${term} with ${logEnding(last)}`
   if (!run.couldHave(server, last))
     run.report.remark(
       'claims-unknown-entry',
@@ -52,11 +52,14 @@ export function checkVote(
   if (held === undefined) return
   run.report.accuse(
     'vote-for-stale-log',
-    `${voter.name} votes for ${request.src} in term ${term}, although its own log, with ${entryName(held)}, is more up to date`,
+    `${label(voter.name)} votes for ${label(request.src)} in term ${term}, although its own log, with ${entryName(held)}, is more up to date`,
     [
       ...citeHolding(voter, held),
       ...citeCrash(voter, held.line),
-      { line: request.line, text: `${request.src} asks for the vote with ${logEnding(last)}` },
+      {
+        line: request.line,
+        text: `${label(request.src)} asks for the vote with ${logEnding(last)}`,
+      },
     ],
   )
 }
@@ -70,12 +73,15 @@ export function checkElected(run: Knowledge, server: ServerFacts, term: number):
   const candidacy = server.candidacies.get(term)
   run.report.accuse(
     'leads-unelected',
-    `${name} leads term ${term} with ${votes.length + 1} of the ${majority} votes that it needs, counting its own`,
+    `${label(name)} leads term ${term} with ${votes.length + 1} of the ${majority} votes that it needs, counting its own`,
     [
       ...(candidacy === undefined
         ? []
-        : [{ line: candidacy.line, text: `${name} stands in term ${term}` }]),
-      ...votes.map(([voter, { line }]) => ({ line, text: `${voter} votes for ${name}` })),
+        : [{ line: candidacy.line, text: `${label(name)} stands in term ${term}` }]),
+      ...votes.map(([voter, { line }]) => ({
+        line,
+        text: `${label(voter)} votes for ${label(name)}`,
+      })),
     ],
   )
 }
@@ -92,11 +98,17 @@ function castVote(
   if (first === undefined || first.node === node) return
   const vote = (candidate: string): string =>
     candidate === voter.name
-      ? `${voter.name} stands in term ${term}, which is a vote for itself`
-      : `${voter.name} votes for ${candidate} in term ${term}`
+      ? `${label(voter.name)} stands in term ${term}, which is a vote for itself`
+      : `${label(voter.name)} votes for ${label(candidate)} in term ${term}`
+  // Some set votedFor to the leader that they follow. That election is over, so it can do no harm.
+  if (run.leaderOf(term) === node && voter.delivered.has(term))
+    return run.report.remark(
+      'vote-for-leader',
+      `${vote(node)}, whom it already follows, after another vote at line ${first.line}. That is harmless, unless it has cleared votedFor.`,
+    )
   run.report.accuse(
     'two-votes',
-    `${vote(node)}, after voting for ${first.node === voter.name ? 'itself' : first.node}`,
+    `${vote(node)}, after voting for ${first.node === voter.name ? 'itself' : label(first.node)}`,
     [{ line: first.line, text: vote(first.node) }],
   )
 }

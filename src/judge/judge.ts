@@ -5,7 +5,7 @@ import { Knowledge, put, type Reporter } from './knowledge'
 import type { Mapping } from './mapping'
 import { observe } from './observe'
 import { TraceReader } from './reader'
-import { isObject, type JsonObject, type Sent, type TraceEvent } from './trace'
+import { isObject, type JsonObject, type TraceEvent } from './trace'
 import type { Citation, Finding, RuleName, Verdict } from './verdict'
 
 /** Judges a whole trace. Throws a TraceError if it is refused. */
@@ -137,7 +137,7 @@ export class TraceJudge {
       this.runLine = event.line
     }
     if (event.ev === 'send' && event.sent.message.kind === 'unreadable')
-      for (const key of event.sent.message.missing) this.noteUnreadable(key, event.sent, event.body)
+      for (const key of event.sent.message.missing) this.noteUnreadable(key, event)
     observe(this.run, event)
   }
 
@@ -163,12 +163,12 @@ export class TraceJudge {
     }
   }
 
-  private noteUnreadable(key: string, sent: Sent, body: JsonObject): void {
+  private noteUnreadable(key: string, event: Extract<TraceEvent, { ev: 'send' }>): void {
     this.run.hasGap = true
-    const id = key === 'types' ? `types.${sent.name}` : key
+    const id = key === 'types' ? `types.${event.sent.name}` : key
     if (this.unreadable.has(id) || this.unreadable.size >= maxProblems) return
     this.unreadable.add(id)
-    const { problem, draft } = explainUnreadable(key, sent, body)
+    const { problem, draft } = explainUnreadable(key, event)
     const before = this.draft ?? this.reader.mapping.json
     const types = isObject(before.types) &&
       isObject(draft.types) && { types: { ...before.types, ...draft.types } }

@@ -1,4 +1,4 @@
-import { entryName, logEnding } from './citations'
+import { entryName, label, logEnding } from './citations'
 import { endOf, type LeaderMessage } from './delivery'
 import { checkElected } from './election-rules'
 import { contrast } from './json-lines'
@@ -27,7 +27,7 @@ export function checkLeader(
   if (message.kind === 'Heartbeat' && message.leaderCommit === null) return
   if (message.kind === 'AppendEntries') {
     const flaw = flawOf(run, message, entries)
-    if (flaw !== null) return run.report.accuse('malformed', `${node} sends ${flaw}`, [])
+    if (flaw !== null) return run.report.accuse('malformed', `${label(node)} sends ${flaw}`, [])
     learnIndexing(run, message)
   }
   const server = run.server(node)
@@ -38,8 +38,8 @@ export function checkLeader(
   if (leader.node !== node)
     return run.report.accuse(
       'two-leaders',
-      `${node} leads term ${term}, which ${leader.node} leads too`,
-      [{ line: leader.line, text: `${leader.node} sends as the leader of term ${term}` }],
+      `${label(node)} leads term ${term}, which ${label(leader.node)} leads too`,
+      [{ line: leader.line, text: `${label(leader.node)} sends as the leader of term ${term}` }],
     )
   const positions = positionsIn(message, entries, line)
   for (const position of positions) if (run.isEntry(position)) addToLog(run, leader, position)
@@ -71,7 +71,7 @@ function flawOf(
     if (position.term > term) return `${entryName(position)} in a message of term ${term}`
     if (position.term < before) return `${entryName(position)} after an entry of term ${before}`
     if (position.term === 0 && position.index > Math.max(1, run.base) && !mayCountFromZero)
-      return `no term for index ${position.index}`
+      return `${at === 0 ? 'a prevLogTerm' : 'a term'} below 1 for index ${position.index}, which no entry can have`
     before = position.term
   }
   return null
@@ -109,11 +109,11 @@ function addToLog(run: Knowledge, leader: Leader, position: Sighting): void {
   } else if (earlier.term !== position.term)
     run.report.accuse(
       'leader-rewrites',
-      `${leader.node}, leading term ${leader.term}, has ${entryName(position)} where it had one of term ${earlier.term}`,
+      `${label(leader.node)}, leading term ${leader.term}, has ${entryName(position)} where it had one of term ${earlier.term}`,
       [
         {
           line: earlier.line,
-          text: `${leader.node} names ${entryName(earlier)} as part of its log`,
+          text: `${label(leader.node)} names ${entryName(earlier)} as part of its log`,
         },
       ],
     )
@@ -149,7 +149,7 @@ function checkEntry(
   } else if (previousTerm !== null && previousTerm !== entry.previousTerm)
     run.report.accuse(
       'entry-differs',
-      `${node} sends ${entryName(entry)} after an entry of term ${previousTerm}`,
+      `${label(node)} sends ${entryName(entry)} after an entry of term ${previousTerm}`,
       [
         {
           line: entry.previousLine,
@@ -164,7 +164,7 @@ function checkEntry(
     const [now, before] = contrast(command, entry.command)
     run.report.accuse(
       'entry-differs',
-      `${node} sends ${entryName(entry)} with the command ${now}`,
+      `${label(node)} sends ${entryName(entry)} with the command ${now}`,
       [{ line: entry.commandLine, text: `The same entry has the command ${before}` }],
     )
   }
@@ -184,19 +184,22 @@ function checkHasCommitted(run: Knowledge, leader: Leader, positions: readonly S
   }
   const stood = run.server(node).candidacies.get(term)
   const stoodWithout = stood !== undefined && (stood.index < committed.index || contradicts(stood))
-  const conflict = stoodWithout ? undefined : positions.find(contradicts)
+  const telling = positions.filter(
+    ({ index }, at) => at === 0 || at === positions.length - 1 || index === committed.index,
+  )
+  const conflict = stoodWithout ? undefined : telling.find(contradicts)
   if (!stoodWithout && conflict === undefined) return
   const because = conflict === undefined ? '' : `: no log has both that and ${entryName(conflict)}`
   run.report.accuse(
     'leader-lacks-committed',
-    `${node} leads term ${term} without the committed ${entryName(committed)}${because}`,
+    `${label(node)} leads term ${term} without the committed ${entryName(committed)}${because}`,
     [
       {
         line: committed.line,
-        text: `${committed.leader.node}, leading term ${committed.leader.term}, announces that entry as committed`,
+        text: `${label(committed.leader.node)}, leading term ${committed.leader.term}, announces that entry as committed`,
       },
       ...(stoodWithout
-        ? [{ line: stood.line, text: `${node} stands with ${logEnding(stood)}` }]
+        ? [{ line: stood.line, text: `${label(node)} stands with ${logEnding(stood)}` }]
         : []),
     ],
   )
@@ -211,7 +214,7 @@ function checkCommit(run: Knowledge, leader: Leader, leaderCommit: number, line:
     const acks = [...(server.acks.get(leader.term) ?? [])].filter(([node]) => node !== leader.node)
     const enough = acks.filter(([, { index }]) => index >= commit)
     const isOnMajority = enough.length + 1 >= majority
-    const announces = `${leader.node} announces commit index ${leaderCommit} in term ${leader.term}`
+    const announces = `${label(leader.node)} announces commit index ${leaderCommit} in term ${leader.term}`
     run.report.accuse(
       isOnMajority ? 'commit-of-older-term' : 'commit-without-majority',
       isOnMajority
@@ -219,7 +222,7 @@ function checkCommit(run: Knowledge, leader: Leader, leaderCommit: number, line:
         : `${announces}, when it knows of ${enough.length + 1} of the ${majority} copies that it needs, counting its own`,
       (isOnMajority ? enough : acks).map(([node, ack]) => ({
         line: ack.line,
-        text: `The best acknowledgement that has arrived from ${node} reaches index ${ack.index}`,
+        text: `The best acknowledgement that has arrived from ${label(node)} reaches index ${ack.index}`,
       })),
     )
   }

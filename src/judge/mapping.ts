@@ -52,7 +52,7 @@ function parseField(key: string, value: unknown): FieldMapping {
   const isPath = (typeof field === 'string' && field !== '') || typeof field === 'number'
   const isYesValid = yes === undefined || (isAnswer && (yes === null || typeof yes !== 'object'))
   if (isPath && isYesValid && Object.keys(rest).length === 0)
-    return { path: String(field).split('.'), yes }
+    return { path: field === '.' ? [] : String(field).split('.'), yes }
   throw wrong(
     key,
     `must be a field's name${isAnswer ? ', or like {"field": "Err", "yes": 1}' : ''}`,

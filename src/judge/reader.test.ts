@@ -277,6 +277,24 @@ describe('lines', () => {
     expect(() => judgeTrace(text())).toThrow(error)
   })
 
+  it('calls a server that is named by a number a server', () => {
+    const text = clean.replaceAll('"a"', '0').replace('"leaderCommit":2', '"leaderCommit":3')
+    expect(judgeTrace(text).finding).toMatchObject({
+      node: '0',
+      text: expect.stringMatching(/^server 0 announces/),
+    })
+  })
+
+  it('reads commands and terms in two lists, with the drafted mapping', () => {
+    const text = clean.replace(/\[\{.*\}\]/, '{"logs":[7,8],"terms":[1,1]}')
+    expect(judgeTrace(text).draftMapping).toEqual({ entries: '<entries.logs or entries.terms>' })
+    const mapping = parseMapping({ entries: 'entries.terms', entryTerm: '.' })
+    expect(judgeTrace(text, mapping)).toMatchObject({
+      result: 'nothing forbidden',
+      read: { committed: 2 },
+    })
+  })
+
   it('keeps control characters out of its words', () => {
     const text = clean
       .replaceAll('"a"', '"\\u001b[2J\\n"')

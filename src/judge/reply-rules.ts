@@ -1,4 +1,4 @@
-import { citeCrash, citeHolding, citeLoss, entryName } from './citations'
+import { citeCrash, citeHolding, citeLoss, entryName, label } from './citations'
 import { assumeStored, creditsOf, endOf, termOf } from './delivery'
 import { checkVote } from './election-rules'
 import {
@@ -52,9 +52,9 @@ export function checkTermKept(
   if (before === null || term >= before.term) return
   run.report.accuse(
     'term-falls',
-    `${server.name} is in term ${term}, after being in term ${before.term}`,
+    `${label(server.name)} is in term ${term}, after being in term ${before.term}`,
     [
-      { line: before.line, text: `${server.name} sends a message of term ${before.term}` },
+      { line: before.line, text: `${label(server.name)} sends a message of term ${before.term}` },
       ...citeCrash(server, before.line),
     ],
   )
@@ -68,22 +68,22 @@ function checkRequestTerm(run: Knowledge, reply: Transit, request: Transit, isYe
   if (own < asked)
     run.report.remark(
       'reply-term',
-      `${src} answers a request of term ${asked} with term ${own}. Figure 2 adopts the term first.`,
+      `${label(src)} answers a request of term ${asked} with term ${own}. Figure 2 adopts the term first.`,
     )
   const before =
     request.termBefore !== null && request.termBefore.term > asked ? request.termBefore : null
   if (!isYes || (own <= asked && before === null)) return
   run.report.accuse(
     'accepts-older-term',
-    `${src} says yes to a request of term ${asked}, although it has reached term ${before?.term ?? own}`,
+    `${label(src)} says yes to a request of term ${asked}, although it has reached term ${before?.term ?? own}`,
     [
-      { line: request.sent.line, text: `${dest} sends the request, in term ${asked}` },
+      { line: request.sent.line, text: `${label(dest)} sends the request, in term ${asked}` },
       ...(before === null
         ? []
         : [
             {
               line: before.line,
-              text: `${src} sends a message of term ${before.term}, before the request arrives`,
+              text: `${label(src)} sends a message of term ${before.term}, before the request arrives`,
             },
           ]),
     ],
@@ -102,7 +102,7 @@ function checkAcceptance(
   if (!run.couldHave(server, previous))
     run.report.accuse(
       'accepts-mismatch',
-      `${server.name} accepts a request that follows ${entryName(previous)}, which it can't have`,
+      `${label(server.name)} accepts a request that follows ${entryName(previous)}, which it can't have`,
       [citeRequest(request)],
     )
   assumeStored(server, request)
@@ -131,7 +131,7 @@ function checkRefusal(
   const knownTerm = Math.max(server.highestDelivered, server.highestSent?.term ?? 0)
   if (reply.term !== append.term || knownTerm > append.term) return
   const previous = { index: append.prevLogIndex, term: append.prevLogTerm }
-  if (run.compacts && (!run.isComplete || previous.index < run.commitBound(server))) return
+  if (run.compacts && (!run.isComplete || previous.index <= run.commitBound(server))) return
   const earlierTerms = holdingsFrom(server.holding).filter(
     ({ leaderTerm }) => leaderTerm < append.term,
   )
@@ -143,7 +143,7 @@ function checkRefusal(
   if (held === undefined) return
   run.report.accuse(
     'forgets-entries',
-    `${server.name} refuses a request that follows ${entryName(previous)}, after ${held.ackLine === null ? 'sending' : 'acknowledging'} entries up to ${held.index}`,
+    `${label(server.name)} refuses a request that follows ${entryName(previous)}, after ${held.ackLine === null ? 'sending' : 'acknowledging'} entries up to ${held.index}`,
     [...citeHolding(server, held), citeRequest(request), ...citeLoss(server, held, previous.index)],
   )
 }
@@ -159,7 +159,7 @@ function checkMatchIndex(
   const ends = (credits ?? []).map(({ term }) => server.delivered.get(term)?.highestEnd ?? -1)
   const delivered = Math.max(0, ...ends)
   if (matchIndex - run.commitOffset <= Math.max(delivered, run.commitBound(server))) return
-  const text = `${sent.src} acknowledges up to index ${matchIndex}, but nothing that it has from ${sent.dest} in this term goes beyond ${delivered}`
+  const text = `${label(sent.src)} acknowledges up to index ${matchIndex}, but nothing that it has from ${label(sent.dest)} in this term goes beyond ${delivered}`
   if (isMatchAmbiguous)
     run.report.remark(
       'reply-index',
@@ -173,5 +173,5 @@ function citeRequest({ sent, message }: Transit): Citation {
     message.kind === 'AppendEntries'
       ? `: ${message.entryCount} ${message.entryCount === 1 ? 'entry' : 'entries'} after index ${message.prevLogIndex}`
       : ''
-  return { line: sent.line, text: `${sent.src} sends the request${content}` }
+  return { line: sent.line, text: `${label(sent.src)} sends the request${content}` }
 }

@@ -226,6 +226,10 @@ describe('allowed', () => {
       'a vote that carries the old term',
       (t) => [t.grant(t.stand('b', 'a', 2, [2, 1]), { term: 1 }), t.append('b', 'a', 2)],
     ],
+    [
+      'refusing the last position of a possible snapshot',
+      (t) => t.refuse(t.append('a', 'b', 1, [2, 1], [], 2)),
+    ],
     ['a reply whose term is not filled in', (t) => t.accept(t.append('a', 'b', 1), { term: 0 })],
     [
       'a killed instance that sends',
@@ -379,6 +383,10 @@ describe('remarks', () => {
     ["Is lastLogIndex the log's length?", (t) => t.stand('b', 'a', 2, [3, 1])],
     ['takes that field as matchIndex', (t) => t.accept(t.append('a', 'b', 1), { index: 3 })],
     ['a applies index 3 after index 1', (t) => [t.apply('a', 1), t.apply('a', 3)]],
+    [
+      'whom it already follows',
+      (t) => [t.stand('c', 'b', 1), t.append('a', 'c', 1), t.elect('a', 'c', 1)],
+    ],
     ['without a leader: 1 of 2', (t) => t.stand('c', 'a', 2)],
     [
       'c refused AppendEntries 400 times',

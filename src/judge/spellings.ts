@@ -13,8 +13,9 @@ export const spellings = {
   success: 'success sucess succeeded accepted ok res',
   reject: 'reject rejected',
   matchIndex: 'matchindex matchidx lastappended',
-  lastIncludedIndex: 'lastincludedindex lastincludeindex lastincludedidx snapshotindex',
-  lastIncludedTerm: 'lastincludedterm lastincludeterm snapshotterm',
+  lastIncludedIndex:
+    'lastincludedindex lastincludedlogindex lastincludeindex lastincludedidx snapshotindex',
+  lastIncludedTerm: 'lastincludedterm lastincludedlogterm lastincludeterm snapshotterm',
   preVote: 'prevote isprevote',
   entryTerm: 'term logterm entryterm',
   entryIndex: 'index',

@@ -126,9 +126,9 @@ export const traceLimits = {
   lineLength: 16_000_000,
   servers: 100,
   /** In one run. */
-  messages: 3_000_000,
+  messages: 2_000_000,
   /** In one run, counted once for each leader that sends them. */
-  entries: 5_000_000,
+  entries: 2_000_000,
 } as const
 
 export const isObject = (value: unknown): value is JsonObject =>
