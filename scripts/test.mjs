@@ -1,5 +1,6 @@
 // @ts-check
 import { ensureChromium } from './chromium.mjs'
+import { checkGoRecorder } from './go.mjs'
 import { install } from './install.mjs'
 import { command, playwright, vitest } from './runners.mjs'
 import { runStages } from './stages.mjs'
@@ -36,6 +37,7 @@ const long = [
     '--log-level=warn',
     '.',
   ]),
+  { name: 'Go recorder', execute: checkGoRecorder },
   chromium,
   build,
   vitest(['process']),

@@ -21,6 +21,7 @@ jobs:
         with:
           # Trusted publishing needs npm 11.
           node-version: 24
+      - run: bash .ci/install-packages golang-go
       # Without CI, the tour skips browsers that the runner lacks.
       - run: env -u CI npm run check
       - run: test "v$(node -p "require('./package.json').version")" = "$GITHUB_REF_NAME"

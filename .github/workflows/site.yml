@@ -24,6 +24,7 @@ jobs:
         with:
           node-version-file: .nvmrc
           cache: npm
+      - run: bash .ci/install-packages golang-go
       # Installs, checks everything, and leaves the built site in dist/. Without CI, the tour skips browsers that the
       # runner lacks.
       - run: env -u CI npm run check
