@@ -59,6 +59,7 @@ async function checkInstall(name, source) {
 
   const programs = join(folder, 'node_modules', 'raft-playground', 'package')
   assert.match(readFileSync(join(programs, 'licenses.txt'), 'utf8'), /^sirv /m)
+  assert.match(readFileSync(join(programs, '../examples/go/trace.go'), 'utf8'), /^package labrpc$/m)
   await checkPage(join(programs, 'cli.js'))
 
   // The browser of this machine may need other options than a newcomer's.
