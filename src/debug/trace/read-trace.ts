@@ -6,6 +6,7 @@ import { parseMapping } from '../../judge/mapping'
 import type { Mapping } from '../../judge/mapping'
 import type { Finding } from '../../judge/verdict'
 import { reasonOf } from '../../lib/reason-of'
+import { RequestError } from '../../cluster/cluster'
 import { newObservation, observe } from './observe'
 import type { Observation } from './observe'
 import { lineOf } from './trace-run'
@@ -18,7 +19,7 @@ const linesPerSlice = 200
 
 /**
  * Judges a trace and prepares it for the page, yielding its progress. Of several runs in a file, that with the finding is
- * shown, or else the last one. Throws a sentence if the trace is refused.
+ * shown, or the first unreadable one, or the last. Throws a sentence if the trace is refused.
  */
 export function* readTrace(text: string, mapping = parseMapping({})): Generator<number, TraceRun> {
   checkTraceSize(text.length)
@@ -65,7 +66,7 @@ export function checkTraceSize(bytes: number): void {
 }
 
 function tooLarge(limit: string): Error {
-  return new Error(
+  return new RequestError(
     `This trace has more than ${limit}, which is the page’s limit. Use the command line: raft-playground judge FILE`,
   )
 }

@@ -89,6 +89,7 @@ export function App() {
   useEffect(() => guardDoubleClicks(document), [])
   useEffect(() => keepFocus(document), [])
   const [dialog, setDialog] = useState<DialogName | null>(null)
+  if (page === 'trace' && dialog !== null) setDialog(null)
   const close = useCallback(
     (name: DialogName) => setDialog((open) => (open === name ? null : open)),
     [],
@@ -132,7 +133,7 @@ export function App() {
         {page !== 'trace' && <Announcer />}
         <OpenRun />
       </Region>
-      <Dialogs open={page === 'trace' ? null : dialog} onClose={close} />
+      <Dialogs open={dialog} onClose={close} />
     </DialogContext>
   )
 }
