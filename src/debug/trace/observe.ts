@@ -15,8 +15,8 @@ export interface Observation {
   readonly messages: Map<Sent | null, DraftMessage>
   readonly clientMessages: { src: string; dest: string; body: JsonObject; event: number }[]
   firstIndex: number
-  /** The beginning is missing, so the values that clients read can't be judged. */
-  isLate: boolean
+  /** Its beginning or a line is missing. That may be a write, so the values that clients read can't be judged. */
+  isIncomplete: boolean
 }
 
 export function newObservation(): Observation {
@@ -26,7 +26,7 @@ export function newObservation(): Observation {
     messages: new Map(),
     clientMessages: [],
     firstIndex: 1,
-    isLate: false,
+    isIncomplete: false,
   }
 }
 
@@ -61,7 +61,7 @@ function stepOf(run: Observation, traced: TraceEvent, event: number): Partial<Dr
   switch (traced.ev) {
     case 'start':
       for (const node of traced.nodes) run.servers.add(node)
-      run.isLate = traced.late
+      run.isIncomplete = traced.late
       return { note: 'the trace begins' }
     case 'send':
       if (traced.sent.message.kind === 'zombie')
@@ -88,6 +88,7 @@ function stepOf(run: Observation, traced: TraceEvent, event: number): Partial<Dr
         note: `applies ${traced.isSnapshot ? 'snapshot ' : ''}${traced.index}`,
       }
     case 'gap':
+      run.isIncomplete = true
       return { note: clip(traced.reason, 200) }
     case 'other': {
       const { ev, node } = traced.json
@@ -104,7 +105,7 @@ function addMessage(
 ): DraftMessage {
   const { src, dest, message } = sent
   if ('term' in message) run.servers.add(src).add(dest)
-  if (message.kind === 'client' && !run.isLate) run.clientMessages.push({ src, dest, body, event })
+  if (message.kind === 'client') run.clientMessages.push({ src, dest, body, event })
   if (message.kind === 'AppendEntries' && message.prevLogIndex < 0) run.firstIndex = 0
   const name = sent.name || ('term' in message ? message.kind : 'a message')
   const added: DraftMessage = {

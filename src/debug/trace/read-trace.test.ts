@@ -75,6 +75,12 @@ describe('a trace in the page', () => {
     expect(new Set(three.operations.map(({ operation }) => operation.key)).size).toBe(3)
   })
 
+  it('does not judge the clients if a write may be missing', async () => {
+    expect(run.operations).toHaveLength(2)
+    expect((await read(sample.replace('"value":1,', '"val'))).operations).toEqual([])
+    expect((await read(sample.replace('"compacts":false', '"late":true'))).operations).toEqual([])
+  })
+
   it('takes any name for a server', async () => {
     const { lanes } = traceTimeline(await read(sample.replaceAll('"n1"', '"__proto__"')))
     const lane = new Map(Object.entries(lanes)).get('__proto__')

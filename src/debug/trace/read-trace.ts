@@ -57,7 +57,10 @@ export function* readTrace(text: string, mapping = parseMapping({})): Generator<
   if (!steps.some(({ type }) => type === 'recv'))
     for (const { sent, received } of messages) received.push(sent)
   const servers = [...shown.servers].sort(new Intl.Collator('en', { numeric: true }).compare)
-  const operations = runs.filter((run) => run.clientMessages.length > 0).flatMap(operationsOf)
+  const withClients = runs.filter((run) => run.clientMessages.length > 0)
+  const operations = withClients.some((run) => run.isIncomplete)
+    ? []
+    : withClients.flatMap(operationsOf)
   return { lines, verdict, servers, firstIndex, steps, messages, operations }
 }
 

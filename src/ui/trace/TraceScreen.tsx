@@ -149,7 +149,7 @@ const noHistory: ExplainedHistory = {
   operations: [],
   verdict: 'empty',
   sentence:
-    'Answers to clients are not checked: that takes Maelstrom’s read, write and cas messages from the beginning of a run.',
+    'No answer to a client was checked. That takes Maelstrom’s read, write or cas, answered in a trace without gaps.',
   orders: [],
   contradiction: [],
 }

@@ -57,7 +57,7 @@ export function TraceTimeBar({ cursor }: CursorProps) {
             title="Go to the forbidden line"
             onClick={() => goTo(forbidden.event)}
           >
-            <Icon name="bad" /> Forbidden
+            <Icon name="bad" /> Go to {lineOf(forbidden.event)}
           </button>
         )}
       </div>
