@@ -20,6 +20,8 @@ interface Ports {
 /** The clients move on to new keys, since short histories are quick to search and easy to read. */
 const operationsPerKey = 100
 const keysInFinalRead = 10
+/** Added to a request's number for its `msg_id`, which must differ from a node's own ids when it is forwarded. */
+const msgIdOffset = 10_000_000
 /** Maelstrom's timeout. It grows while no write succeeds, so that a slow node gets its chance. */
 const minTimeoutMs = 1000
 
@@ -57,7 +59,7 @@ export class Clients {
     const client = this.#clients.get(name)
     if (client?.pending == null) return
     const { id, request } = client.pending
-    if (Number.isInteger(reply['in_reply_to']) && reply['in_reply_to'] !== id) return
+    if (Number.isInteger(reply['in_reply_to']) && reply['in_reply_to'] !== msgIdOffset + id) return
     checkReply(request.type, reply)
     client.pending = null
     this.#ports.schedule(() => this.#request(name, client), this.#dice.integer(5, 100))
@@ -97,26 +99,30 @@ export class Clients {
 
   #request(name: string, client: Client): void {
     const id = ++this.requests
-    const request = this.#draw(id)
+    // A leader that is cut off lets writes time out, but may still answer reads with old values.
+    const hasWriteTimedOut = client.pending !== null && client.pending.request.type !== 'read'
+    const request = this.#draw(id, hasWriteTimedOut)
     client.pending = { id, request }
     this.#ports.schedule(() => {
       if (client.pending?.id !== id) return
       this.#timeouts++
       this.#request(name, client)
     }, this.#timeoutMs())
-    this.#ports.send(name, client.node, { ...request, msg_id: id })
+    this.#ports.send(name, client.node, { ...request, msg_id: msgIdOffset + id })
   }
 
   #timeoutMs(): number {
     return Math.max(minTimeoutMs, (performance.now() - this.#lastWriteAt) / 3)
   }
 
-  #draw(value: number): Request {
+  #draw(value: number, mustRead: boolean): Request {
     const unread = this.#dice.oneOf(this.#unreadKeys)
     if (unread !== undefined) return { type: 'read', key: unread }
     const key =
       Math.floor((this.acknowledged + this.#timeouts) / operationsPerKey) + this.#dice.integer(0, 1)
-    const type = this.#dice.pick(['read', 'read', 'write', 'write', 'cas'] as const)
+    const type = mustRead
+      ? 'read'
+      : this.#dice.pick(['read', 'read', 'write', 'write', 'cas'] as const)
     if (type === 'cas') return { type, key, from: this.#lastWritten.get(key) ?? 0, to: value }
     return type === 'read' ? { type, key } : { type, key, value }
   }

@@ -87,6 +87,10 @@ export class Cluster {
     return condition()
   }
 
+  leader(): string | null {
+    return this.#recorder.leader()
+  }
+
   failNode(node: string, reason: string): void {
     this.stop({
       kind: this.initialized.has(node) ? 'node' : 'start',

@@ -9,7 +9,7 @@ import { createDice } from '../../../src/sim/dice'
 import { cli, tempFolder } from '../testing/cli'
 import { Network } from './network'
 import { checkReply, parseOutput } from './protocol'
-import { createRunFolder } from './recorder'
+import { createRecorder, createRunFolder } from './recorder'
 import { reportOf } from './report'
 import type { Run } from './report'
 
@@ -112,7 +112,6 @@ describe('the network', () => {
     network.heal()
     send('n3', 'n1')
     expect(delivered).toEqual(['n2n3', 'c1n1', 'n3n1'])
-    expect(network.busiestNode()).toBe('n2')
   })
 
   it('a paused node gets its messages when it resumes', () => {
@@ -133,6 +132,17 @@ describe('the network', () => {
     expect(delivered).not.toEqual(delivered.toSorted())
     expect(events.filter((ev) => ev === 'recv')).toHaveLength(delivered.length)
   })
+})
+
+it('faults aim at the leader of the highest term', () => {
+  const nodes = ['n1', 'n2', 'n3']
+  const recorder = createRecorder(createRunFolder(folder), nodes)
+  const heartbeat = { prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0 }
+  recorder.record('start', { nodes })
+  recorder.record('send', { id: 1, src: 'n2', dest: 'n3', body: { ...heartbeat, term: 2 } })
+  recorder.record('send', { id: 2, src: 'n1', dest: 'n3', body: { ...heartbeat, term: 1 } })
+  recorder.finish()
+  expect(recorder.leader()).toBe('n2')
 })
 
 describe('the result', () => {

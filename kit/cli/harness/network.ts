@@ -43,7 +43,6 @@ export class Network {
   readonly #ports: Ports
   /** The messages that wait for each node that is paused or still starting. */
   readonly #held = new Map<string, Flight[]>()
-  readonly #recentSenders: string[] = []
   #isolated: readonly string[] = []
   #lastId = 0
 
@@ -62,17 +61,10 @@ export class Network {
     const flight = { packet, ids }
     if (src === dest || !this.#nodes.includes(src) || !this.#nodes.includes(dest))
       return this.#deliver(flight)
-    if (this.#recentSenders.push(src) > 100) this.#recentSenders.shift()
     if (this.#draw('loss', lossPercent)) this.#drop(flight, 'loss')
     else if (this.#draw('reorder', delayedPercent))
       this.#ports.schedule(() => this.#arrive(flight), this.#dice.integer(10, 300))
     else this.#arrive(flight)
-  }
-
-  /** The node that has recently sent most to the others. That is the leader, whatever its messages are called. */
-  busiestNode(): string {
-    const sentBy = (node: string) => this.#recentSenders.filter((each) => each === node).length
-    return this.#nodes.reduce((best, node) => (sentBy(node) > sentBy(best) ? node : best))
   }
 
   partition(isolated: readonly string[]): void {

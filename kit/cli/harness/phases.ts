@@ -75,7 +75,7 @@ const maxWaitMs = 6000
 
 /** Partitions and pauses take turns, with time between them. Two of three hit the leader. */
 async function injectFaults(cluster: Cluster, { seed, faults, seconds }: Plan): Promise<void> {
-  const { clients, network } = cluster
+  const { clients } = cluster
   const dice = createDice(seed, 'faults')
   const end = performance.now() + seconds * 1000
   const isOver = () => cluster.isStopped || performance.now() >= end
@@ -92,8 +92,8 @@ async function injectFaults(cluster: Cluster, { seed, faults, seconds }: Plan): 
     if (isOver()) return
     const kind = kinds[round % kinds.length]
     if (kind === undefined) continue
-    const target =
-      (round % 3 === 2 ? dice.oneOf(cluster.nodes) : undefined) ?? network.busiestNode()
+    const anyNode = `n${dice.integer(1, cluster.nodes.length)}`
+    const target = (round % 3 === 2 ? null : cluster.leader()) ?? anyNode
     const undo = kind === 'pause' ? pause(cluster, target) : isolate(cluster, target, dice)
     await letClientsWork()
     undo()

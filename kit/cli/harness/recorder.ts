@@ -13,6 +13,8 @@ export interface Recorder {
   /** Throws if the trace is full or can't be written. */
   record(ev: string, fields: Body): void
   hasFinding(): boolean
+  /** The node that has sent AppendEntries in the highest term. */
+  leader(): string | null
   /** Closes the trace and writes the history, whose positions are lines of the trace. */
   finish(): { readonly traffic: Verdict; readonly history: History }
 }
@@ -24,7 +26,15 @@ const maxMegabytes = 200
 export function createRecorder(folder: string, nodes: readonly string[]): Recorder {
   const file = openSync(join(folder, traceFile), 'wx')
   const clients = createMaelstromHistory((name) => nodes.includes(name))
-  const judge = new TraceJudge({})
+  let leader: { readonly node: string; readonly term: number } | null = null
+  const judge = new TraceJudge({
+    onEvent(event) {
+      if (event.ev !== 'send') return
+      const { src, message } = event.sent
+      if (message.kind === 'AppendEntries' && message.term > (leader?.term ?? -1))
+        leader = { node: src, term: message.term }
+    },
+  })
   const began = performance.now()
   let [lines, bytes] = [0, 0]
   return {
@@ -42,6 +52,7 @@ export function createRecorder(folder: string, nodes: readonly string[]): Record
       if (ev === 'send') clients.add({ src: String(src), dest: String(dest), body }, lines)
     },
     hasFinding: () => judge.finding !== null,
+    leader: () => leader?.node ?? null,
     finish() {
       closeSync(file)
       const history = clients.history()

@@ -234,7 +234,7 @@ describe.runIf(process.platform !== 'win32').concurrent('no process outlives the
     'a grandchild in a group of its own',
     async ({ expect }) => {
       const script =
-        "if (body.msg_id === 1) console.log('' + require('child_process').spawn('sleep', ['200'], { detached: true }).pid)"
+        "if (src === 'c1') console.log('' + require('child_process').spawn('sleep', ['200'], { detached: true }).pid)"
       const { reason } = await startTest('--nodes 2', scriptedNode(script)).result()
       const [, pid = ''] = /\| (\d+)/.exec(reason) ?? []
       expect(pid).not.toBe('')
