@@ -1,5 +1,6 @@
 import { label } from './citations'
 import type { Knowledge } from './knowledge'
+import type { Mapping } from './mapping'
 import type { RuleName, Verdict } from './verdict'
 
 const counting: readonly RuleName[] = [
@@ -81,6 +82,18 @@ export function missingTraffic(run: Knowledge, rule: RuleName | null): string | 
   const delivered = isCommitRule ? counts.appendRepliesDelivered : counts.voteRepliesDelivered
   if (delivered > 0 || !(isLong || counts.otherMessages > 0)) return null
   return `A server ${isCommitRule ? 'commits, but no reply to AppendEntries' : 'leads, but no reply to RequestVote'} is ever delivered. Record replies with their send and recv lines, or write "late": true in the start line if the beginning is missing.`
+}
+
+/** A wrong `yes` in a mapping turns every answer into a refusal, and no leader would have its majority. */
+export function unseenYes(run: Knowledge, rule: RuleName | null, mapping: Mapping): string | null {
+  if (rule !== 'leads-unelected' && rule !== 'commit-without-majority') return null
+  const [field, tally] =
+    rule === 'leads-unelected'
+      ? (['voteGranted', 'votes'] as const)
+      : (['success', 'acks'] as const)
+  if (!mapping.fields.has(field) && !mapping.omitsZero) return null
+  if ([...run.servers.values()].some((server) => server[tally].size > 0)) return null
+  return `With this mapping, no reply's ${field} is ever a yes. Check its field and the value of "yes".`
 }
 
 /** What a run shows in which nothing was committed. */

@@ -1,4 +1,4 @@
-import { missingTraffic, progressRemarks, rulesNotApplied } from './coverage'
+import { missingTraffic, progressRemarks, rulesNotApplied, unseenYes } from './coverage'
 import { explainUnreadable } from './draft-mapping'
 import { printable } from './json-lines'
 import { Knowledge, put, type Reporter } from './knowledge'
@@ -90,7 +90,7 @@ export class TraceJudge {
     if (read.messages === 0 && problems.length === 0)
       problems.push(
         this.line === 0
-          ? 'No line is an event of a trace, such as {"ev":"send","id":1,"src":"a","dest":"b","body":{…}}.'
+          ? 'No line is an event of a trace, such as {"ev":"send","id":1,"src":"a","dest":"b","body":{…}}. Each event must be on one line.'
           : 'The trace has no RequestVote or AppendEntries between servers. If they have other names and fields, give a mapping.',
       )
     const notApplied = [...this.notApplied.values()]
@@ -189,7 +189,10 @@ export class TraceJudge {
     read.applies += counts.applies
     if (counts.messages === 0) return
     const rule = finding !== null && finding.line >= this.runLine ? finding.rule : null
-    const missing = rule === null && run.hasGap ? null : missingTraffic(run, rule)
+    const missing =
+      rule === null && run.hasGap
+        ? null
+        : (unseenYes(run, rule, this.reader.mapping) ?? missingTraffic(run, rule))
     if (missing !== null) this.addProblem(missing)
     if (missing !== null && rule !== null) {
       this.finding = null

@@ -12,7 +12,7 @@ export interface Mapping {
   readonly json: JsonObject
 }
 
-export interface FieldMapping {
+interface FieldMapping {
   /** null if the field must not be read. */
   readonly path: readonly string[] | null
   /** The value that means yes. */

@@ -183,6 +183,7 @@ describe('lines', () => {
     ['other output', clean.replaceAll('\n', '\n=== RUN {"level":"info"}\n')],
     ['half a last line', `${clean}{"ev":"send","id":`],
     ['no recv', clean.replaceAll(/.*"recv".*\n/g, '')],
+    ['events in capitals', clean.replace('"recv","id":4', '"Recv","id":4')],
     ['no reply ids', clean.replaceAll(/,"re":\d+/g, '')],
     ['64-bit ids', clean.replaceAll(/"(id|re)":/g, '$&922337203685477580')],
     [
@@ -254,6 +255,13 @@ describe('lines', () => {
     ["a is not among the start line's nodes", clean.replace('"a"', '"A"')],
     ['Only one server sends', busy.text().replaceAll(/.*"re":.*\n.*\n/g, '')],
     ['no reply to RequestVote is ever delivered', busy.text().replaceAll(/("re":.*\n).*\n/g, '$1')],
+    ['Line 5: the event has no name', withLine(5, '{"t":1,"id":4}')],
+    [
+      'is ever a yes',
+      clean
+        .replace('"success":true', '"Err":1')
+        .replace('{', '{"mapping":{"success":{"field":"Err","yes":0}},'),
+    ],
     ['no such request', clean.replaceAll(/prevLog|entries/g, 'x')],
   ])('cannot be judged: %s', (problem, text) => {
     const verdict = judgeTrace(text)

@@ -1,6 +1,7 @@
 import { canonicalCommand, objectsOnLine } from './json-lines'
 import { type Mapping, parseMapping } from './mapping'
 import { integer, readMessage } from './read-message'
+import { normalize } from './spellings'
 import {
   isObject,
   type JsonObject,
@@ -70,7 +71,7 @@ export class TraceReader {
     this.partialLine = ''
     this.lines++
     const { objects, isDamaged } = objectsOnLine(text)
-    const events = objects.filter((json) => typeof json.ev === 'string')
+    const events = objects.filter((json) => 'ev' in json || ('id' in json && 't' in json))
     if (events[0]?.ev === 'start') this.forgiveLastLine()
     if (isDamaged || events.length > 0) this.reportDamage()
     if (isDamaged) this.damagedLine = this.lines
@@ -94,7 +95,8 @@ export class TraceReader {
   }
 
   private readEvent(json: JsonObject): TraceEvent | null {
-    const { ev } = json
+    const ev = typeof json.ev === 'string' ? normalize(json.ev) : ''
+    if (ev === '') return this.gap('the event has no name in "ev"')
     const line = this.lines
     const t = typeof json.t === 'number' && Number.isFinite(json.t) ? json.t : null
     if (ev === 'send') return this.readSend(json, t)
@@ -107,7 +109,7 @@ export class TraceReader {
       if (sent !== undefined) return { ev, line, t, sent }
       if (!this.run.late) return this.gap(`recv names id ${id}, which no earlier send has`)
       this.skip('deliveries of messages from before the beginning')
-      return { ev: 'other', line, t, json }
+      return { ev: 'other', line, t, json: { ...json, ev } }
     }
     if (ev !== 'crash' && ev !== 'boot' && ev !== 'apply') {
       this.skip('other events')
