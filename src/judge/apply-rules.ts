@@ -8,6 +8,7 @@ export function checkApply(run: Knowledge, event: Extract<TraceEvent, { ev: 'app
   const { node, index, line, command } = event
   const server = run.server(node)
   run.counts.applies++
+  if (command !== null) run.counts.appliedCommands++
   const last = server.lastApplied
   server.lastApplied = { index, line }
   if (event.isSnapshot) {
@@ -28,12 +29,32 @@ export function checkApply(run: Knowledge, event: Extract<TraceEvent, { ev: 'app
         ...proof,
         { line: skipped.line, text: `${label(skipped.node)} applies an entry between the two` },
       ])
-    else if (!mayFollowSnapshot)
+    else if (!mayFollowSnapshot) {
+      run.notApplied.set(index - 1, { node, line, text })
       run.report.remark(
         'apply-skips',
         `${text}. That is only right if the entries between them have no commands.`,
       )
+    }
   }
+  const isFirstEver =
+    last === null &&
+    run.isComplete &&
+    server.crashLine === 0 &&
+    !run.hasSnapshots &&
+    Math.max(server.mayHaveUpTo, run.base, run.placeholder) < index - 1
+  const before = isFirstEver ? run.applied.get(index - 1) : undefined
+  if (before !== undefined)
+    run.report.accuse('applies-out-of-order', `${label(node)} begins to apply at index ${index}`, [
+      { line: before.line, text: `${label(before.node)} applies index ${index - 1}` },
+    ])
+  const skip = run.notApplied.get(index)
+  if (skip !== undefined)
+    run.report.accuse(
+      'applies-differently',
+      `${label(node)} applies index ${index}, which ${label(skip.node)} has skipped`,
+      [skip],
+    )
   const first = run.applied.get(index)
   if (first?.command == null) run.applied.set(index, { node, line, command })
   else if (command !== null && command !== first.command) {

@@ -44,6 +44,11 @@ export function rulesNotApplied(run: Knowledge): Verdict['notApplied'] {
       ['entry-differs'],
       'to commands, since none was found; a mapping can name entryCommand',
     ],
+    [
+      counts.applies > 0 && counts.appliedCommands === 0,
+      ['applies-differently'],
+      'to commands, since no apply line has one',
+    ],
   ]
   return cases.filter(([applies]) => applies).map(([, rules, reason]) => ({ rules, reason }))
 }
@@ -80,6 +85,8 @@ export function missingTraffic(run: Knowledge, rule: RuleName | null): string | 
   if (isLong && senders.length === 1)
     return 'Only one server sends. A trace needs the messages of all servers.'
   const delivered = isCommitRule ? counts.appendRepliesDelivered : counts.voteRepliesDelivered
+  const wasAsked = [...run.servers.values()].some(({ channels }) => channels.log.size > 0)
+  if (isCommitRule && !wasAsked) return null
   if (delivered > 0 || !(isLong || counts.otherMessages > 0)) return null
   return `A server ${isCommitRule ? 'commits, but no reply to AppendEntries' : 'leads, but no reply to RequestVote'} is ever delivered. Record replies with their send and recv lines, or write "late": true in the start line if the beginning is missing.`
 }

@@ -124,6 +124,10 @@ export function matchRequest(run: Knowledge, reply: Transit, named: Sent | null)
       run.report.gap(`it answers line ${request.sent.line}, which has no recv`)
     return request
   }
+  if (newest === null && !run.late)
+    run.report.gap(
+      `it is read as ${reply.message.kind}, but no such request has arrived. Give replies "re", or name the messages under "types" in a mapping`,
+    )
   if (!channel.isCountable || run.hasGap || run.late) return null
   // Without recv lines a duplicate is invisible, and its reply would be taken for that of the next request.
   if (only !== null && run.hasRecv) return only

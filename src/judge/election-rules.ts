@@ -18,8 +18,7 @@ export function checkCandidacy(
   const { term } = message
   const last = { index: message.lastLogIndex, term: message.lastLogTerm, line: sent.line }
   if (last.term === 0) run.origin = Math.min(run.origin ?? 1, last.index)
-  // Entries before the first leader come from an earlier run's disks, or from bootstrapping.
-  if (run.leaders.size === 0 && !run.couldHave(server, last)) run.late = true
+  if (!run.couldHave(server, last)) allowInitialEntries(run, last)
   castVote(run, server, server.name, term, sent.line)
   if (server.candidacies.has(term)) return
   const stands = `${label(server.name)} stands in term ${term} with ${logEnding(last)}`
@@ -86,6 +85,21 @@ export function checkElected(run: Knowledge, server: ServerFacts, term: number):
   )
 }
 
+/** Entries that no leader sent are a placeholder, or come from bootstrapping or an earlier run's disks. */
+function allowInitialEntries(run: Knowledge, last: Position): void {
+  if (run.leaders.size > 0 && (run.base < 0 || run.leaders.has(last.term))) return
+  if (last.index <= 1 && last.term === 1) {
+    run.base = last.index
+    if (last.index === 0) run.origin = 0
+    return
+  }
+  run.late = true
+  run.report.remark(
+    'initial-entries',
+    `A candidate has ${entryName(last)}, which no leader sent, so the beginning counts as missing. If all servers start with it, write "base": ${last.index} in the start line.`,
+  )
+}
+
 function castVote(
   run: Knowledge,
   voter: ServerFacts,
@@ -109,7 +123,7 @@ function castVote(
   run.report.accuse(
     'two-votes',
     `${vote(node)}, after voting for ${first.node === voter.name ? 'itself' : label(first.node)}`,
-    [{ line: first.line, text: vote(first.node) }],
+    [{ line: first.line, text: vote(first.node) }, ...citeCrash(voter, first.line)],
   )
 }
 

@@ -24,7 +24,7 @@ export function objectsOnLine(line: string): { objects: JsonObject[]; isDamaged:
 }
 
 const eventPiece =
-  /"(ev|body|dest|src)\\?"\s*:|^\s*\{\s*"(t"|id"|node"|\w*"?\s*$)|"(id|t)":\s*\d+\}/
+  /"ev\\?"\s*:|"body"\s*:\s*\{|^\s*\{\s*"(t"|id"|node"|\w*"?\s*$)|"(id|t)":\s*\d+\}/
 
 function endOfObject(line: string, start: number): number {
   let depth = 0

@@ -128,12 +128,13 @@ export class Knowledge {
   readonly report: Reporter
   readonly members: Set<string>
   readonly hasListedMembers: boolean
-  readonly base: number
+  base: number
   compacts: boolean
   membersChange: boolean
   late: boolean
   hasGap = false
   hasRecv = false
+  hasSnapshots = false
   /** A message from before the beginning was delivered. */
   hasUnknownDelivery = false
   /** The lowest index that was named without a term: the one before the first entry. */
@@ -155,6 +156,7 @@ export class Knowledge {
     withCommands: 0,
     entries: 0,
     applies: 0,
+    appliedCommands: 0,
   }
   readonly servers = new Map<string, ServerFacts>()
   readonly leaders = new Map<number, Leader>()
@@ -168,6 +170,9 @@ export class Knowledge {
   /** What leaders announced as committed, rising in index and in the leader's term. */
   readonly announcements: (Sighting & { readonly leader: Leader })[] = []
   readonly applied = new Map<number, { node: string; line: number; command: string | null }>()
+
+  /** By index: a server that went past it without applying it. */
+  readonly notApplied = new Map<number, Citation & { readonly node: string }>()
 
   constructor(settings: Partial<RunSettings>, report: Reporter) {
     this.report = report

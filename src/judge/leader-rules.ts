@@ -48,7 +48,7 @@ export function checkLeader(
     if (run.isEntry(position))
       checkEntry(run, node, position, entries[at - 1]?.command ?? null, positions[at - 1])
   if (leader.last !== null) addHolding(server, leader.last, term, null)
-  if (message.kind === 'InstallSnapshot') run.compacts = true
+  if (message.kind === 'InstallSnapshot') run.compacts = run.hasSnapshots = true
   else if (message.leaderCommit !== null) checkCommit(run, leader, message.leaderCommit, line)
   // Where majorities are unknown, the leader may have committed and compacted all that it has.
   if (run.majority === null) server.commitBound = Math.max(server.commitBound, endOf(message) + 1)

@@ -1,4 +1,5 @@
 import { checkApply } from './apply-rules'
+import { label } from './citations'
 import { deliver, isFromLeader, matchRequest, termOf } from './delivery'
 import { checkCandidacy } from './election-rules'
 import type { Knowledge, ServerFacts, Span, Transit } from './knowledge'
@@ -54,7 +55,9 @@ function observeSend(run: Knowledge, event: Extract<TraceEvent, { ev: 'send' }>)
   if (message.kind === 'RequestVote' || isFromLeader(message)) {
     if (message.kind !== 'RequestVote') server.mayHave.set(message.term, Infinity)
     if (!isZombie) {
-      if (run.leaders.size > 0 && run.members.size > 0 && !run.members.has(sent.dest))
+      // Servers boot one after another, so the first candidate may ask some that have no boot line yet.
+      const isSettled = run.members.size > 0 && (run.leaders.size > 0 || isFromLeader(message))
+      if (isSettled && !(run.members.has(sent.src) && run.members.has(sent.dest)))
         run.membersChange = true
       checkTermKept(run, server, message.term, server.highestBeforeCrash)
       if (message.kind === 'RequestVote') checkCandidacy(run, sent, message)
@@ -67,8 +70,14 @@ function observeSend(run: Knowledge, event: Extract<TraceEvent, { ev: 'send' }>)
   }
   const term = termOf(message) ?? -1
   if (!isZombie && term > (server.highestSent?.term ?? -1)) server.highestSent = { term, line }
-  if (isZombie) counts.whileDown += !isMarked && 'term' in message ? 1 : 0
-  else count(run, message, entries)
+  if (!isZombie) count(run, message, entries)
+  else if (!isMarked && 'term' in message) {
+    counts.whileDown++
+    run.report.remark(
+      'no-boot',
+      `${label(sent.src)} sends after its crash at line ${server.crashLine}, and is not judged. If it has restarted, a boot line is missing.`,
+    )
+  }
   if (!run.hasRecv) observeDelivery(run, transit, line)
 }
 

@@ -44,7 +44,11 @@ export function readMessage(
   const { missing, entries } = reading
   if (missing.length > 0)
     return { message: { kind: 'unreadable', missing }, entries: [], commitIndex: null }
-  return { message, entries, commitIndex: integer(fields.leaderCommit) }
+  return {
+    message,
+    entries,
+    commitIndex: 'leaderCommit' in message ? message.leaderCommit : integer(fields.leaderCommit),
+  }
 }
 
 function fieldsOf(value: unknown, mapping: Mapping): Fields {
@@ -121,6 +125,8 @@ function kindOf({ fields, named }: Reading, request: Message | null, isMapped: b
     return request.kind === 'AppendEntriesReply' ? 'InstallSnapshot' : 'InstallSnapshotReply'
   }
   if (family === 'vote') return 'RequestVote'
+  // It may be a forwarded operation of a key-value store.
+  if (family === 'append' && !isMapped && !hasPrevious && !has('term')) return 'unreadable'
   if (hasPrevious || family === 'append' || (has('entries') && has('term'))) return 'AppendEntries'
   if (family === 'heartbeat') return has('term') ? 'Heartbeat' : 'other'
   if (has('lastIncludedIndex')) return 'InstallSnapshot'
@@ -191,14 +197,27 @@ function readEntries(reading: Reading, prevLogIndex: number): number {
     const { entryTerm, entryIndex, entryCommand } = fieldsOf(entry, mapping)
     const term = integer(entryTerm)
     // Some send the previous entry along. Counting from prevLogIndex would then misplace all of them.
-    const isShifted = entries.length === 0 && prevLogIndex > 0 && entryIndex === prevLogIndex
+    const isShifted =
+      entries.length === 0 && (prevLogIndex > 0 || (term ?? 0) <= 0) && entryIndex === prevLogIndex
     if (term === null || isShifted) {
       missing.push(term === null ? 'entryTerm' : 'entryIndex')
       break
     }
-    entries.push({ term: Math.max(0, term), command: canonicalCommand(entryCommand) })
+    entries.push({
+      term: Math.max(0, term),
+      command: canonicalCommand(
+        mapping.fields.has('entryCommand') ? entryCommand : withOperands(entryCommand, entry),
+      ),
+    })
   }
   return entries.length
+}
+
+/** In {op: "put", key, value}, all three are the command. A read's value may be its result, filled in later. */
+function withOperands(op: unknown, entry: unknown): unknown {
+  const key = typeof op === 'string' ? valueAt(entry, ['key']) : undefined
+  if (typeof op !== 'string' || key === undefined) return op
+  return { op, key, value: /get|read/i.test(op) ? null : valueAt(entry, ['value']) }
 }
 
 function readAppendReply(reading: Reading): Message {

@@ -125,6 +125,12 @@ describe('spellings', () => {
       { term: 2, snapshot: { metadata: { index: 5, term: 1 } } },
       { lastIncludedIndex: 5 },
     ],
+    ['append', { key: 1 }, { missing: ['types'] }],
+    [
+      'append',
+      { ...union, success: undefined, prevLogIndex: 0, entries: [{ index: 0, term: 0 }] },
+      { missing: ['entryIndex'] },
+    ],
     ['gossip', { term: 2 }, { missing: ['types'] }],
     ['gossip', { term: 2 }, { kind: 'other' }, { types: { gossip: 'ignore' } }],
   ])('%s %j', (name, body, expected, mapping = {}) => {
@@ -231,6 +237,24 @@ describe('lines', () => {
     expect(judgeTrace(distinct).finding?.rule).toBe('accepts-mismatch')
   })
 
+  it("keeps a forwarded message's msg_id apart from the server's own", () => {
+    const t = replicated()
+    t.append('a', 'c', 1)
+    t.send('a', 'c', { term: 1, prevLogIndex: 2, prevLogTerm: 1, leaderCommit: 0, msg_id: 1 })
+    t.send('a', 'c', { type: 'read', msg_id: 1 })
+    t.send('c', 'a', { type: 'read_ok', in_reply_to: 1 })
+    t.send('c', 'a', { term: 1, success: true, in_reply_to: 1 })
+    expect(t.verdict().finding?.rule).toBe('accepts-mismatch')
+  })
+
+  it('counts no majorities if only some servers have boot lines', () => {
+    expect(judgeTrace(withLine(1, '{"ev":"boot","node":"b"}')).result).toBe('nothing forbidden')
+  })
+
+  it('passes on an omitted leaderCommit as 0', () => {
+    expect(readMessage('MsgApp', { term: 1 }, null, parseMapping({})).commitIndex).toBe(0)
+  })
+
   it('tells 64-bit commands apart', () => {
     const t = replicated()
     t.append('a', 'c', 1, [0, 0], [{ term: 1, command: 'y' }])
@@ -241,6 +265,9 @@ describe('lines', () => {
     )
   })
 
+  const echoed = replicated()
+  echoed.send('a', 'c', { term: 1, lastIncludedIndex: 1, lastIncludedTerm: 1 })
+  echoed.send('c', 'a', { term: 1, lastIncludedIndex: 1 })
   const busy = replicated()
   for (let i = 0; i < 20; i++) busy.accept(busy.append('a', 'b', 1, [2, 1], [], 2))
   it.each([
@@ -262,6 +289,13 @@ describe('lines', () => {
         .replace('"success":true', '"Err":1')
         .replace('{', '{"mapping":{"success":{"field":"Err","yes":0}},'),
     ],
+    [
+      'is read as AppendEntriesReply',
+      clean.replace('"voteGranted":true},"re":2', '"success":true}'),
+    ],
+    ['from A to b', clean.replace('"src":"b","dest":"a"', '"src":"b","dest":"A"')],
+    ['needs "ev":"send"', clean.replace('"send","id":4', '"reply","id":4')],
+    ['a snapshot or the reply to one', echoed.text()],
     ['no such request', clean.replaceAll(/prevLog|entries/g, 'x')],
   ])('cannot be judged: %s', (problem, text) => {
     const verdict = judgeTrace(text)

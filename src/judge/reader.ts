@@ -89,7 +89,7 @@ export class TraceReader {
       ev: 'gap',
       line: this.damagedLine,
       t: null,
-      reason: 'the event is not valid JSON',
+      reason: 'the event is not valid JSON on one line',
     })
     this.damagedLine = null
   }
@@ -112,6 +112,8 @@ export class TraceReader {
       return { ev: 'other', line, t, json: { ...json, ev } }
     }
     if (ev !== 'crash' && ev !== 'boot' && ev !== 'apply') {
+      if (isObject(json.body) && 'id' in json && !this.run.byId.has(idOf(json.id) ?? ''))
+        return this.gap('a message, also a reply, needs "ev":"send"')
       this.skip('other events')
       return { ev: 'other', line, t, json }
     }
@@ -121,7 +123,7 @@ export class TraceReader {
     if (ev !== 'apply') return { ev, line, t, node }
     const index = integer(json.index)
     if (index === null) return this.gap('apply has no index')
-    const command = canonicalCommand(json.command)
+    const command = canonicalCommand(json.command ?? json.cmd ?? json.op)
     return { ev, line, t, node, index, command, isSnapshot: json.snapshot === true }
   }
 
@@ -166,8 +168,16 @@ export class TraceReader {
     const src = nameOf(json.src) ?? ''
     const dest = nameOf(json.dest) ?? ''
     const name = nameOf(json.type) ?? nameOf(body.type) ?? nameOf(body.Type) ?? ''
-    const request = this.requestOf(idOf(json.re), idOf(body.in_reply_to), src, dest)
+    const request = this.requestOf(idOf(json.re), body, { src, dest, name })
     const read = readMessage(name, body, request?.message ?? null, this.mapping)
+    if (
+      request === null &&
+      json.zombie !== true &&
+      this.mayEchoSnapshot({ src, dest, name, message: read.message }, body)
+    ) {
+      this.onEvent(this.gap('this may be a snapshot or the reply to one. Give replies "re"'))
+      read.message = { kind: 'other' }
+    }
     const isBetweenServers = run.servers.has(src) && run.servers.has(dest)
     const message: Message =
       json.zombie === true
@@ -179,7 +189,8 @@ export class TraceReader {
     if (skippedAs !== undefined) this.skip(skippedAs)
     if (message.kind === 'other' && !isObject(json.body))
       this.onEvent(this.gap('the body is not a JSON object'))
-    if (skippedAs === undefined && json.re && request === null && !run.late)
+    const isRaft = skippedAs === undefined || (message.kind === 'client' && 'term' in read.message)
+    if (isRaft && json.re && request === null && !run.late)
       this.onEvent(this.gap(`re names no earlier message from ${dest} to ${src}`))
     this.remember(sent, idOf(json.id), idOf(body.msg_id))
     return {
@@ -194,10 +205,35 @@ export class TraceReader {
     }
   }
 
-  private requestOf(re: Id | null, inReplyTo: Id | null, src: string, dest: string): Sent | null {
+  /** Whether a snapshot with the same name and index, but more fields, went the other way. */
+  private mayEchoSnapshot(
+    { src, dest, name, message }: Omit<Sent, 'line' | 'serial'>,
+    body: JsonObject,
+  ): boolean {
+    if (message.kind !== 'InstallSnapshot') return false
+    const { snapshotFields } = this.run
+    const keyOf = (...ends: string[]): string =>
+      [...ends, name, message.lastIncludedIndex].join('\n')
+    const fields = Object.keys(body).length
+    snapshotFields.set(keyOf(src, dest), fields)
+    return fields < (snapshotFields.get(keyOf(dest, src)) ?? 0)
+  }
+
+  private requestOf(
+    re: Id | null,
+    body: JsonObject,
+    { src, dest, name }: Pick<Sent, 'src' | 'dest' | 'name'>,
+  ): Sent | null {
     const { byId, byMsgId } = this.run
-    if (re === null)
-      return inReplyTo === null ? null : (byMsgId.get(`${dest}\n${src}`)?.get(inReplyTo) ?? null)
+    if (re === null) {
+      const id = idOf(body.in_reply_to)
+      if (id === null) return null
+      const own = byMsgId.get(`${dest}\n${src}`)?.get(id)
+      const forwarded = byMsgId.get(`${dest}\n${src}\nother`)?.get(id)
+      if (forwarded === undefined) return own ?? null
+      const isOther = readMessage(name, body, null, this.mapping).message.kind === 'other'
+      return isOther ? forwarded : (own ?? null)
+    }
     const request = byId.get(re)
     return request?.src === dest && request.dest === src ? request : null
   }
@@ -213,7 +249,8 @@ export class TraceReader {
       byId.set(id, sent)
     }
     if (msgId === null) return
-    const pair = `${sent.src}\n${sent.dest}`
+    // A forwarded message keeps its client's number, which the server may use too.
+    const pair = `${sent.src}\n${sent.dest}${sent.message.kind === 'other' ? '\nother' : ''}`
     const ids = byMsgId.get(pair) ?? new Map<Id, Sent | null>()
     // A restarted process counts from 1 again, so a reply with a reused number may answer either request.
     byMsgId.set(
@@ -275,6 +312,7 @@ const newRun = () => ({
   messages: 0,
   servers: new Set<string>(),
   byId: new Map<Id, Sent>(),
+  snapshotFields: new Map<string, number>(),
   byMsgId: new Map<string, Map<Id, Sent | null>>(),
 })
 

@@ -131,7 +131,9 @@ function checkRefusal(
   const knownTerm = Math.max(server.highestDelivered, server.highestSent?.term ?? 0)
   if (reply.term !== append.term || knownTerm > append.term) return
   const previous = { index: append.prevLogIndex, term: append.prevLogTerm }
-  if (run.compacts && (!run.isComplete || previous.index <= run.commitBound(server))) return
+  const mayBeCompacted =
+    run.compacts && (!run.isComplete || previous.index <= run.commitBound(server))
+  if (mayBeCompacted && run.hasSnapshots) return
   const earlierTerms = holdingsFrom(server.holding).filter(
     ({ leaderTerm }) => leaderTerm < append.term,
   )
@@ -141,6 +143,11 @@ function checkRefusal(
       run.stillHolds(server, each, previous),
   )
   if (held === undefined) return
+  if (mayBeCompacted)
+    return run.report.remark(
+      'maybe-compacted',
+      `${label(server.name)} refuses ${entryName(previous)}, which it had at line ${held.ackLine ?? held.line}. It has compacted or lost it. If your Raft takes no snapshots, write "compacts": false in the start line.`,
+    )
   run.report.accuse(
     'forgets-entries',
     `${label(server.name)} refuses a request that follows ${entryName(previous)}, after ${held.ackLine === null ? 'sending' : 'acknowledging'} entries up to ${held.index}`,

@@ -10,6 +10,21 @@ const [vote, entries, ack] = [4, 6, 8]
 /** Each case returns the lines of the proof, and last the forbidden line. */
 const violations: readonly [RuleName, string, (t: TraceBuilder) => number[], object?][] = [
   ['two-votes', 'a second vote', (t) => [vote, t.grant(t.stand('c', 'b', 1))]],
+  ['two-votes', 'across a crash', (t) => [vote, t.restart('b'), t.grant(t.stand('c', 'b', 1))]],
+  [
+    'entry-differs',
+    'operands beside the operation',
+    (t) =>
+      [1, 2].map((value) =>
+        t.append('a', 'b', 1, [2, 1], [{ term: 1, op: 'put', key: 'k', value }]),
+      ),
+  ],
+  ['applies-out-of-order', 'leaving out the first', (t) => [t.apply('a', 1), t.apply('b', 2)]],
+  [
+    'applies-differently',
+    'what another skipped',
+    (t) => [t.apply('a', 1), t.apply('b', 1), t.apply('a', 3), t.apply('b', 2)].slice(2),
+  ],
   ['two-votes', 'standing after a vote', (t) => [vote, t.stand('b', 'c', 1, [2, 1])]],
   [
     'two-votes',
@@ -184,6 +199,21 @@ describe('forbidden', () => {
 
   it('every rule has a case', () => {
     expect(new Set(violations.map(([rule]) => rule))).toEqual(new Set(Object.keys(rules)))
+  })
+
+  it('a placeholder of term 1 leaves all rules on', () => {
+    const t = new TraceBuilder()
+    t.elect('a', 'b', 2, [0, 1])
+    t.accept(t.append('a', 'b', 2, [0, 1]))
+    const line = t.append('a', 'b', 2, [0, 1], [2], 1)
+    expect(t.verdict().finding).toMatchObject({ rule: 'commit-without-majority', line })
+  })
+
+  it('committing while every request is lost', () => {
+    const t = new TraceBuilder()
+    t.elect('a', 'b', 1)
+    for (let i = 0; i < 20; i++) t.undelivered(t.append('a', 'b', 1, [0, 0], [1], 1))
+    expect(t.verdict().finding?.rule).toBe('commit-without-majority')
   })
 
   it('later findings are only counted', () => {
@@ -387,6 +417,8 @@ describe('remarks', () => {
       'whom it already follows',
       (t) => [t.stand('c', 'b', 1), t.append('a', 'c', 1), t.elect('a', 'c', 1)],
     ],
+    ['a boot line is missing', (t) => [t.add({ ev: 'crash', node: 'b' }), t.stand('b', 'c', 1)]],
+    ['write "compacts": false', (t) => t.refuse(t.append('a', 'b', 1, [2, 1], [], 2))],
     ['without a leader: 1 of 2', (t) => t.stand('c', 'a', 2)],
     [
       'c refused AppendEntries 400 times',
