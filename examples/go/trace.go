@@ -194,9 +194,9 @@ func (server *tracedServer) isRunning() bool {
 
 // createTrace names the file after the running test, with the first number that is free.
 func createTrace(network *Network, size int) *traceFile {
-	test := "cluster"
-	if match := regexp.MustCompile(`\.(Test\w+)[.(]`).FindSubmatch(debug.Stack()); match != nil {
-		test = string(match[1])
+	test, stack := "cluster", string(debug.Stack())
+	if match := regexp.MustCompile(`\.(Test\w+)[.(]`).FindStringSubmatch(stack); match != nil {
+		test = match[1]
 	}
 	folder, err := filepath.Abs(traceFolder)
 	if err == nil {
@@ -216,8 +216,15 @@ func createTrace(network *Network, size int) *traceFile {
 	for i := range nodes {
 		nodes[i] = fmt.Sprintf(`"%d"`, i)
 	}
-	trace.write("start", `"nodes":[%s]`, strings.Join(nodes, ","))
+	trace.write("start", `"nodes":[%s],"compacts":%t`, strings.Join(nodes, ","), testMayCompact(stack))
 	return trace
+}
+
+// testMayCompact is false in parts A to C of the Raft lab, which take no snapshots. Elsewhere, the judge must excuse
+// a server that lacks a committed entry.
+func testMayCompact(stack string) bool {
+	test := regexp.MustCompile(`\braft1?\.Test\w+[23][ABC]\(`).FindString(stack)
+	return test == "" || strings.Contains(test, "Snap")
 }
 
 // write does not buffer, so a test that panics or times out loses no line.

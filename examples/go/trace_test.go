@@ -53,7 +53,7 @@ func TestRecordsRequestAndReply(t *testing.T) {
 	c := newCluster(t)
 	expect(t, c.requestVote(2, 1).handle(voteReply{1, false}).finish(), true)
 	expect(t, c.lines(), []string{
-		`{"ev":"start","nodes":["0","1","2"]}`,
+		`{"ev":"start","nodes":["0","1","2"],"compacts":true}`,
 		`{"ev":"boot","node":"0"}`,
 		`{"ev":"boot","node":"1"}`,
 		`{"ev":"boot","node":"2"}`,
@@ -114,6 +114,21 @@ func TestFilePerCluster(t *testing.T) {
 	second.requestVote(0, 1).lose()
 	expect(t, filepath.Base(first.path())+" "+first.events(), "TestFilePerCluster-1.jsonl crash")
 	expect(t, filepath.Base(second.path())+" "+second.events(), "TestFilePerCluster-2.jsonl send")
+}
+
+func TestOnlyKnownTestsRuleOutCompaction(t *testing.T) {
+	for function, want := range map[string]bool{
+		"6.5840/raft1.TestUnreliableAgree3C": false,
+		"6.824/raft.TestBackup2B":            false,
+		"6.5840/raft1.TestSnapshotBasic3D":   true,
+		"6.824/raft.TestSnapshot2C":          true,
+		"6.824/kvraft.TestSpeed3B":           true,
+		"6.5840/raft1.TestMyOwn":             true,
+	} {
+		if testMayCompact(function+"(0x1)") != want {
+			t.Errorf("%s: want %v", function, want)
+		}
+	}
 }
 
 func TestConcurrentCallsWriteWholeLines(t *testing.T) {
