@@ -19,7 +19,7 @@ export function citeHolding({ name }: ServerFacts, holding: Holding): Citation[]
     return [{ line, text: `${label(name)}, leading term ${leaderTerm}, sends ${log}` }]
   return [
     { line, text: `The leader of term ${leaderTerm} sends ${label(name)} ${log}` },
-    { line: ackLine, text: `${label(name)} acknowledges that` },
+    { line: ackLine, text: `${label(name)} acknowledges up to index ${holding.index}` },
   ]
 }
 

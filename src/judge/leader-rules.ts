@@ -214,16 +214,28 @@ function checkCommit(run: Knowledge, leader: Leader, leaderCommit: number, line:
     const acks = [...(server.acks.get(leader.term) ?? [])].filter(([node]) => node !== leader.node)
     const enough = acks.filter(([, { index }]) => index >= commit)
     const isOnMajority = enough.length + 1 >= majority
+    const sent = leader.log.get(commit)
+    const unacknowledged =
+      sent === undefined || sent.line === line
+        ? []
+        : [
+            {
+              line: sent.line,
+              text: `${label(leader.node)} sends ${entryName(sent)}, and no acknowledgement arrives`,
+            },
+          ]
     const announces = `${label(leader.node)} announces commit index ${leaderCommit} in term ${leader.term}`
     run.report.accuse(
       isOnMajority ? 'commit-of-older-term' : 'commit-without-majority',
       isOnMajority
         ? `${announces}, before a majority has acknowledged an entry of that term`
         : `${announces}, when it knows of ${enough.length + 1} of the ${majority} copies that it needs, counting its own`,
-      (isOnMajority ? enough : acks).map(([node, ack]) => ({
-        line: ack.line,
-        text: `The best acknowledgement that has arrived from ${label(node)} reaches index ${ack.index}`,
-      })),
+      acks.length === 0
+        ? unacknowledged
+        : (isOnMajority ? enough : acks).map(([node, ack]) => ({
+            line: ack.line,
+            text: `The best acknowledgement that has arrived from ${label(node)} reaches index ${ack.index}`,
+          })),
     )
   }
   server.commitBound = Math.max(server.commitBound, commit)

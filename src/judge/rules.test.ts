@@ -212,8 +212,12 @@ describe('forbidden', () => {
   it('committing while every request is lost', () => {
     const t = new TraceBuilder()
     t.elect('a', 'b', 1)
+    const line = t.undelivered(t.append('a', 'b', 1, [0, 0], [1]))
     for (let i = 0; i < 20; i++) t.undelivered(t.append('a', 'b', 1, [0, 0], [1], 1))
-    expect(t.verdict().finding?.rule).toBe('commit-without-majority')
+    expect(t.verdict().finding).toMatchObject({
+      rule: 'commit-without-majority',
+      proof: [{ line }],
+    })
   })
 
   it('later findings are only counted', () => {
