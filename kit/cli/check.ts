@@ -19,7 +19,21 @@ export const check: Command = {
 }
 
 async function checkReport(input: Input): Promise<Report> {
-  const { histories, complaints } = await historiesIn(input)
+  const contents = await historiesIn(input)
+  const report = checkHistories(contents, input)
+  const { failure } = contents
+  if (failure === undefined) return report
+  return { exitCode: 1, lines: [...report.lines, failure], json: { ...report.json, failure } }
+}
+
+interface Contents {
+  readonly histories: readonly History[]
+  readonly complaints: readonly string[]
+  /** What the fuzzer found, if it wrote the file. */
+  readonly failure?: string | undefined
+}
+
+function checkHistories({ histories, complaints }: Contents, input: Input): Report {
   const checked = histories.map((history, i) => {
     const verdict = checkLinearizability(history, undefined, (used) =>
       input.progress('searching', used),
@@ -51,9 +65,7 @@ async function checkReport(input: Input): Promise<Report> {
   }
 }
 
-async function historiesIn(
-  input: Input,
-): Promise<{ readonly histories: readonly History[]; readonly complaints: readonly string[] }> {
+async function historiesIn(input: Input): Promise<Contents> {
   const { text, progress } = input
   const isRun = /^\s*(#\/|<)/.test(text) || /"kind"\s*:\s*"raft-playground-run"/.test(text)
   if (!isRun)
@@ -65,7 +77,7 @@ async function historiesIn(
       initial: emptyMap(),
       operations: historyOfRun(branch, 'counted'),
     }))
-  return { histories, complaints }
+  return { histories, complaints, failure: run.failure }
 }
 
 function answersIn({ operations }: History): History['operations'] {

@@ -13,6 +13,7 @@ import type { Recorded } from '../../src/debug/debugger'
 import { firstEventOf } from '../../src/debug/recording/shared-run'
 import type { SharedRun } from '../../src/debug/recording/shared-run'
 import { describeStep } from '../../src/explain/sentences'
+import { checkLocalInvariants, createReadIndexCheck } from '../../src/sim/oracles'
 import { newWorld } from '../../src/world/new-world'
 import { recordedStep, standing } from '../../src/world/recorded-step'
 import type { RecordedStep } from '../../src/world/recorded-step'
@@ -37,13 +38,14 @@ export async function replayReport(input: Input, events = false): Promise<Report
   const onlyThere = (other?.violations ?? [])
     .filter(({ event }) => event > (run.beside?.parting ?? 0))
     .map((each) => ({ ...each, detail: `In the other branch: ${each.detail}` }))
-  const violations = [...main.violations, ...onlyThere]
+  const { failure } = run
+  const violations = [...main.violations, ...onlyThere, ...oracleViolations(run, input)]
   const complaints = damage.concat(main.unknown ?? other?.unknown ?? [])
   const sentences = events
     ? stepsOf(run, input).map((step) => `${step.event} ${describeStep(step)}`)
     : undefined
   return {
-    exitCode: complaints.length + violations.length > 0 ? 1 : 0,
+    exitCode: complaints.length + violations.length > 0 || failure !== undefined ? 1 : 0,
     lines: [
       ...(sentences ?? []),
       `${run.records.length} events were computed again.`,
@@ -51,9 +53,29 @@ export async function replayReport(input: Input, events = false): Promise<Report
       ...violations.map(
         ({ event, invariant, detail }) => `At event ${event}, ${invariant} is broken: ${detail}`,
       ),
-    ],
-    json: { events: run.records.length, complaints, violations, sentences },
+    ].concat(failure ?? []),
+    json: { events: run.records.length, complaints, violations, failure, sentences },
   }
+}
+
+/**
+ * The first broken local invariant and read index in a fuzzer's run. Other runs are not checked, since they may have
+ * what these oracles rule out: damaged disks, states made by hand, or reads that share a serial number.
+ */
+function oracleViolations(run: SharedRun, input: Input): readonly OracleViolation[] {
+  if (!/^seed-\d+$/.test(run.header.run)) return []
+  const steps = stepsOf(run, input)
+  return [checkLocalInvariants, createReadIndexCheck()].flatMap((oracle) => {
+    for (const step of steps) {
+      const found = oracle(step)
+      if (found !== null) return { invariant: found.what, detail: found.detail, event: step.event }
+    }
+    return []
+  })
+}
+
+interface OracleViolation extends Omit<ViolationAt, 'invariant'> {
+  readonly invariant: string
 }
 
 /** The second branch of a shared comparison, from the beginning of the run; null if there is none. */

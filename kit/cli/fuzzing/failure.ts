@@ -19,6 +19,8 @@ interface SavedFailure extends FailedSeed {
     readonly plan: readonly string[]
     readonly lastEvents: readonly string[]
   }
+  /** The command that finds the failure again. */
+  readonly command: string
   readonly runFile: string
   /** null if no scenario shows the failure. */
   readonly scenarioFile: string | null
@@ -37,7 +39,11 @@ export async function saveFailure(
   const fold = createCheckedFold(first, { checkers: [] })
   const steps = records.map((record) => fold.add(record))
   const [runFile, scenarioFile] = [`${path}.raftrun.json`, `${path}.raft`]
-  const view = { name: what, selection: null, stage: 'ring', breakpoints: [] } as const
+  const rules = Object.keys(change).join(' ')
+  const command = `raft-playground fuzz --fuzzer ${failed.fuzzer} --seeds ${failed.seed}${rules && ` --rule ${rules}`}`
+  const summary = detail.length > 500 ? `${detail.slice(0, 500)}…` : detail
+  const failure = `This run failed in the fuzzer. ${what}: ${summary} To repeat it in version ${header.build}: ${command}`
+  const view = { name: what, failure, selection: null, stage: 'ring', breakpoints: [] } as const
   const end = { moment: records.length, hash: worldHash(fold.world()) }
   writeFileSync(
     runFile,
@@ -57,16 +63,22 @@ export async function saveFailure(
     plan,
     lastEvents: printRecording(header, records, 40),
   }
-  return { ...failed, shrunk, runFile, scenarioFile: isReproduced ? scenarioFile : null }
+  return { ...failed, shrunk, command, runFile, scenarioFile: isReproduced ? scenarioFile : null }
 }
 
-export function failureLines({ shrunk, runFile, scenarioFile }: SavedFailure): readonly string[] {
+export function failureLines({
+  shrunk,
+  command,
+  runFile,
+  scenarioFile,
+}: SavedFailure): readonly string[] {
   return [
     `\nShrunk to ${shrunk.events} events: ${shrunk.what}: ${shrunk.detail}\n`,
     ...shrunk.plan,
     '\nWhat happened last:',
     ...shrunk.lastEvents,
-    `\nThe run: ${runFile}`,
+    `\nTo repeat it: ${command}`,
+    `The run: ${runFile}`,
     scenarioFile === null
       ? 'As a scenario it does not fail, so none was saved.'
       : `As a scenario: ${scenarioFile}`,

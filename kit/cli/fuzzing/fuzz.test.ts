@@ -1,8 +1,13 @@
 import { describe, expect, it } from 'vitest'
 
+import { encodeRunFile } from '../../../src/debug/recording/run-file'
+import { sharedRun } from '../../../src/debug/testing/shared-runs'
+import { drawWorld } from '../../../src/sim/clockless/draw-world'
+import { recordingOf } from '../../../src/sim/clockless/recording'
+import { runClockless } from '../../../src/sim/clockless/run'
 import { cli, tempFolder } from '../testing/cli'
 
-const { folder } = tempFolder()
+const { folder, file } = tempFolder()
 const fuzz = (args: string) => cli('fuzz', '--jobs', '1', '--out', folder, ...args.split(' '))
 
 it.each([
@@ -36,7 +41,11 @@ it.each([
   expect([exitCode, shrunk.what]).toEqual([1, what])
   expect(shrunk.events).toBeLessThan(200)
   expect(JSON.parse((await cli('replay', '--json', runFile)).stdout).complaints).toEqual([])
-  expect(await cli(judge, runFile)).toMatchObject({ exitCode: 1 })
+  const finding = judge === 'check' ? /^No order explains/m : `${what} is broken`
+  expect(await cli(judge, runFile)).toMatchObject({
+    exitCode: 1,
+    stdout: expect.stringMatching(finding),
+  })
   expect(await cli('run', scenarioFile)).toMatchObject({
     exitCode: 1,
     stderr: expect.stringMatching(/Durability|VoteOnce|false/),
@@ -59,4 +68,27 @@ describe('fuzz --mutants', () => {
     expect(JSON.parse(stdout).mutants).toMatchObject([{ isFound: true, attempts }])
     expect(exitCode).toBe(0)
   })
+})
+
+it.each([
+  { rule: 'ignoreStaleRefusals', what: 'Local Invariant' },
+  { rule: 'readAfterOwnTermCommit', what: 'Read Index' },
+])('replay finds the broken $what in a run of the fuzzer', async ({ rule, what }) => {
+  const runOf = (seed: number) => runClockless(drawWorld(seed, { [rule]: false }), { seed })
+  let run = runOf(1)
+  for (let seed = 2; run.finding?.what !== what && seed < 1000; seed++) run = runOf(seed)
+  const text = encodeRunFile(sharedRun(run.first.header, recordingOf(run)))
+  const { exitCode, stdout } = await cli('replay', file('latent.json', text))
+  expect(stdout).toContain(`${what} is broken: ${run.finding?.detail}`)
+  expect(exitCode).toBe(1)
+})
+
+it('the file of a liveness failure says what failed and how to repeat it', async () => {
+  const args = '--fuzzer clockless --seeds 1 --rule equalLogIsUpToDate'
+  expect((await fuzz(args)).stdout).toContain(`fuzz ${args}`)
+  for (const command of ['replay', 'check', 'run'])
+    expect(await cli(command, `${folder}/seed-1.raftrun.json`)).toMatchObject({
+      exitCode: 1,
+      stdout: expect.stringMatching(`failed in the fuzzer. Liveness: .*fuzz ${args}`),
+    })
 })

@@ -59,6 +59,7 @@ function headOf(run: SharedRun): object {
     kind,
     events,
     ...(name === null ? {} : { name }),
+    failure: run.failure,
     moment,
     hash: hashText(hash),
     selection,
@@ -178,6 +179,7 @@ const fields = [
   'kind',
   'events',
   'name',
+  'failure',
   'moment',
   'hash',
   'selection',
@@ -202,7 +204,9 @@ function viewOf(
   extents: Extents,
 ): Omit<SharedRun, 'header' | 'records' | 'beside'> {
   const { hash } = head
+  const failure = readName(head['failure'], 1000)
   return {
+    ...(failure !== null && { failure }),
     ...placeOf(extents, head['moment'], typeof hash === 'string' ? readHash(hash) : NaN),
     stood: readStood(head['stood']),
     name: readName(head['name']),

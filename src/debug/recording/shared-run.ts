@@ -24,6 +24,8 @@ export interface SharedRun {
   readonly selection: Selection | null
   readonly stage: StageView
   readonly breakpoints: readonly SetBreakpoint[]
+  /** In a fuzzer's file: what failed and how to repeat it. Records alone can't show a lack of progress. */
+  readonly failure?: string
 }
 
 /** A branch that is shared with a run. Both have the same events up to the parting. */

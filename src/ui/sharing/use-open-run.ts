@@ -74,7 +74,7 @@ async function show(
   })
   if (compared !== null)
     viewStore.setState({ compared: run.beside?.isFirst ? swapped(compared) : compared })
-  for (const complaint of complaints) addNotice(clusterStore, complaint)
+  for (const complaint of complaints.concat(run.failure ?? [])) addNotice(clusterStore, complaint)
   return true
 }
 
