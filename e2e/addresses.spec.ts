@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs'
+
 import { expect, test } from './pages/test'
 
 test.describe('a new visitor', () => {
@@ -65,4 +67,26 @@ test('a reload shows the branch that was open', async ({ raft, debug, view }) =>
   expect((await debug.where()).event).toBe(1)
   await debug.backToOwn.click()
   await raft.until(({ servers }) => servers.every(({ values }) => values['x'] === 'of my cluster'))
+})
+
+test('a reload shows the fork of a linked run, and Back leads to the link', async ({
+  raft,
+  debug,
+  view,
+}) => {
+  const link = readFileSync('src/debug/testing/stale-read.link.txt', 'utf8').trim()
+  await raft.visit(`./${link.slice(link.indexOf('#'))}`)
+  await debug.forkHere.click()
+  await expect(raft.page).toHaveURL(/#\/debug$/)
+  await debug.untilPresent()
+  await raft.crash('S2')
+  await debug.openBranches()
+  await debug.rename('fork 1', 'mine')
+  await raft.disks.untilKept('mine')
+  await raft.reload()
+  await expect(view.server('S2')).toHaveAttribute('data-role', 'down')
+  await raft.page.goBack()
+  await raft.page.goBack()
+  await expect(raft.page).toHaveURL(/#\/run\?/)
+  await expect(view.server('S2')).not.toHaveAttribute('data-role', 'down')
 })

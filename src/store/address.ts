@@ -61,6 +61,8 @@ export function followAddress(view: ViewStore, notices: ClusterStore, isFrame = 
     const state = view.getState()
     const { step, solved, moves } = lessonStore.getState()
     const place = fragmentOf(state, 1)
+    // A fork takes the link out of the address.
+    isLinkEntry &&= isLink(location.hash)
     const isNew = place !== entryPlace && !isOpenedLink(place)
     isLinkEntry &&= state.mode === 'debug'
     entryPlace = place
