@@ -194,7 +194,8 @@ type ClusterNames = Pick<OpenCluster, 'site' | 'name'>
 /** Restores the text of the scenario editor, and saves it from now on. */
 async function keepScenario({ site, name }: ClusterNames): Promise<void> {
   const store = await import('./store/scenario-store')
-  store.keepScenario(createLocalSettings('raft-scenario', site), name)
+  const refresh = store.keepScenario(createLocalSettings('raft-scenario', site), name)
+  addEventListener('storage', refresh)
 }
 
 /** Shows the branch that was open before a reload, and saves branches from now on. */

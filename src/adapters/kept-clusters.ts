@@ -44,7 +44,7 @@ export async function keptClusters(site: string): Promise<readonly KeptCluster[]
 
 /**
  * Deletes everything that is kept of a cluster. Returns false, and deletes nothing, if a tab runs the
- * cluster.
+ * cluster. Drafts that were typed beside it stay, since every tab lists them.
  */
 export async function deleteCluster(site: string, name: string): Promise<boolean> {
   const cluster = `${site}${name}`
@@ -54,7 +54,7 @@ export async function deleteCluster(site: string, name: string): Promise<boolean
   const databases = (await databaseNames()) ?? []
   const own = databases.filter((each) => each.startsWith(databaseName(cluster, '')))
   await deleteNamed(own.filter((each) => each !== lock))
-  for (const prefix of ['raft', 'raft-used', 'raft-stage', 'raft-scenario', 'raft-branch'])
+  for (const prefix of ['raft', 'raft-used', 'raft-stage', 'raft-branch'])
     createLocalSettings(prefix, site).save(name, null)
   release()
   // Without Web Locks, the lock is a database as well.

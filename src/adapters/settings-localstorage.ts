@@ -2,12 +2,21 @@
 export interface Settings {
   load(name: string): unknown
   save(name: string, value: unknown): void
+  names(): readonly string[]
 }
 
 /** `site` is the prefix of this site's names, see `nameSite`. */
 export function createLocalSettings(prefix: string, site: string): Settings {
   const keyOf = (name: string) => `${prefix}/${site}${name}`
   return {
+    names() {
+      try {
+        const names = Object.keys(localStorage).map((key) => key.slice(key.lastIndexOf('/') + 1))
+        return [...new Set(names)].filter((name) => keyOf(name) in localStorage)
+      } catch {
+        return []
+      }
+    },
     load(name) {
       try {
         const text = localStorage.getItem(keyOf(name))

@@ -1,10 +1,11 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 
-import type { Memory } from './view-memory'
+import type { Settings } from '../adapters/settings-localstorage'
 
 /** The browser's storage. */
 let kept: Map<string, unknown>
-const memory: Memory = {
+const memory: Settings = {
+  names: () => [...kept.keys()],
   load: (name) => kept.get(name) ?? null,
   save: (name, value) => void kept.set(name, structuredClone(value)),
 }
@@ -13,8 +14,8 @@ const memory: Memory = {
 async function reload(cluster = 'main') {
   vi.resetModules()
   const page = await import('./scenario-store')
-  page.keepScenario(memory, cluster)
-  return { ...page, state: page.scenarioStore.getState }
+  const refresh = page.keepScenario(memory, cluster)
+  return { ...page, refresh, state: page.scenarioStore.getState }
 }
 
 beforeEach(() => {
@@ -108,4 +109,44 @@ describe('a scenario that was typed', () => {
       expect((await reload()).state()).toMatchObject({ name: 'scenario', drafts: [] })
     },
   )
+})
+
+describe('the drafts of other tabs', () => {
+  const lesson = { name: 'commit', text: 'published' }
+
+  it('are opened by Edit, the newest first, and the others stay', async () => {
+    const now = vi.spyOn(Date, 'now')
+    for (const [i, cluster] of ['second', 'third'].entries()) {
+      now.mockReturnValue(i + 1)
+      const { resumeDraft, editScenario } = await reload(cluster)
+      resumeDraft(lesson)
+      editScenario(`of the ${cluster} tab`)
+    }
+    now.mockRestore()
+    const { resumeDraft, allDrafts, state } = await reload()
+    resumeDraft(lesson)
+    expect(state().text).toBe('of the third tab')
+    expect(allDrafts(state())).toEqual([{ name: 'commit', text: 'of the second tab' }])
+  })
+
+  it('are all listed as the last release stored them, and stay unchanged', async () => {
+    for (const cluster of ['main', 'second']) {
+      const drafts = Array.from({ length: 20 }, (_, i) => ({ name: 'a', text: `${cluster} ${i}` }))
+      kept.set(cluster, { name: 'b', text: cluster, isTyped: true, drafts })
+    }
+    const before = structuredClone(kept.get('second'))
+    const { editScenario, allDrafts, state } = await reload()
+    editScenario('changed')
+    expect(allDrafts(state())).toHaveLength(41)
+    expect(kept.get('second')).toEqual(before)
+  })
+
+  it('appear in an open tab without a write, which would wake the other tab again', async () => {
+    const first = await reload()
+    const second = await reload('second')
+    second.editScenario('new')
+    first.refresh()
+    expect(first.allDrafts(first.state())).toMatchObject([{ text: 'new' }])
+    expect([...kept.keys()]).toEqual(['second'])
+  })
 })

@@ -2,9 +2,9 @@ import * as v from 'valibot'
 import { createStore } from 'zustand/vanilla'
 
 import { readText } from '../adapters/decode-text'
+import type { Settings } from '../adapters/settings-localstorage'
 import { RequestError } from '../cluster/cluster'
 import { isTooLong, limits } from '../scenario/language/words'
-import type { Memory } from './view-memory'
 
 /** A scenario's text, and the name of its file without `.raft`. */
 export interface Draft {
@@ -18,6 +18,8 @@ export interface ScenarioText extends Draft {
   readonly isTyped: boolean
   /** The texts that the user had typed before another one replaced them, newest first. */
   readonly drafts: readonly Draft[]
+  /** What was typed in the tabs of other clusters, newest first. Only those tabs write it. */
+  readonly otherDrafts: readonly Draft[]
 }
 
 const empty = `cluster S1 S2 S3
@@ -39,7 +41,14 @@ export const scenarioStore = createStore<ScenarioText>(() => ({
   text: empty,
   isTyped: false,
   drafts: [],
+  otherDrafts: [],
 }))
+
+/** The drafts that the user can open, each text once: those of this tab, then those of the others. */
+export function allDrafts({ text, drafts, otherDrafts }: ScenarioText): readonly Draft[] {
+  const all = [...drafts, ...otherDrafts.filter((each) => each.text !== text)]
+  return all.filter((each, i) => all.findIndex((other) => other.text === each.text) === i)
+}
 
 /**
  * Puts a scenario into the editor: a file that was opened or dropped, or one written from a run.
@@ -84,9 +93,9 @@ export function openDraft(draft: Draft): void {
 
 /** Opens a lesson for editing: the user's draft of it if there is one, else the original. */
 export function resumeDraft(original: Draft): void {
-  const { name, text, isTyped, drafts } = scenarioStore.getState()
+  const { name, text, isTyped, drafts, otherDrafts } = scenarioStore.getState()
   if (isTyped && (name === original.name || text === original.text)) return
-  const found = drafts.find((each) => each.name === original.name)
+  const found = [...drafts, ...otherDrafts].find((each) => each.name === original.name)
   if (found === undefined) openScenario(original.text, original.name)
   else openDraft(found)
 }
@@ -112,12 +121,15 @@ const schema = v.object({
   isTyped: v.boolean(),
   drafts: v.pipe(v.array(draft), v.maxLength(mostDrafts)),
 })
+/** The time is in milliseconds since 1970. Older versions stored none. */
+const datedSchema = v.object({ ...schema.entries, savedAt: v.fallback(v.number(), 0) })
 
 /**
  * Restores what was typed on an earlier visit, and stores everything typed from now on. If there is a new text already,
- * it stays, and the earlier one becomes a draft.
+ * it stays, and the earlier one becomes a draft. Each cluster has its own key, so tabs never overwrite each other.
+ * Returns a function that reads the drafts of the other tabs again.
  */
-export function keepScenario(memory: Memory, cluster: string): void {
+export function keepScenario(memory: Settings, cluster: string): () => void {
   const found = v.safeParse(schema, memory.load(cluster))
   const now = scenarioStore.getState()
   if (found.success) {
@@ -128,7 +140,22 @@ export function keepScenario(memory: Memory, cluster: string): void {
         drafts: [...now.drafts, ...draftsNow()].slice(0, mostDrafts),
       })
   }
-  scenarioStore.subscribe((state) => memory.save(cluster, state))
+  scenarioStore.subscribe(({ otherDrafts, ...own }, before) => {
+    if (otherDrafts === before.otherDrafts) memory.save(cluster, { ...own, savedAt: Date.now() })
+  })
+  const refresh = () => scenarioStore.setState({ otherDrafts: readOtherDrafts(memory, cluster) })
+  refresh()
+  return refresh
+}
+
+function readOtherDrafts(memory: Settings, cluster: string): readonly Draft[] {
+  return memory
+    .names()
+    .filter((name) => name !== cluster)
+    .map((name) => v.safeParse(datedSchema, memory.load(name)))
+    .flatMap((found) => (found.success ? [found.output] : []))
+    .sort((a, b) => b.savedAt - a.savedAt)
+    .flatMap(({ name, text, isTyped, drafts }) => (isTyped ? [{ name, text }, ...drafts] : drafts))
 }
 
 /** The name of a file or path without folders and `.raft`. */

@@ -6,6 +6,7 @@ import { count } from '../../explain/words'
 import { linesOf } from '../../scenario/language/words'
 import { chapters, lessonFiles, readLesson } from '../../scenario/lesson/course'
 import {
+  allDrafts,
   openDraft,
   openScenario,
   openScenarioFile,
@@ -24,7 +25,7 @@ import styles from './Scenario.module.css'
 export function ScenarioFiles() {
   const name = useFrameStore(scenarioStore, (state) => state.name)
   const text = useFrameStore(scenarioStore, (state) => state.text)
-  const drafts = useFrameStore(scenarioStore, (state) => state.drafts)
+  const drafts = useFrameStore(scenarioStore, allDrafts)
   const [latest] = drafts
   const { run: attempt, problem } = useRequest()
 
