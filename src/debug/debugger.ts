@@ -90,6 +90,8 @@ export interface DebugState {
   readonly behind: number
   /** The number of events that breakpoints could not check, because they could not be read back. */
   readonly unread: number
+  /** The speed that was last set, where 1 is real time. A world doesn't show it while time is stopped. */
+  readonly speed?: number
   readonly work: Work | null
   readonly report: ReplayReport | null
 }

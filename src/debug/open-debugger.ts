@@ -100,6 +100,7 @@ interface Parts {
   readonly latest: Map<ClusterEvent['type'], ClusterEvent>
   /** The own cluster was paused because a run was opened, and not by the user. */
   isHeld: boolean
+  requestedSpeed?: number
   readonly diskChanges: DiskChange[]
 }
 
@@ -183,10 +184,15 @@ function subscribe(
 /** Carries out a request at the moment that is shown. */
 async function carryOut(parts: Parts, asked: Request): Promise<RequestResult> {
   const { context, loadMoves } = parts
+  if (asked?.type === 'setSpeed') {
+    parts.requestedSpeed = asked.speed
+    const result = await context.cluster.request(asked)
+    if (parts.requestedSpeed === asked.speed) context.change({ speed: asked.speed })
+    return result
+  }
   const type = typeOf(asked)
   // Any other request continues from where time was stopped, and may lead to another stop.
-  const isAside = type === 'pause' || type === 'setSpeed'
-  if (!isAside && context.state().stop !== null) context.change({ stop: null })
+  if (type !== 'pause' && context.state().stop !== null) context.change({ stop: null })
   if (type === 'pause' || type === 'play') parts.isHeld = false
   if (context.state().moment === null || ofThePresent.has(type))
     return context.cluster.request(asked)
@@ -265,12 +271,7 @@ async function backToOwn(parts: Parts): Promise<void> {
  * Requests about the speed of the live servers. They apply to the present even while the past is
  * shown.
  */
-const ofThePresent: ReadonlySet<unknown> = new Set<Request['type']>([
-  'play',
-  'pause',
-  'setSpeed',
-  'newCluster',
-])
+const ofThePresent: ReadonlySet<unknown> = new Set<Request['type']>(['play', 'pause', 'newCluster'])
 
 /**
  * The request may come from the console and be invalid. The cluster checks it and reports the

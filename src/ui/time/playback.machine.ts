@@ -5,6 +5,8 @@ import { stepSpeed } from '../../cluster/speeds'
 export type PlaybackEvent =
   /** The speed of the world has changed. 0 means paused. */
   | { readonly type: 'world'; readonly perMille: number }
+  /** The cluster has accepted a speed, perhaps while it is paused. */
+  | { readonly type: 'speed'; readonly perMille: number }
   | { readonly type: 'toggle' }
   | { readonly type: 'faster' }
   | { readonly type: 'slower' }
@@ -57,6 +59,7 @@ export const playbackMachine = setup({
       },
       { target: '.paused' },
     ],
+    speed: { actions: assign(({ event }) => ({ perMille: event.perMille })) },
     faster: {
       actions: [
         { type: 'goTo', params: ({ context }) => stepSpeed(context.perMille, 'faster') },

@@ -6,6 +6,7 @@ import type { StoreApi } from 'zustand/vanilla'
 import { addNotice } from '../../store/cluster-store'
 import type { ClusterState } from '../../store/cluster-store'
 import { moveScenario } from '../../store/scenario-run-store'
+import { inPerMille } from '../../world/request'
 import type { Request } from '../../world/request'
 import { useStores } from '../parts/stores'
 import type { Stores } from '../parts/stores'
@@ -36,7 +37,7 @@ export function usePlayback(): Playback {
 }
 
 /** Connects the playback state machine to the cluster. */
-function startPlayback({ cluster, clusterStore, debugStore }: Stores): StoreApi<Playback> {
+export function startPlayback({ cluster, clusterStore, debugStore }: Stores): StoreApi<Playback> {
   const ask = (request: Request) => {
     cluster.request(request).catch((error: unknown) => addNotice(clusterStore, problemText(error)))
   }
@@ -49,6 +50,14 @@ function startPlayback({ cluster, clusterStore, debugStore }: Stores): StoreApi<
       },
     }),
   ).start()
+
+  const showSpeed = (speed: number | undefined) => {
+    if (speed !== undefined) actor.send({ type: 'speed', perMille: inPerMille(speed) })
+  }
+  showSpeed(debugStore.getState().speed)
+  debugStore.subscribe(({ speed }, before) => {
+    if (speed !== before.speed) showSpeed(speed)
+  })
 
   let heard: number | null = null
   const hear = (state: ClusterState) => {
