@@ -24,6 +24,10 @@ export class FateLane {
       .dispatchEvent('click')
   }
 
+  ringHeight(): Promise<number> {
+    return this.page.locator('.react-flow').evaluate((stage) => stage.clientHeight)
+  }
+
   async press(name: string): Promise<void> {
     await this.lane.getByRole('button', { name }).click()
   }

@@ -10,7 +10,7 @@ import { useShown } from '../time/use-shown'
 import styles from './Fate.module.css'
 import { lossName } from './fate-sampler'
 import type { Sample } from './fate-sampler'
-import { answerWords, caveatWords, futuresIn, tallyWords } from './fate-words'
+import { answerWords, caveatWords, futuresIn, sampleFor, tallyWords } from './fate-words'
 import type { TrackedEntry } from './moments'
 import { useFate } from './use-fate'
 import type { Fate } from './use-fate'
@@ -21,18 +21,28 @@ interface FateChartProps {
   readonly scale: (event: number) => number
   /** The last event to draw. */
   readonly last: number
+  /** Waits for the futures of the shown event, instead of answering from an earlier one. */
+  readonly isExact?: boolean
   readonly onPick?: (event: number) => void
   /** More buttons. */
   readonly children?: ReactNode
 }
 
 /** The answer for the shown moment, above a bar for each sampled one. */
-export function FateChart({ tracked, scale, last, onPick, children }: FateChartProps) {
+export function FateChart({
+  tracked,
+  scale,
+  last,
+  isExact = false,
+  onPick,
+  children,
+}: FateChartProps) {
   const { index, term } = tracked.entry
   const fate = useFate(tracked)
   const { event } = useShown(100)
   const samples = fate.samples?.filter((sample) => sample.event <= last) ?? []
-  const shown = samples.findLast((sample) => sample.event <= event)
+  const shown = sampleFor(samples, event, isExact)
+  const end = isExact && shown === undefined ? last : last + 1
   const shares = samples.flatMap(({ tally }) => tally?.survived ?? [])
   const clamped = (at: number) => Math.min(1, Math.max(0, scale(at)))
   return (
@@ -46,7 +56,11 @@ export function FateChart({ tracked, scale, last, onPick, children }: FateChartP
                 term {term}
               </span>{' '}
               <b>
-                {answerWords(fate.isPreview && shown === undefined ? null : fate.samples, event)}
+                {answerWords(
+                  fate.isPreview && shown === undefined ? null : fate.samples,
+                  event,
+                  isExact,
+                )}
               </b>
             </>
           )}
@@ -68,7 +82,7 @@ export function FateChart({ tracked, scale, last, onPick, children }: FateChartP
                 key={sample.event}
                 sample={sample}
                 from={clamped(sample.event - 0.5)}
-                to={clamped((samples[i + 1]?.event ?? last + 1) - 0.5)}
+                to={clamped((samples[i + 1]?.event ?? end) - 0.5)}
                 isShown={sample === shown}
                 onPick={onPick}
               />

@@ -25,7 +25,7 @@ function FateLane({ view, width, tracked }: LaneProps & { readonly tracked: Trac
   const { run } = useRequest('notice')
   const { last } = useShown(250)
   return (
-    <div className={styles.lane}>
+    <div className={styles.lane} data-fate-lane>
       <FateChart
         tracked={tracked}
         scale={(event) => xOf(view, width, event) / width}

@@ -45,7 +45,9 @@ export function SlideFate({ server, index }: SlideFateProps) {
   return (
     <div ref={box} className={styles.slide}>
       <Problem text={problem} />
-      {tracked !== null && isVisible && <FateChart tracked={tracked} scale={scale} last={event} />}
+      {tracked !== null && isVisible && (
+        <FateChart tracked={tracked} scale={scale} last={event} isExact />
+      )}
     </div>
   )
 }

@@ -13,12 +13,27 @@ export function tallyWords(tally: Tally | null): string {
   return `survives in ${tally.survived} of ${futuresIn(tally)} futures${undecided}`
 }
 
+/** The latest sample up to an event. With `isExact`, only that of the event itself. */
+export function sampleFor(
+  samples: readonly Sample[],
+  event: number,
+  isExact: boolean,
+): Sample | undefined {
+  return samples.findLast((each) => (isExact ? each.event === event : each.event <= event))
+}
+
+const pending = 'is being followed into random futures…'
+
 /** The answer at an event. It names the event of its sample if that is an earlier one. */
-export function answerWords(samples: readonly Sample[] | null, event: number): string {
-  if (samples === null) return 'is being followed into random futures…'
+export function answerWords(
+  samples: readonly Sample[] | null,
+  event: number,
+  isExact = false,
+): string {
+  if (samples === null) return pending
   if (samples.length === 0) return 'is not in this recording'
-  const sample = samples.findLast((each) => each.event <= event)
-  if (sample === undefined) return 'does not exist yet'
+  const sample = sampleFor(samples, event, isExact)
+  if (sample === undefined) return isExact ? pending : 'does not exist yet'
   const when = sample.event === event ? '' : ` from event ${grouped(sample.event)}`
   return tallyWords(sample.tally) + when
 }

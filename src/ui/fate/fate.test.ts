@@ -97,3 +97,10 @@ it('samples densely before the decision, and a long run stays cheap', () => {
   expect(chooseMoments(10, 13, 100)).toEqual([10, 11, 12, 13, 17, 29, 77])
   expect(chooseMoments(0, null, 1_000_000)).toHaveLength(16)
 })
+
+it('a slide gives no answer from an earlier event while its own futures run', () => {
+  const samples = [{ event: 3, tally: { survived: 90, lost: 10, undecided: 0, losingSeed: 1 } }]
+  expect(answerWords(samples, 9)).toBe('survives in 90 of 100 futures from event 3')
+  expect(answerWords(samples, 9, true)).toBe('is being followed into random futures…')
+  expect(answerWords(samples, 3, true)).toBe('survives in 90 of 100 futures')
+})
