@@ -1,5 +1,6 @@
 // @ts-check
 import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
 
 import { poll } from './wait.mjs'
 
@@ -13,6 +14,7 @@ import { poll } from './wait.mjs'
 /** Slow enough that a busy machine keeps a leader, and that a command has most of a minute before it gives up. */
 const query = '?greeting=off&speed=0.1'
 const value = 'bär 🛶'
+const sampleTrace = new URL('../../src/debug/trace/sample.jsonl', import.meta.url)
 
 /**
  * One visit, in order: each step continues where the last one ended.
@@ -101,6 +103,21 @@ export const steps = {
     await poll('the next sentence is shown', async () => ((await sentence()) || first) !== first)
   },
 
+  async 'opens a dropped trace, also after a reload'({ tab, host }) {
+    const isForbidden = () =>
+      document.querySelector('[data-testid=trace-verdict]')?.textContent?.includes('Forbidden')
+    await tab.goto(`${host.address}?speed=0&cluster=trace#/trace`)
+    await until(
+      tab,
+      'a trace can be opened',
+      () => document.querySelector('input[type=file]') !== null,
+    )
+    await call(tab, dropFile, readFileSync(sampleTrace, 'utf8'))
+    await until(tab, 'the verdict is shown', isForbidden)
+    await navigate(tab, 'location.reload()')
+    await until(tab, 'the verdict is shown again', isForbidden)
+  },
+
   async 'makes a link to a run'({ tab, host, share }) {
     await tab.goto(`${host.address}?greeting=off&speed=0&cluster=shared`)
     await until(tab, 'all servers run', (raft) => raft.state().servers.every(({ isUp }) => isUp))
@@ -171,6 +188,20 @@ async function crashUnderLoad(raft, crashes) {
   load.isOn = false
   await Promise.all(writers)
   return acknowledged
+}
+
+/**
+ * Runs in the page.
+ *
+ * @param {Raft} _raft
+ * @param {string} text
+ */
+function dropFile(_raft, text) {
+  const dataTransfer = new DataTransfer()
+  dataTransfer.items.add(new File([text], 'dropped.jsonl'))
+  document.body.dispatchEvent(
+    new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }),
+  )
 }
 
 /**
