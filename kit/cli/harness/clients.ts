@@ -35,6 +35,7 @@ export class Clients {
   readonly #dice: Dice
   readonly #ports: Ports
   readonly #lastWritten = new Map<number, number>()
+  readonly #neverSucceeded = new Set<Request['type']>(['read', 'write', 'cas'])
   #lastWriteId = 0
   #lastWriteAt = performance.now()
   #timeouts = 0
@@ -65,7 +66,10 @@ export class Clients {
     this.#ports.schedule(() => this.#request(name, client), this.#dice.integer(5, 100))
     const isError = reply['type'] === 'error'
     if (isError) this.#lastError = reply
-    else this.acknowledged++
+    else {
+      this.acknowledged++
+      this.#neverSucceeded.delete(request.type)
+    }
     if (request.type === 'read') {
       if (!isError || reply['code'] === 20)
         this.#unreadKeys = this.#unreadKeys.filter((key) => key !== request.key)
@@ -87,6 +91,12 @@ export class Clients {
   startFinalReads(): () => boolean {
     this.#unreadKeys = [...this.#lastWritten.keys()].slice(-keysInFinalRead)
     return () => this.#unreadKeys.length === 0
+  }
+
+  warnings(): readonly string[] {
+    return [...this.#neverSucceeded].map(
+      (type) => `No ${type} succeeded, so this run says little about it.`,
+    )
   }
 
   /** What the clients got instead of acknowledgements. */

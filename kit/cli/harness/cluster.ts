@@ -31,6 +31,7 @@ export class Cluster {
   readonly initialized = new Set<string>()
   /** The nodes that have sent a message since this was last cleared. */
   readonly heardFrom = new Set<string>()
+  readonly warnings = new Set<string>()
   isStopped = false
   problem: Problem | null = null
   readonly #recorder: Recorder

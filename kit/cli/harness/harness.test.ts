@@ -7,7 +7,9 @@ import { judgeTrace } from '../../../src/judge/judge'
 import { emptyMap } from '../../../src/lib/persistent-map'
 import { createDice } from '../../../src/sim/dice'
 import { cli, tempFolder } from '../testing/cli'
+import { Cluster } from './cluster'
 import { Network } from './network'
+import { runPhases } from './phases'
 import { checkReply, parseOutput } from './protocol'
 import { createRecorder, createRunFolder } from './recorder'
 import { reportOf } from './report'
@@ -145,6 +147,29 @@ it('faults aim at the leader of the highest term', () => {
   expect(recorder.leader()).toBe('n2')
 })
 
+it.each([
+  [3, [expect.stringContaining('was cut off, the majority acknowledged no write')]],
+  [2, []],
+])(
+  'with %i nodes, a partition without a write warns only if a majority is left',
+  async (size, warnings) => {
+    const nodes = ['n1', 'n2', 'n3'].slice(0, size)
+    const recorder = createRecorder(createRunFolder(folder), nodes)
+    const cluster = new Cluster(nodes, 1, recorder)
+    for (const node of nodes) cluster.initialized.add(node)
+    // No process runs, no wait takes time, and the run ends with its first partition.
+    cluster.waitFor = () => Promise.resolve(true)
+    cluster.network.heal = () => cluster.stop(null)
+    await runPhases(
+      cluster,
+      { seed: 1, faults: ['partition'], seconds: 600, timeoutSeconds: 1 },
+      () => {},
+    )
+    recorder.finish()
+    expect([...cluster.warnings]).toEqual(warnings)
+  },
+)
+
 describe('the result', () => {
   const unread = judgeTrace('{"ev":"start","nodes":["n1","n2"]}\n')
   const clean: Run = {
@@ -157,8 +182,13 @@ describe('the result', () => {
     requests: 1,
     acknowledged: 1,
     faults: { reorder: 0, loss: 0, partition: 0, pause: 0 },
-    notes: [],
+    warnings: [],
   }
+
+  it('suggests --no-snapshots if only compaction excuses a refusal', () => {
+    const traffic = { ...clean.traffic, remarks: [{ name: 'maybe-compacted', text: '' }] }
+    expect(reportOf({ ...clean, traffic }).lines.at(-2)).toContain('--no-snapshots')
+  })
 
   it.each<[string, Partial<Run>, number]>([
     ['both checks decided', {}, 0],

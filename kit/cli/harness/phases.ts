@@ -68,6 +68,7 @@ export async function runPhases(
     cluster.heardFrom,
     `sent nothing ${within} after the faults had ended. Is it deadlocked, or no longer reading its standard input?`,
   )
+  if (!cluster.isStopped) for (const text of clients.warnings()) cluster.warnings.add(text)
 }
 
 /** Longer than an election of Maelstrom's demos, which take up to 4 s. */
@@ -81,10 +82,12 @@ async function injectFaults(cluster: Cluster, { seed, faults, seconds }: Plan): 
   const isOver = () => cluster.isStopped || performance.now() >= end
   const kinds = faults.filter((fault) => fault === 'partition' || fault === 'pause')
 
-  async function letClientsWork(): Promise<void> {
+  /** Returns whether a write was acknowledged. */
+  async function letClientsWork(): Promise<boolean> {
     const hasWrite = clients.watchWrites()
     await cluster.waitFor(() => hasWrite() || isOver(), maxWaitMs)
     await cluster.waitFor(isOver, dice.integer(1000, 2000))
+    return hasWrite()
   }
 
   for (let round = 0; ; round++) {
@@ -95,7 +98,11 @@ async function injectFaults(cluster: Cluster, { seed, faults, seconds }: Plan): 
     const anyNode = `n${dice.integer(1, cluster.nodes.length)}`
     const target = (round % 3 === 2 ? null : cluster.leader()) ?? anyNode
     const undo = kind === 'pause' ? pause(cluster, target) : isolate(cluster, target, dice)
-    await letClientsWork()
+    const hasMajority = cluster.nodes.length > 2
+    if (!(await letClientsWork()) && !isOver() && hasMajority)
+      cluster.warnings.add(
+        `While ${target} was ${kind === 'pause' ? 'paused' : 'cut off'}, the majority acknowledged no write for over ${maxWaitMs / 1000} s. Can it elect a leader?`,
+      )
     undo()
   }
 }
@@ -109,10 +116,10 @@ function pause({ network, processes }: Cluster, node: string): () => void {
   }
 }
 
-/** Cuts off a group with this node and up to half of the cluster. */
+/** Cuts off a group with this node and fewer than half of the cluster, if there is such a group. */
 function isolate({ network, nodes }: Cluster, node: string, dice: Dice): () => void {
   const from = nodes.indexOf(node)
-  const size = dice.integer(1, Math.floor(nodes.length / 2))
+  const size = dice.integer(1, Math.max(1, Math.floor((nodes.length - 1) / 2)))
   network.partition([...nodes, ...nodes].slice(from, from + size))
   return () => network.heal()
 }

@@ -19,7 +19,7 @@ export interface Run {
   readonly requests: number
   readonly acknowledged: number
   readonly faults: Readonly<Record<Fault, number>>
-  readonly notes: readonly string[]
+  readonly warnings: readonly string[]
 }
 
 const results = {
@@ -28,12 +28,18 @@ const results = {
   'no verdict': { exitCode: 2, label: 'No verdict' },
 } as const
 
+const excusedLoss =
+  'A node refused an entry that it once had. Unless it takes snapshots, that is a bug: run again with --no-snapshots.'
+
 export function reportOf(run: Run): Report {
   const { history, traffic, linearizability, ...facts } = run
   const [result, reason] = conclude(run)
   const { exitCode, label } = results[result]
   const clients = describeClients(run)
   const { partition, pause, loss, reorder } = run.faults
+  const isLossExcused =
+    traffic.finding === null && traffic.remarks.some(({ name }) => name === 'maybe-compacted')
+  const warnings = isLossExcused ? [...run.warnings, excusedLoss] : run.warnings
   const checks = [
     ...verdictLines(traffic),
     '',
@@ -45,9 +51,9 @@ export function reportOf(run: Run): Report {
     exitCode,
     lines: [
       ...(run.problem?.kind === 'start' && traffic.finding === null ? [] : checks),
-      ...run.notes,
       `Saved in ${run.folder}: ${traceFile}, ${historyFile} and each node's standard error.`,
       '',
+      ...warnings.map((text) => `Warning: ${text}`),
       ...(run.problem === null || run.problem.text === reason ? [] : [run.problem.text]),
       `${label}: ${reason}`,
     ],
@@ -55,6 +61,7 @@ export function reportOf(run: Run): Report {
       result,
       reason,
       ...facts,
+      warnings,
       traffic: verdictJson(traffic),
       linearizability: { ...linearizability, ...clients, operations: history.operations.length },
     },

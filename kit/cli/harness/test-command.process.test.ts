@@ -98,6 +98,7 @@ describe.concurrent('verdicts', () => {
     ).toMatchObject({
       exitCode: 2,
       traffic: { result: 'cannot be judged' },
+      warnings: expect.arrayContaining([expect.stringContaining('No cas succeeded')]),
       linearizability: { type: 'linearizable' },
     })
   })
@@ -156,7 +157,7 @@ describe.concurrent('a node that misbehaves', () => {
     expect(await startTest('--nodes 2', scriptedNode(script)).result()).toMatchObject({
       exitCode: 1,
       reason: expect.stringContaining("n2 doesn't read its standard input"),
-      notes: [expect.stringContaining('n1 printed')],
+      warnings: [expect.stringContaining('n1 printed')],
     })
   })
 
@@ -164,7 +165,7 @@ describe.concurrent('a node that misbehaves', () => {
     const flood =
       "if (src === 'c1') process.stderr.write(Buffer.alloc(55e6, 'x'), () => process.exit())"
     const run = startTest('--nodes 2', scriptedNode(flood))
-    expect((await run.result()).notes).toEqual([expect.stringContaining('n1 flooded')])
+    expect((await run.result()).warnings).toEqual([expect.stringContaining('n1 flooded')])
     expect(statSync(run.saved('n1.log')).size).toBe(50e6)
   })
 

@@ -137,15 +137,17 @@ function summaryOf({
   processes,
   clients,
   network,
-}: Cluster): Pick<Run, 'problem' | 'requests' | 'acknowledged' | 'faults' | 'notes'> {
+  warnings,
+}: Cluster): Pick<Run, 'problem' | 'requests' | 'acknowledged' | 'faults' | 'warnings'> {
   const output = processes.get(problem?.node ?? '')?.lastOutput() ?? []
   return {
     problem: problem && { ...problem, text: [problem.text, ...output].join('\n') },
     requests: clients.requests,
     acknowledged: clients.acknowledged,
     faults: network.counts,
-    notes: [...processes].flatMap(([node, each]) =>
-      each.warnings().map((text) => `${node} ${text}`),
-    ),
+    warnings: [
+      ...[...processes].flatMap(([node, each]) => each.warnings().map((text) => `${node} ${text}`)),
+      ...warnings,
+    ],
   }
 }
