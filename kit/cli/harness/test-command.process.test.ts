@@ -48,7 +48,7 @@ function start(...args: readonly string[]) {
 /** The run goes on until something ends it, unless the flags have a `--time`. */
 function startTest(flags: string, command: readonly string[]) {
   const out = mkdtempSync(join(folder, 'run-'))
-  const args = `--json --time 250 --timeout 250 ${flags}`.trim().split(' ')
+  const args = `--json --nodes 3 --time 250 --timeout 250 ${flags}`.trim().split(' ')
   const saved = (name: string) => join(out, '001', name)
   return { ...start('test', '--out', out, ...args, '--', ...command), saved }
 }

@@ -31,7 +31,7 @@ export const test: Command<Flags> = {
   about: 'runs your Raft under faults, and judges it',
   program: 'a node for Maelstrom’s lin-kv protocol, and its arguments',
   options: [
-    new Option('--nodes <number>', 'how many nodes run').default('3'),
+    new Option('--nodes <number>', 'how many nodes run').default('5'),
     new Option('--time <seconds>', 'how long the faults go on').default('30'),
     new Option('--faults <list>', 'which faults happen, or none').default(faultNames.join(',')),
     new Option('--seed <number>', 'for faults and requests; random if not given'),
