@@ -143,6 +143,16 @@ function checkRefusal(
       run.stillHolds(server, each, previous),
   )
   if (held === undefined) return
+  // Some protect their log from an overtaken request by refusing it, which is safe.
+  const next = endOf(append) + 1
+  const isOvertaken =
+    (server.delivered.get(append.term)?.highestEnd ?? -1) >= next &&
+    run.couldHave(server, { index: next, term: run.termInLeaderLog(append.term, next) ?? 0 })
+  if (isOvertaken)
+    return run.report.remark(
+      'refuses-overtaken',
+      `${label(server.name)} refuses an overtaken request, although it had ${entryName(previous)}. Figure 2 accepts it. Unless that is deliberate, the entry is lost.`,
+    )
   if (mayBeCompacted)
     return run.report.remark(
       'maybe-compacted',

@@ -423,6 +423,7 @@ describe('remarks', () => {
     ],
     ['a boot line is missing', (t) => [t.add({ ev: 'crash', node: 'b' }), t.stand('b', 'c', 1)]],
     ['write "compacts": false', (t) => t.refuse(t.append('a', 'b', 1, [2, 1], [], 2))],
+    ['refuses an overtaken request', (t) => t.refuse(t.append('a', 'b', 1, [1, 1]))],
     ['without a leader: 1 of 2', (t) => t.stand('c', 'a', 2)],
     [
       'c refused AppendEntries 400 times',
