@@ -11,7 +11,7 @@ let cluster: Cluster
 let world: World
 
 beforeEach(() => {
-  cluster = openRealCluster()
+  cluster = openRealCluster({ storage: 'indexedDb' })
   cluster.subscribe((event) => {
     if (event.type === 'world' || event.type === 'records') world = event.world
   })
@@ -70,4 +70,13 @@ it('verify goes on with the run that replaces its own', async () => {
   ])
   expect(audit.divergence).toBeNull()
   expect(audit.hashesCompared).toBeGreaterThan(0)
+})
+
+it('verify waits for servers that continue from an image', async () => {
+  await until(() => Object.values(world.servers).every(({ status }) => status === 'up'))
+  await cluster.request({ type: 'pause' })
+  // The own cluster is left in several turns, and any other run at once.
+  await cluster.load(world)
+  const [, audit] = await Promise.all([cluster.load(world), cluster.verify()])
+  expect(audit.hashesCompared).toBeGreaterThanOrEqual(2 * Object.keys(world.servers).length)
 })

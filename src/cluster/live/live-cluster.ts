@@ -176,8 +176,7 @@ async function request(cluster: State, asked: Request): Promise<RequestResult> {
 async function verify(cluster: State): Promise<Audit> {
   const { run, world } = cluster.current
   try {
-    for (const { id, status } of Object.values(world().servers))
-      if (status === 'starting') await run.ready(id)
+    await Promise.all(Object.values(world().servers).map(({ id }) => run.ready(id)))
     return await run.verify()
   } catch (error) {
     await cluster.begun
