@@ -64,7 +64,7 @@ export interface RunsByName {
   event(kind: EventKind): number | null
   /** The clusters with databases in this browser; null if it can't list them. */
   clusters(): Promise<readonly KeptCluster[] | null>
-  /** Deletes everything that is stored of a cluster. Rejects if a tab runs it. */
+  /** Deletes a stored cluster, but not its lesson drafts. Rejects if a tab runs it. */
   deleteCluster(name: string): Promise<void>
 }
 
