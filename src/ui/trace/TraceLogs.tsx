@@ -70,8 +70,8 @@ export function TraceLogs({ cursor }: CursorProps) {
         </table>
       </div>
       <p className={styles.legend}>
-        ? unknown · underlined: this leader says it is committed · outlined: prevLogIndex of this
-        request
+        ? unknown · solid: this leader says it is committed · dashed: not known to be · outlined:
+        prevLogIndex
       </p>
     </section>
   )
