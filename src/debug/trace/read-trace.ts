@@ -70,7 +70,7 @@ export function checkTraceSize(bytes: number): void {
 
 function tooLarge(limit: string): Error {
   return new RequestError(
-    `This trace has more than ${limit}, which is the page’s limit. Use the command line: raft-playground judge FILE`,
+    `This trace has more than ${limit}, which is the page’s limit. Use the command line: raft-playground judge FILE. To see its finding here, open a copy that ends at that line.`,
   )
 }
 
