@@ -18,7 +18,7 @@ import type { Clock, Envelope, Network } from '../../server/ports'
 import type { World } from '../../world/world'
 import { RequestError } from '../cluster'
 import { inboxOf } from '../inbox-of'
-import type { PostCounts } from '../recorder/recorder-loop'
+import type { PostCounts } from '../recorder/post-buffer'
 import { clientsChannel } from './worker-types'
 
 /**

@@ -93,14 +93,7 @@ export function startLiveServer(ports: LiveServerPorts): LiveServer {
       )
     },
     ask: (what) =>
-      answers
-        .orEnd(
-          started.then(
-            () => (isEnded ? null : what(remote)),
-            () => null,
-          ),
-        )
-        .catch(() => null),
+      answers.orEnd(started.then(() => (isEnded ? null : what(remote)))).catch(() => null),
     async idle() {
       posts = (await live.ask(() => remote.idle())) ?? posts
     },

@@ -9,7 +9,7 @@ import type { Envelope } from '../../server/ports'
 import type { RunHeader } from '../../world/record'
 import type { Audit } from '../cluster'
 import type { Batch } from '../recorder/recorder'
-import type { PostCounts } from '../recorder/recorder-loop'
+import type { PostCounts } from '../recorder/post-buffer'
 
 /** What a server's worker needs to start a server. */
 export interface StartServer {

@@ -1,12 +1,8 @@
 import type { Audit } from '../cluster'
 import { frameMs, yieldToBrowser } from '../task-queue'
+import { createPostBuffer } from './post-buffer'
+import type { PostCounts } from './post-buffer'
 import type { Batch, Recorder } from './recorder'
-
-/**
- * How many posts each source has sent. Browsers keep no order between ports: in WebKit, a question to the recorder often
- * overtakes a report that was posted before it.
- */
-export type PostCounts = readonly (readonly [source: string, posts: number])[]
 
 /**
  * Keeps a recorder working on its thread: new records are folded between messages, and callers get
@@ -48,22 +44,14 @@ export function startRecorderLoop(recorder: Recorder): RecorderLoop {
   let isClosed = false
   /** When the last fold began. */
   let foldedAt = -Infinity
-  /** The posts that were not read yet. */
-  let heard: { readonly source: string; readonly post: string }[] = []
   /** How many callers wait for records that are on their way, so that posts are read at once. */
   let hurried = 0
-  const received = new Map<string, number>()
+  const { push, read, hasReceived, endSource } = createPostBuffer(recorder)
   const { found, answer, forget } = createCallers()
   const watch = setInterval(() => {
     recorder.checkBlocked()
     answer()
   }, watchMs)
-
-  function read(): void {
-    const posts = heard
-    heard = []
-    for (const { source, post } of posts) recorder.add(source, JSON.parse(post))
-  }
 
   function fold(): void {
     if (isClosed) return
@@ -77,8 +65,7 @@ export function startRecorderLoop(recorder: Recorder): RecorderLoop {
   return {
     hear(source, post) {
       if (isClosed) return
-      heard.push({ source, post })
-      received.set(source, (received.get(source) ?? 0) + 1)
+      push(source, post)
       if (hurried > 0) {
         read()
         answer()
@@ -91,16 +78,14 @@ export function startRecorderLoop(recorder: Recorder): RecorderLoop {
     next: () => found(() => recorder.takeBatch()),
     async lastEvent(posted) {
       hurried++
-      await found(
-        () => posted.every(([source, posts]) => (received.get(source) ?? 0) >= posts) || null,
-      )
+      await found(() => hasReceived(posted) || null)
       read()
       const isRecorded = recorder.mark()
       const last = await found(() => (isRecorded() ? recorder.tape.last() : null))
       hurried--
       return last
     },
-    endSource: (source) => void received.set(source, Infinity),
+    endSource,
     settle: (hashes) =>
       found(() => {
         if (isFolding) return null
