@@ -124,6 +124,8 @@ test.describe('to a new visitor', () => {
     view,
   }) => {
     await raft.open({ speed: 0.3 })
+    // As in a newcomer's cluster, where a leader that is cut off goes on leading.
+    await raft.setOptions({ checkQuorum: false })
     await expect(view.crashLeader).toBeEnabled()
     await view.crashLeader.press('Enter')
     await expect(view.captionText).toBeFocused()

@@ -96,9 +96,9 @@ function captionOf({ state, story }: FirstRun, world: World, now: number): strin
     case 'voting':
       return votingText(world)
     case 'parted':
-      return world.links.cuts.length === 0 ? settledText(story, world) : partedText(story)
+      return world.links.cuts.length === 0 ? settledText(story, world) : partedText(story, world)
     case 'rivals':
-      return rivalsText(story)
+      return rivalsText(story, world)
     case 'healed':
       return healedText(story, world)
     default:

@@ -16,6 +16,8 @@ import {
   isAllKept,
   nextFirstWrite,
   nextTimeout,
+  partedText,
+  rivalsText,
   settledText,
   votingText,
   splitRequest,
@@ -44,6 +46,13 @@ describe('the words of the first run', () => {
     const seen = { leader: 'S1', term: 3, hasCandidate: true, isCut: true, at: world.at }
     expect(glanceAt(world)).toEqual(seen)
     expect(glanceAt(null)).toBeNull()
+  })
+
+  it.each([partedText, rivalsText])('says so if the cut-off leader has stepped down', (text) => {
+    expect(text({ ...story, rival: 'S1' }, world)).not.toContain('stepped down')
+    expect(text({ ...story, rival: 'S2' }, world)).toContain(
+      'S2 reaches no majority and has stepped down',
+    )
   })
 
   it('counts down to the timer that ends first', () => {

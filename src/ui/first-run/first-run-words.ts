@@ -4,6 +4,7 @@ import { truncate } from '../../lib/persistent-list'
 import { serverId, entriesBetween, firstIndex, lastIndex, votersOf } from '../../raft/index'
 import type { Log, ServerId } from '../../raft/index'
 import { worldTime } from '../../server/own-clock'
+import type { Server } from '../../server/server'
 import { leaderOf, logOf, quorumText, serversOf, configurationIn } from '../../world/queries'
 import type { Request } from '../../world/request'
 import type { World } from '../../world/world'
@@ -122,30 +123,35 @@ export function settledText(story: Story, world: World): string {
 export const rivalWrite: Operation = { type: 'put', key: 'z', value: '9' }
 
 /** The caption while the leader is cut off from the majority. */
-export function partedText({ rival }: Story): string {
+export function partedText({ rival }: Story, world: World): string {
+  if (raftOf(rival, world)?.role.type !== 'leader')
+    return `${rival} reaches no majority and has stepped down. The others elect a leader of their own.`
   return `${rival} still leads, but its heartbeats reach no majority. The others wait for their election timers, then elect a leader of their own.`
 }
 
-/** The caption while two servers lead, in different terms. */
-export function rivalsText({ rival, leader, term }: Story): string {
+/** The caption while two servers lead, in different terms. With check quorum, the old leader soon gives up. */
+export function rivalsText({ rival, leader, term }: Story, world: World): string {
+  if (raftOf(rival, world)?.role.type !== 'leader')
+    return `${leader} leads term ${term}. ${rival} reaches no majority and has stepped down, so it can’t commit client B’s z=9.`
   return `${leader} leads term ${term}, and ${rival} does not know it. Both take writes, but only ${leader} reaches a majority: ${rival} got z=9 and can’t commit it, so client B waits.`
 }
 
 /** The caption after the network was healed. */
 export function healedText({ rival, leader, term }: Story, world: World): string {
-  const isLeading = Object.values(world.servers).some(
-    ({ id, server }) => id === rival && server?.raft.role.type === 'leader',
-  )
-  return isLeading
+  return (raftOf(rival, world)?.currentTerm ?? 0) < term
     ? `The network is whole again. ${rival} is about to hear of term ${term}.`
-    : `${rival} heard of term ${term} and follows ${leader}. It never committed z=9, so ${leader}’s log replaced it. No client was told that it was saved.`
+    : `${rival} heard of term ${term} and follows ${leader}. It never committed z=9, and now takes ${leader}’s log. No client was told that z was saved.`
 }
 
 /** Whether the new leader has every entry that was committed when the old leader crashed. */
 export function isAllKept({ leader, committed }: Story, world: World): boolean {
-  const raft = leader === null ? undefined : world.servers[serverId(leader)]?.server?.raft
+  const raft = raftOf(leader, world)
   if (raft === undefined || lastIndex(raft.log) < committed.size) return false
   return committed.size === 0 || digestThrough(raft.log, committed.size) === committed.digest
+}
+
+function raftOf(id: string | null, world: World): Server['raft'] | undefined {
+  return id === null ? undefined : world.servers[serverId(id)]?.server?.raft
 }
 
 /** A digest of the log up to an index. It differs for logs that were compacted at different indexes. */
