@@ -192,7 +192,10 @@ async function begin(
   await watchedOf(cluster).ledger.update('findings')
   if (run !== undefined) await cluster.open(textOf(run, folder))
   else if (seed !== undefined) await cluster.open(emptyFrom(seed, servers))
-  else if (servers !== 5) await cluster.newCluster(servers)
+  else if (servers !== 5) {
+    await cluster.newCluster(servers)
+    await untilReady(page)
+  }
   // In the paper's Raft, each heartbeat that is late on a busy machine costs an election.
   const production = isStanding ? {} : { preVote: true, checkQuorum: true }
   const changed = { ...production, ...options }
