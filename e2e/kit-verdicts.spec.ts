@@ -96,9 +96,12 @@ test.describe('with time stopped', () => {
 
 test('a broken invariant fails the test after the undo has forked the run', async ({ cluster }) => {
   await cluster.put('x', '0')
+  // Otherwise a follower's disk may by chance be faster than the leader's, and nothing breaks.
+  await cluster.setOptions({ checkQuorum: false })
+  const alone = await cluster.isolate('leader')
   {
     await using _ = await cluster.without('majorityCommits')
-    await cluster.put('x', '1').catch(() => {})
+    await cluster.put('x', '1', alone.server).catch(() => {})
     await cluster.until(({ violations, mode }) => violations.length > 0 && mode === 'review')
   }
   await expectFinalFailure(cluster, ' is broken: ')

@@ -169,7 +169,7 @@ test('what was done is written as a test', async ({ cluster, another }) => {
   await cluster.increment('x')
   const text = await cluster.asTest()
   await cluster.page.close()
-  await runRecorded(text, await another(), expect)
+  await runRecorded(text, await another({ speed: 0.25 }), expect)
 })
 
 test('a recorded test repeats a cas mismatch and disk faults', async ({ another }) => {
@@ -184,7 +184,7 @@ test('a recorded test repeats a cas mismatch and disk faults', async ({ another 
   const text = await cluster.asTest()
   expect(text).toMatch(/newCluster\(3\).*'mismatch'.*"delayMs":5.*"isFull":true.*until.*restart/s)
   await cluster.page.close()
-  await runRecorded(text, await another(), expect)
+  await runRecorded(text, await another({ speed: 0.25 }), expect)
 })
 
 test('a recorded test begins with the values from before a reload', async ({ another }) => {

@@ -60,6 +60,7 @@ const promised: Readonly<Record<string, string>> = {
   'Figure 8, the moment that decides': 'who could vote for S5?',
   'A puzzle': 'Two servers lead at the same time.',
   'Cloudflare, November 2020': 'On 2 November 2020, Cloudflare’s dashboard and API had trouble',
+  'A trace of a faulty Raft': 'n1 votes for n3 in term 2',
   'An article': 'When nobody wins the election',
 }
 

@@ -18,10 +18,11 @@ test('Show what breaks opens both runs of a rule, and leaves the own cluster alo
   await run.choose('Compare')
   await expect(run.firstCompared).toHaveText('rule off')
 
-  await raft.reload()
+  await raft.reloadToBranch()
   await expect(band).toContainText('term 1 has two leaders')
   await screen.button('Back to my cluster').click()
   await expect(band).toBeHidden()
+  await raft.until(({ mode }) => mode === 'live')
   expect(await raft.get('x')).toMatchObject({ reply: { value: 'mine' } })
 
   await page.evaluate(() => (location.hash = '#/run?rule=other'))

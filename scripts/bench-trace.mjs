@@ -16,16 +16,28 @@ export async function trace(context, address) {
     const page = await context.newPage()
     await page.goto(`${address}?cluster=trace#/trace`)
     await page.evaluate("addEventListener('change', () => performance.mark('chosen'), true)")
-    await page.getByLabel('Trace to open').setInputFiles({ name: 'long.jsonl', mimeType: 'text/plain', buffer })
-    const shown = await page.waitForFunction(() =>
-      /** @type {any} */ (globalThis).document.querySelector('[data-standing=forbidden]') && performance.measure('opening', 'chosen').duration)
+    await page
+      .getByLabel('Trace to open')
+      .setInputFiles({ name: 'long.jsonl', mimeType: 'text/plain', buffer })
+    const shown = await page.waitForFunction(
+      () =>
+        /** @type {any} */ (globalThis).document.querySelector('[data-standing=forbidden]') &&
+        performance.measure('opening', 'chosen').duration,
+    )
     times.push(Math.round(await shown.jsonValue()))
     await page.close()
   }
   const slowest = Math.max(...times)
   return {
     lines: [`${(buffer.length / 1e6).toFixed(1)} MB, five times: ${times.join(', ')} ms`],
-    findings: [{ what: 'opening a trace of 50,000 lines', measured: `at most ${slowest} ms`, aim: 'under 2 s', isMet: slowest < 2000 }],
+    findings: [
+      {
+        what: 'opening a trace of 50,000 lines',
+        measured: `at most ${slowest} ms`,
+        aim: 'under 2 s',
+        isMet: slowest < 2000,
+      },
+    ],
   }
 }
 
@@ -37,12 +49,24 @@ function longTrace() {
   /** @type {(src: string, dest: string, body: object, reply: object) => void} */
   const call = (src, dest, body, reply) => {
     const id = events.length
-    events.push({ ev: 'send', id, src, dest, body }, { ev: 'recv', id }, { ev: 'send', id: id + 1, re: id, src: dest, dest: src, body: reply }, { ev: 'recv', id: id + 1 })
+    events.push(
+      { ev: 'send', id, src, dest, body },
+      { ev: 'recv', id },
+      { ev: 'send', id: id + 1, re: id, src: dest, dest: src, body: reply },
+      { ev: 'recv', id: id + 1 },
+    )
   }
-  for (const node of followers) call('n1', node, { term: 1, lastLogIndex: 0, lastLogTerm: 0 }, { term: 1, voteGranted: true })
+  for (const node of followers)
+    call('n1', node, { term: 1, lastLogIndex: 0, lastLogTerm: 0 }, { term: 1, voteGranted: true })
   for (let index = 0; events.length < lineCount; index++) {
     const command = { type: 'write', key: index % 5, value: index, msg_id: index }
-    const append = { term: 1, prevLogIndex: index, prevLogTerm: Math.min(1, index), entries: [{ term: 1, command }], leaderCommit: index }
+    const append = {
+      term: 1,
+      prevLogIndex: index,
+      prevLogTerm: Math.min(1, index),
+      entries: [{ term: 1, command }],
+      leaderCommit: index,
+    }
     const success = events.length < lineCount - 20
     for (const node of followers) call('n1', node, append, { term: 1, success })
     call('c1', 'n1', command, { type: 'write_ok', in_reply_to: index })

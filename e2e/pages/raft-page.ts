@@ -83,9 +83,15 @@ export class RaftPage {
 
   /** Reloads the page. Audits it first, because the recorded run ends here. */
   async reload(): Promise<void> {
+    await this.reloadToBranch()
+    await this.ready()
+  }
+
+  /** The same without waiting for all servers, since the branch that comes back may have crashed ones. */
+  async reloadToBranch(): Promise<void> {
     await this.audit()
     await this.page.reload()
-    await this.ready()
+    await this.page.waitForFunction(() => 'raft' in window)
   }
 
   async openWithLeader(): Promise<ServerState> {

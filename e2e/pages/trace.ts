@@ -2,7 +2,10 @@ import { readFileSync } from 'node:fs'
 
 import type { Locator, Page } from '@playwright/test'
 
-export const sampleTrace = readFileSync(new URL('../../src/debug/trace/sample.jsonl', import.meta.url), 'utf8')
+export const sampleTrace = readFileSync(
+  new URL('../../src/debug/trace/sample.jsonl', import.meta.url),
+  'utf8',
+)
 
 /** The page of a foreign Raft's trace. */
 export class TracePage {

@@ -107,12 +107,7 @@ export const steps = {
     const isForbidden = () =>
       document.querySelector('[data-testid=trace-verdict]')?.textContent?.includes('Forbidden')
     await tab.goto(`${host.address}?speed=0&cluster=trace#/trace`)
-    await until(
-      tab,
-      'a trace can be opened',
-      () => document.querySelector('input[type=file]') !== null,
-    )
-    await call(tab, dropFile, readFileSync(sampleTrace, 'utf8'))
+    await until(tab, 'the page takes the file', dropFile, readFileSync(sampleTrace, 'utf8'))
     await until(tab, 'the verdict is shown', isForbidden)
     await navigate(tab, 'location.reload()')
     await until(tab, 'the verdict is shown again', isForbidden)
@@ -191,7 +186,7 @@ async function crashUnderLoad(raft, crashes) {
 }
 
 /**
- * Runs in the page.
+ * Runs in the page. Returns whether the page took the file.
  *
  * @param {Raft} _raft
  * @param {string} text
@@ -199,7 +194,7 @@ async function crashUnderLoad(raft, crashes) {
 function dropFile(_raft, text) {
   const dataTransfer = new DataTransfer()
   dataTransfer.items.add(new File([text], 'dropped.jsonl'))
-  document.body.dispatchEvent(
+  return !document.body.dispatchEvent(
     new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }),
   )
 }
