@@ -187,7 +187,7 @@ describe('recorder', () => {
     expect(violations).toEqual([])
   })
 
-  it('tells of a broken invariant though nothing comes after it', async () => {
+  async function recordTwoLeaders(perMille: number) {
     const cluster = openSimulatedCluster(plainHeader)
     await cluster.request({ type: 'setRule', rule: 'majorityElects', isOn: false })
     await cluster.request({ type: 'timeout', server: s1, timer: 'election' })
@@ -195,6 +195,18 @@ describe('recorder', () => {
     const recorder = createRecorder(plainHeader, null)
     for (const record of await cluster.readRecords(plainHeader.run, 1, 1000))
       recorder.add('server' in record ? `${record.server}.1` : 'page', [record])
+    recorder.add('page', [{ type: 'speed', perMille, at: micros(cluster.worldNow()) }])
+    return recorder
+  }
+
+  it('sends a violation together with its record while time is paused', async () => {
+    const recorder = await recordTwoLeaders(0)
+    expect(recorder.takeBatch()?.audit.violations).toMatchObject([{ invariant: 'Election Safety' }])
+    expect(recorder.takeBatch()).toBeNull()
+  })
+
+  it('tells of a broken invariant though nothing comes after it', async () => {
+    const recorder = await recordTwoLeaders(1000)
     const records = recorder.takeBatch()
     expect(records?.audit.violations).toEqual([])
     recorder.fold(1000)

@@ -30,7 +30,7 @@ export interface Recorder {
   fold(most: number): boolean
   /**
    * What the page has not received yet, which may be an audit without records; null if there is
-   * nothing.
+   * nothing. While time is paused, records are checked first, so a step arrives with its verdict.
    */
   takeBatch(): Batch | null
   audit(): Audit
@@ -66,9 +66,9 @@ export function createRecorder(header: RunHeader, spill: Spill | null): Recorder
   let given = base
   /** The number of problems that the page has been told about. */
   let told = 0
-  let lastBlocked: WorldRecord | null = null
-  let gap: string | null = null
-  const divergence = () => fold.divergence() ?? gap
+  let isPaused = false
+  const { gap, checkBlocked } = createGapDetector(merge.blocked)
+  const divergence = () => fold.divergence() ?? gap()
 
   function audit(): Audit {
     const kept = tape.last() - tape.firstKept() + 1
@@ -83,23 +83,29 @@ export function createRecorder(header: RunHeader, spill: Spill | null): Recorder
     }
   }
 
+  function foldNext(most: number): boolean {
+    const until = Math.min(tape.last(), folded + most)
+    for (; folded < until; folded++) {
+      const record = tape.at(folded + 1)
+      if (record !== undefined) fold.add(record)
+    }
+    tape.trim(folded)
+    return folded < tape.last()
+  }
+
   return {
     add(source, records) {
       merge.add(source, records)
-      for (const record of merge.take()) tape.push(record)
+      for (const record of merge.take()) {
+        tape.push(record)
+        if (record.type === 'speed') isPaused = record.perMille === 0
+      }
     },
     mark: merge.mark,
     lastStepOf: merge.lastStepOf,
-    fold(most) {
-      const until = Math.min(tape.last(), folded + most)
-      for (; folded < until; folded++) {
-        const record = tape.at(folded + 1)
-        if (record !== undefined) fold.add(record)
-      }
-      tape.trim(folded)
-      return folded < tape.last()
-    },
+    fold: foldNext,
     takeBatch() {
+      if (isPaused) foldNext(Infinity)
       // A problem may be found after the page has received the last record for a long time, so it
       // is sent by itself.
       const problems = fold.violations().length + (divergence() === null ? 0 : 1)
@@ -117,8 +123,22 @@ export function createRecorder(header: RunHeader, spill: Spill | null): Recorder
     },
     audit,
     tape,
+    checkBlocked,
+  }
+}
+
+interface GapDetector extends Pick<Recorder, 'checkBlocked'> {
+  /** The first gap that was found, as a sentence. */
+  gap(): string | null
+}
+
+function createGapDetector(findBlocked: () => WorldRecord | null): GapDetector {
+  let lastBlocked: WorldRecord | null = null
+  let gap: string | null = null
+  return {
+    gap: () => gap,
     checkBlocked() {
-      const blocked = merge.blocked()
+      const blocked = findBlocked()
       if (blocked !== null && blocked === lastBlocked)
         gap ??= `the recording has a gap: ${describe(blocked)} waits for a cause that never came`
       lastBlocked = blocked

@@ -314,6 +314,15 @@ describe('an invariant that breaks in what was jumped over', () => {
     expect((await stopped()).event).toBe(7)
   })
 
+  it('does not rewind to an event that happened while time was paused', async () => {
+    played.tell(10)
+    for (let i = 0; i < 3; i++) await debug.request({ type: 'pause' })
+    played.judge([broken(12)])
+    await debug.settled()
+    await quiet()
+    expect(debug.state()).toMatchObject({ stop: { event: 12 }, moment: null })
+  })
+
   it('gives way to an earlier hit that is found later', async () => {
     const [first = 0] = hitsOf(leads)
     const { goOn, asked } = openSlowly()

@@ -29,8 +29,11 @@ export function createTimeStopper(
 ): TimeStopper {
   const { cluster, tree, breakpointState } = context
   const watcher = createBreakpointWatcher(context, stopAt)
-  /** The present is shown with the events after this one. */
-  let lately = 0
+  /**
+   * The last event that was skipped or happened while time ran. Later ones were requested one by one: if the view
+   * went back to one of those, the next request would fork the run.
+   */
+  let rewindLimit = 0
 
   /**
    * One fault can break several invariants, and skipped events are checked later, so time is
@@ -45,7 +48,8 @@ export function createTimeStopper(
     context.change({ stop })
     // If the user looks at something else while time is stopped, the view stays there.
     const isElsewhere = moment !== null && moment.event !== known?.event
-    if (context.isRunning() || (event <= lately && !isElsewhere)) showMoment(stop).catch(unlessOver)
+    if (context.isRunning() || (event <= rewindLimit && !isElsewhere))
+      showMoment(stop).catch(unlessOver)
   }
 
   async function showMoment(stop: Stop): Promise<void> {
@@ -58,16 +62,17 @@ export function createTimeStopper(
 
   return {
     begin(world) {
-      lately = world.count
+      rewindLimit = world.count
       watcher.forget()
       breakpointState.begin()
     },
     hear(before, steps) {
-      lately = before.count
+      rewindLimit =
+        steps.findLast(({ applied }) => applied.world.perMille > 0)?.event ?? rewindLimit
       watcher.hear(before, steps)
     },
     jump(before, after) {
-      lately = after.count
+      rewindLimit = after.count
       watcher.jump(before, after)
     },
     violate(violation) {
