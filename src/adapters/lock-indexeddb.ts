@@ -3,8 +3,8 @@ export type Release = () => void
 
 /** How long the browser may take to tell whether a database is open. */
 const patienceMs = 5000
-/** How long the previous page may take to close its databases after a reload. */
-const farewellMs = 1000
+/** How long a page that was closed or reloaded may take to release its lock. */
+export const releaseTimeoutMs = 1000
 
 /**
  * A lock for pages without Web Locks. The thread that created the database with this name holds the lock
@@ -33,7 +33,7 @@ export function holdDatabase(
   function attempt(): void {
     // The deletion waits until no thread has the database open.
     const deletion = indexedDB.deleteDatabase(name)
-    deletion.onblocked = () => refuseAfter(farewellMs)
+    deletion.onblocked = () => refuseAfter(releaseTimeoutMs)
     deletion.onerror = holdNothing
     deletion.onsuccess = () => {
       const opening = indexedDB.open(name)

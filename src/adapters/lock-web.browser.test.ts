@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 
 import { acquireServerLock, tryTabLock } from './lock-web'
 import type { Hold } from './testing/holder.worker'
@@ -54,6 +54,18 @@ describe.each(pages)('on $page', ({ hasWebLocks, navigator: stub }) => {
     const next = await acquireServerLock(name)
     next()
   })
+})
+
+it("a tab's lock is awaited while the tab that held it closes", async () => {
+  const name = fresh()
+  const release = await acquireServerLock(name)
+  const timeout = vi.spyOn(AbortSignal, 'timeout').mockReturnValue(new AbortController().signal)
+  onTestFinished(() => timeout.mockRestore())
+  const next = tryTabLock(name)
+  // The browser answers in order, so the first attempt has failed by now.
+  await navigator.locks.query()
+  release()
+  expect(await next).toEqual(expect.any(Function))
 })
 
 it('where neither locks nor databases are allowed, every lock is held at once', async () => {

@@ -1,4 +1,4 @@
-import { holdDatabase } from './lock-indexeddb'
+import { holdDatabase, releaseTimeoutMs } from './lock-indexeddb'
 import type { Release } from './lock-indexeddb'
 
 export type { Release }
@@ -35,11 +35,13 @@ function hold(
 ): void {
   const holdOtherwise = () => holdDatabase(name, options, onAnswer)
   if (!('locks' in navigator)) return holdOtherwise()
+  // The browser holds the lock until this promise resolves.
+  const keep = () => new Promise<void>((release) => onAnswer(release))
+  const waitForRelease = () =>
+    navigator.locks
+      .request(name, { signal: AbortSignal.timeout(releaseTimeoutMs) }, keep)
+      .catch(() => onAnswer(null))
   navigator.locks
-    .request(name, options, (lock) => {
-      if (lock === null) return onAnswer(null)
-      // The browser holds the lock until this promise resolves.
-      return new Promise<void>((release) => onAnswer(release))
-    })
+    .request(name, options, (lock) => (lock === null ? waitForRelease() : keep()))
     .catch(holdOtherwise)
 }
