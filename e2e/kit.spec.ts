@@ -28,6 +28,8 @@ test('a leader in the minority commits nothing', async ({ cluster }) => {
 test('a write to a leader in the minority is lost', async ({ cluster }) => {
   await using alone = await cluster.isolate('leader')
   await expect(cluster.put('x', 'lost', alone.server)).rejects.toThrow('x is not confirmed')
+  // Without a successor, the old leader could win again and commit x.
+  await expect(cluster).toHaveLeader({ not: alone.server })
   await alone.undo()
   await expect(cluster).toConverge()
   await expect(cluster).toHold('x', 'lost', { on: 'none' })
@@ -95,12 +97,15 @@ test('a server that sleeps through an election', async ({ cluster }) => {
 
 test('members change while a server is down', async ({ cluster }) => {
   await using _ = await cluster.crash('follower')
+  await expect(cluster).toCommit()
   await cluster.addServer()
   await cluster.until(({ servers }) => servers[5]?.membership === 'voter')
   await expect(cluster).toCommit()
 })
 
 test('the leader is removed under load', async ({ cluster }) => {
+  // A leader changes the members only after it has committed an entry of its term.
+  await expect(cluster).toCommit()
   const { id } = await cluster.leader()
   const load = await cluster.load({ commands: 60 })
   await cluster.removeServer(id)
@@ -135,9 +140,15 @@ test('a local read may be old, and a linearizable one is refused', async ({ clus
 })
 
 test('leadership is handed over', async ({ cluster }) => {
+  await expect(cluster).toConverge()
   const { id } = await cluster.leader()
   await cluster.transfer(id === 'S1' ? 'S2' : 'S1')
   await expect(cluster).toHaveLeader({ not: id })
+})
+
+test('elect tries again after a transfer that was given up', async ({ cluster }) => {
+  await using alone = await cluster.isolate('follower')
+  await expect(cluster.elect(alone.server)).rejects.toThrow(`${alone.server} was not elected`)
 })
 
 test('without a rule of Raft its invariant breaks', async ({ cluster }) => {

@@ -177,7 +177,7 @@ function requestsOf(watched: Watched, find: Finding) {
 
 const maxTransfers = 5
 
-/** Another server may win the election that a transfer starts. */
+/** A transfer may be given up, and another server may win the election that it starts. */
 async function elect(cluster: Cluster, who: Who): Promise<void> {
   const server = await oneServer(cluster, who)
   let leader = await cluster.leader()
@@ -190,7 +190,11 @@ async function elect(cluster: Cluster, who: Who): Promise<void> {
       const now = await cluster.leader()
       if (now.id === id && now.term === term) throw error
     })
-    leader = await cluster.leader({ after: term })
+    await cluster.until(
+      ({ servers }, old) => servers.every((one) => one.id !== old || one.transferringTo === null),
+      id,
+    )
+    leader = await cluster.leader()
   }
 }
 

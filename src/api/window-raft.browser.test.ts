@@ -102,6 +102,28 @@ describe('what was awaited is in the state, while time runs:', () => {
     expect(raft.state().messages.map((message) => message.id)).not.toContain(id)
     await raft.link({ type: 'servers' }, usual)
   })
+
+  it('a message that was dropped before the channel had brought it', async () => {
+    const { clients: usual } = raft.state().links
+    await raft.setSpeed(0.1)
+    await raft.link({ type: 'clients' }, { ...usual, delayMinMs: 10_000, delayMaxMs: 10_000 })
+    const post = vi.spyOn(BroadcastChannel.prototype, 'postMessage').mockReturnValue()
+    const { calls, contexts } = post.mock
+    const answer = raft.ask.get('x', 'S1')
+    const isSlow = ({ from, sentAt, due }: RaftState['messages'][number]) =>
+      from.startsWith('C') && due - sentAt > 1e6
+    const { messages } = await raft.until((state) => state.messages.some(isSlow))
+    const { id = '' } = messages.find(isSlow) ?? {}
+    const dropped = raft.drop(id)
+    await raft.verify()
+    post.mockRestore()
+    for (const [i, [data]] of calls.entries()) (contexts[i] as BroadcastChannel).postMessage(data)
+    await dropped
+    expect(raft.state().messages.map((message) => message.id)).not.toContain(id)
+    await raft.link({ type: 'clients' }, usual)
+    await raft.setSpeed(1)
+    await answer
+  })
 })
 
 describe('a page that is hidden', () => {

@@ -57,11 +57,12 @@ export async function obeyAsk(request: Request, ports: AskPorts): Promise<boolea
       return true
     }
     case 'addServer': {
-      const to = leader()
-      mustListen(to)
+      mustListen(leader())
       const next = nextServer(ports.world())
       if (next.type === 'none') throw new RequestError(next.why)
-      await ask(to, { type: 'addServer', server: await ports.addServer(), as: request.as })
+      const server = await ports.addServer()
+      // The leader may have changed while the server started.
+      await ask(leader(), { type: 'addServer', server, as: request.as })
       return true
     }
     case 'promote':

@@ -16,6 +16,7 @@ import { startFromInitialSnapshot } from '../host-start'
 import type { HostStart } from '../host-start'
 import { inboxOf } from '../inbox-of'
 import { isStoppedRequest } from '../stopped'
+import { afterMs, frameMs } from '../task-queue'
 import type { TaskQueue } from '../task-queue'
 import { alignOnPause, notYetUp } from './align-on-pause'
 import type { FoldWaits } from './fold-waits'
@@ -209,7 +210,9 @@ async function configure(changed: Configured, ports: Ports): Promise<void> {
   await orderInTurn({ type: 'configure', ...changed }, ports)
 }
 
-async function drop(id: MessageId, { run, world }: Ports): Promise<void> {
+async function drop(id: MessageId, ports: Ports): Promise<void> {
+  const { run, waits, world } = ports
+  waits.check()
   const flying = get(world().inFlight, id)
   if (flying === undefined) throw new RequestError('That message is no longer in flight.')
   const isServer = flying.to in world().servers
@@ -217,5 +220,15 @@ async function drop(id: MessageId, { run, world }: Ports): Promise<void> {
   const isGone = isServer
     ? await live?.ask((worker) => worker.discard(id))
     : run.clients.discard(id)
-  if (isGone !== true) throw new RequestError('That message has already arrived.')
+  if (isGone === true) return
+  // The report of a send may overtake the message, which is then still on the channel.
+  const isEarly =
+    isGone === false &&
+    !flying.isStray &&
+    !flying.isHeld &&
+    !run.isStanding() &&
+    run.now() < flying.due
+  if (!isEarly) throw new RequestError('That message has already arrived.')
+  await afterMs(frameMs)
+  await drop(id, ports)
 }
