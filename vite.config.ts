@@ -38,6 +38,7 @@ const processTests = 'kit/**/*.process.test.ts'
 const simulationTests = 'src/sim/**/*.test.ts'
 /** Simulations make many short-lived objects, so a larger young generation saves collections. */
 const execArgv = ['--max-semi-space-size=64']
+const setupFiles = ['scripts/seed-properties.ts']
 /** Only there to catch hangs: a busy machine may need many times as long as an idle one. */
 const patience = {
   testTimeout: 300_000,
@@ -82,6 +83,7 @@ export default defineConfig({
           environment: 'node',
           isolate: false,
           execArgv,
+          setupFiles,
           include: ['{src,kit}/**/*.test.ts', 'scripts/*.test.ts'],
           exclude: [browserTests, simulationTests, conformanceTests, processTests],
         },
@@ -93,6 +95,7 @@ export default defineConfig({
           environment: 'node',
           isolate: false,
           execArgv,
+          setupFiles,
           include: [simulationTests],
         },
       },

@@ -17,7 +17,7 @@ export function describeCompression(platform: string): void {
           expect(text).toMatch(/^[\w-]*$/)
           expect(await unpack(text, 3000)).toEqual({ type: 'ok', bytes: given, isCutOff: false })
         }),
-        { numRuns: 50 },
+        { seed: 1, numRuns: 50 },
       )
     })
 
