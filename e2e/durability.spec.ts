@@ -59,6 +59,7 @@ test('a person leaves their cluster for a fork, and comes back to it by a button
   await expect(debug.backToOwn).toBeHidden()
   await forkAt(past, raft, debug)
   expect(await raft.put('y', 'of the fork')).toMatchObject({ type: 'done' })
+  await raft.untilConverged()
 
   await debug.backToOwn.click()
   await expect(debug.backToOwn).toBeHidden()

@@ -261,7 +261,7 @@ test('a teacher edits a lesson beside its preview, and finds the draft again', a
 }) => {
   await raft.visit('./?speed=0#/learn/first-leader')
   await learn.teach('Edit')
-  await scenario.text.fill('cluster S1 S2\nsay "Mine."\ntimeout S1\nsay "My term is {S1.term}."')
+  await scenario.replaceText('cluster S1 S2\nsay "Mine."\ntimeout S1\nsay "My term is {S1.term}."')
   await learn.expectStep('My term is 1.')
   await expect(view.servers).toHaveCount(2)
   expect(await view.axe()).toEqual([])

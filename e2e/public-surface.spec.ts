@@ -24,6 +24,7 @@ test('the site keeps its addresses', async ({ page, request }) => {
   expect(await (await request.get('scenarios/08-figure-8.raft')).text()).toContain('\ncluster S1')
   await page.goto('?cluster=old&speed=500&greeting=off')
   await page.waitForFunction(() => 'raft' in window && window.raft.state().speed === 0.5)
+  await page.evaluate(() => window.raft.ready())
   expect(await page.evaluate(() => window.raft.clusters())).toMatchObject([{ name: 'old' }])
   await page.evaluate(() => window.raft.request({ type: 'setSpeed', perMille: 20 }))
   expect(await page.evaluate(() => window.raft.state().speed)).toBe(0.02)

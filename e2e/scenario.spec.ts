@@ -10,7 +10,7 @@ test('a line that cannot be read is marked and explained, and may be mended', as
 }) => {
   await raft.open({ speed: 0 })
   await scenario.show()
-  await scenario.text.fill(wrong)
+  await scenario.replaceText(wrong)
   await expect(scenario.state).toHaveText('The text has 2 errors.')
   await expect(scenario.errors).toHaveText([
     /^Line 3\s*S9 is not in `cluster` or `spare`: expected one of S1, S2, S3\.$/,
@@ -19,7 +19,7 @@ test('a line that cannot be read is marked and explained, and may be mended', as
   await expect(scenario.underlined).toHaveText(['S9', 'fly'])
   expect(await view.axe()).toEqual([])
   await expect(scenario.button('Run')).toBeDisabled()
-  await scenario.text.fill(right)
+  await scenario.replaceText(right)
   await expect(scenario.errors).toHaveCount(0)
   await scenario.run()
   await expect(scenario.state).toHaveText('Done: all expectations are met.')
@@ -91,7 +91,7 @@ test('what was typed outlives a reload, and an example that takes its place', as
   await raft.open({ speed: 0 })
   await scenario.show()
   const mine = `# mine\n${right}`
-  await scenario.text.fill(mine)
+  await scenario.replaceText(mine)
   await raft.reload()
   await scenario.show()
   await scenario.expectText(mine)
@@ -110,7 +110,7 @@ test('the editor completes words, undoes, finds, and keeps its keys to itself', 
 }) => {
   await raft.open({ speed: 0.01 })
   await scenario.show()
-  await scenario.text.fill('cluster S1 S2 S3\n')
+  await scenario.replaceText('cluster S1 S2 S3\n')
   await view.press('Control+End')
   await view.type('cr')
   await expect(scenario.choices).toHaveText([/^crash/])

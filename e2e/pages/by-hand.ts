@@ -76,12 +76,14 @@ export class ByHand {
    * changes the list again, so a click could hit a row that is gone.
    */
   private async listStands(): Promise<void> {
+    // While time is paused, a request waits for the step in progress.
+    if ((await this.raft.state()).mode === 'paused') await this.raft.pause()
     await this.page.evaluate(async () => {
       for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame)
     })
     const landByThemselves = this.page.getByRole('button', { name: 'automatic', exact: true })
     if ((await landByThemselves.getAttribute('aria-pressed')) !== 'true') return
-    await expect(this.row(/write lands/)).toHaveCount(0)
+    await expect(this.row(/write completes/)).toHaveCount(0)
   }
 
   private async firstAction(): Promise<string> {

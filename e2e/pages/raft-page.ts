@@ -75,10 +75,10 @@ export class RaftPage {
 
   /** Waits until no other tab holds this cluster. A closed tab holds it for a moment longer. */
   async untilFree(cluster = 'main'): Promise<void> {
-    await this.page.waitForFunction(async (lock) => {
-      const { held = [] } = await navigator.locks.query()
-      return held.every(({ name }) => name !== lock)
-    }, `raft/${cluster}/tab`)
+    await this.page.evaluate(
+      (lock) => navigator.locks.request(lock, () => {}),
+      `raft/${cluster}/tab`,
+    )
   }
 
   /** Reloads the page. Audits it first, because the recorded run ends here. */

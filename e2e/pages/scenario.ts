@@ -36,6 +36,12 @@ export class Scenario {
     await this.text.waitFor()
   }
 
+  /** `fill` would select in the DOM, and CodeMirror may restore its own selection before the text arrives. */
+  async replaceText(text: string): Promise<void> {
+    await this.text.press('ControlOrMeta+a')
+    await this.page.keyboard.insertText(text)
+  }
+
   /** The editor shows this text. Only the lines in sight can be checked. */
   async expectText(expected: string | RegExp): Promise<void> {
     const lines = this.text.locator('.cm-line')

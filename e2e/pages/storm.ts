@@ -98,8 +98,11 @@ export class Storm {
 
   async restartAllThatAreDown(): Promise<void> {
     await this.page.evaluate(async () => {
-      const down = window.raft.state().servers.filter(({ isUp }) => !isUp)
-      await Promise.all(down.map(({ id }) => window.raft.restart(id)))
+      const { raft } = window
+      // A pause waits for the writes that may still fail. Servers that run refuse the restart.
+      await raft.pause()
+      await Promise.allSettled(raft.state().servers.map(({ id }) => raft.restart(id)))
+      await raft.play()
     })
   }
 

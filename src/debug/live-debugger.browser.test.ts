@@ -32,6 +32,9 @@ const put = { type: 'put', key: 'x', value: '1', server: null, mode: null, as: n
 const isLed = ({ servers }: World) =>
   Object.values(servers).some(({ server }) => server?.raft.role.type === 'leader')
 
+const isIdle = ({ servers }: World) =>
+  Object.values(servers).every(({ status, writing }) => status === 'up' && writing === null)
+
 describe.each(['indexedDb', 'memory'] as const)('a debugger on real workers, %s', (storage) => {
   beforeEach(() => {
     const live = openRealCluster({ storage })
@@ -42,7 +45,7 @@ describe.each(['indexedDb', 'memory'] as const)('a debugger on real workers, %s'
   })
 
   it('goes back to any event of a live run, and on from there with the same state', async () => {
-    await until(isLed)
+    await until((world) => isLed(world) && isIdle(world))
     expect(await submit(debug, put)).toMatchObject({ type: 'done' })
     await debug.request({ type: 'pause' })
     const { branches, live } = debug.state()
@@ -50,10 +53,9 @@ describe.each(['indexedDb', 'memory'] as const)('a debugger on real workers, %s'
     const steps = await debug.events(1, length)
     expect(steps.map(({ event }) => event)).toEqual(Array.from({ length }, (_, i) => i + 1))
     // Somewhere in the middle. Going back doesn't stop where a write ends that a fork began with, so there is none.
-    const middle = steps.findLast(({ event, applied: { world } }) => {
-      const isWriting = Object.values(world.servers).some(({ writing }) => writing !== null)
-      return event <= length / 2 && !isWriting
-    })
+    const middle = steps.find(
+      ({ event, applied: { world } }) => event >= length / 2 && isIdle(world),
+    )
     await debug.goTo(middle?.event ?? 1)
     const wanted = worldHash(shown())
     await debug.fork()
@@ -84,9 +86,10 @@ describe.each(['indexedDb', 'memory'] as const)('a debugger on real workers, %s'
 
   it('runs on from a fork: what was on its way arrives, and the operation that waited is done', async () => {
     await until(isLed)
-    const asked = debug.request({ ...put, key: 'y' })
-    await until(({ inFlight }) => inFlight.size > 0)
     await debug.request({ type: 'pause' })
+    const asked = debug.request({ ...put, key: 'y' })
+    do await debug.request({ type: 'step' })
+    while (present.inFlight.size === 0)
     const world = shown()
     const waiting = [...entries(world.inFlight)].map(([id]) => id)
     expect(waiting).not.toEqual([])

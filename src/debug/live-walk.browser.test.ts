@@ -4,7 +4,7 @@ import { RequestError } from '../cluster/cluster'
 import { drawRequest } from '../cluster/testing/random-requests'
 import { openRealCluster } from '../cluster/testing/real-cluster'
 import { drawInteger, randomFrom } from '../lib/random'
-import { serverId } from '../raft/index'
+import { micros, serverId } from '../raft/index'
 import { apply } from '../world/apply'
 import { worldHash } from '../world/hash'
 import { newWorld } from '../world/new-world'
@@ -17,16 +17,19 @@ let present: World
 let problems: string[]
 let opened = 0
 
-beforeEach(() => {
+function open(isStopped: boolean): void {
   opened++
   problems = []
-  debug = openDebugger(openRealCluster({ storage: opened % 2 === 0 ? 'indexedDb' : 'memory' }))
+  debug = openDebugger(
+    openRealCluster({ storage: opened % 2 === 0 ? 'indexedDb' : 'memory', isStopped }),
+  )
   debug.subscribe((event) => {
     if (event.type === 'world' || event.type === 'records') present = event.world
     if (event.type === 'notice') problems.push(event.notice.text)
   })
-})
+}
 
+beforeEach(() => open(false))
 afterEach(() => debug.close())
 
 function shown(): World {
@@ -133,11 +136,20 @@ it.each([1, 2])('whatever somebody does to real workers: walk %i', async (seed) 
 })
 
 it('an invariant that breaks stops time, and its moment is shown', async () => {
+  await debug.close()
+  open(true)
   await debug.request({ type: 'pause' })
+  const timeouts = { electionTimeoutMin: micros(10e6), electionTimeoutMax: micros(20e6) }
+  await debug.request({
+    type: 'setOptions',
+    options: { ...timeouts, preVote: false, sticky: false },
+  })
   await debug.request({ type: 'setRule', rule: 'oneVotePerTerm', isOn: false })
-  // All three servers campaign in the same term and vote for every candidate.
-  for (const server of Object.values(present.servers))
-    await debug.request({ type: 'timeout', server: server.id, timer: 'election' })
+  // S1 and S2 campaign in the same term without hearing each other, and S3 votes for both.
+  const [s1, s2] = [serverId('S1'), serverId('S2')]
+  await debug.request({ type: 'cut', from: s1, to: s2 })
+  await debug.request({ type: 'cut', from: s2, to: s1 })
+  for (const server of [s1, s2]) await debug.request({ type: 'timeout', server, timer: 'election' })
   const stopped = new Promise<void>((resolve) => {
     const stop = debug.watch(({ moment, stop: why }) => {
       if (moment === null || why === null) return

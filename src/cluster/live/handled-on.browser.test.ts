@@ -56,7 +56,12 @@ it('what was copied or released while time stood arrives once time goes on', asy
   const { at } = now()
   await ask({ type: 'play' })
   const late = now().options.electionTimeoutMax
-  await until((seen) => seen.at > at + late || !handled.some((id) => isThere(seen, id)))
+  // On a busy machine, a receiver may lag behind the world's time.
+  const isOverdue = (seen: World, to: string) =>
+    queueOf(seen).some(({ from, sentAt }) => from === to && sentAt > at + late)
+  await until((seen) =>
+    queueOf(seen).every(({ id, to }) => !handled.includes(id) || isOverdue(seen, to)),
+  )
   expect(handled.filter((id) => isThere(now(), id))).toEqual([])
   expect((await cluster.verify()).divergence).toBeNull()
   await cluster.close()

@@ -1,4 +1,4 @@
-import { afterEach, expect, it, vi } from 'vitest'
+import { afterEach, expect, it } from 'vitest'
 
 import { databaseNames, deleteNamed } from '../../adapters/disk/database-indexeddb'
 import { digest } from '../../lib/digest'
@@ -11,9 +11,6 @@ import { openLiveDisks } from '../reload/live-disks'
 import { submit } from '../testing/real-cluster'
 import { defaultSettings, openLiveCluster } from './live-cluster'
 import type { ClusterSettings } from './live-cluster'
-
-// Each reload starts all threads again.
-vi.setConfig({ testTimeout: 60_000 })
 
 const settings: ClusterSettings = { ...defaultSettings, servers: 3 }
 
@@ -147,6 +144,8 @@ it('the own cluster is there again, whatever took its place, and nothing of that
 
 it('the own cluster goes on where it was left, without an election, and comes back with what it wrote since', async () => {
   await openNew()
+  // Otherwise the leader steps down when its only follower is slow.
+  await cluster.request({ type: 'setOptions', options: { checkQuorum: false } })
   await put('x', 'before')
   await cluster.request({ type: 'crash', server: follower(), fault: null })
   const left = await pausedWorld()
@@ -192,6 +191,7 @@ it('without databases the own cluster goes on where it was left, too', async () 
 
 it('after two changes of the voters and a reload no invariant is broken', async () => {
   await openNew()
+  await cluster.request({ type: 'setOptions', options: { checkQuorum: false } })
   const leaderId = Object.values(world.servers).find(isLeading)?.id
   const voters = Object.values(world.servers).map(({ id }) => id)
   const [gone] = voters.filter((id) => id !== leaderId)

@@ -1,4 +1,4 @@
-import { afterEach, expect, it, vi } from 'vitest'
+import { afterEach, expect, it } from 'vitest'
 
 import { decodeCommand } from '../../kv/command'
 import { entryAt, lastIndex } from '../../raft/index'
@@ -6,8 +6,6 @@ import type { ServerId } from '../../raft/index'
 import type { World } from '../../world/world'
 import type { Cluster } from '../cluster'
 import { openRealCluster } from '../testing/real-cluster'
-
-vi.setConfig({ testTimeout: 60_000 })
 
 let cluster: Cluster
 

@@ -62,7 +62,7 @@ it.each<Breakpoint>([
   open(1000)
   debug.setBreakpoints([{ id: 1, breakpoint, isOn: true }])
   cluster.fallBehind()
-  await happen((world) => leaders(world)[0]?.server?.raft.commitIndex === 1)
+  await happen((world) => (leaders(world)[0]?.server?.raft.commitIndex ?? 0) >= 1)
   const { count } = happening
   await happen((world) => world.count > count + 200)
   cluster.jump()

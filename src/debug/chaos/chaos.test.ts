@@ -59,7 +59,7 @@ async function simulate(
   return { result, world, speeds, cluster }
 }
 
-describe('a chaos run', { timeout: 120_000 }, () => {
+describe('a chaos run', () => {
   it.each(seeds)('passes with seed %i, after every kind of fault', async (seed) => {
     const { result, world } = await simulate({ seed })
     expect(result.verdict, result.reason).toBe('pass')

@@ -1,7 +1,7 @@
 import { createElement } from 'react'
 import { createRoot } from 'react-dom/client'
 import type { Root } from 'react-dom/client'
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { afterEach, expect, it } from 'vitest'
 import { page } from 'vitest/browser'
 import { patiently } from '../../lib/testing/patiently'
 import { sampleWorld } from '../../world/testing/sample-world'
@@ -13,13 +13,13 @@ import '../page/tokens.css'
 
 let root: Root
 
-beforeEach(() => {
+function render(): void {
   const element = document.createElement('div')
   document.body.append(element)
   root = createRoot(element)
   const stores = openStores(createStillCluster(sampleWorld()), { hasStarted: false })
   root.render(createElement(StoresContext, { value: stores }, createElement(App)))
-})
+}
 
 afterEach(() => {
   root.unmount()
@@ -44,6 +44,8 @@ it.each([
   { screen: 'a large screen', width: 1920, height: 1080 },
 ])('on $screen the first page shows the whole ring and its button', async ({ width, height }) => {
   await page.viewport(width, height)
+  await patiently(() => expect([innerWidth, innerHeight]).toEqual([width, height]))
+  render()
   await patiently(() => expect(boxesOf('button[data-server]')).toHaveLength(5))
   const discs = () => boxesOf('button[data-server]')
   await patiently(() => expect(Math.min(...discs().map((disc) => disc.width))).toBeGreaterThan(44))

@@ -1,4 +1,4 @@
-import { createElement, useEffect } from 'react'
+import { createElement, useLayoutEffect } from 'react'
 import { createRoot } from 'react-dom/client'
 import type { Root } from 'react-dom/client'
 import { afterEach, beforeEach, expect, it } from 'vitest'
@@ -16,7 +16,7 @@ let seen: ColumnWindow
 /** A table with this many empty columns. */
 function Columns({ columns }: { readonly columns: number }) {
   const found = useColumnWindow({ ...sizes, columns })
-  useEffect(() => {
+  useLayoutEffect(() => {
     seen = found
   })
   const content = createElement('div', {

@@ -33,6 +33,13 @@ function addButton(name: string, onPress: (button: HTMLButtonElement) => void): 
   return button
 }
 
+/** A click with this time stamp, however long the machine takes. */
+async function clickAt(ms: number, button: Element): Promise<void> {
+  const stamp = (event: Event) => Object.defineProperty(event, 'timeStamp', { value: ms })
+  addEventListener('click', stamp, { capture: true, once: true })
+  await userEvent.click(button)
+}
+
 it('a double click does not press the button that comes under the pointer', async () => {
   const first = addButton('Crash the leader', (button) => {
     button.closest('section')?.remove()
@@ -47,15 +54,13 @@ it('nor does a second click that comes late, until the first one is long over', 
     button.closest('section')?.remove()
     addButton('Crash S2', () => undefined)
   })
-  await userEvent.click(first)
+  await clickAt(0, first)
   const second = document.querySelector('button')
   if (second === null) throw new Error('it has come')
-  await userEvent.click(second)
+  await clickAt(600, second)
   expect(pressed).toEqual(['Crash the leader'])
-  await patiently(async () => {
-    await userEvent.click(second)
-    expect(pressed).toEqual(['Crash the leader', 'Crash S2'])
-  })
+  await clickAt(800, second)
+  expect(pressed).toEqual(['Crash the leader', 'Crash S2'])
 })
 
 it('a double click presses a button and the one that takes its place, where both say the same', async () => {
