@@ -4,7 +4,10 @@ import type { Root } from 'react-dom/client'
 import { afterEach, expect, it } from 'vitest'
 import { page } from 'vitest/browser'
 import { patiently } from '../../lib/testing/patiently'
-import { sampleWorld } from '../../world/testing/sample-world'
+import { defaultLinks } from '../../server/links'
+import { newWorld } from '../../world/new-world'
+import { sampleHeader, sampleWorld } from '../../world/testing/sample-world'
+import type { World } from '../../world/world'
 import { createStillCluster } from '../../store/still-cluster'
 import { App } from '../page/App'
 import '../page/base.css'
@@ -13,11 +16,11 @@ import '../page/tokens.css'
 
 let root: Root
 
-function render(): void {
+function render(world: World): void {
   const element = document.createElement('div')
   document.body.append(element)
   root = createRoot(element)
-  const stores = openStores(createStillCluster(sampleWorld()), { hasStarted: false })
+  const stores = openStores(createStillCluster(world), { hasStarted: false })
   root.render(createElement(StoresContext, { value: stores }, createElement(App)))
 }
 
@@ -36,23 +39,31 @@ function endOfHeading(): number {
   return text.getBoundingClientRect().right
 }
 
-it.each([
+const screens = [
   { screen: 'a phone', width: 390, height: 844 },
   { screen: 'a phone held sideways', width: 844, height: 390 },
   { screen: 'a laptop at 200 % zoom', width: 720, height: 450 },
   { screen: 'a small laptop at 200 % zoom', width: 640, height: 360 },
   { screen: 'a large screen', width: 1920, height: 1080 },
-])('on $screen the first page shows the whole ring and its button', async ({ width, height }) => {
+]
+const visits = [
+  { label: 'Crash the leader', world: newWorld({ ...sampleHeader, links: defaultLinks }) },
+  { label: 'Repair the cluster first', world: sampleWorld() },
+]
+const cases = screens.flatMap((screen) => visits.map((visit) => ({ ...screen, ...visit })))
+
+it.each(cases)('on $screen the first page shows the whole ring and $label', async (each) => {
+  const { width, height, label, world } = each
   await page.viewport(width, height)
   await patiently(() => expect([innerWidth, innerHeight]).toEqual([width, height]))
-  render()
+  render(world)
   await patiently(() => expect(boxesOf('button[data-server]')).toHaveLength(5))
   const discs = () => boxesOf('button[data-server]')
   await patiently(() => expect(Math.min(...discs().map((disc) => disc.width))).toBeGreaterThan(44))
-  const buttons = [...document.querySelectorAll('main button')].filter(
-    ({ textContent }) => textContent === 'Crash the leader',
-  )
-  const boxes = [...discs(), ...buttons.map((button) => button.getBoundingClientRect())]
+  const buttons = () =>
+    [...document.querySelectorAll('main button')].filter(({ textContent }) => textContent === label)
+  await patiently(() => expect(buttons()).toHaveLength(1))
+  const boxes = [...discs(), ...buttons().map((button) => button.getBoundingClientRect())]
   expect(boxes).toHaveLength(6)
   expect(endOfHeading()).toBeLessThan(width)
   for (const [i, box] of boxes.entries()) {
