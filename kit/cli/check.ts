@@ -15,7 +15,7 @@ export const check: Command = {
   about: 'says whether a history, or that of a run, is linearizable',
   files: 'histories or runs',
   options: [],
-  run: ({ json }, files) => reportEach(files, { json }, checkReport),
+  run: ({ json }, files) => reportEach(files, { json, reads: ['history', 'run'] }, checkReport),
 }
 
 async function checkReport(input: Input): Promise<Report> {
@@ -66,9 +66,8 @@ function checkHistories({ histories, complaints }: Contents, input: Input): Repo
 }
 
 async function historiesIn(input: Input): Promise<Contents> {
-  const { text, progress } = input
-  const isRun = /^\s*(#\/|<)/.test(text) || /"kind"\s*:\s*"raft-playground-run"/.test(text)
-  if (!isRun)
+  const { text, kind, progress } = input
+  if (kind !== 'run')
     return { histories: [readHistory(text, (done) => progress('reading', done))], complaints: [] }
   const { run, complaints } = await openRun(input)
   const histories = [run, otherBranchOf(run)]

@@ -1,12 +1,13 @@
 import { createReadStream } from 'node:fs'
 
-import { decodeText, withoutFence } from '../../src/adapters/decode-text'
+import { readText, withoutFence } from '../../src/adapters/decode-text'
 import type { Opened } from '../../src/debug/recording/shared-run'
 import { parseScenarioLink } from '../../src/debug/sharing/scenario-link'
 import { openLink, openRunText } from '../../src/debug/sharing/share-run'
-import { objectsOnLine } from '../../src/judge/json-lines'
-import { looksLikeTrace } from '../../src/judge/reader'
+import { CannotJudge } from '../../src/lib/cannot-judge'
+import { type InputKind, kindOfInput, wrongInput } from '../../src/lib/input-kind'
 import { brief } from '../../src/lib/near-word'
+import { printable } from '../../src/lib/printable'
 import { reasonOf } from '../../src/lib/reason-of'
 import { print, printError, printJson, startProgress } from './output'
 
@@ -16,6 +17,7 @@ export interface Input {
   readonly name: string
   /** The decoded text. Of a link, it is the scenario in it, or else the fragment. */
   readonly text: string
+  readonly kind: InputKind
   /** Shows how far the work on it is, from 0 to 1: `progress('checking', 0.4)`. */
   readonly progress: (activity: string, done: number) => void
 }
@@ -31,31 +33,21 @@ export interface Report {
 
 /**
  * Reads each input and prints its report. If one can't be read or `examine` throws, the error is printed with the
- * input's name, and the others are still examined. Returns the highest exit code.
+ * input's name, and the others are still examined. So is an input of a kind that is not in `reads`. Returns the highest exit code.
  */
 export function reportEach(
   files: readonly string[],
-  format: Format,
+  format: Format & { readonly reads: readonly InputKind[] },
   examine: (input: Input) => Promise<Report>,
 ): Promise<number> {
   return reportEachFile(files, format, async (file, input) => {
     const text = await readInput(file)
-    if (isTrace(text)) throw new Error("This is a trace of a Raft's messages. Give it to `judge`.")
-    return examine({ ...input, text })
+    const kind = kindOfInput(text)
+    const refusal = wrongInput(kind, format.reads)
+    if (refusal !== null) throw new Error(refusal)
+    return examine({ ...input, text, kind })
   })
 }
-
-/** Scenarios and histories may have any text in their values, so only an event at the start of a line counts. */
-const isTrace = (text: string): boolean =>
-  text
-    .slice(0, 100_000)
-    .split('\n')
-    .some(
-      (line) =>
-        line.startsWith('{') &&
-        looksLikeTrace(line) &&
-        objectsOnLine(line).objects.some((json) => 'ev' in json && !('process' in json)),
-    )
 
 interface Format {
   readonly json: boolean
@@ -67,7 +59,7 @@ interface Format {
 export async function reportEachFile(
   files: readonly string[],
   format: Format,
-  examine: (file: string, input: Omit<Input, 'text'>) => Promise<Report>,
+  examine: (file: string, input: Pick<Input, 'name' | 'progress'>) => Promise<Report>,
 ): Promise<number> {
   if (files.filter((file) => file === '-').length > 1)
     throw new Error('Standard input (-) can be read only once.')
@@ -83,13 +75,14 @@ export async function reportEachFile(
       exitCode = Math.max(exitCode, report.exitCode)
       results.push({ file: name, ...report.json })
       if (format.json) continue
-      if (files.length > 1 && report.lines.length > 0) print(`# ${name}`)
+      if (files.length > 1 && report.lines.length > 0) print(`# ${printable(name)}`)
       for (const line of report.lines) print(line)
       for (const line of report.errors ?? []) printError(line)
     } catch (error) {
       exitCode = Math.max(exitCode, 2)
-      results.push({ file: name, error: reasonOf(error) })
-      printError(`${name}: ${reasonOf(error)}`)
+      const line = error instanceof CannotJudge ? (error.line ?? undefined) : undefined
+      results.push({ file: name, error: reasonOf(error), line })
+      printError(`${printable(name)}: ${reasonOf(error)}`)
     }
   }
   if (format.json)
@@ -102,9 +95,6 @@ export async function openRun({
   text,
   progress,
 }: Input): Promise<Extract<Opened, { type: 'opened' }>> {
-  if (text.trim() === '') throw new Error('This file is empty.')
-  if (!/^\s*[{<]/.test(text) && /^cluster\s/im.test(text))
-    throw new Error('This is a scenario, not a recorded run. Give it to `run`.')
   const onProgress = (done: number) => progress('opening', done)
   const opened = (await openLink(text, onProgress)) ?? (await openRunText(text, onProgress))
   if (opened.type === 'refused') throw new Error(opened.refusal)
@@ -119,7 +109,7 @@ function nameOf(file: string): string {
 }
 
 export async function readInput(file: string): Promise<string> {
-  const text = isLink(file) ? file : withoutFence(decodeText(await readBytes(file)))
+  const text = isLink(file) ? file : withoutFence(await readText(readChunks(file), maxMegabytes))
   const fragment = fragmentIn(text)
   if (fragment !== undefined) return parseScenarioLink(fragment)?.text ?? fragment
   if (isLink(file))
@@ -140,17 +130,6 @@ const readErrors: Readonly<Record<string, string>> = {
   ENOENT: 'There is no such file.',
   EISDIR: 'This is a folder. Name the files in it.',
   EACCES: 'You have no permission to read this file.',
-}
-
-async function readBytes(file: string): Promise<Uint8Array> {
-  const chunks: Buffer[] = []
-  let size = 0
-  for await (const chunk of readChunks(file)) {
-    size += chunk.length
-    if (size > maxMegabytes * 1e6) throw new Error(`It is larger than ${maxMegabytes} MB.`)
-    chunks.push(chunk)
-  }
-  return Buffer.concat(chunks)
 }
 
 /** The bytes of a file, or of standard input for `-`. */

@@ -1,12 +1,14 @@
+import { escapeControls } from '../../src/lib/printable'
+
 /** Prints a result. Keys, values and names come from files, so control characters are escaped. */
 export function print(text: string): void {
   clearProgress()
-  console.log(escapeControls(text))
+  console.log(escapeControls(text, '\t\n'))
 }
 
 export function printError(text: string): void {
   clearProgress()
-  console.error(escapeControls(text))
+  console.error(escapeControls(text, '\t\n'))
 }
 
 export function printJson(value: unknown, indent = 2): void {
@@ -15,7 +17,8 @@ export function printJson(value: unknown, indent = 2): void {
 
 /** Prints an XML document, which has its own way to escape characters. */
 export function printXml(xml: string): void {
-  print(xml.replaceAll(controls, (c) => (c < ' ' ? c : `&#${c.charCodeAt(0)};`)))
+  const controls = /[\x7f-\x9f\p{Bidi_Control}\p{Zl}\p{Zp}]/gu
+  print(xml.replaceAll(controls, (c) => `&#${c.charCodeAt(0)};`))
 }
 
 /**
@@ -30,7 +33,7 @@ export function startProgress(): (text: string) => void {
     due = performance.now() + (isTTY ? 200 : 10_000)
     if (!isTTY) return printError(text)
     clearProgress()
-    process.stderr.write(escapeControls(text).slice(0, (columns || 80) - 1))
+    process.stderr.write(escapeControls(text, '').slice(0, (columns || 80) - 1))
     isProgressShown = true
   }
 }
@@ -40,12 +43,4 @@ let isProgressShown = false
 export function clearProgress(): void {
   if (isProgressShown) process.stderr.write('\r\x1b[K')
   isProgressShown = false
-}
-
-/** Characters that a terminal would obey, except for tabs and new lines. */
-const controls = /(?![\t\n])[\p{Cc}\u202a-\u202e\u2066-\u2069]/gu
-
-/** The escapes are those of JSON, so JSON keeps its meaning. */
-function escapeControls(text: string): string {
-  return text.replaceAll(controls, (c) => `\\u${c.charCodeAt(0).toString(16).padStart(4, '0')}`)
 }

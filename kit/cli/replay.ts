@@ -27,7 +27,7 @@ export const replay: Command<{ events?: true }> = {
   files: 'runs',
   options: [new Option('--events', 'print a sentence for each event')],
   run: ({ events, json }, files) =>
-    reportEach(files, { json, indent: 0 }, (input) => replayReport(input, events)),
+    reportEach(files, { json, indent: 0, reads: ['run'] }, (input) => replayReport(input, events)),
 }
 
 export async function replayReport(input: Input, events = false): Promise<Report> {

@@ -17,22 +17,26 @@ export const run: Command = {
   files: 'scenarios or runs',
   options: [],
   run: ({ json }, files) =>
-    reportEach(files, { json, isAlwaysList: true }, async (input) => {
-      if (/^\s*([{<]|#\/run\?)/.test(input.text)) return replayReport(input)
-      const { transcript, failures, violations } = await runText(input)
-      // Scenarios break invariants on purpose, so only expectations decide the exit code.
-      const notes = violations.map(
-        ({ invariant, detail }) => `# This scenario breaks ${invariant}: ${detail}`,
-      )
-      return {
-        exitCode: failures.length > 0 ? 1 : 0,
-        lines: transcript.length > 0 ? [transcriptText(transcript), ...notes] : [],
-        errors: failures.map(
-          ({ line, column, sentence }) => `${input.name}:${line}:${column}: ${sentence}`,
-        ),
-        json: { transcript, failures, violations },
-      }
-    }),
+    reportEach(
+      files,
+      { json, isAlwaysList: true, reads: ['scenario', 'run', 'empty'] },
+      async (input) => {
+        if (input.kind === 'run' || /^\s*[{<]/.test(input.text)) return replayReport(input)
+        const { transcript, failures, violations } = await runText(input)
+        // Scenarios break invariants on purpose, so only expectations decide the exit code.
+        const notes = violations.map(
+          ({ invariant, detail }) => `# This scenario breaks ${invariant}: ${detail}`,
+        )
+        return {
+          exitCode: failures.length > 0 ? 1 : 0,
+          lines: transcript.length > 0 ? [transcriptText(transcript), ...notes] : [],
+          errors: failures.map(
+            ({ line, column, sentence }) => `${input.name}:${line}:${column}: ${sentence}`,
+          ),
+          json: { transcript, failures, violations },
+        }
+      },
+    ),
 }
 
 interface Outcome extends Pick<ScenarioRun, 'transcript' | 'failures'> {

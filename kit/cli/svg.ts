@@ -3,7 +3,6 @@ import { basename, join } from 'node:path'
 
 import { Option } from 'commander'
 
-import { looksLikeHistory } from '../../src/check/formats/detect-history'
 import { readHistory } from '../../src/check/formats/read-history'
 import { explainHistory } from '../../src/check/linearizability/explain-history'
 import { encodeRunFile } from '../../src/debug/recording/run-file'
@@ -29,7 +28,7 @@ export const svg: Command<{ out?: string; history?: boolean }> = {
     if (files.length > 1 && !isFolder && !(json && out === undefined))
       throw new Error('For several pictures, --out must name a folder that exists.')
     const usedNames = new Set<string>()
-    return reportEach(files, { json }, async (input) => {
+    return reportEach(files, { json, reads: ['history', 'run'] }, async (input) => {
       const { picture, complaints } = await draw(input, history)
       const path = isFolder ? join(out, pictureName(input.name, usedNames)) : out
       if (path !== undefined) writeFileSync(path, picture)
@@ -49,7 +48,7 @@ async function draw(
   asHistory: boolean,
 ): Promise<{ readonly picture: string; readonly complaints: readonly string[] }> {
   const { text, progress } = input
-  if (looksLikeHistory(text)) {
+  if (input.kind === 'history') {
     const history = readHistory(text, (done) => progress('reading', done))
     const explained = explainHistory(history, (done) => progress('searching', done))
     return { picture: historySvg(explained), complaints: [] }

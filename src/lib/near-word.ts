@@ -27,10 +27,10 @@ function longerWord(text: string, words: readonly string[]): string | null {
   )
 }
 
-/** The known word nearest to the text, with at most two typos, or null. */
-export function nearWord(text: string, words: readonly string[]): string | null {
+/** The known word nearest to the text, with at most `maxTypos` typos (1 or 2), or null. */
+export function nearWord(text: string, words: readonly string[], maxTypos = 2): string | null {
   let best: string | null = null
-  let fewest = Math.min(2, Math.floor(text.length / 2)) + 1
+  let fewest = Math.min(maxTypos, Math.floor(text.length / 2)) + 1
   for (const word of words) {
     const slips = slipsBetween(text.toLowerCase(), word.toLowerCase())
     if (slips < fewest) [best, fewest] = [word, slips]
