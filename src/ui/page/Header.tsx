@@ -9,6 +9,7 @@ import menuStyles from './Menu.module.css'
 
 /** Loaded later, because the first page doesn't have it. */
 const HeaderState = lazy(async () => ({ default: (await import('./HeaderState')).HeaderState }))
+const ModeSwitch = lazy(async () => ({ default: (await import('./HeaderState')).ModeSwitch }))
 const MenuItems = lazy(async () => ({ default: (await import('./MenuItems')).MenuItems }))
 
 interface HeaderProps {
@@ -41,15 +42,16 @@ export function Header({ isPlain }: HeaderProps) {
             <Icon name="help" />
           </button>
         )}
-        <Menu />
+        <Menu hasModes={showsState} />
       </div>
     </header>
   )
 }
 
-/** The menu, a native popover: actions that are rarely needed, and the page's settings. */
-export function Menu() {
+/** The menu, a native popover: actions that are rarely needed, and the page's settings. On a phone also the modes. */
+export function Menu({ hasModes = false }: { readonly hasModes?: boolean }) {
   const menu = useRef<HTMLDivElement>(null)
+  const close = () => menu.current?.hidePopover()
   return (
     <>
       <button type="button" aria-label="Menu" title="Menu" popoverTarget="menu">
@@ -64,7 +66,8 @@ export function Menu() {
         aria-label="Menu"
       >
         <Region name="The menu">
-          <MenuItems onLeave={() => menu.current?.hidePopover()} />
+          {hasModes && <ModeSwitch onChoose={close} />}
+          <MenuItems onLeave={close} />
         </Region>
       </div>
     </>

@@ -34,7 +34,7 @@ const modes: readonly { readonly id: Mode; readonly words: string }[] = [
 ]
 
 /** Switches the left panel between Sandbox and Debug. */
-export function ModeSwitch() {
+export function ModeSwitch({ onChoose }: { readonly onChoose?: () => void }) {
   const { viewStore } = useStores()
   const mode = useFrameStore(viewStore, (state) => state.mode)
   return (
@@ -44,7 +44,10 @@ export function ModeSwitch() {
           key={id}
           type="button"
           aria-current={id === mode ? 'page' : undefined}
-          onClick={() => viewStore.setState({ mode: id })}
+          onClick={() => {
+            viewStore.setState({ mode: id })
+            onChoose?.()
+          }}
         >
           {words}
         </button>

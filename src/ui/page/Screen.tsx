@@ -14,11 +14,11 @@ import { Tabs } from '../parts/Tabs'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { useMedia, useFrame } from '../parts/use-media'
-import type { Frame } from '../parts/use-media'
 import { Controls } from '../sandbox/Sandbox'
 import { Stage } from '../stage/Stage'
 import { Transport } from '../time/Transport'
-import { Headline, ModeSwitch } from './HeaderState'
+import { Headline } from './HeaderState'
+import { Pane } from './Pane'
 import styles from './Screen.module.css'
 
 const DebugPanel = lazy(async () => ({
@@ -41,58 +41,86 @@ export function Screen() {
   const isDebug = useFrameStore(viewStore, (state) => state.mode === 'debug')
   const frame = useFrame()
   useShortcuts()
-  const isLow = useMedia('(max-height: 799px)')
+  const isLow = useMedia('(max-height: 759px)')
   // A phone in landscape: the stage gets the full height.
   const isFlat = useMedia('(max-height: 499px)') && frame === 'middle'
   const isTight = frame === 'phone' || isFlat
   const isNarrow = useMedia('(max-width: 767px)')
-  const hasRoom = frame === 'wide' || (frame === 'middle' && !isLow)
+  const hasLogsBelow = frame === 'middle' && !isLow
   return (
     <HealthContext value={healthOf(cluster)}>
-      {frame === 'wide' && (
-        <aside className={styles.left} aria-label="Controls">
-          <LeftPanel />
-        </aside>
-      )}
-      <main className={styles.main} data-frame={frame} data-shows="servers">
-        <h1 className="vh">Raft playground</h1>
-        {frame !== 'phone' && (
-          <div className={styles.bar}>
-            <Region name="The heading" isSmall>
-              <Headline />
-            </Region>
-            {!isNarrow && <StageSwitch />}
-          </div>
+      <div className={styles.panes} data-frame={frame}>
+        {frame === 'wide' && (
+          <aside className={styles.contents} aria-label="Controls">
+            <Pane name="controls" title="Controls" edge="left">
+              <div className={styles.controls}>
+                <LeftPanel />
+              </div>
+            </Pane>
+          </aside>
         )}
-        <Region key={stage} name="This view">
-          {stage === 'ring' && <Stage />}
-          {stage === 'space' && <SpaceTime />}
-          {stage === 'history' && <HistoryView />}
-          {stage === 'compare' && <CompareView />}
-        </Region>
-        {isDebug && !isTight && stage !== 'compare' && (
-          <Region name="The command line" isSmall>
-            <CommandBar />
+        <main className={styles.main} data-view={stage}>
+          <h1 className="vh">Raft playground</h1>
+          {frame !== 'phone' && (
+            <div className={styles.bar}>
+              <div className={styles.story}>
+                <Region name="The heading" isSmall>
+                  <Headline />
+                </Region>
+              </div>
+              {!isNarrow && <StageSwitch />}
+            </div>
+          )}
+          <Region key={stage} name="This view">
+            {stage === 'ring' && <Stage />}
+            {stage === 'space' && <SpaceTime />}
+            {stage === 'history' && <HistoryView />}
+            {stage === 'compare' && <CompareView />}
           </Region>
+          {isDebug && !isTight && stage !== 'compare' && (
+            <Region name="The command line" isSmall>
+              <CommandBar />
+            </Region>
+          )}
+          {hasLogsBelow && stage === 'ring' && <Logs />}
+        </main>
+        {frame === 'wide' ? (
+          <Details stage={stage} />
+        ) : (
+          <Tabbed
+            tabs={hasLogsBelow && stage === 'ring' ? tabsBesideLogs : allTabs}
+            isTight={isTight}
+            isNarrow={isNarrow}
+          />
         )}
-        {hasRoom && stage !== 'compare' && <Logs />}
-      </main>
-      {frame === 'wide' ? (
-        <aside className={styles.right} aria-label="Inspector" data-shows="servers">
+      </div>
+      <TimeBar />
+    </HealthContext>
+  )
+}
+
+/** The logs above the events or the selection. Compare shows logs of its own. */
+function Details({ stage }: { readonly stage: StageView }) {
+  const hasLogs = stage !== 'compare'
+  return (
+    <aside className={styles.contents} aria-label="Details">
+      <Pane
+        name={stage === 'ring' ? 'details' : 'narrowDetails'}
+        title={hasLogs ? 'Logs and events' : 'Events'}
+        edge="right"
+      >
+        {hasLogs && (
+          <Pane name="logs" title="Logs" edge="top">
+            <Logs />
+          </Pane>
+        )}
+        <section className={styles.inspector} aria-label="Inspector">
           <Region name="The inspector">
             <Inspector />
           </Region>
-        </aside>
-      ) : (
-        <Tabbed
-          tabs={hasRoom ? tabsBesideLogs : allTabs}
-          frame={frame}
-          isTight={isTight}
-          isNarrow={isNarrow}
-        />
-      )}
-      <TimeBar />
-    </HealthContext>
+        </section>
+      </Pane>
+    </aside>
   )
 }
 
@@ -121,13 +149,15 @@ const views: readonly { readonly id: StageView; readonly words: string }[] = [
   { id: 'compare', words: 'Compare' },
 ]
 
-/** Switches the view in the middle. */
+/** Switches the view in the middle. Compare needs two branches. */
 function StageSwitch() {
-  const { viewStore } = useStores()
+  const { debugStore, viewStore } = useStores()
   const stage = useFrameStore(viewStore, (state) => state.stage)
+  const hasBranches = useFrameStore(debugStore, (state) => state.branches.length > 1)
+  const offered = views.filter(({ id }) => id !== 'compare' || id === stage || hasBranches)
   return (
     <div className={styles.switch} role="group" aria-label="View">
-      {views.map(({ id, words }) => (
+      {offered.map(({ id, words }) => (
         <button
           key={id}
           type="button"
@@ -162,7 +192,6 @@ const tabsBesideLogs: readonly PhoneTab[] = ['control', 'events', 'inspect']
 
 interface TabbedProps {
   readonly tabs: readonly PhoneTab[]
-  readonly frame: Frame
   /** Whether the command line moves from below the stage into the panel. */
   readonly isTight: boolean
   /** Whether the view switch moves from above the stage into the panel. */
@@ -170,7 +199,7 @@ interface TabbedProps {
 }
 
 /** One panel at a time, chosen by tabs. Selecting something on the stage opens Inspect. */
-function Tabbed({ tabs, frame, isTight, isNarrow }: TabbedProps) {
+function Tabbed({ tabs, isTight, isNarrow }: TabbedProps) {
   const { viewStore } = useStores()
   const mode = useFrameStore(viewStore, (state) => state.mode)
   const chosen = useFrameStore(viewStore, (state) => state.phoneTab)
@@ -185,7 +214,7 @@ function Tabbed({ tabs, frame, isTight, isNarrow }: TabbedProps) {
     [viewStore],
   )
   return (
-    <aside aria-label="Panels" style={{ display: 'contents' }}>
+    <aside aria-label="Panels" className={styles.contents}>
       <Tabs
         name="tab"
         label="Panels"
@@ -212,7 +241,6 @@ function Tabbed({ tabs, frame, isTight, isNarrow }: TabbedProps) {
           <div className={styles.padded}>
             {tab === 'control' && (
               <>
-                {frame === 'phone' && <ModeSwitch />}
                 <LeftPanel />
                 {isNarrow && <StageSwitch />}
               </>

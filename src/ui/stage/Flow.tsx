@@ -54,7 +54,6 @@ export function Flow() {
       disableKeyboardA11y
       selectionKeyCode={null}
       panActivationKeyCode={null}
-      proOptions={{ hideAttribution: true }}
     >
       <ViewportPortal>
         <div className={styles.below}>

@@ -1,6 +1,7 @@
 import { useReactFlow, useStore } from '@xyflow/react'
 import { useEffect } from 'react'
 
+import { useStage } from '../layout/stage-context'
 import { Icon } from '../parts/Icon'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
@@ -13,6 +14,12 @@ export function StageTools() {
   const { zoomTo, getZoom, setViewport } = useReactFlow()
   const isZoomed = useStore(({ transform: [, , zoom] }) => zoom > 1)
   const isMoved = useFrameStore(viewStore, ({ moved }) => Object.keys(moved).length > 0)
+  // A small stage has no room for these buttons beside those of a selection.
+  const { kind } = useStage().layout
+  const isCrowded = useFrameStore(
+    viewStore,
+    ({ mode, selection }) => kind === 'phone' && mode === 'sandbox' && selection !== null,
+  )
   const isCalm = useMedia('(prefers-reduced-motion: reduce)')
   // While the stage is resized, React Flow centres it in the old size and leaves it there.
   const isShifted = useStore(({ transform: [x, y, zoom] }) => zoom === 1 && (x !== 0 || y !== 0))
@@ -20,6 +27,7 @@ export function StageTools() {
     if (isShifted) void setViewport({ x: 0, y: 0, zoom: 1 })
   }, [isShifted, setViewport])
   const how = { duration: isCalm ? 0 : 180 }
+  if (isCrowded) return null
   return (
     <div className={styles.tools}>
       {isMoved && (
