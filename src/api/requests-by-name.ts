@@ -64,7 +64,8 @@ export interface Actions<Answer = { readonly type: 'accepted' }> {
   /**
    * Sets the delay in milliseconds of world time, and the percentages of messages that are lost or duplicated.
    * `which` is `{ type: 'servers' }`, `{ type: 'clients' }` or `{ type: 'one', from, to }`, and `rule` is
-   * `{ delayMinMs, delayMaxMs, lossPercent, duplicatePercent }`.
+   * `{ delayMinMs, delayMaxMs, lossPercent, duplicatePercent }`. With `null`, one link is like the others again, and
+   * all links are as in a new cluster.
    */
   link(which: Field<'link', 'which'>, rule: Field<'link', 'rule'>): Promise<Answer>
   /** Stops time for servers, links and clients. */

@@ -93,6 +93,16 @@ describe('a request changes the rule book', () => {
     expect(ruleOf(after(one, all), s1, s2)).toBe(slow)
   })
 
+  it('a link whose rule is taken away follows the rule of all again', () => {
+    const which = { type: 'one', from: s1, to: s2 } as const
+    const links = after(
+      { type: 'link', which, rule: defaultLinkRule },
+      { type: 'link', which, rule: null },
+      { type: 'link', which: { type: 'servers' }, rule: slow },
+    )
+    expect(ruleOf(links, s1, s2)).toBe(slow)
+  })
+
   it('each change is a version of its own, and the one before stays as it was', () => {
     const before = structuredClone(defaultLinks)
     expect(after(cut(s1, s2), heal()).version).toBe(2)

@@ -1,4 +1,4 @@
-import { linkKey } from '../server/links'
+import { defaultLinkRule, linkKey } from '../server/links'
 import type { LinkRules } from '../server/links'
 import type { Peer } from '../server/messages'
 import type { Request } from '../world/request'
@@ -25,9 +25,10 @@ export function changeLinks(before: LinkRules, request: LinkRequest): LinkRules 
       return { ...links, cuts: cutsBetween(request.groups) }
     case 'link': {
       const { which, rule } = request
-      if (which.type === 'servers') return { ...links, servers: rule }
-      if (which.type === 'clients') return { ...links, clients: rule }
-      return { ...links, single: { ...before.single, [linkKey(which.from, which.to)]: rule } }
+      if (which.type !== 'one') return { ...links, [which.type]: rule ?? defaultLinkRule }
+      const key = linkKey(which.from, which.to)
+      const { [key]: _, ...others } = before.single
+      return { ...links, single: rule === null ? others : { ...before.single, [key]: rule } }
     }
   }
 }

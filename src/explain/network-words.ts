@@ -4,6 +4,8 @@ import type { LinkRule, LinkRules } from '../server/links'
 import type { Message, Peer } from '../server/messages'
 import type { DiscardReason } from '../server/report'
 import type { Applied } from '../world/apply'
+import { partitionOf } from '../world/partition'
+import type { Side } from '../world/partition'
 import type { DuplicateRecord, HandledRecord, LinksRecord } from '../world/record'
 import type { Sentence } from '../world/recorded-step'
 import { messageName } from './messages'
@@ -47,6 +49,12 @@ export function describeLinks({ links }: LinksRecord, { world }: Applied): Sente
   if (before === undefined) return network('The network', describeCuts(links))
   const added = links.cuts.filter((key) => !before.cuts.includes(key))
   const healed = before.cuts.filter((key) => !links.cuts.includes(key))
+  const sides = [...added, ...healed].some(isBetweenServers) ? partitionOf(world) : []
+  if (sides.length > 0) {
+    const others = added.filter((key) => !isBetweenServers(key))
+    const more = others.length === 0 ? '' : `, and loses ${pairs(others)}`
+    return network('The network', `is partitioned: ${sidesText(sides)}${more}`)
+  }
   if (added.length > 0) return network('The network', `loses ${pairs(added)}`)
   if (healed.length > 0) {
     return network(
@@ -62,13 +70,29 @@ export function describeLinks({ links }: LinksRecord, { world }: Applied): Sente
   if (describeRule(links.clients) !== describeRule(before.clients)) {
     return network('Links of clients', `now have ${describeRule(links.clients)}`)
   }
-  const changed = Object.keys(links.single).find((key) => links.single[key] !== before.single[key])
+  return describeOwnRule(before.single, links.single)
+}
+
+/** The change to the rule of one direction of a link. */
+function describeOwnRule(before: LinkRules['single'], after: LinkRules['single']): Sentence {
+  const textOf = (rule: LinkRule | undefined) =>
+    rule === undefined ? 'is like the other links again' : `now has ${describeRule(rule)}`
+  const changed = Object.keys({ ...before, ...after }).find(
+    (key) => textOf(after[key]) !== textOf(before[key]),
+  )
   return changed === undefined
     ? network('The network', 'stays as it was')
-    : network(
-        `The link ${arrow(changed)}`,
-        `now has ${describeRule(links.single[changed] ?? links.servers)}`,
-      )
+    : network(`The link ${arrow(changed)}`, textOf(after[changed]))
+}
+
+/** Whether both ends in a `linkKey` are servers. */
+export function isBetweenServers(key: string): boolean {
+  return key.startsWith('S') && key.includes('>S')
+}
+
+/** `S1 S2 | S3 S4 S5`. */
+export function sidesText(sides: readonly Side[]): string {
+  return sides.map((side) => side.join(' ')).join(' | ')
 }
 
 function describeCuts(links: LinkRules): string {

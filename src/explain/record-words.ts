@@ -1,3 +1,4 @@
+import type { ClientResult } from '../client/client'
 import type { ClientStepReport } from '../client/report'
 import { unreachable } from '../lib/assert'
 import type { ServerId } from '../raft/index'
@@ -99,6 +100,9 @@ function optionsWords({ options, rules }: RecordOf<'options'>): string {
   )
 }
 
+/** The results with which an operation ends although no answer may have come. */
+const unanswered: readonly ClientResult['type'][] = ['unknown', 'noSession', 'overloaded']
+
 function describeClientStep(record: ClientStepReport, { settled }: Applied): readonly Sentence[] {
   const asked = record.inputs.flatMap((input) =>
     input.type === 'submit'
@@ -113,7 +117,7 @@ function describeClientStep(record: ClientStepReport, { settled }: Applied): rea
   const answers = settled.map(({ operation, result }) =>
     ofClient(
       record.client,
-      `gets the answer to “${describeOperation(operation)}”: ${describeResult(operation, result)}`,
+      `${unanswered.includes(result.type) ? 'gives up on' : 'gets the answer to'} “${describeOperation(operation)}”: ${describeResult(operation, result)}`,
     ),
   )
   return [...asked, ...answers]

@@ -455,6 +455,16 @@ describe('records that are no step', () => {
     )
   })
 
+  it('does not call it an answer when a client gives up', () => {
+    const operation = { type: 'get', key: 'x' } as const
+    const result = { type: 'unknown' } as const
+    const settled = [{ type: 'settled', serial: 1, operation, result, submittedAt: at }] as const
+    const record = { type: 'clientStep', client: clientId('C1.k'), n: 2, at, inputs: [] } as const
+    expect(describeStep({ record, applied: { ...quietly(world), settled } })).toBe(
+      'C1 gives up on “get x”: no answer in time.',
+    )
+  })
+
   it('tells when everything is healed', () => {
     expect(describeStep(changed(['S1>S3'], []))).toBe(
       'The network is whole again: every link is healed.',

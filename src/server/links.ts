@@ -19,9 +19,9 @@ export interface LinkRule {
 
 type LinkFault = Exclude<keyof LinkRule, 'delayMinMs' | 'delayMaxMs'>
 
-/** The effect of a fault on a message: “20 % lost”. */
+/** The effect of a fault on a message: “20 % dropped”. */
 const linkFaults: Readonly<Record<LinkFault, string>> = {
-  lossPercent: 'lost',
+  lossPercent: 'dropped',
   duplicatePercent: 'doubled',
 }
 

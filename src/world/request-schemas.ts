@@ -184,7 +184,7 @@ export const requestSchemas = [
       v.nonEmpty('at least one list of servers, which are cut off from the others'),
     ),
   }),
-  fields({ type: v.literal('link'), which, rule: linkRule }),
+  fields({ type: v.literal('link'), which, rule: v.nullable(linkRule) }),
   fields({ type: v.literal('drop'), message }),
   fields({ type: v.literal('deliver'), message }),
   fields({ type: v.literal('hold'), message }),

@@ -39,10 +39,10 @@ export type Request =
    */
   | { readonly type: 'partition'; readonly groups: readonly (readonly Peer[])[] }
   /**
-   * Sets the faults of a link. With nulls: of all links between servers, or with `clients` of all links of
-   * clients.
+   * Sets the faults of one link, of all links between servers, or of all links of clients. Null takes the rule
+   * away: one link is then like the others, and these are as in a new cluster.
    */
-  | { readonly type: 'link'; readonly which: LinkChoice; readonly rule: LinkRule }
+  | { readonly type: 'link'; readonly which: LinkChoice; readonly rule: LinkRule | null }
   /** Drops one message that is in flight. */
   | { readonly type: 'drop'; readonly message: MessageId }
   /** Only while time is stopped: delivers one message now, whether or not it is due. */

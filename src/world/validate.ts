@@ -104,7 +104,8 @@ function strangerIn(request: Request, world: World): string | null {
 
 /** A sentence if the values are valid one by one but not together, else null. */
 function misfit(request: Request): string | null {
-  if (request.type === 'link') return misfitLink(request.which) ?? misfitRule(request.rule)
+  if (request.type === 'link')
+    return misfitLink(request.which) ?? (request.rule && misfitRule(request.rule))
   if (request.type === 'cut') return misfitEnds(request.from, request.to)
   if (request.type === 'heal' && (request.from === null) !== (request.to === null)) {
     return 'Name both ends of the link to heal, or none to heal all links.'

@@ -269,8 +269,9 @@ function ruleChoices(before: LinkRules, after: LinkRules): readonly Request[] {
     requests.push({ type: 'link', which: { type: 'servers' }, rule: after.servers })
   if (!isSame(before.clients, after.clients))
     requests.push({ type: 'link', which: { type: 'clients' }, rule: after.clients })
-  for (const [key, rule] of Object.entries(after.single)) {
-    if (isSame(before.single[key], rule)) continue
+  for (const key of Object.keys({ ...before.single, ...after.single })) {
+    const rule = after.single[key] ?? null
+    if (isSame(before.single[key] ?? null, rule)) continue
     requests.push({ type: 'link', which: { type: 'one', ...endsOf(key) }, rule })
   }
   return requests
