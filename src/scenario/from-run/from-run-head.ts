@@ -15,8 +15,7 @@ import type { Entry, Log, ServerId } from '../../raft/index'
 import { linkKey } from '../../server/links'
 import type { ServerSlot, World } from '../../world/world'
 import type { LogTerm, NodeSetting, Statement } from '../language/syntax'
-import { defaultScenarioOptions } from '../language/options'
-import { scenarioOptionsOf, settingsBetween } from './from-run-options'
+import { defaultScenarioOptions, settingsBetween } from '../language/options'
 import type { TextWriter } from './from-run-texts'
 
 /** The declarations at the beginning of a scenario, and notes on what they cannot express. */
@@ -34,7 +33,7 @@ export function headOf(first: World, steps: readonly RecordedStep[], texts: Text
   const slots = Object.values(first.servers).map((slot) => bootedSlot(slot, steps))
   const voters = votersOf(first, slots)
   const spares = slots.flatMap(({ id }) => (voters.includes(id) ? [] : [id]))
-  const settings = settingsBetween(defaultScenarioOptions, scenarioOptionsOf(first))
+  const settings = settingsBetween(defaultScenarioOptions, first)
   const nodes = slots.flatMap((slot) => nodeOf(slot, voters, notes, texts))
   const flying = [...entriesOfMap(first.inFlight)].length
   if (flying > 0) notes.push(`${flying} messages were in flight when the run began; here none are.`)

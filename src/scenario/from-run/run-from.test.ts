@@ -1,12 +1,13 @@
 import { readFileSync } from 'node:fs'
 
+import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { defaultClientOptions } from '../../client/client'
 import type { RecordedStep } from '../../cluster/cluster'
 import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
 import { queueOf } from '../../cluster/stopped'
-import { allRules, defaultRaftOptions, serverId } from '../../raft/index'
+import { allRules, defaultRaftOptions, fromMs, optionList, serverId } from '../../raft/index'
 import type { ServerId } from '../../raft/index'
 import { defaultLinks } from '../../server/links'
 import { clientId } from '../../server/messages'
@@ -87,6 +88,87 @@ describe('a run of a scenario, written down and run', () => {
       expect(written.notes).toEqual([])
       expect(looks(await rerun(written.text))).toEqual(looks(endOf(branch)))
     }
+  })
+})
+
+describe('any run with any options, written down and run', () => {
+  const anyOptions = fc.record(
+    Object.fromEntries(
+      optionList.map(([name, option]) => {
+        if (option.type === 'switch') return [name, fc.boolean()]
+        if (option.type === 'choice') return [name, fc.constantFrom<string>(...option.choices)]
+        if (option.type === 'number') return [name, fc.constantFrom(2, 3, 500, option.usual)]
+        return [name, fc.constantFrom(option.usual, fromMs(option.usual / 2500))]
+      }),
+    ) as Record<string, fc.Arbitrary<unknown>>,
+  )
+  const anyServer = fc.constantFrom(...plainHeader.servers)
+  /** A number delivers that message in flight. */
+  const anyMove = fc.oneof(
+    { weight: 12, arbitrary: fc.nat(2) },
+    fc.record({ type: fc.constant('advance'), ms: fc.constantFrom(20, 70, 200) }),
+    fc.record({ type: fc.constantFrom('crash', 'restart', 'restart'), server: anyServer }),
+    fc.record({
+      type: fc.constant('timeout'),
+      server: anyServer,
+      timer: fc.constantFrom('election', 'heartbeat'),
+    }),
+    { weight: 2, arbitrary: fc.record({ type: fc.constantFrom('put', 'get'), server: anyServer }) },
+    fc.record({ type: fc.constant('setOptions'), options: anyOptions }),
+  )
+
+  it('ends as the run did', async () => {
+    const anyMoves = fc.array(anyMove, { minLength: 60, maxLength: 120 })
+    const property = fc.asyncProperty(anyOptions, anyMoves, async (options, moves) => {
+      const cluster = openSimulatedCluster(plainHeader)
+      const run = { first: newWorld(plainHeader), steps: [] as RecordedStep[] }
+      cluster.subscribe((event) => {
+        if (event.type === 'world') run.first = event.world
+        if (event.type === 'records') run.steps.push(...event.steps)
+      })
+      const start = [
+        { type: 'setOptions', options },
+        { type: 'timeout', server: 'S1', timer: 'election' },
+      ]
+      for (const [i, move] of [...start, ...moves].entries()) {
+        const request =
+          typeof move === 'number'
+            ? { type: 'deliver', message: queueOf(endOf(run))[move]?.id }
+            : move.type === 'put' || move.type === 'get'
+              ? {
+                  ...move,
+                  key: 'x',
+                  ...(move.type === 'put' && { value: `v${i}` }),
+                  mode: null,
+                  as: { client: 'A', serial: i },
+                }
+              : move
+        // A move that is not possible at its turn is refused, and leaves no record.
+        await cluster.request(request as Request).catch(() => {})
+      }
+      const { text, notes } = await scenarioOf(run.first, run.steps)
+      const [again, end] = [await rerun(text), endOf(run)]
+      expect(notes).toEqual([])
+      expect(looks(again)).toEqual(looks(end))
+      expect(again.options).toEqual(end.options)
+    })
+    await fc.assert(property, { numRuns: 40 })
+  })
+
+  it('keeps a shorter election timeout', async () => {
+    const [branch = expect.fail('one branch')] = await branchesOf(`cluster S1 S2 S3
+      opt sticky=true electionTimeoutMin=60
+      ready
+      timeout S1
+      settle
+      crash S1
+      wait 70
+      timeout S2
+      settle`)
+    const { text, notes } = await scenarioOf(branch.first, branch.steps)
+    expect(notes).toEqual([])
+    expect(text).toContain('opt electionTimeoutMin=60 sticky=true')
+    expect(text).toContain('leader=S2')
   })
 })
 

@@ -8,7 +8,7 @@ import type { ServerId } from '../../raft/index'
 import { isServer } from '../../server/links'
 import type { Request } from '../../world/request'
 import type { InFlight, World } from '../../world/world'
-import type { ScenarioOptions } from '../language/options'
+import { settingsBetween } from '../language/options'
 import type { ScenarioLine, Statement } from '../language/syntax'
 import { scenarioHeader } from '../run/first-world'
 import { startScenario } from '../run/run'
@@ -16,7 +16,6 @@ import type { RunningScenario } from '../run/run'
 import { looksOf } from './from-run-expect'
 import { headOf } from './from-run-head'
 import { isUnsaidFault, lineOf } from './from-run-lines'
-import { scenarioOptionsOf, settingsBetween } from './from-run-options'
 import { createPaper } from './from-run-paper'
 import type { Paper } from './from-run-paper'
 import { createRequestWriter } from './from-run-requests'
@@ -50,8 +49,7 @@ export async function scenarioOf(
   const requests = createRequestWriter(texts)
   const declared = declaredLines(head.statements, requests.clientsOf(first, steps))
   const running = startScenario({ lines: declared }, cluster)
-  const options = scenarioOptionsOf(first)
-  const writing: Writing = { paper, running, requests, options, before: first, passed: 0 }
+  const writing: Writing = { paper, running, requests, before: first, passed: 0 }
   const read = requestReader()
   const full = fullDisks(first, steps)
   try {
@@ -80,8 +78,6 @@ interface Writing {
   readonly paper: Paper
   readonly running: RunningScenario
   readonly requests: RequestWriter
-  /** The options that the lines so far have set. */
-  options: ScenarioOptions
   /** The recorded world before the step that is written now. */
   before: World
   /** Microseconds that have passed in the recording since the last line. */
@@ -151,9 +147,7 @@ function statementFor(writing: Writing, request: Request, step: RecordedStep): S
     case 'setOptions':
     case 'setRule':
     case 'setDisk': {
-      const after = scenarioOptionsOf(step.applied.world)
-      const settings = settingsBetween(writing.options, after)
-      writing.options = after
+      const settings = settingsBetween(world, step.applied.world)
       return settings.length === 0 ? null : { type: 'opt', settings }
     }
     case 'crash':
@@ -196,7 +190,13 @@ async function writeFates(writing: Writing, step: RecordedStep): Promise<void> {
   for (const flying of applied.lost)
     if (isBetweenServers(flying))
       await writeFate(writing, { type: 'drop', message: flying.id }, flying)
-  if (record.type === 'step' && isCompactedByItself(step))
+  // The scenario has the same threshold, but takes a batch one by one, so it may not have reached it.
+  if (
+    record.type === 'step' &&
+    isCompactedByItself(step) &&
+    snapshotIndex(stageWorld(writing.running), record.server) <
+      snapshotIndex(applied.world, record.server)
+  )
     await write(writing, { type: 'snapshot', server: record.server })
   const isBirthOrDeath = record.type === 'crash' || record.type === 'boot'
   if (!isBirthOrDeath || applied.world.perMille === 0) return
@@ -265,6 +265,10 @@ function isCompactedByItself({ record, applied }: RecordedStep): boolean {
     record.type === 'step' &&
     record.inputs.some((input) => input.type === 'ask' && input.ask.type === 'snapshot')
   return !isAsked && applied.decisions.some(({ type }) => type === 'compacted')
+}
+
+function snapshotIndex({ servers }: World, server: ServerId): number {
+  return servers[server]?.server?.raft.snapshot?.lastIncludedIndex ?? 0
 }
 
 function isByItself({ record }: RecordedStep): boolean {

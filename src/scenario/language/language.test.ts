@@ -50,10 +50,10 @@ describe('the document of the language', () => {
   })
 
   it('lists every option that can be set', () => {
-    const read = parseScenario('cluster S1\nopt nothing=1')
-    const sentence = read.type === 'bad' ? (read.errors[0]?.sentence ?? '') : ''
-    const names = /one of (.*), another option/.exec(sentence)?.[1]?.split(', ')
-    expect(options.words.map(({ word }) => word)).toEqual(names)
+    const described = options.words.map(({ word }) => word)
+    expect([...optionKeys.keys()]).toEqual(expect.arrayContaining(described))
+    const others = [...optionKeys.keys()].filter((key) => !described.includes(key))
+    expect(others.filter((key) => !options.says.join().includes(`\`${key}\``))).toEqual([])
   })
 
   it('says the limits as they are', () => {

@@ -1,10 +1,9 @@
-import { allRules } from '../../raft/index'
+import { allRules, optionList } from '../../raft/index'
 import { clusterFields, serverFieldNames, serverFields } from '../../world/predicate/state-fields'
 import type { FieldKind } from '../../world/predicate/state-fields'
 import { changeOutcomes, failureReasons, invariantNames, otherCheckerNames } from './expectation'
 import { keywordAliases } from './normalize'
-import { defaultScenarioOptions, otherOptions } from './options'
-import type { NamedOptions } from './options'
+import { defaultScenarioOptions, optionAliases, optionKeys } from './options'
 import type { MessageCode } from './pattern'
 
 /**
@@ -284,6 +283,28 @@ const branches: LanguageSection = {
   words: [],
 }
 
+const describedOptions = {
+  noop: 'a leader appends an empty entry when it is elected',
+  prevote: 'a server asks whether it would win before it raises its term',
+  sticky: 'servers refuse to vote while they hear from a leader',
+  backtrack:
+    'after a refusal, nextIndex goes back by one entry, `naive`, or by a whole term, `fast`',
+  commitRule: 'when a leader commits: as in the paper, or without the rule of §5.4.2, `naive`',
+  sessions: 'a request is executed once, even if it is in the log several times',
+  singleFix: 'a leader commits an entry of its own term before it changes the voters',
+  truncateAlways: 'a follower cuts its log after every AppendEntries, even without a conflict',
+  flow: 'flow control: probe, replicate and snapshot states, and a window of messages',
+  maxInflight: 'the most messages in the window',
+  maxEntries: 'the most entries in a message, if `flow` is on; none: no limit',
+  forward: 'followers forward reads to the leader',
+  tail: 'the number of applied entries that a snapshot leaves in the log',
+  disk: 'writes are complete at once, `auto`, or wait for `complete`, `hand`',
+}
+
+const otherOptions = optionList
+  .map(([name]) => name)
+  .filter((name) => !Object.hasOwn(describedOptions, optionAliases[name] ?? name))
+
 /**
  * The words within lines: options, types of messages, expectations. The compiler checks that none
  * is missing.
@@ -292,27 +313,11 @@ export const options: LanguageSection = {
   title: 'Options',
   says: [
     'The defaults are in parentheses. A default of true or false means that both are possible. The page’s own clusters start with most of these options on, but a scenario starts with its own defaults.',
-    `The page’s other options can be set, too: ${list(otherOptions.map(([name]) => name))}. Until then, election timeouts are 150 to 300 ms, heartbeats come every 50 ms, reads go through the log, switches are off, and sizes have no limit. The labels of the page work as names: \`opt Check quorum=on\`.`,
+    `The page’s other options can be set, too: ${list(otherOptions)}. Until then, election timeouts are 150 to 300 ms, heartbeats come every 50 ms, reads go through the log, switches are off, and sizes have no limit. The labels of the page work as names: \`opt Check quorum=on\`.`,
     `Each safety rule of Raft can be switched off by its name: \`opt oneVotePerTerm=false\`. They are ${list(Object.keys(allRules))}.`,
   ],
   lines: [],
-  words: wordsOf<keyof NamedOptions>({
-    noop: 'a leader appends an empty entry when it is elected',
-    prevote: 'a server asks whether it would win before it raises its term',
-    sticky: 'servers refuse to vote while they hear from a leader',
-    backtrack:
-      'after a refusal, nextIndex goes back by one entry, `naive`, or by a whole term, `fast`',
-    commitRule: 'when a leader commits: as in the paper, or without the rule of §5.4.2, `naive`',
-    sessions: 'a request is executed once, even if it is in the log several times',
-    singleFix: 'a leader commits an entry of its own term before it changes the voters',
-    truncateAlways: 'a follower cuts its log after every AppendEntries, even without a conflict',
-    flow: 'flow control: probe, replicate and snapshot states, and a window of messages',
-    maxInflight: 'the most messages in the window',
-    maxEntries: 'the most entries in a message; none: no limit',
-    forward: 'followers forward reads to the leader',
-    tail: 'the number of applied entries that a snapshot leaves in the log',
-    disk: 'writes are complete at once, `auto`, or wait for `complete`, `hand`',
-  }).map(withDefault),
+  words: wordsOf(describedOptions).map(withDefault),
 }
 
 export const messageNames: LanguageSection = {
@@ -484,8 +489,8 @@ function wordsOf<W extends string>(words: Readonly<Record<W, string>>): readonly
 }
 
 function withDefault({ word, means }: LanguageWord): LanguageWord {
-  const found = Object.entries(defaultScenarioOptions).find(([key]) => key === word)
-  return { word, means: `${means} (${found?.[1] ?? 'none'})` }
+  const value = optionKeys.get(word)?.get(defaultScenarioOptions)
+  return { word, means: `${means} (${value ?? 'none'})` }
 }
 
 function list(names: readonly string[]): string {

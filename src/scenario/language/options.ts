@@ -1,81 +1,82 @@
-import { allRules, optionList } from '../../raft/index'
-import type { OptionName, RaftOptions, Rules } from '../../raft/index'
+import {
+  allRules,
+  optionList,
+  type OptionName,
+  type RaftOption,
+  type Rules,
+} from '../../raft/index'
+import { formatDefaults } from '../../world/format-defaults'
+import type { World } from '../../world/world'
 
-/**
- * What `opt` can set. The defaults are the language's own: the page runs with stickiness and more
- * switched on.
- */
-export interface ScenarioOptions extends NamedOptions {
-  /** The safety rules that are switched off, except those that an option stands for. */
-  readonly rulesOff: readonly RuleName[]
-  /** Those of `otherOptions` that a line has set. */
-  readonly raft?: Partial<RaftOptions>
+/** What `opt` sets. */
+export type ScenarioOptions = Pick<World, 'options' | 'rules' | 'disk'>
+
+/** One `key=value` of an `opt` line, in the language's spelling. A time is in milliseconds, and null is `none`. */
+export interface OptionSetting {
+  readonly key: string
+  readonly value: string | number | boolean | null
 }
 
-export interface NamedOptions {
-  /** A new leader appends a no-op entry. */
-  readonly noop: boolean
-  readonly prevote: boolean
-  /** A server does not vote while it hears from a leader. */
-  readonly sticky: boolean
-  /** How nextIndex moves back: one by one, or by the conflicting term. */
-  readonly backtrack: 'naive' | 'fast'
-  readonly commitRule: 'paper' | 'naive'
-  readonly sessions: boolean
-  /** A single-server change waits until the leader has committed an entry of its term (2015). */
-  readonly singleFix: boolean
-  readonly truncateAlways: boolean
-  /** The probe, replicate and snapshot states, and a window of messages in flight. */
-  readonly flow: boolean
-  readonly maxInflight: number
-  /** Null: no limit. */
-  readonly maxEntries: number | null
-  /** Followers forward reads to the leader. */
-  readonly forward: boolean
-  /** How many entries before its snapshot a log keeps. */
-  readonly tail: number
-  readonly disk: 'auto' | 'hand'
-}
+const unlimited = 2 ** 30
+const unlimitedEntries = 1_000_000
 
+/** A scenario begins with Figure 2 alone, whatever the page's defaults are. */
 export const defaultScenarioOptions: ScenarioOptions = {
-  noop: false,
-  prevote: false,
-  sticky: false,
-  backtrack: 'naive',
-  commitRule: 'paper',
-  sessions: true,
-  singleFix: true,
-  truncateAlways: false,
-  flow: false,
-  maxInflight: 2,
-  maxEntries: null,
-  forward: false,
-  tail: 0,
+  options: {
+    ...formatDefaults.options,
+    noop: false,
+    preVote: false,
+    sticky: false,
+    checkQuorum: false,
+    reads: 'log',
+    forward: false,
+    backtrack: 'naive',
+    flow: false,
+    maxInflight: 2,
+    maxInflightBytes: unlimited,
+    maxEntries: unlimitedEntries,
+    maxAppendBytes: unlimited,
+    maxUncommittedBytes: unlimited,
+    snapshotThreshold: 0,
+    snapshotTail: 0,
+    maxSnapshotPiece: unlimited,
+  },
+  rules: allRules,
   disk: 'auto',
-  rulesOff: [],
 }
 
-/** The rules that an option of the language stands for. */
-const namedRules = [
-  ...(['commitOnlyOwnTerm', 'executeOnce'] as const),
-  ...(['changeAfterOwnTermCommit', 'truncateOnlyOnConflict'] as const),
-] as const
-
-/** A rule that `opt` sets under its own name: `opt oneVotePerTerm=false`. */
-export type RuleName = Exclude<keyof Rules, (typeof namedRules)[number]>
-
-export const ruleNames: readonly RuleName[] = Object.keys(allRules).filter(isRuleName)
-
-function isRuleName(name: string): name is RuleName {
-  return Object.hasOwn(allRules, name) && !namedRules.some((named) => named === name)
+/** The options after an `opt` line. */
+export function withOptions(
+  options: ScenarioOptions,
+  settings: readonly OptionSetting[],
+): ScenarioOptions {
+  return settings.reduce(
+    (before, { key, value }) => optionKeys.get(key)?.set(before, value) ?? before,
+    options,
+  )
 }
 
-/** The names that the page and `window.raft` have for options, where `opt` has another one. */
-export const optionAliases: Readonly<Record<string, string>> = {
+/** The settings of an `opt` line that turns one set of options into another. */
+export function settingsBetween(
+  before: ScenarioOptions,
+  after: ScenarioOptions,
+): readonly OptionSetting[] {
+  return [...optionKeys].flatMap(([key, { get }]) =>
+    get(before) === get(after) ? [] : [{ key, value: get(after) }],
+  )
+}
+
+/** The options and rules that have another name in the language. */
+const renamed: Readonly<Record<string, string>> = {
   preVote: 'prevote',
   snapshotTail: 'tail',
   executeOnce: 'sessions',
   changeAfterOwnTermCommit: 'singleFix',
+} satisfies Partial<Record<OptionName | keyof Rules, string>>
+
+/** The names that the page and `window.raft` have for options, where `opt` has another one. */
+export const optionAliases: Readonly<Record<string, string>> = {
+  ...renamed,
   'Election from': 'electionTimeoutMin',
   'Election to': 'electionTimeoutMax',
   Heartbeat: 'heartbeatInterval',
@@ -98,47 +99,57 @@ export const optionAliases: Readonly<Record<string, string>> = {
   'Snapshot piece': 'maxSnapshotPiece',
 }
 
-/** Raft's options besides `NamedOptions`. `opt` sets them under their own names. */
-export const otherOptions = optionList.filter(
-  ([name]) => !Object.hasOwn(defaultScenarioOptions, optionAliases[name] ?? name),
-)
-
-/** One `key=value` of an `opt` line. */
-export type OptionSetting = NamedSetting | RuleSetting | OtherSetting
-
-/** One of `otherOptions`. A time is in milliseconds. */
-interface OtherSetting {
-  readonly key: OptionName
-  readonly value: string | number | boolean
+/** The values that a key of `opt` takes, and what they stand for. */
+export interface OptionKey {
+  readonly values:
+    | { readonly type: 'switch' | 'time' }
+    | Pick<Extract<RaftOption, { readonly type: 'number' }>, 'type' | 'min' | 'max'>
+    | { readonly type: 'choice'; readonly choices: readonly string[] }
+  readonly get: (options: ScenarioOptions) => OptionSetting['value']
+  readonly set: (options: ScenarioOptions, value: OptionSetting['value']) => ScenarioOptions
 }
 
-export type NamedSetting = {
-  readonly [K in keyof NamedOptions]: { readonly key: K; readonly value: NamedOptions[K] }
-}[keyof NamedOptions]
+/** Every key of `opt`: one for each of Raft's options and rules, and `disk`. */
+export const optionKeys: ReadonlyMap<string, OptionKey> = new Map([
+  ...optionList.map(([name, option]) => [renamed[name] ?? name, optionKey(name, option)] as const),
+  ...(Object.keys(allRules) as (keyof Rules)[]).map((name) => {
+    if (name === 'commitOnlyOwnTerm')
+      return ['commitRule', ruleKey(name, 'paper', 'naive')] as const
+    if (name === 'truncateOnlyOnConflict')
+      return ['truncateAlways', ruleKey(name, false, true)] as const
+    return [renamed[name] ?? name, ruleKey(name, true, false)] as const
+  }),
+  [
+    'disk',
+    {
+      values: { type: 'choice', choices: ['auto', 'hand'] },
+      get: ({ disk }) => disk,
+      set: (before, value) => ({ ...before, disk: value === 'hand' ? 'hand' : 'auto' }),
+    },
+  ],
+])
 
-/** Whether a rule is in force. */
-interface RuleSetting {
-  readonly key: RuleName
-  readonly value: boolean
+function optionKey(name: OptionName, values: RaftOption): OptionKey {
+  return {
+    values,
+    get({ options }) {
+      // An option that an older run doesn't have is off.
+      const value = options[name] ?? (values.type === 'switch' ? false : 0)
+      if (name === 'maxEntries' && Number(value) >= unlimitedEntries) return null
+      return values.type === 'time' ? Number(value) / 1000 : value
+    },
+    set(before, value) {
+      const stored = values.type === 'time' ? Math.round(Number(value) * 1000) : value
+      return { ...before, options: { ...before.options, [name]: stored ?? unlimitedEntries } }
+    },
+  }
 }
 
-/** The options after an `opt` line. */
-export function withOptions(
-  options: ScenarioOptions,
-  settings: readonly OptionSetting[],
-): ScenarioOptions {
-  return settings.reduce<ScenarioOptions>((before, setting) => {
-    const other = otherOptions.find(([name]) => name === setting.key)?.[1]
-    if (other !== undefined) {
-      const value = other.type === 'time' ? Math.round(Number(setting.value) * 1000) : setting.value
-      return { ...before, raft: { ...before.raft, [setting.key]: value } }
-    }
-    if (!isOfRule(setting)) return { ...before, [setting.key]: setting.value }
-    const others = before.rulesOff.filter((name) => name !== setting.key)
-    return { ...before, rulesOff: setting.value ? others : [...others, setting.key] }
-  }, options)
-}
-
-function isOfRule(setting: OptionSetting): setting is RuleSetting {
-  return isRuleName(setting.key)
+function ruleKey(name: keyof Rules, on: string | boolean, off: string | boolean): OptionKey {
+  return {
+    values:
+      typeof on === 'string' ? { type: 'choice', choices: [on, String(off)] } : { type: 'switch' },
+    get: ({ rules }) => (rules[name] === true ? on : off),
+    set: (before, value) => ({ ...before, rules: { ...before.rules, [name]: value === on } }),
+  }
 }

@@ -1,6 +1,5 @@
-import type { RaftOption, ServerId } from '../../raft/index'
-import { optionAliases, otherOptions, ruleNames } from './options'
-import type { NamedSetting, OptionSetting } from './options'
+import type { ServerId } from '../../raft/index'
+import { optionAliases, optionKeys, type OptionKey, type OptionSetting } from './options'
 import {
   durationUpTo,
   itemsOf,
@@ -116,66 +115,39 @@ export function parseOptions(reading: Reading): Statement | undefined {
   return settings && { type: 'opt', settings }
 }
 
-type FlagKey = Extract<NamedSetting, { readonly value: boolean }>['key']
-type NumberKey = 'maxInflight' | 'tail'
-
-const flag = (key: FlagKey) => settingOf(key, readFlag, setFlag)
-const number = (key: NumberKey, least: number, most: number) =>
-  settingOf(key, wholeFrom(least, most), setNumber)
-
-const setFlag = (key: FlagKey, value: boolean): OptionSetting => ({ key, value })
-const setNumber = (key: NumberKey, value: number): OptionSetting => ({ key, value })
-
-const namedReaders: readonly (readonly [string, Reader<OptionSetting>])[] = [
-  flag('noop'),
-  flag('prevote'),
-  flag('sticky'),
-  settingOf(
-    'backtrack',
-    oneOf(['naive', 'fast'], { 'one entry': 'naive', 'one term': 'fast' }),
-    (key, value): OptionSetting => ({ key, value }),
-  ),
-  settingOf('commitRule', oneOf(['paper', 'naive']), (key, value): OptionSetting => {
-    return { key, value }
-  }),
-  flag('sessions'),
-  flag('singleFix'),
-  flag('truncateAlways'),
-  flag('flow'),
-  number('maxInflight', 1, 100_000),
-  settingOf('maxEntries', orNone('none', wholeFrom(1, 1_000_000)), (key, value): OptionSetting => {
-    return { key, value }
-  }),
-  flag('forward'),
-  number('tail', 0, 1_000_000),
-  settingOf('disk', oneOf(['auto', 'hand']), (key, value): OptionSetting => ({ key, value })),
-]
-
 const optionReaders: SettingReaders<OptionSetting> = new Map([
-  ...namedReaders,
-  ...otherOptions.map(([name, option]) =>
-    settingOf(name, readerOf(option), (key, value): OptionSetting => ({ key, value })),
+  ...[...optionKeys].map(([name, { values }]) =>
+    settingOf(name, readerOf(name, values), (key, value): OptionSetting => ({ key, value })),
   ),
   settingOf('commitOnlyOwnTerm', readFlag, (_, isOn): OptionSetting => ({
     key: 'commitRule',
     value: isOn ? 'paper' : 'naive',
   })),
-  settingOf('truncateOnlyOnConflict', readFlag, (_, isOn) => setFlag('truncateAlways', !isOn)),
-  ...ruleNames.map((name) =>
-    settingOf(name, readFlag, (key, value): OptionSetting => ({ key, value })),
-  ),
+  settingOf('truncateOnlyOnConflict', readFlag, (_, isOn): OptionSetting => ({
+    key: 'truncateAlways',
+    value: !isOn,
+  })),
 ])
 
-const optionNames = `one of ${namedReaders.map(([name]) => name).join(', ')}, another option such as checkQuorum, or a rule such as ${ruleNames[0]}`
+const optionNames =
+  'an option such as noop, prevote, checkQuorum or disk, or a rule such as oneVotePerTerm'
 
-function readerOf(option: RaftOption): Reader<string | number | boolean> {
-  switch (option.type) {
+function readerOf(key: string, values: OptionKey['values']): Reader<OptionSetting['value']> {
+  switch (values.type) {
     case 'switch':
       return readFlag
-    case 'number':
-      return wholeFrom(option.min, option.max)
-    case 'choice':
-      return oneOf<string>(option.choices, { 'through the log': 'log' })
+    case 'number': {
+      const readNumber = wholeFrom(values.min, values.max)
+      return key === 'maxEntries' ? orNone('none', readNumber) : readNumber
+    }
+    case 'choice': {
+      // The page's labels for the choices.
+      const labels: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+        reads: { 'through the log': 'log' },
+        backtrack: { 'one entry': 'naive', 'one term': 'fast' },
+      }
+      return oneOf(values.choices, labels[key])
+    }
     case 'time':
       return mapped(durationUpTo(60_000, 1), (micros) => micros / 1000)
   }

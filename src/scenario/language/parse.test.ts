@@ -84,9 +84,9 @@ describe('a line with an error says where and what was expected', () => {
     ['opt', 4, 'Expected an option, OPTION=VALUE.'],
     ['opt noop', 9, 'Expected `=` and a value behind `noop`, not nothing.'],
     ['opt noop=maybe', 10, 'Expected true or false, not `maybe`.'],
-    ['opt backtrack=slow', 15, 'Expected naive or fast, not `slow`.'],
+    ['opt backtrack=slow', 15, 'Expected fast or naive, not `slow`.'],
     ['opt maxInflight=0', 17, `Expected ${number(1, 100_000)}, not \`0\`.`],
-    ['opt tail=01', 10, `Expected ${number(0, 1_000_000)}, not \`01\`.`],
+    ['opt tail=01', 10, `Expected ${number(0, 1_000_000_000)}, not \`01\`.`],
     ['node S1 role=candidate', 14, 'Expected follower or leader, not `candidate`.'],
     [
       'node S1 colour=red',

@@ -62,7 +62,10 @@ describe('a pattern', () => {
 describe('settings', () => {
   it('of `opt` change the options they name', () => {
     const { settings } = statementOf('opt', 'opt noop=true backtrack=fast maxEntries=1')
-    const expected = { ...defaultScenarioOptions, noop: true, backtrack: 'fast', maxEntries: 1 }
+    const expected = {
+      ...defaultScenarioOptions,
+      options: { ...defaultScenarioOptions.options, noop: true, backtrack: 'fast', maxEntries: 1 },
+    }
     expect(withOptions(defaultScenarioOptions, settings)).toEqual(expected)
   })
 

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest'
 
 import { decodeText } from '../../adapters/decode-text'
 import { allRules, optionList } from '../../raft/index'
-import { raftOptionsOf, rulesOf } from '../run/settings'
 import { completionsOf } from './completion'
 import { defaultScenarioOptions, withOptions } from './options'
 import type { ScenarioOptions } from './options'
@@ -206,14 +205,14 @@ describe('opt sets', () => {
   }
 
   it.each(Object.keys(allRules))('the rule %s', (name) => {
-    expect(rulesOf(optionsAfter(`${name}=off`))).toEqual({ ...allRules, [name]: false })
+    expect(optionsAfter(`${name}=off`).rules).toEqual({ ...allRules, [name]: false })
   })
 
   it.each(optionList)('the option %s', (name, { type, usual }) => {
     const value = { time: 7000, number: 7, switch: true, choice: usual }[type]
     const options = optionsAfter(`${name}=${type === 'time' ? '7ms' : value}`)
-    expect(raftOptionsOf(options)).toEqual({
-      ...raftOptionsOf(defaultScenarioOptions),
+    expect(options.options).toEqual({
+      ...defaultScenarioOptions.options,
       [name]: value,
     })
   })

@@ -28,7 +28,6 @@ import { clientOf, defaultInitialServer, initialServer, learner } from '../langu
 import type { InitialServer, LogTerm, Scenario } from '../language/syntax'
 import { defaultScenarioOptions } from '../language/options'
 import type { ScenarioOptions } from '../language/options'
-import { raftOptionsOf, rulesOf } from './settings'
 
 /**
  * The world that the lines before `ready` declare. Committed entries are applied. A declared leader
@@ -50,8 +49,8 @@ export function firstWorld(scenario: Scenario, options: ScenarioOptions): World 
     seed: seed ?? scenarioHeader.seed,
     servers: voters,
     spares,
-    options: raftOptionsOf(options),
-    rules: rulesOf(options),
+    options: options.options,
+    rules: options.rules,
   }
   const store = withSessions(emptyStore(), [declaredClient, ...clientsOf(scenario)])
   const slots = [...voters, ...spares].map((id) => {
@@ -78,8 +77,8 @@ export const scenarioHeader: RunHeader = {
   seed: 1,
   servers: [],
   spares: [],
-  options: raftOptionsOf(defaultScenarioOptions),
-  rules: rulesOf(defaultScenarioOptions),
+  options: defaultScenarioOptions.options,
+  rules: defaultScenarioOptions.rules,
   links: formatDefaults.links,
   image: null,
 }

@@ -21,7 +21,6 @@ import type { Judge } from './judge'
 import { complaintAbout, seenFor } from './observe'
 import type { Observed } from './observe'
 import { act, membersRequest } from './run-action'
-import { raftOptionsOf, rulesOf } from './settings'
 import { transcriptOf } from './transcript'
 import type { TranscriptLine } from './transcript'
 
@@ -243,7 +242,7 @@ async function carryOut(run: Run, statement: Statement, line: ScenarioLine): Pro
 /** Loads the declared world before the first line that does something. */
 async function begin(run: Run): Promise<void> {
   if (run.judge !== null) return
-  const misfit = misfitOf(raftOptionsOf(run.options))
+  const misfit = misfitOf(run.options.options)
   if (misfit !== null) throw new RequestError(misfit)
   const first = firstWorld(run.scenario, run.options)
   run.judge = createJudge(first)
@@ -265,18 +264,15 @@ async function setOptions(run: Run, settings: readonly OptionSetting[]): Promise
   if (run.judge !== null) await applyOptions(run, before, run.options)
 }
 
-/**
- * Sets only the options that changed, since a cluster has others that the language does not know.
- */
 async function applyOptions(
   run: Run,
   before: ScenarioOptions,
   after: ScenarioOptions,
 ): Promise<void> {
-  const changed = differing(raftOptionsOf(before), raftOptionsOf(after))
+  const changed = differing(before.options, after.options)
   if (Object.keys(changed).length > 0) await ask(run, { type: 'setOptions', options: changed })
-  const rules = differing(rulesOf(before), rulesOf(after))
-  for (const rule of Object.keys(rulesOf(after)) as (keyof typeof rules)[]) {
+  const rules = differing(before.rules, after.rules)
+  for (const rule of Object.keys(after.rules) as (keyof typeof rules)[]) {
     const isOn = rules[rule]
     if (isOn !== undefined) await ask(run, { type: 'setRule', rule, isOn })
   }
@@ -298,7 +294,7 @@ async function operate(run: Run, statement: Read | Write): Promise<void> {
   const isLost = now(run).servers[server]?.server == null
   const serial = judged(run).invoke({ name, client, server, operation, isLost }, stated)
   if (isLost) return
-  const { reads } = raftOptionsOf(run.options)
+  const { reads } = run.options.options
   const mode =
     statement.type === 'read' ? (statement.mode ? coreModes[statement.mode] : reads) : null
   await ask(run, {

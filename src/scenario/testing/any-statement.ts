@@ -13,8 +13,8 @@ import type {
   Write,
   WriteOperation,
 } from '../language/syntax'
-import { ruleNames } from '../language/options'
 import type { OptionSetting } from '../language/options'
+import { anyOptionSetting } from './any-option'
 import { messageCodes } from '../language/pattern'
 import type { Link, Pattern } from '../language/pattern'
 import { anyClient, anyKey, anyLink, anyPair, anyPlainValue, anyValue } from './any-value'
@@ -194,24 +194,8 @@ const anyWrite = anyOperationWith(anyKey, anyValue, fc.integer({ min: -99, max: 
   (operation): operation is WriteOperation => operation.type !== 'get',
 )
 
-const flagKeys = [
-  ...(['noop', 'prevote', 'sticky', 'sessions', 'singleFix'] as const),
-  ...(['truncateAlways', 'flow', 'forward'] as const),
-] as const
-
-const anyOptions: fc.Arbitrary<readonly OptionSetting[]> = fc.uniqueArray(
-  fc.oneof<fc.Arbitrary<OptionSetting>[]>(
-    fc.record({ key: one(flagKeys), value: fc.boolean() }).map(asSetting),
-    fc.record({ key: one(['maxInflight', 'tail'] as const), value: upTo(1000) }).map(asSetting),
-    fc.option(upTo(1000)).map((value): OptionSetting => ({ key: 'maxEntries', value })),
-    fc.record({ key: one(ruleNames), value: fc.boolean() }),
-    fc.record({ key: is('backtrack'), value: one(['naive', 'fast'] as const) }),
-    fc.record({ key: is('commitRule'), value: one(['paper', 'naive'] as const) }),
-    fc.record({ key: is('disk'), value: one(['auto', 'hand'] as const) }),
-  ),
-  { minLength: 1, maxLength: 5, selector: ({ key }) => key },
-)
-
-function asSetting(setting: OptionSetting): OptionSetting {
-  return setting
-}
+const anyOptions: fc.Arbitrary<readonly OptionSetting[]> = fc.uniqueArray(anyOptionSetting, {
+  minLength: 1,
+  maxLength: 5,
+  selector: ({ key }) => key,
+})
