@@ -4,6 +4,7 @@ import { cpus, loadavg, tmpdir } from 'node:os'
 import { join } from 'node:path'
 
 import { frames, framesUnderLoad, scrolling } from './bench-frames.mjs'
+import { idle } from './bench-idle.mjs'
 import { memory } from './bench-memory.mjs'
 import { start } from './bench-start.mjs'
 import { trace } from './bench-trace.mjs'
@@ -34,6 +35,7 @@ const parts = {
   frames,
   framesUnderLoad,
   scrolling,
+  idle: (_, address) => idle(address),
   trace,
   memory: (_, address) => memory(address),
   size,

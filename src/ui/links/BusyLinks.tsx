@@ -36,7 +36,10 @@ function useBusyLinks(): readonly string[] {
   const [busy, setBusy] = useState<readonly string[]>([])
   useEffect(() => {
     const lastSeen = new Map<string, number>()
+    let timer: ReturnType<typeof setTimeout> | undefined
+    const lookSoon = () => (timer ??= setTimeout(look, lookEveryMs))
     const look = () => {
+      timer = undefined
       const { world } = clusterStore.getState()
       if (world === null) return
       const now = performance.now()
@@ -49,9 +52,15 @@ function useBusyLinks(): readonly string[] {
       for (const [key, seen] of lastSeen) if (now - seen > staysMs) lastSeen.delete(key)
       const keys = [...lastSeen.keys()].toSorted()
       setBusy((old) => (old.join() === keys.join() ? old : keys))
+      // Some link will go back to its normal width, even if nothing happens.
+      if ([...lastSeen.values()].some((seen) => seen < now)) lookSoon()
     }
-    const timer = setInterval(look, lookEveryMs)
-    return () => clearInterval(timer)
+    lookSoon()
+    const unsubscribe = clusterStore.subscribe(lookSoon)
+    return () => {
+      unsubscribe()
+      clearTimeout(timer)
+    }
   }, [clusterStore])
   return busy
 }

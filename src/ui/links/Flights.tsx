@@ -7,14 +7,14 @@ import type { InFlight } from '../../world/world'
 import { MessageGlyph } from '../parts/MessageGlyph'
 import { rove } from '../parts/roving'
 import { useStores } from '../parts/stores'
-import { useFrameStore, usePolled } from '../parts/use-frame-store'
+import { useFrameStore } from '../parts/use-frame-store'
 import { FlightBody } from './FlightBody'
 import styles from './Flights.module.css'
 import { detailOf, partGone, chooseFlights, isDead } from './detail'
 import { pointAt } from '../layout/lane'
 import { useStage } from '../layout/stage-context'
 import type { StageLayout } from '../layout/stage-layout'
-import { useFlying } from './use-flying'
+import { flightIntervalMs, useFlying } from './use-flying'
 
 /**
  * The messages in flight, drawn above the links. For keyboards and screen readers they are a list of buttons
@@ -59,24 +59,16 @@ export function Flights() {
  * don't know of the loss yet.
  */
 function LostBodies() {
-  const { cluster, clusterStore } = useStores()
-  const lost = usePolled(() => {
-    const now = cluster.worldNow()
-    const { lost: all, world } = clusterStore.getState()
-    const isSlow = world !== null && world.perMille <= 100
-    return isSlow ? stillSeen(all, now) : none
-  }, 100)
+  const { clusterStore } = useStores()
+  const lost = useFrameStore(clusterStore, ({ lost: all, world }) =>
+    world === null || world.perMille > 100 ? [] : all.filter((each) => isSeen(each, world.at)),
+  )
   return lost.map((flight) => <LostBody key={flight.id} flight={flight} />)
 }
 
-const none: readonly InFlight[] = []
-
-/** How long ✕ stays, as a multiple of the flight's duration. */
-const lingers = 2
-
-function stillSeen(lost: readonly InFlight[], now: number): readonly InFlight[] {
-  const seen = lost.filter(({ sentAt, due }) => now < sentAt + (due - sentAt) * lingers)
-  return seen.length === 0 ? none : seen
+/** ✕ stays for twice the flight's duration. */
+function isSeen({ sentAt, due }: InFlight, now: number): boolean {
+  return now < sentAt + (due - sentAt) * 2
 }
 
 function LostBody({ flight }: { readonly flight: InFlight }) {
@@ -91,7 +83,8 @@ function LostBody({ flight }: { readonly flight: InFlight }) {
       const { x, y } = pointAt(lane, Math.min(0.5, part))
       current.style.transform = `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`
       current.dataset['state'] = part < 0.5 ? 'flying' : 'lost'
-    })
+      current.hidden = !isSeen(flight, now)
+    }, flightIntervalMs)
   }, [flight, layout, loop])
   return (
     <div ref={element} className={styles.lost} data-state="flying" aria-hidden="true">

@@ -14,6 +14,9 @@ const calmPart = 0.38
 /** While time is stopped on a slide, a new message is drawn this far, where it is clear which link it is on. */
 const slidePart = 0.3
 
+/** Messages are moved 30 times a second. */
+export const flightIntervalMs = 100 / 3
+
 const linkOf = ({ from, to }: InFlight) => `${from}>${to}`
 
 /** Moves the items of the list, one for each flight, by CSS transform only. */
@@ -43,6 +46,7 @@ export function useFlying(
     const byLink = [...new Set(flights.map(linkOf))].map((link) =>
       bodies.filter(({ flight }) => linkOf(flight) === link),
     )
+    if (bodies.length === 0) return
     return loop.add((now, world) => {
       // Moving messages only avoid those on their own link: they would jump at every crossing.
       const isStopped = world.perMille === 0
@@ -64,7 +68,7 @@ export function useFlying(
             : 'visible'
         })
       }
-    })
+    }, flightIntervalMs)
   }, [list, flights, areNamed, layout, loop, isCalm, isOnSlide])
 }
 

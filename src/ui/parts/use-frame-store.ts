@@ -10,7 +10,7 @@ import type { StoreApi } from 'zustand/vanilla'
 import { shallow } from 'zustand/vanilla/shallow'
 
 /**
- * Reads a store at most once per frame, and at most every `restMs` milliseconds. The result keeps its identity
+ * Reads a store at most once per frame, and once in each period of `restMs` milliseconds. The result keeps its identity
  * while it is shallowly equal, so a component renders only if something it shows has changed.
  */
 export function useFrameStore<S, T>(store: StoreApi<S>, selector: (state: S) => T, restMs = 0): T {
@@ -30,11 +30,14 @@ export function useFrameStore<S, T>(store: StoreApi<S>, selector: (state: S) => 
 
 /**
  * Calls `read` every `ms` milliseconds, for text that would otherwise change too fast to be read. `read`
- * receives the previous result.
+ * receives the previous result. Nothing is rendered for a result that is shallowly equal, or in a hidden tab.
  */
 export function usePolled<T>(read: (before: T | null) => T, ms: number): T {
   const [value, setValue] = useState(() => read(null))
-  const poll = useEffectEvent(() => setValue(read(value)))
+  const poll = useEffectEvent(() => {
+    const next = document.hidden ? value : read(value)
+    if (!shallow(value, next)) setValue(next)
+  })
   useEffect(() => {
     const timer = setInterval(() => poll(), ms)
     return () => clearInterval(timer)
@@ -67,12 +70,13 @@ function onFrame<S>(store: StoreApi<S>, restMs: number, listener: () => void): (
 function startFrames<S>(store: StoreApi<S>, restMs: number): Frames {
   const listeners = new Set<() => void>()
   let isPending = false
-  let toldAt = -Infinity
+  let nextAt = 0
   let timer: ReturnType<typeof setTimeout> | undefined
   let frame = 0
-  const tell = (now: number) => {
+  const tell = () => {
     isPending = false
-    toldAt = now
+    // A multiple of the rest, so that other rates and the stage share the frame.
+    if (restMs > 0) nextAt = (Math.floor((performance.now() + 1) / restMs) + 1) * restMs
     for (const listener of listeners) listener()
   }
   const ask = () => {
@@ -81,7 +85,7 @@ function startFrames<S>(store: StoreApi<S>, restMs: number): Frames {
   const stopListening = store.subscribe(() => {
     if (isPending) return
     isPending = true
-    const wait = toldAt + restMs - performance.now()
+    const wait = nextAt - performance.now()
     if (wait > 0) timer = setTimeout(ask, wait)
     else ask()
   })

@@ -116,7 +116,10 @@ function Square({ half }: { readonly half: number }) {
   )
 }
 
-/** Drawn by the frame loop, because it changes in every frame. */
+/** An arc moves slowly, and repainting it is the most expensive part of a frame. */
+const arcIntervalMs = 100
+
+/** Drawn by the frame loop, because it changes between events. */
 function TimerArc({
   id,
   radius,
@@ -137,7 +140,7 @@ function TimerArc({
       if (dash === drawn) return
       drawn = dash
       arc.current?.setAttribute('stroke-dasharray', dash)
-    })
+    }, arcIntervalMs)
   }, [loop, id, isCalm])
   return (
     <circle

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 
 import { serversOf } from '../../world/queries'
-import { createFrameLoop } from '../layout/stage-context'
+import { createFrameLoop } from '../layout/frame-loop'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { useSize } from '../parts/use-size'
@@ -12,6 +12,6 @@ export function useStageBox() {
   const servers = useFrameStore(clusterStore, ({ world }) => serversOf(world))
   const [element, size] = useSize<HTMLDivElement>()
   const [loop] = useState(() => createFrameLoop(cluster, clusterStore))
-  useEffect(() => loop.start(), [loop])
+  useEffect(() => (element.current ? loop.start(element.current) : undefined), [loop, element])
   return { element, size, servers, loop }
 }
