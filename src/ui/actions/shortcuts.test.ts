@@ -15,6 +15,7 @@ const nowhere: Press = {
   isTyping: false,
   isInDialog: false,
   isOnControl: false,
+  isPointerFocus: false,
   hasShift: false,
   ownsArrows: false,
   hasKeys: true,
@@ -24,6 +25,11 @@ describe('keys', () => {
   it.each([
     { press: { key: ' ' }, expected: 'toggle', why: 'Space plays and pauses' },
     { press: { key: ' ', isOnControl: true }, expected: null, why: 'but presses a focused button' },
+    {
+      press: { key: ' ', isOnControl: true, isPointerFocus: true },
+      expected: 'toggle',
+      why: 'unless a click focused it',
+    },
     { press: { key: '.', isOnControl: true }, expected: 'toggle', why: 'a dot does not' },
     { press: { key: 'c' }, expected: 'crashOrRestart', why: 'a letter' },
     { press: { key: 'C' }, expected: 'crashOrRestart', why: 'or its capital' },

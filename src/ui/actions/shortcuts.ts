@@ -8,6 +8,8 @@ export interface Press {
   readonly isTyping: boolean
   readonly isInDialog: boolean
   readonly isOnControl: boolean
+  /** A pointer brought the focus there, and not the keyboard. */
+  readonly isPointerFocus: boolean
   readonly hasShift: boolean
   /** The focused element uses the arrow keys itself. */
   readonly ownsArrows: boolean
@@ -18,8 +20,9 @@ export interface Press {
 /** The action of a key press, or null if the focused element handles the key or no action has it. */
 export function actionOf(press: Press): Action | null {
   if (press.hasModifier || press.isTyping || press.isInDialog) return null
-  // Space and Enter press the focused button.
-  if (press.isOnControl && (press.key === ' ' || press.key === 'Enter')) return null
+  // Space and Enter press the focused button. After a click, Space must not repeat or undo it.
+  const isPressing = press.key === 'Enter' || (press.key === ' ' && !press.isPointerFocus)
+  if (press.isOnControl && isPressing) return null
   const plain = press.key.toLowerCase()
   if (press.ownsArrows && isMotion(plain)) return null
   const code = press.hasShift && plain.startsWith('arrow') ? `shift+${plain}` : plain
