@@ -1,4 +1,4 @@
-import { memo } from 'react'
+import { memo, type ComponentType } from 'react'
 
 import { markWords } from '../../debug/timeline/mark'
 import { atOf } from '../../debug/timeline/milestones'
@@ -39,6 +39,12 @@ export const TimelinePicture = memo(function TimelinePicture({
 }: TimelinePictureProps) {
   const picture = drawTimeline(timeline, servers, view, width)
   const bottom = top + servers.length * pitch
+  const layer = (Part: ComponentType<TimelineLaneProps>) =>
+    picture.rows.map((row, i) => (
+      <g key={row.id} transform={`translate(0 ${top + (i + 0.5) * pitch})`}>
+        <Part row={row} height={Math.min(10, pitch - 2)} />
+      </g>
+    ))
   return (
     <svg width={width} height={bottom + 15} className={styles.picture} aria-hidden="true">
       {picture.ticks.map(({ x, text, time }) => (
@@ -66,17 +72,14 @@ export const TimelinePicture = memo(function TimelinePicture({
       {picture.notes.map((x) => (
         <circle key={x} className={styles.note} cx={x} cy="6.5" r="2.5" />
       ))}
-      {picture.rows.map((row, i) => (
-        <g key={row.id} transform={`translate(0 ${top + (i + 0.5) * pitch})`}>
-          <TimelineLane row={row} height={Math.min(10, pitch - 2)} />
-        </g>
-      ))}
+      {layer(TimelineLane)}
       {picture.breaks.map((x) => (
         <g key={x} className={styles.break} transform={`translate(${x} 0)`}>
           <path className={styles.gap} d={`M-6 ${bottom}L0 ${top - 2}h6L0 ${bottom}z`} />
           <path d={`M-6 ${bottom}L0 ${top - 2}M0 ${bottom}L6 ${top - 2}`} />
         </g>
       ))}
+      {layer(LaneLabels)}
     </svg>
   )
 })
@@ -118,7 +121,7 @@ interface TimelineLaneProps {
 /** One server's lane, around y = 0. Bars of a kind share one path, because a long run has thousands of them. */
 function TimelineLane({ row, height }: TimelineLaneProps) {
   const half = height / 2
-  const { bars, chips, crashes, restarts, truncations } = row
+  const { bars, restarts, truncations } = row
   return (
     <>
       {[...kinds(bars)].map(([kind, same]) => (
@@ -146,6 +149,14 @@ function TimelineLane({ row, height }: TimelineLaneProps) {
         className={styles.truncation}
         d={truncations.map((x) => `M${x - 2.5} ${half}l5 ${-height}`).join('')}
       />
+    </>
+  )
+}
+
+/** The numbers of a lane's terms, and its crashes. They are drawn last, so that nothing covers them. */
+function LaneLabels({ row: { chips, crashes }, height }: TimelineLaneProps) {
+  return (
+    <>
       {height >= 9 &&
         chips.map(({ x, term, tint }) => (
           <g key={x} className={styles.chip} data-tint={tint} transform={`translate(${x} -7)`}>

@@ -7,7 +7,7 @@ import { at } from '../../lib/persistent-list'
 import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
 import { patiently } from '../../lib/testing/patiently'
 import { shownBranch } from '../../store/debug-store'
-import { s1 } from '../../server/testing/servers'
+import { s1, s2 } from '../../server/testing/servers'
 import { plainHeader } from '../../world/testing/header'
 import '../page/base.css'
 import { DialogContext } from '../parts/Dialog'
@@ -15,6 +15,7 @@ import type { Stores } from '../parts/stores'
 import { StoresContext, openStores } from '../parts/stores'
 import { foldsOf, placeOf } from './timeline-view'
 import '../page/tokens.css'
+import styles from './Timeline.module.css'
 import { Transport } from './Transport'
 import { useShortcuts } from '../actions/use-shortcuts'
 
@@ -158,6 +159,30 @@ describe('the timeline on a wide screen', () => {
     button('Previous event').click()
     await patiently(() => expect(moment()).toBe(12))
     expect(stores.viewStore.getState().selection).toEqual({ type: 'server', server: s1 })
+  })
+
+  it('Space plays after a click on a button, and presses a button that Tab reached', async () => {
+    await userEvent.click(button('Previous event'))
+    await patiently(() => expect(pill()).toBe('Review'))
+    const before = moment()
+    await userEvent.keyboard('{Shift>}{Tab}{/Shift} ')
+    await patiently(() => expect(moment()).toBeLessThan(before ?? 0))
+    expect(pill()).toBe('Review')
+    await stores.cluster.goTo(4)
+    await userEvent.click(button('Previous event'))
+    await stores.cluster.settled()
+    await userEvent.keyboard(' ')
+    await patiently(() => expect(pill()).toBe('Replaying'))
+  })
+
+  it('draws the numbers of terms above the marks of quiet stretches', async () => {
+    await stores.cluster.request({ type: 'timeout', server: s2, timer: 'election' })
+    for (let i = 0; i < 120; i++) await stores.cluster.request({ type: 'step' })
+    await stores.cluster.request({ type: 'crash', server: s1, fault: null })
+    await patiently(() => {
+      const drawn = [...sliderNow().querySelectorAll(`.${styles.break}, .${styles.chip}`)]
+      expect(drawn.map((each) => each.textContent).join()).toMatch(/^,+1,2$/)
+    })
   })
 
   it('a number that is written is gone to', async () => {
