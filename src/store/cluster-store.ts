@@ -58,7 +58,8 @@ const maxRecent = 2000
 const maxTurningPoints = 60
 /** The most bytes of their records: large values would otherwise fill the memory. */
 const maxRecentBytes = 4 * 1024 * 1024
-const maxLately = 12
+/** Enough for a change of links, and for nine servers and their clients to apply it. */
+const maxLately = 32
 const maxLeftRuns = 4
 const maxLeftSteps = 300
 const maxLost = 60

@@ -1,5 +1,6 @@
 import { RequestError } from '../../cluster/cluster'
 import type { Cluster, RequestResult } from '../../cluster/cluster'
+import { isToCrashedServer, nextEvent } from '../../world/next-events'
 import { isSubmitted } from '../../world/request'
 import type { Request } from '../../world/request'
 import { checkRequest } from '../../world/validate'
@@ -132,8 +133,7 @@ export async function move(context: DebuggerContext, travel: Travel, to: Move): 
       const next = moment === null ? null : await stoppingPlaceAfter(tree, shown, from)
       if (next !== null) return travel.goTo(next)
       context.change({ stop: null })
-      await actInPast(context, travel, { type: 'step' })
-      return
+      return step(context, travel)
     }
     case 'previousMilestone': {
       let place: number | null = from
@@ -150,6 +150,14 @@ export async function move(context: DebuggerContext, travel: Travel, to: Move): 
       return travel.goTo((await stoppingPlaceAfter(tree, shown, next - 1)) ?? next)
     }
   }
+}
+
+/** Makes the next event happen. Messages that reach a crashed server before it are lost on the way. */
+async function step(context: DebuggerContext, travel: Travel): Promise<void> {
+  const world = context.shownWorld()
+  await actInPast(context, travel, { type: 'step' })
+  const isLost = isToCrashedServer(nextEvent(world), world)
+  if (isLost && nextEvent(context.shownWorld()) !== null) await step(context, travel)
 }
 
 /** Forks before an event, and repeats everything that was done after it. */

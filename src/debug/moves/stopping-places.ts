@@ -58,7 +58,7 @@ function nextStoppingPlace(steps: readonly RecordedStep[], isEnd: boolean): numb
   for (const [i, { event, record, applied }] of steps.entries()) {
     const next = steps[i + 1]
     if (next === undefined && !isEnd) return null
-    if (isPassing(record.type, applied.world, next)) continue
+    if (isPassing(record, applied.world, next)) continue
     if (isStoppingPlace(applied.world, next)) return event
   }
   return null
@@ -74,17 +74,19 @@ function previousStoppingPlace(
     const next = steps[i + 1] ?? after
     if (step === undefined) continue
     const { event, record, applied } = step
-    if (isPassing(record.type, applied.world, next)) continue
+    if (isPassing(record, applied.world, next)) continue
     if (isStoppingPlace(applied.world, next)) return event
   }
   return null
 }
 
-/** Time that passes only to make the next event possible. */
+/** Time that passes only to make the next event possible, or a message that reaches a crashed server. */
 function isPassing(
-  type: RecordedStep['record']['type'],
+  record: RecordedStep['record'],
   { at }: World,
   next: RecordedStep | undefined,
 ): boolean {
-  return type === 'advance' && next !== undefined && next.applied.world.at === at
+  if (next === undefined) return false
+  if (record.type === 'discard') return record.reason === 'down'
+  return record.type === 'advance' && next.applied.world.at === at
 }

@@ -20,7 +20,7 @@ const tabs: readonly { readonly id: DebugTab; readonly words: string }[] = [
   { id: 'scenario', words: 'Scenario' },
 ]
 
-/** The Debug panel: what can happen next with the breakpoints, the branches, and the scenario editor. */
+/** The Debug panel: the breakpoints and what can happen next, the branches, and the scenario editor. */
 export function DebugPanel() {
   const { viewStore } = useStores()
   const tab = useFrameStore(viewStore, (state) => state.debugTab)
@@ -44,8 +44,8 @@ export function DebugPanel() {
         <Region key={tab} name="This panel">
           {tab === 'next' && (
             <>
-              <NextSection />
               <StopWhen />
+              <NextSection />
             </>
           )}
           {tab === 'branches' && <BranchesSection />}

@@ -1,13 +1,13 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 
+import { count } from '../../explain/words'
 import { isServer } from '../../server/links'
 import { select } from '../../store/selection-store'
 import type { Selection } from '../../store/selection-store'
-import { nextEvents } from '../../world/next-events'
+import { isToCrashedServer, nextEvents } from '../../world/next-events'
 import type { NextEvent } from '../../world/next-events'
 import type { Request } from '../../world/request'
 import type { World } from '../../world/world'
-import { focusCommandLine } from '../actions/CommandBar'
 import { Problem } from '../parts/Section'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
@@ -55,8 +55,12 @@ interface NextListProps {
 
 function NextList({ world, isPast, send }: NextListProps) {
   const { viewStore } = useStores()
-  const choices = useMemo(() => nextEvents(world), [world])
-  const next = choices.find(({ blocked }) => blocked === null) ?? null
+  const all = useMemo(() => nextEvents(world), [world])
+  const [isLostShown, setLostShown] = useState(false)
+  const lost = all.filter((choice) => isToCrashedServer(choice, world))
+  const others = all.filter((choice) => !lost.includes(choice))
+  const choices = isLostShown ? [...others, ...lost] : others
+  const next = others.find(({ blocked }) => blocked === null) ?? null
   const selection = useFrameStore(viewStore, (state) => state.selection)
   const [chosen, setChosen] = useState<string | null>(null)
   const [most, setMost] = useState(page)
@@ -101,13 +105,32 @@ function NextList({ world, isPast, send }: NextListProps) {
           Show {Math.min(page, choices.length - most)} more
         </button>
       )}
+      {lost.length > 0 && <LostToggle lost={lost} isOpen={isLostShown} onToggle={setLostShown} />}
       <div className={styles.foot}>
         <DiskSwitch disk={world.disk} send={send} />
-        <button type="button" className={styles.quiet} onClick={() => focusCommandLine(viewStore)}>
-          Send a command…
-        </button>
       </div>
     </>
+  )
+}
+
+interface LostToggleProps {
+  readonly lost: readonly NextEvent[]
+  readonly isOpen: boolean
+  readonly onToggle: (isOpen: boolean) => void
+}
+
+/** Shows or hides the messages to crashed servers. The user can hold one until its receiver restarts. */
+function LostToggle({ lost, isOpen, onToggle }: LostToggleProps) {
+  const servers = [...new Set(lost.map(({ peer }) => peer))].toSorted().join(', ')
+  return (
+    <button
+      type="button"
+      className={styles.quiet}
+      aria-expanded={isOpen}
+      onClick={() => onToggle(!isOpen)}
+    >
+      {count(lost.length, 'message')} to crashed {servers}
+    </button>
   )
 }
 

@@ -29,7 +29,7 @@ export function StopWhen() {
   const section = useRef<HTMLElement>(null)
   // Scrolls the form into view, because it may open below the visible part of the panel.
   useEffect(() => {
-    if (isAdding) section.current?.scrollIntoView({ block: 'end' })
+    if (isAdding) section.current?.scrollIntoView({ block: 'nearest' })
   }, [isAdding])
   const until = useRunUntil()
   /** Edits the current list of the store, which may be newer than what is drawn. */
@@ -40,7 +40,7 @@ export function StopWhen() {
     isRunning(breakpoint) ? until.stop() : until.run(breakpoint)
   return (
     <section ref={section} className={styles.stops} aria-labelledby="stop-when">
-      <h3 id="stop-when">Breakpoints</h3>
+      <h2 id="stop-when">Breakpoints</h2>
       <ul>
         {breakpoints.map(({ id, breakpoint, isOn }) => (
           <StopItem

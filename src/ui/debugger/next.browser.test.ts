@@ -111,6 +111,17 @@ describe('what can happen next', () => {
     expect(world()?.servers[s1]?.disk.currentTerm).toBe(0)
   })
 
+  it('folds messages to a crashed server away, and never takes one for the next step', async () => {
+    await campaign()
+    for (const id of ['S2', 'S3'])
+      await stores.cluster.request({ type: 'crash', server: serverId(id), fault: null })
+    await patiently(() => expect(names()).toContain('S3 has crashed: no timer, no inbox'))
+    expect(names().filter(isVote)).toEqual([])
+    press('2 messages to crashed S2, S3')
+    await patiently(() => expect(names().filter(isVote)).toHaveLength(2))
+    expect(opened()).toEqual([expect.stringMatching(/^S1 times out.*the next step$/)])
+  })
+
   it('is of the moment that is shown, and what is done there goes on from there', async () => {
     const { cluster, debugStore } = stores
     await campaign()

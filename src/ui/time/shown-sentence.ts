@@ -1,12 +1,13 @@
 import type { DebugState } from '../../debug/debugger'
 import { isStoppingPlace } from '../../debug/moves/stopping-places'
-import { sentencesOf, describeStep } from '../../explain/sentences'
+import { describeStep } from '../../explain/sentences'
+import { grouped } from '../../explain/words'
 import type { ClusterState } from '../../store/cluster-store'
 import type { RecordedStep } from '../../world/recorded-step'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 
-/** How often the sentence may change, so that it can be read, in milliseconds. */
+/** How often the sentence may change while time runs, so that it can be read, in milliseconds. */
 const readMs = 500
 
 /** A sentence and its event. `event` is null if there is none. */
@@ -19,11 +20,12 @@ export interface ShownSentence {
 export function useShownSentence(): ShownSentence {
   const { clusterStore, debugStore } = useStores()
   const past = useFrameStore(debugStore, pastSentence)
-  const latest = useFrameStore(clusterStore, latestSentence, readMs)
+  const isPaused = useFrameStore(clusterStore, ({ world }) => world?.perMille === 0)
+  const latest = useFrameStore(clusterStore, latestSentence, isPaused ? 0 : readMs)
   return past ?? latest
 }
 
-function pastSentence({ moment }: DebugState): ShownSentence | null {
+export function pastSentence({ moment }: DebugState): ShownSentence | null {
   if (moment === null) return null
   const step = moment.recent.at(-1)
   return step?.event === moment.event
@@ -31,31 +33,28 @@ function pastSentence({ moment }: DebugState): ShownSentence | null {
     : { text: 'Before the first event.', event: null }
 }
 
-/**
- * The main one of several records that belong together, such as a vote and its write: the first that has a
- * sentence.
- */
+/** The first of the last records that count as one step, such as a vote, its write and a hash. */
 export function mainOf(recent: readonly RecordedStep[]): RecordedStep | undefined {
   const first = recent.findLastIndex((step, i) => {
     const before = recent[i - 1]
     return before === undefined || isStoppingPlace(before.applied.world, step)
   })
-  return recent.slice(first).find((step) => sentencesOf(step).length > 0)
+  return recent[first]
 }
 
 /**
- * While time is stopped this is the last event, because the user caused it. While time runs there are too many,
- * so it is the last notable one.
+ * While time is stopped this is the last step, because the user caused it. While time runs there are too many,
+ * so it is the last notable event, with its number.
  */
-function latestSentence({ world, recent, lately }: ClusterState): ShownSentence {
-  const step = (world?.perMille === 0 ? mainOf(lately) : undefined) ?? recent.at(-1)
-  return step === undefined ? { text: '', event: null } : sentenceAbout(step)
+export function latestSentence({ world, recent, lately }: ClusterState): ShownSentence {
+  const last = world?.perMille === 0 ? mainOf(lately) : undefined
+  if (last !== undefined) return sentenceAbout(last)
+  const notable = recent.at(-1)
+  if (notable === undefined) return { text: '', event: null }
+  const { text, event } = sentenceAbout(notable)
+  return { text: `At event ${grouped(notable.event)}: ${text}`, event }
 }
 
 function sentenceAbout(step: RecordedStep): ShownSentence {
-  const { record, event } = step
-  const text = describeStep(step)
-  if (text !== '') return { text, event }
-  const who = 'server' in record ? `${record.server} takes a step, and nothing changes.` : null
-  return { text: who ?? 'Nothing new.', event }
+  return { text: describeStep(step), event: step.event }
 }
