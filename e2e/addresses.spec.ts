@@ -14,6 +14,9 @@ test.describe('a new visitor', () => {
     await expect(page).toHaveURL(/#\/sandbox$/)
     await scenario.show()
     await expect(page).toHaveURL(/#\/debug\/scenario$/)
+    // A dialog that was closed leaves no step behind.
+    await view.button('Help').click()
+    await view.button('Close').click()
     await raft.reload()
     await expect(scenario.text).toBeVisible()
     for (const before of [/#\/debug$/, /#\/sandbox$/, /#\/learn$/, /speed=0.3$/]) {

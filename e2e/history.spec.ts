@@ -37,6 +37,12 @@ test('a dropped history is judged or refused, and the cluster goes on', async ({
     'process 0: put 1, no answer',
     'process 1: read → 1',
   ])
+  const address = raft.page.url()
+  await raft.page.goBack()
+  await expect(history.dialog).toBeHidden()
+  expect(raft.page.url()).toBe(address)
+  await raft.page.goForward()
+  await expect(history.operations).toHaveCount(2)
   await raft.page.keyboard.press('Escape')
   await expect(history.dialog).toBeHidden()
   await raft.page.evaluate(() => window.raft.get('x'))

@@ -3,6 +3,7 @@ import { expect, test } from './pages/test'
 
 test('Show what breaks opens both runs of a rule, and leaves the own cluster alone', async ({
   raft,
+  share,
 }) => {
   const { page, screen } = raft
   const run = new RuleRun(page)
@@ -18,6 +19,12 @@ test('Show what breaks opens both runs of a rule, and leaves the own cluster alo
   await run.choose('Compare')
   await expect(run.firstCompared).toHaveText('rule off')
 
+  await page.goBack()
+  await expect(screen.button('Back to my cluster')).toBeHidden()
+  await raft.until(({ mode, servers }) => mode === 'live' && servers[0]?.values['x'] === 'mine')
+  await page.goForward()
+  await expect(band).toContainText('term 1 has two leaders')
+
   await raft.reloadToBranch()
   await expect(band).toContainText('term 1 has two leaders')
   await screen.button('Back to my cluster').click()
@@ -26,5 +33,6 @@ test('Show what breaks opens both runs of a rule, and leaves the own cluster alo
   expect(await raft.get('x')).toMatchObject({ reply: { value: 'mine' } })
 
   await page.evaluate(() => (location.hash = '#/run?rule=other'))
-  await screen.expectNotice('This link names no rule.')
+  await share.leaveBrokenLink('This link names no rule.')
+  await expect(screen.servers).toHaveCount(5)
 })

@@ -74,9 +74,7 @@ test('what is damaged, cut off, too large or foreign says so in one sentence', a
 
   await test.step('a damaged one is not opened', async () => {
     await share.follow(link.replace(/&d=..../, '&d=____'))
-    await expect(view.notices.last()).toHaveText(
-      'This link is damaged or cut off: nothing of its run can be read.',
-    )
+    await share.leaveBrokenLink('This link is damaged or cut off: nothing of its run can be read.')
   })
 
   await test.step('nor is a file of 60 MB', async () => {

@@ -9,7 +9,7 @@ import { openRunningCluster } from '../src/cluster/testing/running-cluster'
 import { openDebugger } from '../src/debug/open-debugger'
 import { parseScenario } from '../src/scenario/language/parse'
 import { createClusterStore } from '../src/store/cluster-store'
-import { placeIn } from '../src/store/address'
+import { parseRoute } from '../src/store/route'
 import { embedOptions } from '../src/ui/embed/embed-options'
 import { readCommand } from '../src/ui/embed/frame-messages'
 import { lessonFiles } from '../src/scenario/lesson/course'
@@ -118,7 +118,7 @@ describe('addresses and frames', () => {
     expect(lessonFiles.map(({ name }) => name)).toEqual(
       expect.arrayContaining([...released.lessons]),
     )
-    expect(placeIn('#/learn/figure-8/4')).toMatchObject({ name: 'figure-8', step: 4 })
+    expect(parseRoute('#/learn/figure-8/4')).toMatchObject({ name: 'figure-8', step: 4 })
   })
 
   it('links to scenarios and runs open', async () => {

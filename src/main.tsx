@@ -10,10 +10,11 @@ import type { Cluster } from './cluster/cluster'
 import { pendingCluster } from './cluster/pending-cluster'
 import { openCluster } from './cluster/open-cluster'
 import type { Opened } from './cluster/open-cluster'
-import { followAddress, isLink } from './store/address'
+import { followAddress } from './store/address'
 import { addNotice, windowsStore } from './store/cluster-store'
-import { keepMoved, keepView, recallView } from './store/view-memory'
-import { isGreeted, isLessonAddress, nextFrame } from './ui/first-run/first-frame'
+import { modeOf, parseRoute, type Page } from './store/route'
+import { keepMoved, keepView, recallPage, recallView } from './store/view-memory'
+import { isGreeted, nextFrame } from './ui/first-run/first-frame'
 import { App, preloadPage } from './ui/page/App'
 import { PlainPage } from './ui/page/PlainPage'
 import type { Way } from './ui/page/PlainPage'
@@ -23,8 +24,8 @@ import { StoresContext, openStores } from './ui/parts/stores'
 import type { Stores } from './ui/parts/stores'
 
 const address = new URL(location.href)
-/** Whether the address is a link to a run, a lesson or a trace. */
-const isRunLink = isLink(address.hash) || /^#\/(learn|edit|trace)/u.test(address.hash)
+/** The page that the address names, or null. */
+const named = parseRoute(address.hash)
 const isPresenting = address.searchParams.has('present')
 const root = document.getElementById('root') ?? document.body
 start().catch((error: unknown) => refuse('The page could not start.', reasonOf(error)))
@@ -49,19 +50,17 @@ async function start(): Promise<void> {
   } else if (import.meta.env.DEV && address.searchParams.has('preview')) {
     const { preview } = await import('./ui/page/preview')
     preview(root)
-  } else await (isLessonAddress(address) ? openLessonFirst() : openClusterFirst())
+  } else await (named?.page === 'lesson' ? openLessonFirst() : openClusterFirst())
 }
 
 async function openClusterFirst(): Promise<void> {
   const isLanding = document.querySelector('#first-frame:not([hidden], [data-returning])') !== null
-  const page = isLanding ? null : preloadPage(address)
+  const page = isLanding ? null : preloadPage(named)
   const opened = await openCluster(address)
   if (opened.type !== 'open') return explainRefusal(opened)
-  const stores = openStores(opened.cluster, {
-    ...recallView(createLocalSettings('raft-view', opened.site)),
-    isPresenting,
-    ...(!isGreeted(address) && { hasStarted: true }),
-  })
+  const memory = createLocalSettings('raft-view', opened.site)
+  const route = { ...recallPage(memory, isGreeted(address)), isPresenting }
+  const stores = openStores(opened.cluster, { ...recallView(memory), route })
   followAddress(stores.viewStore, stores.clusterStore)
   await page
   draw(root, stores)
@@ -75,11 +74,11 @@ async function openLessonFirst(): Promise<void> {
   // The first script has applied the stored theme.
   const { theme } = document.documentElement.dataset
   const stores = openStores(cluster, {
-    isPresenting,
+    route: { page: 'lessons', isPresenting },
     theme: theme === 'light' || theme === 'dark' ? theme : 'auto',
   })
   followAddress(stores.viewStore, stores.clusterStore)
-  await preloadPage(address)
+  await preloadPage(named)
   const drawn = nextFrame()
   delayLazyParts(drawn)
   const remove = flushSync(() => draw(root, stores))
@@ -90,10 +89,8 @@ async function openLessonFirst(): Promise<void> {
     return explainRefusal(opened)
   }
   const stored = recallView(createLocalSettings('raft-view', opened.site))
-  stores.viewStore.setState(({ mode, hasStarted, lessonsDone }) => ({
+  stores.viewStore.setState(({ lessonsDone }) => ({
     ...stored,
-    mode,
-    hasStarted,
     lessonsDone: [...new Set([...(stored.lessonsDone ?? []), ...lessonsDone])],
   }))
   provide(opened.cluster)
@@ -105,7 +102,7 @@ function startServices(stores: Stores, opened: OpenCluster): void {
   keepView(stores.viewStore, createLocalSettings('raft-view', opened.site))
   keepMoved(stores.viewStore, createLocalSettings('raft-stage', opened.site), opened.name)
   // The lesson editor must find the user's drafts when it opens.
-  const drafts = stores.viewStore.getState().hasStarted ? keepScenario(opened) : null
+  const drafts = stores.viewStore.getState().route.page === 'intro' ? null : keepScenario(opened)
   drafts?.catch(unlessKept)
   if (opened.problem !== null) addNotice(stores.clusterStore, opened.problem)
   whenIdle(loadRest)
@@ -127,10 +124,13 @@ function startServices(stores: Stores, opened: OpenCluster): void {
   }, 5000)
 }
 
+const needsOwnCluster = new Set<Page['page']>(['intro', 'sandbox', 'debug'])
+
 function explainRefusal(opened: Exclude<Opened, OpenCluster>): void {
   switch (opened.type) {
     case 'taken':
-      if (isRunLink) return location.replace(opened.ownAddress)
+      if (named !== null && !needsOwnCluster.has(named.page))
+        return location.replace(opened.ownAddress)
       return refuse(
         'This cluster runs in another tab.',
         `Two pages cannot run the same servers, so this one left “${opened.name}” alone. Close the other tab and reload, or start another cluster here.`,
@@ -208,12 +208,12 @@ async function keepBranches(
     cluster,
     `${site}${name}`,
     createLocalSettings('raft-branch', ''),
-    () => viewStore.getState().mode === 'learn',
-  )
+    () => modeOf(viewStore.getState().route) === 'learn',
+  ).catch(() => async () => {})
   // A script that reloads the page expects its own cluster.
-  if (address.searchParams.get('greeting') === 'off') return
+  const isRestored = address.searchParams.get('greeting') !== 'off'
   const { keepOpenBranch } = await import('./store/open-branch')
-  await keepOpenBranch(cluster, viewStore, clusterStore, flush)
+  await keepOpenBranch(cluster, viewStore, clusterStore, flush, isRestored)
 }
 
 /** The page also works without a database, or if a file can't be loaded. It just saves less. */

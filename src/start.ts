@@ -1,5 +1,6 @@
 import { isBrowserSupported, tooOld } from './browser-support'
-import { isLessonAddress, nextFrame, showFirstFrame } from './ui/first-run/first-frame'
+import { parseRoute } from './store/route'
+import { nextFrame, showFirstFrame } from './ui/first-run/first-frame'
 
 /*
  * The first script. It is small, and everything else waits until its picture is drawn. The build puts it into the page,
@@ -24,7 +25,7 @@ async function start(file: string): Promise<void> {
   const drawn = showFirstFrame(new URL(location.href)) ? nextFrame() : null
   // Not in the HTML: there, the browser would read the app before it draws.
   void addLink('modulepreload', app)
-  if (isLessonAddress(new URL(location.href))) preloadLesson()
+  if (parseRoute(location.hash)?.page === 'lesson') preloadLesson()
   await drawn
   await import(/* @vite-ignore */ app)
 }

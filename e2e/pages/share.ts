@@ -100,6 +100,13 @@ export class Share {
     await this.page.waitForFunction(() => 'raft' in window)
   }
 
+  /** Expects the page of a link that can't be opened, and takes its way on. */
+  async leaveBrokenLink(reason: string): Promise<void> {
+    await expect(this.page.getByRole('alert')).toContainText(reason)
+    await expect(this.page.getByRole('heading')).toHaveText('This link could not be opened.')
+    await this.page.getByRole('button', { name: 'Open the sandbox' }).click()
+  }
+
   /** Changes the hash of the open page, as a link within it does. */
   async follow(link: string): Promise<void> {
     await this.page.evaluate((address) => {

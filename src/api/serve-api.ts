@@ -29,9 +29,11 @@ const refusal = new Proxy(
 export function serveApi(cluster: Debugger, store: ClusterStore, view: ViewStore): void {
   const api = createRaftApi(cluster, store)
   const expose = () =>
-    Object.assign(window, { raft: view.getState().trace === null ? api : refusal })
+    Object.assign(window, { raft: view.getState().route.page === 'trace' ? refusal : api })
   expose()
-  view.subscribe(({ trace }, before) => trace === before.trace || expose())
+  view.subscribe(
+    ({ route }, before) => (route.page === 'trace') === (before.route.page === 'trace') || expose(),
+  )
   if (origin === 'null' || !('serviceWorker' in navigator)) return
   const http = createHttp(cluster, store)
   const answer = async ({ url, body, ...rest }: Forwarded, port: MessagePort | undefined) => {

@@ -1,6 +1,7 @@
 import { createIndexedDbSpill, spillName } from '../adapters/spill-indexeddb'
 import type { SpillStore } from '../adapters/spill-indexeddb'
 import { createDice } from '../sim/dice'
+import { debugPage } from '../store/route'
 import { openStores } from '../ui/parts/stores'
 import type { Stores } from '../ui/parts/stores'
 import { quantile } from './closed-loop'
@@ -83,7 +84,7 @@ async function measureRun(
   look: (stores: Stores) => Promise<Omit<Measured, 'minutes'>>,
 ): Promise<readonly Measured[]> {
   const cluster = clusterOf(openLongRun(`bench-${perSecond}`, perSecond, spill))
-  const stores = openStores(cluster, { hasStarted: true, mode: 'debug' })
+  const stores = openStores(cluster, { route: { ...debugPage(), isPresenting: false } })
   const measured: Measured[] = []
   for (let seconds = 1; seconds <= (lengthsMin.at(-1) ?? 0) * 60; seconds++) {
     cluster.goOn()

@@ -1,150 +1,111 @@
 import * as v from 'valibot'
 
 import type { Request } from '../world/request'
-import { addNotice } from './cluster-store'
-import type { ClusterStore } from './cluster-store'
-import { ending, isLinked, lessonAddress, lessonStore } from './lesson-store'
-import type { DebugTab, ViewState, ViewStore } from './selection-store'
-
-/** What the fragment of an address opens. */
-interface Place {
-  readonly view: Partial<ViewState>
-  readonly name: string | null
-  readonly step: number
-  readonly isEditing: boolean
-}
+import { addNotice, type ClusterStore } from './cluster-store'
+import { withPage } from './navigate'
+import { formatRoute, isRouteLike, modeOf, parseRoute, type Page } from './route'
+import type { DialogName, ViewState, ViewStore } from './selection-store'
 
 /**
- * Opens the place that the address names, now and after the browser's Back and Forward, and writes the address of every
- * place that the stores move to. Another place gets a new history entry, another step of a lesson doesn't. Links to
- * runs and scenarios are opened by `OpenRun`.
+ * Opens the page that the address names, now and after the browser's Back and Forward, and writes the address of every
+ * page that the view moves to. Another page gets a new history entry, and so does a dialog. Another step of a lesson
+ * doesn't.
  *
  * A frame shares its history with the page around it, so it adds no entries and saves nothing in them.
  */
 export function followAddress(view: ViewStore, notices: ClusterStore, isFrame = false): void {
-  /** The place that the current history entry stands for. */
-  let entryPlace = ''
-  let shownPlace = ''
-  /** Whether the entry is a link, which stays in the address while its run is shown. */
-  let isLinkEntry = false
-  let written = ''
+  /** The view that the current history entry stands for. */
+  let written = view.getState()
+  /** Whether the entry was made for a dialog. The next page or dialog takes it over, so closing needs no `back()`. */
+  let isDialogEntry = false
 
-  function read(): void {
-    clearNotices(notices)
-    // The entry of the site's bare address remembers the place that it showed.
-    const fragment = location.hash === '' ? savedInEntry().place : location.hash
-    const place = placeIn(fragment)
-    isLinkEntry = isLink(fragment)
-    view.setState({ trace: place?.view.trace ?? null })
-    if (place !== null) {
-      // Between sandbox and debugger, the servers stay those that the learner has brought from a lesson.
-      const modes = [view.getState().mode, place.view.mode]
-      if (modes.includes('learn') || place.view.hasStarted === false)
-        resumeLesson(place.name, place.step, place.isEditing)
-      view.setState(place.view)
-    } else if (fragment !== '' && !isLinkEntry)
+  function read(isFirst: boolean): void {
+    const saved = savedInEntry()
+    const before = view.getState()
+    // The entry of the site's bare address remembers the page that it showed.
+    const fragment = location.hash === '' ? saved.place : location.hash
+    const isSame = !isFirst && fragment === formatRoute(before.route)
+    // The dialog was closed by hand, so the entry below it shows nothing new.
+    const isRepeat =
+      isDialogEntry && before.dialog === null && saved.place === placeOf(before.route)
+    isDialogEntry = saved.isDialogEntry
+    if (isRepeat && !isDialogEntry) history.back()
+    const page = isSame ? before.route : parseRoute(fragment)
+    if (!isSame) clearNotices(notices)
+    if (page === null && isRouteLike(fragment))
       addNotice(notices, 'This address opens nothing: is it complete?')
-    entryPlace = shownPlace = fragmentOf(view.getState(), 1)
-    written = snapshot()
-    if (!isFrame) saveInEntry({ place: entryPlace }, addressOf(location.hash, view.getState()))
-  }
-
-  function snapshot(): string {
-    const { step, solved, moves } = lessonStore.getState()
-    const state = view.getState()
-    return JSON.stringify([fragmentOf(state, step), state.isPresenting, solved, moves])
+    view.setState({
+      ...(page !== null && !isSame && arrive(before, page)),
+      dialog: isFirst ? null : saved.dialog,
+    })
+    written = view.getState()
+    // A link to a lesson finds its answers by the entry's place.
+    if (!isFrame && page?.page !== 'link') save(written, location.hash)
   }
 
   function write(): void {
-    if (written === snapshot()) return
-    written = snapshot()
-    const state = view.getState()
-    const { step, solved, moves } = lessonStore.getState()
-    const place = fragmentOf(state, 1)
-    // A fork takes the link out of the address.
-    isLinkEntry &&= isLink(location.hash)
-    const isNew = place !== entryPlace && !isOpenedLink(place)
-    isLinkEntry &&= state.mode === 'debug'
-    entryPlace = place
-    const address = addressOf(isLinkEntry ? location.hash : fragmentOf(state, step), state)
-    if (isNew && !isFrame) history.pushState(history.state, '', address)
-    saveInEntry(isFrame ? {} : { place, solved, moves }, address)
+    const [before, now] = [written, view.getState()]
+    if (now.route === before.route && now.dialog === before.dialog) return
+    written = now
+    const isMove = isAnotherPlace(before.route, now.route)
+    if (isFrame) return saveInEntry({}, addressOf(formatRoute(now.route), now))
+    if (!isDialogEntry && (isMove || now.dialog !== null)) history.pushState(history.state, '')
+    isDialogEntry = now.dialog !== null || (isDialogEntry && !isMove)
+    save(now, now.route === before.route ? location.hash : formatRoute(now.route))
   }
 
-  function isOpenedLink(place: string): boolean {
-    return isLinkEntry && (isLink(place) || place.startsWith('#/debug'))
+  function save(state: ViewState, fragment: string): void {
+    const { route, dialog } = state
+    const { solved = [], moves = [] } = route.page === 'lesson' ? route : {}
+    const entry = { place: placeOf(route), solved, moves, dialog, isDialogEntry }
+    saveInEntry(entry, addressOf(fragment, state))
   }
 
-  function onChange(): void {
-    const place = fragmentOf(view.getState(), 1)
-    if (place !== shownPlace && !isOpenedLink(place)) clearNotices(notices)
-    shownPlace = place
-    // One move may change both stores.
+  read(true)
+  addEventListener('popstate', () => read(false))
+  view.subscribe(({ route }, before) => {
+    if (isAnotherPlace(before.route, route)) clearNotices(notices)
+    // One move may close a dialog and open a page.
     queueMicrotask(write)
-  }
-
-  read()
-  addEventListener('popstate', read)
-  view.subscribe(onChange)
-  lessonStore.subscribe(onChange)
+  })
 }
 
-/** Null if the fragment is a link or names no place. */
-export function placeIn(fragment: string): Place | null {
-  const [, area, name = null, label = '1'] =
-    /^#\/(\w+)(?:\/([\w-]+)(?:\/(\d{1,3}|end))?)?\/?$/u.exec(fragment) ?? []
-  const at = (view: Partial<ViewState>): Place => {
-    const all = { hasStarted: true, isTouring: false, ...view }
-    return { view: all, name: null, step: 1, isEditing: false }
-  }
-  if (area === 'learn' || area === 'edit') {
-    const step = label === 'end' ? ending : Math.max(1, Number(label))
-    return { ...at({ mode: 'learn' }), name, step, isEditing: area === 'edit' }
-  }
-  if (/^#\/trace\b/u.test(fragment)) return at({ mode: 'debug', trace: fragment })
-  if (area === 'sandbox') return at({ mode: 'sandbox' })
-  if (area === 'intro') return at({ mode: 'sandbox', hasStarted: false })
-  const debugTab = debugTabs.find((tab) => tab === (name ?? 'next'))
-  if (area === 'debug' && debugTab !== undefined) return at({ mode: 'debug', debugTab })
-  return fragment.startsWith('#/learn/') ? at({ mode: 'learn' }) : null
+/** The view after Back, Forward or a new address. */
+function arrive(state: ViewState, page: Page): Partial<ViewState> {
+  const { learn } = state.lastPages
+  if (page.page === 'lesson' && learn.page === 'lesson' && learn.name === page.name)
+    return withPage(state, { ...learn, step: page.step })
+  // Between sandbox and debugger, the servers stay those that the learner has brought from a lesson.
+  const isLessonLeft = modeOf(state.route) === 'learn' && modeOf(page) !== 'learn'
+  return withPage(
+    isLessonLeft ? withPage(state, { page: 'lessons' }) : state,
+    withSavedAnswers(page),
+  )
 }
 
-const debugTabs: readonly DebugTab[] = ['next', 'branches', 'scenario']
-
-/** Whether the fragment contains a run, a scenario or the settings of chaos. */
-export function isLink(fragment: string): boolean {
-  return /^#\/(run|scenario|chaos)\?/u.test(fragment)
+/** Gives a lesson the answers and moves that the history entry has saved for it. */
+export function withSavedAnswers(page: Page): Page {
+  const { place, solved, moves } = savedInEntry()
+  return page.page === 'lesson' && place === placeOf(page) ? { ...page, solved, moves } : page
 }
 
-function fragmentOf(
-  { hasStarted, isTouring, mode, debugTab, trace }: ViewState,
-  step: number,
-): string {
-  const { name, isEditing } = lessonStore.getState()
-  if (trace !== null) return trace
-  if (!hasStarted || (isTouring && mode === 'sandbox')) return '#/intro'
-  if (mode === 'sandbox') return '#/sandbox'
-  if (mode === 'debug') return debugTab === 'next' ? '#/debug' : `#/debug/${debugTab}`
-  if (isEditing) return name === null || isLinked(name) ? '#/edit' : `#/edit/${name}`
-  return lessonAddress({ name, step })
+/** The address of a page without its step. */
+function placeOf(page: Page): string {
+  return formatRoute('step' in page ? { ...page, step: 1 } : page)
 }
 
-function addressOf(fragment: string, { isPresenting }: ViewState): string {
+/** A link's entry goes to the page that it opens. */
+function isAnotherPlace(from: Page, to: Page): boolean {
+  return from.page !== 'link' && placeOf(from) !== placeOf(to)
+}
+
+function addressOf(fragment: string, { route }: ViewState): string {
   const address = new URL(location.href)
   address.hash = fragment
   const { searchParams } = address
-  if (isPresenting && !searchParams.has('present')) searchParams.set('present', '')
-  if (!isPresenting && searchParams.has('present')) searchParams.delete('present')
+  if (route.isPresenting && !searchParams.has('present')) searchParams.set('present', '')
+  if (!route.isPresenting && searchParams.has('present')) searchParams.delete('present')
   return address.href
-}
-
-/** Opens a lesson with the answers and moves that the history entry has saved for it. */
-export function resumeLesson(name: string | null, step: number, isEditing = false): void {
-  const saved = savedInEntry()
-  const now = lessonStore.getState()
-  const isSaved = saved.place === lessonAddress({ name, step: 1 })
-  const { solved, moves } = now.name === name ? now : isSaved ? saved : { solved: [], moves: [] }
-  lessonStore.setState({ name, step, isEditing, solved, moves })
 }
 
 /** What a history entry holds besides its address. It survives a reload, and belongs to one tab. */
@@ -153,6 +114,8 @@ const entrySchema = v.object({
   solved: v.fallback(v.array(v.number()), []),
   // The cluster validates each request.
   moves: v.fallback(v.array(v.custom<Request>(() => true)), []),
+  dialog: v.fallback(v.nullable(v.custom<DialogName>((name) => typeof name === 'string')), null),
+  isDialogEntry: v.fallback(v.boolean(), false),
   /** How a trace is viewed. Its page validates this. */
   trace: v.fallback(
     v.custom<object>(() => true),

@@ -5,7 +5,9 @@ import { openDebugger } from '../debug/open-debugger'
 import { scenarioRun } from '../debug/testing/shared-runs'
 import { plainHeader } from '../world/testing/header'
 import { createClusterStore } from './cluster-store'
+import { navigate } from './navigate'
 import { keepOpenBranch } from './open-branch'
+import { debugPage, formatRoute } from './route'
 import { scenarioRunStore } from './scenario-run-store'
 import { createViewStore } from './selection-store'
 
@@ -17,35 +19,48 @@ afterEach(() => {
   scenarioRunStore.setState(scenarioRunStore.getInitialState())
 })
 
-/** A page that shows the run of a link. `pushed` has the addresses of new history entries. */
-async function openLink(hash: string) {
-  const pushed: string[] = []
+/** A page that shows the run of a link. `goTo` moves to a history entry that has saved this branch. */
+async function openLink(link: string) {
+  const page = new EventTarget()
+  const history = { state: {}, replaceState() {} }
   vi.spyOn(globalThis, 'setTimeout')
-  vi.stubGlobal('location', { hash })
-  vi.stubGlobal('history', {
-    state: { place: '#/debug' },
-    replaceState() {},
-    pushState: (_state: unknown, _title: string, address: string) => pushed.push(address),
-  })
+  vi.stubGlobal('location', {})
+  vi.stubGlobal('history', history)
+  vi.stubGlobal('addEventListener', page.addEventListener.bind(page))
   const cluster = openDebugger(openSimulatedCluster(plainHeader))
-  const view = createViewStore({ mode: 'debug' })
+  const view = createViewStore({})
+  navigate(view, debugPage('next', link))
   await keepOpenBranch(cluster, view, createClusterStore(cluster), async () => {})
   await cluster.open(await scenarioRun('src/scenario/lessons/01-first-leader.raft'))
   await cluster.goTo(5)
-  return { cluster, pushed }
+  function goTo(branch: { id: string; event: number } | null): void {
+    history.state = { branch }
+    navigate(view, { page: 'sandbox' })
+    page.dispatchEvent(new Event('popstate'))
+  }
+  return { cluster, goTo, address: () => formatRoute(view.getState().route) }
 }
 
-it('a fork leaves the address of its link, once', async () => {
-  const { cluster, pushed } = await openLink('#/run?v=3')
-  expect(pushed).toEqual([])
+it('Back shows the own cluster again, and Forward the opened run', async () => {
+  const { cluster, goTo } = await openLink('#/run?v=3')
+  const { own, shown } = cluster.state()
+  goTo(null)
+  await expect.poll(() => cluster.state()).toMatchObject({ shown: own, moment: null })
+  goTo({ id: shown, event: 5 })
+  await expect.poll(() => cluster.state()).toMatchObject({ shown, moment: { event: 5 } })
+})
+
+it('a fork leaves the address of its link', async () => {
+  const { cluster, address } = await openLink('#/run?v=3')
+  expect(address()).toBe('#/run?v=3')
   await cluster.fork()
   await cluster.goTo(4)
-  expect(pushed).toEqual(['#/debug'])
+  expect(address()).toBe('#/debug')
 })
 
 it('a fork that a linked scenario makes keeps the link', async () => {
-  const { cluster, pushed } = await openLink('#/scenario?text=')
+  const { cluster, address } = await openLink('#/scenario?text=')
   scenarioRunStore.setState({ run: { status: 'running', next: 1, lines: [], failures: [] } })
   await cluster.fork()
-  expect(pushed).toEqual([])
+  expect(address()).toBe('#/scenario?text=')
 })

@@ -1,8 +1,11 @@
 import type { Branch, Debugger } from '../debug/debugger'
 import { firstEventOf } from '../debug/recording/shared-run'
-import { isLink, saveInEntry, savedInEntry } from './address'
-import type { ClusterStore } from './cluster-store'
+import { reasonOf } from '../lib/reason-of'
+import { saveInEntry, savedInEntry } from './address'
+import { addNotice, type ClusterStore } from './cluster-store'
 import { keptBranchesStore } from './kept-branches-store'
+import { navigate } from './navigate'
+import { debugPage, modeOf } from './route'
 import { scenarioRunStore } from './scenario-run-store'
 import type { ViewStore } from './selection-store'
 
@@ -10,26 +13,43 @@ import type { ViewStore } from './selection-store'
 const debounceMs = 200
 
 /**
- * Shows the branch and the moment that this tab showed before a reload, and saves them from now on. `flush` stores the
- * branches. Lessons and links bring their own runs back, so a fork leaves its link behind in the browser's history.
+ * Saves the branch and the moment that are shown in the history entry. After Back or Forward, it shows the run of that
+ * entry again, and so it does after a reload if `isRestored`. `flush` stores the branches. Lessons and links bring their
+ * own runs back, so a fork leaves its link behind in the browser's history.
  */
 export async function keepOpenBranch(
   cluster: Debugger,
   view: ViewStore,
   clusterStore: ClusterStore,
   flush: () => Promise<void>,
+  isRestored = true,
 ): Promise<void> {
   const before = savedInEntry().branch
-  const isLesson = () => view.getState().mode === 'learn'
+  const isLesson = () => modeOf(view.getState().route) === 'learn'
   const seen = new Set<string>()
   let latest = ''
   let timer: ReturnType<typeof setTimeout> | undefined
-  if (before !== null && !isLesson() && !isLink(location.hash)) await reopen(cluster, before)
+  const bringsItsRun = () => {
+    const { route } = view.getState()
+    return route.page === 'lesson' || ('link' in route && route.link !== null)
+  }
+  addEventListener('popstate', () => {
+    clearTimeout(timer)
+    if (bringsItsRun()) return
+    returnTo(cluster, savedInEntry().branch).catch((error: unknown) =>
+      addNotice(clusterStore, reasonOf(error)),
+    )
+  })
+  if (isRestored && before !== null && !isLesson() && !bringsItsRun()) await reopen(cluster, before)
   cluster.watch(({ shown, own, moment, branches }) => {
+    // The entry of a link that is being opened has no run yet.
+    if (view.getState().route.page === 'link') return void seen.add(shown)
     const branch = shown === own || isLesson() ? null : { id: shown, event: moment?.event ?? null }
     const current = branches.find(({ id }) => id === branch?.id)
-    if (current !== undefined && !seen.has(shown) && isLink(location.hash) && isUserFork(current))
-      history.pushState(history.state, '', savedInEntry().place)
+    const { route } = view.getState()
+    const isLinkShown = route.page === 'debug' && route.link !== null
+    if (isLinkShown && current !== undefined && !seen.has(shown) && isUserFork(current))
+      navigate(view, debugPage(route.tab))
     seen.add(shown)
     const now = JSON.stringify([branch, current?.length])
     if (now === latest) return
@@ -46,6 +66,23 @@ export async function keepOpenBranch(
   })
 }
 
+type SavedBranch = { readonly id: string; readonly event: number | null }
+
+/** Shows the run of a history entry, unless it or one of its forks is shown. Null is the own cluster. */
+async function returnTo(cluster: Debugger, saved: SavedBranch | null): Promise<void> {
+  const { branches, own, live, shown } = cluster.state()
+  const rootOf = (id: string): string => {
+    const parent = branches.find((branch) => branch.id === id)?.parent
+    return parent == null ? id : rootOf(parent.branch)
+  }
+  if (rootOf(saved?.id ?? own) === rootOf(shown)) return
+  if (saved === null) return cluster.backToOwn()
+  const branch = branches.find(({ id }) => id === saved.id)
+  if (branch === undefined) return reopen(cluster, saved)
+  if (saved.id === live && saved.event === null) return cluster.backToPresent()
+  await cluster.goTo(saved.event ?? branch.length, saved.id)
+}
+
 /** False for the forks that a link makes itself: the second branch of a comparison, and those of a scenario. */
 function isUserFork({ id, parent }: Branch): boolean {
   const { run, branch } = scenarioRunStore.getState()
@@ -53,10 +90,7 @@ function isUserFork({ id, parent }: Branch): boolean {
   return parent !== null && !isOfScenario && !id.startsWith(`${parent.branch}/beside`)
 }
 
-async function reopen(
-  cluster: Debugger,
-  { id, event }: { readonly id: string; readonly event: number | null },
-): Promise<void> {
+async function reopen(cluster: Debugger, { id, event }: SavedBranch): Promise<void> {
   const text = await keptBranchesStore.getState().read(id)
   if (text === null) return
   const { openFile } = await import('../debug/sharing/share-run')

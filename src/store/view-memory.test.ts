@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest'
 
+import { navigate } from './navigate'
+import { debugPage } from './route'
 import { createViewStore } from './selection-store'
-import { keepMoved, keepView, recallView } from './view-memory'
+import { keepMoved, keepView, recallPage, recallView } from './view-memory'
 import type { Memory } from './view-memory'
 
 function memoryOf(kept: unknown): Memory {
@@ -18,7 +20,8 @@ it('what was kept comes back', () => {
   const memory = memoryOf(null)
   const store = createViewStore(recallView(memory))
   const stop = keepView(store, memory)
-  store.setState({ theme: 'dark', hasStarted: true, mode: 'debug', lessonsDone: ['figure-8'] })
+  store.setState({ theme: 'dark', lessonsDone: ['figure-8'] })
+  navigate(store, debugPage('branches'))
   stop()
   store.setState({ theme: 'light' })
   expect(recallView(memory)).toEqual({
@@ -26,10 +29,19 @@ it('what was kept comes back', () => {
     hasKeys: true,
     unfolded: [],
     speech: 'milestones',
-    hasStarted: true,
-    mode: 'debug',
     lessonsDone: ['figure-8'],
   })
+  expect(recallPage(memory, true)).toEqual(debugPage())
+})
+
+it.each([
+  { kept: null, isGreeted: true, page: 'intro' },
+  { kept: null, isGreeted: false, page: 'sandbox' },
+  { kept: { hasStarted: false, mode: 'sandbox' }, isGreeted: true, page: 'intro' },
+  { kept: { hasStarted: true }, isGreeted: true, page: 'sandbox' },
+  { kept: { hasStarted: true, mode: 'learn' }, isGreeted: true, page: 'lessons' },
+])('a bare address opens $page after $kept', ({ kept, isGreeted, page }) => {
+  expect(recallPage(memoryOf(kept), isGreeted)).toEqual({ page })
 })
 
 it.each([

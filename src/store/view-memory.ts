@@ -1,5 +1,6 @@
 import * as v from 'valibot'
 
+import { debugPage, modeOf, type Page } from './route'
 import type { ViewState, ViewStore } from './selection-store'
 
 /** The parts of the view that outlive the page. Values that cannot be read are ignored. */
@@ -28,13 +29,26 @@ const name = 'view'
 
 /** Reads the stored view, for `createViewStore`. */
 export function recallView(memory: Memory): Partial<ViewState> {
+  const { hasStarted: _, mode: __, ...view } = stored(memory)
+  return Object.fromEntries(Object.entries(view).filter(([, value]) => value !== undefined))
+}
+
+/** The page for an address that names none: the introduction for a new visitor if `isGreeted`, else the last mode. */
+export function recallPage(memory: Memory, isGreeted: boolean): Page {
+  const { hasStarted = false, mode = 'sandbox' } = stored(memory)
+  if (isGreeted && !hasStarted) return { page: 'intro' }
+  return mode === 'debug' ? debugPage() : { page: mode === 'learn' ? 'lessons' : mode }
+}
+
+function stored(memory: Memory): v.InferOutput<typeof schema> {
   const parsed = v.safeParse(schema, memory.load(name))
-  return parsed.success ? withoutUndefined(parsed.output) : {}
+  return parsed.success ? parsed.output : {}
 }
 
 /** Stores the view from now on. Returns a function that stops it. */
 export function keepView(store: ViewStore, memory: Memory): () => void {
-  return store.subscribe(({ theme, hasKeys, speech, hasStarted, mode, lessonsDone, unfolded }) => {
+  return store.subscribe(({ theme, hasKeys, speech, route, lessonsDone, unfolded }) => {
+    const [hasStarted, mode] = [route.page !== 'intro', modeOf(route)]
     memory.save(name, { theme, hasKeys, speech, hasStarted, mode, lessonsDone, unfolded })
   })
 }
@@ -46,17 +60,4 @@ export function keepMoved(store: ViewStore, memory: Memory, cluster: string): vo
   store.subscribe(({ moved }, before) => {
     if (moved !== before.moved) memory.save(cluster, moved)
   })
-}
-
-function withoutUndefined(found: v.InferOutput<typeof schema>): Partial<ViewState> {
-  const { theme, hasKeys, speech, hasStarted, mode, lessonsDone, unfolded } = found
-  return {
-    ...(theme !== undefined && { theme }),
-    ...(hasKeys !== undefined && { hasKeys }),
-    ...(unfolded !== undefined && { unfolded }),
-    ...(speech !== undefined && { speech }),
-    ...(hasStarted !== undefined && { hasStarted }),
-    ...(mode !== undefined && { mode }),
-    ...(lessonsDone !== undefined && { lessonsDone }),
-  }
 }

@@ -2,7 +2,7 @@ import type { Move } from '../../debug/debugger'
 import type { ServerId } from '../../raft/index'
 import { isCut } from '../../server/links'
 import type { Peer } from '../../server/messages'
-import { openLesson } from '../../store/lesson-store'
+import { navigate, setPresenting, showDebugTab } from '../../store/navigate'
 import { select } from '../../store/selection-store'
 import type { Selection, ViewState } from '../../store/selection-store'
 import { changeSide } from '../../world/partition'
@@ -241,8 +241,7 @@ export const actions = {
   present: {
     label: 'Present',
     key: key('P', 'present on a projector'),
-    run: ({ viewStore }) =>
-      viewStore.setState(({ isPresenting }) => ({ isPresenting: !isPresenting })),
+    run: ({ viewStore }) => setPresenting(viewStore, !viewStore.getState().route.isPresenting),
   },
   nextStep: {
     key: { codes: ['pagedown'], shown: 'Page Down', help: 'next step of the lesson' },
@@ -256,17 +255,11 @@ export const actions = {
     inLesson: 'previous',
     run: ({ move }) => move('previous'),
   },
-  learn: {
-    label: 'Learn: all lessons',
-    run({ viewStore }) {
-      openLesson(null)
-      viewStore.setState({ mode: 'learn' })
-    },
-  },
-  sandbox: shows('Sandbox', { mode: 'sandbox', isTouring: false }),
-  debugNext: shows('Debug: next events', { mode: 'debug', debugTab: 'next' }),
-  debugBranches: shows('Debug: branches', { mode: 'debug', debugTab: 'branches' }),
-  debugScenario: shows('Debug: scenario', { mode: 'debug', debugTab: 'scenario' }),
+  learn: goes('Learn: all lessons', (view) => navigate(view, { page: 'lessons' })),
+  sandbox: goes('Sandbox', (view) => navigate(view, { page: 'sandbox' })),
+  debugNext: goes('Debug: next events', (view) => showDebugTab(view, 'next')),
+  debugBranches: goes('Debug: branches', (view) => showDebugTab(view, 'branches')),
+  debugScenario: goes('Debug: scenario', (view) => showDebugTab(view, 'scenario')),
   viewRing: shows('View: ring', { stage: 'ring' }),
   viewSpaceTime: shows('View: space-time', { stage: 'space' }),
   viewHistory: shows('View: history', { stage: 'history' }),
@@ -287,9 +280,9 @@ export const actions = {
     key: { codes: ['escape'], shown: 'Esc' },
     isPossible: ({ selection, isPresenting }) => selection !== null || isPresenting,
     run: ({ viewStore }) =>
-      viewStore.setState(({ isPresenting }) =>
-        isPresenting ? { isPresenting: false } : { selection: null },
-      ),
+      viewStore.getState().route.isPresenting
+        ? setPresenting(viewStore, false)
+        : viewStore.setState({ selection: null }),
   },
 } satisfies Readonly<Record<string, Action>>
 
@@ -301,6 +294,10 @@ function key(shown: string, help?: string): ActionKey {
 
 function shows(label: string, view: Partial<ViewState>) {
   return { label, run: ({ viewStore }: ActionPage) => viewStore.setState(view) }
+}
+
+function goes(label: string, go: (view: ActionPage['viewStore']) => void) {
+  return { label, run: ({ viewStore }: ActionPage) => go(viewStore) }
 }
 
 function opens(label: string, dialog: DialogName) {

@@ -25,7 +25,8 @@ export function useShortcuts(steps?: StepKeys): void {
         return
       }
       if (event.defaultPrevented) return
-      const { selection, hasKeys, isPresenting } = viewStore.getState()
+      const { selection, hasKeys, route } = viewStore.getState()
+      const { isPresenting } = route
       if (event.key === 'Escape') leaveField(targetOf(event))
       const action = actionOf(pressOf(event, hasKeys, isPointerFocus))
       const step = action?.inLesson && stepKeys()?.[action.inLesson]

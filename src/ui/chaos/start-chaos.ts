@@ -1,7 +1,7 @@
 import { runChaos } from '../../debug/chaos/run-chaos'
 import { chaosSettings, parseChaosLink } from '../../debug/chaos/settings'
-import { saveInEntry } from '../../store/address'
 import { chaosStoreOf } from '../../store/chaos-store'
+import { until } from '../../store/until'
 import type { Stores } from '../parts/stores'
 
 /** Runs chaos on a cluster like the one that is shown, with a new seed. */
@@ -10,16 +10,16 @@ export async function startChaos({ cluster, clusterStore }: Stores): Promise<voi
   if (world !== null) await runChaos(cluster, chaosSettings(world), chaosStoreOf(cluster))
 }
 
-/** Runs the chaos of a link in the sandbox. */
+/** Runs the chaos of a link in the sandbox. Resolves once its cluster is shown. */
 export async function openChaosLink(
   fragment: string,
   { cluster, clusterStore, viewStore }: Stores,
 ): Promise<void> {
-  // A reload or the Back button must not start it again.
-  saveInEntry({}, '#/sandbox')
-  viewStore.setState({ mode: 'sandbox', phoneTab: 'control', hasStarted: true, isTouring: false })
+  viewStore.setState({ phoneTab: 'control' })
   await cluster.caughtUp()
   const { world } = clusterStore.getState()
-  if (world !== null)
-    await runChaos(cluster, parseChaosLink(fragment, world), chaosStoreOf(cluster))
+  if (world === null) return
+  const store = chaosStoreOf(cluster)
+  const run = runChaos(cluster, parseChaosLink(fragment, world), store)
+  await Promise.race([run, until(store, ({ report }) => report !== null && report.branch !== '')])
 }

@@ -6,8 +6,7 @@ import type { Chapter } from '../../scenario/lesson/course'
 import type { Lesson } from '../../scenario/lesson/lesson'
 import { practiceName, practiceTitle } from '../../scenario/practice/practice'
 import type { Practice } from '../../scenario/practice/practice'
-import { openLesson } from '../../store/lesson-store'
-import { useStores } from '../parts/stores'
+import { useOpenLesson, useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import styles from './CourseList.module.css'
 import { GlossaryButton } from './Glossary'
@@ -20,6 +19,7 @@ interface ParsedChapter extends Chapter {
 /** The course in chapters. `children` stand beside the button that starts it. */
 export function CourseList({ children }: { readonly children?: ReactNode }) {
   const { viewStore } = useStores()
+  const openLesson = useOpenLesson()
   const done = useFrameStore(viewStore, (state) => state.lessonsDone)
   const parsed = useMemo(() => chapters.map(parseChapter), [])
   const core = parsed
@@ -78,6 +78,7 @@ interface ChapterSectionProps {
 }
 
 function ChapterSection({ chapter, number, done, next }: ChapterSectionProps) {
+  const openLesson = useOpenLesson()
   const { title, about, isCore, lessons, practice, summary } = chapter
   return (
     <section className={styles.chapter} aria-label={title}>
@@ -121,6 +122,7 @@ function PracticeCard({
   readonly kind: Practice['kind']
   readonly done: readonly string[]
 }) {
+  const openLesson = useOpenLesson()
   const example = practiceName({ kind, seed: 2 })
   return (
     <LessonCard

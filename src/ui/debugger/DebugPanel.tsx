@@ -1,4 +1,5 @@
-import type { DebugTab } from '../../store/selection-store'
+import { showDebugTab } from '../../store/navigate'
+import type { DebugTab } from '../../store/route'
 import { Region, lazy } from '../parts/Region'
 import { Tabs } from '../parts/Tabs'
 import { useStores } from '../parts/stores'
@@ -23,7 +24,7 @@ const tabs: readonly { readonly id: DebugTab; readonly words: string }[] = [
 /** The Debug panel: the breakpoints and what can happen next, the branches, and the scenario editor. */
 export function DebugPanel() {
   const { viewStore } = useStores()
-  const tab = useFrameStore(viewStore, (state) => state.debugTab)
+  const tab = useFrameStore(viewStore, ({ route }) => (route.page === 'debug' ? route.tab : 'next'))
   return (
     <div className={styles.panel}>
       <h2 className="vh">Debug</h2>
@@ -33,7 +34,7 @@ export function DebugPanel() {
         className={styles.tabs}
         tabs={tabs}
         chosen={tab}
-        onChoose={(debugTab) => viewStore.setState({ debugTab })}
+        onChoose={(chosen) => showDebugTab(viewStore, chosen)}
       />
       <div
         id="debug-panel"

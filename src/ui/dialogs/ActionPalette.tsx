@@ -44,7 +44,7 @@ function Search({ onChoose }: SearchProps) {
   const { clusterStore, debugStore, viewStore } = useStores()
   const world = useFrameStore(clusterStore, (state) => state.world, 500)
   const selection = useFrameStore(viewStore, (state) => state.selection)
-  const isPresenting = useFrameStore(viewStore, (state) => state.isPresenting)
+  const isPresenting = useFrameStore(viewStore, (state) => state.route.isPresenting)
   const debug = useFrameStore(debugStore, debugPart)
   const breakpoints = useFrameStore(debugStore, (state) => state.breakpoints)
   const [text, setText] = useState(typedAhead)

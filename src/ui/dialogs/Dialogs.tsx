@@ -18,6 +18,7 @@ const parts: Readonly<Record<DialogName, ComponentType<DialogProps>>> = {
     default: (await import('./ActionPalette')).ActionPalette,
   })),
   help: lazy(async () => ({ default: (await import('./HelpDialog')).HelpDialog })),
+  history: lazy(async () => ({ default: (await import('../sharing/OpenRun')).HistoryFileDialog })),
   http: lazy(async () => ({ default: (await import('../http/HttpDialog')).HttpDialog })),
   newCluster: lazy(async () => ({
     default: (await import('./NewClusterDialog')).NewClusterDialog,
@@ -30,7 +31,6 @@ const parts: Readonly<Record<DialogName, ComponentType<DialogProps>>> = {
 
 interface DialogsProps {
   readonly open: DialogName | null
-  /** Has a name because the browser reports a closed dialog late, when another one may be open already. */
   readonly onClose: (name: DialogName) => void
 }
 

@@ -1,4 +1,4 @@
-import { openLesson } from '../../store/lesson-store'
+import { navigate } from '../../store/navigate'
 import { actions } from '../actions/actions'
 import type { Action } from '../actions/actions'
 import { Dialog, useDialogs } from '../parts/Dialog'
@@ -16,9 +16,7 @@ export function HelpDialog({ isOpen, onClose }: HelpDialogProps) {
   const open = useDialogs()
   const { viewStore } = useStores()
   function showIntroduction(): void {
-    viewStore.setState({ hasStarted: false, mode: 'sandbox' })
-    openLesson(null)
-    onClose()
+    navigate(viewStore, { page: 'intro' })
   }
   return (
     <Dialog title="Help" isOpen={isOpen} onClose={onClose}>

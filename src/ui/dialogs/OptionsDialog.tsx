@@ -37,7 +37,7 @@ export function OptionsDialog({ isOpen, onClose }: OptionsDialogProps) {
         onChoose={setTab}
       />
       <div id="settings-panel" role="tabpanel" aria-labelledby={`settings-${tab}`}>
-        {tab === 'options' ? <OptionList /> : <RuleList onLeave={onClose} />}
+        {tab === 'options' ? <OptionList /> : <RuleList />}
       </div>
     </Dialog>
   )

@@ -1,8 +1,10 @@
-import { useId } from 'react'
+import { useId, type MouseEvent } from 'react'
 
 import { capital, count } from '../../explain/words'
 import { allRules } from '../../raft/index'
 import type { Rules } from '../../raft/index'
+import { navigate } from '../../store/navigate'
+import { ruleLink } from '../../store/route'
 import type { Request } from '../../world/request'
 import styles from '../parts/Dialog.module.css'
 import { Problem } from '../parts/Section'
@@ -13,7 +15,7 @@ import { ruleGroups, ruleWords, ruleNames, rulesOff } from './rule-table'
 import type { RuleName } from './rule-table'
 
 /** Every rule of Raft that can be switched off, to see what goes wrong without it. */
-export function RuleList({ onLeave }: { readonly onLeave: () => void }) {
+export function RuleList() {
   const { clusterStore } = useStores()
   const { send, problem } = useRequest()
   const rules = useFrameStore(clusterStore, ({ world }) => world?.rules ?? allRules)
@@ -49,7 +51,6 @@ export function RuleList({ onLeave }: { readonly onLeave: () => void }) {
                 <RuleRow
                   key={name}
                   name={name}
-                  onLeave={onLeave}
                   isOn={rules[name] === true}
                   onChange={(isOn) => send({ type: 'setRule', rule: name, isOn })}
                 />
@@ -67,17 +68,18 @@ interface RuleRowProps {
   readonly isOn: boolean
   readonly onChange: (isOn: boolean) => void
   /** Called when the user follows the link to the rule’s run. */
-  readonly onLeave: () => void
 }
 
-function RuleRow({ name, isOn, onChange, onLeave }: RuleRowProps) {
+function RuleRow({ name, isOn, onChange }: RuleRowProps) {
+  const { viewStore } = useStores()
   const id = useId()
   const { text, section, protects } = ruleWords[name]
-  const href = `#/run?rule=${name}`
-  const onFollow = () => {
-    onLeave()
-    // The browser reports no change for a link to the current address.
-    if (location.hash === href) dispatchEvent(new HashChangeEvent('hashchange'))
+  const href = ruleLink(name)
+  const onFollow = (event: MouseEvent) => {
+    if (event.ctrlKey || event.metaKey || event.shiftKey) return
+    // The link takes over the dialog's history entry, and opens anew if it is the current address.
+    event.preventDefault()
+    navigate(viewStore, { page: 'link', kind: 'rule', link: href })
   }
   return (
     <div className={styles.setting} data-type="rule" data-off={!isOn}>

@@ -1,7 +1,8 @@
 import { breakpointText } from '../../debug/breakpoints/breakpoint'
 import type { SetBreakpoint } from '../../debug/breakpoints/breakpoint'
 import { lessonFiles, readLesson } from '../../scenario/lesson/course'
-import { openLesson } from '../../store/lesson-store'
+import { navigate } from '../../store/navigate'
+import { lessonPage } from '../../store/route'
 import { select } from '../../store/selection-store'
 import { changeSide } from '../../world/partition'
 import { configurationIn, standingOf } from '../../world/queries'
@@ -29,8 +30,7 @@ export function paletteActions(
         ({
           label: `Lesson: ${readLesson(file).title}`,
           run({ viewStore }) {
-            openLesson(file.name)
-            viewStore.setState({ mode: 'learn' })
+            navigate(viewStore, lessonPage(file.name))
           },
         }) satisfies NamedAction,
     ),

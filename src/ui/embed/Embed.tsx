@@ -1,12 +1,12 @@
 import { useEffect } from 'react'
 
-import { lessonStore } from '../../store/lesson-store'
+import { modeOf, type LinkPage } from '../../store/route'
 import { useLesson } from '../learn/LessonPage'
 import { Notices } from '../page/Notices'
 import { useTheme } from '../page/use-theme'
-import { Region } from '../parts/Region'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
+import { useLink } from '../sharing/LinkPage'
 import { OpenRun } from '../sharing/OpenRun'
 import styles from './Embed.module.css'
 import { FramedLesson } from './FramedLesson'
@@ -17,8 +17,9 @@ import { tell, useCommands } from './use-frame'
 /** The page inside other people's pages: a picture, sentences about it, and a few buttons. */
 export function Embed(options: EmbedOptions) {
   const { clusterStore, viewStore } = useStores()
-  const mode = useFrameStore(viewStore, (state) => state.mode)
-  const name = useFrameStore(lessonStore, (state) => state.name)
+  const route = useFrameStore(viewStore, (state) => state.route)
+  const mode = modeOf(route)
+  const name = 'name' in route ? route.name : null
   const lesson = useLesson(name)
   const notice = useFrameStore(
     clusterStore,
@@ -29,8 +30,10 @@ export function Embed(options: EmbedOptions) {
   return (
     <>
       <main className={styles.frame}>
-        {(mode !== 'learn' || lesson !== null) && <Notices />}
-        {mode !== 'learn' ? (
+        {route.page !== 'link' && (mode !== 'learn' || lesson !== null) && <Notices />}
+        {route.page === 'link' ? (
+          <FramedLink key={route.link} link={route} />
+        ) : mode !== 'learn' ? (
           <FramedRun options={options} />
         ) : name !== null && lesson !== null ? (
           <FramedLesson key={name} name={name} lesson={lesson} options={options} />
@@ -38,11 +41,15 @@ export function Embed(options: EmbedOptions) {
           problem !== null && <FramedProblem text={problem} />
         )}
       </main>
-      <Region name="The link">
-        <OpenRun />
-      </Region>
+      <OpenRun />
     </>
   )
+}
+
+function FramedLink({ link }: { readonly link: LinkPage }) {
+  const { problem } = useLink(link)
+  if (problem !== null) return <FramedProblem text={problem} />
+  return <p className={styles.problem}>Opening the link…</p>
 }
 
 /** Says why the link could not be opened, to the reader and to the page around the frame. */

@@ -1,11 +1,12 @@
 import { useEffect, useMemo, useState } from 'react'
 
 import type { Lesson } from '../../scenario/lesson/lesson'
-import { positionIn } from '../../store/lesson-store'
+import { positionIn } from '../../store/navigate'
 import { PuzzleButtons } from '../learn/Puzzle'
 import { StepButtons } from '../learn/StepButtons'
 import { useLessonSlide } from '../learn/use-lesson-slide'
 import { usePlayer, usePlayerState } from '../learn/use-player'
+import { useStores } from '../parts/stores'
 import { FramePanel } from './FramePanel'
 import type { EmbedOptions } from './embed-options'
 import type { FramePlayer } from './use-frame'
@@ -18,7 +19,8 @@ interface FramedLessonProps {
 
 /** A lesson or a puzzle in a frame. It can play by itself, up to the next question. */
 export function FramedLesson({ name, lesson, options }: FramedLessonProps) {
-  const position = useMemo(() => positionIn(name), [name])
+  const { viewStore } = useStores()
+  const position = useMemo(() => positionIn(viewStore, name), [viewStore, name])
   const player = usePlayer(lesson, position)
   const { step: wanted, index, text, phase, isAsking } = usePlayerState(player)
   const { content, puzzle } = useLessonSlide(player)

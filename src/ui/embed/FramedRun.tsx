@@ -19,7 +19,7 @@ export function FramedRun({ options }: { readonly options: EmbedOptions }) {
   const { cluster, clusterStore, viewStore } = useStores()
   const playback = usePlayback()
   useReplay(playback)
-  const isLive = useFrameStore(viewStore, ({ mode }) => mode === 'sandbox')
+  const isLive = useFrameStore(viewStore, ({ route }) => route.page === 'sandbox')
   const { event, last, isPast } = useShown(100)
   const sentence = useShownSentence().text
   const headline = useFrameStore(clusterStore, ({ world }) => headlineOf(world).sentence)

@@ -9,6 +9,7 @@ import { version } from '../../lib/version'
 import { paperOptions } from '../../raft/index'
 import { scenarioHeader } from '../../scenario/run/first-world'
 import { followAddress } from '../../store/address'
+import { isRouteLike, parseRoute } from '../../store/route'
 import { StoresContext, openStores } from '../parts/stores'
 import { Embed } from './Embed'
 import { embedOptions } from './embed-options'
@@ -18,12 +19,13 @@ import { embedOptions } from './embed-options'
  * a lesson, scenario or run is simulated in this thread, and without one there is a cluster of its own.
  */
 export async function openEmbed(root: HTMLElement, address: URL): Promise<void> {
-  const isLive = !/^#\/(?!sandbox|debug|intro)/u.test(address.hash)
+  const page = isRouteLike(address.hash) ? parseRoute(address.hash)?.page : 'sandbox'
+  const isLive = page === 'sandbox' || page === 'debug' || page === 'intro'
   const cluster = isLive ? await openOwn(address) : openSimulatedCluster(scenarioHeader)
   const options = embedOptions(address)
   const { theme } = options
-  const mode = isLive ? 'sandbox' : 'learn'
-  const stores = openStores(cluster, { theme, mode, hasStarted: true })
+  const route = { page: isLive ? 'sandbox' : 'lessons', isPresenting: false } as const
+  const stores = openStores(cluster, { theme, route })
   if (!isLive) followAddress(stores.viewStore, stores.clusterStore, true)
   createRoot(root).render(
     <StoresContext value={stores}>

@@ -1,4 +1,5 @@
 import { speed } from '../../explain/words'
+import { navigate } from '../../store/navigate'
 import { counts } from '../page/stage-words'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
@@ -47,14 +48,14 @@ export function FirstRunPage({ firstRun }: { readonly firstRun: FirstRun | null 
           <button
             type="button"
             className={styles.skip}
-            onClick={() => viewStore.setState({ mode: 'learn', hasStarted: true })}
+            onClick={() => navigate(viewStore, { page: 'lessons' })}
           >
             Learn it step by step
           </button>
           <button
             type="button"
             className={styles.skip}
-            onClick={() => viewStore.setState({ hasStarted: true })}
+            onClick={() => navigate(viewStore, { page: 'sandbox' })}
           >
             Skip the introduction
           </button>

@@ -1,4 +1,5 @@
 import { serverId } from '../../raft/index'
+import { navigate } from '../../store/navigate'
 import { leaderOf } from '../../world/queries'
 import type { World } from '../../world/world'
 import { Logo } from '../parts/Icon'
@@ -33,7 +34,7 @@ export function FirstRunSlide({ firstRun }: { readonly firstRun: FirstRun }) {
     if (seen !== null && seen.leader !== null) send({ type: 'split', seen })
   }
   const onLearn = () => {
-    viewStore.setState({ mode: 'learn' })
+    navigate(viewStore, { page: 'lessons' })
     send({ type: 'end' })
   }
   const onHeal = () => ask({ type: 'heal', from: null, to: null })

@@ -21,7 +21,9 @@ const small: Size = { width: 350, height: 450 }
  */
 export function firstFrameHtml(): string {
   const header = newHeader('', '', livingAsSet('', defaultSettings))
-  const stores = openStores(createStillCluster(newWorld(header)), { hasStarted: false })
+  const stores = openStores(createStillCluster(newWorld(header)), {
+    route: { page: 'intro', isPresenting: false },
+  })
   const draw = (size: Size, part: ReactNode) =>
     renderToStaticMarkup(
       <FirstSizeContext value={size}>

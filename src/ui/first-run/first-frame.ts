@@ -1,5 +1,6 @@
 import { createLocalSettings } from '../../adapters/settings-localstorage'
 import type { ServerId } from '../../raft/index'
+import { isRouteLike, parseRoute } from '../../store/route'
 import { pathOf } from '../layout/lane'
 import { kindFor } from '../layout/ring'
 import { layoutStage } from '../layout/stage-layout'
@@ -9,9 +10,7 @@ import { layoutStage } from '../layout/stage-layout'
  * address says `greeting=off` or asks for another kind of page.
  */
 export function isGreeted({ hash, searchParams }: URL): boolean {
-  return (
-    !hash.startsWith('#/') && !isOtherPage(searchParams) && searchParams.get('greeting') !== 'off'
-  )
+  return !isRouteLike(hash) && !isOtherPage(searchParams) && searchParams.get('greeting') !== 'off'
 }
 
 function isOtherPage(parameters: URLSearchParams): boolean {
@@ -29,7 +28,7 @@ export function showFirstFrame(address: URL): boolean {
   const frame = document.getElementById('first-frame')
   if (frame === null) return false
   if (hasStarted === true || !isGreeted(address)) {
-    const place = address.hash.startsWith('#/') ? address.hash.slice(2) : (mode ?? 'sandbox')
+    const place = isRouteLike(address.hash) ? parseRoute(address.hash)?.page : (mode ?? 'sandbox')
     if (isOtherPage(address.searchParams) || (place !== 'sandbox' && place !== 'debug'))
       return false
     reduceToServers(frame)
@@ -85,11 +84,6 @@ function arrange(frame: HTMLElement): void {
     for (const path of frame.querySelectorAll(`[data-link="${a}-${b}"] path`))
       if (way !== null) path.setAttribute('d', pathOf(way))
   }
-}
-
-/** Whether the address opens a lesson of the page. */
-export function isLessonAddress({ hash }: URL): boolean {
-  return /^#\/learn\/./u.test(hash)
 }
 
 /** Resolves once the browser has drawn a frame, or at once in a hidden tab, which draws none. */

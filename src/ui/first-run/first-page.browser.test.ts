@@ -20,7 +20,9 @@ function render(world: World): void {
   const element = document.createElement('div')
   document.body.append(element)
   root = createRoot(element)
-  const stores = openStores(createStillCluster(world), { hasStarted: false })
+  const stores = openStores(createStillCluster(world), {
+    route: { page: 'intro', isPresenting: false },
+  })
   root.render(createElement(StoresContext, { value: stores }, createElement(App)))
 }
 

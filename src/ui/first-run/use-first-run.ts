@@ -4,6 +4,8 @@ import type { SnapshotFrom } from 'xstate'
 
 import type { Debugger } from '../../debug/debugger'
 import { serverId } from '../../raft/index'
+import { navigate } from '../../store/navigate'
+import type { ViewState } from '../../store/selection-store'
 import type { World } from '../../world/world'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
@@ -47,11 +49,13 @@ function useFirstRun(): FirstRun {
             writeFirst(cluster, () => clusterStore.getState().world).catch(() => undefined)
           },
           crashLeader: ({ context }) => {
-            viewStore.setState({ hasStarted: true, isTouring: true })
+            navigate(viewStore, { page: 'tour' })
             if (context.crashed !== null)
               ask({ type: 'crash', server: serverId(context.crashed), fault: null })
           },
-          finish: () => viewStore.setState({ hasStarted: true, isTouring: false }),
+          finish: () => {
+            if (isIntroduction(viewStore.getState())) navigate(viewStore, { page: 'sandbox' })
+          },
           splitNetwork: () => {
             const { world } = clusterStore.getState()
             if (world !== null) ask(splitRequest(world))
@@ -81,10 +85,7 @@ function useFirstRun(): FirstRun {
     debugStore,
     ({ moment, live, own }) => moment !== null || live !== own,
   )
-  const hasLeftPlace = useFrameStore(
-    viewStore,
-    ({ hasStarted, isTouring, mode }) => hasStarted && (!isTouring || mode !== 'sandbox'),
-  )
+  const hasLeftPlace = useFrameStore(viewStore, (view) => !isIntroduction(view))
   const isTold = isToldOnScreen(value)
   const isLeft = value !== 'over' && (hasLeftPlace || (isTold && hasLeftRun))
   useEffect(() => {
@@ -100,6 +101,10 @@ function useFirstRun(): FirstRun {
     () => ({ state: value, story: context, send, crash, repair, isTold }),
     [value, context, send, crash, repair, isTold],
   )
+}
+
+function isIntroduction({ route }: ViewState): boolean {
+  return route.page === 'intro' || route.page === 'tour'
 }
 
 function useRepair(): FirstRun['repair'] {

@@ -2,6 +2,7 @@ import { RequestError } from '../../cluster/cluster'
 import { messageName } from '../../explain/messages'
 import { peerName } from '../../explain/words'
 import { requestsIn } from '../../scenario/from-run/requests-in'
+import { showDebugTab } from '../../store/navigate'
 import type { InFlight } from '../../world/world'
 import panel from '../parts/Panel.module.css'
 import { Problem } from '../parts/Section'
@@ -42,12 +43,8 @@ export function EventActions({ event, seen }: EventActionsProps) {
   /** Opens the list of branches, which shows the result. The event doesn't exist in the new branch. */
   const without = async () => {
     await cluster.replayWithout(event)
-    viewStore.setState({
-      selection: null,
-      mode: 'debug',
-      debugTab: 'branches',
-      phoneTab: 'control',
-    })
+    showDebugTab(viewStore, 'branches')
+    viewStore.setState({ selection: null, phoneTab: 'control' })
   }
   const sends = step.applied.taken.slice(0, mostSends)
   return (

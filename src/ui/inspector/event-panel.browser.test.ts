@@ -20,7 +20,7 @@ let root: Root
 let stores: Stores
 
 beforeEach(async () => {
-  stores = openStores(openSimulatedCluster(plainHeader), { hasStarted: true })
+  stores = openStores(openSimulatedCluster(plainHeader), {})
   const element = document.createElement('div')
   document.body.append(element)
   root = createRoot(element)

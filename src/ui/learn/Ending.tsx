@@ -4,6 +4,7 @@ import { count } from '../../explain/words'
 import { chapters } from '../../scenario/lesson/course'
 import type { Lesson } from '../../scenario/lesson/lesson'
 import { addNotice } from '../../store/cluster-store'
+import { navigate, setPresenting } from '../../store/navigate'
 import { leaderOf } from '../../world/queries'
 import type { World } from '../../world/world'
 import { Source } from '../course/Source'
@@ -24,7 +25,7 @@ interface EndingTextProps {
 /** The closing slide: what is left to answer, and where to read more. */
 export function EndingText({ player, isBusy, onEnter }: EndingTextProps) {
   const { viewStore } = useStores()
-  const isPresenting = useFrameStore(viewStore, (state) => state.isPresenting)
+  const isPresenting = useFrameStore(viewStore, (state) => state.route.isPresenting)
   const { lesson } = player
   const { title, source } = lesson
   const open = unsolvedSteps(lesson, usePlayerState(player).solved)
@@ -95,7 +96,9 @@ export function EndingButtons({ player, label = 'More lessons', onNext }: Ending
   function tryIt(): void {
     const { world } = clusterStore.getState()
     if (player.lesson.goal !== null || world === null) return player.goTo(1)
-    viewStore.setState({ mode: 'sandbox', isPresenting: false, selection: null })
+    navigate(viewStore, { page: 'sandbox' })
+    setPresenting(viewStore, false)
+    viewStore.setState({ selection: null })
     addNotice(clusterStore, `Your turn, with the lesson’s servers. ${taskIn(world)}`, 'info')
     ask({ type: 'play' })
   }

@@ -3,9 +3,10 @@ import { useEffect, useMemo } from 'react'
 import { chapterAfter, lessonAfter, progressName, readLesson } from '../../scenario/lesson/course'
 import type { Lesson } from '../../scenario/lesson/lesson'
 import { practiceOf } from '../../scenario/practice/practice'
-import { ending, isLinked, openLesson, positionIn } from '../../store/lesson-store'
+import { positionIn } from '../../store/navigate'
+import { ending, isLinked } from '../../store/route'
 import { GlossaryButton } from '../course/Glossary'
-import { useStores } from '../parts/stores'
+import { useOpenLesson, useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { SlidePage } from '../present/SlidePage'
 import { EndingButtons, EndingText, chapterSummary, unsolvedSteps } from './Ending'
@@ -23,7 +24,7 @@ export function LessonPage({ name }: { readonly name: string }) {
   const lesson = useLesson(name)
   if (lesson !== null) return <PlayedLesson key={name} name={name} lesson={lesson} />
   const text = <p>There is no lesson “{name}”.</p>
-  return <SlidePage title="Lesson not found" exit={allLessons} view="none" text={text} />
+  return <SlidePage title="Lesson not found" exit={<AllLessons />} view="none" text={text} />
 }
 
 /** Null if there is no such lesson. */
@@ -34,21 +35,25 @@ export function useLesson(name: string | null): Lesson | null {
   }, [name])
 }
 
-const allLessons = (
-  <button type="button" onClick={() => openLesson(null)}>
-    <span aria-hidden="true">←</span> All lessons
-  </button>
-)
+function AllLessons() {
+  const openLesson = useOpenLesson()
+  return (
+    <button type="button" onClick={() => openLesson(null)}>
+      <span aria-hidden="true">←</span> All lessons
+    </button>
+  )
+}
 
 function PlayedLesson({ name, lesson }: { readonly name: string; readonly lesson: Lesson }) {
   const stores = useStores()
-  const isPresenting = useFrameStore(stores.viewStore, (state) => state.isPresenting)
-  const position = useMemo(() => positionIn(name), [name])
+  const openLesson = useOpenLesson()
+  const isPresenting = useFrameStore(stores.viewStore, (state) => state.route.isPresenting)
+  const position = useMemo(() => positionIn(stores.viewStore, name), [stores, name])
   const player = usePlayer(lesson, position)
   const { step, solved, phase } = usePlayerState(player)
-  const after = wayOn(name, player)
+  const after = wayOn(name, player, openLesson)
   function next(): void {
-    const { isPresenting: isInHall } = stores.viewStore.getState()
+    const { isPresenting: isInHall } = stores.viewStore.getState().route
     const { step: now } = position.getState()
     if (now === ending) return openLesson(lessonAfter(name)?.name ?? null)
     // A key must not give a puzzle's solution away.
@@ -71,7 +76,7 @@ function PlayedLesson({ name, lesson }: { readonly name: string; readonly lesson
       {...content}
       {...closing}
       title={lesson.title}
-      exit={allLessons}
+      exit={<AllLessons />}
       tools={
         <>
           <GlossaryButton className="" />
@@ -100,6 +105,7 @@ function PlayedLesson({ name, lesson }: { readonly name: string; readonly lesson
 
 /** Practice has no end, so this is the way on from it. */
 function NextChapter({ name }: { readonly name: string }) {
+  const openLesson = useOpenLesson()
   const next = practiceOf(name) === null ? undefined : chapterAfter(name)
   if (next === undefined) return null
   return (
@@ -110,7 +116,11 @@ function NextChapter({ name }: { readonly name: string }) {
 }
 
 /** What follows the last step. */
-function wayOn(name: string, player: LessonPlayer): { label: string; go: () => void } {
+function wayOn(
+  name: string,
+  player: LessonPlayer,
+  openLesson: (name: string) => void,
+): { label: string; go: () => void } {
   const another = practiceOf(name) === null ? undefined : lessonAfter(name)
   if (another !== undefined) return { label: another.label, go: () => openLesson(another.name) }
   return { label: 'Finish', go: () => player.position.setState({ step: ending }) }

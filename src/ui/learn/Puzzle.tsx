@@ -2,9 +2,8 @@ import { useState } from 'react'
 
 import { count } from '../../explain/words'
 import type { Goal } from '../../scenario/lesson/lesson'
-import { openLesson } from '../../store/lesson-store'
 import { select } from '../../store/selection-store'
-import { useStores } from '../parts/stores'
+import { useOpenLesson, useStores } from '../parts/stores'
 import { useRequest } from '../parts/use-request'
 import styles from './Puzzle.module.css'
 import type { LessonPlayer } from './lesson-player'
@@ -85,6 +84,7 @@ interface PuzzleButtonsProps {
 
 /** The ways back, and the way on: hints one by one, then a solution. */
 export function PuzzleButtons({ player, puzzle, after }: PuzzleButtonsProps) {
+  const openLesson = useOpenLesson()
   const { goal, state, moves, hints, showHint, undo } = puzzle
   const hasHint = hints < goal.hints.length && state !== 'solved'
   return (

@@ -2,7 +2,8 @@ import { useRef, useState } from 'react'
 
 import type { Lesson } from '../../scenario/lesson/lesson'
 import { practiceOf } from '../../scenario/practice/practice'
-import { ending, lessonAddress, lessonStore } from '../../store/lesson-store'
+import { navigate, positionIn, setPresenting } from '../../store/navigate'
+import { ending, formatRoute, lessonPage } from '../../store/route'
 import menuStyles from '../page/Menu.module.css'
 import { Dialog } from '../parts/Dialog'
 import { useStores } from '../parts/stores'
@@ -12,16 +13,17 @@ import { EmbedCode } from './EmbedCode'
 /** What a teacher does with a lesson: present, print, edit and embed it. */
 export function TeachMenu({ name, lesson }: { readonly name: string; readonly lesson: Lesson }) {
   const { viewStore } = useStores()
+  const stepNow = () => positionIn(viewStore, name).getState().step
   const { run } = useRequest('notice')
   const menu = useRef<HTMLDivElement>(null)
   const [embedded, setEmbedded] = useState<string | null>(null)
   const items = {
-    Present: () => viewStore.setState({ isPresenting: true }),
+    Present: () => setPresenting(viewStore, true),
     Print: () => run(() => print(name, lesson)),
-    Edit: () => lessonStore.setState({ isEditing: true }),
+    Edit: () => navigate(viewStore, { page: 'edit', name, step: stepNow() }),
     'Embed…': () => {
-      const { step } = lessonStore.getState()
-      setEmbedded(lessonAddress({ name, step: step === ending ? 1 : step }))
+      const step = stepNow()
+      setEmbedded(formatRoute(lessonPage(name, step === ending ? 1 : step)))
     },
   }
   return (

@@ -1,5 +1,5 @@
 import { addNotice } from '../../store/cluster-store'
-import { lessonStore } from '../../store/lesson-store'
+import { hasLesson } from '../../store/navigate'
 import { select } from '../../store/selection-store'
 import type { Stores } from '../parts/stores'
 import { problemText } from '../parts/use-request'
@@ -13,8 +13,8 @@ let unsubscribe = (): void => {}
  */
 export function returnToOwnAfterLessons({ cluster, clusterStore, viewStore }: Stores): void {
   unsubscribe()
-  unsubscribe = lessonStore.subscribe(({ name }) => {
-    if (name !== null) return
+  unsubscribe = viewStore.subscribe((view) => {
+    if (hasLesson(view)) return
     unsubscribe()
     select(viewStore, null)
     lessonQueue(cluster)

@@ -2,8 +2,8 @@ import { useEffect, useLayoutEffect, useMemo, useSyncExternalStore } from 'react
 
 import type { Lesson } from '../../scenario/lesson/lesson'
 import { addNotice } from '../../store/cluster-store'
-import { ending } from '../../store/lesson-store'
-import type { LessonPosition, PositionStore } from '../../store/lesson-store'
+import type { PositionStore } from '../../store/navigate'
+import { ending, type LessonPosition } from '../../store/route'
 import { select } from '../../store/selection-store'
 import { useStores } from '../parts/stores'
 import { LessonPlayer } from './lesson-player'

@@ -1,16 +1,14 @@
 import { useCallback, useEffect, useState, useSyncExternalStore } from 'react'
 
-import { lessonStore } from '../../store/lesson-store'
-import type { ViewState } from '../../store/selection-store'
+import { closeDialog } from '../../store/navigate'
+import type { Page, Route } from '../../store/route'
+import type { DialogName, ViewState, ViewStore } from '../../store/selection-store'
 import { Dialogs } from '../dialogs/Dialogs'
 import { FirstRunPage } from '../first-run/FirstRunPage'
-import { isLessonAddress } from '../first-run/first-frame'
 import type { FirstRun } from '../first-run/use-first-run'
 import { DialogContext } from '../parts/Dialog'
-import type { DialogName } from '../parts/Dialog'
 import { Region, lazy } from '../parts/Region'
 import { useStores } from '../parts/stores'
-import { useFrameStore } from '../parts/use-frame-store'
 import { useIsPhone } from '../parts/use-media'
 import { useFullScreen } from '../present/use-full-screen'
 import styles from './App.module.css'
@@ -33,77 +31,67 @@ const FirstRunProgress = lazy(async () => ({
   default: (await import('../first-run/use-first-run')).FirstRunProgress,
 }))
 const TracePage = lazy(async () => ({ default: (await import('../trace/TracePage')).TracePage }))
+const LinkPage = lazy(async () => ({ default: (await import('../sharing/LinkPage')).LinkPage }))
 const OpenRun = lazy(async () => ({ default: (await import('../sharing/OpenRun')).OpenRun }))
 const Notices = lazy(async () => ({ default: (await import('./Notices')).Notices }))
 const Announcer = lazy(async () => ({ default: (await import('./Announcer')).Announcer }))
 
 /** Each page, and how App.module.css arranges it. A slide has no header. */
 const layouts = {
-  landing: 'first-run',
+  intro: 'first-run',
   panels: 'screen',
   trace: 'screen',
-  list: 'list',
+  lessons: 'list',
   tour: 'slide',
   lesson: 'slide',
-  editor: 'slide',
+  edit: 'slide',
   present: 'slide',
+  link: 'slide',
 } as const
 
-function pageOf(view: ViewState, lesson: string | null, isEditing: boolean): keyof typeof layouts {
-  if (view.trace !== null) return 'trace'
-  if (!view.hasStarted) return 'landing'
-  if (view.mode === 'learn') return isEditing ? 'editor' : lesson === null ? 'list' : 'lesson'
-  if (view.isTouring && view.mode === 'sandbox') return 'tour'
-  return view.isPresenting ? 'present' : 'panels'
+function pageOf({ page, isPresenting }: Route): keyof typeof layouts {
+  if (page !== 'sandbox' && page !== 'debug') return page
+  return isPresenting ? 'present' : 'panels'
 }
 
 /** Loads the page that an address most likely opens. On a slow network it resolves first, so that the app can say so. */
-export async function preloadPage(address: URL): Promise<void> {
-  const page = isLessonAddress(address)
-    ? LessonPage
-    : address.hash === '#/learn'
-      ? LearnPage
-      : Screen
-  await Promise.race([page.preload(), new Promise((resolve) => setTimeout(resolve, 1000))])
+export async function preloadPage(named: Page | null): Promise<void> {
+  const parts = { lesson: LessonPage, lessons: LearnPage, link: LinkPage }
+  const part = Object.entries(parts).find(([page]) => page === named?.page)?.[1] ?? Screen
+  await Promise.race([part.preload(), new Promise((resolve) => setTimeout(resolve, 1000))])
 }
-
-const openLessonName = () => lessonStore.getState().name
 
 /** The page of the place where the user is, with what all pages share. */
 export function App() {
   const { viewStore } = useStores()
-  // Read at once, so that the next key goes to the new lesson.
-  const lesson = useSyncExternalStore(lessonStore.subscribe, openLessonName, openLessonName)
-  const isEditing = useFrameStore(lessonStore, (state) => state.isEditing)
-  const page = useFrameStore(viewStore, (view) => pageOf(view, lesson, isEditing))
+  // Both are read at once, so that the next key goes to the new page.
+  const route = useStoreNow(viewStore, (view) => view.route)
+  const dialog = useStoreNow(viewStore, (view) => view.dialog)
+  const page = pageOf(route)
   const isSlide = layouts[page] === 'slide'
-  const isPresenting = useFrameStore(viewStore, (state) => state.isPresenting) && isSlide
+  const isPresenting = route.isPresenting && isSlide
   const isPhone = useIsPhone()
-  const landings = useLandings(page === 'landing')
+  const landings = useLandings(page === 'intro')
   const [firstRun, setFirstRun] = useState<FirstRun | null>(null)
   useEffect(() => {
-    if (page === 'landing') for (const next of [FirstRunSlide, Screen]) void next.preload()
-    if (page === 'list') void LessonPage.preload()
+    if (page === 'intro') for (const next of [FirstRunSlide, Screen]) void next.preload()
+    if (page === 'lessons') void LessonPage.preload()
+    if (page === 'link') void Screen.preload()
   }, [page])
   useFullScreen(isPresenting)
   useEffect(() => guardDoubleClicks(document), [])
   useEffect(() => keepFocus(document), [])
-  const [dialog, setDialog] = useState<DialogName | null>(null)
-  if (page === 'trace' && dialog !== null) setDialog(null)
-  const close = useCallback(
-    (name: DialogName) => setDialog((open) => (open === name ? null : open)),
-    [],
-  )
+  const open = useCallback((name: DialogName) => viewStore.setState({ dialog: name }), [viewStore])
   useTheme()
   return (
-    <DialogContext value={setDialog}>
+    <DialogContext value={open}>
       <div className={styles.app} data-page={layouts[page]}>
         {!isSlide && page !== 'trace' && (
           <Region name="The header" area="head">
-            <Header isPlain={page === 'landing' || (page === 'list' && isPhone)} />
+            <Header isPlain={page === 'intro' || (page === 'lessons' && isPhone)} />
           </Region>
         )}
-        {!isPresenting && (
+        {!isPresenting && page !== 'link' && (
           <Region name="The notices" area="notices" isSmall>
             <Notices />
           </Region>
@@ -111,17 +99,18 @@ export function App() {
         <Region
           key={page}
           name="The screen"
-          area={page === 'landing' ? 'hero' : 'main'}
+          area={page === 'intro' ? 'hero' : 'main'}
           loading={page !== 'panels' && <p className={styles.loading}>Loading…</p>}
         >
-          {page === 'landing' && <FirstRunPage firstRun={firstRun} />}
+          {page === 'intro' && <FirstRunPage firstRun={firstRun} />}
           {page === 'tour' && firstRun?.isTold === true && <FirstRunSlide firstRun={firstRun} />}
-          {page === 'list' && <LearnPage />}
-          {page === 'lesson' && lesson !== null && <LessonPage name={lesson} />}
-          {page === 'editor' && <LessonEditor name={lesson} />}
+          {page === 'lessons' && <LearnPage />}
+          {route.page === 'lesson' && <LessonPage name={route.name} />}
+          {route.page === 'edit' && <LessonEditor name={route.name} step={route.step} />}
           {page === 'present' && <Present />}
           {page === 'panels' && <Screen />}
-          {page === 'trace' && <TracePage />}
+          {route.page === 'trace' && <TracePage route={route} />}
+          {route.page === 'link' && <LinkPage key={route.link} link={route} />}
         </Region>
       </div>
       {landings > 0 && (
@@ -129,13 +118,18 @@ export function App() {
           <FirstRunProgress onChange={setFirstRun} />
         </Region>
       )}
-      <Region name="Opening links and files">
-        {page !== 'trace' && <Announcer />}
+      <Region name="Opening files">
+        {page !== 'trace' && page !== 'link' && <Announcer />}
         <OpenRun />
       </Region>
-      <Dialogs open={dialog} onClose={close} />
+      <Dialogs open={dialog} onClose={(name) => closeDialog(viewStore, name)} />
     </DialogContext>
   )
+}
+
+function useStoreNow<T>(view: ViewStore, selector: (state: ViewState) => T): T {
+  const read = () => selector(view.getState())
+  return useSyncExternalStore(view.subscribe, read, read)
 }
 
 /** How often the visitor has come to the first page. The introduction begins anew each time. */

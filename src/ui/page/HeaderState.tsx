@@ -1,4 +1,5 @@
-import type { Mode } from '../../store/selection-store'
+import { showMode } from '../../store/navigate'
+import { modeOf, type Mode } from '../../store/route'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { Verdicts } from '../verdicts/Verdicts'
@@ -36,7 +37,7 @@ const modes: readonly { readonly id: Mode; readonly words: string }[] = [
 /** Switches the left panel between Sandbox and Debug. */
 export function ModeSwitch({ onChoose }: { readonly onChoose?: () => void }) {
   const { viewStore } = useStores()
-  const mode = useFrameStore(viewStore, (state) => state.mode)
+  const mode = useFrameStore(viewStore, (state) => modeOf(state.route))
   return (
     <nav className={styles.modes} aria-label="Mode">
       {modes.map(({ id, words }) => (
@@ -45,7 +46,7 @@ export function ModeSwitch({ onChoose }: { readonly onChoose?: () => void }) {
           type="button"
           aria-current={id === mode ? 'page' : undefined}
           onClick={() => {
-            viewStore.setState({ mode: id })
+            showMode(viewStore, id)
             onChoose?.()
           }}
         >

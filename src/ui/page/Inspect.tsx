@@ -1,4 +1,5 @@
 import { healthOf } from '../../store/health-store'
+import { showMode } from '../../store/navigate'
 import { HealthContext } from '../inspector/HealthSection'
 import { Inspector } from '../inspector/Inspector'
 import { useStores } from '../parts/stores'
@@ -14,11 +15,7 @@ export function Inspect() {
       <section ref={scrollIntoView} className={styles.inspect} aria-label="Inspector">
         <div className={styles.top}>
           <Verdicts />
-          <button
-            type="button"
-            className="btn"
-            onClick={() => viewStore.setState({ mode: 'debug' })}
-          >
+          <button type="button" className="btn" onClick={() => showMode(viewStore, 'debug')}>
             Open in the debugger
           </button>
         </div>

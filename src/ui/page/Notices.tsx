@@ -1,4 +1,5 @@
 import { dismissNotice } from '../../store/cluster-store'
+import { modeOf } from '../../store/route'
 import { Icon } from '../parts/Icon'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
@@ -10,10 +11,10 @@ const shown = 2
 export function Notices() {
   const { clusterStore, viewStore } = useStores()
   // A slide names what is broken at its own step, which may be earlier than the servers' present.
-  const isLesson = useFrameStore(viewStore, ({ mode }) => mode === 'learn')
+  const isLesson = useFrameStore(viewStore, ({ route }) => modeOf(route) === 'learn')
   const notices = useFrameStore(clusterStore, (state) => state.notices)
   // The cluster's own notices, whose ids are not negative, say nothing about a trace.
-  const isTrace = useFrameStore(viewStore, ({ trace }) => trace !== null)
+  const isTrace = useFrameStore(viewStore, ({ route }) => route.page === 'trace')
   const newest = notices.filter(({ id }) => !isTrace || id < 0).slice(-shown)
   return (
     <div className={styles.notices}>

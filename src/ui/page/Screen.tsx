@@ -2,6 +2,7 @@ import { useEffect } from 'react'
 
 import type { StageView } from '../../debug/recording/shared-run'
 import { healthOf } from '../../store/health-store'
+import { modeOf } from '../../store/route'
 import type { PhoneTab } from '../../store/selection-store'
 import { CommandBar } from '../actions/CommandBar'
 import { useShortcuts } from '../actions/use-shortcuts'
@@ -38,7 +39,7 @@ const CompareView = lazy(async () => ({
 export function Screen() {
   const { cluster, viewStore } = useStores()
   const stage = useFrameStore(viewStore, (state) => state.stage)
-  const isDebug = useFrameStore(viewStore, (state) => state.mode === 'debug')
+  const isDebug = useFrameStore(viewStore, (state) => modeOf(state.route) === 'debug')
   const frame = useFrame()
   useShortcuts()
   const isLow = useMedia('(max-height: 759px)')
@@ -174,7 +175,7 @@ function StageSwitch() {
 /** The controls of the current mode. */
 function LeftPanel() {
   const { viewStore } = useStores()
-  const mode = useFrameStore(viewStore, (state) => state.mode)
+  const mode = useFrameStore(viewStore, (state) => modeOf(state.route))
   return (
     <Region key={mode} name="This panel">
       {mode === 'sandbox' ? <Controls /> : <DebugPanel />}
@@ -201,7 +202,7 @@ interface TabbedProps {
 /** One panel at a time, chosen by tabs. Selecting something on the stage opens Inspect. */
 function Tabbed({ tabs, isTight, isNarrow }: TabbedProps) {
   const { viewStore } = useStores()
-  const mode = useFrameStore(viewStore, (state) => state.mode)
+  const mode = useFrameStore(viewStore, (state) => modeOf(state.route))
   const chosen = useFrameStore(viewStore, (state) => state.phoneTab)
   const tab = tabs.includes(chosen) ? chosen : 'control'
   useEffect(

@@ -28,7 +28,7 @@ beforeEach(async () => {
   const element = document.createElement('div')
   document.body.append(element)
   root = createRoot(element)
-  const stores = openStores(cluster, { hasStarted: true })
+  const stores = openStores(cluster, {})
   ;({ viewStore } = stores)
   root.render(createElement(StoresContext, { value: stores }, createElement(App)))
   const isThere = () => expect(all('button[data-server]')).toHaveLength(5)

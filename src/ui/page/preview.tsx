@@ -13,7 +13,9 @@ import { App } from './App'
 export function preview(root: HTMLElement): void {
   const wanted = new URLSearchParams(location.search).get('preview')
   const cluster = createStillCluster(wanted === 'change' ? sampleChange() : sampleWorld())
-  const stores = openStores(cluster, { hasStarted: wanted !== 'first' })
+  const stores = openStores(cluster, {
+    route: { page: wanted === 'first' ? 'intro' : 'sandbox', isPresenting: false },
+  })
   createRoot(root).render(
     <StoresContext value={stores}>
       <App />

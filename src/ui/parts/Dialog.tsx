@@ -1,6 +1,7 @@
 import { createContext, useContext, useEffect, useRef, useState, useSyncExternalStore } from 'react'
 import type { ReactNode } from 'react'
 
+import type { DialogName } from '../../store/selection-store'
 import { spokenStore } from '../../store/spoken-store'
 import styles from './Dialog.module.css'
 import { Icon } from './Icon'
@@ -50,8 +51,7 @@ function DialogVoice() {
   )
 }
 
-export type DialogName =
-  'clusters' | 'commands' | 'help' | 'http' | 'newCluster' | 'options' | 'real' | 'share' | 'voters'
+export type { DialogName }
 
 /** Opens one of the page's dialogs. */
 export const DialogContext = createContext<((name: DialogName) => void) | null>(null)

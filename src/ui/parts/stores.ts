@@ -7,6 +7,8 @@ import { createClusterStore } from '../../store/cluster-store'
 import type { ClusterStore } from '../../store/cluster-store'
 import { createDebugStore } from '../../store/debug-store'
 import type { DebugStore } from '../../store/debug-store'
+import { navigate } from '../../store/navigate'
+import { lessonPage, modeOf } from '../../store/route'
 import { dropForeignSelection } from '../../store/selection-of-branch'
 import { createViewStore } from '../../store/selection-store'
 import type { ViewStore, ViewState } from '../../store/selection-store'
@@ -27,10 +29,16 @@ export function useStores(): Stores {
   return stores
 }
 
+/** Returns a function that opens a lesson, or the list of lessons. */
+export function useOpenLesson(): (name: string | null) => void {
+  const { viewStore } = useStores()
+  return (name) => navigate(viewStore, lessonPage(name))
+}
+
 /** Leads back to the user's own cluster. A lesson is left, because its words are about other servers. */
 export async function backToOwn({ cluster, viewStore }: Stores): Promise<void> {
   await cluster.backToOwn()
-  if (viewStore.getState().mode === 'learn') viewStore.setState({ mode: 'sandbox' })
+  if (modeOf(viewStore.getState().route) === 'learn') navigate(viewStore, { page: 'sandbox' })
 }
 
 /** Creates the stores that the components read. */

@@ -1,6 +1,7 @@
 import { useState } from 'react'
 import type { ReactNode } from 'react'
 
+import { setPresenting } from '../../store/navigate'
 import { useShortcuts } from '../actions/use-shortcuts'
 import type { StepKeys } from '../actions/use-shortcuts'
 import { Menu } from '../page/Header'
@@ -28,7 +29,7 @@ interface SlidePageProps extends SlideContent {
 /** A slide that fills the page, with a top bar and the page's keys. All details are behind Inspect. */
 export function SlidePage({ title, exit, tools, keys, ...slide }: SlidePageProps) {
   const { viewStore } = useStores()
-  const isPresenting = useFrameStore(viewStore, (state) => state.isPresenting)
+  const isPresenting = useFrameStore(viewStore, (state) => state.route.isPresenting)
   const [isInspecting, setInspecting] = useState(false)
   const hasDetails = isInspecting && !isPresenting
   // The verdict is about the page's servers, so it waits until they are in the picture.
@@ -44,7 +45,7 @@ export function SlidePage({ title, exit, tools, keys, ...slide }: SlidePageProps
           type="button"
           aria-label="Stop presenting"
           title="Stop presenting (Esc)"
-          onClick={() => viewStore.setState({ isPresenting: false })}
+          onClick={() => setPresenting(viewStore, false)}
         >
           <Icon name="close" />
         </button>

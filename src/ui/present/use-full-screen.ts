@@ -1,5 +1,6 @@
 import { useEffect } from 'react'
 
+import { setPresenting } from '../../store/navigate'
 import { useStores } from '../parts/stores'
 
 /** Fills the screen while the user presents. The browser handles Esc itself then, and that ends Present too. */
@@ -9,7 +10,7 @@ export function useFullScreen(isPresenting: boolean): void {
     if (!isPresenting) return
     const ignore = () => {}
     const onChange = () => {
-      if (document.fullscreenElement === null) viewStore.setState({ isPresenting: false })
+      if (document.fullscreenElement === null) setPresenting(viewStore, false)
     }
     // Phones may not have it. Refused if no key or button was pressed, as after opening a link.
     const page: Partial<Pick<Element, 'requestFullscreen'>> = document.documentElement

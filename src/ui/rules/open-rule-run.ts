@@ -17,12 +17,9 @@ export async function openRuleRun(name: string, { cluster, viewStore }: Stores):
     [branch]: { title, off: { ...off, branch: beside }, on: { ...on, branch } },
   })
   viewStore.setState({
-    mode: 'debug',
-    debugTab: 'branches',
     phoneTab: 'logs',
     stage: 'ring',
     selection: null,
     compared: null,
-    hasStarted: true,
   })
 }

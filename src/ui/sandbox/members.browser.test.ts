@@ -26,7 +26,7 @@ beforeEach(async () => {
   const element = document.createElement('div')
   document.body.append(element)
   root = createRoot(element)
-  const stores = openStores(cluster, { hasStarted: true })
+  const stores = openStores(cluster, {})
   root.render(createElement(StoresContext, { value: stores }, createElement(App)))
   const isThere = () => expect(all('button[data-server]')).toHaveLength(7)
   await patiently(isThere)

@@ -10,8 +10,8 @@ import type { ScenarioError } from '../../scenario/language/reading'
 import { parseLesson } from '../../scenario/lesson/lesson'
 import type { Lesson } from '../../scenario/lesson/lesson'
 import { scenarioHeader } from '../../scenario/run/first-world'
-import { firstPosition, isLinked, lessonStore, openLesson } from '../../store/lesson-store'
-import type { PositionStore } from '../../store/lesson-store'
+import { navigate, type PositionStore } from '../../store/navigate'
+import { firstPosition, isLinked, lessonPage } from '../../store/route'
 import { editScenario, openScenario, resumeDraft, scenarioStore } from '../../store/scenario-store'
 import { PuzzleButtons } from '../learn/Puzzle'
 import { StepButtons } from '../learn/StepButtons'
@@ -19,7 +19,7 @@ import { lessonText } from '../learn/lesson-text'
 import { useLessonSlide } from '../learn/use-lesson-slide'
 import { usePlayer } from '../learn/use-player'
 import { Region } from '../parts/Region'
-import { StoresContext, openStores } from '../parts/stores'
+import { StoresContext, openStores, useStores } from '../parts/stores'
 import { Slide } from '../present/Slide'
 import styles from './LessonEditor.module.css'
 import { ScenarioEditor } from './ScenarioEditor'
@@ -28,23 +28,29 @@ import { ScenarioHelp } from './ScenarioHelp'
 import { Complaints } from './ScenarioResults'
 import { goToPlace } from './text-editor'
 
+interface LessonEditorProps {
+  readonly name: string | null
+  readonly step: number
+}
+
 /** The text of a lesson beside a preview of the step that is being written. Without a name, the editor's last text. */
-export function LessonEditor({ name }: { readonly name: string | null }) {
+export function LessonEditor({ name, step }: LessonEditorProps) {
+  const { viewStore } = useStores()
   const [editor, setEditor] = useState<EditorView | null>(null)
   const { text } = useSyncExternalStore(scenarioStore.subscribe, scenarioStore.getState)
   const original = useOriginal(name)
-  const [position] = useState(() =>
-    createStore(() => ({ ...firstPosition, step: lessonStore.getState().step })),
-  )
+  const [position] = useState(() => createStore(() => ({ ...firstPosition, step })))
   const { valid, errors } = useParsed(text, editor, position)
+  function close(): void {
+    const { learn } = viewStore.getState().lastPages
+    // The lesson that was open has the teacher's answers.
+    const isOpen = learn.page === 'lesson' && learn.name === name
+    navigate(viewStore, isOpen ? learn : lessonPage(name, step))
+  }
   return (
     <main className={styles.page}>
       <div className={styles.bar}>
-        <button
-          type="button"
-          className="btn"
-          onClick={() => lessonStore.setState({ isEditing: false })}
-        >
+        <button type="button" className="btn" onClick={close}>
           Close the editor
         </button>
         <h1>Edit a lesson</h1>
@@ -61,7 +67,7 @@ export function LessonEditor({ name }: { readonly name: string | null }) {
           type="button"
           className="btn ink"
           disabled={valid?.text !== text}
-          onClick={() => openLesson(scenarioLink(text))}
+          onClick={() => navigate(viewStore, lessonPage(scenarioLink(text)))}
         >
           Play as a lesson
         </button>

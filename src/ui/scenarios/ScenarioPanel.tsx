@@ -10,7 +10,8 @@ import type { Scenario } from '../../scenario/language/syntax'
 import { asLesson } from '../../scenario/lesson/as-lesson'
 import { isLesson } from '../../scenario/lesson/lesson'
 import type { SteppedState } from '../../scenario/run/stepped-scenario'
-import { openLesson } from '../../store/lesson-store'
+import { navigate } from '../../store/navigate'
+import { lessonPage } from '../../store/route'
 import { scenarioRunStore } from '../../store/scenario-run-store'
 import { editScenario, openScenario, scenarioStore } from '../../store/scenario-store'
 import controls from '../parts/Controls.module.css'
@@ -135,8 +136,7 @@ function LessonButton({ scenario, text, name }: LessonButtonProps) {
   const { viewStore } = useStores()
   const hasSentences = isLesson(scenario)
   function preview(): void {
-    openLesson(scenarioLink(text))
-    viewStore.setState({ mode: 'learn' })
+    navigate(viewStore, lessonPage(scenarioLink(text)))
   }
   return (
     <button

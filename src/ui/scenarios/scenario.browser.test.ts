@@ -8,7 +8,6 @@ import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
 import { scenarioLink } from '../../debug/sharing/scenario-link'
 import { patiently } from '../../lib/testing/patiently'
 import { language } from '../../scenario/language/language'
-import { lessonStore, openLesson } from '../../store/lesson-store'
 import { editScenario, openScenario, scenarioStore } from '../../store/scenario-store'
 import { plainHeader } from '../../world/testing/header'
 import { MoveButton } from '../time/TimeButtons'
@@ -178,9 +177,10 @@ describe('the scenario in the page', () => {
     press('Make it a lesson')
     await patiently(() => expect(written()).toContain('say "This is how it begins."'))
     await patiently(() => press('Play as a lesson'))
-    expect(lessonStore.getState().name).toBe(scenarioLink(written()))
-    expect(stores.viewStore.getState().mode).toBe('learn')
-    openLesson(null)
+    expect(stores.viewStore.getState().route).toMatchObject({
+      page: 'lesson',
+      name: scenarioLink(written()),
+    })
   })
 
   it('tells the language, once that is asked for', async () => {

@@ -1,51 +1,20 @@
 import { useEffect, useEffectEvent, useState, useSyncExternalStore } from 'react'
 
-import { wordsIn } from '../../debug/sharing/scenario-link'
-import { addNotice } from '../../store/cluster-store'
-import { Region, lazy } from '../parts/Region'
-import { useStores } from '../parts/stores'
-import { useRequest } from '../parts/use-request'
+import { lazy } from '../parts/Region'
 import { useSpoken } from '../parts/use-spoken'
 import styles from './OpenRun.module.css'
 import { historyFileStore } from './history-file'
-import { openScenarioLink } from './open-scenario'
 import { useOpenRun } from './use-open-run'
 
 const HistoryDialog = lazy(async () => ({
   default: (await import('../history/HistoryDialog')).HistoryDialog,
 }))
 
-/**
- * Opens runs and scenarios from outside: the one in the page's address, now and whenever the address changes, and
- * files dropped on the page. Shows something only while a file is dragged over the page or is being opened.
- */
+/** Opens files that are dropped on the page. Shows something only while one is dragged over it or is being opened. */
 export function OpenRun() {
-  const stores = useStores()
-  const { run } = useRequest('notice')
   const { opening, open } = useOpenRun()
-  const history = useSyncExternalStore(historyFileStore.subscribe, historyFileStore.getState)
   useSpoken(opening === null ? '' : `Opening ${opening.name}`)
-  const onAddress = useEffectEvent(() => {
-    const { title, note } = wordsIn(location.hash)
-    const words = [title, note].filter((text) => text !== null).join(': ')
-    if (words !== '') addNotice(stores.clusterStore, words, 'info')
-    const rule = /^#\/run\?rule=(\w*)/u.exec(location.hash)?.[1]
-    if (rule !== undefined)
-      run(async () => (await import('../rules/open-rule-run')).openRuleRun(rule, stores))
-    else if (location.hash.startsWith('#/run?')) void open(location.hash)
-    const { hash } = location
-    if (hash.startsWith('#/chaos?'))
-      run(async () => (await import('../chaos/start-chaos')).openChaosLink(hash, stores))
-    run(() => openScenarioLink(location.hash, stores))
-  })
   const isOver = useDroppedFile((file) => void open(file))
-
-  useEffect(() => {
-    const onHash = () => onAddress()
-    onHash()
-    addEventListener('hashchange', onHash)
-    return () => removeEventListener('hashchange', onHash)
-  }, [])
 
   return (
     <>
@@ -62,16 +31,22 @@ export function OpenRun() {
           <span aria-hidden="true">: {Math.round(opening.done * 100)} %</span>
         </p>
       )}
-      {history.file !== null && (
-        <Region name="The history" isSmall>
-          <HistoryDialog
-            file={history.file}
-            onClose={() => historyFileStore.setState({ file: null })}
-          />
-        </Region>
-      )}
     </>
   )
+}
+
+interface HistoryFileDialogProps {
+  readonly isOpen: boolean
+  readonly onClose: () => void
+}
+
+/** The history that was opened last. A reload forgets its file. */
+export function HistoryFileDialog({ isOpen, onClose }: HistoryFileDialogProps) {
+  const { file } = useSyncExternalStore(historyFileStore.subscribe, historyFileStore.getState)
+  useEffect(() => {
+    if (isOpen && file === null) onClose()
+  }, [isOpen, file, onClose])
+  return isOpen && file !== null && <HistoryDialog file={file} onClose={onClose} />
 }
 
 /** Whether files are dragged over the page. Calls back with a file that is dropped. */

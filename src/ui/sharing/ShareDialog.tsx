@@ -1,6 +1,6 @@
 import { useState } from 'react'
 
-import { lessonAddress, lessonStore } from '../../store/lesson-store'
+import { formatRoute } from '../../store/route'
 import { EmbedCode } from '../learn/EmbedCode'
 import { CopyLink } from '../parts/CopyLink'
 import { Dialog } from '../parts/Dialog'
@@ -56,8 +56,8 @@ function ShareForm({ onClose }: Pick<ShareDialogProps, 'onClose'>) {
   const [extent, setExtent] = useState<Extent>(() =>
     shown === null ? 'moment' : firstExtent(shown),
   )
-  const [lesson] = useState(() => lessonStore.getState())
-  const isLesson = stores.viewStore.getState().mode === 'learn' && lesson.name !== null
+  const [route] = useState(() => stores.viewStore.getState().route)
+  const isLesson = route.page === 'lesson'
   return (
     <>
       {shown === null ? (
@@ -65,7 +65,7 @@ function ShareForm({ onClose }: Pick<ShareDialogProps, 'onClose'>) {
       ) : (
         <>
           {isLesson ? (
-            <LessonLink fragment={lessonAddress(lesson)} />
+            <LessonLink fragment={formatRoute(route)} />
           ) : (
             <>
               <ShareExtent shown={shown} extent={extent} onChange={setExtent} />

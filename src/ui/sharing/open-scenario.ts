@@ -1,41 +1,48 @@
+import { RequestError } from '../../cluster/cluster'
 import { parseScenarioLink } from '../../debug/sharing/scenario-link'
 import { parseScenario } from '../../scenario/language/parse'
 import { isTooLong } from '../../scenario/language/words'
 import { isLesson } from '../../scenario/lesson/lesson'
-import { resumeLesson } from '../../store/address'
+import { withSavedAnswers } from '../../store/address'
 import { addNotice } from '../../store/cluster-store'
+import { debugPage, lessonPage, type Page } from '../../store/route'
+import { scenarioRunStore } from '../../store/scenario-run-store'
 import { openScenario, tooLong } from '../../store/scenario-store'
+import { until } from '../../store/until'
 import type { Stores } from '../parts/stores'
 
 /**
- * Opens a link to a scenario. One with sentences is a lesson, and any other one runs beside its text. The user's own
- * cluster waits meanwhile.
+ * Opens a link to a scenario, and returns its page. One with sentences is a lesson, and any other one runs beside its
+ * text.
  */
-export async function openScenarioLink(fragment: string, stores: Stores): Promise<void> {
+export async function openScenarioLink(fragment: string, stores: Stores): Promise<Page> {
   const link = parseScenarioLink(fragment)
-  if (link === null) return
-  const { cluster, clusterStore, viewStore } = stores
+  if (link === null) throw new RequestError('This link contains no scenario.')
+  const { cluster, clusterStore } = stores
   const { text, step, whole } = link
-  if (isTooLong(text)) return addNotice(clusterStore, tooLong)
+  if (isTooLong(text)) throw new RequestError(tooLong)
   const parsed = parseScenario(text)
-  if (parsed.type === 'ok' && isLesson(parsed.scenario)) {
-    resumeLesson(whole, step)
-    viewStore.setState({ mode: 'learn', hasStarted: true })
-    return
-  }
+  if (parsed.type === 'ok' && isLesson(parsed.scenario))
+    return withSavedAnswers(lessonPage(whole, step))
   openScenario(text, 'linked')
-  viewStore.setState({ mode: 'debug', debugTab: 'scenario', hasStarted: true })
+  const page = debugPage('scenario', fragment)
   if (parsed.type === 'bad') {
     const [{ line, column, sentence } = { line: 1, column: 1, sentence: '' }] = parsed.errors
     addNotice(
       clusterStore,
       `The scenario of this link has an error in line ${line}, column ${column}: ${shortened(sentence)}`,
     )
-    return
+    return page
   }
   const { clearScenarioRun, runScenarioHere } = await import('../scenarios/scenario-run')
   clearScenarioRun()
+  const before = cluster.state().live
   runScenarioHere('run', { parsed: parsed.scenario, text }, cluster)
+  // The scenario's own cluster replaces the user's.
+  await until(scenarioRunStore, ({ run, branch, problem }) => {
+    return problem !== null || (run !== null && (branch !== before || run.status !== 'running'))
+  })
+  return page
 }
 
 /** Without most of a long list of words. The editor offers all of them. */

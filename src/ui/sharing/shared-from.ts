@@ -4,7 +4,7 @@ import { scenarioLink } from '../../debug/sharing/scenario-link'
 import { ownName, rolesOf, sharedPair } from '../../debug/sharing/shared-pair'
 import type { Roles } from '../../debug/sharing/shared-pair'
 import { shownBranch } from '../../store/debug-store'
-import { lessonAddress, lessonStore } from '../../store/lesson-store'
+import { formatRoute } from '../../store/route'
 import { scenarioRunStore } from '../../store/scenario-run-store'
 import { worldHash } from '../../world/hash'
 import type { RunHeader } from '../../world/record'
@@ -106,11 +106,11 @@ export async function scenarioShown(
   { viewStore }: Stores,
   { branch, world, length }: Shown,
 ): Promise<string | null> {
-  const { name, step } = lessonStore.getState()
-  if (viewStore.getState().mode === 'learn' && name !== null) {
+  const { route } = viewStore.getState()
+  if (route.page === 'lesson') {
     const { lessonText } = await import('../learn/lesson-text')
-    const text = lessonText(name)
-    return text === undefined ? null : lessonAddress({ name: scenarioLink(text), step })
+    const text = lessonText(route.name)
+    return text === undefined ? null : formatRoute({ ...route, name: scenarioLink(text) })
   }
   const { text, run, branch: own } = scenarioRunStore.getState()
   const isShown = run?.status === 'done' && own === branch && world.count === length

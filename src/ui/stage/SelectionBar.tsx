@@ -1,5 +1,6 @@
 import { get } from '../../lib/persistent-map'
 import { serverId } from '../../raft/index'
+import { modeOf } from '../../store/route'
 import type { Selection } from '../../store/selection-store'
 import type { World } from '../../world/world'
 import { pointAt } from '../layout/lane'
@@ -20,7 +21,7 @@ import { selectionActions } from './selection-actions'
 export function SelectionBar() {
   const { viewStore } = useStores()
   const selection = useFrameStore(viewStore, (state) =>
-    state.mode === 'sandbox' ? state.selection : null,
+    modeOf(state.route) === 'sandbox' ? state.selection : null,
   )
   return selection && <Buttons selection={selection} />
 }

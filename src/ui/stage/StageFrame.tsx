@@ -4,6 +4,7 @@ import type { ReactNode } from 'react'
 import { peerName } from '../../explain/words'
 import { serverId } from '../../raft/index'
 import type { ClusterState } from '../../store/cluster-store'
+import { modeOf } from '../../store/route'
 import { partitionOf } from '../../world/partition'
 import { arrange } from '../layout/arrange'
 import { kindFor } from '../layout/ring'
@@ -29,7 +30,7 @@ export function StageFrame({ isOnSlide, children }: StageFrameProps) {
   const { element, size: box, servers, loop } = useStageBox()
   // A lesson has other servers than those that the user has placed.
   const moved = useFrameStore(viewStore, (state) =>
-    isOnSlide && state.mode === 'learn' ? {} : state.moved,
+    isOnSlide && modeOf(state.route) === 'learn' ? {} : state.moved,
   )
   const clients = useFrameStore(clusterStore, isOnSlide ? activeClients : sandboxClients)
   const [focusedLink, setFocusedLink] = useState<string | null>(null)

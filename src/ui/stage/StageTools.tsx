@@ -18,7 +18,7 @@ export function StageTools() {
   const { kind } = useStage().layout
   const isCrowded = useFrameStore(
     viewStore,
-    ({ mode, selection }) => kind === 'phone' && mode === 'sandbox' && selection !== null,
+    ({ route, selection }) => kind === 'phone' && route.page === 'sandbox' && selection !== null,
   )
   const isCalm = useMedia('(prefers-reduced-motion: reduce)')
   // While the stage is resized, React Flow centres it in the old size and leaves it there.

@@ -4,7 +4,8 @@ import type { ReactNode } from 'react'
 import { stepSpeed } from '../../cluster/speeds'
 import type { Move } from '../../debug/debugger'
 import { grouped, speed } from '../../explain/words'
-import { lessonStore } from '../../store/lesson-store'
+import { hasLesson, showMode } from '../../store/navigate'
+import { modeOf } from '../../store/route'
 import { actions } from '../actions/actions'
 import { Icon } from '../parts/Icon'
 import { backToOwn, useStores } from '../parts/stores'
@@ -124,8 +125,10 @@ export function ReviewButtons() {
   const { cluster, debugStore, viewStore } = stores
   const { run } = useRequest('notice')
   const { isPast, isAway, event, last, firstError } = useShown(100)
-  const isLearning = useFrameStore(viewStore, ({ mode }) => mode === 'learn')
-  const hasLesson = useFrameStore(lessonStore, ({ name }) => name !== null) && !isLearning
+  const hasLeftLesson = useFrameStore(
+    viewStore,
+    (view) => hasLesson(view) && modeOf(view.route) !== 'learn',
+  )
   const isOwnLive = useFrameStore(debugStore, ({ live, own }) => live === own)
   const isVisit = isAway && isOwnLive
   /** Focuses the play button, because the pressed button disappears. */
@@ -167,12 +170,8 @@ export function ReviewButtons() {
           )}
         </>
       )}
-      {isAway && hasLesson && (
-        <button
-          type="button"
-          className={styles.way}
-          onClick={() => viewStore.setState({ mode: 'learn' })}
-        >
+      {isAway && hasLeftLesson && (
+        <button type="button" className={styles.way} onClick={() => showMode(viewStore, 'learn')}>
           Back to the lesson
         </button>
       )}

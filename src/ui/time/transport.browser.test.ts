@@ -40,7 +40,7 @@ async function open(width: number, height: number): Promise<void> {
   const element = document.createElement('div')
   document.body.append(element)
   root = createRoot(element)
-  stores = openStores(openSimulatedCluster(plainHeader), { hasStarted: true })
+  stores = openStores(openSimulatedCluster(plainHeader), {})
   root.render(createElement(StoresContext, { value: stores }, createElement(Page)))
   await stores.cluster.request({ type: 'timeout', server: s1, timer: 'election' })
   for (let i = 0; i < 30; i++) await stores.cluster.request({ type: 'step' })

@@ -6,6 +6,7 @@ import { pageLimits, readMapping, readTrace } from '../../debug/trace/read-trace
 import type { TraceRun } from '../../debug/trace/trace-run'
 import { grouped } from '../../explain/words'
 import { reasonOf } from '../../lib/reason-of'
+import { formatRoute, type TracePage as TraceRoute } from '../../store/route'
 import headerStyles from '../page/Header.module.css'
 import { Logo } from '../parts/Icon'
 import { StoresContext, useStores } from '../parts/stores'
@@ -16,7 +17,6 @@ import { TraceScreen } from './TraceScreen'
 import {
   loadTrace,
   openTraceFile,
-  parameterOf,
   saveTraceView,
   savedTraceView,
   storedTraces,
@@ -26,22 +26,19 @@ import {
  * The page of somebody else's Raft. Nothing below it gets the stores of the user's cluster, so no component can show or do
  * more than a `TraceRun` and its `Cursor` offer: one that asks for a world, a fork or a fault throws.
  */
-export function TracePage() {
+export function TracePage({ route }: { readonly route: TraceRoute }) {
   const { viewStore } = useStores()
   const { run } = useRequest('notice')
-  const address = useFrameStore(viewStore, (view) => view.trace)
   const hasKeys = useFrameStore(viewStore, (view) => view.hasKeys)
   const picker = useRef<HTMLInputElement>(null)
   return (
     <StoresContext value={null}>
-      {address !== null && (
-        <Trace
-          key={address}
-          address={address}
-          hasKeys={hasKeys}
-          onPick={() => picker.current?.click()}
-        />
-      )}
+      <Trace
+        key={formatRoute(route)}
+        route={route}
+        hasKeys={hasKeys}
+        onPick={() => picker.current?.click()}
+      />
       <input
         ref={picker}
         type="file"
@@ -49,7 +46,7 @@ export function TracePage() {
         aria-label="Trace to open"
         onChange={({ target }) => {
           const file = target.files?.[0]
-          if (file !== undefined) run(() => openTraceFile(file))
+          if (file !== undefined) run(() => openTraceFile(file, viewStore))
           target.value = ''
         }}
       />
@@ -58,16 +55,14 @@ export function TracePage() {
 }
 
 interface TraceProps {
-  readonly address: string
+  readonly route: TraceRoute
   readonly hasKeys: boolean
   readonly onPick: () => void
 }
 
-function Trace({ address, hasKeys, onPick }: TraceProps) {
-  const [mapping, setMapping] = useState(
-    () => savedTraceView().mapping ?? parameterOf(address, 'mapping') ?? '',
-  )
-  const loaded = useTrace(address, mapping)
+function Trace({ route, hasKeys, onPick }: TraceProps) {
+  const [mapping, setMapping] = useState(() => savedTraceView().mapping ?? route.mapping ?? '')
+  const loaded = useTrace(route, mapping)
   const [first] = loaded.type === 'open' ? loaded.run.steps : []
   function applyMapping(text: string): void {
     saveTraceView({ mapping: text, event: null, stage: null })
@@ -128,7 +123,7 @@ type Loaded =
       readonly mapping: string
     }
 
-function useTrace(address: string, mapping: string): Loaded {
+function useTrace({ id, file }: TraceRoute, mapping: string): Loaded {
   const [loaded, setLoaded] = useState<Loaded>({ type: 'reading', done: 0 })
   useEffect(() => {
     const controller = new AbortController()
@@ -137,7 +132,7 @@ function useTrace(address: string, mapping: string): Loaded {
       setLoaded({ type: 'reading', done })
     }
     async function load(): Promise<Loaded> {
-      const source = await loadTrace(address)
+      const source = await loadTrace({ id, file })
       if (source === null) return { type: 'none', problem: null }
       const run = await inSlices(readTrace(source.text, readMapping(mapping)), onProgress)
       return { type: 'open', name: source.name, run, mapping }
@@ -146,7 +141,7 @@ function useTrace(address: string, mapping: string): Loaded {
       .catch((error: unknown): Loaded => ({ type: 'none', problem: reasonOf(error) }))
       .then((result) => controller.signal.aborted || setLoaded(result))
     return () => controller.abort()
-  }, [address, mapping])
+  }, [id, file, mapping])
   return loaded
 }
 

@@ -7,6 +7,9 @@ import { createLocalSettings } from '../../adapters/settings-localstorage'
 import { checkTraceSize } from '../../debug/trace/read-trace'
 import sample from '../../debug/trace/sample.jsonl?raw'
 import { saveInEntry, savedInEntry } from '../../store/address'
+import { navigate } from '../../store/navigate'
+import type { TracePage } from '../../store/route'
+import type { ViewStore } from '../../store/selection-store'
 
 export interface TraceSource {
   readonly name: string
@@ -20,7 +23,7 @@ const maxStored = 3
 let latest: (TraceSource & { readonly id: string }) | null = null
 
 /** Stores a file in this browser, and goes to its address. */
-export async function openTraceFile(file: File): Promise<void> {
+export async function openTraceFile(file: File, view: ViewStore): Promise<void> {
   checkTraceSize(file.size)
   const [at, name, text] = [Date.now(), file.name, await readText(file)]
   const id = at.toString(36)
@@ -29,15 +32,16 @@ export async function openTraceFile(file: File): Promise<void> {
     const old = (await store.list()).slice(maxStored - 1).map((each) => each.id)
     await store.put({ id, name, at, length: 0 }, text, old)
   })
-  location.hash = `#/trace/${id}`
+  navigate(view, { page: 'trace', id, file: null, mapping: null })
 }
 
 /** The trace that an address names: `#/trace/sample`, `#/trace/ID` or `#/trace?file=URL`. Null if it names none. */
-export async function loadTrace(address: string): Promise<TraceSource | null> {
-  const file = parameterOf(address, 'file')
-  const id = /^#\/trace\/(\w+)/u.exec(address)?.[1]
+export async function loadTrace({
+  id,
+  file,
+}: Pick<TracePage, 'id' | 'file'>): Promise<TraceSource | null> {
   if (file !== null) return fetchTrace(new URL(file, location.href))
-  if (id === undefined) return null
+  if (id === null) return null
   if (id === 'sample') return { name: 'sample.jsonl', text: sample }
   if (id === latest?.id) return latest
   const stored = await withStore(async (store) => ({
@@ -54,10 +58,6 @@ export async function loadTrace(address: string): Promise<TraceSource | null> {
 /** The newest first. */
 export async function storedTraces(): Promise<readonly KeptBranch[]> {
   return (await withStore((store) => store.list())) ?? []
-}
-
-export function parameterOf(address: string, name: string): string | null {
-  return new URLSearchParams(address.replace(/^[^?]*/u, '')).get(name)
 }
 
 async function fetchTrace(url: URL): Promise<TraceSource> {

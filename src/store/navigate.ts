@@ -1,0 +1,86 @@
+import {
+  debugPage,
+  firstPosition,
+  type DebugTab,
+  type LessonPosition,
+  type Mode,
+  type Page,
+} from './route'
+import type { DialogName, ViewState, ViewStore } from './selection-store'
+
+/** Shows a page and closes the dialog. `followAddress` gives it an address and a history entry. */
+export function navigate(view: ViewStore, page: Page): void {
+  view.setState((state) => ({ ...withPage(state, page), dialog: null }))
+}
+
+/** Shows the page that the user last had in a mode. */
+export function showMode(view: ViewStore, mode: Mode): void {
+  const { route, lastPages } = view.getState()
+  if (route.page !== mode) navigate(view, lastPages[mode])
+}
+
+/** Shows a tab of the debugger. The link of the run that it shows stays in the address. */
+export function showDebugTab(view: ViewStore, tab: DebugTab): void {
+  const { route } = view.getState()
+  navigate(view, debugPage(tab, route.page === 'debug' ? route.link : null))
+}
+
+/** Takes a name because the browser reports a closed dialog late, when another one may be open already. */
+export function closeDialog(view: ViewStore, name: DialogName): void {
+  if (view.getState().dialog === name) view.setState({ dialog: null })
+}
+
+export function setPresenting(view: ViewStore, isPresenting: boolean): void {
+  view.setState(({ route }) => ({ route: { ...route, isPresenting } }))
+}
+
+/** The part of the view that changes with the page. */
+export function withPage(
+  { route, lastPages }: Pick<ViewState, 'route' | 'lastPages'>,
+  page: Page,
+): Pick<ViewState, 'route' | 'lastPages'> {
+  const next = { ...page, isPresenting: route.isPresenting }
+  switch (page.page) {
+    case 'debug':
+      return { route: next, lastPages: { ...lastPages, debug: debugPage(page.tab) } }
+    case 'lesson':
+      return { route: next, lastPages: { ...lastPages, learn: page } }
+    case 'lessons':
+    case 'intro':
+      return { route: next, lastPages: { ...lastPages, learn: { page: 'lessons' } } }
+    default:
+      return { route: next, lastPages }
+  }
+}
+
+/** Whether a lesson is open, or the learner has taken its servers to another page. */
+export function hasLesson({ lastPages }: ViewState): boolean {
+  return lastPages.learn.page === 'lesson'
+}
+
+/** A player's view of the step. The editor's preview has a store of its own. */
+export interface PositionStore {
+  readonly getState: () => LessonPosition
+  readonly setState: (change: Partial<LessonPosition>) => void
+  readonly subscribe: (listener: () => void) => () => void
+}
+
+/**
+ * The position in one lesson. It stands still once another page is open, because the old lesson's player lives until
+ * the next render and must not act on the new one's step.
+ */
+export function positionIn(view: ViewStore, name: string): PositionStore {
+  let last = firstPosition
+  function openPage() {
+    const { route } = view.getState()
+    return route.page === 'lesson' && route.name === name ? route : null
+  }
+  return {
+    getState: () => (last = openPage() ?? last),
+    setState(change) {
+      const page = openPage()
+      if (page !== null) view.setState((state) => withPage(state, { ...page, ...change }))
+    },
+    subscribe: view.subscribe,
+  }
+}

@@ -1,0 +1,77 @@
+import fc from 'fast-check'
+import { expect, it } from 'vitest'
+
+import { debugPage, ending, formatRoute, lessonPage, parseRoute, type Page } from './route'
+
+const trace = { page: 'trace', id: null, file: null, mapping: null } as const
+
+it.each<[string, Page]>([
+  ['#/intro', { page: 'intro' }],
+  ['#/sandbox', { page: 'sandbox' }],
+  ['#/sandbox/', { page: 'sandbox' }],
+  ['#/debug', debugPage('next')],
+  ['#/debug/next', debugPage('next')],
+  ['#/debug/branches/', debugPage('branches')],
+  ['#/debug/scenario', debugPage('scenario')],
+  ['#/learn', { page: 'lessons' }],
+  ['#/learn/', { page: 'lessons' }],
+  ['#/learn/figure-8', lessonPage('figure-8', 1)],
+  ['#/learn/figure-8/0', lessonPage('figure-8', 1)],
+  ['#/learn/figure-8/4/', lessonPage('figure-8', 4)],
+  ['#/learn/figure-8/end', lessonPage('figure-8', ending)],
+  ['#/learn/figure-8/four', { page: 'lessons' }],
+  ['#/learn/practice-commit-5', lessonPage('practice-commit-5')],
+  ['#/edit', { page: 'edit', name: null, step: 1 }],
+  ['#/edit/figure-8', { page: 'edit', name: 'figure-8', step: 1 }],
+  ['#/trace', trace],
+  ['#/trace/sample', { ...trace, id: 'sample' }],
+  ['#/trace?file=a/b.jsonl&mapping=%7B%7D', { ...trace, file: 'a/b.jsonl', mapping: '{}' }],
+])('%s opens its page', (fragment, page) => {
+  expect(parseRoute(fragment)).toEqual(page)
+})
+
+it.each([
+  ['#/run?v=3&d=abc', 'run'],
+  ['#/run?rule=oneVote', 'rule'],
+  ['#/scenario?text=cluster+S1&step=2', 'scenario'],
+  ['#/run?file=a.raftrun.json', 'file'],
+  ['#/chaos?seed=1', 'chaos'],
+])('%s is a link to a %s', (link, kind) => {
+  expect(parseRoute(link)).toEqual({ page: 'link', kind, link })
+})
+
+it.each(['', '#', '#top', '#/lern', '#/debug/nothing', '#/run', '#/traces'])(
+  '“%s” names no page',
+  (fragment) => {
+    expect(parseRoute(fragment)).toBeNull()
+  },
+)
+
+const lessonName = fc.stringMatching(/^[\w-]{1,12}$/)
+const anyStep = fc.oneof(fc.integer({ min: 1, max: 999 }), fc.constant(ending))
+const anyPage = fc.oneof(
+  fc.constantFrom<Page>({ page: 'intro' }, { page: 'sandbox' }, { page: 'lessons' }),
+  fc.constantFrom('next', 'branches', 'scenario').map((tab) => debugPage(tab)),
+  fc.tuple(lessonName, anyStep).map(([name, step]) => lessonPage(name, step)),
+  fc.record({ page: fc.constant('edit'), name: lessonName, step: anyStep }),
+  fc.record({
+    page: fc.constant('trace'),
+    id: fc.option(fc.stringMatching(/^\w{1,9}$/)),
+    file: fc.option(fc.string({ unit: 'grapheme' })),
+    mapping: fc.option(fc.string()),
+  }),
+)
+
+it('the address of a page opens that page', () => {
+  fc.assert(
+    fc.property(anyPage, (page) => {
+      expect(parseRoute(formatRoute(page))).toEqual(page)
+    }),
+    { seed: 1, numRuns: 500 },
+  )
+})
+
+it('a page that a link has opened has the address of that link', () => {
+  expect(formatRoute(debugPage('branches', '#/run?v=3'))).toBe('#/run?v=3')
+  expect(formatRoute(lessonPage('#/scenario?text=x', ending))).toBe('#/scenario?text=x&step=end')
+})

@@ -1,0 +1,164 @@
+import type { Request } from '../world/request'
+
+/*
+ * Which page is shown, and its address. This is the only file that reads or writes the form of an address. It imports
+ * no code, because the first script uses it too.
+ */
+
+/** A page, and whether it is a slide for a lecture hall (`?present`). */
+export type Route = Page & { readonly isPresenting: boolean }
+
+export type Page =
+  /** `tour` explains what follows the visitor's first crash. It has the address of `intro`. */
+  | { readonly page: 'intro' | 'tour' | 'sandbox' | 'lessons' }
+  /** `link` stays in the address while its run is shown. */
+  | { readonly page: 'debug'; readonly tab: DebugTab; readonly link: string | null }
+  | LessonPage
+  /** Without a name, the editor shows its last text. */
+  | { readonly page: 'edit'; readonly name: string | null; readonly step: number }
+  | TracePage
+  | LinkPage
+
+/** The debugger tab in the left panel. */
+export type DebugTab = (typeof debugTabs)[number]
+const debugTabs = ['next', 'branches', 'scenario'] as const
+
+/** Where the learner is in a lesson, and what they have done in it. Only the step is in the address. */
+export interface LessonPosition {
+  /** Counted from 1, or `ending`. */
+  readonly step: number
+  /** The steps whose question was answered correctly. */
+  readonly solved: readonly number[]
+  /** The requests that repeat the learner's moves in a puzzle. */
+  readonly moves: readonly Request[]
+}
+
+export interface LessonPage extends LessonPosition {
+  readonly page: 'lesson'
+  /** The lesson's name in addresses, such as `figure-8`, or the link that contains it. */
+  readonly name: string
+}
+
+/** The trace of a foreign Raft. Without `id` and `file`, the page asks for one. */
+export interface TracePage {
+  readonly page: 'trace'
+  /** A trace that the browser has stored, or `sample`. */
+  readonly id: string | null
+  /** The address of a trace on this site. */
+  readonly file: string | null
+  readonly mapping: string | null
+}
+
+/** A link that is being opened. The page of its run then takes its place. */
+export interface LinkPage {
+  readonly page: 'link'
+  readonly kind: 'run' | 'rule' | 'file' | 'scenario' | 'chaos'
+  /** The whole fragment. `debug/` reads and writes its fields. */
+  readonly link: string
+}
+
+/** The step of the closing slide, which follows the last sentence. */
+export const ending = Infinity
+
+export const firstPosition: LessonPosition = { step: 1, solved: [], moves: [] }
+
+/** The page that the fragment of an address names, or null. */
+export function parseRoute(fragment: string): Page | null {
+  const link = /^#\/(?:run\?(rule|file)=|(run|scenario|chaos)\?)/u.exec(fragment)
+  if (link !== null)
+    return { page: 'link', kind: (link[1] ?? link[2]) as LinkPage['kind'], link: fragment }
+  const trace = /^#\/trace\b(?:\/(\w+))?/u.exec(fragment)
+  if (trace !== null) {
+    const [file, mapping] = [fieldOf(fragment, 'file'), fieldOf(fragment, 'mapping')]
+    return { page: 'trace', id: trace[1] ?? null, file, mapping }
+  }
+  const [, area, name = null, label = '1'] =
+    /^#\/(\w+)(?:\/([\w-]+)(?:\/(\d{1,3}|end))?)?\/?$/u.exec(fragment) ?? []
+  const step = label === 'end' ? ending : Math.max(1, Number(label))
+  const tab = debugTabs.find((each) => each === (name ?? 'next'))
+  if (area === 'intro' || area === 'sandbox') return { page: area }
+  if (area === 'debug' && tab !== undefined) return debugPage(tab)
+  if (area === 'edit') return { page: 'edit', name, step }
+  if (area === 'learn' || fragment.startsWith('#/learn/')) return lessonPage(name, step)
+  return null
+}
+
+/** The fragment of a page's address. */
+export function formatRoute(route: Page): string {
+  switch (route.page) {
+    case 'intro':
+    case 'tour':
+      return '#/intro'
+    case 'sandbox':
+      return '#/sandbox'
+    case 'lessons':
+      return '#/learn'
+    case 'debug':
+      return route.link ?? (route.tab === 'next' ? '#/debug' : `#/debug/${route.tab}`)
+    case 'lesson':
+    case 'edit': {
+      const { page, name, step } = route
+      const label = step === ending ? 'end' : step
+      if (name === null || isLinked(name))
+        return page === 'edit' ? '#/edit' : `${name}&step=${label}`
+      return `#/${page === 'edit' ? page : 'learn'}/${name}${step === 1 ? '' : `/${label}`}`
+    }
+    case 'trace': {
+      const fields = new URLSearchParams()
+      if (route.file !== null) fields.set('file', route.file)
+      if (route.mapping !== null) fields.set('mapping', route.mapping)
+      const query = fields.toString()
+      return `#/trace${route.id === null ? '' : `/${route.id}`}${query === '' ? '' : `?${query}`}`
+    }
+    case 'link':
+      return route.link
+  }
+}
+
+/** Whether a fragment is meant to name a page, rightly or not. Any other one is ignored. */
+export function isRouteLike(fragment: string): boolean {
+  return fragment.startsWith('#/')
+}
+
+/** A field of a fragment's query, or null. */
+export function fieldOf(fragment: string, name: string): string | null {
+  return new URLSearchParams(fragment.replace(/^[^?]*/u, '')).get(name)
+}
+
+export function debugPage(tab: DebugTab = 'next', link: string | null = null): Page {
+  return { page: 'debug', tab, link }
+}
+
+/** A lesson without answers, or the list of lessons. */
+export function lessonPage(name: string | null, step = 1): Page {
+  return name === null ? { page: 'lessons' } : { ...firstPosition, page: 'lesson', name, step }
+}
+
+/** The link that shows what breaks without a rule. */
+export function ruleLink(rule: string): string {
+  return `#/run?rule=${rule}`
+}
+
+/** Whether a lesson is not one of the page's own. */
+export function isLinked(name: string): boolean {
+  return name.startsWith('#')
+}
+
+/** What a page is for: lessons, everything that can be done to a cluster, or one event after the other. */
+export type Mode = 'learn' | 'sandbox' | 'debug'
+
+export function modeOf({ page }: Page): Mode {
+  return modes[page]
+}
+
+const modes: Readonly<Record<Page['page'], Mode>> = {
+  intro: 'sandbox',
+  tour: 'sandbox',
+  sandbox: 'sandbox',
+  lessons: 'learn',
+  lesson: 'learn',
+  edit: 'learn',
+  debug: 'debug',
+  trace: 'debug',
+  link: 'debug',
+}
