@@ -104,6 +104,9 @@ export interface DiskChange {
   readonly branch: string
   readonly event: number
   readonly request: Extract<Request, { readonly type: 'disk' }>
+  /** The change lasts as long as the server's thread: in this run, and this incarnation. */
+  readonly run: string
+  readonly incarnation: number | undefined
 }
 
 /** The branches made from a run that was opened. */

@@ -200,9 +200,13 @@ async function carryOut(parts: Parts, asked: Request): Promise<RequestResult> {
 }
 
 async function changeDisk(parts: Parts, request: DiskChange['request']): Promise<RequestResult> {
-  const event = parts.context.shownWorld().count
+  const { context } = parts
+  const { count: event, servers } = context.shownWorld()
   const result = await carryOut(parts, request)
-  parts.diskChanges.push({ branch: parts.context.live(), event, request })
+  const { run } = context.shownWorld().header
+  const incarnation = servers[request.server]?.incarnation
+  parts.diskChanges.push({ branch: context.live(), event, request, run, incarnation })
+  context.change({})
   return result
 }
 
