@@ -57,6 +57,13 @@ interface Definition<Asked extends Operation> {
   }
   /** Whether the operation never changes a value. */
   readonly isRead: boolean
+  /**
+   * What the linearizability checker may assume in order to skip orders. `other` assumes nothing, and is always right.
+   * - `read`: it answers with the value; `presence`: it answers whether there is one.
+   * - `overwrite`: the key then holds its `value`, or nothing; `swap`: the same, if the key held `expected`.
+   * - `append`: the old value begins the new one; `add`: both are whole numbers.
+   */
+  readonly kind: 'read' | 'presence' | 'overwrite' | 'swap' | 'append' | 'add' | 'other'
   execute(before: string | null, asked: Asked): OperationEffect
   /** As short as possible, for a column of the log grid. */
   abbreviate(asked: Asked): string
@@ -67,30 +74,35 @@ const operations = {
   put: {
     fields: { value: 'text' },
     isRead: false,
+    kind: 'overwrite',
     execute: (before, { value }) => ({ after: value, reply: { type: 'ok', value: before } }),
     abbreviate: ({ key, value }) => `${key}=${value}`,
   },
   get: {
     fields: {},
     isRead: true,
+    kind: 'read',
     execute: (before) => ({ after: before, reply: { type: 'ok', value: before } }),
     abbreviate: ({ key }) => `${key}?`,
   },
   append: {
     fields: { value: 'text' },
     isRead: false,
+    kind: 'append',
     execute: (before, { value }) => write(before, (before ?? '') + value),
     abbreviate: ({ key, value }) => `${key}…${value}`,
   },
   delete: {
     fields: {},
     isRead: false,
+    kind: 'overwrite',
     execute: (before) => ({ after: null, reply: { type: 'ok', value: before } }),
     abbreviate: ({ key }) => `${key}✕`,
   },
   cas: {
     fields: { expected: 'textOrAbsent', value: 'text' },
     isRead: false,
+    kind: 'swap',
     execute: (before, { expected, value }) =>
       before === expected
         ? write(before, value)
@@ -100,12 +112,14 @@ const operations = {
   increment: {
     fields: { by: 'amount' },
     isRead: false,
+    kind: 'add',
     execute: (before, { by }) => increment(before, by),
     abbreviate: ({ key, by }) => (by < 0 ? `${key}−${-by}` : `${key}+${by}`),
   },
   exists: {
     fields: {},
     isRead: true,
+    kind: 'presence',
     execute: (before) => ({
       after: before,
       reply: { type: 'ok', value: String(before !== null) },

@@ -1,4 +1,4 @@
-import type { Operation } from '../kv/operation'
+import { operationTypes, type Operation, type OperationType } from '../kv/operation'
 import { unreachable } from '../lib/assert'
 import type { ClientId } from '../server/messages'
 import type { Plan, TimedAction } from './plan'
@@ -43,18 +43,19 @@ function ofClient(
   return timed
 }
 
-const kinds = [
-  'put',
-  'get',
-  'get',
-  'get',
-  'append',
-  'append',
-  'cas',
-  'increment',
-  'delete',
-] as const
 const allKeys = ['a', 'b', 'c']
+
+/** How often each operation is drawn. */
+const weights: Readonly<Record<OperationType, number>> = {
+  put: 1,
+  get: 3,
+  append: 2,
+  delete: 1,
+  cas: 1,
+  increment: 1,
+  exists: 1,
+}
+const types = operationTypes.flatMap((type) => Array.from({ length: weights[type] }, () => type))
 
 export function drawOperation(
   dice: Dice,
@@ -64,12 +65,14 @@ export function drawOperation(
 ): Operation {
   const key = dice.oneOf(keys) ?? 'a'
   const value = `<${client}:${count}>`
-  const kind = dice.pick(kinds)
-  switch (kind) {
+  const type = dice.oneOf(types) ?? 'get'
+  switch (type) {
     case 'put':
       return { type: 'put', key, value }
     case 'get':
-      return { type: 'get', key }
+    case 'delete':
+    case 'exists':
+      return { type, key }
     case 'append':
       return { type: 'append', key: keyOfWords(client), value }
     case 'cas': {
@@ -78,9 +81,7 @@ export function drawOperation(
     }
     case 'increment':
       return { type: 'increment', key: 'number', by: dice.integer(-2, 5) }
-    case 'delete':
-      return { type: 'delete', key }
     default:
-      return unreachable(kind)
+      return unreachable(type)
   }
 }

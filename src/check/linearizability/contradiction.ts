@@ -2,7 +2,7 @@ import { definitionOf } from '../../kv/operation'
 import { get } from '../../lib/persistent-map'
 import type { History, HistoryOperation } from './history'
 import { createKeySearch } from './key-search'
-import { kindOf } from './kv-model'
+import { answersWithValue, kindOf } from './kv-model'
 import type { KeyState } from './kv-model'
 
 type Operations = readonly HistoryOperation[]
@@ -90,7 +90,7 @@ export function endOf({ response }: HistoryOperation): number {
 
 /** The value of the key just after an operation, or undefined if its answer doesn't tell. */
 export function valueAfter({ operation, response }: HistoryOperation): KeyState | undefined {
-  if (response === null || kindOf(response.seen) !== 'ok' || operation.type === 'exists')
+  if (response === null || kindOf(response.seen) !== 'ok' || !answersWithValue(operation))
     return undefined
   if (operation.type === 'put' || operation.type === 'cas') return operation.value
   if (operation.type === 'delete') return null

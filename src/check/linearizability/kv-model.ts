@@ -35,7 +35,7 @@ export function createKeyModel(operations: readonly HistoryOperation[]): KeyMode
   const calls = operations.map(plainCall)
   const writes = calls.map(({ operation }) => operation).filter((op) => !definitionOf(op).isRead)
   const isCounter = writes.every((write) => write.type === 'increment' && write.by >= 0)
-  const isAppendOnly = writes.every(({ type }) => type === 'append')
+  const isAppendOnly = writes.every((write) => definitionOf(write).kind === 'append')
   const { unseen, isVisible, isVisiblePart } = visibilityIn(calls)
   const mayNeedUnseen = calls.some(isVague)
 
@@ -74,8 +74,14 @@ export function createKeyModel(operations: readonly HistoryOperation[]): KeyMode
 }
 
 /** Whether an operation results in the same value, whatever the value was before. */
-export function overwrites({ type }: Operation): boolean {
-  return type === 'put' || type === 'delete'
+export function overwrites(operation: Operation): boolean {
+  return definitionOf(operation).kind === 'overwrite'
+}
+
+/** Whether a successful operation answers with a value of its key. */
+export function answersWithValue(operation: Operation): boolean {
+  const { kind } = definitionOf(operation)
+  return kind !== 'presence' && kind !== 'other'
 }
 
 /** Whether a client learned nothing, or only that its operation succeeded. */
@@ -84,8 +90,8 @@ export function isBlind(seen: Observation | null): boolean {
 }
 
 /**
- * The first answer with a value that no operation had set out to write by then; null if there is none. Appends
- * and increments compute their values, so keys that have any are left to the search.
+ * The first answer with a value that no operation had set out to write by then; null if there is none. A key
+ * with an operation that computes its value is left to the search.
  */
 export function firstUnwritten(
   initial: KeyState,
@@ -93,8 +99,9 @@ export function firstUnwritten(
 ): HistoryOperation | null {
   const writtenAt = new Map<KeyState, number>([[initial, -Infinity]])
   for (const { operation, invokedAt } of operations) {
-    if (operation.type === 'append' || operation.type === 'increment') return null
-    if (definitionOf(operation).isRead) continue
+    const { isRead, kind } = definitionOf(operation)
+    if (isRead) continue
+    if (kind !== 'overwrite' && kind !== 'swap') return null
     const value = 'value' in operation ? operation.value : null
     writtenAt.set(value, Math.min(invokedAt, writtenAt.get(value) ?? Infinity))
   }
@@ -127,15 +134,15 @@ function visibilityIn(calls: readonly Call[]): Visibility {
     if (operation.type === 'cas' && operation.expected !== null) values.add(operation.expected)
     if (operation.type === 'append' && isBlind(seen)) appended.push(operation.value)
   }
-  const has = (type: Operation['type']) => calls.some(({ operation }) => operation.type === type)
-  const sorted = has('append') ? [...values].sort() : []
+  const kinds = new Set(calls.map(({ operation }) => definitionOf(operation).kind))
+  const sorted = kinds.has('append') ? [...values].sort() : []
   const isSeen = (value: string) => values.has(value) || beginsOne(sorted, value)
   let unseen = '?'
   for (let i = 0; isSeen(unseen); i++) unseen = `${i}?`
   // A refusal shows the length of a value, and a sum shows the numbers before it.
   const showsLength = calls.some(({ seen }) => seen !== null && kindOf(seen) === 'tooLong')
-  const hasSums = has('increment')
-  const isImplied = (text: string) => showsLength || (hasSums && /^-?\d*$/.test(text))
+  const isImplied = (text: string) =>
+    showsLength || kinds.has('other') || (kinds.has('add') && /^-?\d*$/.test(text))
   const missing = missingParts(appended, sorted)
   return {
     unseen,
@@ -174,7 +181,7 @@ function missingParts(parts: readonly string[], sorted: readonly string[]): Read
 /** Whether an answer depends on the value, but doesn't name it. */
 function isVague({ operation, seen }: Call): boolean {
   if (seen === null || isBlind(seen)) return false
-  return operation.type === 'exists' || seen.type === 'kind' || seen.outcome.type === 'tooLong'
+  return !answersWithValue(operation) || seen.type === 'kind' || seen.outcome.type === 'tooLong'
 }
 
 function plainCall({ operation, response }: HistoryOperation): Call {
@@ -183,7 +190,9 @@ function plainCall({ operation, response }: HistoryOperation): Call {
 
 /** The value of the key that an answer names; undefined if it names none. */
 function valueSeenBy({ operation, seen }: Call): KeyState | undefined {
-  return seen?.type !== 'outcome' || operation.type === 'exists' ? undefined : valueIn(seen.outcome)
+  return seen?.type !== 'outcome' || !answersWithValue(operation)
+    ? undefined
+    : valueIn(seen.outcome)
 }
 
 export function kindOf(seen: Observation): OperationReply['type'] {
