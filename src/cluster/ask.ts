@@ -1,3 +1,5 @@
+import type { OperationType } from '../kv/operation'
+import { unreachable } from '../lib/assert'
 import { configurationOf } from '../raft/index'
 import type { AdminOutcome, AdminRefusal, AdminRequest, ServerId } from '../raft/index'
 import type { HostOrder } from '../server/host-order'
@@ -19,10 +21,16 @@ export interface AskPorts {
   addServer(): Promise<ServerId>
 }
 
-/**
- * Carries out a request that is made to one server by hand. False if it is another kind of request.
- */
-export async function obeyAsk(request: Request, ports: AskPorts): Promise<boolean> {
+type AskType =
+  | OperationType
+  | ('snapshot' | 'transfer' | 'register' | 'setConfiguration')
+  | ('changeVoters' | 'addServer' | 'promote' | 'demote' | 'removeServer')
+
+/** Carries out a request that is made to one server by hand. */
+export async function obeyAsk(
+  request: Extract<Request, { readonly type: AskType }>,
+  ports: AskPorts,
+): Promise<void> {
   /** Rejects a server that cannot process anything now: it would answer much later, or never. */
   const mustListen = (server: ServerId) => {
     const world = ports.world()
@@ -38,23 +46,19 @@ export async function obeyAsk(request: Request, ports: AskPorts): Promise<boolea
   const leader = () => leaderOf(ports.world())
   if (isOperation(request)) {
     const { server, mode, as, ...operation } = request
-    if (as === null) return false
+    if (as === null) throw onlyByHand(request)
     if (server === null) throw new RequestError('A request by hand needs a server.')
     const made = requestByHand(operation, server, { mode, as })
-    await ports.order(server, { type: 'ask', ask: { type: 'request', request: made } })
-    return true
+    return ports.order(server, { type: 'ask', ask: { type: 'request', request: made } })
   }
   switch (request.type) {
     case 'snapshot':
-      await ports.order(request.server, { type: 'ask', ask: { type: 'snapshot' } })
-      return true
+      return ports.order(request.server, { type: 'ask', ask: { type: 'snapshot' } })
     case 'transfer':
-      await ask(request.server ?? leader(), { type: 'transfer', to: request.to })
-      return true
+      return ask(request.server ?? leader(), { type: 'transfer', to: request.to })
     case 'changeVoters': {
       const { how, voters } = request
-      await ask(request.server ?? leader(), { type: 'changeVoters', how, voters })
-      return true
+      return ask(request.server ?? leader(), { type: 'changeVoters', how, voters })
     }
     case 'addServer': {
       mustListen(leader())
@@ -62,32 +66,32 @@ export async function obeyAsk(request: Request, ports: AskPorts): Promise<boolea
       if (next.type === 'none') throw new RequestError(next.why)
       const server = await ports.addServer()
       // The leader may have changed while the server started.
-      await ask(leader(), { type: 'addServer', server, as: request.as })
-      return true
+      return ask(leader(), { type: 'addServer', server, as: request.as })
     }
     case 'promote':
-      await ask(leader(), { type: 'addServer', server: request.server, as: 'voter' })
-      return true
+      return ask(leader(), { type: 'addServer', server: request.server, as: 'voter' })
     case 'demote':
-      await ask(leader(), { type: 'addServer', server: request.server, as: 'learner' })
-      return true
+      return ask(leader(), { type: 'addServer', server: request.server, as: 'learner' })
     case 'removeServer':
-      await ask(leader(), { type: 'removeServer', server: request.server })
-      return true
+      return ask(leader(), { type: 'removeServer', server: request.server })
     case 'setConfiguration': {
       const configuration = configurationOf(request.voters)
       for (const server of request.servers)
         await ask(server, { type: 'setConfiguration', configuration })
-      return true
+      return
     }
     case 'register': {
       const ask = { type: 'request', request: registrationByHand(request) } as const
-      await ports.order(request.server, { type: 'ask', ask })
-      return true
+      return ports.order(request.server, { type: 'ask', ask })
     }
     default:
-      return false
+      return unreachable(request)
   }
+}
+
+/** The refusal of a request that only a cluster with its own clocks and clients can carry out. */
+export function onlyByHand({ type }: Request): RequestError {
+  return new RequestError(`This cluster moves by hand only: it knows no ${type}.`)
 }
 
 /** The leader of the latest term. */

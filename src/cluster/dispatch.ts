@@ -6,7 +6,7 @@ import { inPerMille } from '../world/request'
 import type { Request } from '../world/request'
 import { checkRequest } from '../world/validate'
 import type { World } from '../world/world'
-import { obeyAsk } from './ask'
+import { obeyAsk, onlyByHand } from './ask'
 import type { AskPorts } from './ask'
 import { RequestError } from './cluster'
 import { changeLinks, isLinkRequest } from './links-change'
@@ -72,9 +72,13 @@ export async function dispatch(request: Request, unchecked: DispatchPorts): Prom
       return ports.setRate(running(request.server), inPerMille(request.rate))
     case 'disk':
       return ports.setDisk(running(request.server), request.delayMs, request.isFull)
+    case 'pause':
+    case 'play':
+    case 'setSpeed':
+    case 'newCluster':
+      throw onlyByHand(request)
     default:
-      if (!(await obeyAsk(request, ports)))
-        throw new RequestError(`This cluster moves by hand only: it knows no ${request.type}.`)
+      return obeyAsk(request, ports)
   }
 }
 

@@ -11,6 +11,11 @@ import type { Disk } from './disk'
 
 /** A fault of a server's disk, which happens while the server is down. */
 export type DiskFault =
+  | SingleDiskFault
+  /** Several faults, one after the other. */
+  | { readonly type: 'several'; readonly faults: readonly SingleDiskFault[] }
+
+export type SingleDiskFault =
   /** Loses the last entries, even acknowledged ones, but none that the snapshot covers. */
   | { readonly type: 'loseEntries'; readonly count: number }
   /** Loses the vote but keeps the term. */
@@ -19,8 +24,6 @@ export type DiskFault =
   | { readonly type: 'tearLast' }
   | { readonly type: 'flipBit'; readonly record: number; readonly bit: number }
   | { readonly type: 'erase' }
-  /** Several faults, one after the other. */
-  | { readonly type: 'several'; readonly faults: readonly DiskFault[] }
 
 /** The disk after a fault; null if only recovery can find out from the bytes. */
 export function applyDiskFault(disk: Disk, fault: DiskFault): Disk | null {

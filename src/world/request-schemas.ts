@@ -6,7 +6,7 @@ import type { FieldKind, FieldsOf, OperationType } from '../kv/operation'
 import { unknownName } from '../lib/near-word'
 import { fitsUtf8 } from '../lib/utf8'
 import { allRules, optionList } from '../raft/index'
-import type { OptionName, RaftOptions } from '../raft/index'
+import type { OptionName, RaftOptions, Rules } from '../raft/index'
 import type { DiskFault } from '../server/disk-fault'
 import type { LinkRule } from '../server/links'
 import {
@@ -50,7 +50,7 @@ const peer = v.string('the name of a server, such as S1')
 const server = v.optional(v.nullable(peer), null)
 const percent = number(0, 100)
 const delay = number(0, mostDelayMs, ' ms')
-const ruleNames = Object.keys(allRules)
+const ruleNames = Object.keys(allRules) as (keyof Rules)[]
 
 /** Each fault of a link. One that older runs don't have is `exactOptional`. */
 const linkFaults = {

@@ -1,6 +1,7 @@
 import * as v from 'valibot'
 
 import { brief, unknownName } from '../lib/near-word'
+import type { Assignable, Shape } from '../lib/shape'
 import type { LinkRule } from '../server/links'
 import type { Peer } from '../server/messages'
 import type { LinkChoice, Request } from './request'
@@ -22,12 +23,14 @@ export function checkRequest(value: unknown, world: World): Checked {
   if (schema === undefined) return { type: 'bad', sentence: noSuchRequest(type) }
   const parsed = v.safeParse(schema, value)
   if (!parsed.success) return { type: 'bad', sentence: sentenceOf(parsed.issues) }
-  // The schema describes exactly the members of `Request`. Branded types exist only for the compiler.
-  const request = parsed.output as unknown as Request
+  const request = parsed.output as SchemasMatch as Request
   const sentence = strangerIn(request, world) ?? misfit(request)
   if (sentence !== null) return { type: 'bad', sentence }
   return { type: 'ok', request: againstTheRest(request, world) }
 }
+
+type Parsed = Shape<v.InferOutput<(typeof requestSchemas)[number]>>
+type SchemasMatch = Assignable<Parsed, Shape<Request>, Assignable<Shape<Request>, Parsed>>
 
 /** Schemas by type. Checking a request only against its own schema is ten times as fast as trying all. */
 const schemaOf = new Map<unknown, (typeof requestSchemas)[number]>(

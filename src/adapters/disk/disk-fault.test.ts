@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { applyDiskFault } from '../../server/disk-fault'
-import type { DiskFault } from '../../server/disk-fault'
+import type { DiskFault, SingleDiskFault } from '../../server/disk-fault'
 import { diskAfter } from '../../server/testing/disk'
 import { faultRecords } from './disk-fault'
 import { encodeWrite, recover } from './recover'
@@ -12,7 +12,7 @@ import { at, compaction, hardState } from './storage.contract'
 import { anyWrites, endOf, plain } from '../testing/any-writes'
 import type { Writes } from '../testing/any-writes'
 
-const anyLoss: fc.Arbitrary<DiskFault> = fc.oneof(
+const anyLoss: fc.Arbitrary<SingleDiskFault> = fc.oneof(
   fc.record({ type: fc.constant('loseEntries' as const), count: fc.nat(12) }),
   fc.constant({ type: 'loseVote' } as const),
   fc.constant({ type: 'erase' } as const),

@@ -1,9 +1,9 @@
 import * as v from 'valibot'
 
 import type { RecordedClientInput } from '../../client/report'
+import type { Assignable, Shape } from '../../lib/shape'
 import type { RecordedInput } from '../../server/report'
 import type { WorldRecord } from '../../world/record'
-import { clientRead, clientRequest } from './message-schemas'
 import * as part from './schema-parts'
 import { clientOptions } from './state-schemas'
 
@@ -25,7 +25,10 @@ const ask = v.variant('type', [
   v.object({ type: v.literal('removeServer'), server }),
   v.object({ type: v.literal('setConfiguration'), configuration: part.configuration }),
   v.object({ type: v.literal('snapshot') }),
-  v.object({ type: v.literal('request'), request: v.variant('type', [clientRequest, clientRead]) }),
+  v.object({
+    type: v.literal('request'),
+    request: v.variant('type', [part.messages.ClientRequest, part.messages.ClientRead]),
+  }),
 ])
 
 const receive = v.object({ type: v.literal('receive'), message: messageId })
@@ -141,6 +144,9 @@ const schemas = {
   options: v.object({ type: v.literal('options'), options: part.options, rules: part.rules, at }),
 } satisfies ByType<WorldRecord>
 
+type Parsed = Shape<v.InferOutput<(typeof schemas)[keyof typeof schemas]>>
+type SchemasMatch = Assignable<Parsed, Shape<WorldRecord>, Assignable<Shape<WorldRecord>, Parsed>>
+
 const schemaOf = new Map<unknown, v.GenericSchema>(Object.entries(schemas))
 
 /** Reads a record from a link or a file; null if it is invalid. Unknown fields are left out. */
@@ -150,6 +156,5 @@ export function readRecord(value: unknown): WorldRecord | null {
   if (schema === undefined) return null
   const parsed = v.safeParse(schema, value)
   if (!parsed.success) return null
-  // The schemas describe exactly the members of `WorldRecord`. Brands exist only for the compiler.
-  return parsed.output as WorldRecord
+  return parsed.output as SchemasMatch as WorldRecord
 }

@@ -1,40 +1,40 @@
 import * as v from 'valibot'
 
-import { fieldsOf, operationTypes } from '../../kv/operation'
+import { fieldsOf, operationTypes, type Operation } from '../../kv/operation'
 import { append, emptyList, slice } from '../../lib/persistent-list'
 import { emptyMap, set, entries } from '../../lib/persistent-map'
-import { allRules } from '../../raft/index'
-import {
-  fastestClock,
-  isFreeName,
-  mostCounted,
-  mostMicros,
-  mostStarts,
-  slowestClock,
-} from '../../world/bounds'
+import { allRules, type RaftOptions, type Rules } from '../../raft/index'
+import type { SingleDiskFault } from '../../server/disk-fault'
+import { fastestClock, mostCounted, mostMicros, mostStarts, slowestClock } from '../../world/bounds'
 import { formatDefaults } from '../../world/format-defaults'
-import { count, flag, number, server, servers, whole } from '../../world/option-schemas'
+import {
+  client,
+  configurationSchema,
+  entrySchema,
+  messageSchemas,
+  text,
+  uint32,
+} from '../../world/message-schemas'
+import {
+  count,
+  flag,
+  number,
+  options as optionsSchema,
+  server,
+  whole,
+} from '../../world/option-schemas'
 import { diskFaults, linkRule } from '../../world/request-schemas'
 
+export { client, messageId, readId, text, uint32 } from '../../world/message-schemas'
 export * from '../../world/option-schemas'
 
 export const incarnation = whole(0, mostStarts)
-export const readId = whole(0, (mostStarts + 1) * 2 ** 32)
 /** A time or a duration in microseconds. */
 export const time = whole(0, mostMicros)
-export const uint32 = whole(0, 2 ** 32 - 1)
 /** The rate of a server's own clock, in thousandths. */
 export const clockRate = number(1000 * slowestClock, 1000 * fastestClock)
-export const text = v.string()
 
-const name = v.pipe(v.string(), v.minLength(1), v.maxLength(2000), v.check(isFreeName))
-export const client = v.pipe(
-  name,
-  v.check((found) => !found.startsWith('S')),
-)
 export const peer = v.union([server, client])
-/** `sender.incarnation/step.position+copy`, as made by `messageId`. */
-export const messageId = v.pipe(name, v.regex(/^.+\.\d+\/\d+\.\d+\+\d+$/s))
 
 /** Files contain the items of lists and maps. The structures are rebuilt when a file is read, see `packed`. */
 const listOf = <T extends v.GenericSchema>(item: T) =>
@@ -53,6 +53,8 @@ export const mapOf = <T extends v.GenericSchema>(value: T) =>
 export const timer = v.picklist(['election', 'heartbeat', 'quorumCheck', 'transfer'])
 export const disk = v.picklist(['auto', 'hand'])
 
+export const options = optionsSchema as unknown as v.GenericSchema<unknown, RaftOptions>
+
 /** A rule that was added later is missing in older runs. */
 export const rules = v.object(
   Object.fromEntries(
@@ -61,7 +63,7 @@ export const rules = v.object(
       Object.hasOwn(formatDefaults.rules, rule) ? flag : v.exactOptional(flag),
     ]),
   ),
-)
+) as unknown as v.GenericSchema<unknown, Rules>
 
 const oneLink = v.object(linkRule.entries)
 export const links = v.object({
@@ -75,7 +77,7 @@ export const links = v.object({
 const oneFault = v.variant(
   'type',
   Object.values(diskFaults).map(({ entries }) => v.object(entries)),
-)
+) as unknown as v.GenericSchema<unknown, SingleDiskFault>
 export const fault = v.nullable(
   v.union([
     oneFault,
@@ -97,21 +99,11 @@ export const operation = v.variant(
     const own = fieldsOf(type).map(([name, kind]) => [name, fieldSchemas[kind]])
     return v.object({ type: v.literal(type), key: text, ...Object.fromEntries(own) })
   }),
-)
+) as unknown as v.GenericSchema<unknown, Operation>
 
-export const configuration = v.object({
-  voters: servers,
-  outgoing: servers,
-  learners: servers,
-  staging: v.exactOptional(servers),
-  learnersNext: servers,
-  autoLeave: flag,
-})
-export const entry = v.variant('type', [
-  v.object({ type: v.literal('noop'), term: count }),
-  v.object({ type: v.literal('command'), term: count, command: text }),
-  v.object({ type: v.literal('configuration'), term: count, configuration }),
-])
+export const configuration = configurationSchema(v.object)
+export const entry = entrySchema(v.object)
+export const messages = messageSchemas(v.object)
 export const log = v.object({ baseIndex: count, baseTerm: count, entries: listOf(entry) })
 export const snapshot = v.object({
   lastIncludedIndex: count,

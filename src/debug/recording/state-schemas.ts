@@ -1,7 +1,9 @@
 import * as v from 'valibot'
 
+import type { Assignable, Shape } from '../../lib/shape'
 import type { RunHeader } from '../../world/record'
-import { message, session } from './message-schemas'
+import type { World } from '../../world/world'
+import { operationReplySchema } from '../../world/message-schemas'
 import * as part from './schema-parts'
 
 const { client, count, flag, incarnation, readId, server, text, time } = part
@@ -10,6 +12,14 @@ const orNull = <T extends v.GenericSchema>(schema: T) => v.nullable(schema)
 const random = part.uint32
 const votes = v.record(v.string(), flag)
 const timing = { electionDeadline: time, electionTimeout: time }
+
+const message = v.union(Object.values(part.messages))
+const session = v.object({
+  digest: part.uint32,
+  lowest: count,
+  lastUsed: count,
+  replies: v.array(v.object({ serial: count, reply: operationReplySchema(v.object) })),
+})
 
 const progress = v.object({
   nextIndex: count,
@@ -145,7 +155,7 @@ export const clientOptions = v.object({
   maxPending: count,
   maxPendingBytes: count,
   maxSessions: count,
-  registersEarly: v.optional(flag),
+  registersEarly: v.exactOptional(flag),
 })
 
 const clientState = v.object({
@@ -202,7 +212,7 @@ const imageSchema = v.object({
     }),
   ),
   /** Missing in older files. */
-  committed: v.optional(v.object({ index: count, term: count })),
+  committed: v.exactOptional(v.object({ index: count, term: count })),
   links: part.links,
   linkHistory: v.record(v.string(), part.links),
   options: part.options,
@@ -225,13 +235,16 @@ const headerSchema = v.object({
   image: v.nullable(imageSchema),
 })
 
+type Parsed = Shape<v.InferOutput<typeof headerSchema>>
+/** The image of a run is stored without its header. */
+type Stored = Shape<Omit<RunHeader, 'image'> & { image: Omit<World, 'header'> | null }>
+type SchemaMatches = Assignable<Parsed, Stored, Assignable<Stored, Parsed>>
+
 /** Reads the header of a run from a link or a file; null if it is invalid. */
 export function readHeader(value: unknown): RunHeader | null {
   const parsed = v.safeParse(headerSchema, value)
   if (!parsed.success) return null
-  // The schema describes exactly `RunHeader`, except for the header of its image. Brands exist only
-  // for the compiler.
-  const read = parsed.output as unknown as RunHeader
+  const read = parsed.output as SchemaMatches as RunHeader
   const { image } = read
   return image === null ? read : { ...read, image: { ...image, header: { ...read, image: null } } }
 }

@@ -2,7 +2,7 @@ import { RequestError } from '../../cluster/cluster'
 import { heldIn, queueOf } from '../../cluster/stopped'
 import { unreachable } from '../../lib/assert'
 import type { Micros, ServerId } from '../../raft/index'
-import type { DiskFault } from '../../server/disk-fault'
+import type { DiskFault, SingleDiskFault } from '../../server/disk-fault'
 import { nextEvent, whyNotDelivered } from '../../world/next-events'
 import type { Request } from '../../world/request'
 import type { InFlight, World } from '../../world/world'
@@ -191,7 +191,7 @@ async function run({ ask, world }: PausedCluster, duration: Micros): Promise<voi
 export function faultOf(
   faults: Extract<Statement, { readonly type: 'crash' }>['faults'],
 ): DiskFault | null {
-  const suffered = faults.map((fault): DiskFault =>
+  const suffered = faults.map((fault): SingleDiskFault =>
     fault.type === 'lose'
       ? { type: 'loseEntries', count: fault.entries }
       : { type: coreFaults[fault.type] },
