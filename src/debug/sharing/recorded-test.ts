@@ -1,6 +1,6 @@
 import { RequestError } from '../../cluster/cluster'
 import { entries, get } from '../../lib/persistent-map'
-import { isOperationType } from '../../kv/operation'
+import { definitionOf, isOperationType, type Operation } from '../../kv/operation'
 import { defaultRaftOptions, productionElections } from '../../raft/index'
 import { requestReader } from '../../scenario/from-run/requests-in'
 import { worldHash } from '../../world/hash'
@@ -35,6 +35,7 @@ export async function testOfRun(
     leader: null,
     mode: 'new',
     pending: new Map(),
+    keys: new Set(),
     disks: new Map(),
   }
   const changeDisks = async (before: World) => {
@@ -70,7 +71,7 @@ export async function testOfRun(
     last,
     draft.mode === 'stopped' || (draft.mode === 'new' && last.perMille === 0),
   )
-  return written([...draft.lines, ...expectations(world)])
+  return written([...draft.lines, ...expectations(draft, world)])
 }
 
 /** A test that is being written, and the state in which its lines leave the cluster. */
@@ -79,10 +80,20 @@ interface Draft {
   readonly lines: string[]
   leader: string | null
   mode: 'new' | 'running' | 'stopped'
-  /** The commands without an answer, by client and serial number, each with the index of its line. */
-  readonly pending: Map<string, { readonly line: number; readonly call: string }>
+  /** The commands without an answer, by client and serial number. */
+  readonly pending: Map<string, PendingCommand>
+  /** The keys that commands have named. */
+  readonly keys: Set<string>
   /** The disk settings of running servers. */
   readonly disks: Map<string, DiskChange['request']>
+}
+
+interface PendingCommand {
+  readonly line: number
+  readonly call: string
+  readonly operation: Operation
+  /** Whether another command on its key was under way at the same time. Their order may then differ in the test. */
+  isConcurrent: boolean
 }
 
 /** Writes the lines that bring the test's cluster to where the recorded one is. */
@@ -162,8 +173,17 @@ function writeRequests(
   const client = record.type === 'clientStep' ? before.clients[record.client] : undefined
   let serial = client?.nextSerial ?? 0
   for (const request of requests) {
-    if (isSubmitted(request))
-      pending.set(`${client?.id}/${serial++}`, { line: lines.length, call: callOf(request) })
+    if (isSubmitted(request)) {
+      const rivals = [...pending.values()].filter(({ operation }) => operation.key === request.key)
+      for (const rival of rivals) rival.isConcurrent = true
+      pending.set(`${client?.id}/${serial++}`, {
+        line: lines.length,
+        call: callOf(request),
+        operation: request,
+        isConcurrent: rivals.length > 0,
+      })
+      draft.keys.add(request.key)
+    }
     // The kit's partitions add to the cuts that are there, and the page's replace them.
     if (request.type === 'partition' && before.links.cuts.length > 0 && draft.mode === 'running')
       lines.push('await cluster.heal()')
@@ -172,21 +192,34 @@ function writeRequests(
   }
 }
 
-/** The test waits for a command where the recorded client got its result, and expects the same kind of reply. */
+/**
+ * The test waits for a command where the recorded client got its result, and expects the same kind of reply. A read
+ * must also return the same value, unless timing alone may change it.
+ */
 function writeAnswers({ lines, pending }: Draft, { record, applied }: RecordedStep): void {
   if (record.type !== 'clientStep') return
   for (const { serial, result } of applied.settled) {
-    const { line, call } = pending.get(`${record.client}/${serial}`) ?? {}
-    if (line === undefined) continue
-    const reply = result.type === 'done' ? result.reply.type : null
+    const command = pending.get(`${record.client}/${serial}`)
+    if (command === undefined) continue
+    pending.delete(`${record.client}/${serial}`)
+    const { line, call, operation, isConcurrent } = command
+    const reply = result.type === 'done' ? result.reply : null
+    const isExact =
+      definitionOf(operation).isRead &&
+      !isConcurrent &&
+      result.type === 'done' &&
+      result.mode !== 'local'
+    const value = isExact && reply?.type === 'ok' ? literal(reply.value) : null
     const check = (answer: string) =>
       reply === null
         ? `await ${answer} // recorded: ${result.type}`
-        : `expect(await ${answer}).toMatchObject({ reply: { type: '${reply}' } })`
+        : `expect(await ${answer}).toMatchObject({ reply: { type: '${reply.type}'${value === null ? '' : `, value: ${value}`} } })`
     if (line < lines.length - 1) {
       lines[line] = `const answer${line} = cluster.ask.${call}`
       lines.push(check(`answer${line}`))
-    } else lines[line] = reply === 'ok' ? `await cluster.${call}` : check(`cluster.ask.${call}`)
+    } else if (reply?.type !== 'ok') lines[line] = check(`cluster.ask.${call}`)
+    else if (value === null) lines[line] = `await cluster.${call}`
+    else lines[line] = `expect(await cluster.${call}).toBe(${value})`
   }
 }
 
@@ -238,19 +271,26 @@ function callOf(request: Request): string {
   return `${request.type}(${words.slice(0, words.findLastIndex((word) => word !== 'undefined') + 1).join(', ')})`
 }
 
-/** What holds at the end: the leader, and some values that all running servers have. */
-function expectations(world: World): readonly string[] {
+/** What holds at the end: the leader, some values that all running servers have, and some keys that none of them has. */
+function expectations({ keys, pending }: Draft, world: World): readonly string[] {
   const leader = leaderOf(world)
   const [first, ...others] = Object.values(world.servers).flatMap(({ server }) => server ?? [])
   const values = first === undefined ? [] : [...entries(first.store.values)]
   const common = values.filter(([key, value]) =>
     others.every(({ store }) => get(store.values, key) === value),
   )
+  const open = new Set([...pending.values()].map(({ operation }) => operation.key))
+  const absent = [...keys].filter(
+    (key) =>
+      first !== undefined &&
+      !open.has(key) &&
+      [first, ...others].every(({ store }) => get(store.values, key) === undefined),
+  )
   return [
     ...(leader === null ? [] : [`await expect(cluster).toHaveLeader('${leader}')`]),
-    ...common
-      .slice(0, 5)
-      .map(([key, value]) => `await expect(cluster).toHold(${literal(key)}, ${literal(value)})`),
+    ...[...common.slice(0, 5), ...absent.slice(0, 5).map((key) => [key, null])].map(
+      ([key, value]) => `await expect(cluster).toHold(${literal(key)}, ${literal(value)})`,
+    ),
   ]
 }
 
