@@ -74,7 +74,11 @@ test('a full disk ends its server, and nobody else', async ({ cluster }) => {
 })
 
 test('a slow disk', async ({ cluster }) => {
-  await using _ = await cluster.disk('leader', { delayMs: 100 })
+  await cluster.put('x', 'opens the session')
+  await using _ = await cluster.disk('all', { delayMs: 100 })
+  const before = await cluster.state()
+  await cluster.put('x', 'waits for a majority of the disks')
+  expect((await cluster.state()).worldTime - before.worldTime).toBeGreaterThanOrEqual(100)
   await (await cluster.load({ commands: 30 })).finish()
 })
 
@@ -178,7 +182,10 @@ test('what was done is written as a test', async ({ cluster, another }) => {
   await cluster.put('x', '1')
   await (await cluster.crash('leader')).undo()
   await cluster.increment('x')
+  await cluster.get('x')
+  await cluster.get('never')
   const text = await cluster.asTest()
+  expect(text).toMatch(/get\('x'\)\)\.toBe\('2'\).*toBe\(null\).*toHold\('never', null\)/s)
   await cluster.page.close()
   await runRecorded(text, await another({ speed: 0.25 }), expect)
 })

@@ -60,7 +60,10 @@ async function checkInstall(name, source) {
   const programs = join(folder, 'node_modules', 'raft-playground', 'package')
   assert.match(readFileSync(join(programs, 'licenses.txt'), 'utf8'), /^sirv /m)
   assert.match(readFileSync(join(programs, '../examples/go/trace.go'), 'utf8'), /^package labrpc$/m)
+  for (const file of ['docs/reference/playwright-kit.md', 'examples/playwright/package.json'])
+    assert.ok(existsSync(join(programs, '..', file)), `The package lacks ${file}.`)
   await checkPage(join(programs, 'cli.js'))
+  await checkOpen(join(programs, 'cli.js'), join(folder, 'election.raft'))
 
   // The browser of this machine may need other options than a newcomer's.
   const here = {
@@ -81,18 +84,42 @@ async function checkInstall(name, source) {
  *
  * @param {string} cli
  */
-async function checkPage(cli) {
-  const server = spawn(process.execPath, [cli, 'serve', '--port', '0'], {
+function checkPage(cli) {
+  return withServer([cli, 'serve', '--port', '0'], async ({ href }) => {
+    assert.match(await (await fetch(href)).text(), /<div id="root">/)
+    const licenses = await (await fetch(`${href}licenses.txt`)).text()
+    for (const name of ['raft-playground', 'react', 'comlink', 'idb', '@codemirror/view'])
+      assert.match(licenses, new RegExp(`^${name} `, 'm'), `The licence of ${name} is missing.`)
+  })
+}
+
+/**
+ * `open` prints an address that names the file, and serves that file.
+ *
+ * @param {string} cli
+ * @param {string} path
+ */
+function checkOpen(cli, path) {
+  return withServer([cli, 'open', '--json', path], async (address) => {
+    const file = decodeURIComponent(address.hash.replace('#/run?file=', ''))
+    assert.equal(await (await fetch(new URL(file, address))).text(), readFileSync(path, 'utf8'))
+  })
+}
+
+/**
+ * @param {readonly string[]} args a command whose first line has an address
+ * @param {(address: URL) => Promise<void>} check
+ */
+async function withServer(args, check) {
+  const server = spawn(process.execPath, args, {
     stdio: ['ignore', 'pipe', 'inherit'],
+    env: { ...process.env, BROWSER: 'none' },
   })
   try {
     const signal = AbortSignal.timeout(120_000)
     const [line] = await once(createInterface(server.stdout), 'line', { signal })
-    const [address] = /http:\S+\//.exec(line) ?? assert.fail(`No address in: ${line}`)
-    assert.match(await (await fetch(address)).text(), /<div id="root">/)
-    const licenses = await (await fetch(`${address}licenses.txt`)).text()
-    for (const name of ['raft-playground', 'react', 'comlink', 'idb', '@codemirror/view'])
-      assert.match(licenses, new RegExp(`^${name} `, 'm'), `The licence of ${name} is missing.`)
+    const [address] = /http:[^\s"]+(?<!\.)/.exec(line) ?? assert.fail(`No address in: ${line}`)
+    await check(new URL(address))
   } finally {
     server.kill()
   }

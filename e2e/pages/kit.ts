@@ -3,11 +3,11 @@ import type { Page } from '@playwright/test'
 import { watchedOf } from '../../kit/playwright/cluster'
 import { expect, test } from '../../kit/playwright/index'
 import type { Cluster } from '../../kit/playwright/index'
-import { judge } from '../../kit/playwright/judge'
+import { finalCheck } from '../../kit/playwright/final-check'
 
 /** For the last line of a test: the kit's final check must fail it, for this reason. */
 export async function expectFinalFailure(cluster: Cluster, reason: string | RegExp): Promise<void> {
-  expect((await judge(watchedOf(cluster)))?.message).toMatch(reason)
+  expect((await finalCheck(watchedOf(cluster)))?.message).toMatch(reason)
   // Only now, so that an earlier error is no expected failure.
   test.fail()
 }

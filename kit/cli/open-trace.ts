@@ -3,27 +3,62 @@ import { randomUUID } from 'node:crypto'
 import { createReadStream } from 'node:fs'
 import type { RequestListener } from 'node:http'
 import { basename } from 'node:path'
-import { pipeline } from 'node:stream'
+import { Readable, pipeline } from 'node:stream'
+import { buffer } from 'node:stream/consumers'
 
 import { serveSiteWith } from '../site'
-import { printError } from './output'
+import type { Command } from './command'
+import { readChunks } from './input'
+import { printError, printJson } from './output'
+
+export const open: Command = {
+  name: 'open',
+  about: 'shows a run, a scenario, a history or a trace in the browser',
+  files: 'one file',
+  takesLinks: false,
+  options: [],
+  async run({ json }, [path = '', ...others]) {
+    if (others.length > 0) throw new Error('open takes one file.')
+    const bytes = await buffer(readChunks(path))
+    const address = await showFile(
+      path,
+      () => Readable.from(bytes),
+      (file) => `#/run?file=${file}`,
+    )
+    if (json) printJson({ address }, 0)
+    return 0
+  },
+}
+
+export async function openTrace(path: string, mapping?: unknown): Promise<void> {
+  const query = mapping == null ? '' : `&mapping=${encodeURIComponent(JSON.stringify(mapping))}`
+  await showFile(
+    path,
+    () => createReadStream(path),
+    (file) => `#/trace?file=${file}${query}`,
+  )
+}
 
 /**
- * Serves the page and one trace on loopback, and shows it in the browser. The server keeps the process alive until
+ * Serves the page and one file on loopback, and shows it in the browser. The server keeps the process alive until
  * Ctrl C. The address goes to standard error, so that `--json` stays readable.
  */
-export async function openTrace(path: string, mapping?: unknown): Promise<void> {
+async function showFile(
+  path: string,
+  read: () => Readable,
+  fragmentOf: (file: string) => string,
+): Promise<string> {
   // Other users of this computer, and other sites, can't guess the folder.
   const file = `${randomUUID()}/${basename(path).replaceAll(/[^\w.-]/g, '_')}`
-  const sendTrace: RequestListener = (_, response) => {
+  const sendFile: RequestListener = (_, response) => {
     response.writeHead(200, { 'Content-Type': 'text/plain', 'Cache-Control': 'no-store' })
-    pipeline(createReadStream(path), response, () => {})
+    pipeline(read(), response, () => {})
   }
-  const site = await serveSiteWith(new Map([[`/${file}`, sendTrace]]), 0, '127.0.0.1')
-  const query = mapping == null ? '' : `&mapping=${encodeURIComponent(JSON.stringify(mapping))}`
-  const address = `${site.address}#/trace?file=${encodeURIComponent(file)}${query}`
+  const site = await serveSiteWith(new Map([[`/${file}`, sendFile]]), 0, '127.0.0.1')
+  const address = site.address + fragmentOf(encodeURIComponent(file))
   printError(`The run is at ${address}\nCtrl C ends the server.`)
   openBrowser(address)
+  return address
 }
 
 const openers: Partial<Record<NodeJS.Platform, readonly string[]>> = {

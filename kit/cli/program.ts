@@ -8,13 +8,25 @@ import { fuzz } from './fuzz'
 import { test } from './harness/test-command'
 import { judge } from './judge'
 import { linKv } from './lin-kv'
+import { open } from './open-trace'
 import { clearProgress, print, printError, printJson } from './output'
 import { replay } from './replay'
 import { run } from './run'
 import { serve } from './serve'
 import { svg } from './svg'
 
-const commands: readonly Command[] = [serve, run, fuzz, check, replay, svg, judge, test, linKv]
+const commands: readonly Command[] = [
+  serve,
+  open,
+  run,
+  fuzz,
+  check,
+  replay,
+  svg,
+  judge,
+  test,
+  linKv,
+]
 
 /**
  * `raft-playground COMMAND …`. Without a command, it serves the page. Returns the exit code: 0 if all is well, 1 if a

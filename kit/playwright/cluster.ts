@@ -20,7 +20,7 @@ import { call, until } from './in-page'
 import type { Load, LoadOptions } from './load'
 import { checkOptions } from './names'
 import { findingIn, oneServer, resolveRoles } from './servers'
-import type { Finding, Who } from './servers'
+import type { Finding, Servers, Who } from './servers'
 import { untilReady } from './watched'
 import type { Watched } from './watched'
 
@@ -28,7 +28,7 @@ import type { Watched } from './watched'
 export interface Messages {
   /** Delivers all messages in flight of this type, such as `RequestVote`, or the one with this id. `ends` is `{ from, to }`. Throws if there is none. */
   deliver(type: MessageType, ends?: Ends): Promise<void>
-  /** Loses those messages. */
+  /** Drops those messages. */
   drop(type: MessageType, ends?: Ends): Promise<void>
   /** Keeps them in flight until `release`. */
   hold(type: MessageType, ends?: Ends): Promise<void>
@@ -45,6 +45,9 @@ export interface Ends {
   readonly to?: string
 }
 
+const listActions = ['restart', 'thaw'] as const
+type ListAction = (typeof listActions)[number]
+
 const messageVerbs = ['deliver', 'drop', 'hold', 'release', 'duplicate'] as const
 
 /**
@@ -55,10 +58,14 @@ const messageVerbs = ['deliver', 'drop', 'hold', 'release', 'duplicate'] as cons
 export interface Cluster
   extends
     Commands<string | null>,
-    Omit<Actions<void>, keyof Faults | keyof Messages>,
+    Omit<Actions<void>, keyof Faults | keyof Messages | ListAction>,
     Faults,
     Messages,
     Finding {
+  /** Starts crashed servers again from their disks. */
+  restart(who: Servers): Promise<void>
+  /** Lets frozen servers go on. */
+  thaw(who: Servers): Promise<void>
   /** The tab, for everything that a person can do there. */
   readonly page: Page
   /** The same commands, but they return any outcome, and wait while time is stopped. */
@@ -156,6 +163,9 @@ function requestsOf(watched: Watched, find: Finding) {
   }
   return {
     ...byName(actionNames, async (name, values) => void (await act(name, values))),
+    ...byName(listActions, async (name, [who]) => {
+      for (const server of await find.servers(who as Servers)) await act(name, [server])
+    }),
     ...byName(operationTypes, async (name, values) => (await act<Done>(name, values)).reply.value),
     ...byName(messageVerbs, async (verb, [type, given = {}]) => {
       checkOptions(given as Ends, ['from', 'to'])

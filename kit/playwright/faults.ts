@@ -7,13 +7,13 @@ import type { LinkRule } from '../../src/server/links'
 import { call } from './in-page'
 import { checkOptions } from './names'
 import { resolveRoles } from './servers'
-import type { Finding, Who } from './servers'
+import type { Finding, Servers, Who } from './servers'
 
 /** A fault that is there until it is undone. With `await using`, that is at the end of the block. */
 export interface Fault extends AsyncDisposable {
-  /** The first of the servers that it struck. */
+  /** The first of the affected servers. */
   readonly server: string
-  /** All servers that it struck. */
+  /** All affected servers. */
   readonly servers: readonly string[]
   /** Ends the fault. Does nothing the second time. */
   undo(): Promise<void>
@@ -21,24 +21,27 @@ export interface Fault extends AsyncDisposable {
 
 export interface Faults {
   /** Ends the servers' threads. `fault` damages their disks. Undoing it restarts them. */
-  crash(who: Who, fault?: Parameters<Actions['crash']>[1]): Promise<Fault>
+  crash(who: Servers, fault?: Parameters<Actions['crash']>[1]): Promise<Fault>
   /** Suspends the servers, like a computer that sleeps. Messages to them wait. */
-  freeze(who: Who): Promise<Fault>
+  freeze(who: Servers): Promise<Fault>
   /** Cuts servers off from all others, but not from each other or from clients. */
-  isolate(...who: readonly Who[]): Promise<Fault>
+  isolate(...who: readonly Servers[]): Promise<Fault>
   /**
    * Lets servers reach only those of their own group. A single group is cut off from all others; beside several, servers
    * in no group keep their links.
    */
   partition(...groups: readonly (readonly Who[])[]): Promise<Fault>
   /** Cuts one direction of a link. */
-  cut(from: Who, to: Who): Promise<Fault>
-  /** Loses, doubles or delays all messages: `{ lossPercent, duplicatePercent, delayMinMs, delayMaxMs }`. */
+  cut(from: Servers, to: Servers): Promise<Fault>
+  /** Drops, duplicates or delays all messages: `{ lossPercent, duplicatePercent, delayMinMs, delayMaxMs }`. */
   network(faults: Partial<LinkRule>): Promise<Fault>
   /** Fills the disks up, or makes each write take longer: `{ isFull, delayMs }`. */
-  disk(who: Who, faults: { readonly isFull?: boolean; readonly delayMs?: number }): Promise<Fault>
+  disk(
+    who: Servers,
+    faults: { readonly isFull?: boolean; readonly delayMs?: number },
+  ): Promise<Fault>
   /** Makes the servers' clocks run at another rate, from 0.1 to 10. */
-  clock(who: Who, rate: number): Promise<Fault>
+  clock(who: Servers, rate: number): Promise<Fault>
   /** Switches one of Raft's safety rules off, to see what breaks. */
   without(rule: Parameters<Actions['setRule']>[0]): Promise<Fault>
 }
@@ -54,7 +57,7 @@ function serverFaults(page: Page, find: Finding) {
     Promise.all(servers.map((server) => call(page, name, [server, ...values])))
   /** `end` gets the servers as they are then: the test may have ended the fault itself. */
   const on = async (
-    who: Who,
+    who: Servers,
     words: string,
     begin: (servers: readonly string[]) => Promise<unknown>,
     end: (now: readonly ServerState[]) => Promise<unknown>,
@@ -110,7 +113,8 @@ function serverFaults(page: Page, find: Finding) {
 
 function linkFaults(page: Page, find: Finding) {
   /** The end of a link may also be a client. */
-  const peers = async (servers: readonly Who[]) => (await resolveRoles(find, { servers })).servers
+  const peers = async (servers: readonly Servers[]) =>
+    (await resolveRoles(find, { servers: servers.flat() })).servers
   const cutAll = async (title: string, servers: readonly string[], pairs: readonly Pair[]) => {
     if (pairs.length === 0) throw new Error(`“${title}” cuts no link.`)
     const { links } = await find.state()

@@ -17,7 +17,8 @@ import type { RaftOptions } from '../../src/raft/index'
 import { clusterIn, watchedOf } from './cluster'
 import type { Cluster } from './cluster'
 import { call } from './in-page'
-import { judge, keepRun } from './judge'
+import { finalCheck } from './final-check'
+import { keepRun } from './keep-run'
 import { checkName, checkOptions } from './names'
 import { Watched, untilReady } from './watched'
 import { serveSite } from '../site'
@@ -27,7 +28,7 @@ export { NotCommitted } from './in-page'
 export type { Cluster, Ends, Messages, MessageType } from './cluster'
 export type { Fault, Faults } from './faults'
 export type { Load, LoadOptions } from './load'
-export type { LeaderWanted, Who } from './servers'
+export type { LeaderWanted, Servers, Who } from './servers'
 export type { ChaosResult } from '../../src/debug/chaos/report'
 export type { ChaosOptions } from '../../src/debug/chaos/settings'
 export type { RaftState, ServerState } from '../../src/api/snapshot'
@@ -41,7 +42,7 @@ export interface ClusterOptions {
    * `.raft`, `.raftrun.json` or `.svg` file from the folder of the test. The same steps then lead to the same states.
    */
   readonly run?: string
-  /** Begins with time stopped, and draws all chances from this number. */
+  /** Begins with time stopped, and seeds all random choices with this number. */
   readonly seed?: number
   /** World time per real time, from 0.01 to 1; 0 starts with time stopped. 1 by default. */
   readonly speed?: number
@@ -50,7 +51,7 @@ export interface ClusterOptions {
   readonly options?: Partial<{ readonly [Name in keyof RaftOptions]: unknown }>
   /** For busy machines: waits for a state take up to a minute, and the test may take five. */
   readonly patient?: boolean
-  /** When the run is attached to the report: as a file, a link, sentences and a picture of its history. `on-failure` by default. */
+  /** When the run is written to the test's output folder and attached to the report: as a file, a link, sentences and a picture of its history. `on-failure` by default. */
   readonly keepRun?: 'on-failure' | 'always' | 'never'
 }
 
@@ -166,12 +167,12 @@ async function finish(
   testInfo: TestInfo,
 ): Promise<void> {
   let first: Error | null = null
-  for (const watched of opened) {
+  for (const [i, watched] of opened.entries()) {
     const isFailed = testInfo.errors.length > 0
-    const problem = isFailed ? null : await judge(watched)
+    const problem = isFailed ? null : await finalCheck(watched)
     first ??= problem
     const isKept = when === 'on-failure' ? isFailed || problem !== null : when === 'always'
-    if (isKept) await keepRun(watched, testInfo)
+    if (isKept) await keepRun(watched, testInfo, i === 0 ? '' : `cluster-${i + 1}`)
   }
   if (first !== null) throw first
 }

@@ -7,10 +7,10 @@ import type { RaftState, ServerState } from '../../src/api/snapshot'
 import type { Invariant } from '../../src/check/checker'
 import { watchedOf } from './cluster'
 import type { Cluster } from './cluster'
-import { until } from './in-page'
+import { NotCommitted, until } from './in-page'
 import { checkName, checkOptions } from './names'
 import { hasLeader, oneServer } from './servers'
-import type { LeaderWanted, Who } from './servers'
+import type { LeaderWanted, Servers, Who } from './servers'
 import { findingsOf, linearizabilityOf } from './verdicts'
 import type { Verdict } from './verdicts'
 
@@ -23,7 +23,7 @@ interface Waiting {
 export const expect = base.extend({
   /**
    * A majority of the voters follows one leader: any, this one, or `{ server, not, after }`, where `after` is a term. While
-   * time stands, it only has to lead.
+   * time is paused, it only has to lead.
    */
   async toHaveLeader(
     cluster: Cluster,
@@ -77,7 +77,7 @@ export const expect = base.extend({
   },
 
   /** This server has a snapshot in place of the beginning of its log. */
-  async toHaveSnapshot(cluster: Cluster, server: Who, options: Waiting = {}) {
+  async toHaveSnapshot(cluster: Cluster, server: Servers, options: Waiting = {}) {
     const on = await cluster.servers(server)
     return waiter(this, cluster, options)('toHaveSnapshot', hasSnapshot, { on })
   },
@@ -172,8 +172,15 @@ let probeCount = 0
 
 async function judgeCommit(cluster: Cluster, server: string | undefined): Promise<Verdict> {
   const key = `probe-${++probeCount}`
-  const outcome = await cluster.ask.get(key, server, 'log')
-  if (outcome.type === 'done') return { type: 'holds', sentence: 'A command was committed.' }
+  const failure = await cluster.get(key, server, 'log').then(
+    () => null,
+    (error: unknown) => {
+      // Without an outcome, time was paused before there was one.
+      if (error instanceof NotCommitted && error.outcome !== null) return error
+      throw error
+    },
+  )
+  if (failure === null) return { type: 'holds', sentence: 'A command was committed.' }
   const isCommitted = await cluster.page.evaluate(
     (probe) =>
       window.raft
@@ -190,7 +197,7 @@ async function judgeCommit(cluster: Cluster, server: string | undefined): Promis
   )
   return isCommitted
     ? { type: 'unknown', sentence: 'A command was committed, but its client got no answer.' }
-    : { type: 'broken', sentence: `A command ended as: ${outcome.type}.` }
+    : { type: 'broken', sentence: failure.why.replace(`get ${key}`, 'A command') }
 }
 
 interface Negatable {

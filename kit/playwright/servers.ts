@@ -7,6 +7,9 @@ import { checkName, checkOptions } from './names'
 /** A server by its name, such as `S1`, or by what it is: any follower, or all servers. */
 export type Who = 'leader' | 'follower' | 'all' | (string & {})
 
+/** One or more servers: a name, a role, or a list of them. */
+export type Servers = Who | readonly Who[]
+
 const roles: readonly string[] = ['leader', 'follower', 'all']
 
 /** Finds servers in the page's cluster. */
@@ -16,7 +19,7 @@ export interface Finding {
   /** Waits until a majority follows a leader, and returns it. With `after`, its term must be newer than that. */
   leader(options?: { readonly after?: number }): Promise<ServerState>
   /** The names of these servers. Throws if there is no such server. */
-  servers(who: Who): Promise<readonly string[]>
+  servers(who: Servers): Promise<readonly string[]>
 }
 
 export function findingIn(page: Page, timeoutMs: number): Finding {
@@ -32,19 +35,27 @@ export function findingIn(page: Page, timeoutMs: number): Finding {
     return { leader, follower: others.find((one) => one.leader === leader.id) ?? others[0] }
   }
 
+  async function serversOf(who: Who): Promise<readonly string[]> {
+    if (who === 'leader') return [(await led()).leader.id]
+    if (who === 'follower') {
+      const { follower } = await led()
+      if (follower === undefined) throw new Error('This cluster has no follower.')
+      return [follower.id]
+    }
+    const all = await page.evaluate(() => window.raft.state().servers.map(({ id }) => id))
+    checkName('server', who, [...all, ...roles])
+    return who === 'all' ? all : [who]
+  }
+
   return {
     state: () => page.evaluate(() => window.raft.state()),
     leader: async (options) => (await led(options)).leader,
     async servers(who) {
-      if (who === 'leader') return [(await led()).leader.id]
-      if (who === 'follower') {
-        const { follower } = await led()
-        if (follower === undefined) throw new Error('This cluster has no follower.')
-        return [follower.id]
-      }
-      const all = await page.evaluate(() => window.raft.state().servers.map(({ id }) => id))
-      checkName('server', who, [...all, ...roles])
-      return who === 'all' ? all : [who]
+      const list = [who].flat()
+      if (list.length === 0) throw new Error('The list of servers is empty.')
+      if (list.filter((each) => each === 'follower').length > 1)
+        throw new Error('“follower” is the same server each time: name the others.')
+      return [...new Set((await Promise.all(list.map(serversOf))).flat())]
     },
   }
 }

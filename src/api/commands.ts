@@ -2,8 +2,11 @@ import type { ClientResult } from '../client/client'
 import type { RequestResult } from '../cluster/cluster'
 import type { Debugger } from '../debug/debugger'
 import { describeResult } from '../explain/operation-words'
+import { whyNoCommit } from '../explain/why-no-commit'
 import type { Operation, OperationReply } from '../kv/operation'
 import type { ClusterStore } from '../store/cluster-store'
+import type { World } from '../world/world'
+import type { CommandRequest } from './requests-by-name'
 
 /** A command that succeeded. */
 export interface Done {
@@ -30,11 +33,13 @@ export class CommandError extends Error {
 }
 
 /** Returns the result if the command succeeded, else throws a `CommandError`. */
-export function doneOrThrow(asked: Operation, outcome: ClientResult): Done {
+export function doneOrThrow(asked: CommandRequest, outcome: ClientResult, world: World): Done {
   if (outcome.type === 'done' && outcome.reply.type === 'ok')
     return { ...outcome, reply: outcome.reply }
+  const isUnanswered = outcome.type === 'unknown' || outcome.type === 'noSession'
+  const cause = isUnanswered ? whyNoCommit(world, asked.server ?? null) : null
   throw new CommandError(
-    `${nameOf(asked)} is not confirmed – ${describeResult(asked, outcome)}.`,
+    `${nameOf(asked)} is not confirmed – ${cause === null ? '' : `${cause} – `}${describeResult(asked, outcome)}.`,
     outcome,
   )
 }

@@ -1,5 +1,6 @@
 import { RequestError } from '../cluster/cluster'
 import type { Debugger } from '../debug/debugger'
+import { whyNoCommit } from '../explain/why-no-commit'
 import { unknownName } from '../lib/near-word'
 import type { ClusterStore } from '../store/cluster-store'
 import type { RaftState } from './snapshot'
@@ -41,7 +42,7 @@ export function createUntil(state: () => RaftState, cluster: Debugger, store: Cl
         end(() =>
           reject(
             new Error(
-              `The condition was not met within ${timeoutMs} ms.${whyNot(state(), cluster)}`,
+              `The condition was not met within ${timeoutMs} ms.${whyNot(state(), cluster, store)}`,
             ),
           ),
         )
@@ -53,9 +54,12 @@ export function createUntil(state: () => RaftState, cluster: Debugger, store: Cl
 }
 
 /** A hint on why the state was not reached. */
-function whyNot({ mode }: RaftState, cluster: Debugger): string {
+function whyNot({ mode }: RaftState, cluster: Debugger, store: ClusterStore): string {
   const { stop } = cluster.state()
   if (stop !== null) return ` Time is paused, because ${stop.sentence}.`
   if (mode === 'paused') return ' Time is paused.'
-  return mode === 'review' ? ' The page shows the past.' : ''
+  if (mode === 'review') return ' The page shows the past.'
+  const { world } = store.getState()
+  const cause = world === null ? null : whyNoCommit(world, null)
+  return cause === null ? '' : ` Nothing can be committed – ${cause}.`
 }

@@ -98,7 +98,7 @@ export function createRaftApi(cluster: Debugger, store: ClusterStore): RaftApi {
         ? ask(asked as CommandRequest, true)
         : request(asked as Request),
     ask: commandsByName((asked) => ask(asked, true)),
-    ...commandsByName(async (asked) => doneOrThrow(asked, await ask(asked, false))),
+    ...commandsByName(async (asked) => doneOrThrow(asked, await ask(asked, false), shown())),
     ...actionsByName(request),
     ...debugByName(cluster, shown),
     ...runsByName(cluster, shown),

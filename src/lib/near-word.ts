@@ -6,11 +6,14 @@ export function unknownName(what: string, name: string, known: readonly string[]
   const near = nearWord(name, known) ?? longerWord(name, known)
   const said = `There is no ${what} ${brief(name)}`
   if (near !== null) return `${said}: did you mean ${near}?`
-  const more = known.length > 3 ? ` and ${known.length - 3} more` : ''
-  return known.length === 0
-    ? `${said}.`
-    : `${said}: there are ${known.slice(0, 3).join(', ')}${more}.`
+  if (known.length === 0) return `${said}.`
+  const all = known.join(', ')
+  if (all.length <= maxListLength || known.length <= 3) return `${said}: there are ${all}.`
+  return `${said}: there are ${known.slice(0, 3).join(', ')} and ${known.length - 3} more.`
 }
+
+/** Enough for nine servers and the roles that stand for them. */
+const maxListLength = 60
 
 /** Shortens a text from outside so that it fits into a sentence, on one line. */
 export function brief(text: string): string {

@@ -1,3 +1,6 @@
+import { mkdir, writeFile } from 'node:fs/promises'
+import { dirname, relative } from 'node:path'
+
 import type { TestInfo } from '@playwright/test'
 
 import type { Recorded } from '../../src/debug/debugger'
@@ -8,33 +11,31 @@ import { sentenceText, sentencesOf } from '../../src/explain/sentences'
 import { worldHash } from '../../src/world/hash'
 import { newWorld } from '../../src/world/new-world'
 import { recordedStep, standing } from '../../src/world/recorded-step'
-import { findingsOf, historyPicture } from './verdicts'
+import { historyPicture } from './verdicts'
 import type { Watched } from './watched'
 
 /**
- * Checks a cluster at the end of a test. In every branch and page, the recording must reproduce the servers' states, and
- * no invariant may be broken that the test didn't expect. Acknowledged commands of loads must have taken effect exactly
- * once. Returns the problem, or null.
+ * Writes a run into `folder` of the test's output and attaches it to the report: as a file, as a page with a link to its
+ * end, and in sentences. Prints the command that opens it. The run is the first branch in which something broke, or else
+ * the one that ran last.
  */
-export async function judge(watched: Watched): Promise<Error | null> {
-  const { ledger, mayBreak, problems } = watched
-  const unexpected = () =>
-    findingsOf(ledger.sessions).find(({ invariant }) => invariant === null || !mayBreak)
-  if (unexpected() === undefined) await watched.checkLoads()
-  await ledger.update('findings').catch((error: Error) => problems.push(error))
-  const finding = unexpected()
-  return finding === undefined ? (problems[0] ?? null) : new Error(finding.sentence)
-}
-
-/**
- * Attaches a run to the report: as a file, as a page with a link to its end, and in sentences. It is the first branch in
- * which something broke, or else the one that ran last.
- */
-export async function keepRun({ ledger }: Watched, testInfo: TestInfo): Promise<void> {
-  const attach = (name: string, contentType: string, body: string) =>
-    testInfo.attach(name, { contentType, body })
-  const annotate = (description: string) =>
-    void testInfo.annotations.push({ type: 'run', description })
+export async function keepRun(
+  { ledger }: Watched,
+  testInfo: TestInfo,
+  folder: string,
+): Promise<void> {
+  // Most reporters keep no attachment that has only a body.
+  const attach = async (name: string, contentType: string, body: string) => {
+    const path = testInfo.outputPath(folder, name)
+    await mkdir(dirname(path), { recursive: true })
+    await writeFile(path, body)
+    testInfo.attachments.push({ name, contentType, path })
+    return path
+  }
+  const annotate = (description: string) => {
+    testInfo.annotations.push({ type: 'run', description })
+    process.stderr.write(`${description}\n`)
+  }
   await ledger.update('recordings').catch((error: Error) => annotate(error.message))
   const branches = ledger.sessions.flatMap((session) => [...session.branches.values()])
   const branch =
@@ -45,13 +46,20 @@ export async function keepRun({ ledger }: Watched, testInfo: TestInfo): Promise<
     return annotate(`The run is not kept: ${branch.recording}`)
   const { run, story } = replay(branch.recording)
   await attach('what-happened.txt', 'text/plain', story.join('\n'))
-  await attach('run.raftrun.json', 'application/json', encodeRunFile(run))
+  const file = await attach('run.raftrun.json', 'application/json', encodeRunFile(run))
+  annotate(`To see the run: npx raft-playground open ${shellWord(relative(userFolder, file))}`)
   const picture = historyPicture(ledger.sessions, branch)
   if (picture !== null) await attach('history.svg', 'image/svg+xml', picture)
   const link = await shareAsLink(run)
-  // Links are too long for an annotation.
-  if (link === null) annotate('This run is too long for a link: open run.raftrun.json.')
-  else await attach('run.html', 'text/html', pageWith(link))
+  if (link !== null) await attach('run.html', 'text/html', pageWith(link))
+}
+
+/** Where the user typed the command: npm runs scripts in the folder of the package. */
+const userFolder = process.env['INIT_CWD'] ?? process.cwd()
+
+/** Playwright keeps only letters, digits and dashes of a title, but the project's folders may have spaces. */
+function shellWord(path: string): string {
+  return /^[\w./\\-]+$/.test(path) ? path : `"${path}"`
 }
 
 const storyEvents = 200
