@@ -101,7 +101,7 @@ test("a killed leader's write under way is lost, and in another branch it is kep
   await debug.give('S1', 'x', '1')
   const held = await debug.where()
 
-  await byHand.act('S1’s write completes', 'Lose')
+  await byHand.act('S1’s write completes', 'Drop')
   expect(await raft.server('S1')).toMatchObject({ isUp: false })
   await byHand.act('S1 has crashed', 'Restart')
   expect(await raft.server('S1')).toMatchObject({ isUp: true, lastIndex: 1 })

@@ -26,7 +26,7 @@ export type TimelineMark =
   | { readonly type: 'cut' | 'heal'; readonly event: number }
   /** Entries were removed from a log to make room for others. */
   | { readonly type: 'truncation'; readonly event: number; readonly server: string }
-  /** Another change by the user: options, disks, a clock. */
+  /** Another change by the user: options, disks, a clock, a link, a message, the members. */
   | { readonly type: 'note'; readonly event: number; readonly text: string }
   /** A leader advanced its commit index. */
   | { readonly type: 'commit'; readonly event: number }

@@ -99,13 +99,14 @@ export function extendTimeline(before: Timeline, { record, applied }: RecordedSt
         timeline = addMark(timeline, { type: 'truncation', event, server })
       if (decisions.some(({ type }) => type === 'committed'))
         timeline = addTick(timeline, 'commits')
-      return timeline
+      break
     }
     case 'clientStep':
       if (record.inputs.some(({ type }) => type === 'submit')) timeline = addTick(timeline, 'asked')
       return settled.length > 0 ? addTick(timeline, 'answered') : timeline
     case 'links':
       timeline = addCuts(timeline, world, 'recorded')
+      if (timeline.cuts !== before.cuts) return timeline
       break
     default:
   }
@@ -250,6 +251,18 @@ function lose(thinned: Thinned, what: keyof Thinned, count: number): Thinned {
 /** A short text for a record of the user that affects the rest of the run; null for all others. */
 function noteOf(record: WorldRecord): string | null {
   switch (record.type) {
+    case 'step':
+      return record.inputs.some(({ type }) => type === 'ask')
+        ? `${record.server} gets a request`
+        : null
+    case 'links':
+      return 'links change'
+    case 'discard':
+      return record.reason === 'byHand' ? 'a message is dropped' : null
+    case 'hold':
+    case 'release':
+    case 'duplicate':
+      return 'a message is handled by hand'
     case 'options':
       return 'options or rules change'
     case 'setDisk':

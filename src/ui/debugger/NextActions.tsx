@@ -68,7 +68,7 @@ function actionsOf(choice: NextEvent, world: World): readonly Action[] {
       const complete = { words: 'Complete', request, isOff }
       if (server === null) return [complete]
       const title = `Crashes ${server} before its write completes`
-      return [complete, { words: 'Lose', request: { type: 'crash', server, fault: null }, title }]
+      return [complete, { words: 'Drop', request: { type: 'crash', server, fault: null }, title }]
     }
     case 'client':
       return [{ words: 'Retry', request, isOff }]

@@ -106,7 +106,7 @@ describe('what can happen next', () => {
     await patiently(() =>
       expect(foreseen()).toEqual(['If it completes: S1 sends RequestVote to S2, S3.']),
     )
-    press('Lose')
+    press('Drop')
     await patiently(() => expect(names()).toContain('S1 has crashed: no timer, no inbox'))
     expect(world()?.servers[s1]?.disk.currentTerm).toBe(0)
   })

@@ -1,9 +1,10 @@
 import { peerName } from '../../explain/words'
-import type { Selection } from '../../store/selection-store'
+import { lookAtEvent, type Selection } from '../../store/selection-store'
 import panel from '../parts/Panel.module.css'
 import { Section } from '../parts/Section'
 import { useStores } from '../parts/stores'
 import { usePolled } from '../parts/use-frame-store'
+import { useRequest } from '../parts/use-request'
 import { FeedList } from './FeedList'
 import { feedRows, isAbout } from './feed-rows'
 
@@ -11,7 +12,9 @@ const most = 12
 
 /** The latest events of the selected server, client, link, message or entry. */
 export function EventsAt({ selection }: { readonly selection: Selection }) {
-  const { clusterStore } = useStores()
+  const { cluster, clusterStore, viewStore } = useStores()
+  const { run } = useRequest('notice')
+  const show = (event: number) => cluster.goTo(event).then(() => lookAtEvent(viewStore, event))
   const rows = usePolled(
     () => feedRows(clusterStore.getState().recent, isAbout(selection), most),
     250,
@@ -25,6 +28,7 @@ export function EventsAt({ selection }: { readonly selection: Selection }) {
         <FeedList
           rows={rows}
           isOfOne={selection.type === 'server' || selection.type === 'client'}
+          onChoose={(event) => run(() => show(event))}
         />
       )}
     </Section>

@@ -10,10 +10,16 @@ export interface FeedRow {
   readonly sentence: Sentence
   /** The number of older sentences of the same kind that are merged into this one. */
   readonly more: number
+  /** Set if the row stands for the events from `from` to its own, and can be opened. */
+  readonly group?: {
+    readonly from: number
+    readonly label: string
+    readonly isOpen: boolean
+    readonly toggle: () => void
+  }
+  /** Whether it belongs to the open group above it. */
+  readonly isNested?: boolean
 }
-
-/** milestones: role changes, commits and faults; all: every event that has a sentence. */
-export type FeedFilter = 'milestones' | 'all'
 
 const cache = new WeakMap<RecordedStep, readonly Sentence[]>()
 
@@ -40,6 +46,12 @@ export function feedRows(
     }
   }
   return rows
+}
+
+/** The row of the shown event, else the closed group that contains it, else the last row before it. */
+export function currentRow(rows: readonly FeedRow[], cursor: number): FeedRow | undefined {
+  const beginOf = ({ event, group }: FeedRow) => (group?.isOpen === false ? group.from : event)
+  return rows.find(({ event }) => event === cursor) ?? rows.find((row) => beginOf(row) <= cursor)
 }
 
 /** Returns a filter for sentences about the selection. */

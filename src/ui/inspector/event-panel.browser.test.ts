@@ -122,8 +122,8 @@ describe('the panel of an event', () => {
   })
 
   it('is reached from the feed, and says so of an event that is not there', async () => {
-    await patiently(() => expect(rows('ol button').length).toBeGreaterThan(3))
-    document.querySelector<HTMLButtonElement>('ol button')?.click()
+    await patiently(() => expect(rows('ol [aria-current] button')).toContain('Why'))
+    await click('Why')
     await patiently(() => expect(selection()?.type).toBe('event'))
     await patiently(() => expect(text()).toMatch(/Event \d+/))
     look(99_999)
