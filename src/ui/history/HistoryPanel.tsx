@@ -25,7 +25,7 @@ interface HistoryPanelProps {
 
 const noBands: readonly Band[] = []
 const icons = { linearizable: 'ok', illegal: 'bad', unknown: 'help' } as const
-const [minZoom, maxZoom] = [1 / 8, 4]
+const [minZoom, maxZoom] = [1 / 32, 4]
 
 /** A history with its verdict, and the controls to move through it. */
 export function HistoryPanel(props: HistoryPanelProps) {

@@ -111,6 +111,15 @@ export function defaultFilter(
   return 2 * ofKey.length < room ? `key:${key}` : 'contradiction'
 }
 
+/**
+ * A long history opens as an overview, in which faults and waiting calls stand out. A short one, or one with a
+ * contradiction, opens with labels that can be read. `columns` fit at that size.
+ */
+export function defaultZoom({ positions, bars }: Chart, columns: number): number {
+  const isLong = positions.length > 8 * columns
+  return isLong && !bars.some((bar) => bar.isContradicting) ? 1 / 8 : 1
+}
+
 /** The first of so many columns that end just after `focus`. */
 export function firstColumn({ positions }: Chart, columns: number, focus: number): number {
   return Math.max(0, Math.min(positions.length, focus + 1 + Math.floor(columns / 10)) - columns)

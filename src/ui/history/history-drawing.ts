@@ -178,7 +178,9 @@ function drawBar(bar: Bar, labelEnd: number, { x, left, right }: Scale): Shape {
   const label = labelOf(source)
   const room = labelEnd - start - 4
   const text =
-    clip(label, room) === label ? label : clip(label.replace('get ', '').replace(' → ', '→'), room)
+    clip(label, room) === label
+      ? label
+      : clipValue(label.replace('get ', '').replace(' → ', '→'), room)
   const box = { x: start, width: end - start }
   const hasPoint = point !== null && x(point) > left && x(point) < right
   const dot = { cy: 25, r: 5, fill: 'var(--ok)', stroke: 'var(--surface)', strokeWidth: 1.5 }
@@ -221,6 +223,12 @@ function labelOf({ operation, response }: HistoryOperation): string {
   const { seen } = response
   const isPlain = seen.type === 'kind' || overwrites(operation) || operation.type === 'cas'
   return isPlain && kindOf(seen) === 'ok' ? asked : `${asked} → ${describeSeen(seen) || '""'}`
+}
+
+/** The same as `clip`, but no number is cut into another: `x=199` becomes `x=…`. */
+function clipValue(text: string, width: number): string {
+  const clipped = clip(text, width)
+  return clipped === text ? text : clipped.replace(/\d+…$/, '…')
 }
 
 function clip(text: string, width: number): string {

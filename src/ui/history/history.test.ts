@@ -11,10 +11,12 @@ import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
 import type { Debugger } from '../../debug/debugger'
 import { openDebugger } from '../../debug/open-debugger'
 import { readRecentHistory } from '../../debug/verdicts/recent-history'
+import { emptyMap } from '../../lib/persistent-map'
 import { createClusterStore } from '../../store/cluster-store'
 import { shownBranch } from '../../store/debug-store'
 import { plainHeader } from '../../world/testing/header'
-import { chartOf } from './history-chart'
+import { chartOf, defaultZoom } from './history-chart'
+import { drawHistory } from './history-drawing'
 import { fileColours, runHistorySvg } from './history-svg'
 
 async function play(lines: string): Promise<Debugger> {
@@ -45,6 +47,22 @@ put E y=3 @S1`)
     expect(svg).toContain(label)
   expect(svg).not.toMatch(/var\(|NaN|Infinity/)
   expect(runHistorySvg(recording, false)).toContain('Not known')
+})
+
+it('opens a long history as an overview, and cuts no value into another', () => {
+  const operations = Array.from({ length: 292 }, (_, i) => ({
+    client: 'A',
+    operation: { type: 'put', key: 'k19', value: '19999' } as const,
+    invokedAt: 2 * i,
+    response: null,
+  }))
+  const history = { ...explainHistory({ initial: emptyMap<string>(), operations: [] }), operations }
+  const chart = chartOf(history, [], 'all')
+  expect(12 / defaultZoom(chart, 12)).toBeGreaterThan(90)
+  expect(defaultZoom(chartOf({ ...history, contradiction: [5] }, [], 'all'), 12)).toBe(1)
+  const drawn = JSON.stringify(drawHistory(chart, { width: 600, from: 0, columns: 96 }).shapes)
+  expect(drawn).toContain('"k19=…"')
+  expect(drawn).not.toMatch(/\d…/)
 })
 
 it('puts the points inside their bars, from left to right in the legal order', () => {

@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react'
 
 import type { ExplainedHistory } from '../../check/linearizability/explain-history'
 import type { Band } from './history-bands'
-import { chartOf, defaultFilter, firstColumn } from './history-chart'
+import { chartOf, defaultFilter, defaultZoom, firstColumn } from './history-chart'
 import type { HistoryFilter } from './history-chart'
 import { columnWidth } from './history-drawing'
 
@@ -14,17 +14,18 @@ export function useViewport(
   moment: number | undefined,
 ) {
   const [chosen, setChosen] = useState<HistoryFilter | null>(null)
-  const [zoom, setZoom] = useState(1)
+  const [chosenZoom, setZoom] = useState<number | null>(null)
   const [scrolled, setScrolled] = useState<{ from: number; moment: number | undefined } | null>(
     null,
   )
   const fitting = (width - 100) / columnWidth
-  const columns = Math.max(4, Math.floor(fitting / zoom))
   const filter = useMemo(
     () => chosen ?? defaultFilter(history, bands, fitting),
     [chosen, history, bands, fitting],
   )
   const chart = useMemo(() => chartOf(history, bands, filter), [history, bands, filter])
+  const zoom = chosenZoom ?? defaultZoom(chart, fitting)
+  const columns = Math.max(4, Math.floor(fitting / zoom))
   const cursor =
     moment === undefined ? undefined : chart.positions.findLastIndex((at) => at <= moment)
   const last = Math.max(0, chart.positions.length - columns)
