@@ -16,6 +16,7 @@ import { causalityOf } from './causality'
 import { spaceTimeOf } from './space-time'
 import type { SpaceTime as Model, SpaceTimeOptions } from './space-time'
 import { countLit, litBy } from './space-time-cone'
+import { leastBreadth } from './space-time-layout'
 import { usePlace, useSpaceWindow, usePan, useSpaceView } from './use-space-window'
 import type { SpaceView } from './use-space-window'
 
@@ -44,10 +45,11 @@ export function SpaceTime() {
   )
   const from = space.from(model)
   const { columns } = space
-  const view = useMemo(
-    () => ({ isDown, width, height, from, columns }),
-    [isDown, width, height, from, columns],
-  )
+  const least = leastBreadth(model.lanes.length, isDown)
+  const view = useMemo(() => {
+    const across = isDown ? { width: Math.max(width, least) } : { height: Math.max(height, least) }
+    return { isDown, width, height, from, columns, ...across }
+  }, [isDown, width, height, from, columns, least])
   const inView = model.points.slice(from, from + columns)
   const isAtStart = from === 0 && (steps[0]?.event ?? 0) <= place.first
   const isAtEnd = from + columns >= model.points.length && model.last >= place.latest

@@ -1,6 +1,7 @@
 import type { Point, Standing } from './space-time'
 import type { Lit } from './space-time-cone'
 import type { At, Layout, LineAt, PointAt, View } from './space-time-layout'
+import { isEmphasized } from './space-time-shapes'
 
 /** A label with its position. */
 export interface PlacedLabel {
@@ -52,6 +53,8 @@ export function placeLabels(
     const costs = free.map((box) => costOf(layout, box))
     const spot = free[costs.indexOf(Math.min(...costs))]
     if (spot === undefined) return []
+    // Downwards, most labels are wider than the space between two lanes.
+    if (Math.min(...costs) >= laneCost && !layout.isDown && !isEmphasized(standing)) return []
     taken.push(spot)
     return [{ event, text, term, x: spot.x, y: spot.y + 11.5, width: size.width, standing }]
   })
@@ -149,13 +152,15 @@ function around({ isDown }: Layout, { t, u }: At): Box {
   return { x: x - 4, y: y - 4, width: 8, height: 8 }
 }
 
+const laneCost = 100
+
 /** How much a label would hide. A lane counts most, because a gap in it looks like a crash. */
 function costOf(layout: Layout, box: Box): number {
   const [from, size] = layout.isDown ? [box.x, box.width] : [box.y, box.height]
   const lanes = layout.lanes.filter(
     ({ lane, u }) => lane.kind === 'server' && u > from && u < from + size,
   )
-  return 100 * lanes.length + layout.lines.filter((each) => crosses(layout, each, box)).length
+  return laneCost * lanes.length + layout.lines.filter((each) => crosses(layout, each, box)).length
 }
 
 /** Whether a message's line passes through a box. */

@@ -8,13 +8,24 @@ import { standing } from './space-time-cone'
 import type { Lit } from './space-time-cone'
 import { chipWidth, letter, placeLabels } from './space-time-labels'
 import type { PlacedLabel } from './space-time-labels'
-import { columnsOf, layOut } from './space-time-layout'
+import { columnsOf, layOut, leastBreadth } from './space-time-layout'
 import type { View } from './space-time-layout'
 import { conePaths, messagePaths } from './space-time-shapes'
 
 const servers = ['S1', 'S2', 'S3'].map(serverId)
 const across: View = { isDown: false, width: 700, height: 388, from: 0, columns: 40 }
 const down: View = { isDown: true, width: 390, height: 500, from: 0, columns: 40 }
+
+it.each([leastBreadth(3, false), 90])('at a height of %i, no label covers a lane', (height) => {
+  const view = { ...across, height }
+  const layout = layOut(diagram(), view, null)
+  const boxes = placeLabels(layout, view, null).map(boxOf)
+  const covered = layout.lanes.filter(({ u }) =>
+    boxes.some((box) => u > box.y && u < box.y + box.height),
+  )
+  expect(boxes.length).toBeGreaterThan(1)
+  expect(covered).toEqual([])
+})
 
 describe.each([
   ['across', across],

@@ -70,6 +70,12 @@ export const margin = {
   down: { begin: 44, end: 14, before: 58, after: 26 },
 }
 
+/** The breadth at which the lanes have room for their names, and across also for a label between two of them. */
+export function leastBreadth(lanes: number, isDown: boolean): number {
+  const { before, after } = isDown ? margin.down : margin.across
+  return before + after + Math.max(0, lanes - 1) * (isDown ? 28 : 30)
+}
+
 export function layOut(model: Diagram, view: View, lit: Lit | null): Layout {
   const { isDown, from, columns } = view
   const room = isDown ? margin.down : margin.across

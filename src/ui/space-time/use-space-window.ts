@@ -107,7 +107,10 @@ export function usePan(
   }
 
   const onWheel = useEffectEvent((event: WheelEvent) => {
-    if (event.ctrlKey) return
+    const { scrollHeight = 0, clientHeight = 0 } = element.current ?? {}
+    const scrollsLanes =
+      scrollHeight > clientHeight && Math.abs(event.deltaY) > Math.abs(event.deltaX)
+    if (event.ctrlKey || scrollsLanes) return
     event.preventDefault()
     add(Math.abs(event.deltaX) > Math.abs(event.deltaY) ? event.deltaX : event.deltaY)
   })
