@@ -7,7 +7,6 @@ import styles from './CompareView.module.css'
 import { columnsOf, termsOf, cellsOf } from './compare-words'
 import type { FieldPair, ServerDifference } from './differences-state'
 import type { Compared } from './use-comparison'
-import { roleName } from '../../explain/words'
 
 interface CompareStatesProps {
   readonly compared: Compared
@@ -86,7 +85,7 @@ function Side({ state, side, name }: SideProps) {
   return (
     <td data-side={side} data-name={name} data-log={mine === null ? undefined : termsOf(mine)}>
       <div className={styles.fields}>
-        <span data-differs={field('role').differs}>{roleText(field('role').text)}</span>
+        <span data-differs={field('role').differs}>{field('role').text}</span>
         <span data-differs={term.differs}>
           <span className="chip" data-tint={tintOf(Number(term.text) || 0)}>
             term {term.text}
@@ -133,11 +132,6 @@ export function Diamond() {
       <Icon name="differs" />
     </span>
   )
-}
-
-function roleText(role: string): string {
-  if (role === 'down') return 'crashed'
-  return roleName(role)
 }
 
 interface CompareLogProps {

@@ -7,6 +7,7 @@ import type { Entry, Log, LogIndex, ServerId } from '../../raft/index'
 import { committedThrough } from '../../world/committed'
 import { diskOf } from '../../world/disk-of'
 import type { ServerSlot, World } from '../../world/world'
+import { drawnRole, roleWord } from '../parts/server-view'
 
 /** One server's state in two worlds. */
 export interface ServerDifference {
@@ -58,7 +59,10 @@ export function stateDifferences(a: World, b: World): readonly ServerDifference[
     const [one, other] = [a.servers[server] ?? null, b.servers[server] ?? null]
     const toOne = String(waiting.a.get(server) ?? 0)
     const toOther = String(waiting.b.get(server) ?? 0)
-    const fields = [...pairsOf(one, other), pairOf('incoming messages', toOne, toOther)]
+    const fields = [
+      ...pairsOf(textsOf(a, one), textsOf(b, other)),
+      pairOf('incoming messages', toOne, toOther),
+    ]
     const logs = { a: one && logOf(one), b: other && logOf(other) }
     const committed = { a: committedIn(a, logs.a), b: committedIn(b, logs.b) }
     const log = logDifference(logs.a, logs.b)
@@ -72,8 +76,9 @@ function committedIn(world: World, log: Log | null): number {
   return log === null ? 0 : committedThrough(world, log)
 }
 
-function pairsOf(a: ServerSlot | null, b: ServerSlot | null): readonly FieldPair[] {
-  const [one, other] = [textsOf(a), textsOf(b)]
+type Texts = ReturnType<typeof textsOf>
+
+function pairsOf(one: Texts, other: Texts): readonly FieldPair[] {
   const names = ['role', 'currentTerm', 'votedFor', 'commitIndex', 'lastApplied'] as const
   return names.map((name) => pairOf(name, one[name], other[name]))
 }
@@ -85,11 +90,11 @@ function pairOf(name: FieldPair['name'], a: string, b: string): FieldPair {
 const none = '–'
 
 /** A server that is down has lost what was only in memory. Its term, vote and log are on its disk. */
-function textsOf(slot: ServerSlot | null) {
+function textsOf(world: World, slot: ServerSlot | null) {
   const raft = slot?.server?.raft
   const stored = raft ?? (slot === null ? undefined : diskOf(slot))
   return {
-    role: slot === null ? none : (raft?.role.type ?? slot.status),
+    role: slot === null ? none : roleWord({ status: slot.status, role: drawnRole(world, slot) }),
     currentTerm: String(stored?.currentTerm ?? none),
     votedFor: stored?.votedFor ?? none,
     commitIndex: String(raft?.commitIndex ?? none),

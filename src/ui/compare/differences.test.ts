@@ -6,6 +6,8 @@ import { drawnRun } from '../../debug/testing/drawn-run'
 import { s1 } from '../../server/testing/servers'
 import type { RecordedStep } from '../../world/recorded-step'
 import { plainHeader } from '../../world/testing/header'
+import { sampleChange } from '../../world/testing/sample-change'
+import { serverView } from '../parts/server-view'
 import { compare, maxCompared, commonPairs } from './differences'
 import type { ComparedRow, Comparison } from './differences'
 import { contentOf } from './differences-content'
@@ -177,4 +179,12 @@ describe('what two lists have in common', () => {
       }),
     )
   })
+})
+
+it('calls a learner a learner', () => {
+  const world = sampleChange()
+  const roles = stateDifferences(world, world)
+    .filter(({ server }) => serverView(world, server)?.role === 'learner')
+    .map(({ fields }) => fields.find(({ name }) => name === 'role')?.a)
+  expect(roles).toEqual(['learner'])
 })
