@@ -21,7 +21,7 @@ test('a committed entry survives, and its first moment has a losing future that 
   await fate.expectSurvival('some')
   await raft.page.evaluate((text) => window.raft.open(text), link)
   await fate.expectSurvival('none')
-  await expect(view.verdicts).toContainText('replay matches')
+  await expect(view.verdicts).toHaveAttribute('data-replay', 'ok')
   await raft.page.setViewportSize({ width: 844, height: 390 })
   await expect.poll(() => fate.ringHeight()).toBeGreaterThan(180)
   await fate.press('Close')

@@ -36,7 +36,7 @@ test('a released recording of a stale read opens red, as a file and as a link', 
   for (const ending of ['raftrun.json', 'link.txt']) {
     await raft.page.evaluate((text) => window.raft.open(text), released(ending))
     await new SafetyVerdict(raft.page).expect('a read was wrong')
-    await expect(view.verdicts).toContainText('replay matches')
+    await expect(view.verdicts).toHaveAttribute('data-replay', 'ok')
   }
 })
 

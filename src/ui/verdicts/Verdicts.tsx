@@ -10,7 +10,7 @@ import { replayWords, safetyWords } from './verdict-words'
 import type { VerdictWords } from './verdict-words'
 import styles from './Verdicts.module.css'
 
-/** The header's list: warnings, safety, and whether the replay gives the same states as the workers. */
+/** The header's list: warnings, safety, and a replay that doesn't give the same states as the workers. */
 export function Verdicts() {
   const { clusterStore } = useStores()
   const { isKept, rulesOff } = useFrameStore(clusterStore, ({ storage, world }) => ({
@@ -19,7 +19,7 @@ export function Verdicts() {
   }))
   const replay = useReplayWords()
   return (
-    <ul className={styles.verdicts} aria-label="Verdicts" data-compact>
+    <ul className={styles.verdicts} aria-label="Verdicts" data-compact data-replay={replay.state}>
       {!isKept && (
         <li
           data-state="warn"
@@ -36,10 +36,12 @@ export function Verdicts() {
         </li>
       )}
       <Safety isUpToMoment={false} />
-      <li data-state={replay.state} data-testid="verdict-replay" title={replay.detail}>
-        <StateIcon state={replay.state} />
-        <span>{replay.text}</span>
-      </li>
+      {replay.state === 'bad' && (
+        <li data-state="bad" title={replay.detail}>
+          <Icon name="bad" />
+          <span>{replay.text}</span>
+        </li>
+      )}
     </ul>
   )
 }
