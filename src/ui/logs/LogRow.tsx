@@ -1,77 +1,55 @@
 import { memo } from 'react'
 
 import { describeEntry } from '../../explain/operation-words'
-import { entryAt, logIndex } from '../../raft/index'
-import type { Entry, ServerId } from '../../raft/index'
+import { count } from '../../explain/words'
+import { entryAt, lastIndex, logIndex, type Entry } from '../../raft/index'
 import { halvesOf } from '../../world/queries'
+import type { ServerSlot } from '../../world/world'
+import { RetryGlyph } from '../parts/MarkGlyph'
 import { RoleGlyph } from '../parts/RoleGlyph'
 import { roleWords, tintOf } from '../parts/server-view'
-import { useStores } from '../parts/stores'
-import { useFrameStore } from '../parts/use-frame-store'
 import styles from './LogGrid.module.css'
 import { LogValues, LogVoters } from './LogState'
-import { commandText, sessionText } from './log-texts'
-import { cellOf, logRestMs, rowView, storedOn } from './log-view'
+import type { Column } from './log-columns'
+import { maxCommandLength } from './log-layout'
+import { cellText, commandText, fitText, isQuiet } from './log-texts'
+import { cellOf, storedOn } from './log-view'
 import type { Cell, Disks, LogsView, RowView, CellState } from './log-view'
 
-/** The columns that are drawn in every row. */
-interface Columns {
+/** What all rows have in common. */
+export interface Columns {
   readonly view: LogsView
-  readonly first: number
-  readonly last: number
+  readonly disks: Disks
+  readonly columns: readonly Column[]
   /** The room for values in characters; 0 without that column. */
   readonly valuesLength: number
   readonly hasVoters: boolean
 }
 
 interface LogRowProps extends Columns {
-  readonly id: ServerId
-  readonly disks: Disks
-  /** `row` if the server is selected, or the column of its selected entry. */
+  readonly row: RowView
+  readonly slot: ServerSlot | undefined
+  /** For the index of each retry, that of an earlier attempt. */
+  readonly retries: ReadonlyMap<number, number>
+  /** `row` if the server is selected, or the index of its selected entry. */
   readonly selected: 'row' | number | null
 }
 
 /**
- * One server's log. The order of the rows never changes. The key of a cell is its place, not its column: while the
+ * One server's log. The order of the rows never changes. The key of a cell is its place, not its index: while the
  * logs move on, changing a cell costs less than replacing it.
  */
-export const LogRow = memo(function LogRow(props: LogRowProps) {
-  const { id, view, disks, first, last, selected, valuesLength, hasVoters } = props
-  const leader = view.showsProgress ? view.leader : null
-  const { clusterStore } = useStores()
-  const row = useFrameStore(clusterStore, (state) => rowView(state.world, id), logRestMs)
-  const cells = []
-  for (let column = first; column <= last; column++) {
-    const entry = entryAt(row.log, logIndex(column))
-    const isOnQuorum =
-      entry !== undefined &&
-      column > row.commitIndex &&
-      storedOn(disks, view, column, entry.term).isQuorum
-    const cell = cellOf(row, view, column, isOnQuorum)
-    cells.push(
-      <LogCell
-        key={column - first}
-        id={id}
-        column={column}
-        term={cell?.term ?? null}
-        state={cell?.state ?? 'stored'}
-        seal={sealOf(row, cell, column)}
-        command={entry === undefined ? '' : commandText(entry) || (view.isLocal ? '' : 'no-op')}
-        isSnapshotEnd={column === row.log.baseIndex}
-        isSelected={selected === column}
-        matchOf={row.matchIndex === column ? leader : null}
-        nextOf={row.nextIndex === column ? leader : null}
-        label={labelOf(row, column, entry, cell, view.isLocal)}
-      />,
-    )
-  }
+export function LogRow(props: LogRowProps) {
+  const { row, slot, view, columns, selected, valuesLength, hasVoters } = props
+  const { id } = row
+  const place = view.servers.indexOf(id)
   return (
-    <tr data-status={row.status} aria-rowindex={view.servers.indexOf(id) + 2}>
+    <tr data-status={row.status} aria-rowindex={place + 2}>
       <th
         scope="row"
         className={styles.head}
         // The leader's mark overlaps the row below.
-        style={{ zIndex: 2 + view.servers.length - view.servers.indexOf(id) }}
+        style={{ zIndex: 2 + view.servers.length - place }}
         data-selected={selected === 'row'}
         data-head={id}
       >
@@ -80,25 +58,78 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
           tabIndex={-1}
           data-row={id}
           aria-label={`${id}, ${roleWords[row.role]}, ${progressOf(row)}`}
+          title={progressOf(row)}
         >
           <RoleGlyph role={row.status === 'down' ? 'down' : row.role} />
           {id}
-          <small>{progressOf(row)}</small>
+          <small>{row.status === 'up' ? `commit ${row.commitIndex}` : progressOf(row)}</small>
         </button>
-        {leader !== null && row.matchIndex === 0 && (
+        {view.marked !== null && row.matchIndex === 0 && (
           <i
             className={styles.matchNone}
-            data-row={view.leader}
-            title={`matchIndex: ${view.leader} does not know yet which entries ${id} has`}
+            data-row={view.marked}
+            title={`matchIndex: ${view.marked} does not know yet which entries ${id} has`}
           />
         )}
       </th>
-      {cells}
-      {hasVoters && <LogVoters id={id} />}
-      {valuesLength > 0 && <LogValues id={id} room={valuesLength} />}
+      {columns.map((column, i) =>
+        column.type === 'entries' ? (
+          <LogCell key={i} {...cellProps(props, column, columns[i - 1])} />
+        ) : (
+          <td key={i} role="gridcell" className={styles.elided}>
+            {elidedText(row, column.type, columns[i - 1])}
+          </td>
+        ),
+      )}
+      {hasVoters && slot && <LogVoters slot={slot} />}
+      {valuesLength > 0 && slot && <LogValues slot={slot} room={valuesLength} />}
     </tr>
   )
-})
+}
+
+function cellProps(
+  { row, view, disks, retries, selected }: LogRowProps,
+  { index, showsCommands }: Extract<Column, { type: 'entries' }>,
+  before: Column | undefined,
+): LogCellProps {
+  const entry = entryAt(row.log, logIndex(index))
+  const isOnQuorum =
+    entry !== undefined &&
+    index > row.commitIndex &&
+    storedOn(disks, view, index, entry.term).isQuorum
+  const cell = cellOf(row, view, index, isOnQuorum)
+  const retryOf = retries.get(index)
+  // A slide has the room to repeat a command, and some lessons are about that.
+  const hasText = entry !== undefined && showsCommands && (view.isLocal || retryOf === undefined)
+  const length = lastIndex(row.log)
+  const endsOutOfView = before?.type !== 'entries' && length > 0 && length < index
+  const retry = retryOf === undefined ? '' : `, a retry of index ${retryOf}`
+  return {
+    id: row.id,
+    column: index,
+    term: cell?.term ?? null,
+    state: cell?.state ?? 'stored',
+    seal: sealOf(row, cell, index),
+    command: hasText
+      ? fitText((view.isLocal ? commandText : cellText)(entry), maxCommandLength)
+      : '',
+    isRetry: retryOf !== undefined,
+    note: endsOutOfView ? `← ${count(length, 'entry', 'entries')}` : '',
+    isSnapshotEnd: index === row.log.baseIndex,
+    isSelected: selected === index,
+    matchOf: row.matchIndex === index ? view.marked : null,
+    nextOf: row.nextIndex === index ? view.marked : null,
+    label: labelOf(row, index, entry, cell, view.isLocal) + retry,
+  }
+}
+
+/** Says that a log goes on after the column `before`: `⋯` in a gap, `+12 →` at the end. */
+function elidedText(row: RowView, type: 'gap' | 'more', before: Column | undefined): string {
+  const hidden = before?.type === 'entries' ? lastIndex(row.log) - before.index : 0
+  if (hidden <= 0) return ''
+  if (type === 'gap') return '···'
+  return `${hidden < 1000 ? `+${hidden}` : `${Math.floor(hidden / 1000)}k+`} →`
+}
 
 /** The state of the commit bar under a cell. The bar ends at the server's commit index. */
 function sealOf(row: RowView, cell: Cell | null, column: number) {
@@ -141,23 +172,31 @@ function labelOf(
   return `${id}, index ${column}, term ${entry.term}, ${describeEntry(entry)}, ${state}${unknown}${differs}`
 }
 
-/** The header: each column's index. */
-export const LogAxis = memo(function LogAxis({
-  view,
-  first,
-  last,
-  valuesLength,
-  hasVoters,
-}: Columns) {
-  const indexes = []
-  for (let column = first; column <= last; column++) {
-    const isCut = column > 1 && column === view.start && view.start <= view.reference.baseIndex
-    indexes.push(
-      <th key={column - first} scope="col" aria-colindex={column + 1}>
-        {isCut ? `≤${column}` : column}
-      </th>,
+/** The header: each column's index and width. `conflict` is the first index at which logs differ. */
+export function LogAxis(props: Columns & { readonly conflict: number | null }) {
+  const { view, columns, conflict, valuesLength, hasVoters } = props
+  const narrowest = Math.min(...columns.map(({ width }) => width))
+  // Every fifth index is written, even if it reaches over its neighbours. The others need the room.
+  const neededWidth = 2 * 6.6 * String(view.end).length - narrowest + 4
+  const indexes = columns.map((column, i) => {
+    const style = { width: column.width }
+    if (column.type !== 'entries') return <td key={i} role="gridcell" style={style} />
+    const { index } = column
+    const isCut = index > 1 && index === view.start && view.start <= view.reference.baseIndex
+    return (
+      <th
+        key={i}
+        scope="col"
+        aria-colindex={index + 1}
+        style={style}
+        data-conflict={index === conflict}
+      >
+        <span className={column.width < neededWidth && index % 5 !== 0 ? 'vh' : undefined}>
+          {isCut ? `≤${index}` : index}
+        </span>
+      </th>
     )
-  }
+  })
   return (
     <thead>
       <tr aria-rowindex={1} className={styles.indexes}>
@@ -178,7 +217,7 @@ export const LogAxis = memo(function LogAxis({
       </tr>
     </thead>
   )
-})
+}
 
 interface LogCellProps {
   readonly id: string
@@ -188,6 +227,9 @@ interface LogCellProps {
   readonly state: CellState
   readonly seal: 'none' | 'known' | 'unknown' | 'last'
   readonly command: string
+  readonly isRetry?: boolean
+  /** Stands in an empty cell, and may reach over the next ones. */
+  readonly note?: string
   /** Whether this is the last entry that the snapshot replaces. */
   readonly isSnapshotEnd: boolean
   readonly isSelected: boolean
@@ -210,6 +252,7 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
       role="gridcell"
       aria-colindex={column + 1}
       aria-label={label}
+      title={term === null ? undefined : label}
       aria-selected={isSelected}
       data-column={column}
       data-server={id}
@@ -224,13 +267,13 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
         </span>
       )}
       {term !== null && !isCut && (
-        <span className={styles.entry} data-tint={tintOf(term)}>
+        <span className={styles.entry} data-tint={tintOf(term)} data-retry={props.isRetry}>
           <b>{term}</b>
-          {command !== '' && (
-            <span data-quiet={command === sessionText || command === 'no-op'}>{command}</span>
-          )}
+          {props.isRetry && <RetryGlyph />}
+          {command !== '' && <span data-quiet={isQuiet(command)}>{command}</span>}
         </span>
       )}
+      {props.note && <small className={styles.note}>{props.note}</small>}
       {matchOf !== null && (
         <i
           className={styles.match}
@@ -249,37 +292,33 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
   )
 })
 
-interface LogStoredProps extends Columns {
-  readonly disks: Disks
-}
-
 /**
  * On how many disks the leader's entry is, in bold from a majority on. During joint consensus one number for
  * the old and one for the new voters: `2+1`.
  */
-export const LogStored = memo(function LogStored(props: LogStoredProps) {
-  const { view, disks, first, last, valuesLength, hasVoters } = props
+export function LogStored({ view, disks, columns, valuesLength, hasVoters }: Columns) {
   const voters = halvesOf(view.configuration).map((half) => half.voters.length)
-  const cells = []
-  for (let column = first; column <= last; column++) {
-    const entry = entryAt(view.reference, logIndex(column))
-    const stored = entry === undefined ? null : storedOn(disks, view, column, entry.term)
-    cells.push(
+  const cells = columns.map((column, i) => {
+    if (column.type !== 'entries') return <td key={i} role="gridcell" />
+    const { index } = column
+    const entry = entryAt(view.reference, logIndex(index))
+    const stored = entry === undefined ? null : storedOn(disks, view, index, entry.term)
+    return (
       <td
-        key={column - first}
+        key={i}
         role="gridcell"
-        aria-colindex={column + 1}
+        aria-colindex={index + 1}
         data-majority={stored?.isQuorum === true}
       >
         {stored?.on.join('+')}
-      </td>,
+      </td>
     )
-  }
+  })
   return (
     <tfoot>
       <tr aria-rowindex={view.servers.length + 2} className={styles.stored}>
-        <th scope="row" aria-colindex={1}>
-          stored on, of {voters.join('+')}
+        <th scope="row" aria-colindex={1} title={`of ${voters.join('+')} voters`}>
+          stored on<span className="vh">, of {voters.join('+')}</span>
         </th>
         {cells}
         {hasVoters && <td role="gridcell" className={styles.voters} />}
@@ -287,4 +326,4 @@ export const LogStored = memo(function LogStored(props: LogStoredProps) {
       </tr>
     </tfoot>
   )
-})
+}

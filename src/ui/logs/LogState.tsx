@@ -1,21 +1,11 @@
-import type { ServerId } from '../../raft/index'
-import { useStores } from '../parts/stores'
-import { useFrameStore } from '../parts/use-frame-store'
+import type { ServerSlot } from '../../world/world'
 import styles from './LogGrid.module.css'
 import { valueTexts, voterTexts } from './log-texts'
-import { logRestMs } from './log-view'
 
 /** The state machine at the end of a server's log. A value's key is its text, so that a new one lights up. */
-export function LogValues({ id, room }: { readonly id: ServerId; readonly room: number }) {
-  const { clusterStore } = useStores()
-  const texts = useFrameStore(
-    clusterStore,
-    ({ world }) => {
-      const server = world?.servers[id]?.server
-      return server == null ? null : valueTexts(server, room)
-    },
-    logRestMs,
-  )
+export function LogValues({ slot, room }: { readonly slot: ServerSlot; readonly room: number }) {
+  const { id, server } = slot
+  const texts = server === null ? null : valueTexts(server, room)
   const none = texts === null ? 'down' : 'empty'
   return (
     <td
@@ -37,16 +27,11 @@ export function LogValues({ id, room }: { readonly id: ServerId; readonly room: 
 }
 
 /** The voters of the last configuration in a server's own log. */
-export function LogVoters({ id }: { readonly id: ServerId }) {
-  const { clusterStore } = useStores()
-  const lines = useFrameStore(clusterStore, ({ world }) => {
-    const slot = world?.servers[id]
-    return slot === undefined ? [] : voterTexts(slot)
-  })
+export function LogVoters({ slot }: { readonly slot: ServerSlot }) {
   return (
     <td role="gridcell" className={styles.voters}>
       <div>
-        {lines.map((line) => (
+        {voterTexts(slot).map((line) => (
           <span key={line}>{line}</span>
         ))}
       </div>

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 
 import { fitLogs, widthOfLogs } from './log-layout'
 
-const texts = { commandLength: 3, valuesLength: 6, votersLength: 0, indexLength: 2 }
+const texts = { commandLength: 3, valuesLength: 6, votersLength: 0, indexLength: 2, termLength: 1 }
 
 it.each([
   { rows: 1, columns: 1, width: 660, height: 440, form: 'stacked' },

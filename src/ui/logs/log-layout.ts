@@ -11,6 +11,7 @@ export interface LogContent {
   readonly valuesLength: number
   readonly votersLength: number
   readonly indexLength: number
+  readonly termLength: number
 }
 
 /** The measures of the log grid in pixels, before `zoom`. */
@@ -19,12 +20,17 @@ export interface LogLayout {
   /** The widths of the column of names, of an entry's column, and of the columns after the entries. */
   readonly head: number
   readonly pitch: number
+  /** The width of a column whose cells have shrunk to their term. It is `pitch` where cells don't shrink. */
+  readonly narrow: number
   readonly values: number
   readonly voters: number
   readonly cellHeight: number
   readonly rowHeight: number
   readonly zoom: number
 }
+
+/** A longer command is shortened. */
+export const maxCommandLength = 9
 
 const characterWidth = 7.3
 const axisHeight = 24
@@ -38,20 +44,40 @@ const maxColumns = 14
 /** The logs at their natural size. */
 export function logLayout(content: LogContent, form: CellForm, head: number): LogLayout {
   const widthOf = (length: number, padding: number) =>
-    length === 0 ? 0 : Math.ceil(length * characterWidth) + padding
+    length === 0 ? 0 : textWidth(length) + padding
   const command = Math.max(44, widthOf(content.commandLength, 10))
-  const pitch = { stacked: command, inline: command + 14, term: 26 }[form]
+  const term = textWidth(content.termLength) + 6
+  const cell = { stacked: command, inline: command + term, term: Math.max(26, term + 2) }[form]
+  const pitch = Math.max(cell, widthOf(content.indexLength, 8))
   const cellHeight = form === 'stacked' ? 30 : 20
   return {
     form,
     head,
-    pitch: Math.max(pitch, widthOf(content.indexLength, 8)),
+    pitch,
+    narrow: pitch,
     values: widthOf(content.valuesLength, 24),
     voters: Math.ceil(widthOf(content.votersLength, 16) * 0.8),
     cellHeight,
     rowHeight: cellHeight + 9,
     zoom: 1,
   }
+}
+
+/** The logs in a pane. With `isLow`, rows are as low as two lines of text can be. */
+export function paneLogs(content: LogContent, isLow: boolean): LogLayout {
+  const cellHeight = isLow ? 26 : 30
+  const narrow = Math.max(20, textWidth(content.termLength) + 5)
+  return {
+    ...logLayout(content, 'stacked', 50 + 6 * Math.max(2, content.indexLength)),
+    pitch: Math.max(narrow, textWidth(Math.max(3, content.commandLength)) + 8),
+    narrow,
+    cellHeight,
+    rowHeight: cellHeight + 8,
+  }
+}
+
+export function textWidth(length: number): number {
+  return Math.ceil(length * characterWidth)
 }
 
 /** The logs scaled to fill a box. Every row is in view. Cells lose their commands only if these can't be read. */

@@ -6,7 +6,7 @@ import type { Entry, Log } from '../../raft/index'
 import type { Server } from '../../server/server'
 import { halvesOf, logOf, placedOf } from '../../world/queries'
 import type { ServerSlot, World } from '../../world/world'
-import type { LogContent } from './log-layout'
+import { maxCommandLength, type LogContent } from './log-layout'
 
 /** The text of an entry's cell: `x=5`. A no-op has none. */
 export function commandText(entry: Entry): string {
@@ -22,10 +22,39 @@ export function commandText(entry: Entry): string {
 }
 
 /** It is drawn smaller than a command, and fits every cell. */
-export const sessionText = 'session'
+const sessionText = 'session'
+const noopText = 'no-op'
+
+/** The same as `commandText`, but it names a no-op. */
+export function cellText(entry: Entry): string {
+  return commandText(entry) || noopText
+}
+
+/** Whether a cell's text is no command of a user, and so is drawn smaller. */
+export function isQuiet(text: string): boolean {
+  return text === sessionText || text === noopText
+}
+
+/**
+ * A command or a value in at most `room` characters. A value is shown whole or not at all, and a key is never cut
+ * at a digit: `k19=199` becomes `k19=…` or `k…`, which can't be read as another value or key.
+ */
+export function fitText(text: string, room: number): string {
+  if (lengthOf(text) <= room || isQuiet(text)) return text
+  const [, key = '', sign = ''] = /^([^=→+−…\s]*)([=→+−]?)/u.exec(text) ?? []
+  let kept = key + sign
+  if (lengthOf(kept) < room) return `${kept}…`
+  kept = key
+  while (kept !== '' && lengthOf(kept) >= room) kept = kept.replace(/.$/su, '')
+  return `${kept === key ? kept : kept.replace(/[\d.]+$/u, '')}…`
+}
+
+/** The width of a text in characters of a monospaced font, in which CJK and emoji take two. */
+export function lengthOf(text: string): number {
+  return text.replaceAll(/[\u2e80-\u{10ffff}]/gu, '..').length
+}
 
 const maxValues = 3
-const maxCommandLength = 8
 /** How many of a log's last entries are read, so that its length doesn't matter. */
 const tailLength = 16
 
@@ -49,8 +78,11 @@ export function valueTexts(server: Server, room: number): readonly string[] {
     .slice(0, maxValues)
     .map((key) => `${quoted(key)}=${quoted(get(values, key) ?? '')}`)
   const shown = () => texts.toSorted().concat(values.size > texts.length ? ['…'] : [])
-  while (texts.length > 1 && shown().join(' ').length > room) texts.pop()
-  return shown()
+  while (texts.length > 1 && lengthOf(shown().join(' ')) > room) texts.pop()
+  const [only] = texts
+  if (only === undefined || texts.length > 1) return shown()
+  const others = shown().slice(1)
+  return [fitText(only, room - 2 * others.length), ...others]
 }
 
 /** The voters that a server knows: one line, or during joint consensus two. */
@@ -64,7 +96,7 @@ export function voterTexts(slot: ServerSlot): readonly string[] {
 export function textLengths(
   world: World | null,
   valuesRoom: number,
-): Pick<LogContent, 'commandLength' | 'valuesLength' | 'votersLength'> {
+): Pick<LogContent, 'commandLength' | 'valuesLength' | 'votersLength' | 'termLength'> {
   const slots = Object.values(world?.servers ?? {})
   const newest = slots.flatMap((slot) => tailOf(logOf(slot), lastIndex(logOf(slot))))
   const commands = newest.map(commandText).map((text) => (text === sessionText ? ' ' : text))
@@ -74,13 +106,14 @@ export function textLengths(
   const hasVoters = lists.some(isJoint) || new Set(lists.map(asText).filter(Boolean)).size > 1
   return {
     commandLength: Math.min(maxCommandLength, longest(commands)),
+    termLength: longest(newest.map(({ term }) => String(term))),
     valuesLength: hasValues ? Math.min(valuesRoom, Math.max(6, longest(values))) : 0,
     votersLength: hasVoters ? Math.max(7, longest(slots.flatMap(voterTexts))) : 0,
   }
 }
 
 function longest(texts: readonly string[]): number {
-  return Math.max(0, ...texts.map((text) => text.length))
+  return Math.max(0, ...texts.map(lengthOf))
 }
 
 /** The entries up to an index, the newest first. */

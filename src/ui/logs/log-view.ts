@@ -33,8 +33,8 @@ export interface LogsView {
   readonly committed: Log
   readonly commitIndex: number
   readonly isEmpty: boolean
-  /** Whether the leader's matchIndex and nextIndex are marked. */
-  readonly showsProgress: boolean
+  /** The leader whose matchIndex and nextIndex are marked, or null. */
+  readonly marked: ServerId | null
   /** Whether a row shows only what its own server knows, and nothing that takes a look at all servers. */
   readonly isLocal: boolean
   /**
@@ -88,13 +88,15 @@ const noLogs: LogsView = {
   committed: emptyLog,
   commitIndex: 0,
   isEmpty: true,
-  showsProgress: false,
+  marked: null,
   isLocal: false,
   start: 1,
   end: 0,
 }
 
-interface LogsOptions extends Partial<Pick<LogsView, 'showsProgress' | 'isLocal'>> {
+interface LogsOptions extends Partial<Pick<LogsView, 'isLocal'>> {
+  /** Whose matchIndex and nextIndex are marked: true for the leader of the highest term. */
+  readonly showsProgress?: boolean | ServerId
   /** The only server that has a row. */
   readonly only?: ServerId | undefined
 }
@@ -113,9 +115,9 @@ export function logsView(
     end = Math.max(end, lastIndex(log))
     if (lastIndex(log) > 0) base = Math.min(base, log.baseIndex)
   }
-  if (showsProgress)
-    for (const { nextIndex } of Object.values(progressOf(world, leader)))
-      end = Math.max(end, nextIndex)
+  const marked = showsProgress === true ? leader : showsProgress || null
+  for (const { nextIndex } of Object.values(progressOf(world, marked)))
+    end = Math.max(end, nextIndex)
   const reference = referenceOf === null ? undefined : world.servers[referenceOf]
   return {
     servers: steadily(only === undefined ? serversOf(world) : [only]),
@@ -126,7 +128,7 @@ export function logsView(
     committed: committedLog(world),
     commitIndex: world.committed.index,
     isEmpty: base === Infinity,
-    showsProgress,
+    marked,
     isLocal,
     start: Math.max(1, base === Infinity ? 1 : base),
     end,
@@ -144,13 +146,14 @@ function steadily(servers: readonly ServerId[]): readonly ServerId[] {
   return servers
 }
 
-export function rowView(world: World | null, id: ServerId): RowView {
+/** `leader` is the one whose matchIndex and nextIndex are wanted, by default that of the highest term. */
+export function rowView(world: World | null, id: ServerId, leader?: ServerId | null): RowView {
   const slot = world?.servers[id]
   if (world === null || slot === undefined) return emptyRow(id)
   const { server, status } = slot
   const raft = server?.raft
   const snapshot = raft === undefined ? diskOf(slot).snapshot : raft.snapshot
-  const progress = progressOf(world, leaderOf(world))[id]
+  const progress = progressOf(world, leader === undefined ? leaderOf(world) : leader)[id]
   return {
     id,
     log: logOf(slot),

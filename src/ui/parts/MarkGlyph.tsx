@@ -1,8 +1,17 @@
 const entry = { x: -10, y: -8, width: 20, height: 11, rx: 2 }
 const filled = <rect {...entry} fill="var(--t1)" stroke="var(--cell-edge)" />
 const bar = <path d="M-10 6.5h20" stroke="var(--text)" strokeWidth="3" />
+const retry = (
+  <path
+    d="M4 1.2a4.2 4.2 0 1 1-1-4L4.3-1.6M4.5-4.6v3.2H1.3"
+    fill="none"
+    stroke="currentColor"
+    strokeWidth="1.3"
+  />
+)
 
 const shapes = {
+  retry,
   snapshot: (
     <>
       <path d="M-10-6h20m-20 3.5h20M-10 1h20" stroke="var(--muted)" strokeWidth="1.5" />
@@ -39,6 +48,15 @@ const shapes = {
 }
 
 export type MarkKind = keyof typeof shapes
+
+/** The sign of a command that a client has sent again. */
+export function RetryGlyph() {
+  return (
+    <svg width="11" height="11" viewBox="-5.5 -5.5 11 11" aria-hidden="true">
+      {retry}
+    </svg>
+  )
+}
 
 /** A sample of a mark in the logs or on the stage, for legends. */
 export function MarkGlyph({ kind }: { readonly kind: MarkKind }) {

@@ -1,6 +1,7 @@
 import { shortEntry } from '../../explain/words'
 import { entryAt, firstIndex, lastIndex, logIndex, serverId } from '../../raft/index'
 import type { World } from '../../world/world'
+import { fitText } from '../logs/log-texts'
 import { cellOf, logsView, rowView } from '../logs/log-view'
 import { tintOf } from '../parts/server-view'
 import { useStores } from '../parts/stores'
@@ -31,7 +32,7 @@ export function MiniLog({ server, room }: MiniLogProps) {
             data-tint={tintOf(Number(term))}
             data-seal={seal}
           >
-            {text === undefined || text.length <= room ? text : `${text.slice(0, room - 1)}…`}
+            {fitText(text ?? '', room)}
           </span>
         )
       })}

@@ -3,8 +3,10 @@ import { entries } from '../../lib/persistent-map'
 import type { Message } from '../../server/messages'
 import { partitionOf } from '../../world/partition'
 import type { World } from '../../world/world'
+import { retriesIn } from '../logs/log-story'
 import { cellOf, logsView, rowView } from '../logs/log-view'
 import type { LogsView } from '../logs/log-view'
+import { useSelectedLeader } from '../logs/use-logs'
 import { MarkGlyph } from '../parts/MarkGlyph'
 import type { MarkKind } from '../parts/MarkGlyph'
 import { MessageGlyph } from '../parts/MessageGlyph'
@@ -34,13 +36,15 @@ const markWords: readonly (readonly [MarkKind, string])[] = [
   ['committed', 'committed'],
   ['unknown', 'committed, not known here'],
   ['stored', 'not known committed'],
+  ['retry', 'retry'],
   ['matchIndex', 'matchIndex'],
   ['nextIndex', 'nextIndex'],
   ['cut', 'cut link'],
 ]
 
 /** The legend: explains the shapes that are in the picture now and have no words beside them. */
-export function PictureKey({ isOnSlide = true, showsProgress = !isOnSlide }: PictureKeyProps) {
+export function PictureKey({ isOnSlide = true, showsProgress = false }: PictureKeyProps) {
+  const leader = useSelectedLeader()
   const { clusterStore } = useStores()
   const { marks, messages } = usePolled<Shown>((before) => {
     const { world } = clusterStore.getState()
@@ -50,7 +54,10 @@ export function PictureKey({ isOnSlide = true, showsProgress = !isOnSlide }: Pic
     const seen = new Map(earlier.filter(([, { at }]) => now - at < lingerMs))
     for (const [, { message, isStray }] of entries(world.inFlight))
       if (!isStray) seen.set(messageName(message), { message, at: now })
-    const view = logsView(world, { showsProgress, isLocal: isOnSlide })
+    const view = logsView(world, {
+      showsProgress: isOnSlide ? showsProgress : (leader ?? false),
+      isLocal: isOnSlide,
+    })
     return { marks: marksIn(world, view), messages: seen }
   }, 300)
   return (
@@ -81,9 +88,10 @@ const lastColumns = 16
 export function marksIn(world: World, view: LogsView): ReadonlySet<MarkKind> {
   const marks = new Set<MarkKind>()
   for (const id of view.servers) {
-    const row = rowView(world, id)
+    const row = rowView(world, id, view.marked)
+    if (retriesIn(row.log, [view.end]).size > 0) marks.add('retry')
     if (row.role === 'follower' || row.role === 'candidate') marks.add('timer')
-    if (view.showsProgress && row.matchIndex !== null) marks.add('matchIndex').add('nextIndex')
+    if (row.matchIndex !== null) marks.add('matchIndex').add('nextIndex')
     for (let index = Math.max(view.start, view.end - lastColumns); index <= view.end; index++) {
       const cell = cellOf(row, view, index, false)
       if (cell?.state === 'snapshot') marks.add('snapshot')

@@ -7,12 +7,15 @@ import { variablesOf } from '../logs/LogGrid'
 import logStyles from '../logs/LogGrid.module.css'
 import { LogCell } from '../logs/LogRow'
 import { logLayout, widthOfLogs } from '../logs/log-layout'
+import { fitText } from '../logs/log-texts'
 import { RoleGlyph } from '../parts/RoleGlyph'
 import { useMedia } from '../parts/use-media'
 import { useSize } from '../parts/use-size'
 import { MoveButton } from '../space-time/SpaceTimeTools'
 import styles from './Trace.module.css'
 import type { Cursor, CursorProps } from './use-cursor'
+
+const commandLength = 7
 
 /** The entries that the servers have sent or acknowledged, around the index that the current message is about. */
 export function TraceLogs({ cursor }: CursorProps) {
@@ -110,7 +113,7 @@ function Row({ name, short, server, indexes, focus }: RowProps) {
             term={entry?.term ?? null}
             state={isCommitted ? 'committed' : 'stored'}
             seal={isCommitted ? 'known' : 'none'}
-            command={command || '?'}
+            command={fitText(command || '?', commandLength)}
             isSnapshotEnd={false}
             isSelected={index === focus}
             matchOf={null}
@@ -150,7 +153,8 @@ function useColumns({ run, step }: Cursor, width: number) {
   const end =
     Math.max(run.firstIndex - 1, focus ?? -1, ...servers.map(({ log }) => log?.through ?? -1)) + 1
   const lengths = {
-    commandLength: 7,
+    commandLength,
+    termLength: String(Math.max(...servers.map(({ term }) => term ?? 0))).length,
     valuesLength: 0,
     votersLength: 0,
     indexLength: String(end).length,
