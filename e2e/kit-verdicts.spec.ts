@@ -118,13 +118,10 @@ test('toCommit fails, with and without not', async ({ cluster }) => {
   await cluster.crash('S3')
   await fails(expect(cluster).not.toCommit(), 'A command was committed.')
   await fails(expect(cluster).toCommit({ on: 'S3' }), 'S3 is down')
-  await using down = await cluster.crash(['S4', 'S5'])
-  await fails(expect(cluster).toCommit(), 'no majority: S3, S4 and S5 are down')
-  await fails(cluster.put('x', '1'), 'no majority: S3, S4 and S5 are down')
-  await fails(
-    cluster.crash(['S1', 'S77']),
-    'There is no server S77: there are S1, S2, S3, S4, S5, leader',
-  )
+  await using down = await cluster.crash(['S1', 'S2'])
+  await fails(expect(cluster).toCommit(), 'no majority: S1, S2 and S3 are down')
+  await fails(cluster.put('x', '1'), 'no majority: S1, S2 and S3 are down')
+  await fails(cluster.crash(['S1', 'S77']), 'There is no server S77: there are S1, S2, S3, leader')
   await cluster.restart(down.servers)
   await expect(cluster).toCommit()
 })
