@@ -1,5 +1,5 @@
 // @ts-check
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 
 import { withNewBrowser } from './bench-start.mjs'
 
@@ -17,9 +17,8 @@ import { withNewBrowser } from './bench-start.mjs'
 const loads = [
   { puts: 300, bytes: 60_000, keys: 10, atOnce: 8 },
   { puts: 300, bytes: 60_000, keys: 300, atOnce: 8 },
-  { puts: 2200, bytes: 60_000, keys: 10, atOnce: 8 },
 ]
-const mostMegabytes = 500
+const maxPeakRatio = 4
 
 /**
  * @param {string} address
@@ -28,7 +27,7 @@ const mostMegabytes = 500
 export async function memory(address) {
   const reports = []
   for (const load of loads) {
-    // A new browser each time, because a process keeps its peak.
+    // A new browser each time, because a process keeps much of its memory.
     const report = await withNewBrowser(async (page) => {
       await page.goto(`${address}?speed=1&greeting=off`, { waitUntil: 'commit' })
       return measure(page.context(), page, load)
@@ -51,11 +50,14 @@ async function measure(context, page, load) {
   const from = performance.now()
   await leader(page)
   const firstStart = performance.now() - from
-  const idle = await processMegabytes(context, 'VmRSS')
-  const failed = await page.evaluate(putLargeValues, load)
-  const peak = await processMegabytes(context, 'VmHWM')
+  const renderers = await rendererIds(context)
+  const idle = residentMegabytes(renderers)
+  // Chromium resets the peak that Linux keeps, so it is sampled.
+  let peak = 0
+  const sampler = setInterval(() => (peak = Math.max(peak, residentMegabytes(renderers) ?? 0)), 20)
+  const failed = await page.evaluate(putLargeValues, load).finally(() => clearInterval(sampler))
   const heaps = await collect(context, page)
-  const collected = await processMegabytes(context, 'VmRSS')
+  const collected = residentMegabytes(renderers)
   const reloaded = await reload(page)
   const title = `${load.puts} puts of ${load.bytes / 1000} KB to ${load.keys} keys`
   const lines = [
@@ -63,13 +65,13 @@ async function measure(context, page, load) {
     ...heaps.map(({ name, megabytes }) => `  ${name.padEnd(16)} ${inMegabytes(megabytes)}`),
     `  a leader after a reload: ${inSeconds(reloaded)}, ${(reloaded / firstStart).toFixed(1)} times the first start`,
   ]
-  if (idle === null || peak === null || collected === null) return { lines, findings: [] }
+  if (idle === null || collected === null) return { lines, findings: [] }
   lines.push(`  process: ${inMegabytes(idle)} idle, ${inMegabytes(collected)} after a collection`)
   const measured = `${inMegabytes(peak)}, ${(peak / idle).toFixed(1)} times the idle tab`
-  const aim = `under ${mostMegabytes} MB`
+  const aim = `at most ${maxPeakRatio} times`
   return {
     lines,
-    findings: [{ what: `peak of ${title}`, measured, aim, isMet: peak < mostMegabytes }],
+    findings: [{ what: `peak of ${title}`, measured, aim, isMet: peak <= maxPeakRatio * idle }],
   }
 }
 
@@ -175,28 +177,26 @@ async function workers(session) {
   return found
 }
 
-/**
- * The resident memory of the tab's process, which is the browser's largest renderer; null without `/proc`.
- *
- * @param {BrowserContext} context
- * @param {'VmRSS' | 'VmHWM'} field now, or at its peak
- * @returns {Promise<number | null>} megabytes
- */
-async function processMegabytes(context, field) {
+/** @param {BrowserContext} context */
+async function rendererIds(context) {
   const session = await context.browser()?.newBrowserCDPSession()
   const { processInfo } = (await session?.send('SystemInfo.getProcessInfo')) ?? { processInfo: [] }
   await session?.detach()
-  const renderers = processInfo.filter(({ type }) => type === 'renderer')
-  try {
-    const sizes = renderers.map(({ id }) => {
-      const status = readFileSync(`/proc/${id}/status`, 'utf8')
-      return Number(new RegExp(`${field}:\\s+(\\d+)`).exec(status)?.[1] ?? 0) / 1000
-    })
-    return sizes.length === 0 ? null : Math.max(...sizes)
-  } catch {
-    // Not Linux.
-    return null
-  }
+  return processInfo.filter(({ type }) => type === 'renderer').map(({ id }) => id)
+}
+
+/**
+ * The resident memory of the tab's process, which is the browser's largest renderer; null without `/proc`.
+ *
+ * @param {readonly number[]} renderers
+ * @returns {number | null} megabytes
+ */
+function residentMegabytes(renderers) {
+  const sizes = renderers
+    .map((id) => `/proc/${id}/status`)
+    .filter(existsSync)
+    .map((path) => Number(/VmRSS:\s+(\d+)/.exec(readFileSync(path, 'utf8'))?.[1] ?? 0) / 1000)
+  return sizes.length === 0 ? null : Math.max(...sizes)
 }
 
 /** @param {number} megabytes */

@@ -15,20 +15,36 @@ const version = 1
  * A store as JSON: values, sessions with their replies, and the count of commands that orders sessions by
  * their last use (thesis §5, §6.3). Equal stores give equal texts:
  * `{"version":1,"executed":2,"values":[["x","3"]],"sessions":[["C1.k3f9",1,2,[[1,"ok",null]]]]}`.
+ * The text comes in chunks. A long value that JSON leaves unchanged is a chunk of its own, so it is not copied.
  */
-export function printStore({ executed, values, sessions }: Store): string {
-  return JSON.stringify({
+export function printStore({ executed, values, sessions }: Store): readonly string[] {
+  const long: string[] = []
+  // No text is printed like this, because a quote inside a text is escaped.
+  const placeholder = { '': 0 }
+  function shared(text: string | null): unknown {
+    if (text === null || text.length < longValue || needsEscape.test(text)) return text
+    long.push(text)
+    return placeholder
+  }
+  const json = JSON.stringify({
     version,
     executed,
-    values: byKey(values),
+    values: byKey(values).map(([key, value]) => [key, shared(value)]),
     sessions: byKey(sessions).map(([client, { lowest, lastUsed, replies }]) => [
       client,
       lowest,
       lastUsed,
-      replies.map(({ serial, reply }) => [serial, ...fieldsOf(reply)]),
+      replies.map(({ serial, reply }) => [serial, ...fieldsOf(reply).map(shared)]),
     ]),
   })
+  return json
+    .split(JSON.stringify(placeholder))
+    .flatMap((between, i) => (i === 0 ? [between] : ['"', long[i - 1] ?? '', '"', between]))
 }
+
+/** In UTF-16 units. */
+const longValue = 1024
+const needsEscape = /["\\\p{Control}\p{Surrogate}]/u
 
 /**
  * Parses a store. Returns null if the text is invalid or is not exactly what `printStore` writes, for example
@@ -43,7 +59,7 @@ export function parseStore(text: string): Store | null {
   if (!isCount(executed) || values === null || sessions === null) return null
   for (const [, { lastUsed }] of entries(sessions)) if (lastUsed > executed) return null
   const store: Store = { executed, values, sessions }
-  return printStore(store) === text ? store : null
+  return printStore(store).join('') === text ? store : null
 }
 
 function byKey<V>(map: PersistentMap<V>): readonly (readonly [string, V])[] {

@@ -9,6 +9,9 @@ import { applyCommand, emptyStore, withSessions } from './store'
 import type { Store } from './store'
 import { anyCommand, anyStore } from './testing/commands'
 
+const decode = (json: string) => decodeStore([json])
+const print = (store: Store) => printStore(store).join('')
+
 const stored = applyCommand(withSessions(emptyStore(), ['C1.k3f9']), {
   type: 'operation',
   client: 'C1.k3f9',
@@ -32,13 +35,13 @@ const session = (...replies: readonly unknown[]) => holding([], [['C1', 1, 1, re
 
 describe('a store as text', () => {
   it('can be read', () => {
-    expect(printStore(stored)).toBe(text)
+    expect(print(stored)).toBe(text)
   })
 
   it('survives the way into a snapshot and back, down to its digest', () => {
     fc.assert(
       fc.property(anyStore, (store) => {
-        const restored = parseStore(printStore(store))
+        const restored = parseStore(print(store))
         expect(restored).toEqual(store)
         expect(digest(restored)).toBe(digest(store))
       }),
@@ -49,7 +52,7 @@ describe('a store as text', () => {
     fc.assert(
       fc.property(anyStore, fc.array(anyCommand, { maxLength: 10 }), (before, commands) => {
         let store = before
-        let restored = parseStore(printStore(before)) ?? emptyStore()
+        let restored = parseStore(print(before)) ?? emptyStore()
         for (const command of commands) {
           const expected = applyCommand(store, command)
           const actual = applyCommand(restored, command)
@@ -65,8 +68,8 @@ describe('a store as text', () => {
     const keys = fc.uniqueArray(fc.string({ minLength: 1, maxLength: 3 }), { maxLength: 30 })
     fc.assert(
       fc.property(keys, (order) => {
-        const there = printStore(order.reduce(put, emptyStore()))
-        expect(printStore(order.toReversed().reduce(put, emptyStore()))).toBe(there)
+        const there = print(order.reduce(put, emptyStore()))
+        expect(print(order.toReversed().reduce(put, emptyStore()))).toBe(there)
         expect(JSON.parse(there)).toMatchObject({
           values: order.toSorted().map((key) => [key, key]),
         })
@@ -119,14 +122,14 @@ describe('a store as text', () => {
     { bad: session([1, 'notANumber', null]), why: 'a reply about no value' },
     { bad: session([1, 'tooLong', 'x']), why: 'a reply with a field too many' },
   ])('is refused if it is or holds $why', ({ bad }) => {
-    expect(decodeStore(bad)).toBeNull()
+    expect(decode(bad)).toBeNull()
   }) // prettier-ignore
 
   it('is refused if its end is missing', () => {
     fc.assert(
       fc.property(anyStore, fc.nat(), (store, at) => {
-        const whole = printStore(store)
-        expect(decodeStore(whole.slice(0, at % whole.length))).toBeNull()
+        const whole = print(store)
+        expect(decode(whole.slice(0, at % whole.length))).toBeNull()
       }),
     )
   })
@@ -135,7 +138,7 @@ describe('a store as text', () => {
     const damaged = fc
       .record({ store: anyStore, at: fc.nat(), sign: fc.string({ minLength: 1, maxLength: 1 }) })
       .map(({ store, at, sign }) => {
-        const whole = printStore(store)
+        const whole = print(store)
         const place = at % whole.length
         return whole.slice(0, place) + sign + whole.slice(place + 1)
       })
@@ -144,8 +147,8 @@ describe('a store as text', () => {
       .map(({ values, sessions }) => holding(values, sessions))
     fc.assert(
       fc.property(fc.oneof(fc.string(), fc.json(), shaped, damaged), (any) => {
-        const store = decodeStore(any)
-        if (store !== null) expect(printStore(store)).toBe(any)
+        const store = decode(any)
+        if (store !== null) expect(print(store)).toBe(any)
       }),
       { numRuns: 1000 },
     )
@@ -154,37 +157,39 @@ describe('a store as text', () => {
 
 describe('a store and its text', () => {
   it('find each other again', () => {
-    const encoded = encodeStore(stored)
-    expect(encodeStore(stored)).toBe(encoded)
-    expect(decodeStore(`${encoded.slice(0, 5)}${encoded.slice(5)}`)).toBe(stored)
+    expect(decodeStore(encodeStore(stored))).toBe(stored)
   })
 
-  it('are not made of each other twice', () => {
-    let reads = 0
-    const counted: Store = {
-      executed: stored.executed,
-      sessions: stored.sessions,
-      get values() {
-        reads++
-        return stored.values
-      },
-    }
-    expect(encodeStore(counted)).toBe(text)
-    expect(encodeStore(counted)).toBe(text)
-    expect(reads).toBe(1)
+  it('share long values, and the text is that of JSON.stringify', () => {
+    const anyEnd = fc.oneof(
+      fc.constantFrom('', '"', '\\', '\n', '\ud800', '😀', '{"":0}'),
+      fc.string(),
+    )
+    const property = fc.property(anyEnd, anyEnd, (end, short) => {
+      const [plain, long] = ['p'.repeat(2000), 'x'.repeat(2000) + end]
+      const json = holding([
+        ['a', long],
+        ['b', short],
+        ['c', plain],
+      ])
+      const chunks = encodeStore(decode(json) ?? expect.fail('a valid store'))
+      expect(chunks.join('')).toBe(json)
+      expect(chunks).toContain(plain)
+    })
+    fc.assert(property)
   })
 
   it('find each other where the text came first', () => {
-    const first = decodeStore(holding([['first', '1']]))
+    const first = decode(holding([['first', '1']]))
     expect(first).not.toBeNull()
-    expect(decodeStore(holding([['first', '1']]))).toBe(first)
+    expect(decode(holding([['first', '1']]))).toBe(first)
   })
 
   it('are told apart when others have come between, but stay equal', () => {
     const own = holding([['own', '1']])
-    const before = decodeStore(own)
-    for (const key of ['a', 'b', 'c', 'd']) decodeStore(holding([[key, '1']]))
-    expect(decodeStore(own)).not.toBe(before)
-    expect(decodeStore(own)).toEqual(before)
+    const before = decode(own)
+    for (const key of ['a', 'b', 'c', 'd']) decode(holding([[key, '1']]))
+    expect(decode(own)).not.toBe(before)
+    expect(decode(own)).toEqual(before)
   })
 })

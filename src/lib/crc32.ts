@@ -7,9 +7,9 @@ export function crc32(bytes: Uint8Array): number {
   return (crc ^ 0xffffffff) >>> 0
 }
 
-/** The CRC-32 of a text, with two bytes for each UTF-16 unit, little-endian. */
-export function crc32Text(text: string): number {
-  let crc = 0xffffffff
+/** The CRC-32 of a text, with two bytes for each UTF-16 unit, little-endian. `before` is that of the text before it. */
+export function crc32Text(text: string, before = 0): number {
+  let crc = before ^ 0xffffffff
   for (let i = 0; i < text.length; i++) {
     const unit = text.charCodeAt(i)
     crc = (crc >>> 8) ^ (table[(crc ^ unit) & 0xff] ?? 0)

@@ -9,7 +9,7 @@ import type { Log } from './log'
 import type { InstallSnapshot } from './messages'
 import type { RaftNode } from './node'
 import type { RaftOptions } from './options'
-import { snapshotOf, incomingOf } from './snapshot'
+import { snapshotOf, incomingOf, type SnapshotData } from './snapshot'
 import { currentConfiguration } from './transition'
 import type { Transition } from './transition'
 
@@ -38,7 +38,7 @@ export function isCompactionDue(
 export function compact(
   before: RaftNode,
   lastApplied: LogIndex,
-  data: string,
+  data: SnapshotData,
 ): { readonly node: RaftNode; readonly decision: Decision } {
   const { log, options, configurations } = before
   const lastIncludedTerm = termAt(log, lastApplied)
@@ -56,7 +56,7 @@ export function compact(
   }
   const { lastIncludedIndex } = snapshot
   const position = { lastIncludedIndex, lastIncludedTerm, baseIndex: node.log.baseIndex }
-  return { node, decision: { type: 'compacted', ...position, length: data.length } }
+  return { node, decision: { type: 'compacted', ...position, length: snapshot.data.length } }
 }
 
 /** The last entry to cut off, given that everything through `lastApplied` could be. */

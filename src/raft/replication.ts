@@ -8,6 +8,7 @@ import type { AppendEntriesRefused } from './messages'
 import { beginRound } from './reads'
 import { others } from './transition'
 import type { Draft, DraftLeader, DraftProgress, Transition, Batch, Batches } from './transition'
+import { sliceData } from './snapshot'
 
 /**
  * What a leader sends at the end of a step: a message to every follower if a round is due, and to each
@@ -72,7 +73,7 @@ export function sendSnapshot(
   const done = end >= snapshot.data.length
   progress.snapshotRound = leader.round
   const position = { lastIncludedIndex, lastIncludedTerm, configuration, checksum }
-  const piece = { offset, data: snapshot.data.slice(offset, end), done, round: leader.round }
+  const piece = { offset, data: sliceData(snapshot, offset, end), done, round: leader.round }
   t.messages.push({
     type: 'InstallSnapshot',
     from,

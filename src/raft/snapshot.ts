@@ -31,11 +31,38 @@ export function snapshotOf(
   lastIncludedIndex: LogIndex,
   lastIncludedTerm: Term,
   configuration: Configuration,
-  data: string,
+  content: SnapshotData,
 ): Snapshot {
-  const checksum = crc32Text(data)
+  const chunks = typeof content === 'string' ? [content] : content
+  const data = chunks.reduce((text, chunk) => text + chunk, '')
+  const checksum = chunks.reduce((crc, chunk) => crc32Text(chunk, crc), 0)
   const digest = digestOf(lastIncludedIndex, lastIncludedTerm, checksum)
-  return { lastIncludedIndex, lastIncludedTerm, configuration, data, checksum, digest }
+  const snapshot = { lastIncludedIndex, lastIncludedTerm, configuration, data, checksum, digest }
+  chunksBySnapshot.set(snapshot, chunks)
+  return snapshot
+}
+
+/** A text, whole or in chunks that don't split a surrogate pair. */
+export type SnapshotData = string | readonly string[]
+
+const chunksBySnapshot = new WeakMap<Snapshot, readonly string[]>()
+
+/**
+ * A snapshot's data in chunks, which may be the state machine's own strings. Engines join strings lazily, so `data`
+ * takes no memory of its own until a character of it is read. Read the chunks instead.
+ */
+export function chunksOf(snapshot: Snapshot): readonly string[] {
+  return chunksBySnapshot.get(snapshot) ?? [snapshot.data]
+}
+
+/** `snapshot.data.slice(from, to)`, without joining all chunks. */
+export function sliceData(snapshot: Snapshot, from: number, to: number): string {
+  let [text, start] = ['', 0]
+  for (const chunk of chunksOf(snapshot)) {
+    if (start < to) text += chunk.slice(Math.max(0, from - start), to - start)
+    start += chunk.length
+  }
+  return text
 }
 
 export function incomingOf(

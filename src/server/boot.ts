@@ -2,7 +2,7 @@ import { decodeStore } from '../kv/snapshot'
 import { emptyStore, withoutSessions } from '../kv/store'
 import type { Store } from '../kv/store'
 import { randomFrom } from '../lib/random'
-import { bootRaft, configurationOf, term } from '../raft/index'
+import { chunksOf, bootRaft, configurationOf, term } from '../raft/index'
 import type { HardState, Micros, RaftOptions, Rules, ServerId, Snapshot } from '../raft/index'
 import type { Disk } from './disk'
 import { isCompactedByBytes } from './execute'
@@ -107,7 +107,7 @@ export function restore(
   rules: Rules,
 ): { readonly store: Store; readonly failure: string | null } {
   if (snapshot === null) return { store: emptyStore(), failure: null }
-  const store = decodeStore(snapshot.data)
+  const store = decodeStore(chunksOf(snapshot))
   if (store === null) {
     const failure = `The snapshot of entry ${snapshot.lastIncludedIndex} does not hold a store.`
     return { store: emptyStore(), failure }

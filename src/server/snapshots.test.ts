@@ -49,7 +49,7 @@ const storeWithX: Store = applyCommand(withSessions(emptyStore(), [c1]), {
   operation: { type: 'put', key: 'x', value: '1' },
 }).store
 
-const snapshotAt = (index: number, data = encodeStore(storeWithX), inTerm = 1): Snapshot =>
+const snapshotAt = (index: number, data = encodeStore(storeWithX).join(''), inTerm = 1): Snapshot =>
   snapshotOf(logIndex(index), term(inTerm), configurationOf([s1, s2, s3]), data)
 
 const valueOf = ({ store }: Server, key = 'x') => get(store.values, key) ?? null

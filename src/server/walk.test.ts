@@ -100,7 +100,7 @@ function inputOf(server: Server, { kind, a, b }: ValueOf<typeof anyMove>): Input
 function snapshotAhead({ raft }: Server, theirs: number, wanted: number): Message {
   const index = logIndex(Math.max(1, wanted))
   const inTerm = termAt(raft.log, index) ?? term(theirs)
-  const data = encodeStore(withSessions(emptyStore(), [c1]))
+  const data = encodeStore(withSessions(emptyStore(), [c1])).join('')
   return installed(theirs, snapshotOf(index, inTerm, configurationOf([s1, s2, s3]), data))
 }
 

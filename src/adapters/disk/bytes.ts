@@ -10,7 +10,8 @@ export interface ByteWriter {
   byte(value: number): void
   /** A whole number from 0 to 2⁵³ − 1. */
   integer(value: number): void
-  text(value: string): void
+  /** A text, whole or in chunks that don't split a surrogate pair. */
+  text(value: string | readonly string[]): void
   /** A number of 32 bits as four bytes, big-endian. */
   uint32(value: number): void
   /** A view of everything written so far. The next writer overwrites it. */
@@ -49,25 +50,33 @@ export function createByteWriter(): ByteWriter {
   const uint32 = (value: number) => {
     for (let shift = 24; shift >= 0; shift -= 8) byte(value >>> shift)
   }
-  const utf8 = (value: string) => {
+  const utf8 = (chunks: readonly string[], length: number) => {
     // The length comes first but is known only afterwards, so it has a fixed size of four bytes.
     // A large text is measured, with room for a checksum after it: the worst case would triple a snapshot.
-    reserve(8 + (value.length * 3 > mostKept ? utf8Length(value) : value.length * 3))
-    const { written } = encoder.encodeInto(value, bytes.subarray(end + 4))
+    reserve(8 + (length * 3 > mostKept ? sum(chunks, utf8Length) : length * 3))
+    let written = 0
+    for (const chunk of chunks)
+      written += encoder.encodeInto(chunk, bytes.subarray(end + 4 + written)).written
     uint32(written)
     end += written
   }
-  const utf16 = (value: string) => {
-    integer(value.length)
-    for (let i = 0; i < value.length; i++) integer(value.charCodeAt(i))
+  const utf16 = (chunks: readonly string[], length: number) => {
+    integer(length)
+    for (const chunk of chunks) for (let i = 0; i < chunk.length; i++) integer(chunk.charCodeAt(i))
   }
-  const text = (value: string) => {
-    const hasLoneSurrogate = /\p{Surrogate}/u.test(value)
+  const text = (value: string | readonly string[]) => {
+    const chunks = typeof value === 'string' ? [value] : value
+    const length = sum(chunks, (chunk) => chunk.length)
+    const hasLoneSurrogate = chunks.some((chunk) => /\p{Surrogate}/u.test(chunk))
     byte(hasLoneSurrogate ? isUtf16 : isUtf8)
-    if (hasLoneSurrogate) utf16(value)
-    else utf8(value)
+    if (hasLoneSurrogate) utf16(chunks, length)
+    else utf8(chunks, length)
   }
   return { byte, integer, text, uint32, written: () => bytes.subarray(0, end) }
+}
+
+function sum(chunks: readonly string[], sizeOf: (chunk: string) => number): number {
+  return chunks.reduce((total, chunk) => total + sizeOf(chunk), 0)
 }
 
 /** Reads what a `ByteWriter` wrote. Each method throws `Unreadable` if the bytes hold something else. */

@@ -1,6 +1,6 @@
 import { unreachable } from '../../lib/assert'
 import { crc32 } from '../../lib/crc32'
-import { logIndex, serverId, snapshotOf, stagingOf, term } from '../../raft/index'
+import { chunksOf, logIndex, serverId, snapshotOf, stagingOf, term } from '../../raft/index'
 import type { Configuration, Entry, ServerId, Term } from '../../raft/index'
 import type { Compaction, LogChange } from '../../server/disk'
 import { createByteReader, createByteWriter, Unreadable } from './bytes'
@@ -94,7 +94,7 @@ export function encodeSnapshot(record: SnapshotRecord): Uint8Array<ArrayBuffer> 
   writer.integer(snapshot.lastIncludedTerm)
   writeConfiguration(writer, snapshot.configuration)
   writer.integer(snapshot.checksum)
-  writer.text(snapshot.data)
+  writer.text(chunksOf(snapshot))
   return seal(writer)
 }
 
