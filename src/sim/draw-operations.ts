@@ -1,4 +1,4 @@
-import { operationTypes, type Operation, type OperationType } from '../kv/operation'
+import type { Operation, OperationType } from '../kv/operation'
 import { unreachable } from '../lib/assert'
 import type { ClientId } from '../server/messages'
 import type { Plan, TimedAction } from './plan'
@@ -45,17 +45,19 @@ function ofClient(
 
 const allKeys = ['a', 'b', 'c']
 
-/** How often each operation is drawn. */
+/** How often each operation is drawn. The order decides what a seed draws. */
 const weights: Readonly<Record<OperationType, number>> = {
-  put: 1,
-  get: 3,
-  append: 2,
+  put: 2,
+  get: 6,
+  append: 4,
+  cas: 2,
+  increment: 2,
   delete: 1,
-  cas: 1,
-  increment: 1,
   exists: 1,
 }
-const types = operationTypes.flatMap((type) => Array.from({ length: weights[type] }, () => type))
+const types = Object.entries(weights).flatMap(([type, weight]) =>
+  Array.from({ length: weight }, () => type as OperationType),
+)
 
 export function drawOperation(
   dice: Dice,
