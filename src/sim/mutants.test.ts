@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 
 import { newCoverage } from './coverage'
-import { findMutant, mutants } from './mutants'
-import { runSeed } from './run-seed'
+import { findMutant, mutants } from './testing/mutants'
+import { runSeed } from './testing/run-seed'
 
 /**
  * Proves that the fuzzer can fail: if one of Raft's rules is off, a seed must violate what the rule protects.

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import { newCoverage, unseen } from './coverage'
-import { runSeed } from './run-seed'
+import { runSeed } from './testing/run-seed'
 
 const seeds = Array.from({ length: 200 }, (_, i) => i + 1)
 const coverage = newCoverage()

@@ -1,7 +1,7 @@
-import type { Rules } from '../raft/index'
-import { newCoverage } from './coverage'
+import type { Rules } from '../../raft/index'
+import { newCoverage } from '../coverage'
 import { runSeed } from './run-seed'
-import type { Finding } from './simulation'
+import type { Finding } from '../simulation'
 
 /** A version of Raft with one rule switched off, and how a random run detects it. */
 export interface Mutant {

@@ -1,8 +1,8 @@
-import type { Micros, Rules } from '../raft/index'
-import type { Coverage } from './coverage'
-import { drawPlan } from './draw-plan'
-import { runPlan } from './run-plan'
-import type { Finding } from './simulation'
+import type { Micros, Rules } from '../../raft/index'
+import type { Coverage } from '../coverage'
+import { drawPlan } from '../draw-plan'
+import { runPlan } from '../run-plan'
+import type { Finding } from '../simulation'
 
 /** The result of a seed. */
 export interface SeedRun {
