@@ -59,6 +59,7 @@ const features = [
   'inspector',
   'judge',
   'learn',
+  'message-card',
   'parts',
   'scenarios',
   'sharing',

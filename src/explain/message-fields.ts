@@ -4,12 +4,12 @@ import type { ClientOutcome, Message } from '../server/messages'
 import { describeConfiguration } from './member-words'
 import { isHeartbeat } from './messages'
 import type { MessageOf, VoteRequest, VoteResponse } from './messages'
-import { describeCommand, describeEntry } from './operation-words'
+import { describeCommand } from './operation-words'
 import { count, grouped, peerName, quoted } from './words'
 
 type Field = readonly [string, string]
 
-/** The texts of the inspector for one type of message. */
+/** The texts of the card for one type of message. */
 interface MessageDetails<Sent extends Message> {
   /** One sentence. `from` and `to` are the names of its peers. */
   purpose(sent: Sent, from: string, to: string): string
@@ -49,16 +49,7 @@ const messageDetails: { readonly [Type in Message['type']]: MessageDetails<Messa
       ['leaderId', sent.from],
       ['prevLogIndex', `${sent.prevLogIndex}`],
       ['prevLogTerm', `${sent.prevLogTerm}`],
-      [
-        'entries',
-        isHeartbeat(sent) ? 'none: a heartbeat' : count(sent.entries.length, 'entry', 'entries'),
-      ],
-      ...sent.entries
-        .slice(0, mostEntries)
-        .map((entry, i): Field => [
-          `  index ${sent.prevLogIndex + 1 + i}`,
-          `t${entry.term} ${describeEntry(entry)}`,
-        ]),
+      ['entries[]', isHeartbeat(sent) ? 'empty' : count(sent.entries.length, 'entry', 'entries')],
       ['leaderCommit', `${sent.leaderCommit}`],
       ['round', `${sent.round}`],
     ],
@@ -67,14 +58,17 @@ const messageDetails: { readonly [Type in Message['type']]: MessageDetails<Messa
     purpose: (sent, from) =>
       sent.success
         ? `${from} has all entries up to index ${sent.matchIndex}.`
-        : `${from} refuses: its log does not match at index ${sent.prevLogIndex}, or the term is old.`,
+        : // Every log matches at index 0, so only an older term is refused there.
+          sent.prevLogIndex === 0
+          ? `${from} refuses: the request’s term was old.`
+          : `${from} refuses: its log does not match at index ${sent.prevLogIndex}, or the term is old.`,
     fields: (sent) => [
-      ['success', sent.success ? 'yes' : 'no'],
+      ['success', `${sent.success}`],
       ...(sent.success
         ? [['matchIndex', `${sent.matchIndex}`] as const]
         : ([
             ['prevLogIndex', `${sent.prevLogIndex}`],
-            ['conflictTerm', `${sent.conflictTerm ?? 'none: log too short'}`],
+            ['conflictTerm', `${sent.conflictTerm ?? 'none'}`],
             ['conflictIndex', `${sent.conflictIndex}`],
           ] as const)),
       ['round', `${sent.round}`],
@@ -85,10 +79,12 @@ const messageDetails: { readonly [Type in Message['type']]: MessageDetails<Messa
       `${from} sends ${to} ${done ? 'the last piece' : 'a piece'} of its snapshot through index ${lastIncludedIndex}: the entries are no longer in its log.`,
     fields: (sent) => [
       ['leaderId', sent.from],
-      ['lastIncluded', `index ${sent.lastIncludedIndex}, term ${sent.lastIncludedTerm}`],
+      ['lastIncludedIndex', `${sent.lastIncludedIndex}`],
+      ['lastIncludedTerm', `${sent.lastIncludedTerm}`],
       ['configuration', describeConfiguration(sent.configuration)],
-      ['offset', `${grouped(sent.offset)} to ${grouped(sent.offset + sent.data.length)}`],
-      ['done', sent.done ? 'yes: the last piece' : 'no'],
+      ['offset', grouped(sent.offset)],
+      ['data[]', count(sent.data.length, 'character')],
+      ['done', `${sent.done}`],
       ['checksum', sent.checksum.toString(16).padStart(8, '0')],
       ['round', `${sent.round}`],
     ],
@@ -99,8 +95,8 @@ const messageDetails: { readonly [Type in Message['type']]: MessageDetails<Messa
         ? `${from} has the snapshot up to ${nextOffset} and wants the next piece.`
         : `${from} has everything in the snapshot: its log matches up to index ${matchIndex}.`,
     fields: (sent) => [
-      ['lastIncluded', `${sent.lastIncludedIndex}`],
-      ['next offset', `${sent.nextOffset}`],
+      ['lastIncludedIndex', `${sent.lastIncludedIndex}`],
+      ['nextOffset', `${sent.nextOffset}`],
       ['matchIndex', `${sent.matchIndex ?? 'incomplete'}`],
       ['round', `${sent.round}`],
     ],
@@ -178,11 +174,8 @@ function candidateFields({ from, lastLogIndex, lastLogTerm }: VoteRequest): read
 }
 
 function voteFields({ voteGranted }: VoteResponse): readonly Field[] {
-  return [['voteGranted', voteGranted ? 'yes' : 'no']]
+  return [['voteGranted', `${voteGranted}`]]
 }
-
-/** The most entries of a message that its fields list. */
-const mostEntries = 8
 
 function outcomeFields(outcome: ClientOutcome): readonly Field[] {
   switch (outcome.type) {

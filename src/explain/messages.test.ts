@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 
 import { sampleMessages } from '../world/testing/sample-messages'
-import { captionOf, spokenFlight } from './messages'
+import { messageSummary, spokenFlight } from './messages'
 
 it('messages are named for those who do not see them', () => {
   expect(sampleMessages().map(spokenFlight)).toEqual([
@@ -13,12 +13,12 @@ it('messages are named for those who do not see them', () => {
   ])
 })
 
-it('a held message shows its fields in one line', () => {
-  expect(sampleMessages().map(({ message }) => captionOf(message).fields)).toEqual([
-    't3 (8, t2) +4',
-    't3 (11, t3)',
-    't3 match 11',
-    't4 (9, t3)',
-    'y=8',
+it('a message is summarized in words', () => {
+  expect(sampleMessages().map(({ message }) => messageSummary(message))).toEqual([
+    'AppendEntries, term 3, 4 entries after index 8',
+    'Heartbeat, term 3, 0 entries after index 11',
+    'AppendEntries response, term 3, stored up to 11',
+    'RequestVote, term 4, log ends at index 9 in term 3',
+    'Client request, y=8',
   ])
 })

@@ -16,12 +16,12 @@ interface MessageWords<Sent extends Message> {
   readonly code?: string
   /** The content in a few words. */
   content(sent: Sent): string
-  /** The content in a caption, after the term. By default `content`. */
-  caption?(sent: Sent): string
+  /** The content in a summary, after the term. By default `content`. */
+  summary?(sent: Sent): string
 }
 
 /**
- * All messages between servers, and between clients and servers. The inspector's texts about them are in
+ * All messages between servers, and between clients and servers. The texts of their cards are in
  * `message-fields.ts`, which the page loads later.
  */
 export const messageWords = {
@@ -29,7 +29,7 @@ export const messageWords = {
     name: 'PreVote',
     code: 'PV',
     content: candidateLog,
-    caption: candidatePosition,
+    summary: candidatePosition,
   },
   PreVoteResponse: {
     name: 'PreVote response',
@@ -42,7 +42,7 @@ export const messageWords = {
     name: 'RequestVote',
     code: 'RV',
     content: candidateLog,
-    caption: candidatePosition,
+    summary: candidatePosition,
   },
   RequestVoteResponse: {
     name: 'RequestVote response',
@@ -56,8 +56,8 @@ export const messageWords = {
     code: 'AE',
     content: (sent) =>
       isHeartbeat(sent) ? `term ${sent.term}` : count(sent.entries.length, 'entry', 'entries'),
-    caption: (sent) =>
-      `(${sent.prevLogIndex}, t${sent.prevLogTerm})${isHeartbeat(sent) ? '' : ` +${sent.entries.length}`}`,
+    summary: ({ entries, prevLogIndex }) =>
+      `${count(entries.length, 'entry', 'entries')} after index ${prevLogIndex}`,
   },
   AppendEntriesResponse: {
     name: 'AppendEntries response',
@@ -65,16 +65,14 @@ export const messageWords = {
     shape: 'response',
     code: 'AER',
     content: (sent) => (sent.success ? `stored up to ${sent.matchIndex}` : 'refused'),
-    caption: (sent) =>
-      sent.success ? `match ${sent.matchIndex}` : `refused at ${sent.prevLogIndex}`,
+    summary: (sent) =>
+      sent.success ? `stored up to ${sent.matchIndex}` : `refused at index ${sent.prevLogIndex}`,
   },
   InstallSnapshot: {
     name: 'InstallSnapshot',
     code: 'IS',
     content: ({ lastIncludedIndex, done, offset }) =>
       `snapshot through ${lastIncludedIndex}${done ? '' : `, from ${offset} on`}`,
-    caption: ({ lastIncludedIndex, done, offset }) =>
-      `≤${lastIncludedIndex} ${done ? 'done' : `@${offset}`}`,
   },
   InstallSnapshotResponse: {
     name: 'InstallSnapshot response',
@@ -89,7 +87,7 @@ export const messageWords = {
     name: 'TimeoutNow',
     code: 'TN',
     content: ({ term }) => `term ${term}`,
-    caption: () => '',
+    summary: () => '',
   },
   ReadIndex: {
     name: 'ReadIndex',
@@ -134,15 +132,14 @@ export function messageName(message: Message): string {
 /** A message in flight as screen readers announce it: "AppendEntries, S1 to S2, 3 entries". */
 export function spokenFlight({ message, from, to }: InFlight): string {
   const content = wordsOf(message).content(message)
-  return `${titleOf(message)}, ${peerName(from)} to ${peerName(to)}, ${content}`
+  return `${messageTitle(message)}, ${peerName(from)} to ${peerName(to)}, ${content}`
 }
 
-/** The caption of a message that is shown in flight: its name, then its fields. */
-export function captionOf(message: Message): { readonly name: string; readonly fields: string } {
-  const { caption, content } = wordsOf(message)
-  const term = termOf(message)
-  const fields = (caption ?? content)(message)
-  return { name: titleOf(message), fields: term === null ? fields : `t${term} ${fields}`.trimEnd() }
+/** A message in a list of choices: "AppendEntries, term 4, 1 entry after index 2". */
+export function messageSummary(message: Message): string {
+  const { summary, content } = wordsOf(message)
+  const term = 'term' in message ? `term ${message.term}` : ''
+  return [messageTitle(message), term, (summary ?? content)(message)].filter(Boolean).join(', ')
 }
 
 /** The term of a message; null for client messages, which have none. */
@@ -154,7 +151,8 @@ function wordsOf(message: Message): MessageWords<Message> {
   return messageWords[message.type]
 }
 
-function titleOf(message: Message): string {
+/** As a heading: `RequestVote response`, `Heartbeat`. */
+export function messageTitle(message: Message): string {
   return isHeartbeat(message) ? 'Heartbeat' : wordsOf(message).name
 }
 
@@ -170,7 +168,7 @@ function candidateLog({ term, lastLogIndex, lastLogTerm }: VoteRequest): string 
 }
 
 function candidatePosition({ lastLogIndex, lastLogTerm }: VoteRequest): string {
-  return `(${lastLogIndex}, t${lastLogTerm})`
+  return `log ends at index ${lastLogIndex} in term ${lastLogTerm}`
 }
 
 function voteAnswer({ voteGranted }: VoteResponse): string {

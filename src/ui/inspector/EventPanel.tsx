@@ -2,7 +2,6 @@ import { useState } from 'react'
 
 import { RequestError } from '../../cluster/cluster'
 import { figure2 } from '../../explain/figure-2/figure-2'
-import { messageFields } from '../../explain/message-fields'
 import { messageName } from '../../explain/messages'
 import { allSentencesOf } from '../../explain/sentences'
 import { serverOf, stateChanges } from '../../explain/state-changes'
@@ -13,8 +12,9 @@ import type { MessageId } from '../../server/messages'
 import { shownBranch } from '../../store/debug-store'
 import { select } from '../../store/selection-store'
 import type { InFlight } from '../../world/world'
+import { MessageBody } from '../message-card/MessageBody'
 import panel from '../parts/Panel.module.css'
-import { Section, Fields, PanelHead, Problem } from '../parts/Section'
+import { Section, PanelHead, Problem } from '../parts/Section'
 import { tintOf } from '../parts/server-view'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
@@ -79,7 +79,7 @@ function Told({ event, seen }: { readonly event: number; readonly seen: SeenEven
       <WhySection boxes={figure2(step, before)} />
       {applied.taken.slice(0, mostMessages).map(({ id: message, message: content }) => (
         <Section key={message} title={messageTitle(content)} note={content.type}>
-          <Fields of={messageFields(content)} />
+          <MessageBody message={content} receiver={null} />
         </Section>
       ))}
       {more > 0 && <p className={panel.note}>And {more} more messages in the same step.</p>}

@@ -1,7 +1,6 @@
 import { useEffect, useState } from 'react'
 
 import { figure2 } from '../../explain/figure-2/figure-2'
-import { messageFields, messagePurpose } from '../../explain/message-fields'
 import { messageName, termOf } from '../../explain/messages'
 import { describeStep } from '../../explain/sentences'
 import { capital, peerName } from '../../explain/words'
@@ -11,8 +10,11 @@ import { shownBranch } from '../../store/debug-store'
 import { select } from '../../store/selection-store'
 import type { RecordedStep } from '../../world/recorded-step'
 import type { InFlight } from '../../world/world'
+import { MessageBody } from '../message-card/MessageBody'
+import { cardStore } from '../message-card/card-store'
+import { receiverOf } from '../message-card/comparison'
 import panel from '../parts/Panel.module.css'
-import { Section, Fields, PanelHead, Problem } from '../parts/Section'
+import { Section, PanelHead, Problem } from '../parts/Section'
 import { tintOf } from '../parts/server-view'
 import { useStores } from '../parts/stores'
 import { usePolled, useFrameStore } from '../parts/use-frame-store'
@@ -23,11 +25,15 @@ import { findLatestArrival, isArrivalOf } from './find-message'
 import { useEvent } from './use-event'
 
 /**
- * One message: its fields, its progress, and what the user can do with it. After it has arrived or was lost,
+ * One message: its progress, what the user can do with it, and its fields unless its card shows them. After it has arrived or was lost,
  * the panel shows what happened to it, and why.
  */
 export function MessagePanel({ id }: { readonly id: MessageId }) {
   const { known: flying, isGone, now } = useKnown(id)
+  const hasCard = useFrameStore(cardStore, (card) => card.id === id)
+  const receiver = useFrameStore(useStores().clusterStore, ({ world }) =>
+    isGone || flying === null || world === null ? null : receiverOf(flying, world),
+  )
   const arrival = useArrival(id, isGone)
   const known = flying ?? arrival?.applied.taken.find((taken) => taken.id === id) ?? null
   if (known === null) {
@@ -58,7 +64,6 @@ export function MessagePanel({ id }: { readonly id: MessageId }) {
         )}
       </PanelHead>
       <MessageActions known={known} isGone={isGone} />
-      <p className={panel.why}>{messagePurpose(message)}</p>
       <Section
         title="Progress"
         note={isGone && arrival != null ? 'gone' : placeOf(known, isGone, now)}
@@ -67,9 +72,11 @@ export function MessagePanel({ id }: { readonly id: MessageId }) {
           <i style={{ width: `${isGone ? 100 : way * 100}%` }} />
         </div>
       </Section>
-      <Section title="Fields" note={message.type}>
-        <Fields of={messageFields(message)} />
-      </Section>
+      {!hasCard && (
+        <Section title="Fields" note={message.type}>
+          <MessageBody message={message} receiver={receiver} />
+        </Section>
+      )}
       {isGone && arrival != null && <ArrivalSection arrival={arrival} />}
       <p className={panel.real}>message {id}</p>
     </>

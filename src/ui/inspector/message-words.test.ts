@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import { messageFields, messagePurpose } from '../../explain/message-fields'
-import { captionOf, messageName, spokenFlight } from '../../explain/messages'
+import { messageName, messageSummary, spokenFlight } from '../../explain/messages'
 import { entries } from '../../lib/persistent-map'
 import { sampleChange } from '../../world/testing/sample-change'
 
@@ -24,12 +24,12 @@ describe('messages of members, snapshots and reads', () => {
     ])
   })
 
-  it.each(flights)('$message.type has a purpose, fields, a caption and a kind', ({ message }) => {
+  it.each(flights)('$message.type has a purpose, fields, a summary and a kind', ({ message }) => {
     expect(messagePurpose(message)).toMatch(/^[SC]\d .*\.$/)
     const names = messageFields(message).map(([name]) => name)
     expect(new Set(names).size).toBe(names.length)
     expect(names).toContain('term' in message ? 'term' : 'serial')
-    expect(captionOf(message).name).not.toBe('')
+    expect(messageSummary(message)).toMatch(/^[A-Z][\w ]+, \w/)
     expect(messageName(message)).not.toBe('')
   })
 })

@@ -1,6 +1,6 @@
 import { heldIn, queueOf } from '../../cluster/stopped'
 import type { Debugger } from '../../debug/debugger'
-import { captionOf } from '../../explain/messages'
+import { messageSummary } from '../../explain/messages'
 import { count } from '../../explain/words'
 import { lastIndex } from '../../raft/index'
 import { learner } from '../../scenario/language/syntax'
@@ -156,11 +156,10 @@ function serverPiece(slot: ServerSlot, world: World, { scenario }: Lesson): Piec
 
 function messagePiece(flying: InFlight, world: World): Piece {
   const { id: message, from, to } = flying
-  const { name, fields } = captionOf(flying.message)
   const isBlocked = whyNotDelivered(flying, world) !== null
   return {
     selection: { type: 'message', id: message },
-    label: `${from}→${to} ${name}, ${fields.replace(/^t(?=\d)/u, 'term ')}`,
+    label: `${from}→${to} ${messageSummary(flying.message)}`,
     actions: {
       [`Deliver ${from}→${to}`]: isBlocked ? undefined : { type: 'deliver', message },
       [`Drop ${from}→${to}`]: { type: 'drop', message },

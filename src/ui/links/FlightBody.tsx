@@ -1,7 +1,7 @@
 import { memo, useLayoutEffect, useRef } from 'react'
 import type { RefObject } from 'react'
 
-import { captionOf, spokenFlight } from '../../explain/messages'
+import { spokenFlight } from '../../explain/messages'
 import { select } from '../../store/selection-store'
 import type { InFlight } from '../../world/world'
 import { MessageGlyph, reachOf } from '../parts/MessageGlyph'
@@ -21,7 +21,7 @@ interface FlightBodyProps {
   readonly isNamed: boolean
 }
 
-/** One message in flight. While it is hovered or focused its caption is shown, but time goes on. */
+/** One message in flight. While it is hovered or focused its name is shown. */
 export const FlightBody = memo(function FlightBody({
   flight,
   detail,
@@ -39,13 +39,13 @@ export const FlightBody = memo(function FlightBody({
   const lane = layout.lane(flight.from, flight.to)
   if (lane === null) return null
   const heading = headingOf(lane)
-  const { name, fields } = captionOf(message)
-  const isOnLeft = Math.cos((heading * Math.PI) / 180) < 0
   return (
     <li
       ref={element}
       className={styles.flight}
       data-message={message.type}
+      data-id={flight.id}
+      data-named={isNamed}
       data-selected={isSelected}
     >
       <button
@@ -62,14 +62,9 @@ export const FlightBody = memo(function FlightBody({
           <MessageGlyph message={message} />
         </svg>
       </button>
-      <span className={styles.caption} data-side={isOnLeft ? 'left' : 'right'} aria-hidden="true">
-        {name} <span className="mono">{fields}</span>
+      <span className={styles.name} data-above={heading > 20 && heading < 160} aria-hidden="true">
+        {labelOf(message)}
       </span>
-      {isNamed && (
-        <span className={styles.name} data-above={heading > 20 && heading < 160} aria-hidden="true">
-          {labelOf(message)}
-        </span>
-      )}
     </li>
   )
 })

@@ -1,10 +1,11 @@
-import { useRef, useLayoutEffect } from 'react'
+import { useRef, useLayoutEffect, useState } from 'react'
 import type { KeyboardEvent } from 'react'
 
 import { entries } from '../../lib/persistent-map'
 import type { ClusterState } from '../../store/cluster-store'
 import type { InFlight } from '../../world/world'
 import { MessageGlyph } from '../parts/MessageGlyph'
+import { Region, lazy } from '../parts/Region'
 import { rove } from '../parts/roving'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
@@ -16,13 +17,21 @@ import { useStage } from '../layout/stage-context'
 import type { StageLayout } from '../layout/stage-layout'
 import { flightIntervalMs, useFlying } from './use-flying'
 
+const MessageCard = lazy(async () => ({
+  default: (await import('../message-card/MessageCard')).MessageCard,
+}))
+
 /**
  * The messages in flight, drawn above the links. For keyboards and screen readers they are a list of buttons
  * with one tab stop. The frame loop moves them, and React only adds and removes them.
  */
 export function Flights() {
   const { layout, isOnSlide } = useStage()
-  const { clusterStore } = useStores()
+  const { clusterStore, viewStore } = useStores()
+  const [layer, setLayer] = useState<HTMLElement | null>(null)
+  const needsCard = useFrameStore(viewStore, ({ route: { page }, selection }) => {
+    return page === 'sandbox' || page === 'debug' || selection?.type === 'message'
+  })
   const flights = useFlights(layout)
   const perMille = useFrameStore(clusterStore, ({ world }) => world?.perMille ?? 0)
   const list = useRef<HTMLUListElement>(null)
@@ -31,7 +40,7 @@ export function Flights() {
   useFlying(list, flights, areNamed)
   const onKeyDown = (event: KeyboardEvent) => rove(event, list.current)
   return (
-    <div className={styles.layer}>
+    <div ref={setLayer} className={styles.layer}>
       <LostBodies />
       <ul
         ref={list}
@@ -50,6 +59,11 @@ export function Flights() {
           />
         ))}
       </ul>
+      {needsCard && layer !== null && (
+        <Region name="The message card" isSmall>
+          <MessageCard layer={layer} flights={flights} />
+        </Region>
+      )}
     </div>
   )
 }

@@ -1,6 +1,6 @@
 import { messageName } from '../../explain/messages'
 import { serverId } from '../../raft/index'
-import { isServer } from '../../server/links'
+import { isCut, isServer } from '../../server/links'
 import type { Message } from '../../server/messages'
 import type { InFlight, World } from '../../world/world'
 
@@ -25,6 +25,14 @@ export function partGone(flight: InFlight, now: number): number {
 /** Whether the message's receiver is down, so that it will be lost. */
 export function isDead({ to }: InFlight, world: World): boolean {
   return isServer(to) && world.servers[serverId(to)]?.server === null
+}
+
+/** Whether the message has reached a cut or a server that is down, where it will be lost. */
+export function isSwallowed(flight: InFlight, world: World, part: number): boolean {
+  return (
+    (part > 0.46 && isCut(world.links, flight.from, flight.to)) ||
+    (part >= 1 && isDead(flight, world))
+  )
 }
 
 /** The name beside a message. It has to fit between two servers. */

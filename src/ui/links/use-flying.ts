@@ -1,12 +1,11 @@
 import { useLayoutEffect } from 'react'
 import type { RefObject } from 'react'
 
-import { isCut } from '../../server/links'
-import type { InFlight, World } from '../../world/world'
+import type { InFlight } from '../../world/world'
 import { useStage } from '../layout/stage-context'
 import { reachOf } from '../parts/MessageGlyph'
 import { useMedia } from '../parts/use-media'
-import { isDead, labelOf, partGone } from './detail'
+import { isSwallowed, labelOf, partGone } from './detail'
 import { placeFlights } from './place-flights'
 
 /** With reduced motion a message doesn't move. It is drawn here, before the middle. */
@@ -70,12 +69,4 @@ export function useFlying(
       }
     }, flightIntervalMs)
   }, [list, flights, areNamed, layout, loop, isCalm, isOnSlide])
-}
-
-/** Whether the message has reached a cut or a server that is down, where it will be lost. */
-function isSwallowed(flight: InFlight, world: World, part: number): boolean {
-  return (
-    (part > 0.46 && isCut(world.links, flight.from, flight.to)) ||
-    (part >= 1 && isDead(flight, world))
-  )
 }

@@ -1,0 +1,105 @@
+import { messageFields, messagePurpose } from '../../explain/message-fields'
+import { describeEntry } from '../../explain/operation-words'
+import { grouped } from '../../explain/words'
+import type { Message } from '../../server/messages'
+import { commandText } from '../logs/log-texts'
+import { Icon } from '../parts/Icon'
+import { tintOf } from '../parts/server-view'
+import styles from './MessageBody.module.css'
+import { compareLogs, outcomeOf, type Cell, type Comparison, type Receiver } from './comparison'
+
+interface MessageBodyProps {
+  readonly message: Message
+  /** Null for a message that is no longer in flight, or goes to a client. */
+  readonly receiver: Receiver | null
+}
+
+/** A message's fields as Figure 2 names them, and how they compare with its receiver. It reads no store. */
+export function MessageBody({ message, receiver }: MessageBodyProps) {
+  const comparison = compareLogs(message, receiver?.log ?? null)
+  const result = comparison?.result
+  const outcome = receiver && outcomeOf(message, receiver)
+  return (
+    <div className={styles.body}>
+      {result == null && <p>{messagePurpose(message)}</p>}
+      <dl className={styles.fields}>
+        {messageFields(message).map(([name, value]) => (
+          <div key={name} data-wide={name.length + value.length > 20}>
+            <dt>{name}</dt>
+            <dd>{value}</dd>
+          </div>
+        ))}
+      </dl>
+      {comparison !== null && comparison.columns.length > 0 && (
+        <Cells message={message} receiver={receiver} comparison={comparison} />
+      )}
+      {result != null && (
+        <p className={styles.result} data-good={result.isGood}>
+          <Icon name={result.isGood ? 'ok' : 'bad'} />
+          {result.text}
+        </p>
+      )}
+      {outcome !== null && <b>{outcome}</b>}
+    </div>
+  )
+}
+
+function Cells(props: MessageBodyProps & { readonly comparison: Comparison }) {
+  const { message, receiver } = props
+  const { columns, omitted, result } = props.comparison
+  const isAppend = message.type === 'AppendEntries'
+  const stored = !isAppend ? 'last entry' : receiver?.node === null ? 'disk' : 'log'
+  const row = (side: 'sent' | 'stored') =>
+    columns.map((column) => (
+      <td key={column.index} data-good={column.isCompared ? result?.isGood : undefined}>
+        <EntryCell cell={column[side]} isPrevious={isAppend && side === 'sent'} />
+      </td>
+    ))
+  return (
+    <div className={styles.cells} role="group" aria-label="Entries" tabIndex={0}>
+      <table>
+        <tbody>
+          <tr>
+            <th scope="row">index</th>
+            {columns.map(({ index }) => (
+              <th key={index} scope="col">
+                {index}
+              </th>
+            ))}
+          </tr>
+          <tr>
+            <th scope="row">{isAppend ? 'message' : `${message.from}’s last entry`}</th>
+            {row('sent')}
+            {omitted > 0 && <td>{grouped(omitted)} more</td>}
+          </tr>
+          {receiver !== null && (
+            <tr>
+              <th scope="row">
+                {message.to}’s {stored}
+              </th>
+              {row('stored')}
+            </tr>
+          )}
+        </tbody>
+      </table>
+    </div>
+  )
+}
+
+interface EntryCellProps {
+  readonly cell: Cell | null
+  /** Whether a term without an entry is prevLogTerm. */
+  readonly isPrevious: boolean
+}
+
+function EntryCell({ cell, isPrevious }: EntryCellProps) {
+  if (cell === null) return null
+  if (typeof cell === 'string') return <span className={styles.cell}>{cell}</span>
+  const { term, entry } = cell
+  return (
+    <span className={styles.cell} data-tint={tintOf(term)} title={entry && describeEntry(entry)}>
+      <span>term {term}</span>
+      {entry === undefined ? isPrevious && <i>prev</i> : <b>{commandText(entry) || 'no-op'}</b>}
+    </span>
+  )
+}
