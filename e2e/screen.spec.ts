@@ -1,3 +1,4 @@
+import { Panes } from './pages/panes'
 import { expect, test } from './pages/test'
 
 test('five servers elect one leader', async ({ raft, view }) => {
@@ -82,6 +83,34 @@ test('the database of a server is read back on the screen', async ({ raft, view 
   await expect(view.text(`term ${leader.term}, voted ${leader.id}`)).toBeVisible()
   await expect(view.text(/^entry 2$/)).toBeVisible()
   await expect(view.text(`worker raft-server-${leader.id}`)).toBeVisible()
+})
+
+test('nine long logs fit beside the ring, and the panes stay as the user left them', async ({
+  raft,
+  view,
+}) => {
+  const panes = new Panes(raft.page)
+  await raft.page.setViewportSize({ width: 1280, height: 720 })
+  await raft.openWithLeader()
+  await view.startOver(9)
+  await expect(view.servers).toHaveCount(9)
+  await raft.ready()
+  await Promise.all(Array.from({ length: 30 }, (_, i) => raft.put(`k${i}`, `${170 + i}`)))
+  await raft.untilConverged()
+  await expect(panes.entriesOf('S9').nth(11)).toBeInViewport({ ratio: 1 })
+  await expect(panes.entriesOf('S9').first()).toBeInViewport({ ratio: 1 })
+  expect(await panes.clippedTexts()).toEqual([])
+  await expect(view.button('Compare')).toHaveCount(0)
+
+  const place = await panes.placeOf('Logs and events')
+  await panes.drag('Logs and events', 100)
+  await panes.splitter('Logs and events').press('ArrowLeft')
+  await panes.splitter('Controls').press('Enter')
+  await raft.reload()
+  await expect(view.commandLine).toHaveCount(0)
+  await expect.poll(() => panes.placeOf('Logs and events')).toBeCloseTo(place + 100 - 24, -1)
+  await view.button('Controls').click()
+  await expect(view.commandLine).toBeVisible()
 })
 
 test('a new cluster starts over with as many servers as asked for', async ({ raft, view }) => {

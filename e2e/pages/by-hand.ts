@@ -20,6 +20,8 @@ export class ByHand {
   }
 
   async open(): Promise<void> {
+    const isPhone = (this.page.viewportSize()?.width ?? Infinity) < 600
+    if (isPhone) await this.page.getByRole('button', { name: 'Menu' }).click()
     await this.page.getByRole('button', { name: 'Debug', exact: true }).click()
     await expect(this.page.getByRole('tab', { name: 'Next' })).toBeVisible()
   }

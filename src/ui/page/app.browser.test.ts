@@ -5,6 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { patiently } from '../../lib/testing/patiently'
 import type { Request } from '../../world/request'
 import { sampleWorld } from '../../world/testing/sample-world'
+import { serverId } from '../../raft/index'
 import type { ViewStore } from '../../store/selection-store'
 import { createStillCluster } from '../../store/still-cluster'
 import { App } from './App'
@@ -88,15 +89,21 @@ describe('the screen', () => {
     expect(viewStore.getState().selection).toBeNull()
   })
 
-  it('the marks of the logs lead to the leader whose belief they are', async () => {
-    viewStore.setState({ phoneTab: 'logs' })
+  it('the logs mark matchIndex and nextIndex only while the leader is selected', async () => {
     const marksOf = (name: string) => all(`[role=grid] [title^=${name}]`)
-    await patiently(() => expect(marksOf('nextIndex').length).toBeGreaterThan(0))
-    for (const name of ['matchIndex', 'nextIndex']) {
-      viewStore.setState({ selection: null })
-      marksOf(name)[0]?.click()
-      expect(viewStore.getState().selection).toEqual({ type: 'server', server: 'S1' })
-    }
+    viewStore.setState({ phoneTab: 'logs', selection: { type: 'server', server: serverId('S1') } })
+    for (const name of ['matchIndex', 'nextIndex'])
+      await patiently(() => expect(marksOf(name).length).toBeGreaterThan(0))
+    viewStore.setState({ selection: { type: 'server', server: serverId('S2') } })
+    for (const name of ['matchIndex', 'nextIndex'])
+      await patiently(() => expect(marksOf(name)).toEqual([]))
+  })
+
+  it('a small stage has no zoom button while a selection has buttons on it', async () => {
+    await patiently(() => expect(all('[data-kind=phone] [aria-label="Zoom in"]')).toHaveLength(1))
+    viewStore.setState({ selection: { type: 'server', server: serverId('S1') } })
+    await patiently(() => expect(all('[aria-label=Selection]')).toHaveLength(1))
+    expect(all('[data-kind=phone] [aria-label="Zoom in"]')).toEqual([])
   })
 
   it('keys select and act', () => {
