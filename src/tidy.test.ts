@@ -46,7 +46,6 @@ const packages: Readonly<Record<string, RegExp>> = {
   '@xstate/react': /^src\/ui\//,
   '@xyflow/react': /^src\/ui\//,
   comlink: /^workers\/|^src\/cluster\/(live|windows)\//,
-  'edn-data': /^src\/check\/formats\//,
   'fast-check': tests,
   idb: /^src\/adapters\//,
   'parse-prometheus-text-format': tests,

@@ -1,27 +1,40 @@
+import { Option } from 'commander'
+
 import { readHistory } from '../../src/check/formats/read-history'
-import { initialClient } from '../../src/check/linearizability/history'
+import {
+  explainKeys,
+  isAnswered,
+  searchKeys,
+} from '../../src/check/linearizability/explain-history'
 import type { History } from '../../src/check/linearizability/history'
-import { checkLinearizability } from '../../src/check/linearizability/linearizability'
-import { describeVerdict } from '../../src/check/linearizability/linearizability-words'
+import { describeKeys } from '../../src/check/linearizability/linearizability-words'
 import { historyOfRun } from '../../src/debug/sharing/run-history'
+import { count } from '../../src/explain/words'
 import { emptyMap } from '../../src/lib/persistent-map'
 import type { Command } from './command'
-import { openRun, reportEach } from './input'
+import { missingHash, openRun, reportEach } from './input'
 import type { Input, Report } from './input'
 import { otherBranchOf } from './replay'
 
-export const check: Command = {
+export const initialOption = new Option(
+  '--initial <value>',
+  'the first value of every key of a history (default: absent)',
+)
+
+export const check: Command<{ initial?: string }> = {
   name: 'check',
   about: 'says whether a history, or that of a run, is linearizable',
   files: 'histories or runs',
-  options: [],
-  run: ({ json }, files) => reportEach(files, { json, reads: ['history', 'run'] }, checkReport),
+  options: [initialOption],
+  run: ({ json, initial }, files) =>
+    reportEach(files, { json, reads: ['history', 'run'] }, (input) => checkReport(input, initial)),
 }
 
-async function checkReport(input: Input): Promise<Report> {
-  const contents = await historiesIn(input)
+async function checkReport(input: Input, initial: string | undefined): Promise<Report> {
+  const contents = await historiesIn(input, initial)
   const report = checkHistories(contents, input)
-  const { failure } = contents
+  const { failure, lacksHash } = contents
+  if (lacksHash && failure === undefined && report.exitCode === 0) throw missingHash()
   if (failure === undefined) return report
   return { exitCode: 1, lines: [...report.lines, failure], json: { ...report.json, failure } }
 }
@@ -31,54 +44,69 @@ interface Contents {
   readonly complaints: readonly string[]
   /** What the fuzzer found, if it wrote the file. */
   readonly failure?: string | undefined
+  readonly lacksHash?: true | undefined
 }
 
 function checkHistories({ histories, complaints }: Contents, input: Input): Report {
-  const checked = histories.map((history, i) => {
-    const verdict = checkLinearizability(history, undefined, (used) =>
-      input.progress('searching', used),
-    )
-    return {
-      verdict,
-      sentence: (i === 0 ? '' : 'The other branch: ') + describeVerdict(verdict, history),
-    }
-  })
-  const lines = [...complaints, ...checked.map(({ sentence }) => sentence)]
-  const worst = (type: string) => checked.find(({ verdict }) => verdict.type === type)
-  const failed = worst('illegal') ?? worst('unknown')
-  if (failed !== undefined)
-    return {
-      exitCode: 1,
-      lines,
-      json: { ...failed.verdict, sentence: [...complaints, failed.sentence].join(' ') },
-    }
-  if (complaints.length === 0) {
-    const answered = histories.flatMap(answersIn).length
-    const said = answered > 0 ? lines : ['Nothing to check: no operation was answered.']
-    return { exitCode: 0, lines: said, json: { type: 'linearizable', answered } }
+  const reports = histories.map((history, i) =>
+    checkHistory(history, i === 0 ? '' : 'The other branch: ', input),
+  )
+  const [worst] = precedence.flatMap((type) => reports.filter(({ json }) => json.type === type))
+  if (worst !== undefined && (complaints.length === 0 || worst.exitCode === 1)) {
+    const lines = [worst, ...reports.filter((each) => each !== worst)].flatMap((each) => each.lines)
+    const sentence = [worst.json.sentence, ...complaints].join(' ')
+    return { ...worst, lines: [...lines, ...complaints], json: { ...worst.json, sentence } }
   }
   const sentence = 'Not known: the run could not be replayed as it was recorded.'
   return {
     exitCode: 1,
-    lines: [...complaints, sentence],
+    lines: [sentence, ...complaints],
     json: { type: 'unknown', keys: [], sentence },
   }
 }
 
-async function historiesIn(input: Input): Promise<Contents> {
-  const { text, kind, progress } = input
-  if (kind !== 'run')
-    return { histories: [readHistory(text, (done) => progress('reading', done))], complaints: [] }
-  const { run, complaints } = await openRun(input)
+const precedence = ['illegal', 'unknown', 'linearizable', 'empty'] as const
+const exitCodes = { linearizable: 0, illegal: 1, unknown: 1, empty: 2 } as const
+
+function checkHistory(
+  history: History,
+  prefix: string,
+  { progress }: Input,
+): Report & { readonly json: { readonly type: string; readonly sentence: string } } {
+  const results = searchKeys(history, (used) => progress('searching', used))
+  const { verdict: type, notes = [], ...explained } = explainKeys(history, results)
+  const sentence = prefix + explained.sentence
+  const { length: answered } = history.operations.filter(isAnswered)
+  const keys = type === 'illegal' ? results.wrong.map(({ key }) => key) : results.undecided
+  const summary =
+    type === 'illegal'
+      ? `No order explains what clients saw of ${describeKeys(keys)}.`
+      : `Read: ${count(history.operations.length, 'operation')}, ${answered} of them answered.`
+  const json = { type, ...results.wrong[0], keys, answered, sentence, notes }
+  return { exitCode: exitCodes[type], lines: [sentence, ...notes, summary], json }
+}
+
+async function historiesIn(input: Input, initial: string | undefined): Promise<Contents> {
+  const history = historyIn(input, initial)
+  if (history !== null) return { histories: [history], complaints: [] }
+  const { run, complaints, lacksHash } = await openRun(input)
   const histories = [run, otherBranchOf(run)]
     .filter((branch) => branch !== null)
     .map((branch): History => ({
       initial: emptyMap(),
       operations: historyOfRun(branch, 'counted'),
     }))
-  return { histories, complaints, failure: run.failure }
+  return { histories, complaints, lacksHash, failure: run.failure }
 }
 
-function answersIn({ operations }: History): History['operations'] {
-  return operations.filter(({ client, response }) => response !== null && client !== initialClient)
+/** Null if the input is a run. */
+export function historyIn(
+  { text, kind, progress }: Input,
+  initial: string | undefined,
+): History | null {
+  if (kind !== 'run')
+    return readHistory(text, { initial, onProgress: (done) => progress('reading', done) })
+  if (initial !== undefined)
+    throw new Error('A run has its own first values. --initial is for histories.')
+  return null
 }

@@ -4,9 +4,10 @@ import { Readable } from 'node:stream'
 
 import { afterEach, describe, expect, it, vi } from 'vitest'
 
-import { decodeRunFile } from '../../src/debug/recording/run-file'
+import { decodeRunFile, encodeRunFile } from '../../src/debug/recording/run-file'
 import { scenarioLink } from '../../src/debug/sharing/scenario-link'
 import { shareAsLink } from '../../src/debug/sharing/share-run'
+import { scenarioRun } from '../../src/debug/testing/shared-runs'
 import { startProgress } from './output'
 import { cli, tempFolder } from './testing/cli'
 
@@ -20,6 +21,11 @@ const wrote = (client: string, value: string, invokedAt: number) => ({
   invokedAt,
   response: { at: invokedAt + 1, seen: { type: 'outcome', outcome: { type: 'ok', value: null } } },
 })
+
+async function answeredRun(): Promise<string> {
+  const run = await scenarioRun(file('put.raft', `${election}put A x=1 @S1\nsettle\n`))
+  return file('answered.json', encodeRunFile(run))
+}
 
 afterEach(() => void vi.restoreAllMocks())
 
@@ -60,6 +66,16 @@ describe('the exit code and the output of', () => {
     expect(stdout).toContain('No order explains what clients saw of x.')
   })
 
+  it('a register that begins at 0', async () => {
+    const path = file('zero.txt', '0 :invoke :read nil\n0 :ok :read 0')
+    expect((await cli('check', path)).stdout).toContain('was assumed to be nil')
+    expect((await cli('check', '--initial', '0', path)).exitCode).toBe(0)
+    expect((await cli('svg', '--initial', '0', path)).stdout).toContain('Linearizable')
+    expect((await cli('check', '--initial', '0', recorded)).stderr).toContain(
+      'its own first values',
+    )
+  })
+
   it('--version', async () => {
     const { version } = JSON.parse(readFileSync('package.json', 'utf8'))
     expect(await cli('--version')).toEqual({ exitCode: 0, stdout: version, stderr: '' })
@@ -73,7 +89,7 @@ describe('the exit code and the output of', () => {
 describe.each([
   ['run', scenario],
   ['replay', recorded],
-  ['check', recorded],
+  ['check', await answeredRun()],
   ['svg', recorded],
 ])('%s', (command, path) => {
   const text = readFileSync(path, 'utf8')
@@ -139,7 +155,7 @@ it.each([
   [['replay', scenario], 'This is a scenario'],
   [['replay', file('empty', '')], 'This file is empty.'],
   [['replay', 'package.json'], /^package\.json: /],
-  [['check', file('field.json', '[{"client": 7}]')], /field\.json: .*client/],
+  [['check', file('field.json', '[{"client": 7}]')], /field\.json: Line 1: .*no field operation/],
   [['fuzz', '--seeds', 'many'], '--seeds takes 7 or 1..1000, not many.'],
   [['fuzz', '--rule', 'constructor'], 'There is no rule constructor'],
   [['--port', '99999'], '--port takes a number from 0 to 65535, not 99999.'],

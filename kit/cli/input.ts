@@ -5,7 +5,7 @@ import type { Opened } from '../../src/debug/recording/shared-run'
 import { parseScenarioLink } from '../../src/debug/sharing/scenario-link'
 import { openLink, openRunText } from '../../src/debug/sharing/share-run'
 import { CannotJudge } from '../../src/lib/cannot-judge'
-import { type InputKind, kindOfInput, wrongInput } from '../../src/lib/input-kind'
+import { fragmentIn, type InputKind, kindOfInput, wrongInput } from '../../src/lib/input-kind'
 import { brief } from '../../src/lib/near-word'
 import { printable } from '../../src/lib/printable'
 import { reasonOf } from '../../src/lib/reason-of'
@@ -101,6 +101,13 @@ export async function openRun({
   return opened
 }
 
+/** What to throw instead of passing a run that `lacksHash`. */
+export const missingHash = (): CannotJudge =>
+  new CannotJudge(
+    null,
+    'This run has no usable "hash", so it is not known whether it replays as it was recorded. Save it again from the page that recorded it.',
+  )
+
 const isLink = (file: string): boolean => /^(https?:\/\/|#\/)/i.test(file)
 
 function nameOf(file: string): string {
@@ -115,14 +122,6 @@ export async function readInput(file: string): Promise<string> {
   if (isLink(file))
     throw new Error('This link has no run or scenario after its #. Nothing is downloaded.')
   return text
-}
-
-/** Mail programs put brackets around a link and break it into lines, and HTML escapes its `&`. */
-function fragmentIn(text: string): string | undefined {
-  const [, fragment] =
-    /^[<"“]?(?:https?:\/\/[^#\s]*)?(#\/(?:run|scenario)\?[^]*)$/i.exec(text.trim()) ?? []
-  const bare = /^\s*[<"“]/.test(text) ? fragment?.replace(/[>"”]$/, '') : fragment
-  return bare?.replaceAll(/[\r\n]+[ \t]*/g, '').replaceAll('&amp;', '&')
 }
 
 const maxMegabytes = 500

@@ -18,7 +18,7 @@ import { newWorld } from '../../src/world/new-world'
 import { recordedStep, standing } from '../../src/world/recorded-step'
 import type { RecordedStep } from '../../src/world/recorded-step'
 import type { Command } from './command'
-import { openRun, reportEach } from './input'
+import { missingHash, openRun, reportEach } from './input'
 import type { Input, Report } from './input'
 
 export const replay: Command<{ events?: true }> = {
@@ -31,7 +31,7 @@ export const replay: Command<{ events?: true }> = {
 }
 
 export async function replayReport(input: Input, events = false): Promise<Report> {
-  const { run, complaints: damage } = await openRun(input)
+  const { run, complaints: damage, lacksHash } = await openRun(input)
   const main = judgeRun(run, input)
   const otherBranch = otherBranchOf(run)
   const other = otherBranch && judgeRun(otherBranch, input)
@@ -44,8 +44,10 @@ export async function replayReport(input: Input, events = false): Promise<Report
   const sentences = events
     ? stepsOf(run, input).map((step) => `${step.event} ${describeStep(step)}`)
     : undefined
+  const hasFailed = complaints.length + violations.length > 0 || failure !== undefined
+  if (lacksHash && !hasFailed) throw missingHash()
   return {
-    exitCode: complaints.length + violations.length > 0 || failure !== undefined ? 1 : 0,
+    exitCode: hasFailed ? 1 : 0,
     lines: [
       ...(sentences ?? []),
       `${run.records.length} events were computed again.`,

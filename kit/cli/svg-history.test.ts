@@ -10,7 +10,7 @@ it('draws a history file, whose values stay text', async () => {
     file('history.txt', '0 :invoke :read nil\n0 :ok :read "<b>"'),
   )
   expect(exitCode).toBe(0)
-  expect(stdout).toContain('process 0 read register="&#60;b&#62;"')
+  expect(stdout).toContain('process 0 read register=&#34;&#60;b&#62;&#34;')
   expect(stdout).not.toContain('<b>')
 })
 

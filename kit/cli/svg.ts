@@ -3,33 +3,34 @@ import { basename, join } from 'node:path'
 
 import { Option } from 'commander'
 
-import { readHistory } from '../../src/check/formats/read-history'
 import { explainHistory } from '../../src/check/linearizability/explain-history'
 import { encodeRunFile } from '../../src/debug/recording/run-file'
 import { putInPicture } from '../../src/debug/recording/run-picture'
 import { historySvg, runHistorySvg } from '../../src/ui/history/history-svg'
 import { spaceTimeSvg } from '../../src/ui/space-time/space-time-svg'
+import { historyIn, initialOption } from './check'
 import type { Command } from './command'
 import { openRun, reportEach } from './input'
 import type { Input } from './input'
 import { printXml } from './output'
 import { stepsOf } from './replay'
 
-export const svg: Command<{ out?: string; history?: boolean }> = {
+export const svg: Command<{ out?: string; history?: boolean; initial?: string }> = {
   name: 'svg',
   about: 'draws the servers and messages of a run, or a history',
   files: 'runs or histories',
   options: [
     new Option('--out <path>', 'the file to write, or a folder for several pictures'),
     new Option('--history', 'of a run, draw what its clients saw'),
+    initialOption,
   ],
-  async run({ out, json, history = false }, files) {
+  async run({ out, json, initial, history = false }, files) {
     const isFolder = out !== undefined && statSync(out, { throwIfNoEntry: false })?.isDirectory()
     if (files.length > 1 && !isFolder && !(json && out === undefined))
       throw new Error('For several pictures, --out must name a folder that exists.')
     const usedNames = new Set<string>()
     return reportEach(files, { json, reads: ['history', 'run'] }, async (input) => {
-      const { picture, complaints } = await draw(input, history)
+      const { picture, complaints } = await draw(input, history, initial)
       const path = isFolder ? join(out, pictureName(input.name, usedNames)) : out
       if (path !== undefined) writeFileSync(path, picture)
       else if (!json) printXml(picture)
@@ -46,12 +47,12 @@ export const svg: Command<{ out?: string; history?: boolean }> = {
 async function draw(
   input: Input,
   asHistory: boolean,
+  initial: string | undefined,
 ): Promise<{ readonly picture: string; readonly complaints: readonly string[] }> {
-  const { text, progress } = input
-  if (input.kind === 'history') {
-    const history = readHistory(text, (done) => progress('reading', done))
-    const explained = explainHistory(history, (done) => progress('searching', done))
-    return { picture: historySvg(explained), complaints: [] }
+  const history = historyIn(input, initial)
+  if (history !== null) {
+    const explained = explainHistory(history, (done) => input.progress('searching', done))
+    return { picture: historySvg(explained), complaints: history.notes ?? [] }
   }
   const { run, complaints } = await openRun(input)
   const diagram = asHistory

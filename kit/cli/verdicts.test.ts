@@ -39,7 +39,7 @@ describe('the sample files', () => {
     'the released stale-read.%s opens whole and is judged',
     async (ending) => {
       const path = `src/debug/testing/stale-read.${ending}`
-      expect(await cli('check', path)).toMatchObject(result(1, 'the turn of C get x → 1'))
+      expect(await cli('check', path)).toMatchObject(result(1, 'C read x=1 after'))
       const { exitCode, stdout } = await cli('replay', path, '--json')
       expect(JSON.parse(stdout)).toMatchObject({
         events: 75,
@@ -56,7 +56,9 @@ const staleRead = `${lagging}get B x @S3 mode=local\n`
 
 describe.each(['check', 'replay'])('%s', (command) => {
   const sentence =
-    command === 'check' ? 'B get x → ∅' : 'B read x as absent after A was told that x=1 is done.'
+    command === 'check'
+      ? 'B read that x is absent after A was told that x=1.'
+      : 'B read x as absent after A was told that x=1 is done.'
 
   it('fails on a stale local read', async () => {
     expect((await cli(command, await save(lagging))).exitCode).toBe(0)
@@ -79,6 +81,12 @@ describe.each(['check', 'replay'])('%s', (command) => {
     expect(await cli(command, file('differs.json', text))).toMatchObject(result(1, 'differs'))
   })
 
+  it.each(['', '"hash":"none",'])('does not pass a run with %j for its hash', async (hash) => {
+    const text = encodeRunFile(await record(lagging)).replace(/"hash":"\w+",/, hash)
+    const stderr = expect.stringContaining('no usable "hash"')
+    expect(await cli(command, file('no-hash.json', text))).toMatchObject({ exitCode: 2, stderr })
+  })
+
   it('fails on a run that is cut off before its stale read', async () => {
     const text = readFileSync(await save(staleRead), 'utf8')
       .split('\n')
@@ -96,7 +104,8 @@ it('run names what broke, also if no line asks', async () => {
 })
 
 it('check says so if no operation was answered', async () => {
-  expect((await cli('check', file('empty.json', '[]'))).stdout).toMatch(/^Nothing to check/)
+  for (const text of ['[]', '; a comment', '0 :invoke :write 1\n0 :fail :write 1'])
+    expect(await cli('check', file('empty.edn', text))).toMatchObject(result(2, 'Nothing to check'))
 })
 
 describe('a search that runs out of steps', () => {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import { listVectors, readVector } from '../lib/testing/vectors'
 import { readHistory } from './formats/read-history'
-import { checkLinearizability } from './linearizability/linearizability'
+import { explainHistory } from './linearizability/explain-history'
 
 describe.each([
   { folder: 'knossos/good', files: 113, verdict: 'linearizable' },
@@ -12,7 +12,14 @@ describe.each([
     expect(listVectors(folder)).toHaveLength(files)
   })
 
-  it.each(listVectors(folder))(`%s is ${verdict}`, (path) => {
-    expect(checkLinearizability(readHistory(readVector(path))).type).toBe(verdict)
+  it.each(listVectors(folder))(`%s is ${verdict}, if it has an answer`, (path) => {
+    const expected = hasAnswer(path) ? verdict : 'empty'
+    expect(explainHistory(readHistory(readVector(path))).verdict).toBe(expected)
   })
+})
+
+const hasAnswer = (path: string): boolean => readVector(path).includes(':type :ok')
+
+it('four of the good histories have nothing to check', () => {
+  expect(listVectors('knossos/good').filter((path) => !hasAnswer(path))).toHaveLength(4)
 })

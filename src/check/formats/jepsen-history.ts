@@ -1,66 +1,108 @@
-import { isValue } from '../../kv/operation'
-import type { Operation } from '../../kv/operation'
+import { isValue, type Operation } from '../../kv/operation'
+import { CannotJudge, refuseNearMiss } from '../../lib/cannot-judge'
 import { brief } from '../../lib/near-word'
-import { emptyMap, set } from '../../lib/persistent-map'
+import { emptyMap } from '../../lib/persistent-map'
 import type { History, HistoryOperation, Observation } from '../linearizability/history'
-import { refuse } from './forms'
-import type { Row } from './forms'
+import { EdnReader, Keyword } from './edn'
+import { createRowOrder } from './row-order'
+import { nameOf, refuse, type Row } from './rows'
+import { createUnreadFields, jepsenFields } from './unread-fields'
 
-/** One register; `[key value]` pairs; or Porcupine's store of texts, which begin empty. */
-type Workload = 'register' | 'pairs' | 'texts'
+/** One register; `[key value]` pairs; registers in `:key`; or Porcupine's store of texts, which begin empty. */
+type Workload = 'register' | 'pairs' | 'keys' | 'texts'
 
 interface Call {
-  readonly row: Row
+  readonly line: number
+  readonly f: string
   readonly pending: { -readonly [K in keyof HistoryOperation]: HistoryOperation[K] }
 }
 
 /**
- * Reads Jepsen's operations, in the order of the file. `fail` did not happen. `info`, or no completion, may
- * happen at any later time. The nemesis is no client.
+ * Reads Jepsen's operations. `fail` did not happen. `info`, or no completion, may happen at any later time. The
+ * nemesis is no client.
  */
-export function readJepsenHistory(rows: Iterable<Row>): History {
-  const operations = new Set<HistoryOperation>()
+export function readJepsenHistory(
+  rows: Iterable<Row>,
+  initial: string | undefined,
+  notes: string[],
+): History {
+  const operations = new Set<Call['pending']>()
   const calls = new Map<string, Call>()
+  const [order, unread] = [createRowOrder(), createUnreadFields()]
   let workload: Workload | null = null
-  let at = 0
+  let [count, lastLine] = [0, 0]
   for (const row of rows) {
+    const { line } = row
+    const place = placeOf(row, line === lastLine ? count + 1 : null)
+    ;[count, lastLine] = [count + 1, line]
     const client = nameIn(row, 'process')
-    if (client === 'nemesis') continue
-    const type = nameIn(row, 'type')
+    if (client === 'nemesis' && !isAnswerOfClient(row)) continue
+    const [type, f] = [nameIn(row, 'type'), nameIn(row, 'f')]
     const call = calls.get(client)
     workload ??= workloadOf(row)
-    at++
+    const at = order.add(row, client)
     if (type === 'invoke') {
       if (call !== undefined)
         refuse(
-          row.line,
-          `Process ${client} calls again before its call in line ${call.row.line} has returned.`,
+          line,
+          `Process ${brief(client)} calls again before its call in line ${call.line} has returned.`,
         )
       const operation = operationOf(row, workload)
       const pending = { client: `process ${client}`, operation, invokedAt: at, response: null }
       operations.add(pending)
-      calls.set(client, { row, pending })
+      calls.set(client, { line, f, pending })
+      unread.add(row, pending)
       continue
     }
     if (!['ok', 'fail', 'info'].includes(type))
-      refuse(row.line, `The type is invoke, ok, fail or info, not ${brief(type)}.`)
-    if (call === undefined) refuse(row.line, `Process ${client} returns without a call.`)
-    if (nameIn(row, 'f') !== nameIn(call.row, 'f')) refuseOther(row, call)
+      refuse(line, `The type is invoke, ok, fail or info, not ${brief(type)}.`)
+    if (call === undefined) refuse(line, `Process ${brief(client)} returns without a call.`)
+    if (f !== call.f) refuseOther(row, call)
+    unread.add(row, null)
     calls.delete(client)
     if (type === 'fail') operations.delete(call.pending)
-    if (type === 'ok') call.pending.response = { at, seen: seenIn(row, call, workload) }
+    if (type === 'ok') call.pending.response = { at, seen: seenIn(row, call, workload), place }
   }
-  const keys = new Set(
-    workload === 'texts' ? [...operations].map(({ operation }) => operation.key) : [],
-  )
-  const initial = [...keys].reduce((values, key) => set(values, key, ''), emptyMap<string>())
-  return { initial, operations: [...operations] }
+  const positionOf = order.end(notes)
+  if (positionOf !== null)
+    for (const each of operations) {
+      each.invokedAt = positionOf(each.invokedAt)
+      each.response &&= { ...each.response, at: positionOf(each.response.at) }
+    }
+  const history: History = {
+    initial: emptyMap(),
+    operations: [...operations],
+    assumed: firstValue(initial, workload),
+    isRegister: workload === 'register',
+    notes,
+  }
+  unread.end(history, notes)
+  return history
+}
+
+/** `number` counts the rows. It is needed only if several are on one line. */
+function placeOf({ line, fields: { index } }: Row, number: number | null): string {
+  if (typeof index === 'number') return `line ${line}, :index ${index}`
+  return number === null ? `line ${line}` : `line ${line}, row ${number}`
+}
+
+const isAnswerOfClient = ({ fields }: Row): boolean =>
+  nameOf(fields.type) === 'ok' && ['read', 'write', 'cas'].includes(nameOf(fields.f) ?? '')
+
+/** It is typed as in the file. A shell removes quotes, so other words are strings. */
+function firstValue(typed: string | undefined, workload: Workload | null): string | null {
+  if (workload === 'texts') return typed?.replace(/^"(.*)"$/s, '$1') ?? ''
+  if (typed === undefined) return null
+  if (/^[[({]/.test(typed))
+    throw new CannotJudge(null, 'The first value is a number, string, keyword or nil.')
+  const isEdn = /^(-?\d+(\.\d+)?|nil|null|true|false|:[\w-]+|"[^"\\]*")$/.test(typed)
+  return textOf({ line: 1 }, isEdn ? new EdnReader(typed).read() : typed, 'register')
 }
 
 function workloadOf(row: Row): Workload {
   const { key, value } = row.fields
   if (key !== undefined)
-    return ['get', 'put', 'append'].includes(nameIn(row, 'f')) ? 'texts' : 'pairs'
+    return ['get', 'put', 'append'].includes(nameIn(row, 'f')) ? 'texts' : 'keys'
   const isPair = Array.isArray(value) && (nameIn(row, 'f') !== 'cas' || Array.isArray(value[1]))
   return isPair ? 'pairs' : 'register'
 }
@@ -85,10 +127,12 @@ function operationOf(row: Row, workload: Workload): Operation {
   return { type: f === 'append' ? f : 'put', key, value }
 }
 
+const succeeded: Observation = { type: 'kind', kind: 'ok' }
+
 function seenIn(row: Row, call: Call, workload: Workload): Observation {
   const operation = operationOf(row, workload)
   if (JSON.stringify(operation) !== JSON.stringify(call.pending.operation)) refuseOther(row, call)
-  if (operation.type !== 'get') return { type: 'kind', kind: 'ok' }
+  if (operation.type !== 'get') return succeeded
   const [, given] = keyAndValue(row, workload)
   if (given === undefined) refuse(row.line, 'This read returns no value.')
   const value = textOf(row, given, workload) ?? (workload === 'texts' ? '' : null)
@@ -96,14 +140,15 @@ function seenIn(row: Row, call: Call, workload: Workload): Observation {
 }
 
 function refuseOther({ line }: Row, call: Call): never {
-  refuse(line, `This is not the operation that its process called in line ${call.row.line}.`)
+  refuse(line, `This is not the operation that its process called in line ${call.line}.`)
 }
 
 function keyAndValue(row: Row, workload: Workload): readonly [string, unknown] {
   const { key, value } = row.fields
-  if (key === undefined && workload === 'register') return ['register', value]
-  const pair =
-    key === undefined && workload === 'pairs' ? pairIn(row, value, '[key value]') : [key, value]
+  if (key !== undefined && (workload === 'register' || workload === 'pairs'))
+    refuse(row.line, 'This operation has a key field, but the first has none. Give one to all.')
+  if (workload === 'register') return ['register', value]
+  const pair = workload === 'pairs' ? pairIn(row, value, '[key value]') : [key, value]
   return [textOf(row, pair[0], workload) ?? refuse(row.line, 'The key is missing.'), pair[1]]
 }
 
@@ -114,11 +159,11 @@ function pairIn({ line }: Row, value: unknown, shape: string): readonly unknown[
 }
 
 /** In a register, 1, "1" and :1 are three values. */
-function textOf({ line }: Row, value: unknown, workload: Workload): string | null {
+function textOf({ line }: Pick<Row, 'line'>, value: unknown, workload: Workload): string | null {
   if (value === null || value === undefined) return null
   if (typeof value === 'number' || typeof value === 'bigint' || typeof value === 'boolean')
     return String(value)
-  if (isKeyword(value)) return `:${value.key}`
+  if (value instanceof Keyword) return `:${value.name}`
   if (typeof value !== 'string')
     refuse(line, 'A key or value is a number, string, keyword or nil. Is this another workload?')
   const text = workload === 'texts' ? value : `"${value}"`
@@ -126,14 +171,8 @@ function textOf({ line }: Row, value: unknown, workload: Workload): string | nul
 }
 
 function nameIn({ fields, line }: Row, field: string): string {
-  const value = fields[field]
-  if (isKeyword(value)) return value.key
-  if (typeof value === 'string' || typeof value === 'number') return String(value).replace(/^:/, '')
+  const name = nameOf(fields[field])
+  if (name !== null) return name
+  refuseNearMiss(fields, jepsenFields, line)
   return refuse(line, `This operation has no ${field}.`)
-}
-
-/** A keyword as the EDN parser returns it. */
-export function isKeyword(value: unknown): value is { readonly key: string } {
-  if (typeof value !== 'object' || value === null || Object.keys(value).length !== 1) return false
-  return 'key' in value && typeof value.key === 'string'
 }

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 
+import { explainHistory } from '../linearizability/explain-history'
 import { checkLinearizability } from '../linearizability/linearizability'
 import { createMaelstromHistory } from './maelstrom-history'
 
@@ -7,7 +8,8 @@ type Message = readonly [src: string, dest: string, body: unknown]
 
 function historyOf(messages: readonly Message[]) {
   const collector = createMaelstromHistory((name) => name.startsWith('n'))
-  for (const [i, [src, dest, body]] of messages.entries()) collector.add({ src, dest, body }, i + 1)
+  for (const [i, [src, dest, body]] of messages.entries())
+    collector.add({ src, dest, body }, i + 1, i + 1)
   return collector.history()
 }
 
@@ -44,6 +46,7 @@ it.each([
   [cas(2), { type: 'cas_ok' }, 'illegal'],
   [cas(1), error(22), 'illegal'],
   [cas(2), error(22), 'linearizable'],
+  [cas(2), error(20), 'illegal'],
 ])('after writing 1, %j with %j is %s', (request, reply, verdict) => {
   expect(verdictOf([write, { type: 'write_ok' }], [request, reply])).toBe(verdict)
 })
@@ -67,4 +70,35 @@ it('a forwarded request counts once, any server may answer, and a late answer is
     { invokedAt: 1, response: null },
     { invokedAt: 2, response: { at: 6 } },
   ])
+})
+
+it.each([
+  [{ type: 'write', Key: 0, value: 1, msg_id: 1 }, { type: 'write_ok', in_reply_to: 1 }, 1],
+  [{ type: 'write', key: 0, val: 1, msg_id: 1 }, { type: 'write_ok', in_reply_to: 1 }, 1],
+  [{ type: 'put', key: 0, value: 1, msg_id: 1 }, { type: 'put_ok', in_reply_to: 1 }, 1],
+  [write, { type: 'write_ok' }, 1],
+  [{ ...write, msg_id: 1 }, { type: 'write_ok', inReplyTo: 1 }, 2],
+  [{ ...write, msg_id: 1 }, { type: 'done', in_reply_to: 1 }, 2],
+  [{ ...write, msg_id: 2 }, { type: 'write_ok', in_reply_to: 2 }, 3],
+])('gives no verdict after %j and %j', (request, reply, line) => {
+  const history = historyOf([
+    ['c1', 'n1', request],
+    ['n1', 'c1', reply],
+    ['c1', 'n1', { ...read, key: 0, msg_id: 2 }],
+    ['n1', 'c1', { ...readOk(1), in_reply_to: 2 }],
+  ])
+  expect(explainHistory(history)).toMatchObject({
+    verdict: 'unknown',
+    sentence: expect.stringContaining(`line ${line} has`),
+  })
+})
+
+it('a request that is sent again after an error counts', () => {
+  const { operations } = historyOf([
+    ['c1', 'n1', { ...write, msg_id: 1 }],
+    ['n1', 'c1', { ...error(11), in_reply_to: 1 }],
+    ['c1', 'n2', { ...write, msg_id: 1 }],
+    ['n2', 'c1', { type: 'write_ok', in_reply_to: 1 }],
+  ])
+  expect(operations).toMatchObject([{ invokedAt: 3, response: { at: 4 } }])
 })

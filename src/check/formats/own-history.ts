@@ -3,10 +3,11 @@ import * as v from 'valibot'
 import { fieldsOf, operationTypes } from '../../kv/operation'
 import type { Operation } from '../../kv/operation'
 import { describeOperation } from '../../kv/spelling'
+import { refuseNearMiss } from '../../lib/cannot-judge'
 import { brief } from '../../lib/near-word'
-import type { HistoryOperation } from '../linearizability/history'
-import { refuse } from './forms'
-import type { Row } from './forms'
+import { emptyMap } from '../../lib/persistent-map'
+import type { History, HistoryOperation } from '../linearizability/history'
+import { refuse, type Row } from './rows'
 
 /** A number, or its digits as text. */
 type Time = number | string
@@ -15,9 +16,11 @@ const time = v.union([
   v.pipe(v.number(), v.minValue(0), v.finite()),
   v.pipe(v.string(), v.regex(/^\d{1,40}(\.\d{1,40})?$/, 'A time is a number from 0 up.')),
 ])
+/** The store holds texts, so 1 and "1" are the same. */
+const text = v.pipe(v.union([v.string(), v.number(), v.boolean()]), v.transform(String))
 const field = {
-  text: v.string(),
-  textOrAbsent: v.nullable(v.string()),
+  text,
+  textOrAbsent: v.nullable(text),
   amount: v.pipe(v.number(), v.safeInteger()),
 }
 const operation = v.variant(
@@ -25,15 +28,15 @@ const operation = v.variant(
   operationTypes.map((type) =>
     v.object({
       type: v.literal(type),
-      key: v.string(),
+      key: text,
       ...Object.fromEntries(fieldsOf(type).map(([name, kind]) => [name, field[kind]])),
     }),
   ),
 )
 const reply = v.variant('type', [
-  v.object({ type: v.literal('ok'), value: v.nullable(v.string()) }),
-  v.object({ type: v.literal('mismatch'), actual: v.nullable(v.string()) }),
-  v.object({ type: v.literal('notANumber'), actual: v.string() }),
+  v.object({ type: v.literal('ok'), value: v.nullable(text) }),
+  v.object({ type: v.literal('mismatch'), actual: v.nullable(text) }),
+  v.object({ type: v.literal('notANumber'), actual: text }),
   v.object({ type: v.literal('tooLong') }),
 ])
 const seen = v.variant('type', [
@@ -44,37 +47,76 @@ const seen = v.variant('type', [
   }),
 ])
 const schema = v.object({
-  client: v.string(),
+  client: text,
   operation,
   invokedAt: time,
   response: v.nullable(v.object({ at: time, seen })),
 })
 
 /** Reads a history as `raft.history()` returns it. */
-export function readOwnHistory(rows: Iterable<Row>): readonly HistoryOperation[] {
+export function readOwnHistory(rows: Iterable<Row>, initial: string | undefined): History {
+  const unread = new Set<string>()
   const parsed = Array.from(rows, ({ fields, line }, i) => {
     const result = v.safeParse(schema, fields)
-    if (result.success) return { line, each: result.output }
-    const [issue] = result.issues
-    return refuse(line, `Operation ${i + 1}, ${v.getDotPath(issue)}: ${issue.message}`)
+    if (!result.success) return refuseIssue(result.issues[0], line, i + 1)
+    for (const name of unreadIn(fields, result.output)) if (unread.size < 20) unread.add(name)
+    return { line, each: result.output }
   })
   const positionOf = positionsOf(
     parsed.flatMap(({ each }) => [each.invokedAt, each.response?.at ?? 0]),
   )
-  return parsed.map(({ line, each }, i) => {
+  const operations = parsed.map(({ line, each }, i): HistoryOperation => {
     // The schema checks the fields of an operation, but has no type for them.
-    const asked = each.operation as Operation
+    const operation = each.operation as Operation
     const invokedAt = positionOf(each.invokedAt)
-    const response = each.response && { at: positionOf(each.response.at), seen: each.response.seen }
+    const place = line === parsed[i - 1]?.line ? `line ${line}, operation ${i + 1}` : `line ${line}`
+    const response = each.response && {
+      at: positionOf(each.response.at),
+      seen: each.response.seen,
+      place,
+    }
     if (response !== null && response.at < invokedAt) {
-      const name = `Operation ${i + 1}, ${brief(describeOperation(asked))} of ${brief(each.client)},`
+      const name = `Operation ${i + 1}, ${brief(describeOperation(operation))} of ${brief(each.client)},`
       refuse(
         line,
         `${name} is answered at ${each.response?.at}, before its request at ${each.invokedAt}.`,
       )
     }
-    return { client: each.client, operation: asked, invokedAt, response }
+    return { client: each.client, operation, invokedAt, response }
   })
+  const assumed =
+    initial === undefined || /^(nil|null)$/.test(initial)
+      ? null
+      : initial.replace(/^"(.*)"$/s, '$1')
+  const notes =
+    unread.size > 0 ? [`Fields that were not read: ${[...unread].map(brief).join(', ')}.`] : []
+  return { initial: emptyMap(), operations, assumed, notes }
+}
+
+function refuseIssue(issue: v.BaseIssue<unknown>, line: number, number: number): never {
+  const path = v.getDotPath(issue)
+  const last = issue.path?.at(-1)
+  if (last?.type === 'object' && last.value === undefined) {
+    refuseNearMiss(last.input, { [last.key]: [] }, line)
+    const hint = path === 'response' ? ' It is null without an answer.' : ''
+    refuse(line, `Operation ${number} has no field ${path}.${hint}`)
+  }
+  const problem =
+    issue.kind === 'schema'
+      ? `must be ${issue.expected}, not ${brief(issue.received)}`
+      : `can't be ${brief(issue.received)}`
+  refuse(line, `In operation ${number}, ${path} ${problem}.`)
+}
+
+/** The paths of the fields that the schema has left out. */
+function unreadIn(given: unknown, read: unknown): string[] {
+  if (typeof given !== 'object' || given === null || typeof read !== 'object' || read === null)
+    return []
+  return Object.entries(given).flatMap(([name, value]) =>
+    Object.hasOwn(read, name)
+      ? unreadIn(value, Reflect.get(read, name)).map((path) => `${name}.${path}`)
+      : name,
+  )
 }
 
 /** Times stay as they are if doubles hold them. Otherwise each is replaced by its rank. */

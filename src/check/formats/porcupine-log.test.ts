@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 
+import { kindOfInput } from '../../lib/input-kind'
 import { explainHistory } from '../linearizability/explain-history'
-import { looksLikeHistory } from './detect-history'
 import { readHistory } from './read-history'
 
 const done = (f: string, key: string, value: string) =>
@@ -22,7 +22,7 @@ it('reads any keys and values of a key-value log', () => {
   fc.assert(
     fc.property(fc.array(write, { minLength: 1 }), (writes) => {
       const text = writes.map(({ type, key, value }) => done(type, key, value)).join('')
-      expect(looksLikeHistory(text)).toBe(true)
+      expect(kindOfInput(text)).toBe('history')
       expect(readHistory(text).operations.map(({ operation }) => operation)).toEqual(writes)
     }),
     { seed: 1 },

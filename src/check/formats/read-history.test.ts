@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
+import type { History } from '../linearizability/history'
 import { checkLinearizability } from '../linearizability/linearizability'
 import { anySmallHistory } from '../testing/histories'
 import { readHistory } from './read-history'
@@ -17,6 +18,9 @@ const object = ([process, type, f, value]: Line) => ({ process, type, f, value }
 const row = ([process, type, f, value]: Line) => `${process}\t:${type}\t:${f}\t${edn(value)}`
 const maps = (...lines: readonly Line[]) => lines.map(map).join('\n')
 const verdictOn = (text: string) => checkLinearizability(readHistory(text)).type
+
+const withoutPlaces = ({ operations }: History) =>
+  JSON.stringify(operations, (key, value) => (key === 'place' ? undefined : value))
 
 const writers: Readonly<Record<string, (lines: readonly Line[]) => string>> = {
   'an EDN vector with comments': (lines) => `; a "{ test\n[${lines.map(map).join(' ; }\r\n')}]`,
@@ -50,7 +54,7 @@ describe('a Jepsen history', () => {
     fc.assert(
       fc.property(anyLines, (lines) => {
         const history = readHistory(write(lines))
-        expect(history).toEqual(readHistory(maps(...lines)))
+        expect(withoutPlaces(history)).toEqual(withoutPlaces(readHistory(maps(...lines))))
         expect(history.operations).toHaveLength(
           lines.filter(([, type]) => type === 'ok' || type === 'info').length,
         )
@@ -114,7 +118,7 @@ describe('a Jepsen history', () => {
     ['{:process 0 :type :ok :f :read :value [1}]', "don't match"],
     [`{:process 0, :type :o\n${map([1, 'invoke', 'read', null])}`, 'not closed'],
     ['pe :ok, :f :read}', 'in braces was expected'],
-    [`{:value ${'['.repeat(70)}`, 'nested more than 64'],
+    [`{:value ${'['.repeat(210)}`, 'nested more than 200'],
   ])('with the second line %s is refused: %s', (second, reason) => {
     const read = () => readHistory(`${map([0, 'invoke', 'read', null])}\n${second}`)
     expect(read).toThrow(/^Line 2: /)

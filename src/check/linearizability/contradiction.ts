@@ -1,6 +1,5 @@
 import { definitionOf } from '../../kv/operation'
-import { get } from '../../lib/persistent-map'
-import type { History, HistoryOperation } from './history'
+import { type History, type HistoryOperation, initialValueOf } from './history'
 import { createKeySearch } from './key-search'
 import { answersWithValue, kindOf } from './kv-model'
 import type { KeyState } from './kv-model'
@@ -31,8 +30,8 @@ const nearAnchors = 12
 export function findContradiction(history: History, stuck: HistoryOperation): Operations {
   const { key } = stuck.operation
   const operations = history.operations.filter(({ operation }) => operation.key === key)
-  const budget = { left: maxWork }
-  const whole: Suffix = { key, initial: get(history.initial, key) ?? null, operations, budget }
+  const budget = { left: maxWork + 2 * operations.length }
+  const whole: Suffix = { key, initial: initialValueOf(history, key), operations, budget }
   if (isIllegal(whole, [stuck])) return [stuck]
   const answered = operations
     .filter((each) => each !== stuck && each.response !== null)

@@ -7,11 +7,27 @@ import { get } from '../../lib/persistent-map'
  * messages. Positions order all invocations and responses. Operations overlap if they share a position, which
  * is how an uncertain order is expressed.
  */
-export interface History {
+export interface History extends HistorySource {
   /** The values before the first operation. */
   readonly initial: Values
   /** In any order. */
   readonly operations: readonly HistoryOperation[]
+}
+
+/** What a reader knows about a history that came from a file. */
+export interface HistorySource {
+  /** The first value of the keys that `initial` lacks; null if they are absent. A file doesn't tell, so it is assumed. */
+  readonly assumed?: string | null
+  /** Whether there is only one key, which has no name in the file. */
+  readonly isRegister?: boolean
+  /** Sentences about what was left unread, or read in a way that the user may not expect. */
+  readonly notes?: readonly string[]
+  /** A sentence about an operation that could not be read. With it, there is no verdict. */
+  readonly unread?: string
+}
+
+export function initialValueOf({ initial, assumed }: History, key: string): string | null {
+  return get(initial, key) ?? assumed ?? null
 }
 
 export interface HistoryOperation {
@@ -28,6 +44,8 @@ export interface HistoryOperation {
 interface HistoryResponse {
   readonly at: number
   readonly seen: Observation
+  /** Where a file has the answer: `line 6`. */
+  readonly place?: string
 }
 
 /** How much is known of an outcome. */
@@ -43,13 +61,14 @@ export const initialClient = 'initial'
  * A history as one list that begins with an empty store. The initial values of the keys that it uses become
  * puts of `initialClient`, before all other operations.
  */
-export function flatHistory({ initial, operations }: History): readonly HistoryOperation[] {
+export function flatHistory(history: History): readonly HistoryOperation[] {
+  const { operations } = history
   const first = operations.reduce((min, { invokedAt }) => Math.min(min, invokedAt), Infinity)
   const at = first - 1
   const keys = new Set(operations.map(({ operation }) => operation.key))
   const puts = [...keys].flatMap((key): HistoryOperation | [] => {
-    const value = get(initial, key)
-    if (value === undefined) return []
+    const value = initialValueOf(history, key)
+    if (value === null) return []
     const response = { at, seen: { type: 'kind', kind: 'ok' } } as const
     return {
       client: initialClient,

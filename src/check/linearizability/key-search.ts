@@ -1,5 +1,6 @@
 import { createEventList } from './event-list'
 import type { EventList } from './event-list'
+import { createFailureCache, type FailureCache } from './failure-cache'
 import type { HistoryOperation, Observation } from './history'
 import { createKeyModel, firstUnwritten, isBlind, overwrites } from './kv-model'
 import type { Call, KeyModel, KeyState } from './kv-model'
@@ -35,6 +36,7 @@ export function createKeySearch(
   key: string,
   initial: KeyState,
   operations: readonly HistoryOperation[],
+  cache: FailureCache = createFailureCache(),
 ): KeySearch {
   const model = createKeyModel(operations)
   const answered = operations.flatMap((source, id): Answered | [] => {
@@ -46,6 +48,7 @@ export function createKeySearch(
   })
   const search: Search = {
     model,
+    cache,
     events: createEventList(answered),
     unanswered: groupUnanswered(operations, model),
     unwritten: firstUnwritten(initial, operations),
@@ -97,10 +100,13 @@ interface Node {
   stage: 'answered' | 'unanswered' | 'back'
   /** The moves that were not tried yet, the best one last. */
   moves: Move[] | null
+  /** How many moves of this stage were put into `moves` so far. */
+  listed: number
 }
 
 interface Search {
   readonly model: KeyModel
+  readonly cache: FailureCache
   readonly events: EventList<Answered>
   readonly unanswered: ReturnType<typeof groupUnanswered>
   /** An operation that no order explains. The search then only looks briefly for an earlier one. */
@@ -133,11 +139,11 @@ function advance(search: Search, steps: number): ReturnType<KeySearch['advance']
     if (due.source === search.unwritten) return 'illegal'
     if (open.length > maxFreeOverlap) search.steps -= open.length / callsPerStep
     if (node.stage === 'unanswered') listUnanswered(search, frontier)
-    else if (node.stage === 'answered' && !hasFailed(search, frontier))
+    else if (node.stage === 'answered' && (node.listed > 0 || !hasFailed(search, frontier)))
       listAnswered(search, frontier)
     else {
       if (node.parent === null) return 'illegal'
-      if (node.stage === 'back') recordFailure(node, frontier)
+      if (node.stage === 'back') recordFailure(search, frontier)
       search.steps -= 1 + open.length / callsPerStep
       undo(search, node.parent)
     }
@@ -163,9 +169,7 @@ function listAnswered({ node, model }: Search, { due, open }: Frontier): void {
     }
     moves.push({ call, after })
   }
-  node.stage = 'unanswered'
-  node.moves = moves
-  if (moves.length < 2) return
+  if (moves.length < 2) return keepMoves(node, moves, 'unanswered')
   // Of interchangeable operations, only the one that is answered first is tried.
   const signatures = new Set<string>()
   const distinct = moves
@@ -174,31 +178,41 @@ function listAnswered({ node, model }: Search, { due, open }: Frontier): void {
       call.signature ??= JSON.stringify([call.operation, call.seen])
       return signatures.size < signatures.add(call.signature).size
     })
-  node.moves = bestLast(distinct, due, model)
+  keepMoves(node, bestFirst(distinct, due, model), 'unanswered')
 }
 
-function listUnanswered(search: Search, { due }: Frontier): void {
+function listUnanswered(search: Search, { due, open }: Frontier): void {
   const { node, model } = search
-  const groups = search.unanswered(node.state, due.answeredAt)
+  const groups = search.unanswered(node.state, due.answeredAt, open)
   search.steps -= groups.length / callsPerStep
   const moves = groups.flatMap((call): Move | [] => {
     const after = erasesUnanswered(node, call) ? undefined : model.next(node.state, call)
     if (after === undefined || isCircle(node, after)) return []
     return model.isUseless(after) || model.isPast(after, due) ? [] : { call, after }
   })
-  node.stage = 'back'
-  node.moves = bestLast(moves, due, model)
+  keepMoves(node, bestFirst(moves, due, model), 'back')
+}
+
+/**
+ * Every node of the order holds its moves, and most need only the first. So a node keeps few of them, and lists
+ * them again if those fail.
+ */
+function keepMoves(node: Node, all: readonly Move[], nextStage: Node['stage']): void {
+  const end = 4 * node.listed + 4
+  node.moves = all.slice(node.listed, end).reverse()
+  node.listed = end < all.length ? end : 0
+  if (end >= all.length) node.stage = nextStage
 }
 
 /** The best moves let the operation that is due come next. */
-function bestLast(moves: readonly Move[], due: Answered, model: KeyModel): Move[] {
+function bestFirst(moves: readonly Move[], due: Answered, model: KeyModel): Move[] {
   const best: Move[] = []
   const others: Move[] = []
   for (const move of moves) {
     const helps = move.call === due || model.next(move.after, due) !== undefined
     ;(helps ? best : others).push(move)
   }
-  return best.concat(others).reverse()
+  return best.concat(others)
 }
 
 /** An unanswered write that is overwritten before any client looks need not have happened. */
@@ -215,7 +229,7 @@ function isCircle(last: Node, after: KeyState): boolean {
 }
 
 function newNode(parent: Node | null, call: Node['call'], state: KeyState, uses: Use | null): Node {
-  return { parent, call, state, uses, stage: 'answered', moves: null }
+  return { parent, call, state, uses, stage: 'answered', moves: null, listed: 0 }
 }
 
 function take(search: Search, { call, after }: Move): void {
@@ -244,11 +258,12 @@ function placeOf({ call }: Node, { due, open }: Frontier): string {
   return (call?.seen === null ? ['unanswered', ...distances] : distances).join()
 }
 
-function recordFailure(node: Node, frontier: Frontier): void {
+function recordFailure({ node, cache }: Search, frontier: Frontier): void {
   const failures = (frontier.due.failures ??= new Map())
   const byPlace: Map<string, (Use | null)[]> = failures.get(node.state) ?? new Map()
   const place = placeOf(node, frontier)
   failures.set(node.state, byPlace.set(place, [node.uses].concat(byPlace.get(place) ?? [])))
+  cache.count(failures)
 }
 
 /** Whether the search failed from here before, with at least the same unanswered writes left. */

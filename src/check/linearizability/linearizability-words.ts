@@ -1,5 +1,6 @@
 import { definitionOf, withTexts } from '../../kv/operation'
 import { describeOperation } from '../../kv/spelling'
+import { printable } from '../../lib/printable'
 import type { Violation } from '../checker'
 import { initialClient } from './history'
 import type { History, HistoryOperation, Observation } from './history'
@@ -22,17 +23,14 @@ export function violationOf(verdict: Verdict): Violation | null {
       : `After ${before}${last.map(tell).join(', ')} it is the turn of ${next}, which does not fit.`
   return {
     invariant: 'Linearizability',
-    detail: `No order explains what clients saw of ${verdict.key}. ${why}`,
+    detail: `No order explains what clients saw of ${describeKeys([verdict.key])}. ${why}`,
   }
 }
 
 /** A verdict of any kind in words. */
 export function describeVerdict(verdict: Verdict, { operations }: History): string {
-  if (verdict.type === 'unknown') {
-    const more = verdict.keys.length - mostTold
-    const keys = verdict.keys.slice(0, mostTold).join(', ') + (more > 0 ? ` and ${more} more` : '')
-    return `Not known: the operations on ${keys} have too many possible orders.`
-  }
+  if (verdict.type === 'unknown')
+    return `Not known: the operations on ${describeKeys(verdict.keys, mostTold)} have too many possible orders.`
   const { length } = operations.filter(({ client }) => client !== initialClient)
   return (
     violationOf(verdict)?.detail ?? `Linearizable: there is an order for all ${length} operations.`
@@ -48,8 +46,8 @@ export function describeStaleRead(verdict: Verdict): string | null {
     return null
   if (write.response.at >= stuck.invokedAt || kindOf(write.response.seen) !== 'ok') return null
   // The page's clients have the name of their run behind a dot.
-  const [reader, writer] = [stuck, write].map(({ client }) => client.split('.')[0])
-  const read = `${shorten(verdict.key)} as ${describeSeen(stuck.response.seen, 'absent')}`
+  const [reader, writer] = [stuck, write].map(({ client }) => shorten(client.split('.')[0] ?? ''))
+  const read = `${describeKeys([verdict.key])} as ${describeSeen(stuck.response.seen, 'absent')}`
   const written = describeOperation(withTexts(write.operation, shorten))
   const before =
     write.client === initialClient
@@ -63,7 +61,7 @@ const mostTold = 4
 
 function tell({ client, operation, response }: HistoryOperation): string {
   const seen = response === null ? '?' : describeSeen(response.seen)
-  return `${client} ${describeOperation(withTexts(operation, shorten))} → ${seen}`
+  return `${shorten(client)} ${describeOperation(withTexts(operation, shorten))} → ${seen}`
 }
 
 export function describeSeen(seen: Observation, absent = '∅'): string {
@@ -75,7 +73,16 @@ export function describeSeen(seen: Observation, absent = '∅'): string {
     : outcome.type
 }
 
-/** Appended texts differ at their ends, so the middle is left out. */
+/** A user's text for a sentence, on one line. Appended texts differ at their ends, so the middle is left out. */
 export function shorten(text: string): string {
-  return text.length <= 48 ? text : `${text.slice(0, 16)}…${text.slice(-31)}`
+  return printable(text.length <= 48 ? text : `${text.slice(0, 16)}…${text.slice(-31)}`)
+}
+
+/** `x`, `key 7`, `keys 4, 5 and 6`. A key that is no word would be taken for a value. */
+export function describeKeys(keys: readonly string[], max = Infinity): string {
+  const names = keys.slice(0, max).map((key) => shorten(key) || '""')
+  if (keys.length > max) names.push(`${keys.length - max} more`)
+  const last = names.pop() ?? ''
+  if (names.length > 0) return `keys ${names.join(', ')} and ${last}`
+  return /^\p{L}/u.test(last) ? last : `key ${last}`
 }

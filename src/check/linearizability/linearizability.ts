@@ -1,6 +1,6 @@
 import { definitionOf } from '../../kv/operation'
-import { get } from '../../lib/persistent-map'
-import type { History, HistoryOperation } from './history'
+import { createFailureCache } from './failure-cache'
+import { type History, type HistoryOperation, initialValueOf } from './history'
 import { createKeySearch } from './key-search'
 import type { KeySearch, Longest } from './key-search'
 
@@ -19,45 +19,61 @@ function defaultSteps({ operations }: History): number {
 /**
  * Whether every operation can be explained as if it had happened at one instant between its invocation and
  * its response, on a single store (Herlihy & Wing 1990). It needs only the history: no clock, no server.
+ */
+export function checkLinearizability(
+  history: History,
+  steps?: number,
+  onProgress?: (shareOfSteps: number) => void,
+): Verdict {
+  const keys: string[] = []
+  for (const { result, search } of checkKeys(history, steps, onProgress)) {
+    if (result === 'illegal') return { type: result, key: search.key, longest: search.longest() }
+    if (result === 'open') keys.push(search.key)
+  }
+  return keys.length === 0 ? { type: 'linearizable' } : { type: 'unknown', keys }
+}
+
+/**
+ * Yields each key once, as soon as it is decided or given up.
  *
  * A history is linearizable exactly if the history of each key is. The search for one key can take
  * exponentially long, while another key is quickly found illegal. So the keys take turns and share one budget
  * of steps. A turn that decides its key is free.
  */
-export function checkLinearizability(
+export function* checkKeys(
   history: History,
   steps: number = defaultSteps(history),
   onProgress: (shareOfSteps: number) => void = () => {},
-  onLegalOrder?: (ofOneKey: readonly HistoryOperation[]) => void,
-): Verdict {
-  let open = searchesOf(history)
+): Generator<{ readonly result: ReturnType<KeySearch['advance']>; readonly search: KeySearch }> {
+  let searches: Iterable<KeySearch> = searchesOf(history)
   let left = steps
-  while (open.length > 0 && left > 0) {
-    onProgress(1 - left / steps)
-    const still: KeySearch[] = []
-    for (const search of open) {
+  for (;;) {
+    const open: KeySearch[] = []
+    for (const search of searches) {
+      onProgress(1 - Math.max(0, left) / steps)
       const result = search.advance(Math.min(steps, stepsPerTurn))
-      if (result === 'illegal') return { type: result, key: search.key, longest: search.longest() }
-      if (result === 'open') still.push(search)
-      else onLegalOrder?.(search.order())
+      if (result === 'open') left -= stepsPerTurn
+      if (result === 'open' && left > 0) open.push(search)
+      else yield { result, search }
     }
-    left -= still.length * stepsPerTurn
-    open = still
+    if (open.length === 0) return
+    searches = open
   }
-  if (open.length === 0) return { type: 'linearizable' }
-  return { type: 'unknown', keys: open.map(({ key }) => key) }
 }
 
 const stepsPerTurn = 1000
 
-function searchesOf({ initial, operations }: History): KeySearch[] {
+/** A search needs far more memory than its operations, so each is created only at its first turn. */
+function* searchesOf(history: History): Generator<KeySearch> {
   const byKey = new Map<string, HistoryOperation[]>()
-  for (const each of operations.filter(tells)) {
-    const ofKey = byKey.get(each.operation.key) ?? []
-    byKey.set(each.operation.key, ofKey)
-    ofKey.push(each)
+  for (const each of history.operations.filter(tells)) {
+    const ofKey = byKey.get(each.operation.key)
+    if (ofKey === undefined) byKey.set(each.operation.key, [each])
+    else ofKey.push(each)
   }
-  return [...byKey].map(([key, ofKey]) => createKeySearch(key, get(initial, key) ?? null, ofKey))
+  const cache = createFailureCache()
+  for (const [key, ofKey] of byKey)
+    yield createKeySearch(key, initialValueOf(history, key), ofKey, cache)
 }
 
 /** A read without an answer carries no information. */

@@ -1,5 +1,5 @@
 import type { HistoryOperation } from './history'
-import type { Call, KeyModel, KeyState } from './kv-model'
+import { type Call, isBlind, type KeyModel, type KeyState } from './kv-model'
 
 /** Unanswered writes with the same effect. They are interchangeable, so the earliest is used first. */
 export interface WriteGroup extends Call {
@@ -19,16 +19,24 @@ interface Link {
 
 /**
  * Groups the unanswered writes of one key, without those that can't explain any answer. Returns a function
- * that lists the groups with an unused member that was invoked by a position and may change this state.
+ * that lists the groups with an unused member that was invoked by a position, may change this state, and
+ * may be of use to one of the calls that can come next.
  */
 export function groupUnanswered(
   operations: readonly HistoryOperation[],
   model: KeyModel,
-): (state: KeyState, at: number) => readonly WriteGroup[] {
+): (state: KeyState, at: number, next: readonly Call[]) => readonly WriteGroup[] {
   const groups = new Map<string, WriteGroup>()
   /** A list for each value that a compare-and-set expects, and one (undefined) for all other writes. */
   const lists = new Map<KeyState | undefined, { readonly head: Link; last: Link }>()
   const unanswered = operations.filter(({ response }) => response === null)
+  if (unanswered.length === 0) return () => []
+  /** Puts that can only be of use to an answer that needs their value. They are in no list. */
+  const byValue = new Map<KeyState | undefined, WriteGroup>()
+  const isRegister = operations.every(needsOneValue)
+  const swapped = new Set(
+    unanswered.map(({ operation }) => operation.type === 'cas' && operation.expected),
+  )
   for (const each of unanswered.sort((a, b) => a.invokedAt - b.invokedAt)) {
     const { operation } = model.callOf(each)
     if (operation.type === 'put' && model.isUseless(operation.value)) continue
@@ -38,7 +46,8 @@ export function groupUnanswered(
     if (known !== undefined) continue
     const expected = operation.type === 'cas' ? operation.expected : undefined
     const head: Link = { after: null }
-    const list = lists.get(expected) ?? { head, last: head }
+    const isByValue = isRegister && operation.type === 'put' && !swapped.has(operation.value)
+    const list = (isByValue ? undefined : lists.get(expected)) ?? { head, last: head }
     const group = {
       operation,
       seen: null,
@@ -49,11 +58,16 @@ export function groupUnanswered(
     }
     list.last.after = group
     list.last = group
-    lists.set(expected, list)
+    if (isByValue) byValue.set(operation.value, group)
+    else lists.set(expected, list)
     groups.set(name, group)
   }
-  return (state, at) => {
+  return (state, at, next) => {
     const found: WriteGroup[] = []
+    for (const value of byValue.size === 0 ? [] : new Set(next.map(valueNeededBy))) {
+      const group = byValue.get(value)
+      if (group !== undefined && isInvoked(group.members[group.used], at)) found.push(group)
+    }
     for (const list of [lists.get(state), lists.get(undefined)]) {
       let group = list?.head.after ?? null
       for (; group !== null && isInvoked(group.members[0], at); group = group.after)
@@ -61,6 +75,19 @@ export function groupUnanswered(
     }
     return found
   }
+}
+
+/** Whether an operation fits either any value of the key or only `valueNeededBy` it. */
+function needsOneValue({ operation, response }: HistoryOperation): boolean {
+  if (!['get', 'put', 'delete', 'cas'].includes(operation.type)) return false
+  return response === null || isBlind(response.seen) || response.seen.type === 'outcome'
+}
+
+function valueNeededBy({ operation, seen }: Call): KeyState | undefined {
+  const outcome = seen?.type === 'outcome' ? seen.outcome : null
+  if (outcome?.type === 'mismatch') return outcome.actual
+  if (operation.type === 'cas') return operation.expected
+  return outcome?.type === 'ok' ? outcome.value : undefined
 }
 
 function isInvoked(operation: HistoryOperation | undefined, at: number): boolean {

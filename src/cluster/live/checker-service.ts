@@ -1,5 +1,5 @@
 import { readText, withoutFence } from '../../adapters/decode-text'
-import { checkHistorySize, readHistory } from '../../check/formats/read-history'
+import { checkHistorySize, historyLimits, readHistory } from '../../check/formats/read-history'
 import { explainHistory } from '../../check/linearizability/explain-history'
 import { findWrongAnswers } from '../../check/linearizability/wrong-answers'
 import { emptyMap } from '../../lib/persistent-map'
@@ -13,8 +13,12 @@ export interface CheckProgress {
 export const checkerService = {
   findWrongAnswers: (json: string) => findWrongAnswers(JSON.parse(json)),
   explain: (json: string): string =>
-    JSON.stringify(explainHistory({ initial: emptyMap(), operations: JSON.parse(json) })),
-  async explainFile(file: File, onProgress: (progress: CheckProgress) => void): Promise<string> {
+    JSON.stringify(explainHistory({ initial: emptyMap(), ...JSON.parse(json) })),
+  async explainFile(
+    file: File,
+    initial: string | undefined,
+    onProgress: (progress: CheckProgress) => void,
+  ): Promise<string> {
     function reporter(activity: CheckProgress['activity']): (done: number) => void {
       let reported = -1
       return (done) => {
@@ -24,7 +28,8 @@ export const checkerService = {
       }
     }
     checkHistorySize(file.size)
-    const history = readHistory(withoutFence(await readText(file)), reporter('Reading'))
+    const text = withoutFence(await readText(file, historyLimits.megabytes))
+    const history = readHistory(text, { initial, onProgress: reporter('Reading') })
     return JSON.stringify(explainHistory(history, reporter('Searching for an order')))
   },
 }

@@ -25,13 +25,16 @@ export function checkInWorker(operations: readonly HistoryOperation[]): Promise<
 /** Runs `explainHistory` in the same worker. */
 export async function explainInWorker(
   operations: readonly HistoryOperation[],
+  unread?: string,
 ): Promise<ExplainedHistory> {
-  return JSON.parse(await callShared((remote) => remote.explain(JSON.stringify(operations))))
+  const json = JSON.stringify({ operations, unread })
+  return JSON.parse(await callShared((remote) => remote.explain(json)))
 }
 
 /** Reads and explains a file in a worker of its own, which the signal ends at once. */
 export async function explainFileInWorker(
   file: File,
+  initial: string | undefined,
   onProgress: (progress: CheckProgress) => void,
   signal: AbortSignal,
 ): Promise<ExplainedHistory> {
@@ -40,7 +43,9 @@ export async function explainFileInWorker(
   signal.addEventListener('abort', stop)
   try {
     signal.throwIfAborted()
-    return JSON.parse(await checker.call((remote) => remote.explainFile(file, proxy(onProgress))))
+    return JSON.parse(
+      await checker.call((remote) => remote.explainFile(file, initial, proxy(onProgress))),
+    )
   } finally {
     stop()
   }

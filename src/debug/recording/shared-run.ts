@@ -109,6 +109,8 @@ export type Opened =
       readonly run: SharedRun
       /** One sentence for each damaged part that was left out. */
       readonly complaints: readonly string[]
+      /** The run came without a hash, so nothing shows that it replays as it was recorded. */
+      readonly lacksHash?: true
     }
   /** Nothing in it could be opened. The reason is one sentence. */
   | { readonly type: 'refused'; readonly refusal: string }

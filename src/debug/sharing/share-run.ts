@@ -1,5 +1,6 @@
 import { pack, unpack } from '../../adapters/compress'
 import { readText, withoutFence } from '../../adapters/decode-text'
+import { reasonOf } from '../../lib/reason-of'
 import { formatOf, formatOfLong, isKnown, readRun, writeRun } from '../recording/run-codec'
 import { maxFileSize, readRunFile, tooLarge } from '../recording/run-file'
 import {
@@ -60,7 +61,10 @@ export async function openFile(
   onProgress?: OnProgress,
 ): Promise<Opened> {
   if (file.size > maxFileSize) return refused(tooLarge(file.size))
-  return openRunText(withoutFence(await readText(file)), onProgress)
+  return readText(file).then(
+    (text) => openRunText(withoutFence(text), onProgress),
+    (error: unknown) => refused(reasonOf(error)),
+  )
 }
 
 /** The same for the text of such a file. */
@@ -82,5 +86,8 @@ async function verified(opened: Opened, onProgress?: OnProgress): Promise<Opened
   if (opened.type === 'refused') return opened
   const { run, divergences } = await inSlices(verifyRun(opened.run), onProgress)
   const sentences = divergences.map(({ sentence }) => sentence)
-  return { ...opened, run, complaints: [...opened.complaints, ...sentences] }
+  const complaints = [...opened.complaints, ...sentences]
+  const lacksHash =
+    complaints.length === 0 && [opened.run.hash, opened.run.beside?.hash].includes(NaN)
+  return { ...opened, run, complaints, ...(lacksHash && { lacksHash }) }
 }

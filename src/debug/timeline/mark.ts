@@ -1,4 +1,5 @@
 import type { Role } from '../../raft/index'
+import type { WorldRecord } from '../../world/record'
 
 /** The state of one server from an event on, until the next stretch begins. */
 export interface Stretch {
@@ -27,7 +28,12 @@ export type TimelineMark =
   /** Entries were removed from a log to make room for others. */
   | { readonly type: 'truncation'; readonly event: number; readonly server: string }
   /** Another change by the user: options, disks, a clock, a link, a message, the members. */
-  | { readonly type: 'note'; readonly event: number; readonly text: string }
+  | {
+      readonly type: 'note'
+      readonly event: number
+      readonly text: string
+      readonly kind?: WorldRecord['type']
+    }
   /** A leader advanced its commit index. */
   | { readonly type: 'commit'; readonly event: number }
   /** A client sent a request, or got its answer. */

@@ -111,7 +111,9 @@ export function extendTimeline(before: Timeline, { record, applied }: RecordedSt
     default:
   }
   const text = noteOf(record)
-  return text === null ? timeline : addMark(timeline, { type: 'note', event, text })
+  return text === null
+    ? timeline
+    : addMark(timeline, { type: 'note', event, text, kind: record.type })
 }
 
 /** Continues at a later world. The events in between are unknown. */

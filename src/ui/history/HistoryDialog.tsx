@@ -16,18 +16,26 @@ interface HistoryDialogProps {
   readonly onClose: () => void
 }
 
+interface Done {
+  readonly file: File
+  readonly initial: string
+  readonly result: ExplainedHistory | string
+}
+
 /** Judges and draws a history from a file. It knows nothing of the user's cluster. */
 export function HistoryDialog({ file, onClose }: HistoryDialogProps) {
   const [progress, setProgress] = useState<CheckProgress>({ activity: 'Reading', percent: 0 })
-  const [done, setDone] = useState<{ file: File; result: ExplainedHistory | string } | null>(null)
+  const [done, setDone] = useState<Done | null>(null)
+  const [typed, setTyped] = useState<{ file: File; initial: string } | null>(null)
+  const initial = typed?.file === file ? typed.initial : ''
   useEffect(() => {
     const controller = new AbortController()
-    void explainFileInWorker(file, setProgress, controller.signal)
+    void explainFileInWorker(file, initial || undefined, setProgress, controller.signal)
       .catch(reasonOf)
-      .then((result) => controller.signal.aborted || setDone({ file, result }))
+      .then((result) => controller.signal.aborted || setDone({ file, initial, result }))
     return () => controller.abort()
-  }, [file])
-  const result = done?.file === file ? done.result : null
+  }, [file, initial])
+  const result = done?.file === file && done.initial === initial ? done.result : null
   useSpoken(typeof result === 'string' ? '' : (result?.sentence ?? ''))
   return (
     <div className={styles.file}>
@@ -50,7 +58,41 @@ export function HistoryDialog({ file, onClose }: HistoryDialogProps) {
             note={`${count(result.operations.length, 'operation')}, checked in this browser.`}
           />
         )}
+        {(initial !== '' || (typeof result === 'object' && result?.verdict === 'illegal')) && (
+          <FirstValue value={initial} onChange={(text) => setTyped({ file, initial: text })} />
+        )}
       </Dialog>
     </div>
+  )
+}
+
+interface FirstValueProps {
+  readonly value: string
+  readonly onChange: (value: string) => void
+}
+
+/** A history doesn't tell what its keys held before it began. */
+function FirstValue({ value, onChange }: FirstValueProps) {
+  const [draft, setDraft] = useState(value)
+  return (
+    <form
+      className={styles.firstValue}
+      onSubmit={(event) => {
+        event.preventDefault()
+        onChange(draft.trim())
+      }}
+    >
+      <label>
+        First value of every key
+        <input
+          value={draft}
+          placeholder="absent"
+          onChange={({ target }) => setDraft(target.value)}
+        />
+      </label>
+      <button type="submit" className="btn">
+        Check again
+      </button>
+    </form>
   )
 }

@@ -4,12 +4,12 @@ import type { MouseEvent, ReactNode } from 'react'
 import type { ExplainedHistory } from '../../check/linearizability/explain-history'
 import { shorten } from '../../check/linearizability/linearizability-words'
 import { Icon } from '../parts/Icon'
+import type { Shape } from '../parts/svg-file'
 import { useSize } from '../parts/use-size'
 import styles from './History.module.css'
 import type { Band } from './history-bands'
 import type { HistoryFilter } from './history-chart'
 import { drawHistory, legendOf } from './history-drawing'
-import type { Shape } from './history-drawing'
 import { useViewport } from './use-viewport'
 
 interface HistoryPanelProps {
@@ -78,6 +78,11 @@ export function HistoryPanel(props: HistoryPanelProps) {
         <p className={styles.legend}>
           {note} {chart.bars.length > 0 && legendOf(chart)}
         </p>
+        {history.notes?.map((text) => (
+          <p key={text} className={styles.note}>
+            {text}
+          </p>
+        ))}
       </div>
       {history.operations.length > 0 && (
         <div className={styles.tools}>

@@ -35,7 +35,10 @@ export function bandsOf({ lanes, cuts, marks }: Timeline, from: number, until: n
   for (const { item, start, end } of spans(cuts))
     if (item.links.length > 0) bands.push({ label: cutLabel(item.links), term: null, start, end })
   for (const mark of between(marks, from + 1, until))
-    if (mark.type === 'note' && /frozen|thaws|clock/.test(mark.text))
+    if (
+      mark.type === 'note' &&
+      (mark.kind === 'freeze' || mark.kind === 'thaw' || mark.kind === 'clock')
+    )
       bands.push({ label: mark.text, term: null, start: mark.event, end: mark.event })
   return bands
 }

@@ -15,6 +15,8 @@ export interface Chart {
   readonly bands: readonly Band[]
   /** The column to show at first: that of the wrong answer, or the last. */
   readonly focus: number
+  /** The only key of a Jepsen register needs no name. */
+  readonly isRegister: boolean
 }
 
 export interface Bar {
@@ -68,7 +70,7 @@ export function chartOf(
   }
   for (const order of history.orders) placePoints(order.flatMap((index) => byIndex[index] ?? []))
   const focus = byIndex[history.contradiction.at(-1) ?? -1]?.end ?? positions.length - 1
-  return { positions, bars, bands, focus }
+  return { positions, bars, bands, focus, isRegister: history.isRegister === true }
 }
 
 function byStart(a: { readonly start: number }, b: { readonly start: number }): number {

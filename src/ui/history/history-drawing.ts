@@ -3,25 +3,11 @@ import type { HistoryOperation } from '../../check/linearizability/history'
 import { kindOf, overwrites } from '../../check/linearizability/kv-model'
 import { describeSeen, shorten } from '../../check/linearizability/linearizability-words'
 import { count } from '../../explain/words'
-import { withTexts } from '../../kv/operation'
+import { type Operation, withTexts } from '../../kv/operation'
 import { describeOperation } from '../../kv/spelling'
+import { type Shape, shape } from '../parts/svg-file'
 import type { Band } from './history-bands'
 import type { Bar, Chart } from './history-chart'
-
-/** An SVG element as data, for the page and for files. It is no JSX, which Playwright would compile its own way. */
-export interface Shape {
-  readonly tag: string
-  readonly attributes: Readonly<Record<string, string | number>>
-  readonly children: readonly (Shape | string)[]
-}
-
-export function shape(
-  tag: string,
-  attributes: Shape['attributes'],
-  ...children: Shape['children']
-): Shape {
-  return { tag, attributes, children }
-}
 
 interface Viewport {
   readonly width: number
@@ -35,6 +21,7 @@ interface Scale {
   readonly left: number
   readonly right: number
   readonly x: (column: number) => number
+  readonly isRegister: boolean
 }
 
 interface Lane {
@@ -73,7 +60,7 @@ export function drawHistory(
   const pitch = (right - left - 36) / columns
   const x = (column: number) =>
     column >= from + columns ? right : Math.max(left, left + (column - from + 0.5) * pitch)
-  const scale = { left, right, x }
+  const scale = { left, right, x, isRegister: chart.isRegister }
   const bands = chart.bands.filter(isInside)
   const lanes = [
     bandLane(
@@ -171,23 +158,21 @@ function clientLane(client: string, bars: readonly Bar[], scale: Scale): Lane {
   return { name: clientName(client), rowHeight: 33, rows }
 }
 
-function drawBar(bar: Bar, labelEnd: number, { x, left, right }: Scale): Shape {
+function drawBar(bar: Bar, labelEnd: number, { x, left, right, isRegister }: Scale): Shape {
   const { source, isContradicting, point } = bar
   const [start, end] = [x(bar.start), x(bar.end)]
   const fill = isContradicting ? 'var(--bad)' : 'var(--text)'
-  const label = labelOf(source)
+  const label = labelOf(source, isRegister)
   const room = labelEnd - start - 4
   const text =
-    clip(label, room) === label
-      ? label
-      : clipValue(label.replace('get ', '').replace(' → ', '→'), room)
+    clip(label, room) === label ? label : clipValue(labelOf(source, isRegister, true), room)
   const box = { x: start, width: end - start }
   const hasPoint = point !== null && x(point) > left && x(point) < right
   const dot = { cy: 25, r: 5, fill: 'var(--ok)', stroke: 'var(--surface)', strokeWidth: 1.5 }
   return shape(
     'g',
     { 'data-operation': bar.index, 'data-contradicting': String(isContradicting) },
-    shape('title', {}, `${clientName(source.client)}: ${labelOf(source)}`),
+    shape('title', {}, `${clientName(source.client)}: ${label}`),
     shape('rect', { ...box, height: 33, fillOpacity: 0 }),
     source.response === null
       ? shape('path', {
@@ -213,16 +198,25 @@ function drawBar(bar: Bar, labelEnd: number, { x, left, right }: Scale): Shape {
   )
 }
 
-function labelOf({ operation, response }: HistoryOperation): string {
-  // The only key of a Jepsen register needs no name.
-  const asked = describeOperation(withTexts(operation, shorten))
-    .replace(/^register=/, 'put ')
-    .replace(/^register\?/, 'cas ')
-    .replace(/^get register$/, 'read')
+function labelOf(
+  { operation, response }: HistoryOperation,
+  isRegister: boolean,
+  isTight = false,
+): string {
+  const short = withTexts(operation, shorten)
+  const inFull = isTight && short.type === 'get' ? short.key : describeOperation(short)
+  const asked = isRegister ? registerLabel(short) : inFull
   if (response === null) return `${asked}, no answer`
   const { seen } = response
   const isPlain = seen.type === 'kind' || overwrites(operation) || operation.type === 'cas'
-  return isPlain && kindOf(seen) === 'ok' ? asked : `${asked} → ${describeSeen(seen) || '""'}`
+  if (isPlain && kindOf(seen) === 'ok') return asked
+  return `${asked}${isTight ? '→' : ' → '}${describeSeen(seen) || '""'}`
+}
+
+function registerLabel(operation: Operation): string {
+  if (operation.type === 'cas') return `cas ${operation.expected ?? '∅'}→${operation.value}`
+  if (operation.type === 'get') return 'read'
+  return `put ${operation.type === 'put' ? operation.value : '∅'}`
 }
 
 /** The same as `clip`, but no number is cut into another: `x=199` becomes `x=…`. */

@@ -10,14 +10,13 @@ import type { Recorded } from '../../debug/debugger'
 import { extendTimeline, newTimeline } from '../../debug/timeline/timeline'
 import { count } from '../../explain/words'
 import { emptyMap } from '../../lib/persistent-map'
-import { withoutIllegalXml } from '../../lib/xml-text'
 import { newWorld } from '../../world/new-world'
 import { recordedStep, standing } from '../../world/recorded-step'
+import { shape, xmlOf } from '../parts/svg-file'
 import { bandsOf } from './history-bands'
 import type { Band } from './history-bands'
 import { chartOf, defaultFilter, firstColumn } from './history-chart'
-import { drawHistory, legendOf, shape } from './history-drawing'
-import type { Shape } from './history-drawing'
+import { drawHistory, legendOf } from './history-drawing'
 
 const maxColumns = 120
 const pitch = 56
@@ -78,43 +77,3 @@ export const diverged = {
   verdict: 'unknown',
   sentence: 'Not known: the run could not be replayed as it was recorded.',
 } as const
-
-/** The light theme. The kit can't import the style sheet, so a test keeps the two equal. */
-export const fileColours: Readonly<Record<string, string>> = {
-  surface: '#ffffff',
-  text: '#1a1e24',
-  muted: '#55606c',
-  border: '#7d8793',
-  hairline: '#dfe3e8',
-  link: '#bfc7cf',
-  ok: '#1b7a3d',
-  warn: '#8a5a00',
-  bad: '#b0003a',
-  ink: '#14181d',
-  t1: '#99abeb',
-  t2: '#f9d6bf',
-  t3: '#9dae68',
-  t4: '#9dedfa',
-  t5: '#e790ab',
-  t6: '#f3dc62',
-  t7: '#5fc4ab',
-  t8: '#e3cdfb',
-}
-
-const tokens: typeof fileColours = {
-  ...fileColours,
-  sans: 'system-ui, sans-serif',
-  mono: 'monospace',
-}
-
-/** Only text nodes hold users' text. */
-function xmlOf(node: Shape | string): string {
-  if (typeof node === 'string')
-    return withoutIllegalXml(node).replaceAll(/[&<>]/g, (sign) => `&#${sign.charCodeAt(0)};`)
-  const attributes = Object.entries(node.attributes).map(([key, value]) => {
-    const name = key === 'viewBox' ? key : key.replaceAll(/[A-Z]/g, '-$&').toLowerCase()
-    if (typeof value === 'number') return ` ${name}="${Math.round(value * 10) / 10}"`
-    return ` ${name}="${value.replace(/var\(--(\w+)\)/, (all, token: string) => tokens[token] ?? all)}"`
-  })
-  return `<${node.tag}${attributes.join('')}>${node.children.map(xmlOf).join('')}</${node.tag}>\n`
-}

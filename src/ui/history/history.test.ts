@@ -4,6 +4,7 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 
 import { createRaftApi } from '../../api/window-raft'
+import { readHistory } from '../../check/formats/read-history'
 import { historyOf } from '../../check/linearizability/client-history'
 import { explainHistory } from '../../check/linearizability/explain-history'
 import { anyTrueHistory } from '../../check/testing/histories'
@@ -15,9 +16,10 @@ import { emptyMap } from '../../lib/persistent-map'
 import { createClusterStore } from '../../store/cluster-store'
 import { shownBranch } from '../../store/debug-store'
 import { plainHeader } from '../../world/testing/header'
+import { fileColours } from '../parts/svg-file'
 import { chartOf, defaultZoom } from './history-chart'
 import { drawHistory } from './history-drawing'
-import { fileColours, runHistorySvg } from './history-svg'
+import { historySvg, runHistorySvg } from './history-svg'
 
 async function play(lines: string): Promise<Debugger> {
   const debug = openDebugger(openSimulatedCluster(plainHeader))
@@ -104,4 +106,14 @@ it('draws files in the colours of the light theme', () => {
   const tokens = readFileSync('src/ui/page/tokens.css', 'utf8').replaceAll('light-dark(', '')
   for (const [name, colour] of Object.entries(fileColours))
     expect(tokens).toContain(`--${name}: ${colour}`)
+})
+
+it.each([
+  ['0 :invoke :write 1', 'put 1'],
+  [
+    '{"client":0,"operation":{"type":"put","key":"register","value":1},"invokedAt":0,"response":null}',
+    'register=1',
+  ],
+])('labels %s as %s', (text, label) => {
+  expect(historySvg(explainHistory(readHistory(text)))).toContain(`0: ${label}, no answer<`)
 })

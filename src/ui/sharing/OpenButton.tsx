@@ -32,7 +32,7 @@ export function OpenButton({ onOpened }: { readonly onOpened: () => void }) {
           type="file"
           hidden
           aria-label="Run or scenario to open"
-          accept=".json,.raftrun.json,.svg,.raft,.edn,.txt,.log,.jsonl"
+          accept=".json,.raftrun.json,.svg,.raft,.edn,.txt,.log,.jsonl,.gz"
           onChange={(event) => void onPick(event.target.files)}
         />
       </div>

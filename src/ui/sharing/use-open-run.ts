@@ -1,6 +1,5 @@
 import { useCallback, useState } from 'react'
 
-import { readText } from '../../adapters/decode-text'
 import { addNotice } from '../../store/cluster-store'
 import { navigate } from '../../store/navigate'
 import { debugPage } from '../../store/route'
@@ -47,9 +46,15 @@ export async function openAnyFile(
   onProgress: (done: number) => void,
 ): Promise<void> {
   const { viewStore } = stores
-  if (await openScenarioIn(file, stores)) return
-  if (await openTraceIn(file, stores)) return
-  if (await openHistoryFile(file, viewStore)) return
+  const { kind, link } = await (await import('./kind-of-file')).kindOfFile(file)
+  if (kind === 'trace')
+    return (await import('../trace/trace-source')).openTraceFile(file, viewStore)
+  if (kind === 'history') return openHistoryFile(file, viewStore)
+  if (link !== undefined) return navigate(viewStore, { page: 'link', kind, link })
+  if (kind === 'scenario') {
+    await (await import('../../store/scenario-store')).openScenarioFile(file)
+    return navigate(viewStore, debugPage('scenario'))
+  }
   const { openFile } = await import('../../debug/sharing/share-run')
   const opened = await openFile(file, onProgress)
   const { route, lastPages } = viewStore.getState()
@@ -57,29 +62,4 @@ export async function openAnyFile(
   if (opened.type !== 'refused' && route.page !== 'link') navigate(viewStore, lastPages.debug)
   await showRun(opened, stores)
   if (route.page === 'link' && route.kind !== 'file') navigate(viewStore, lastPages.debug)
-}
-
-/** Opens the file of a scenario, or a picture that contains one. Returns false if the file is something else. */
-async function openScenarioIn(file: File, stores: Stores): Promise<boolean> {
-  if (/\.raft(\.txt)?$/i.test(file.name)) {
-    const { openScenarioFile } = await import('../../store/scenario-store')
-    await openScenarioFile(file)
-    navigate(stores.viewStore, debugPage('scenario'))
-    return true
-  }
-  const { linkInPicture } = await import('../../debug/sharing/share-run')
-  const link = await linkInPicture(file)
-  if (link === null) return false
-  navigate(stores.viewStore, { page: 'link', kind: 'scenario', link })
-  return true
-}
-
-/** Opens the trace of a foreign Raft, which may begin with other output. Returns false if the file is something else. */
-async function openTraceIn(file: File, { viewStore }: Stores): Promise<boolean> {
-  const { looksLikeTrace } = await import('../../judge/reader')
-  const ends = [file.slice(0, 1_000_000), file.slice(-1_000_000)]
-  const texts = await Promise.all(ends.map((end) => readText(end).catch(() => '')))
-  if (!texts.some(looksLikeTrace)) return false
-  await (await import('../trace/trace-source')).openTraceFile(file, viewStore)
-  return true
 }

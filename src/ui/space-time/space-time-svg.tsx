@@ -2,9 +2,8 @@ import { isValidElement } from 'react'
 import type { PropsWithChildren, ReactNode } from 'react'
 
 import { count } from '../../explain/words'
-import { withoutIllegalXml } from '../../lib/xml-text'
 import type { RecordedStep } from '../../world/recorded-step'
-import tokens from '../page/tokens.css?raw'
+import { type Shape, xmlOf } from '../parts/svg-file'
 import {
   SpaceTimeLabels,
   SpaceTimeLanes,
@@ -20,7 +19,6 @@ import type { Picked } from './space-time-cone'
 import { placeLabels } from './space-time-labels'
 import { layOut, margin } from './space-time-layout'
 import type { View } from './space-time-layout'
-import { round } from './space-time-shapes'
 
 export interface SvgOptions {
   readonly filter: SpaceTimeOptions['filter']
@@ -48,7 +46,7 @@ export function spaceTimeSvg(steps: readonly RecordedStep[], options: SvgOptions
   const lit = options.picked === null ? null : litBy(whole, causalityOf(steps), options.picked)
   const layout = layOut(whole, view, lit)
   const frame = { width, height, viewBox: `0 0 ${width} ${height}` }
-  return xmlOf(
+  const shapes = shapesOf(
     <svg xmlns="http://www.w3.org/2000/svg" {...frame} fontFamily="var(--sans)" fontSize="12">
       <title>{titleOf(whole, from)}</title>
       <desc>{descriptionOf(whole)}</desc>
@@ -58,7 +56,8 @@ export function spaceTimeSvg(steps: readonly RecordedStep[], options: SvgOptions
       <SpaceTimePoints layout={layout} steps={[]} focused={0} />
       <SpaceTimeLabels labels={placeLabels(layout, view, lit)} />
     </svg>,
-  ).replace('>', ' role="img">')
+  )
+  return shapes.map(xmlOf).join('').replace('>', ' role="img">')
 }
 
 function titleOf({ points }: SpaceTime, from: number): string {
@@ -75,34 +74,19 @@ function descriptionOf({ lanes, lines, points }: SpaceTime): string {
 }
 
 /**
- * Renders components without hooks, with tokens resolved and without the attributes for interaction. React's server
- * renderer would be a larger download than the whole diagram.
+ * Renders components without hooks, and without the attributes for interaction. React's server renderer would be a
+ * larger download than the whole diagram.
  */
-function xmlOf(node: ReactNode): string {
-  if (Array.isArray(node)) return node.map(xmlOf).join('')
-  if (typeof node === 'string' || typeof node === 'number') return escaped(String(node))
-  if (!isValidElement<PropsWithChildren>(node)) return ''
+function shapesOf(node: ReactNode): Shape['children'] {
+  if (Array.isArray(node)) return node.flatMap(shapesOf)
+  if (typeof node === 'string' || typeof node === 'number') return [String(node)]
+  if (!isValidElement<PropsWithChildren>(node)) return []
   const { type, props } = node
-  if (typeof type !== 'string') return xmlOf((type as (props: object) => ReactNode)(props))
-  const attributes = Object.entries(props as Record<string, string | number | undefined>).map(
-    ([key, value]) => {
-      if (value === undefined || /^(children|role|tabIndex|aria-|data-)/.test(key)) return ''
-      const name = key === 'viewBox' ? key : key.replaceAll(/[A-Z]/g, '-$&').toLowerCase()
-      return ` ${name}="${typeof value === 'number' ? round(value) : escaped(lightTheme.get(value) ?? value)}"`
-    },
+  if (typeof type !== 'string') return shapesOf((type as (props: object) => ReactNode)(props))
+  const attributes = Object.entries(props as Shape['attributes']).filter(
+    ([key, value]) => value !== undefined && !/^(children|role|tabIndex|aria-|data-)/.test(key),
   )
-  return `<${type}${attributes.join('')}>${xmlOf(props.children)}</${type}>\n`
-}
-
-/** The first definition of each colour token. Not every program reads an alpha channel, so it is dropped. */
-const lightTheme = new Map([
-  ...[...tokens.matchAll(/(--[\w-]+): (?:light-dark\()?(#\w{6})/g)]
-    .map(([, name, colour]) => [`var(${name})`, colour] as const)
-    .toReversed(),
-  ['var(--sans)', 'system-ui, sans-serif'],
-  ['var(--mono)', 'monospace'],
-] as readonly (readonly [string, string])[])
-
-function escaped(text: string): string {
-  return withoutIllegalXml(text).replaceAll(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`)
+  return [
+    { tag: type, attributes: Object.fromEntries(attributes), children: shapesOf(props.children) },
+  ]
 }

@@ -1,0 +1,64 @@
+import { withoutIllegalXml } from '../../lib/xml-text'
+
+/** An SVG element as data, for the page and for files. It is no JSX, which Playwright would compile its own way. */
+export interface Shape {
+  readonly tag: string
+  readonly attributes: Readonly<Record<string, string | number>>
+  readonly children: readonly (Shape | string)[]
+}
+
+export function shape(
+  tag: string,
+  attributes: Shape['attributes'],
+  ...children: Shape['children']
+): Shape {
+  return { tag, attributes, children }
+}
+
+/** The text of an SVG file that needs no styles or fonts: tokens get their values in the light theme. */
+export function xmlOf(node: Shape | string): string {
+  if (typeof node === 'string') return escaped(node)
+  const attributes = Object.entries(node.attributes).map(([key, value]) => {
+    const name = key === 'viewBox' ? key : key.replaceAll(/[A-Z]/g, '-$&').toLowerCase()
+    if (typeof value === 'number') return ` ${name}="${Math.round(value * 10) / 10}"`
+    return ` ${name}="${escaped(tokens.get(value) ?? value)}"`
+  })
+  return `<${node.tag}${attributes.join('')}>${node.children.map(xmlOf).join('')}</${node.tag}>\n`
+}
+
+function escaped(text: string): string {
+  return withoutIllegalXml(text).replaceAll(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`)
+}
+
+/** The light theme. The kit can't import the style sheet, so a test keeps the two equal. Not every program reads an alpha channel. */
+export const fileColours: Readonly<Record<string, string>> = {
+  surface: '#ffffff',
+  text: '#1a1e24',
+  muted: '#55606c',
+  border: '#7d8793',
+  hairline: '#dfe3e8',
+  link: '#bfc7cf',
+  ok: '#1b7a3d',
+  warn: '#8a5a00',
+  bad: '#b0003a',
+  ink: '#14181d',
+  focus: '#0b57d0',
+  inset: '#f1f3f5',
+  select: '#e8f0fd',
+  'cell-edge': '#14181d',
+  'pre-candidate': '#a68900',
+  t1: '#99abeb',
+  t2: '#f9d6bf',
+  t3: '#9dae68',
+  t4: '#9dedfa',
+  t5: '#e790ab',
+  t6: '#f3dc62',
+  t7: '#5fc4ab',
+  t8: '#e3cdfb',
+}
+
+const tokens = new Map(
+  Object.entries({ ...fileColours, sans: 'system-ui, sans-serif', mono: 'monospace' }).map(
+    ([name, value]) => [`var(--${name})`, value],
+  ),
+)
