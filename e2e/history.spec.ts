@@ -28,6 +28,11 @@ test('a dropped history is judged or refused, and the cluster goes on', async ({
   await raft.put('x', 'mine')
   await share.drop({ name: 'half.txt', text: '0 :invoke :write 1\n1 :ok :read 1' })
   await expect(history.dialog).toContainText(/line 2.*returns without a call/i)
+  await share.drop({ name: 'zero', text: '0 :invoke :read nil\n0 :ok :read 0' })
+  await expect(history.verdict).toContainText('read register=0 (line 2)')
+  await history.firstValue.fill('0')
+  await history.firstValue.press('Enter')
+  await expect(history.verdict).toContainText('Linearizable')
   await share.drop({
     name: 'history.txt',
     text: '0 :invoke :write 1\n1 :invoke :read nil\n1 :ok :read 1',

@@ -9,6 +9,7 @@ export class HistoryView {
   readonly filter: Locator
   readonly jump: Locator
   readonly dialog: Locator
+  readonly firstValue: Locator
 
   constructor(page: Page) {
     this.tab = page.getByRole('button', { name: 'History', exact: true })
@@ -18,5 +19,6 @@ export class HistoryView {
     this.filter = page.getByLabel('Filter by key')
     this.jump = page.getByRole('button', { name: 'Go there' })
     this.dialog = page.getByRole('dialog')
+    this.firstValue = page.getByLabel('First value of every key')
   }
 }
