@@ -26,22 +26,25 @@ const bends = [0, 20, -20, 40, -40, 70, -70, 110, -110, 150, -150, 200, -200]
 
 /**
  * The line of a link between the centres of two discs. It is bent around other discs if necessary, but never
- * above `top`, where it would be invisible.
+ * above or to the left of `edge`, where it would be invisible. Clients stand in that corner.
  */
-export function linkLine(from: Disc, to: Disc, others: readonly Disc[], top = -Infinity): Lane {
+export function linkLine(from: Disc, to: Disc, others: readonly Disc[], edge = -Infinity): Lane {
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1
   const normal = { x: -(to.y - from.y) / length, y: (to.x - from.x) / length }
   const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 }
   for (const offset of bends) {
     const bend = { x: middle.x + normal.x * offset, y: middle.y + normal.y * offset }
     const line = { from, to, bend }
-    if (isBelow(line, top) && others.every((disc) => isClear(line, disc))) return line
+    if (isInside(line, edge) && others.every((disc) => isClear(line, disc))) return line
   }
   return { from, to, bend: middle }
 }
 
-function isBelow(line: Lane, top: number): boolean {
-  for (let i = 1; i < 32; i++) if (pointAt(line, i / 32).y < top) return false
+function isInside(line: Lane, edge: number): boolean {
+  for (let i = 1; i < 32; i++) {
+    const { x, y } = pointAt(line, i / 32)
+    if (Math.min(x, y) < edge) return false
+  }
   return true
 }
 

@@ -9,6 +9,18 @@ import { layoutStage } from './stage-layout'
 const servers = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)
 const desktop = { width: 704, height: 386 }
 
+it('keeps the lines of a client on a narrow stage', () => {
+  const nine = Array.from({ length: 9 }, (_, i) => serverId(`S${i + 1}`))
+  const size = { width: 484, height: 480 }
+  const { ring, clients } = arrange({ servers: nine, clients: ['C1'], sides: [] }, size, 'desktop')
+  const layout = layoutStage(nine, clients, size, 'desktop', {}, ring)
+  const middles = nine
+    .flatMap((id) => layout.line(clientId('C1'), id) ?? [])
+    .map((line) => pointAt(line, 0.5).x)
+  expect(middles).toHaveLength(9)
+  expect(Math.min(...middles)).toBeGreaterThan(0)
+})
+
 describe('servers that were moved', () => {
   it.each([
     { why: 'inside', to: { x: 500, y: 200 }, at: { x: 500, y: 200 } },

@@ -50,8 +50,8 @@ const roomAtEnd = 20
 
 type Moved = Readonly<Record<string, Spot>>
 
-/** Lines don't go above this. */
-const topEdge = 6
+/** Lines keep this distance from the top and the left edge. */
+const lineMargin = 6
 
 export function layoutStage(
   servers: readonly ServerId[],
@@ -132,7 +132,7 @@ function linesBetween(discs: ReadonlyMap<string, Disc>, obstaclesOf: Obstacles) 
     const known = lines.get(`${a}>${b}`)
     if (known !== undefined) return known
     const others = [...discs.values()].filter((disc) => disc !== from && disc !== to)
-    const found = linkLine(from, to, obstaclesOf(a, b, others), topEdge)
+    const found = linkLine(from, to, obstaclesOf(a, b, others), lineMargin)
     lines.set(`${a}>${b}`, found)
     lines.set(`${b}>${a}`, reversed(found))
     return found

@@ -16,16 +16,17 @@ export interface Span {
   readonly seen: number
 }
 
-/** Cells keep their commands only while this many columns stay in view. */
+/** More cells keep their commands only while this many columns stay in view. */
 const wantedColumns = 13
 const leastColumns = 4
-/** How many cells keep their commands when the grid scrolls. */
-const keptCommands = 4
 
-/** How many columns fit into `room` pixels. */
+/** How many columns fit into `room` pixels. One to four of them keep their commands, so that a write can be read. */
 export function columnsSeen(room: number, { pitch, narrow }: LogLayout): number {
-  const forCommands = Math.min(keptCommands * (pitch - narrow), room - wantedColumns * narrow)
-  return Math.max(leastColumns, Math.floor((room - Math.max(0, forCommands)) / narrow))
+  const extra = pitch - narrow
+  // Short commands take little, so even a phone has room for three.
+  const least = Math.max(extra, Math.min(3 * extra, 30))
+  const forCommands = Math.max(least, Math.min(4 * extra, room - wantedColumns * narrow))
+  return Math.max(leastColumns, Math.floor((room - forCommands) / narrow))
 }
 
 /** The first index in view when the grid is scrolled to its end. */

@@ -68,11 +68,11 @@ export function paneLogs(content: LogContent, isLow: boolean): LogLayout {
   const cellHeight = isLow ? 26 : 30
   const narrow = Math.max(20, textWidth(content.termLength) + 5)
   return {
-    ...logLayout(content, 'stacked', 50 + 6 * Math.max(2, content.indexLength)),
+    ...logLayout(content, 'stacked', 52 + 6 * Math.max(2, content.indexLength)),
     pitch: Math.max(narrow, textWidth(Math.max(3, content.commandLength)) + 8),
     narrow,
     cellHeight,
-    rowHeight: cellHeight + 8,
+    rowHeight: cellHeight + (isLow ? 6 : 8),
   }
 }
 

@@ -62,6 +62,15 @@ describe('two puts to a leader that is cut off', () => {
     expect(columns.reduce((sum, { width }) => sum + width, 0)).toBeLessThanOrEqual(372)
   })
 
+  it('can be read on a phone', () => {
+    const lengths = { commandLength: 3, valuesLength: 6, votersLength: 0, termLength: 1 }
+    const layout = paneLogs({ ...lengths, indexLength: 2, rows: 5, columns: 23 }, false)
+    const places = range(3, 2 + columnsSeen(240, layout))
+    const rows = logs.map((log) => ({ log, retries: retriesIn(log, places) }))
+    const columns = shareWidth(places, rows, { room: 240, narrow: 20, conflict: 4 })
+    expect(columns.slice(1, 3)).toMatchObject([{ showsCommands: true }, { showsCommands: true }])
+  })
+
   it('stay in view beside the newest entries when the majority goes on', () => {
     const long = { ...span, end: 200 }
     const places = placesFrom(long, followedIndex(long, 4, 200), 4)
