@@ -1,3 +1,5 @@
+import { Readable } from 'node:stream'
+
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 
 import type { HistoryOperation } from '../../src/check/linearizability/history'
@@ -6,6 +8,7 @@ import { emptyMap } from '../../src/lib/persistent-map'
 import { randomFrom, draw } from '../../src/lib/random'
 import { createLinKvNode, timingOf } from './lin-kv'
 import type { NodeMessage } from './lin-kv'
+import { linesOf } from './lines'
 
 const names = ['n1', 'n2', 'n3']
 const flags = { electionTimeout: '150', heartbeatInterval: '50', requestTimeout: '60000' }
@@ -131,6 +134,13 @@ describe('one node', () => {
   it('rejects a line without a sender', () => {
     expect(() => node.receive('null')).toThrow('A message needs src, dest and body.')
   })
+})
+
+it('only a newline ends a line of its input', async () => {
+  const lines: string[] = []
+  for await (const line of linesOf(Readable.from(['a\u2028', 'b\n\nc\u2029\r', 'd'])))
+    lines.push(line)
+  expect(lines).toEqual(['a\u2028b', '', 'c\u2029\rd'])
 })
 
 it('obeys its timeouts', async () => {

@@ -1,5 +1,3 @@
-import { createInterface } from 'node:readline'
-
 import { Option } from 'commander'
 import * as v from 'valibot'
 
@@ -25,6 +23,7 @@ import type { Envelope, Network } from '../../src/server/ports'
 import { wholeNumber } from './command'
 import type { Command } from './command'
 import { RawJson, parseExact, stringifyExact } from './lin-kv-json'
+import { linesOf } from './lines'
 import { print, printError } from './output'
 
 /** Milliseconds. */
@@ -53,7 +52,7 @@ export const linKv: Command<Flags> = {
   async run(flags) {
     const node = createLinKvNode(print, timingOf(flags))
     let [lineNumber, exitCode] = [0, 0]
-    for await (const line of createInterface(process.stdin)) {
+    for await (const line of linesOf(process.stdin.setEncoding('utf8'))) {
       lineNumber++
       try {
         if (line.trim() !== '') node.receive(line.trim())
