@@ -1,5 +1,5 @@
 import { createServer } from 'node:http'
-import type { RequestListener } from 'node:http'
+import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { fileURLToPath } from 'node:url'
 
@@ -24,14 +24,15 @@ export async function serveSiteWith(
   host: string,
 ): Promise<Site> {
   const serve = sirv(fileURLToPath(new URL('../dist/', import.meta.url)))
-  const server = createServer((request, response) =>
+  const server = createServer((request, response) => {
+    guardFileTransfer(request, response)
     serve(request, response, () => {
       const route = routes.get(request.url ?? '')
       if (route !== undefined) return route(request, response)
       response.statusCode = 404
       response.end('There is no such page.')
-    }),
-  )
+    })
+  })
   await new Promise<void>((resolve, reject) => {
     server.once('error', reject)
     server.listen(port, host, resolve)
@@ -45,4 +46,15 @@ export async function serveSiteWith(
         server.closeAllConnections()
       }),
   }
+}
+
+/** sirv throws for a range that ends before it begins, misreads others, and doesn't watch the file that it sends. */
+function guardFileTransfer({ headers }: IncomingMessage, response: ServerResponse): void {
+  const [, first, last] = /^bytes=(\d+)-([1-9]\d*)?$/.exec(headers.range ?? '') ?? []
+  // A server may ignore a range, and send the whole file (RFC 9110 §14.2).
+  if (first === undefined || Number(first) > Number(last ?? Infinity)) delete headers.range
+  response.once('pipe', (file) => {
+    file.once('error', () => response.destroy())
+    response.once('close', () => file.destroy())
+  })
 }
