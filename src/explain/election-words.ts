@@ -58,7 +58,7 @@ export function describeElection(decision: ElectionDecision, speaker: SentenceCo
       return voteIgnored(decision)
     case 'quorumChecked':
       return phrase(
-        `has heard from ${decision.heard} of ${decision.voters} voters since its last check`,
+        `has heard from ${decision.heard} of ${decision.voters} voters since its last check${decision.isExcused ? ', but gives new members time to answer' : ''}`,
         'thesis §6.2',
       )
   }

@@ -137,7 +137,13 @@ export type Decision =
       readonly because: 'notLeader' | 'overloaded' | 'transferring'
     }
   /** The leader counted the voters it has heard from since the last check (thesis §6.2). */
-  | { readonly type: 'quorumChecked'; readonly heard: number; readonly voters: number }
+  | {
+      readonly type: 'quorumChecked'
+      readonly heard: number
+      readonly voters: number
+      /** They are no quorum, but new members get until the next check to answer. */
+      readonly isExcused?: true
+    }
   /** The answer to an administrator's request. */
   | { readonly type: 'asked'; readonly ask: AdminRequest; readonly outcome: AdminOutcome }
   | { readonly type: 'transferStarted'; readonly to: ServerId; readonly matchIndex: LogIndex }

@@ -339,7 +339,7 @@ describe('a leader that looks whom it has heard (thesis §6.2)', () => {
     expect(stepAt(without, 2 * due, wake).node.role.type).toBe('leader')
   })
 
-  it('counts a new member as heard: it has not had the time to answer (etcd a3afec7)', () => {
+  it('gives a new member time to answer, without calling it heard (etcd a3afec7)', () => {
     const two = leaderOf({ options, voters: 2, currentTerm: 1 })
     const answered = step(two, stored(1), receive(accepted(s2, 1, 1)), quorumCheck).node
     const joined = step(
@@ -348,7 +348,14 @@ describe('a leader that looks whom it has heard (thesis §6.2)', () => {
       changeVoters('joint', s1, s2, s3, s4),
     )
     expect(outcomeOf(joined)).toBe('ok')
-    expect(step(joined.node, quorumCheck).node.role.type).toBe('leader')
+    const { node, decisions } = step(joined.node, quorumCheck)
+    expect(node.role.type).toBe('leader')
+    expect(decisions).toContainEqual({
+      type: 'quorumChecked',
+      heard: 2,
+      voters: 4,
+      isExcused: true,
+    })
   })
 
   it.each([

@@ -275,14 +275,25 @@ export function onQuorumCheck(t: Transition): void {
   const { role } = node
   if (role.type !== 'leader') return
   const configuration = currentConfiguration(node)
-  const isHeard = (id: ServerId) => id === node.id || role.progress[id]?.isActive === true
+  const isActive = (id: ServerId) => id === node.id || role.progress[id]?.isActive === true
+  const isHeard = (id: ServerId) => id === node.id || (isActive(id) && hasAnswered(role, id))
   const voters = votersOf(configuration)
-  const heard = voters.filter(isHeard).length
-  t.decisions.push({ type: 'quorumChecked', heard, voters: voters.length })
-  const isQuorum = hasQuorum(configuration, isHeard)
+  const isQuorum = hasQuorum(configuration, isActive)
+  t.decisions.push({
+    type: 'quorumChecked',
+    heard: voters.filter(isHeard).length,
+    voters: voters.length,
+    ...(isQuorum && !hasQuorum(configuration, isHeard) && { isExcused: true }),
+  })
   role.quorumCheckDeadline = micros(t.now + node.options.electionTimeoutMax)
   for (const progress of Object.values(role.progress)) progress.isActive = false
   if (!isQuorum) becomeFollower(t, 'quorumLost', node.id)
+}
+
+/** Whether a follower has answered in this term. `isActive` doesn't tell: it begins as true, to give it time. */
+function hasAnswered({ votes, progress }: DraftLeader, id: ServerId): boolean {
+  const { ackedRound = 0, matchIndex = 0, state = 'probe' } = progress[id] ?? {}
+  return votes[id] !== undefined || ackedRound > 0 || matchIndex > 0 || state === 'replicate'
 }
 
 /**

@@ -122,7 +122,7 @@ export interface Progress {
    * Invariant: snapshotRound ≤ round.
    */
   readonly snapshotRound: number
-  /** Whether the follower has answered since the last quorum check. */
+  /** Whether the follower has answered since the last quorum check, or is new since then. */
   readonly isActive: boolean
   /** The latest round that the follower has answered. Invariant: ackedRound ≤ round. */
   readonly ackedRound: number

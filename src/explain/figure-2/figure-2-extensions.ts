@@ -73,7 +73,7 @@ function quorumCheck(substep: Substep): RuleBox | null {
   const checked = decisionIn(substep, 'quorumChecked')
   if (checked === null) return null
   const isLost = decisionIn(substep, 'becameFollower')?.because === 'quorumLost'
-  const words = `${checked.heard} of ${checked.voters} voters heard, itself among them`
+  const words = `${checked.heard} of ${checked.voters} voters heard, itself among them${checked.isExcused ? '; new members get time to answer' : ''}`
   const line = {
     ...test(counts, isLost, isLost ? `${words}: it steps down` : words),
     decides: true,

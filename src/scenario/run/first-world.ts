@@ -201,7 +201,9 @@ function knownRole(
 ): Role {
   if (role.type === 'leader') {
     const others = slots.filter((slot) => slot.id !== id && isMemberFor(id, slot.id, slots))
-    const progress = others.map((each) => [each.id, progressOf(logOf(id), logOf(each.id))] as const)
+    const progress = others.map(
+      (each) => [each.id, progressOf(logOf(id), logOf(each.id), each.server !== null)] as const,
+    )
     return { ...role, progress: Object.fromEntries(progress) }
   }
   const leader = slots.find(
@@ -217,7 +219,11 @@ function isMemberFor(leader: ServerId, id: ServerId, slots: readonly ServerSlot[
 }
 
 /** A follower matches up to the first entry that differs in its term or command. */
-function progressOf(mine: readonly LogTerm[], theirs: readonly LogTerm[]): Progress {
+function progressOf(
+  mine: readonly LogTerm[],
+  theirs: readonly LogTerm[],
+  isActive: boolean,
+): Progress {
   const isSame = (a: LogTerm, b: LogTerm | undefined) =>
     a.term === b?.term && a.put?.key === b.put?.key && a.put?.value === b.put?.value
   const parting = mine.findIndex((entry, i) => !isSame(entry, theirs[i]))
@@ -230,7 +236,7 @@ function progressOf(mine: readonly LogTerm[], theirs: readonly LogTerm[]): Progr
     inflight: [],
     snapshotOffset: 0,
     snapshotRound: 0,
-    isActive: true,
+    isActive,
     ackedRound: 0,
     sinceRound: 0,
   }
