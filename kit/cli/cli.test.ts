@@ -36,6 +36,22 @@ describe('the exit code and the output of', () => {
     expect([exitCode, stderr]).toEqual([1, expect.stringMatching(/wrong\.raft:3:8: /)])
   })
 
+  it.each([
+    ['timeout S2\nsettle', 0, ''],
+    ['timeout S1\nsettle', 1, ':3:1: The solution does not reach the goal "Elect S2".'],
+    ['moves 1\ntimeout S2\nsettle', 1, 'moves are used'],
+  ])('a puzzle with the solution %j', async (solution, exitCode, error) => {
+    const text = `cluster S1 S2 S3\nsay "Begin."\ngoal "Elect S2" S2.role == leader\n${solution}`
+    expect(await cli('run', file('puzzle.raft', text))).toMatchObject({
+      exitCode,
+      stderr: expect.stringContaining(error),
+    })
+  })
+
+  it('a scenario with only a comment', async () => {
+    expect((await cli('run', file('comment.raft', '# cluster S1\n'))).exitCode).toBe(1)
+  })
+
   it('a replay', async () => {
     expect((await cli('replay', recorded)).stdout).toMatch(/^\d+ events were computed again\./)
   })

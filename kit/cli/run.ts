@@ -1,11 +1,16 @@
 import type { Violation } from '../../src/check/checker'
 import { openSimulatedCluster } from '../../src/cluster/simulated/simulated-cluster'
 import { parseScenario } from '../../src/scenario/language/parse'
+import type { Scenario } from '../../src/scenario/language/syntax'
+import { goalOf } from '../../src/scenario/lesson/lesson'
+import { progressIn } from '../../src/scenario/lesson/puzzle'
 import { scenarioHeader } from '../../src/scenario/run/first-world'
 import { runScenario } from '../../src/scenario/run/run'
-import type { ScenarioRun } from '../../src/scenario/run/run'
+import type { ScenarioFailure, ScenarioRun } from '../../src/scenario/run/run'
 import { transcriptText } from '../../src/scenario/run/transcript'
 import type { RunHeader, WorldRecord } from '../../src/world/record'
+import type { RecordedStep } from '../../src/world/recorded-step'
+import type { World } from '../../src/world/world'
 import type { Command } from './command'
 import { reportEach } from './input'
 import type { Input } from './input'
@@ -23,7 +28,7 @@ export const run: Command = {
       async (input) => {
         if (input.kind === 'run' || /^\s*[{<]/.test(input.text)) return replayReport(input)
         const { transcript, failures, violations } = await runText(input)
-        // Scenarios break invariants on purpose, so only expectations decide the exit code.
+        // Scenarios break invariants on purpose, so only expectations and goals decide the exit code.
         const notes = violations.map(
           ({ invariant, detail }) => `# This scenario breaks ${invariant}: ${detail}`,
         )
@@ -47,20 +52,48 @@ interface Outcome extends Pick<ScenarioRun, 'transcript' | 'failures'> {
 async function runText(input: Input): Promise<Outcome> {
   const parsed = parseScenario(input.text)
   if (parsed.type === 'bad') return { transcript: [], failures: parsed.errors, violations: [] }
+  const { scenario } = parsed
   const cluster = openSimulatedCluster(scenarioHeader)
   const forks: { readonly header: RunHeader; readonly records: WorldRecord[] }[] = []
+  let world: World | null = null
+  // A puzzle's solution begins after the first `say` line.
+  const firstSay = scenario.lines.find(({ statement }) => statement?.type === 'say')
+  let solution: Solution | null = null
   cluster.subscribe((event) => {
+    if (event.type === 'world' || event.type === 'records') world = event.world
+    if (event.type === 'records') solution?.steps.push(...event.steps)
     if (event.type === 'world')
       forks.push({ header: { ...event.world.header, image: event.world }, records: [] })
     if (event.type === 'records')
       forks.at(-1)?.records.push(...event.steps.map(({ record }) => record))
   })
-  const result = await runScenario(parsed.scenario, cluster, {
+  const result = await runScenario(scenario, cluster, {
     before: async () => true,
-    after: ({ number }) => input.progress('running', number / parsed.scenario.lines.length),
+    after(line) {
+      input.progress('running', line.number / scenario.lines.length)
+      if (line === firstSay && world !== null) solution = { start: world, steps: [] }
+    },
   })
+  const missed = result.isWhole ? missedGoal(scenario, solution) : []
   const violations = forks
     .flatMap((fork) => judgeRun({ ...fork, stood: [] }, input).violations)
     .filter((each, i, all) => all.findIndex(({ invariant }) => invariant === each.invariant) === i)
-  return { ...result, violations }
+  return { ...result, failures: [...result.failures, ...missed], violations }
+}
+
+interface Solution {
+  readonly start: World
+  readonly steps: RecordedStep[]
+}
+
+/** Judges a puzzle's solution as the page judges a learner's moves. */
+function missedGoal(scenario: Scenario, solution: Solution | null): readonly ScenarioFailure[] {
+  const goal = goalOf(scenario)
+  const line = scenario.lines.findLast(({ statement }) => statement?.type === 'goal')?.number
+  if (goal === null || line === undefined) return []
+  const failure = (sentence: string) => [{ line, column: 1, sentence }]
+  if (solution === null) return failure('A puzzle needs a `say` line before its solution.')
+  const { isReached, lost } = progressIn(goal, solution.start, solution.steps)
+  if (isReached) return []
+  return failure(`The solution does not reach the goal "${goal.text}". ${lost ?? ''}`.trim())
 }

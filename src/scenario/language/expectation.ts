@@ -33,7 +33,7 @@ export type StateKey = {
   | { readonly type: RunKey }
 )
 
-type RunKey = 'leader' | 'conf' | 'violation' | 'broken' | 'lin'
+type RunKey = 'leader' | 'conf' | 'transfer' | 'violation' | 'broken' | 'lin'
 export type ValueKind = FieldKind | RunKey | 'op'
 
 /** The result of a request. */
@@ -68,6 +68,9 @@ export const changeOutcomes = [
   ...(['refused:several-voters', 'refused:no-voters-left', 'refused:no-voters-yet'] as const),
   ...(['refused:already-member', 'refused:not-member'] as const),
 ] as const
+
+/** The answers to `transfer`. */
+export const transferOutcomes = ['ok', 'not-leader', 'refused:not-eligible'] as const
 
 /** The five properties of Figure 3. */
 export const invariantNames = [

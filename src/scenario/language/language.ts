@@ -1,7 +1,13 @@
 import { allRules, optionList } from '../../raft/index'
 import { clusterFields, serverFieldNames, serverFields } from '../../world/predicate/state-fields'
 import type { FieldKind } from '../../world/predicate/state-fields'
-import { changeOutcomes, failureReasons, invariantNames, otherCheckerNames } from './expectation'
+import {
+  changeOutcomes,
+  failureReasons,
+  invariantNames,
+  otherCheckerNames,
+  transferOutcomes,
+} from './expectation'
 import { keywordAliases } from './normalize'
 import { defaultScenarioOptions, optionAliases, optionKeys } from './options'
 import type { MessageCode } from './pattern'
@@ -89,7 +95,7 @@ const time: LanguageSection = {
   title: 'Timers and time',
   says: [
     'Timers only fire when a line says so. `wait` lets time pass without firing any.',
-    '`run` lets the servers run by themselves: timers fire and messages arrive when they are due. The same `seed` always gives the same run, in the simulator and on real servers, because the page still makes one thing happen after the other.',
+    '`run` lets the servers run by themselves: timers fire and messages arrive when they are due. With `opt disk=hand`, writes still wait for `complete`. The same `seed` always gives the same run, in the simulator and on real servers, because the page still makes one thing happen after the other.',
   ],
   lines: [
     { line: 'hb S1', does: 'the leader sends AppendEntries to all, with the entries they lack' },
@@ -255,7 +261,7 @@ const puzzles: LanguageSection = {
   title: 'Puzzles',
   says: [
     'A lesson with a `goal` line is a puzzle. The learner gets the picture of the first `say` line and chooses what happens. The lines after it are a solution. What the last `say` line says is shown when the goal is reached.',
-    'The goal is a condition, as for breakpoints on the page. It must not hold before the end of the solution. A timeout, a crash, a restart, a command or a cut is one move, and so is any number of messages that are delivered, or dropped, in a row.',
+    'The goal is a condition, as for breakpoints on the page. It must not hold before the end of the solution. `raft-playground run` fails if the solution doesn’t reach it. A timeout, a crash, a restart, a command or a cut is one move, and so is any number of messages that are delivered, or dropped, in a row.',
   ],
   lines: [
     { line: 'goal "Elect S2" S2.role == leader', does: 'what the learner brings about' },
@@ -469,6 +475,10 @@ function expectationWords(): readonly LanguageWord[] {
     conf: [
       'conf=ok',
       `the answer to the last membership change; or ${list(changeOutcomes.slice(1))}`,
+    ],
+    transfer: [
+      'transfer=ok',
+      `the answer to the last \`transfer\`; or ${list(transferOutcomes.slice(1))}. A refusal that no line expects ends the scenario`,
     ],
     violation: ['violation=none', 'the invariants of Figure 3 that were violated so far'],
     broken: ['broken=none', 'the same for the other invariants'],

@@ -15,6 +15,7 @@ import {
   invariantNames,
   otherCheckerNames,
   roleWords,
+  transferOutcomes,
 } from './expectation'
 import type { Expectation, StateKey, ValueKind } from './expectation'
 import { isFirstReport, mayBeStored } from './known'
@@ -121,7 +122,7 @@ export function mayBeMissing(key: StateKey): boolean {
   )
 }
 
-const runKeys = ['leader', 'conf', 'violation', 'broken', 'lin'] as const
+const runKeys = ['leader', 'conf', 'transfer', 'violation', 'broken', 'lin'] as const
 /** `inflight` counts the scenario's queue, and so differs from the field of conditions. */
 const plainKeys = [
   ...runKeys,
@@ -281,6 +282,7 @@ const valueReaders: Readonly<Record<ValueKind, Reader<string>>> = {
   op: readOutcome,
   leader: orWord('none', mapped(readServers, String)),
   conf: oneOf(changeOutcomes),
+  transfer: oneOf(transferOutcomes),
   violation: orWord('none', mapped(listOf(oneOf(invariantNames)), String)),
   broken: orWord(
     'none',

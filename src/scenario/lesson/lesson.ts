@@ -114,7 +114,8 @@ function headOf({ lines }: Scenario): LessonHead {
   return head
 }
 
-function goalOf({ lines }: Scenario): Goal | null {
+/** Null unless the scenario has a `goal` line. */
+export function goalOf({ lines }: Scenario): Goal | null {
   let goal: Condition | null = null
   const lost: Condition[] = []
   const counts = { par: 1, mostMoves: 60 }

@@ -71,6 +71,7 @@ describe('expect', () => {
       operations: [],
       rejects: {},
       conf: null,
+      transfer: null,
       queue: [],
       broken: [],
       isLinearizable: () => 'unknown' as const,

@@ -14,6 +14,8 @@ import type { Observed } from './observe'
 import { forgottenBy, settled } from './operations'
 import type { ScenarioOperation } from './operations'
 
+export type AnswerKind = 'conf' | 'transfer'
+
 /** Records what expectations need besides the world: requests, refusals and broken invariants. */
 export interface Judge {
   see(step: RecordedStep): void
@@ -24,9 +26,8 @@ export interface Judge {
   ): number
   /** The session for the client's requests: the last one it was given, or the one it began with. */
   sessionOf(client: string): string
-  /** The result of the last membership change. */
-  conf(): string | null
-  setConf(conf: string | null): void
+  /** Forgets the answer to the last membership change or transfer. */
+  forgetAnswer(kind: AnswerKind): void
   observed(): Omit<Observed, 'world' | 'queue'>
   /** An independent copy of the present state. */
   copy(): Judge
@@ -39,7 +40,7 @@ interface Memory {
   readonly rejects: Readonly<Record<ServerId, number>>
   /** The name of each client's latest session. */
   readonly sessions: ReadonlyMap<string, string>
-  readonly conf: string | null
+  readonly answers: Readonly<Record<AnswerKind, string | null>>
 }
 
 /** `first` is the initial world of the run. What is committed there counts as committed. */
@@ -50,13 +51,14 @@ export function createJudge(first: World): Judge {
     operations: [],
     rejects: {},
     sessions: new Map(),
-    conf: null,
+    answers: { conf: null, transfer: null },
   })
 }
 
 function judgeWith(start: Memory): Judge {
   const { first } = start
-  let { operations, rejects, conf } = start
+  let { operations, rejects } = start
+  const answers = { ...start.answers }
   const seen = [...start.seen]
   const sessions = new Map(start.sessions)
   const fold = createCheckedFold(first)
@@ -73,7 +75,9 @@ function judgeWith(start: Memory): Judge {
     if (decision.type === 'appendRefused' && decision.because.type !== 'olderTerm') {
       rejects = { ...rejects, [server]: (rejects[server] ?? 0) + 1 }
     }
-    if (decision.type === 'asked' && isOfMembers(decision.ask)) conf = wordOf(decision.outcome)
+    if (decision.type !== 'asked') return
+    if (isOfMembers(decision.ask)) answers.conf = wordOf(decision.outcome)
+    if (decision.ask.type === 'transfer') answers.transfer = wordOf(decision.outcome)
   }
 
   function answer(message: ClientResponse): void {
@@ -99,21 +103,20 @@ function judgeWith(start: Memory): Judge {
       return serial
     },
     sessionOf: (client) => sessions.get(client) ?? client,
-    conf: () => conf,
-    setConf(next) {
-      conf = next
+    forgetAnswer(kind) {
+      answers[kind] = null
     },
     observed: () => ({
       operations,
       rejects,
-      conf,
+      ...answers,
       broken: fold.violations().map(({ invariant }) => invariant),
       isLinearizable() {
         const { type } = checkLinearizability(historyOf(history))
         return type === 'unknown' ? type : type === 'linearizable'
       },
     }),
-    copy: () => judgeWith({ first, seen, operations, rejects, sessions, conf }),
+    copy: () => judgeWith({ first, seen, operations, rejects, sessions, answers }),
   }
 }
 

@@ -23,6 +23,7 @@ export interface Observed {
   readonly operations: readonly ScenarioOperation[]
   readonly rejects: Readonly<Record<ServerId, number>>
   readonly conf: string | null
+  readonly transfer: string | null
   /** The messages in flight, in their order. */
   readonly queue: readonly InFlight[]
   readonly broken: readonly Invariant[]
@@ -111,6 +112,8 @@ function observe(key: StateKey, observed: Observed): string | Missing {
       return String((key.among === null ? queue : chosenBy(key.among, queue)).length)
     case 'conf':
       return observed.conf ?? { why: 'no membership change was answered', equals: 'none' }
+    case 'transfer':
+      return observed.transfer ?? { why: 'no transfer was answered', equals: 'none' }
     case 'violation':
     case 'broken':
       return brokenIn(key.type, observed.broken)

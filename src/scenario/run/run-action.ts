@@ -3,7 +3,7 @@ import { heldIn, queueOf } from '../../cluster/stopped'
 import { unreachable } from '../../lib/assert'
 import type { Micros, ServerId } from '../../raft/index'
 import type { DiskFault, SingleDiskFault } from '../../server/disk-fault'
-import { nextEvent, whyNotDelivered } from '../../world/next-events'
+import { nextEvents, whyNotDelivered } from '../../world/next-events'
 import type { Request } from '../../world/request'
 import type { InFlight, World } from '../../world/world'
 import { chosenBy, codeOf, linksAmong } from '../language/pattern'
@@ -16,7 +16,7 @@ export type Action = Exclude<
   {
     readonly type:
       | ('cluster' | 'spare' | 'seed' | 'opt' | 'node' | 'ready')
-      | ('read' | 'write' | MembersStatement['type'] | 'mark' | 'fork' | 'expect')
+      | ('read' | 'write' | MembersStatement['type'] | 'transfer' | 'mark' | 'fork' | 'expect')
       | LessonStatement['type']
   }
 >
@@ -89,8 +89,6 @@ export async function act(action: Action, cluster: PausedCluster): Promise<void>
       const { server, ratePerMille } = action
       return ask({ type: 'skewClock', server, rate: ratePerMille / 1000 })
     }
-    case 'transfer':
-      return ask({ type: 'transfer', server: action.from, to: action.to })
     case 'setconf':
       return ask({ type: 'setConfiguration', servers: action.servers, voters: action.voters })
     default:
@@ -180,10 +178,20 @@ async function settle({ ask, world }: PausedCluster): Promise<void> {
   }
 }
 
-/** Lets everything happen when it is due. */
+/** Lets everything happen when it is due. With `disk=hand`, writes still wait for `complete`. */
 async function run({ ask, world }: PausedCluster, duration: Micros): Promise<void> {
   const end = world().at + duration
-  while ((nextEvent(world())?.at ?? Infinity) <= end) await ask({ type: 'step' })
+  for (;;) {
+    const { at, disk } = world()
+    const possible = nextEvents(world()).filter(({ blocked }) => blocked === null)
+    const next = possible.find(({ kind }) => kind !== 'write' || disk !== 'hand')
+    if (next === undefined || next.at > end) break
+    if (next === possible[0]) await ask({ type: 'step' })
+    else {
+      if (next.at > at) await ask({ type: 'advance', ms: (next.at - at) / 1000 })
+      await ask(next.request)
+    }
+  }
   const left = end - world().at
   if (left > 0) await ask({ type: 'advance', ms: left / 1000 })
 }

@@ -74,6 +74,13 @@ describe('servers that run by themselves', () => {
     expect(failures).toEqual([])
   })
 
+  it('complete no write with disk=hand, while messages still arrive', async () => {
+    const { failures } = await run(
+      `${start(3)}timeout S1\nsettle\nopt disk=hand\nput A x=1 @S1\nrun 0.02s\nexpect S1.writing=true S2.writing=true S2.last=1 op.A=pending\ncomplete S2\ncomplete S3\nrun 1s\nexpect S1.writing=true S1.term=1 op.A=pending`,
+    )
+    expect(failures).toEqual([])
+  })
+
   it('do the same for the same seed, and something else for another', async () => {
     const told = async (seed: number) =>
       transcriptText((await run(`${start(seed)}run 1s`)).transcript.slice(2))
@@ -81,6 +88,39 @@ describe('servers that run by themselves', () => {
     expect(await told(7)).not.toBe(await told(8))
   })
 })
+
+describe('a transfer', () => {
+  const start = 'cluster S1 S2 S3\ntimeout S1\nsettle\n'
+
+  it.each([
+    ['transfer S1>S2', 'ok'],
+    ['transfer S2>S3', 'not-leader'],
+    ['demote S3\nsettle\ntransfer S1>S3', 'refused:not-eligible'],
+  ])('%j is answered with %s', async (lines, answer) => {
+    const { failures } = await run(
+      `${start.replace('timeout', 'opt noop=true\ntimeout')}${lines}\nsettle\nexpect transfer=${answer}`,
+    )
+    expect(failures).toEqual([])
+  })
+
+  it('ends the scenario if its refusal is not expected', async () => {
+    const { failures } = await run(`${start}transfer S2>S3\ntransfer S1>S2\nexpect transfer=ok`)
+    expect(failures).toMatchObject([
+      { line: 4, sentence: expect.stringContaining('add: expect transfer=not-leader') },
+    ])
+  })
+})
+
+it.each([
+  ['elected', 'crash S4\ncrash S5\ntimeout S1\nsettle'],
+  ['declared', 'node S1 role=leader term=1 vote=S1\nnode S4 down=true\nnode S5 down=true\nready'],
+])(
+  'the first quorum check of a leader that was %s counts no server that is down',
+  async (_, lines) => {
+    const { transcript } = await run(`cluster S1 S2 S3 S4 S5\n${lines}\ncheckquorum S1`)
+    expect(transcriptText(transcript)).toContain('heard from 3 of 5')
+  },
+)
 
 describe('members and snapshots', () => {
   const led = (log: string) =>

@@ -6,18 +6,12 @@ import type { Request } from '../../world/request'
 import type { World } from '../../world/world'
 import { defaultScenarioOptions, withOptions } from '../language/options'
 import type { OptionSetting, ScenarioOptions } from '../language/options'
+import type { Expectation } from '../language/expectation'
 import { clientOf, expectationColumn } from '../language/syntax'
-import type {
-  MembersStatement,
-  Read,
-  Scenario,
-  ScenarioLine,
-  Statement,
-  Write,
-} from '../language/syntax'
+import type { Read, Scenario, ScenarioLine, Statement, Write } from '../language/syntax'
 import { firstWorld } from './first-world'
 import { createJudge } from './judge'
-import type { Judge } from './judge'
+import type { AnswerKind, Judge } from './judge'
 import { complaintAbout, seenFor } from './observe'
 import type { Observed } from './observe'
 import { act, membersRequest } from './run-action'
@@ -222,7 +216,10 @@ async function carryOut(run: Run, statement: Statement, line: ScenarioLine): Pro
     case 'promote':
     case 'demote':
     case 'remove':
-      return changeMembers(run, statement)
+      // A refusal is a result that the scenario can expect, so it does not fail the line.
+      return void (await refusalOf(run, 'conf', membersRequest(statement)))
+    case 'transfer':
+      return transfer(run, statement, line)
     case 'mark':
       run.marks.set(statement.name, {
         world: now(run),
@@ -305,15 +302,36 @@ async function operate(run: Run, statement: Read | Write): Promise<void> {
   })
 }
 
-/** A refusal is a result that the scenario can expect, so it does not fail the line. */
-async function changeMembers(run: Run, statement: MembersStatement): Promise<void> {
-  judged(run).setConf(null)
+/** Makes a request whose answer `expect` can ask for. Returns the server's refusal as a sentence, or null. */
+async function refusalOf(run: Run, kind: AnswerKind, request: Request): Promise<string | null> {
+  judged(run).forgetAnswer(kind)
   try {
-    await ask(run, membersRequest(statement))
+    await ask(run, request)
+    return null
   } catch (error) {
-    if (!(error instanceof RequestError) || judged(run).conf() === null) throw error
+    if (!(error instanceof RequestError) || judged(run).observed()[kind] === null) throw error
+    return error.message
   }
 }
+
+/** A refusal fails the line, unless a line before the next transfer asks for the answer. */
+async function transfer(
+  run: Run,
+  { from, to }: Extract<Statement, { readonly type: 'transfer' }>,
+  line: ScenarioLine,
+): Promise<void> {
+  const refusal = await refusalOf(run, 'transfer', { type: 'transfer', server: from, to })
+  if (refusal === null) return
+  for (const { number, statement } of run.scenario.lines) {
+    if (number <= line.number) continue
+    if (statement?.type === 'transfer') break
+    if (statement?.type === 'expect' && statement.expectations.some(asksForTransfer)) return
+  }
+  const answer = judged(run).observed().transfer
+  throw new RequestError(`${refusal} If that is meant, add: expect transfer=${answer}`)
+}
+
+const asksForTransfer = ({ key }: Expectation): boolean => key.type === 'transfer'
 
 async function fork(run: Run, name: string): Promise<void> {
   const mark = run.marks.get(name)

@@ -8,6 +8,7 @@ import {
   invariantNames,
   otherCheckerNames,
   roleWords,
+  transferOutcomes,
 } from '../language/expectation'
 import type { Expectation, StateKey, ValueKind } from '../language/expectation'
 import { messageCodes } from '../language/pattern'
@@ -45,6 +46,7 @@ export function anyExpectation(servers: readonly ServerId[]): fc.Arbitrary<Expec
     ),
     leader: list(servers),
     conf: one(changeOutcomes),
+    transfer: one(transferOutcomes),
     violation: list(invariantNames),
     broken: list(otherCheckerNames),
     lin: one(['true', 'false', 'unknown']),
@@ -87,7 +89,7 @@ function anyStateKey(servers: readonly ServerId[]): fc.Arbitrary<StateKey> {
       kind: 'number',
       server,
     })),
-    one(['leader', 'conf', 'violation', 'broken', 'lin']).map((type): StateKey => ({
+    one(['leader', 'conf', 'transfer', 'violation', 'broken', 'lin']).map((type): StateKey => ({
       type,
       text: type,
       kind: type,
