@@ -10,6 +10,7 @@ type Request =
 interface Client {
   readonly node: string
   pending: { readonly id: number; readonly request: Request } | null
+  hasWriteTimedOut: boolean
 }
 
 interface Ports {
@@ -20,6 +21,10 @@ interface Ports {
 /** The clients move on to new keys, since short histories are quick to search and easy to read. */
 const operationsPerKey = 100
 const keysInFinalRead = 10
+/** More than a new leader gets from the other clients before its first write is acknowledged. */
+const writesInBurst = 20
+/** No other client uses this key, so the many unknown outcomes don't slow down the search for an order. */
+const burstKey = 1_000_000
 /** Added to a request's number for its `msg_id`, which must differ from a node's own ids when it is forwarded. */
 const msgIdOffset = 10_000_000
 /** Maelstrom's timeout. It grows while no write succeeds, so that a slow node gets its chance. */
@@ -31,7 +36,10 @@ export class Clients {
   requests = 0
   /** How many requests got `read_ok`, `write_ok` or `cas_ok`. */
   acknowledged = 0
+  /** While set, the clients begin no request. */
+  isIdle = false
   readonly #clients: ReadonlyMap<string, Client>
+  readonly #burstClient: string
   readonly #dice: Dice
   readonly #ports: Ports
   readonly #lastWritten = new Map<number, number>()
@@ -44,15 +52,28 @@ export class Clients {
 
   constructor(nodes: readonly string[], dice: Dice, ports: Ports) {
     this.#clients = new Map(
-      [...nodes, ...nodes].map((node, i) => [`c${i + 1}`, { node, pending: null }]),
+      [...nodes, ...nodes].map((node, i) => [
+        `c${i + 1}`,
+        { node, pending: null, hasWriteTimedOut: false },
+      ]),
     )
-    this.names = [...this.#clients.keys()]
+    this.#burstClient = `c${this.#clients.size + 1}`
+    this.names = [...this.#clients.keys(), this.#burstClient]
     this.#dice = dice
     this.#ports = ports
   }
 
   start(): void {
     for (const [name, client] of this.#clients) this.#request(name, client)
+  }
+
+  /** Sends many writes without waiting for answers. They lengthen the log of a leader that is cut off. */
+  sendBurst(node: string): void {
+    for (let i = 0; i < writesInBurst; i++) {
+      const id = ++this.requests
+      const request = { type: 'write', key: burstKey, value: id, msg_id: msgIdOffset + id }
+      this.#ports.send(this.#burstClient, node, request)
+    }
   }
 
   /** Throws if the reply breaks the protocol. A reply that comes after its timeout is ignored. */
@@ -108,14 +129,17 @@ export class Clients {
   }
 
   #request(name: string, client: Client): void {
+    if (this.isIdle) return this.#ports.schedule(() => this.#request(name, client), 20)
     const id = ++this.requests
     // A leader that is cut off lets writes time out, but may still answer reads with old values.
-    const hasWriteTimedOut = client.pending !== null && client.pending.request.type !== 'read'
-    const request = this.#draw(id, hasWriteTimedOut)
+    const request = this.#draw(id, client.hasWriteTimedOut)
+    client.hasWriteTimedOut = false
     client.pending = { id, request }
     this.#ports.schedule(() => {
       if (client.pending?.id !== id) return
       this.#timeouts++
+      client.hasWriteTimedOut = request.type !== 'read'
+      client.pending = null
       this.#request(name, client)
     }, this.#timeoutMs())
     this.#ports.send(name, client.node, { ...request, msg_id: msgIdOffset + id })

@@ -4,13 +4,14 @@ import { basename, join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 
 import { judgeTrace } from '../../../src/judge/judge'
+import type { Message } from '../../../src/judge/trace'
 import { emptyMap } from '../../../src/lib/persistent-map'
 import { createDice } from '../../../src/sim/dice'
 import { cli, tempFolder } from '../testing/cli'
 import { Cluster } from './cluster'
+import { Nemesis } from './nemesis'
 import { Network } from './network'
-import { runPhases } from './phases'
-import { checkReply, parseOutput } from './protocol'
+import { checkReply, maelstromObjection, parseOutput, withId, type Body } from './protocol'
 import { createRecorder, createRunFolder } from './recorder'
 import { reportOf } from './report'
 import type { Run } from './report'
@@ -89,18 +90,48 @@ describe('protocol errors', () => {
   })
 })
 
+describe("Maelstrom's rules", () => {
+  const ok = { type: 'write_ok', in_reply_to: 1 }
+
+  it.each([
+    [{ id: 3, body: { ...ok, msg_id: 2 } }, null],
+    [{ body: { type: 'error', code: 11, leader: 'n1' } }, null],
+    [{ dest: 'n1', body: { ...ok, leader: 'n1' } }, null],
+    [{ body: { ...ok, value: 1 } }, 'sent write_ok with the extra field "value"'],
+    [{ body: { ...ok, msg_id: null } }, 'sent write_ok with a msg_id that is not a whole number'],
+    [{ id: null }, 'sent an id that is not a whole number'],
+    [{ time: 1 }, 'sent the field "time" beside src, dest and body'],
+    [{ src: '' }, 'sent a src that is neither a node nor a client'],
+  ])('%j', (change, objection) => {
+    const message = { src: 'n1', dest: 'c1', body: ok, ...change }
+    expect(maelstromObjection(message, ['n1', 'c1'], ['n1'])).toBe(objection)
+  })
+
+  it.each([
+    ['{"body":{"id":9007199254740993}}', '{"id":7,"body":{"id":9007199254740993}}'],
+    ['{"id":1,"body":{"n":9007199254740993}}', '{"body":{"n":9007199254740993},"id":7}'],
+  ])('%s is delivered with one id', (line, delivered) => {
+    expect(withId(line, 7)).toBe(delivered)
+  })
+})
+
 describe('the network', () => {
+  const vote: Message = { kind: 'RequestVoteReply', term: 1, voteGranted: true }
+
   function setUp() {
     const events: string[] = []
     const delivered: string[] = []
     const timers: (() => void)[] = []
     const network = new Network(['n1', 'n2', 'n3'], createDice(1, 'network'), {
-      record: (ev) => events.push(ev),
-      deliver: ({ line }) => delivered.push(line),
+      record(ev, { body }) {
+        events.push(ev)
+        return body === vote ? vote : null
+      },
+      deliver: ({ line }) => delivered.push(JSON.parse(line).name),
       schedule: (callback) => timers.push(callback),
     })
-    const send = (src: string, dest: string, line = src + dest) =>
-      network.send({ src, dest, line, body: {} })
+    const send = (src: string, dest: string, name = src + dest, body: Body = {}) =>
+      network.send({ src, dest, line: JSON.stringify({ name }), body })
     return { network, events, delivered, timers, send }
   }
 
@@ -124,6 +155,30 @@ describe('the network', () => {
     expect(events).toEqual(['pause', 'send', 'resume', 'recv'])
   })
 
+  it("duplicates Raft's messages, but no forwarded request", () => {
+    const { network, delivered, timers, send } = setUp()
+    network.faults = ['duplicate']
+    send('n1', 'n2', 'vote', vote)
+    for (let i = 0; i < 200; i++) send('n1', 'n2', 'forwarded')
+    for (const timer of timers) timer()
+    expect(delivered.slice(201)).toEqual(['vote'])
+  })
+
+  it('a crash ends the messages of the node and the replies to it, but not delayed requests', () => {
+    const { network, delivered, send } = setUp()
+    network.withhold(() => true)
+    send('n1', 'n2', 'its own')
+    send('n2', 'n1', 'reply', { in_reply_to: 1 })
+    send('n2', 'n1', 'request')
+    network.crash('n1')
+    send('c1', 'n1', 'while down')
+    network.boot('n1')
+    send('n1', 'n2', 'new')
+    expect(delivered).toEqual([])
+    network.withhold(null)
+    expect(delivered).toEqual(['request', 'new'])
+  })
+
   it('loses and reorders messages, and records each delivery', () => {
     const { network, events, delivered, timers, send } = setUp()
     network.faults = ['loss', 'reorder']
@@ -144,7 +199,35 @@ it('faults aim at the leader of the highest term', () => {
   recorder.record('send', { id: 1, src: 'n2', dest: 'n3', body: { ...heartbeat, term: 2 } })
   recorder.record('send', { id: 2, src: 'n1', dest: 'n3', body: { ...heartbeat, term: 1 } })
   recorder.finish()
-  expect(recorder.leader()).toBe('n2')
+  expect(recorder.monitor.leader).toEqual({ node: 'n2', term: 2 })
+})
+
+it('the monitor reads the election timeout and what a run covered from its traffic', () => {
+  const nodes = ['n1', 'n2', 'n3']
+  const recorder = createRecorder(createRunFolder(folder), nodes)
+  recorder.record('start', { nodes })
+  let id = 0
+  const pass = (t: number, src: string, dest: string, body: Body) => {
+    recorder.record('send', { t, id: ++id, src, dest, body })
+    recorder.record('recv', { t, id })
+  }
+  const heartbeat = { term: 1, prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0 }
+  const request = { lastLogIndex: 0, lastLogTerm: 0 }
+  for (const success of [false, true]) {
+    pass(100, 'n1', 'n2', heartbeat)
+    pass(100, 'n2', 'n1', { term: 1, success })
+  }
+  pass(800, 'n2', 'n1', { ...request, term: 2 })
+  pass(850, 'n3', 'n1', { ...request, term: 2 })
+  pass(1500, 'n2', 'n3', { ...request, term: 3 })
+  pass(1600, 'n1', 'n2', { term: 2, voteGranted: true })
+  recorder.finish()
+  expect(recorder.monitor.coverage()).toEqual({
+    contestedElections: 1,
+    lateVotes: 1,
+    repairedLogs: 1,
+    electionTimeoutMs: 700,
+  })
 })
 
 it.each([
@@ -155,16 +238,13 @@ it.each([
   async (size, warnings) => {
     const nodes = ['n1', 'n2', 'n3'].slice(0, size)
     const recorder = createRecorder(createRunFolder(folder), nodes)
-    const cluster = new Cluster(nodes, 1, recorder)
-    for (const node of nodes) cluster.initialized.add(node)
-    // No process runs, no wait takes time, and the run ends with its first partition.
+    const options = { nodes, seed: 1, command: [], folder, timeoutSeconds: 1, isStrict: false }
+    const cluster = new Cluster(options, recorder)
+    // No process runs, no wait takes time, and the run ends with its first long partition.
     cluster.waitFor = () => Promise.resolve(true)
-    cluster.network.heal = () => cluster.stop(null)
-    await runPhases(
-      cluster,
-      { seed: 1, faults: ['partition'], seconds: 600, timeoutSeconds: 1 },
-      () => {},
-    )
+    cluster.network.heal = () => void (cluster.network.counts.partition > 3 && cluster.stop(null))
+    const plan = { seed: 1, faults: ['partition'], seconds: 600, maxSeconds: 600 } as const
+    await new Nemesis(cluster, plan).run()
     recorder.finish()
     expect([...cluster.warnings]).toEqual(warnings)
   },
@@ -181,9 +261,35 @@ describe('the result', () => {
     linearizability: { type: 'linearizable' },
     requests: 1,
     acknowledged: 1,
-    faults: { reorder: 0, loss: 0, partition: 0, pause: 0 },
+    requestedFaults: [],
+    faults: { reorder: 0, loss: 0, partition: 0, pause: 0, duplicate: 0, restart: 0 },
+    coverage: { contestedElections: 2, lateVotes: 3, repairedLogs: 4, electionTimeoutMs: null },
     warnings: [],
   }
+
+  it('a pass says what it covered, and which faults never happened', () => {
+    const faults = { ...clean.faults, restart: 5 }
+    const { lines } = reportOf({ ...clean, faults, requestedFaults: ['restart', 'pause'] })
+    expect(lines).toEqual(
+      expect.arrayContaining([
+        'Covered: leaders 1, contested elections 2, late votes 3, repaired logs 4, restarts 5.',
+        'Warning: The run had no pauses. Raise --time.',
+        expect.stringContaining('never replaced'),
+      ]),
+    )
+  })
+
+  it('warns of far more leaders than faults', () => {
+    const traffic = { ...clean.traffic, read: { ...unread.read, leaders: 40 } }
+    expect(reportOf({ ...clean, traffic }).lines.at(-2)).toContain("don't explain 40 leaders")
+  })
+
+  it('says how to judge an unread trace again', () => {
+    const traffic = { ...clean.traffic, result: 'cannot be judged' } as const
+    expect(reportOf({ ...clean, folder: 'runs', traffic }).lines.join()).toContain(
+      `judge --mapping FILE ${join('runs', 'trace.jsonl')}`,
+    )
+  })
 
   it('suggests --no-snapshots if only compaction excuses a refusal', () => {
     const traffic = { ...clean.traffic, remarks: [{ name: 'maybe-compacted', text: '' }] }
@@ -195,6 +301,11 @@ describe('the result', () => {
     ['unreadable traffic', { traffic: { ...clean.traffic, result: 'cannot be judged' } }, 2],
     ['no leader seen', { traffic: { ...clean.traffic, read: unread.read } }, 2],
     ['an undecided search', { linearizability: { type: 'unknown', keys: ['0'] } }, 2],
+    [
+      'delays, but no partition yet',
+      { requestedFaults: ['reorder', 'partition'], faults: { ...clean.faults, reorder: 9 } },
+      2,
+    ],
     ['a full trace', { problem: { kind: 'trace', text: '' } }, 2],
     ['no progress', { problem: { kind: 'progress', text: '' } }, 1],
   ])('%s', (_, change, exitCode) => {

@@ -1,8 +1,9 @@
+import type { Message } from '../../../src/judge/trace'
 import type { Dice } from '../../../src/sim/dice'
-import { unbatch } from './protocol'
-import type { Body } from './protocol'
+import { unbatch, withId, type Body } from './protocol'
 
-export const faultNames = ['reorder', 'loss', 'partition', 'pause'] as const
+export const defaultFaults = ['reorder', 'loss', 'partition', 'pause'] as const
+export const faultNames = [...defaultFaults, 'duplicate', 'restart'] as const
 export type Fault = (typeof faultNames)[number]
 
 export interface Packet {
@@ -10,7 +11,7 @@ export interface Packet {
   readonly src: string
   readonly dest: string
   readonly body: Body
-  /** The text that is delivered: exactly what a node printed. */
+  /** What a node printed. It is delivered with an `id`, and otherwise unchanged. */
   readonly line: string
 }
 
@@ -18,31 +19,53 @@ interface Flight {
   readonly packet: Packet
   /** The ids of its messages in the trace. */
   readonly ids: readonly number[]
+  /** Its messages, as the judge read them. */
+  readonly messages: readonly Message[]
 }
 
+/** Chooses messages between two nodes. */
+export type MessageFilter = (message: Message, packet: Packet) => boolean
+
 interface Ports {
-  readonly record: (ev: string, fields: Body) => void
+  /** Returns what the judge read, if the event is a message. */
+  readonly record: (ev: string, fields: Body) => Message | null
   readonly deliver: (packet: Packet) => void
   readonly schedule: (callback: () => void, ms: number) => void
 }
 
 const lossPercent = 2
 const delayedPercent = 15
+const delayedVotePercent = 50
+const duplicatePercent = 5
 
 /**
- * Carries all messages and records them. Only messages between two nodes are lost or delayed. None is duplicated: the
- * protocol lets a node forward a request without protecting it against that.
+ * Carries all messages and records them. Only messages between two nodes are lost or delayed. Only Raft's own are
+ * duplicated: the protocol lets a node forward a request without protecting it against that.
  */
 export class Network {
-  /** Loss and reordering happen while they are listed here. */
+  /** Loss, reordering and duplicates happen while they are listed here. */
   faults: readonly Fault[] = []
+  /** If set, half of the messages of elections are delayed by up to this. */
+  maxVoteDelayMs: number | null = null
   /** How often each fault has happened. */
-  readonly counts: Record<Fault, number> = { reorder: 0, loss: 0, partition: 0, pause: 0 }
+  readonly counts: Record<Fault, number> = {
+    reorder: 0,
+    loss: 0,
+    partition: 0,
+    pause: 0,
+    duplicate: 0,
+    restart: 0,
+  }
   readonly #nodes: readonly string[]
   readonly #dice: Dice
   readonly #ports: Ports
   /** The messages that wait for each node that is paused or still starting. */
   readonly #held = new Map<string, Flight[]>()
+  readonly #down = new Set<string>()
+  /** The last id before each node's latest crash. */
+  readonly #crashedAt = new Map<string, number>()
+  #isWithheld: MessageFilter | null = null
+  #withheld: Flight[] = []
   #isolated: readonly string[] = []
   #lastId = 0
 
@@ -54,17 +77,28 @@ export class Network {
 
   send(packet: Packet): void {
     const { src, dest } = packet
-    const ids = unbatch(packet.body).map((body) => {
-      this.#ports.record('send', { id: ++this.#lastId, src, dest, body })
-      return this.#lastId
+    const ids: number[] = []
+    const messages = unbatch(packet.body).map((body): Message => {
+      const id = ++this.#lastId
+      ids.push(id)
+      return this.#ports.record('send', { id, src, dest, body }) ?? { kind: 'other' }
     })
-    const flight = { packet, ids }
+    const flight = { packet, ids, messages }
     if (src === dest || !this.#nodes.includes(src) || !this.#nodes.includes(dest))
       return this.#deliver(flight)
-    if (this.#draw('loss', lossPercent)) this.#drop(flight, 'loss')
-    else if (this.#draw('reorder', delayedPercent))
-      this.#ports.schedule(() => this.#arrive(flight), this.#dice.integer(10, 300))
-    else this.#arrive(flight)
+    if (this.#matchesFilter(flight)) {
+      this.counts.reorder++
+      this.#withheld.push(flight)
+    } else if (this.#draw('loss', lossPercent)) this.#drop(flight, 'loss')
+    else this.#transmit(flight)
+  }
+
+  /** Keeps back the messages that the filter chooses, and delivers those that only an earlier filter chose. */
+  withhold(filter: MessageFilter | null): void {
+    this.#isWithheld = filter
+    for (const flight of this.#withheld.splice(0))
+      if (this.#matchesFilter(flight)) this.#withheld.push(flight)
+      else this.#arrive(flight)
   }
 
   partition(isolated: readonly string[]): void {
@@ -90,6 +124,19 @@ export class Network {
     this.release(node)
   }
 
+  /** Drops all messages to the node until `boot`. */
+  crash(node: string): void {
+    this.#down.add(node)
+    this.#crashedAt.set(node, this.#lastId)
+    this.#ports.record('crash', { node })
+  }
+
+  boot(node: string): void {
+    this.counts.restart++
+    this.#down.delete(node)
+    this.#ports.record('boot', { node })
+  }
+
   /** Keeps all messages to the node until `release`. */
   hold(node: string): void {
     this.#held.set(node, [])
@@ -101,10 +148,27 @@ export class Network {
     for (const flight of held) this.#deliver(flight)
   }
 
+  #matchesFilter({ messages, packet }: Flight): boolean {
+    return messages.some((message) => this.#isWithheld?.(message, packet))
+  }
+
   #draw(fault: Fault, percent: number): boolean {
     const happens = this.faults.includes(fault) && this.#dice.chance(percent)
     if (happens) this.counts[fault]++
     return happens
+  }
+
+  #transmit(flight: Flight): void {
+    const arriveWithin = (ms: number) =>
+      this.#ports.schedule(() => this.#arrive(flight), this.#dice.integer(10, ms))
+    const isElection = flight.messages.some(({ kind }) => kind.startsWith('RequestVote'))
+    const voteDelayMs = isElection ? this.maxVoteDelayMs : null
+    if (this.#draw('reorder', voteDelayMs === null ? delayedPercent : delayedVotePercent))
+      arriveWithin(voteDelayMs ?? 300)
+    else this.#arrive(flight)
+    // Elections are rare, so each of their messages gets a copy.
+    const isRaft = flight.messages.every((message) => 'term' in message)
+    if (isRaft && this.#draw('duplicate', isElection ? 100 : duplicatePercent)) arriveWithin(300)
   }
 
   #arrive(flight: Flight): void {
@@ -118,9 +182,18 @@ export class Network {
   }
 
   #deliver(flight: Flight): void {
-    const held = this.#held.get(flight.packet.dest)
+    const { packet, ids } = flight
+    if (this.#down.has(packet.dest) || this.#diedInCrash(flight))
+      return this.#drop(flight, 'restart')
+    const held = this.#held.get(packet.dest)
     if (held !== undefined) return void held.push(flight)
-    for (const id of flight.ids) this.#ports.record('recv', { id })
-    this.#ports.deliver(flight.packet)
+    for (const id of ids) this.#ports.record('recv', { id })
+    this.#ports.deliver({ ...packet, line: withId(packet.line, ids[0] ?? 0) })
+  }
+
+  /** A restarted node may use a `msg_id` again, so its earlier messages and the replies to them end with it. */
+  #diedInCrash({ packet: { src, dest, body }, ids: [id = 0] }: Flight): boolean {
+    const hasCrashed = (node: string) => id <= (this.#crashedAt.get(node) ?? 0)
+    return hasCrashed(src) || (hasCrashed(dest) && 'in_reply_to' in body)
   }
 }

@@ -1,4 +1,4 @@
-import { appendFileSync, writeFileSync } from 'node:fs'
+import { appendFileSync, statSync } from 'node:fs'
 
 import { reasonOf } from '../../../src/lib/reason-of'
 import { explainShebang, spawnGroup } from './process-group'
@@ -15,7 +15,7 @@ export interface NodeProcess extends Pick<ProcessGroup, 'signal' | 'kill'> {
 }
 
 interface NodeEvents {
-  /** A line of standard output that is not blank. An error that this throws goes to `onFailure`. */
+  /** A line of standard output, trimmed. An error that this throws goes to `onFailure`. */
   onLine(line: string): void
   /** `reason` continues a sentence that begins with the node's name. */
   onFailure(reason: string): void
@@ -30,12 +30,13 @@ const windowSeconds = 10
 
 export async function startNodeProcess(
   command: readonly string[],
+  env: NodeJS.ProcessEnv,
   logPath: string,
   events: NodeEvents,
 ): Promise<NodeProcess> {
   const stderr = createLog(logPath)
   const stdout = createLineReader((line) => events.onLine(line))
-  const group = await spawnGroup(command)
+  const group = await spawnGroup(command, env)
   const { child } = group
 
   child.stdout.setEncoding('utf8').on('data', (chunk: string) => {
@@ -124,7 +125,7 @@ function createLineReader(onLine: (line: string) => void) {
           throw new Error(
             `floods its standard output: over ${maxLinesInWindow.toLocaleString('en')} lines within ${windowSeconds} s. Does it send in a loop without waiting? The last line: ${excerpt(line)}`,
           )
-        if (line.trim() !== '') onLine(line.trim())
+        onLine(line.trim())
       }
       rest = unfinished
     },
@@ -132,8 +133,9 @@ function createLineReader(onLine: (line: string) => void) {
 }
 
 function createLog(path: string) {
-  writeFileSync(path, '')
-  let room = maxLogMegabytes * 1e6
+  // A restarted node continues its log.
+  appendFileSync(path, '')
+  let room = maxLogMegabytes * 1e6 - statSync(path).size
   let tail = Buffer.alloc(0)
   return {
     tail: () => tail.toString(),

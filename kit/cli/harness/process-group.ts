@@ -17,12 +17,12 @@ export interface ProcessGroup {
 const isWindows = process.platform === 'win32'
 
 /** Starts a program that can't outlive this process. Throws a sentence with the cause if it doesn't start. */
-export async function spawnGroup([
-  program = '',
-  ...args
-]: readonly string[]): Promise<ProcessGroup> {
+export async function spawnGroup(
+  [program = '', ...args]: readonly string[],
+  extraEnv: NodeJS.ProcessEnv,
+): Promise<ProcessGroup> {
   try {
-    const env = { ...process.env, RAFT_PLAYGROUND: '1' }
+    const env = { ...process.env, ...extraEnv }
     const child = spawn(program, args, { detached: !isWindows, windowsHide: true, env })
     if (child.pid === undefined) throw (await once(child, 'error'))[0]
     return groupOf(child, child.pid)

@@ -1,15 +1,18 @@
 import * as v from 'valibot'
 
 import { parseJson } from '../../../src/lib/json'
+import { parseExact, stringifyExact } from '../lin-kv-json'
 
 export type Body = Readonly<Record<string, unknown>>
 
 /** A line of a node's standard output. */
 type Output =
-  | { readonly type: 'message'; readonly dest: string; readonly body: Body }
+  | { readonly type: 'message'; readonly message: NodeMessage }
   | { readonly type: 'apply'; readonly fields: Body }
 
-const messageSchema = v.object({
+type NodeMessage = v.InferOutput<typeof messageSchema>
+
+const messageSchema = v.looseObject({
   src: v.string(),
   dest: v.string(),
   body: v.record(v.string(), v.unknown()),
@@ -46,7 +49,49 @@ export function parseOutput(line: string, addresses: readonly string[]): Output 
     )
   if (!addresses.includes(value.dest))
     throw refusal('sent a message to a dest that is neither a node nor a client.')
-  return { type: 'message', dest: value.dest, body: value.body }
+  return { type: 'message', message: value }
+}
+
+/** The fields of each answer besides `type`, `msg_id` and `in_reply_to`. */
+const answerFields = new Map<unknown, readonly string[]>([
+  ['read_ok', ['value']],
+  ['write_ok', []],
+  ['cas_ok', []],
+])
+
+/**
+ * What Maelstrom rejects in a message that this test can use, as words that follow the node's name. Its schemas allow no
+ * further keys (`net.clj`, `client.clj` and `workload/lin_kv.clj` in its source). It doesn't check errors or `init_ok`.
+ */
+export function maelstromObjection(
+  message: NodeMessage,
+  addresses: readonly string[],
+  nodes: readonly string[],
+): string | null {
+  const { src, dest, body } = message
+  const extraIn = (object: Body, allowed: readonly string[]) =>
+    Object.keys(object).find((key) => !allowed.includes(key))
+  const isBadId = (object: Body, key: string) => key in object && !Number.isInteger(object[key])
+  const beside = extraIn(message, ['src', 'dest', 'body', 'id'])
+  if (beside !== undefined) return `sent the field ${quote(beside)} beside src, dest and body`
+  if (isBadId(message, 'id')) return 'sent an id that is not a whole number'
+  if (!addresses.includes(src)) return 'sent a src that is neither a node nor a client'
+  const fields = nodes.includes(dest) ? undefined : answerFields.get(body['type'])
+  if (fields === undefined) return null
+  const type = String(body['type'])
+  const extra = extraIn(body, ['type', 'msg_id', 'in_reply_to', ...fields])
+  if (extra !== undefined) return `sent ${type} with the extra field ${quote(extra)}`
+  return isBadId(body, 'msg_id') ? `sent ${type} with a msg_id that is not a whole number` : null
+}
+
+const quote = (text: string): string => excerpt(JSON.stringify(text))
+
+/** A message's line with the `id` that the network gives it, as in Maelstrom. All numbers keep their digits. */
+export function withId(line: string, id: number): string {
+  const hasOwnId = line.includes('"id"') && Object.hasOwn(JSON.parse(line) as Body, 'id')
+  return hasOwnId
+    ? stringifyExact({ ...(parseExact(line) as Body), id })
+    : `{"id":${id},${line.slice(1)}`
 }
 
 /** Throws, as `parseOutput` does, unless the reply has a form that the protocol allows for this type of request. */

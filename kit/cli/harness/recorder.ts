@@ -1,20 +1,23 @@
-import { closeSync, mkdirSync, openSync, readdirSync, writeFileSync } from 'node:fs'
+import { closeSync, mkdirSync, openSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 
 import { createMaelstromHistory } from '../../../src/check/formats/maelstrom-history'
 import type { History } from '../../../src/check/linearizability/history'
-import { TraceJudge } from '../../../src/judge/judge'
+import { judgeTrace, TraceJudge } from '../../../src/judge/judge'
+import type { Message } from '../../../src/judge/trace'
 import type { Verdict } from '../../../src/judge/verdict'
 import { reasonOf } from '../../../src/lib/reason-of'
 import type { Body } from './protocol'
+import { TrafficMonitor } from './traffic-monitor'
 
 /** Writes a run's trace. The judge reads the same text, so `judge` says the same about the file later. */
 export interface Recorder {
-  /** Throws if the trace is full or can't be written. */
-  record(ev: string, fields: Body): void
+  readonly monitor: TrafficMonitor
+  /** Returns what the judge read, if the event is a message. Throws if the trace is full or can't be written. */
+  record(ev: string, fields: Body): Message | null
   hasFinding(): boolean
-  /** The node that has sent AppendEntries in the highest term. */
-  leader(): string | null
+  /** Whether the trace so far can be judged, and shows a leader. This reads all of it again. */
+  isReadable(): boolean
   /** Closes the trace and writes the history, whose positions are lines of the trace. */
   finish(): { readonly traffic: Verdict; readonly history: History }
 }
@@ -26,18 +29,18 @@ const maxMegabytes = 200
 export function createRecorder(folder: string, nodes: readonly string[]): Recorder {
   const file = openSync(join(folder, traceFile), 'wx')
   const clients = createMaelstromHistory((name) => nodes.includes(name))
-  let leader: { readonly node: string; readonly term: number } | null = null
+  const monitor = new TrafficMonitor()
+  let lastMessage: Message | null = null
   const judge = new TraceJudge({
     onEvent(event) {
-      if (event.ev !== 'send') return
-      const { src, message } = event.sent
-      if (message.kind === 'AppendEntries' && message.term > (leader?.term ?? -1))
-        leader = { node: src, term: message.term }
+      monitor.observe(event)
+      lastMessage = event.ev === 'send' ? event.sent.message : null
     },
   })
   const began = performance.now()
   let [lines, bytes] = [0, 0]
   return {
+    monitor,
     record(ev, fields) {
       const line = `${JSON.stringify({ ev, t: Math.round(performance.now() - began), ...fields })}\n`
       bytes += Buffer.byteLength(line)
@@ -46,13 +49,17 @@ export function createRecorder(folder: string, nodes: readonly string[]): Record
           `It has reached its limit of ${maxMegabytes} MB. Send less, or lower --time.`,
         )
       writeFileSync(file, line)
+      lastMessage = null
       judge.write(line)
       lines++
       const { src, dest, body } = fields
       if (ev === 'send') clients.add({ src: String(src), dest: String(dest), body }, lines)
+      return lastMessage
     },
     hasFinding: () => judge.finding !== null,
-    leader: () => leader?.node ?? null,
+    isReadable: () =>
+      monitor.leader !== null &&
+      judgeTrace(readFileSync(join(folder, traceFile), 'utf8')).result !== 'cannot be judged',
     finish() {
       closeSync(file)
       const history = clients.history()

@@ -1,3 +1,5 @@
+import { join } from 'node:path'
+
 import type { History } from '../../../src/check/linearizability/history'
 import type { Verdict as Linearizability } from '../../../src/check/linearizability/linearizability'
 import { describeVerdict } from '../../../src/check/linearizability/linearizability-words'
@@ -5,8 +7,10 @@ import { verdictJson, verdictLines } from '../../../src/judge/report'
 import type { Verdict } from '../../../src/judge/verdict'
 import type { Report } from '../input'
 import type { Problem } from './cluster'
-import type { Fault } from './network'
+import { outages } from './nemesis'
+import { faultNames, type Fault } from './network'
 import { historyFile, traceFile } from './recorder'
+import type { Coverage } from './traffic-monitor'
 
 /** Everything that is known when a run has ended. */
 export interface Run {
@@ -18,7 +22,9 @@ export interface Run {
   readonly linearizability: Linearizability
   readonly requests: number
   readonly acknowledged: number
+  readonly requestedFaults: readonly Fault[]
   readonly faults: Readonly<Record<Fault, number>>
+  readonly coverage: Coverage
   readonly warnings: readonly string[]
 }
 
@@ -28,6 +34,15 @@ const results = {
   'no verdict': { exitCode: 2, label: 'No verdict' },
 } as const
 
+const faultWords: Record<Fault, string> = {
+  partition: 'partitions',
+  pause: 'pauses',
+  loss: 'lost messages',
+  reorder: 'delayed messages',
+  duplicate: 'duplicated messages',
+  restart: 'restarts',
+}
+
 const excusedLoss =
   'A node refused an entry that it once had. Unless it takes snapshots, that is a bug: run again with --no-snapshots.'
 
@@ -36,22 +51,25 @@ export function reportOf(run: Run): Report {
   const [result, reason] = conclude(run)
   const { exitCode, label } = results[result]
   const clients = describeClients(run)
-  const { partition, pause, loss, reorder } = run.faults
   const isLossExcused =
     traffic.finding === null && traffic.remarks.some(({ name }) => name === 'maybe-compacted')
-  const warnings = isLossExcused ? [...run.warnings, excusedLoss] : run.warnings
+  const warnings = [
+    ...run.warnings,
+    ...(result === 'passed' ? coverageWarnings(run) : []),
+    ...(isLossExcused ? [excusedLoss] : []),
+  ]
   const checks = [
     ...verdictLines(traffic),
     '',
     `Clients: ${run.acknowledged} of ${run.requests} requests succeeded. ${clients.sentence}`,
-    `Faults: partitions ${partition}, pauses ${pause}, lost messages ${loss}, delayed messages ${reorder}. Seed ${run.seed}.`,
-    'Not tested: restarts, disks, duplicated messages, changes of members.',
+    ...coverageLines(run),
   ]
   return {
     exitCode,
     lines: [
       ...(run.problem?.kind === 'start' && traffic.finding === null ? [] : checks),
       `Saved in ${run.folder}: ${traceFile}, ${historyFile} and each node's standard error.`,
+      ...(traffic.result === 'cannot be judged' && run.acknowledged > 0 ? [reuseHint(run)] : []),
       '',
       ...warnings.map((text) => `Warning: ${text}`),
       ...(run.problem === null || run.problem.text === reason ? [] : [run.problem.text]),
@@ -61,6 +79,7 @@ export function reportOf(run: Run): Report {
       result,
       reason,
       ...facts,
+      coverage: { leaders: traffic.read.leaders, ...run.coverage, restarts: run.faults.restart },
       warnings,
       traffic: verdictJson(traffic),
       linearizability: { ...linearizability, ...clients, operations: history.operations.length },
@@ -68,12 +87,54 @@ export function reportOf(run: Run): Report {
   }
 }
 
+function coverageLines({ faults, coverage, traffic, seed }: Run): readonly string[] {
+  const { partition, pause, loss, reorder, duplicate, restart } = faults
+  const { contestedElections, lateVotes, repairedLogs, electionTimeoutMs } = coverage
+  const timeout =
+    electionTimeoutMs === null ? '' : ` Followers stood after about ${electionTimeoutMs} ms.`
+  const untested = faultNames.filter((fault) => faults[fault] === 0).map((each) => faultWords[each])
+  return [
+    `Faults: partitions ${partition}, pauses ${pause}, lost messages ${loss}, delayed messages ${reorder}, duplicated messages ${duplicate}. Seed ${seed}.`,
+    `Covered: leaders ${traffic.read.leaders}, contested elections ${contestedElections}, late votes ${lateVotes}, repaired logs ${repairedLogs}, restarts ${restart}.${timeout}`,
+    `Not tested: ${[...untested, 'power cuts', 'changes of members'].join(', ')}.`,
+  ]
+}
+
+function coverageWarnings({ requestedFaults, faults, traffic }: Run): readonly string[] {
+  const missing = requestedFaults.filter((fault) => faults[fault] === 0)
+  const outageCount = outages.reduce((sum, kind) => sum + faults[kind], 0)
+  const { leaders } = traffic.read
+  return [
+    ...(missing.length > 0
+      ? [`The run had no ${missing.map((each) => faultWords[each]).join(' or ')}. Raise --time.`]
+      : []),
+    ...(outageCount > 0 && leaders < 2
+      ? ['The first leader was never replaced, so this run says little about elections.']
+      : []),
+    ...(leaders > 10 + 2 * outageCount
+      ? [
+          `The faults don't explain ${leaders} leaders. Does a heartbeat reset the election timer, and is the timeout long enough for this machine?`,
+        ]
+      : []),
+  ]
+}
+
+function reuseHint({ folder }: Run): string {
+  const trace = join(folder, traceFile)
+  const path = /^[\w./\\:-]+$/.test(trace) ? trace : `"${trace}"`
+  return `Try a mapping on this trace, without a new run: raft-playground judge --mapping FILE ${path}\nThen give test the same --mapping.`
+}
+
+/** The faults that were asked for, if none of them happened. Lost and delayed messages don't stand in for an outage. */
+function missedFaults({ requestedFaults, faults }: Run): readonly Fault[] {
+  const requestedOutages = outages.filter((kind) => requestedFaults.includes(kind))
+  const needed = requestedOutages.length > 0 ? requestedOutages : requestedFaults
+  return needed.some((fault) => faults[fault] > 0) ? [] : needed
+}
+
 /** A proven violation counts however the run ended. A pass needs a whole run, and both checks decided. */
-function conclude({
-  traffic,
-  linearizability,
-  problem,
-}: Run): readonly [keyof typeof results, string] {
+function conclude(run: Run): readonly [keyof typeof results, string] {
+  const { traffic, linearizability, problem } = run
   const { finding } = traffic
   if (finding !== null)
     return ['failed', `Line ${finding.line} of the trace is forbidden (${finding.rule}).`]
@@ -93,6 +154,12 @@ function conclude({
     ]
   if (linearizability.type === 'unknown')
     return ['no verdict', 'The search for a linearizable order was not decided.']
+  const missed = missedFaults(run).map((fault) => faultWords[fault])
+  if (missed.length > 0)
+    return [
+      'no verdict',
+      `The run ended before any ${missed.join(' or ')}. Raise --time, or choose --faults none.`,
+    ]
   return ['passed', 'Nothing forbidden was sent in this run, and its history is linearizable.']
 }
 

@@ -1,6 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdirSync, mkdtempSync, readFileSync, statSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:net'
 import type { AddressInfo } from 'node:net'
 import { join, resolve } from 'node:path'
@@ -15,7 +15,7 @@ import { runPhases } from './phases'
 import { createRecorder, createRunFolder } from './recorder'
 import { centralStore, scriptedNode } from './testing/scripted-node'
 
-const { folder } = tempFolder()
+const { folder, file } = tempFolder()
 const node = process.execPath
 const program = join(folder, 'package', 'cli.mjs')
 const example = resolve('examples/maelstrom-node/node.mjs')
@@ -52,6 +52,55 @@ function startTest(flags: string, command: readonly string[]) {
   const saved = (name: string) => join(out, '001', name)
   return { ...start('test', '--out', out, ...args, '--', ...command), saved }
 }
+
+/** The command of the example node with one piece of its source replaced. */
+function mutant(name: string, original: string, replacement: string): readonly string[] {
+  const source = readFileSync(example, 'utf8')
+  if (!source.includes(original)) throw new Error(`The example has no ${original}`)
+  return [node, file(`${name}.mjs`, source.replace(original, replacement))]
+}
+
+describe.concurrent('elections and restarts', () => {
+  it.for([
+    ['old-votes', "'candidate' || body.term !== currentTerm", "'candidate'", /leads-unelected/],
+    ['longer-log', 'last_log_term === ownLastTerm ?', 'true ?', /stale-log|lacks-committed/],
+  ] as const)('catches %s', async ([name, original, replacement, rule], { expect }) => {
+    const run = startTest('--faults reorder,partition', mutant(name, original, replacement))
+    expect(await run.result()).toMatchObject({
+      exitCode: 1,
+      traffic: { rule: expect.stringMatching(rule) },
+    })
+  })
+
+  it('catches a node that forgets everything in a restart', async ({ expect }) => {
+    const forgetful = mutant('no-disk', 'process.env.RAFT_DATA_DIR &&', 'false &&')
+    expect(await startTest('--faults restart --no-snapshots', forgetful).result()).toMatchObject({
+      exitCode: 1,
+      warnings: expect.arrayContaining([expect.stringContaining('nothing in RAFT_DATA_DIR')]),
+    })
+  })
+
+  it('passes the example with restarts and duplicates, as Maelstrom would', async ({ expect }) => {
+    const run = startTest('--time 5 --faults duplicate,restart --maelstrom --no-snapshots', [
+      node,
+      example,
+    ])
+    const { exitCode, faults } = await run.result()
+    expect(exitCode).toBe(0)
+    expect(Math.min(faults.restart, faults.duplicate)).toBeGreaterThan(0)
+    expect(readFileSync(run.saved('n0.data/journal.jsonl'), 'utf8')).toContain('votedFor')
+  })
+
+  it.for([
+    ['', 0],
+    ['--maelstrom', 1],
+  ] as const)('an extra field in an answer, with "%s"', async ([flag, exitCode], { expect }) => {
+    const chatty = mutant(`chatty${flag}`, '`${type}_ok` }', '`${type}_ok`, leader: self }')
+    const result = await startTest(`--time 1 --faults none ${flag}`, chatty).result()
+    expect(result.exitCode).toBe(exitCode)
+    expect([result.reason, ...result.warnings].join()).toContain('extra field "leader"')
+  })
+})
 
 describe.concurrent('verdicts', () => {
   it('catches a node that cuts its log at every AppendEntries', async ({ expect }) => {
@@ -92,12 +141,11 @@ describe.concurrent('verdicts', () => {
     expect(result.traffic.read.committed).toBeGreaterThan(0)
   })
 
-  it('a linearizable store without Raft is no pass', async ({ expect }) => {
-    expect(
-      await startTest('--time 1 --nodes 2', scriptedNode(centralStore)).result(),
-    ).toMatchObject({
+  it('a linearizable store without Raft is no pass, and gets no faults', async ({ expect }) => {
+    expect(await startTest('--nodes 2', scriptedNode(centralStore)).result()).toMatchObject({
       exitCode: 2,
       traffic: { result: 'cannot be judged' },
+      faults: { partition: 0 },
       warnings: expect.arrayContaining([expect.stringContaining('No cas succeeded')]),
       linearizability: { type: 'linearizable' },
     })
@@ -135,6 +183,29 @@ describe.concurrent('verdicts', () => {
     const response = await fetch(site + decodeURIComponent(file))
     expect(await response.text()).toBe(readFileSync(run.saved('trace.jsonl'), 'utf8'))
   })
+})
+
+it('serve survives bad ranges, and a file that has vanished', async ({
+  expect,
+  onTestFinished,
+}) => {
+  for (const name of ['digits.txt', 'gone.txt'])
+    writeFileSync(join(folder, 'dist', name), '0123456789')
+  const server = start('serve', '--json', '--port', '0', '--host', '127.0.0.1')
+  onTestFinished(() => void server.child.kill())
+  await expect.poll(() => server.output.stdout).toContain('\n')
+  const { address } = JSON.parse(server.output.stdout)
+  const get = async (path: string, range: string) => {
+    const response = await fetch(address + path, { headers: { range } })
+    return `${response.status} ${await response.text()}`
+  }
+  for (const range of ['bytes=5-2', 'bytes=-3', 'bytes=0-0', 'bytes=1-2,4-5', 'bytes=2--4', 'x'])
+    expect(await get('digits.txt', range)).toBe('200 0123456789')
+  expect(await get('digits.txt', 'bytes=99-')).toBe('416 ')
+  expect(await get('%E0%A4%A', '')).toMatch(/^404/)
+  rmSync(join(folder, 'dist', 'gone.txt'))
+  await expect(get('gone.txt', '')).rejects.toThrow('fetch failed')
+  expect(await get('digits.txt', 'bytes=2-4')).toBe('206 234')
 })
 
 describe.concurrent('a node that misbehaves', () => {
@@ -175,12 +246,12 @@ describe.concurrent('a node that misbehaves', () => {
     ['recovery', 'After the faults had ended, no write'],
   ] as const)('silence instead of %s', async ([phase, message], { expect }) => {
     const [nodes, out] = [['n1', 'n2'], createRunFolder(folder)]
-    const cluster = new Cluster(nodes, 1, createRecorder(out, nodes))
+    const command = scriptedNode(centralStore)
+    const options = { nodes, seed: 1, command, folder: out, timeoutSeconds: 250, isStrict: false }
+    const cluster = new Cluster(options, createRecorder(out, nodes))
     const waitFor = cluster.waitFor.bind(cluster)
-    if (phase === 'init_ok') cluster.network.pause('n1')
-    await cluster.start(scriptedNode(centralStore), out)
     // Only the phase that can't succeed gets a short timeout.
-    await runPhases(cluster, { seed: 1, faults: [], seconds: 0, timeoutSeconds: 250 }, (name) => {
+    await runPhases(cluster, { seed: 1, faults: [], seconds: 0, maxSeconds: 0 }, (name) => {
       if (name !== `waiting for ${phase}`) return
       cluster.network.pause('n1')
       cluster.waitFor = (condition) => waitFor(condition, 100)
@@ -214,7 +285,7 @@ describe.runIf(process.platform !== 'win32').concurrent('no process outlives the
       require('net')
         .connect(${(server.address() as AddressInfo).port}, '127.0.0.1', () => import(${JSON.stringify(pathToFileURL(example))}))
         .on('close', () => process.kill(process.pid, 'SIGKILL'))`
-    const flags = ending === 'a closed pipe' ? '--time 1' : '--faults pause'
+    const flags = ending === 'a closed pipe' ? '--time 1 --faults none' : '--faults pause'
     const run = startTest(`--nodes 2 ${flags}`, [
       '/bin/sh',
       '-c',

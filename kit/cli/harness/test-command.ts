@@ -11,20 +11,23 @@ import { readMapping } from '../judge'
 import { openTrace } from '../open-trace'
 import { print, printJson, startProgress } from '../output'
 import { Cluster } from './cluster'
-import { faultNames } from './network'
-import type { Fault } from './network'
+import type { Plan } from './nemesis'
+import { defaultFaults, faultNames, type Fault } from './network'
 import { runPhases } from './phases'
-import type { Plan } from './phases'
 import { createRecorder, createRunFolder, traceFile } from './recorder'
 import { reportOf } from './report'
 import type { Run } from './report'
 
-interface Flags extends Readonly<Record<'nodes' | 'time' | 'timeout' | 'faults' | 'out', string>> {
+interface Flags extends Readonly<Record<'nodes' | 'timeout' | 'faults' | 'out', string>> {
+  readonly time?: string
   readonly seed?: string
+  readonly maelstrom?: boolean
   readonly mapping?: string
   readonly snapshots: boolean
   readonly open?: boolean
 }
+
+const defaultTime = { seconds: 30, maxSeconds: 120 }
 
 export const test: Command<Flags> = {
   name: 'test',
@@ -32,14 +35,20 @@ export const test: Command<Flags> = {
   program: 'a node for Maelstrom’s lin-kv protocol, and its arguments',
   options: [
     new Option('--nodes <number>', 'how many nodes run').default('5'),
-    new Option('--time <seconds>', 'how long the faults go on').default('30'),
-    new Option('--faults <list>', 'which faults happen, or none').default(faultNames.join(',')),
+    new Option(
+      '--time <seconds>',
+      `how long the faults go on (default: ${defaultTime.seconds}, or up to ${defaultTime.maxSeconds} for slow nodes)`,
+    ),
+    new Option('--faults <list>', 'which faults happen, or none; also duplicate, restart').default(
+      defaultFaults.join(','),
+    ),
     new Option('--seed <number>', 'for faults and requests; random if not given'),
     new Option(
       '--timeout <seconds>',
       'how long to wait for init_ok, the first write, and recovery',
     ).default('30'),
     new Option('--no-snapshots', 'the node never compacts its log, so more can be proved'),
+    new Option('--maelstrom', 'name the nodes from n0, and fail on what Maelstrom rejects'),
     new Option('--mapping <file>', 'the names of the node’s fields, as for judge'),
     new Option('--out <folder>', 'each run gets a new folder in this one').default('raft-runs'),
     new Option('--open', 'show the run in the page'),
@@ -47,9 +56,11 @@ export const test: Command<Flags> = {
   async run(flags, command) {
     const plan = planOf(flags)
     const { seed } = plan
+    const timeoutSeconds = wholeNumber('--timeout', flags.timeout, 1, 600)
+    const isStrict = flags.maelstrom === true
     const nodes = Array.from(
       { length: wholeNumber('--nodes', flags.nodes, 2, 9) },
-      (_, i) => `n${i + 1}`,
+      (_, i) => `n${isStrict ? i : i + 1}`,
     )
     if (!command[0]) throw new Error('Name the program to test: raft-playground test -- ./my-node')
     const mapping =
@@ -57,8 +68,9 @@ export const test: Command<Flags> = {
     const folder = createRunFolder(flags.out)
     const recorder = createRecorder(folder, nodes)
     recorder.record('start', { nodes, compacts: flags.snapshots, mapping, seed })
-    const cluster = new Cluster(nodes, seed, recorder)
-    const signal = await runCluster(cluster, plan, () => cluster.start(command, folder))
+    const options = { nodes, seed, command, folder, timeoutSeconds, isStrict }
+    const cluster = new Cluster(options, recorder)
+    const signal = await runCluster(cluster, plan)
 
     const { traffic, history } = recorder.finish()
     const showProgress = startProgress()
@@ -68,6 +80,7 @@ export const test: Command<Flags> = {
     const report = reportOf({
       seed,
       folder,
+      requestedFaults: plan.faults,
       traffic,
       history,
       linearizability,
@@ -81,12 +94,12 @@ export const test: Command<Flags> = {
   },
 }
 
-function planOf({ seed, faults, time, timeout }: Flags): Plan {
+function planOf({ seed, faults, time }: Flags): Plan {
+  const seconds = time === undefined ? null : wholeNumber('--time', time, 1, 600)
   return {
     seed: seed === undefined ? randomInt(1_000_000) : wholeNumber('--seed', seed, 0, 2 ** 32 - 1),
     faults: parseFaults(faults),
-    seconds: wholeNumber('--time', time, 1, 600),
-    timeoutSeconds: wholeNumber('--timeout', timeout, 1, 600),
+    ...(seconds === null ? defaultTime : { seconds, maxSeconds: seconds }),
   }
 }
 
@@ -103,11 +116,7 @@ function parseFaults(list: string): readonly Fault[] {
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
 
 /** Runs the plan with progress, and kills all nodes. Returns the signal that interrupted it, if any. */
-async function runCluster(
-  cluster: Cluster,
-  plan: Plan,
-  start: () => Promise<void>,
-): Promise<NodeJS.Signals | null> {
+async function runCluster(cluster: Cluster, plan: Plan): Promise<NodeJS.Signals | null> {
   let received: NodeJS.Signals | null = null
   const interrupt = (signal: NodeJS.Signals) => {
     received = signal
@@ -122,7 +131,6 @@ async function runCluster(
   }, 250)
   for (const signal of signals) process.on(signal, interrupt)
   try {
-    await start()
     await runPhases(cluster, plan, (name) => (phase = { name, since: performance.now() }))
   } finally {
     clearInterval(ticker)
@@ -137,14 +145,19 @@ function summaryOf({
   processes,
   clients,
   network,
+  monitor,
   warnings,
-}: Cluster): Pick<Run, 'problem' | 'requests' | 'acknowledged' | 'faults' | 'warnings'> {
+}: Cluster): Pick<
+  Run,
+  'problem' | 'requests' | 'acknowledged' | 'faults' | 'coverage' | 'warnings'
+> {
   const output = processes.get(problem?.node ?? '')?.lastOutput() ?? []
   return {
     problem: problem && { ...problem, text: [problem.text, ...output].join('\n') },
     requests: clients.requests,
     acknowledged: clients.acknowledged,
     faults: network.counts,
+    coverage: monitor.coverage(),
     warnings: [
       ...[...processes].flatMap(([node, each]) => each.warnings().map((text) => `${node} ${text}`)),
       ...warnings,
