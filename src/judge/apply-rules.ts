@@ -1,7 +1,7 @@
 import { label } from './citations'
 import { contrast } from './json-lines'
 import type { Knowledge } from './knowledge'
-import { limitError, type TraceEvent, traceLimits } from './trace'
+import { checkLimit, type TraceEvent } from './trace'
 
 /** A server gives an entry or a snapshot to its state machine. */
 export function checkApply(run: Knowledge, event: Extract<TraceEvent, { ev: 'apply' }>): void {
@@ -56,12 +56,13 @@ export function checkApply(run: Knowledge, event: Extract<TraceEvent, { ev: 'app
       [skip],
     )
   const first = run.applied.get(index)
-  if (first?.command == null) run.applied.set(index, { node, line, command })
+  if (first?.command == null)
+    run.applied.set(index, { node, line, command: run.keepCommand(command, line) })
   else if (command !== null && command !== first.command) {
     const [now, before] = contrast(command, first.command)
     run.report.accuse('applies-differently', `${label(node)} applies ${now} at index ${index}`, [
       { line: first.line, text: `${label(first.node)} applies ${before} at index ${index}` },
     ])
   }
-  if (run.applied.size > traceLimits.entries) throw limitError(line, 'entries')
+  checkLimit('entries', run.applied.size + run.notApplied.size, line)
 }

@@ -1,32 +1,24 @@
 import { label } from './citations'
+import { absenceRules, countingRules, type Doubt, holdingRules } from './doubt'
 import type { Knowledge } from './knowledge'
-import type { Mapping } from './mapping'
+import { type LineOrder, manyMessages, oneObserver } from './line-order'
 import type { RuleName, Verdict } from './verdict'
-
-const counting: readonly RuleName[] = [
-  'leads-unelected',
-  'commit-without-majority',
-  'commit-of-older-term',
-  'acks-too-much',
-]
-const fromAbsence: readonly RuleName[] = [...counting, 'accepts-mismatch']
-const fromHoldings: readonly RuleName[] = ['vote-for-stale-log', 'forgets-entries']
 
 /** The rules that a run gave no chance, or only a partial one, each with the reason. */
 export function rulesNotApplied(run: Knowledge): Verdict['notApplied'] {
   const { counts } = run
   const cases: readonly (readonly [boolean, readonly RuleName[], string])[] = [
-    [run.members.size === 0, fromAbsence, 'no start or boot line names the members'],
-    [run.membersChange, counting, 'the members change'],
-    [run.late, fromAbsence, 'the beginning is missing'],
+    [run.members.size === 0, absenceRules, 'no start or boot line names the members'],
+    [run.membersChange, countingRules, 'the members change'],
+    [run.late, absenceRules, 'the beginning is missing'],
     [
       run.hasGap,
-      [...fromAbsence, ...fromHoldings, 'applies-out-of-order'],
+      [...absenceRules, ...holdingRules, 'applies-out-of-order'],
       'after a gap in the trace',
     ],
     [
       run.hasUnknownDelivery,
-      fromHoldings,
+      holdingRules,
       'across terms, since messages from before the beginning arrive',
     ],
     [
@@ -36,8 +28,13 @@ export function rulesNotApplied(run: Knowledge): Verdict['notApplied'] {
     ],
     [
       counts.unmatchedReplies > 0,
-      ['two-votes', 'accepts-older-term', 'term-falls', 'accepts-mismatch', ...fromHoldings],
+      ['two-votes', 'accepts-older-term', 'term-falls', 'accepts-mismatch', ...holdingRules],
       `to ${counts.matchedReplies > counts.unmatchedReplies ? 'some' : 'most'} replies, since no id says which request they answer`,
+    ],
+    [
+      counts.repliesWithoutTerm > 0,
+      ['accepts-older-term', 'term-falls', 'forgets-entries'],
+      'to replies in which no term was found; a mapping can name it',
     ],
     [
       counts.entries > 0 && counts.withCommands === 0,
@@ -53,54 +50,57 @@ export function rulesNotApplied(run: Knowledge): Verdict['notApplied'] {
   return cases.filter(([applies]) => applies).map(([, rules, reason]) => ({ rules, reason }))
 }
 
-/** Fewer messages than this may well have gone unanswered. */
-const manyMessages = 20
-
 /**
- * Says what the recorder seems to have left out altogether, or null. Such a trace must neither pass nor be
- * accused of lacking majorities. `rule` is that of the run's first finding.
+ * What the recorder seems to have left out of the run that begins at `line`. Such a trace must neither pass nor be
+ * accused of lacking majorities.
  */
-export function missingTraffic(run: Knowledge, rule: RuleName | null): string | null {
+export function missingTraffic(run: Knowledge, order: LineOrder, line: number): Doubt[] {
   const { counts } = run
   const isLong = counts.messages >= manyMessages
   const replies = counts.matchedReplies + counts.unmatchedReplies
-  const isCommitRule = rule === 'commit-without-majority'
-  if (rule !== null && rule !== 'leads-unelected' && !isCommitRule) return null
-  if (rule === null && counts.whileDown > Math.max(manyMessages, counts.messages))
-    return 'Most messages come from crashed servers. Write a boot line when a server restarts.'
-  if (rule === null && replies > 0 && replies === counts.messages)
-    return 'The trace has replies, but no requests.'
-  if (
-    rule === null &&
-    run.leaders.size === 0 &&
-    counts.appendRepliesDelivered > 0 &&
-    (isLong || !run.late)
-  )
-    return 'The trace has replies to AppendEntries, but no such request. Name it under "types" in a mapping.'
-  if (rule === null)
-    return isLong && replies === 0
-      ? 'The trace has requests, but no replies: the servers never answer, or their replies are not recorded.'
-      : null
-  const senders = [...run.servers.values()].filter(({ highestSent }) => highestSent !== null)
-  if (isLong && senders.length === 1)
-    return 'Only one server sends. A trace needs the messages of all servers.'
-  const delivered = isCommitRule ? counts.appendRepliesDelivered : counts.voteRepliesDelivered
   const wasAsked = [...run.servers.values()].some(({ channels }) => channels.log.size > 0)
-  if (isCommitRule && !wasAsked) return null
-  if (delivered > 0 || !(isLong || counts.otherMessages > 0)) return null
-  return `A server ${isCommitRule ? 'commits, but no reply to AppendEntries' : 'leads, but no reply to RequestVote'} is ever delivered. Record replies with their send and recv lines, or write "late": true in the start line if the beginning is missing.`
-}
-
-/** A wrong `yes` in a mapping turns every answer into a refusal, and no leader would have its majority. */
-export function unseenYes(run: Knowledge, rule: RuleName | null, mapping: Mapping): string | null {
-  if (rule !== 'leads-unelected' && rule !== 'commit-without-majority') return null
-  const [field, tally] =
-    rule === 'leads-unelected'
-      ? (['voteGranted', 'votes'] as const)
-      : (['success', 'acks'] as const)
-  if (!mapping.fields.has(field) && !mapping.omitsZero) return null
-  if ([...run.servers.values()].some((server) => server[tally].size > 0)) return null
-  return `With this mapping, no reply's ${field} is ever a yes. Check its field and the value of "yes".`
+  const undelivered = (act: string, request: string): string =>
+    `a server ${act}, but no reply to ${request} is ever delivered. Record replies with their send and recv lines, or write "late": true in the start line if the beginning is missing.`
+  const cases: readonly (readonly [boolean, string, Omit<Doubt, 'text'>])[] = [
+    [
+      counts.whileDown + counts.zombies > Math.max(manyMessages, counts.messages),
+      'most messages come from crashed servers. Write a boot line when a server restarts.',
+      { undermines: [] },
+    ],
+    [
+      order.loneSender !== undefined && run.leaders.size > 0 && (isLong || !run.late),
+      `only ${label(order.loneSender ?? '')} sends, as in its own log. ${oneObserver}`,
+      { undermines: absenceRules },
+    ],
+    [
+      replies > 0 && replies === counts.messages,
+      `there are replies, but no requests. ${oneObserver}`,
+      { undermines: [] },
+    ],
+    [
+      run.leaders.size === 0 && counts.appendRepliesDelivered > 0 && (isLong || !run.late),
+      'there are replies to AppendEntries, but no such request. Name it under "types" in a mapping.',
+      { undermines: [] },
+    ],
+    [
+      isLong && replies === 0,
+      'there are requests, but no replies: the servers never answer, or their replies are not recorded.',
+      { undermines: absenceRules },
+    ],
+    [
+      isLong && counts.voteRepliesDelivered === 0,
+      undelivered('leads', 'RequestVote'),
+      { undermines: ['leads-unelected'], allowsPass: true },
+    ],
+    [
+      isLong && wasAsked && counts.appendRepliesDelivered === 0,
+      undelivered('commits', 'AppendEntries'),
+      { undermines: ['commit-without-majority'], allowsPass: true },
+    ],
+  ]
+  return cases
+    .filter(([applies]) => applies)
+    .map(([, text, doubt]) => ({ text: `In the run from line ${line}, ${text}`, ...doubt }))
 }
 
 /** What a run shows in which nothing was committed. */

@@ -36,6 +36,7 @@ export function deliver(run: Knowledge, transit: Transit, line: number): void {
   if (message.kind === 'RequestVote')
     open(channelOf(server, 'vote', sent.src), transit, message.term)
   if (isFromLeader(message)) deliverFromLeader(server, transit, message, line)
+  if (message.kind === 'RequestVoteReply') noteVoidVote(server, transit, line)
   for (const { term, index } of transit.credits ?? []) {
     const tally = message.kind === 'RequestVoteReply' ? server.votes : server.acks
     const byServer = tally.get(term) ?? put(tally, term, new Map<string, Sighting>())
@@ -43,6 +44,14 @@ export function deliver(run: Knowledge, transit: Transit, line: number): void {
     byServer.set(sent.src, { term, index, line: sent.line })
     if (tally === server.acks) raiseCommitBound(run, server, term)
   }
+}
+
+function noteVoidVote(server: ServerFacts, { sent, credits }: Transit, line: number): void {
+  const term = credits?.at(-1)?.term
+  if (term === undefined) return
+  const isOld = term < (server.highestSent?.term ?? 0)
+  if (!isOld && server.votes.get(term)?.has(sent.src) !== true) return
+  if (server.voidVotes.push({ line, voter: sent.src, term }) > 4) server.voidVotes.shift()
 }
 
 export type LeaderMessage = Extract<

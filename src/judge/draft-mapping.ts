@@ -1,79 +1,139 @@
-import { printable } from './json-lines'
-import { fieldsOfKey, normalize } from './spellings'
-import { isObject, type JsonObject, type TraceEvent } from './trace'
+import { printable } from '../lib/printable'
+import { integer, isRoutingKey, type Leaf, leavesOf } from './fields'
+import type { Mapping } from './mapping'
+import { type Field, normalize } from './spellings'
+import { isObject, type JsonObject, type SendEvent } from './trace'
 
-/** Why a message is unreadable for lack of `key`, and that key's part of a mapping for the author to complete. */
-export function explainUnreadable(
-  key: string,
-  { sent: { line, name }, request, body }: Extract<TraceEvent, { ev: 'send' }>,
-): { problem: string; draft: JsonObject } {
-  const subject = `Line ${line}: ${request?.name === name ? 'the reply to ' : ''}${name === '' ? 'a message' : printable(name, 60)}`
-  const fields = `Its fields: ${listFields(body)}.`
-  if (key === 'types')
+/** A sentence about a message, and one that lists its fields. */
+export function describeMessage({ sent, request, body }: SendEvent, predicate: string): string {
+  const name = sent.name === '' ? 'a message' : printable(sent.name, 60)
+  const subject = request?.name === sent.name ? `the reply to ${name}` : name
+  const fields = leavesOf(body).map(({ path, value }) => [path, value] as const)
+  return `Line ${sent.line}: ${subject} ${predicate}. Its fields: ${listFields(fields)}.`
+}
+
+/** The part of a mapping that says what kind of message this is. */
+export function draftType({ sent, body }: SendEvent, mapping: Mapping, guess?: string): JsonObject {
+  const texts = leavesOf(body).filter(
+    ({ key, value }) => typeof value !== 'object' && /kind|method|rpc|name|tag|action/.test(key),
+  )
+  if (sent.name === '' && mapping.typePath === null && texts.length > 0)
+    return { type: placeholder(texts) }
+  const kinds = 'RequestVote, AppendEntries, InstallSnapshot, one of them with Reply, or ignore'
+  return { types: { [sent.name]: `<${guess ?? kinds}>` } }
+}
+
+export const isAnswer = (field: Field): boolean => field === 'success' || field === 'voteGranted'
+
+/** What a field must be, and what its name usually has in it. */
+export function expectationOf(field: Field): { readonly type: string; readonly hint: RegExp } {
+  if (isAnswer(field))
+    return { type: 'true or false', hint: /ok|succ|grant|vote|accept|stat|result|err|code|answer/ }
+  if (field === 'preVote') return { type: 'true or false', hint: /pre|dry|probe|trial/ }
+  if (field === 'entries') return { type: 'a list or a count', hint: /entr|item|batch|suffix/ }
+  const type = 'a whole number'
+  if (field === 'leaderCommit') return { type, hint: /comm?it|decided|stable/ }
+  if (/term$/i.test(field)) return { type, hint: /term|epoch|ballot|view/ }
+  return { type, hint: /^(?!.*commit).*(index|idx|len|pos|slot|offset|after)/ }
+}
+
+/** The leaves that could hold a field: those whose names hint at it, or else all of the right type. */
+export function candidatesFor(field: Field, leaves: readonly Leaf[]): readonly Leaf[] {
+  const { hint } = expectationOf(field)
+  const where = (test: (value: unknown) => boolean): readonly Leaf[] =>
+    leaves.filter(({ value }) => test(value))
+  const flags = where((value) => typeof value === 'boolean')
+  // Go writes an empty list as null.
+  const lists = where((value) => value === null || Array.isArray(value))
+  const typed =
+    isAnswer(field) || field === 'preVote'
+      ? flags.length > 0
+        ? flags
+        : where((value) => typeof value !== 'object' || value === null)
+      : field === 'entries' && lists.length > 0
+        ? lists
+        : leaves.flatMap(numbersIn)
+  const hinted = typed.filter(({ path }) => hint.test(normalize(path)))
+  return hinted.length > 0 ? hinted : typed
+}
+
+/** A position may be a pair, such as [index, term]. */
+function numbersIn(leaf: Leaf): readonly Leaf[] {
+  const { path, value } = leaf
+  if (!Array.isArray(value)) return value === null || integer(value) !== null ? [leaf] : []
+  const isPair = value.length === 2 && value.every((each) => integer(each) !== null)
+  return isPair ? [0, 1].map((at) => ({ ...leaf, path: `${path}.${at}`, value: value[at] })) : []
+}
+
+/** The part of a mapping for a field that one of `candidates` holds. `values` are those that the first one has had. */
+export function draftField(
+  field: Field,
+  candidates: readonly Leaf[],
+  values: readonly unknown[],
+): JsonObject {
+  const name = placeholder(candidates)
+  const isFlag = isAnswer(field) || field === 'preVote'
+  if (!isFlag || typeof candidates[0]?.value === 'boolean') return { [field]: name }
+  const seen = values.map((value) => (typeof value === 'string' ? value : JSON.stringify(value)))
+  const yes = printable(seen.slice(0, 6).join(' or '), 200) || 'the value that means yes'
+  return { [field]: { field: name, yes: `<${yes}>` } }
+}
+
+/** Why the entries of a message can't be read, and the part of a mapping for that. */
+export function explainEntries(
+  field: 'entryTerm' | 'entryIndex',
+  event: SendEvent,
+  entry: unknown,
+): { readonly text: string; readonly draft: JsonObject } {
+  const subject = `Line ${event.line}: ${printable(event.sent.name, 60) || 'a message'}`
+  if (field === 'entryIndex')
     return {
-      problem: `${subject} seems to be Raft's, but its fields don't tell its kind. ${fields}`,
-      draft: {
-        types: {
-          [name]:
-            '<RequestVote, AppendEntries, InstallSnapshot, one of them with Reply, or ignore>',
-        },
-      },
-    }
-  if (key === 'entryIndex')
-    return {
-      problem: `${subject} begins with an entry whose own index is prevLogIndex. If that is the previous entry, leave it out of the trace. If it is the next one, use the mapping.`,
+      text: `${subject} begins with an entry whose own index is prevLogIndex. If that is the previous entry, leave it out of the trace. If it is the next one, use the mapping.`,
       draft: { entryIndex: null },
     }
-  if (key === 'entryTerm') {
-    const entry: unknown = listsIn(body).find(([, list]) => list.length > 0)?.[1][0]
-    const parts = typeof entry === 'object' && entry !== null ? listFields(entry) : 'none'
-    return {
-      problem: `${subject} has an entry whose term can't be found (entryTerm). The first entry's fields: ${parts}.`,
-      draft: {
-        entryTerm: Array.isArray(entry)
-          ? '<position of the term, from 0>'
-          : isObject(entry)
-            ? '<field>'
-            : '<. if the list has only the terms>',
-      },
-    }
-  }
-  const isAnswer = key === 'success' || key === 'voteGranted'
-  const unknown = Object.keys(body).filter(
-    (each) =>
-      fieldsOfKey(each).every(({ field }) => field === key) && !envelopeKeys.test(normalize(each)),
-  )
-  const flags = unknown.filter((each) => typeof body[each] === 'boolean')
-  const lists = key === 'entries' ? listsIn(body).map(([path]) => path) : []
-  const candidates = lists.length > 0 ? lists : isAnswer && flags.length > 0 ? flags : unknown
-  const field = `<${printable(candidates.slice(0, 6).join(' or '), 200) || 'field'}>`
-  const problem = `${subject} has no ${key} that is ${isAnswer ? 'true or false' : key === 'entries' ? 'a list or a count' : 'a whole number'}. ${fields}`
-  if (unknown.length === 0 && key !== 'term')
-    return {
-      problem: `${problem} If fields that are 0 or false are left out, use omitsZero.`,
-      draft: { omitsZero: true },
-    }
+  const parts = typeof entry === 'object' && entry !== null ? Object.entries(entry) : []
+  const leaves = isObject(entry) ? leavesOf(entry).filter(({ key }) => key !== 'index') : []
   return {
-    problem,
+    text: `${subject} has an entry whose term can't be found (entryTerm). The first entry's fields: ${listFields(parts)}.`,
     draft: {
-      [key]: isAnswer && flags.length === 0 ? { field, yes: '<the value that means yes>' } : field,
+      entryTerm: Array.isArray(entry)
+        ? '<position of the term, from 0>'
+        : isObject(entry)
+          ? placeholder(candidatesFor(field, leaves))
+          : '<. if the list has only the terms>',
     },
   }
 }
 
-const envelopeKeys = /^(type|msgid|inreplyto|from|to|src|dest|leaderid|candidateid)$/
-
-function listFields(object: object): string {
-  const brief = (value: unknown): string =>
-    Array.isArray(value) ? '[…]' : isObject(value) ? '{…}' : printable(JSON.stringify(value), 24)
-  const fields = Object.entries(object).slice(0, 12)
-  return fields.map(([key, value]) => `${printable(key, 30)}=${brief(value)}`).join(', ') || 'none'
+/** A mapping with the parts that it lacks. Null if it has them all: a completed draft is not printed again. */
+export function mergeDrafts(mapping: JsonObject, parts: readonly JsonObject[]): JsonObject | null {
+  let merged = mapping
+  for (const { types, ...fields } of parts) {
+    const known = isObject(merged.types) ? merged.types : {}
+    if (isObject(types) && Object.keys(types).some((name) => !Object.hasOwn(known, name)))
+      merged = { ...merged, types: { ...known, ...types } }
+    for (const [key, value] of Object.entries(fields)) {
+      const given = merged[key]
+      const lacksYes = typeof given === 'string' && isObject(value) && value.field === `<${given}>`
+      if (lacksYes) merged = { ...merged, [key]: { ...value, field: given } }
+      else if (given === undefined) merged = { ...merged, [key]: value }
+    }
+  }
+  return merged === mapping ? null : merged
 }
 
-/** The lists in a body and one level below, by their paths. Go writes an empty one as null. */
-function listsIn(object: JsonObject, prefix = ''): (readonly [string, readonly unknown[]])[] {
-  return Object.entries(object).flatMap(([key, value]) => {
-    if (isObject(value)) return prefix === '' ? listsIn(value, `${key}.`) : []
-    return value === null || Array.isArray(value) ? [[prefix + key, value ?? []] as const] : []
-  })
+/** Leaves that may hold a field, as opposed to saying who sent the message. */
+export const contentOf = (body: JsonObject): readonly Leaf[] =>
+  leavesOf(body).filter(({ key, path }) => !isRoutingKey(key) || (key === 't' && path !== key))
+
+function placeholder(candidates: readonly Leaf[]): string {
+  const paths = candidates.slice(0, 6).map(({ path }) => path)
+  return `<${printable(paths.join(' or '), 200) || 'field'}>`
+}
+
+function listFields(fields: readonly (readonly [string, unknown])[]): string {
+  const brief = (value: unknown): string =>
+    Array.isArray(value) ? '[…]' : isObject(value) ? '{…}' : printable(JSON.stringify(value), 24)
+  const shown = fields.slice(0, 12).map(([key, value]) => `${printable(key, 40)}=${brief(value)}`)
+  return shown.join(', ') || 'none'
 }

@@ -30,10 +30,12 @@ export function checkCandidacy(
   server.candidacies.set(term, last)
   const held = holdingAhead(run, server, last, term)
   if (held !== undefined)
-    run.report.accuse('forgets-entries', `${stands}, although it had ${entryName(held)}`, [
-      ...citeHolding(server, held),
-      ...citeLoss(server, held, held.index),
-    ])
+    run.report.accuse(
+      'forgets-entries',
+      `${stands}, although it had ${entryName(held)}`,
+      [...citeHolding(server, held), ...citeLoss(server, held, held.index)],
+      held.index,
+    )
 }
 
 /** A server grants a request. The vote is for the request's term, whatever the reply says. */
@@ -60,6 +62,7 @@ export function checkVote(
         text: `${label(request.src)} asks for the vote with ${logEnding(last)}`,
       },
     ],
+    held.index,
   )
 }
 
@@ -81,6 +84,15 @@ export function checkElected(run: Knowledge, server: ServerFacts, term: number):
         line,
         text: `${label(voter)} votes for ${label(name)}`,
       })),
+      ...server.voidVotes
+        .filter(({ line }) => line > (candidacy?.line ?? Infinity))
+        .map(({ line, voter, term: votedIn }) => ({
+          line,
+          text:
+            votedIn === term
+              ? `${label(name)} receives the vote of ${label(voter)} again, which counts only once`
+              : `${label(name)} receives the vote of ${label(voter)} for term ${votedIn}, which doesn't count in term ${term}`,
+        })),
     ],
   )
 }

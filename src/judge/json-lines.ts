@@ -1,3 +1,4 @@
+import { printable } from '../lib/printable'
 import { isObject, type JsonObject } from './trace'
 
 /**
@@ -20,11 +21,11 @@ export function objectsOnLine(line: string): { objects: JsonObject[]; isDamaged:
     rest += line.slice(from, match.index)
     from = end
   }
-  return { objects, isDamaged: eventPiece.test(rest + line.slice(from)) }
+  return { objects, isDamaged: eventPiece.test((rest + line.slice(from)).replaceAll('\0', '')) }
 }
 
 const eventPiece =
-  /"ev\\?"\s*:|"body"\s*:\s*\{|^\s*\{\s*"(t"|id"|node"|\w*"?\s*$)|"(id|t)":\s*\d+\}/
+  /"ev\\?"\s*:|[{,]\s?['“]?ev['”]?\s?:\s*['"“]|"body"\s*:\s*\{|^\s*\{\s*"(t"|id"|node"|\w*"?\s*$)|"(id|t)":\s*\d+\}/
 
 function endOfObject(line: string, start: number): number {
   let depth = 0
@@ -42,7 +43,8 @@ function endOfString(line: string, start: number): number {
   return at
 }
 
-function parseObject(text: string): JsonObject | null {
+/** Null if the text is not a JSON object. */
+export function parseObject(text: string): JsonObject | null {
   try {
     const value: unknown = JSON.parse(/\d{16}/.test(text) ? quoteLargeIntegers(text) : text)
     return isObject(value) ? value : null
@@ -85,14 +87,6 @@ export function canonicalCommand(value: unknown, depth = 0): string | null {
     if (member !== null) members.push(`${JSON.stringify(key)}:${member}`)
   }
   return members.length === 0 ? null : ['{', members.join(','), '}'].join('')
-}
-
-/** A trace's text, shortened and with control characters escaped, so that a terminal can show it. */
-export function printable(text: string, maxLength = 500): string {
-  return (text.length > maxLength ? `${text.slice(0, maxLength)}…` : text).replace(
-    /[\p{Cc}\p{Bidi_Control}\p{Zl}\p{Zp}]/gu,
-    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  )
 }
 
 /** Two different commands, shortened to where they differ. */

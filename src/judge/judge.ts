@@ -1,14 +1,18 @@
-import { missingTraffic, progressRemarks, rulesNotApplied, unseenYes } from './coverage'
-import { explainUnreadable } from './draft-mapping'
-import { printable } from './json-lines'
+import { printable } from '../lib/printable'
+import { missingTraffic, progressRemarks, rulesNotApplied } from './coverage'
+import { type Doubt, indexRules, undermines } from './doubt'
+import { mergeDrafts } from './draft-mapping'
+import { FieldCensus } from './field-census'
 import { Knowledge, put, type Reporter } from './knowledge'
+import { LineOrder } from './line-order'
 import type { Mapping } from './mapping'
 import { observe } from './observe'
 import { TraceReader } from './reader'
-import { isObject, type JsonObject, type TraceEvent } from './trace'
+import type { JsonObject, SendEvent, TraceEvent } from './trace'
+import { UnknownMessages } from './unknown-messages'
 import type { Citation, Finding, RuleName, Verdict } from './verdict'
 
-/** Judges a whole trace. Throws a TraceError if it is refused. */
+/** Judges a whole trace. Throws CannotJudge if it is refused. */
 export function judgeTrace(text: string, mapping?: Mapping): Verdict {
   const judge = new TraceJudge({ mapping })
   judge.write(text)
@@ -25,14 +29,16 @@ const maxProblems = 8
 
 /**
  * Reads the traffic of any Raft, in pieces of text, and finds the first message that no correct server could
- * have sent. `write` and `end` throw a TraceError if the trace is refused.
+ * have sent. `write` and `end` throw CannotJudge if the trace is refused.
  */
 export class TraceJudge {
-  /** The first finding so far. `end` withdraws it if a whole kind of message turns out to be unrecorded. */
+  /** The first finding so far. It is withdrawn if a doubt turns up that undermines it. */
   finding: Finding | null = null
+  /** Whether a message could not be read. No later one is accused, and the trace doesn't pass. */
+  isUnreadable = false
   private readonly reader: TraceReader
   private readonly reporter: Reporter = {
-    accuse: (rule, text, proof) => this.accuse(rule, text, proof),
+    accuse: (rule, text, proof, index) => this.accuse(rule, text, proof, index ?? null),
     remark: (name, text) => {
       const remark =
         this.remarks.get(name) ?? put(this.remarks, name, { text, line: this.line, count: 0 })
@@ -40,20 +46,27 @@ export class TraceJudge {
     },
     gap: (reason) => {
       if (!this.run.hasGap)
-        this.addProblem(`Line ${this.line}: ${reason}. The trace has a gap there.`)
+        this.weigh([
+          { text: `Line ${this.line}: ${reason}. The trace has a gap there.`, undermines: [] },
+        ])
       this.run.hasGap = true
     },
   }
   private run = new Knowledge({}, this.reporter)
-  private runLine = 0
+  private order = new LineOrder()
+  private unknown = new UnknownMessages()
+  private census: FieldCensus | null = null
+  private runLine = 1
   private line = 0
+  private t: number | null = null
   /** The server that acts in the current event, until it is accused: an event has one finding at most. */
   private actor: string | null = null
   private draft: JsonObject | null = null
   private whileDown = 0
+  private isOrdered = true
   private hasMatchIndex = false
   private stalled: Verdict['remarks'] = []
-  private readonly unreadable = new Set<string>()
+  private assumed: Verdict['remarks'] = []
   private readonly problems: string[] = []
   private readonly later = new Map<RuleName, { rule: RuleName; line: number; count: number }>()
   private readonly remarks = new Map<string, { text: string; line: number; count: number }>()
@@ -86,11 +99,12 @@ export class TraceJudge {
   end(): Verdict {
     this.reader.end()
     this.endRun()
+    this.endMapping()
     const { finding, problems, read, reader, whileDown } = this
     if (read.messages === 0 && problems.length === 0)
       problems.push(
         this.line === 0
-          ? 'No line is an event of a trace, such as {"ev":"send","id":1,"src":"a","dest":"b","body":{…}}. Each event must be on one line, with these keys in lower case.'
+          ? 'No line is an event of a trace, such as {"ev":"send","id":1,"src":"a","dest":"b","body":{…}}. Each event must be on one line.'
           : 'The trace has no RequestVote or AppendEntries between servers. If they have other names and fields, give a mapping.',
       )
     const notApplied = [...this.notApplied.values()]
@@ -111,7 +125,7 @@ export class TraceJudge {
         : problems.length > 0
           ? 'cannot be judged'
           : 'nothing forbidden'
-    if (result === 'nothing forbidden') remarks.push(...this.stalled)
+    if (result === 'nothing forbidden') remarks.push(...this.assumed, ...this.stalled)
     return {
       result,
       finding,
@@ -120,6 +134,7 @@ export class TraceJudge {
       draftMapping: this.draft,
       remarks: remarks.map(({ name, text }) => ({ name, text: printable(text) })),
       notApplied,
+      isOrdered: this.isOrdered,
       read: { lines: reader.lines, ...read },
       skipped: {
         ...reader.skipped,
@@ -130,27 +145,45 @@ export class TraceJudge {
 
   private take(event: TraceEvent): void {
     this.line = event.line
+    this.t = event.t
     this.actor = event.ev === 'send' ? event.sent.src : event.ev === 'apply' ? event.node : null
     if (event.ev === 'start') {
       this.endRun()
       this.run = new Knowledge(event, this.reporter)
       this.runLine = event.line
     }
-    if (event.ev === 'send' && event.sent.message.kind === 'unreadable')
-      for (const key of event.sent.message.missing) this.noteUnreadable(key, event)
+    if (event.ev === 'send') this.takeMessage(event)
+    this.order.take(event)
     observe(this.run, event)
   }
 
-  private accuse(rule: RuleName, text: string, proof: readonly Citation[]): void {
+  private takeMessage(event: SendEvent): void {
+    const { kind } = event.sent.message
+    const { mapping } = this.reader
+    if (kind === 'client' || kind === 'zombie') return
+    if (kind === 'other') this.unknown.take(event, mapping)
+    if (kind === 'unreadable') this.isUnreadable = this.run.hasGap = true
+    if (this.census?.mapping !== mapping) this.endMapping()
+    this.census ??= new FieldCensus(mapping)
+    this.census.take(event, this.run)
+  }
+
+  private accuse(
+    rule: RuleName,
+    text: string,
+    proof: readonly Citation[],
+    index: number | null,
+  ): void {
     const { line, actor: node } = this
     // Once a message is unreadable, the others may have been misread.
-    if (node === null || this.unreadable.size > 0) return
+    if (node === null || this.isUnreadable) return
     this.actor = null
     if (this.finding !== null) {
       const later = this.later.get(rule) ?? put(this.later, rule, { rule, line, count: 0 })
       later.count++
       return
     }
+    this.order.accuse(node, this.t, line)
     const cited = proof
       .filter((each, at) => proof.findIndex((other) => other.line === each.line) === at)
       .map((each) => ({ line: each.line, text: printable(each.text) }))
@@ -158,46 +191,67 @@ export class TraceJudge {
       rule,
       line,
       node,
+      index,
       text: printable(text),
       proof: cited.sort((a, b) => a.line - b.line),
     }
   }
 
-  private noteUnreadable(key: string, event: Extract<TraceEvent, { ev: 'send' }>): void {
-    this.run.hasGap = true
-    const id = key === 'types' ? `types.${event.sent.name}` : key
-    if (this.unreadable.has(id) || this.unreadable.size >= maxProblems) return
-    this.unreadable.add(id)
-    const { problem, draft } = explainUnreadable(key, event)
-    const before = this.draft ?? this.reader.mapping.json
-    const types = isObject(before.types) &&
-      isObject(draft.types) && { types: { ...before.types, ...draft.types } }
-    this.draft = { ...before, ...draft, ...types }
-    this.addProblem(problem)
-  }
-
-  private addProblem(text: string): void {
-    if (this.problems.length < maxProblems && !this.problems.includes(text))
-      this.problems.push(printable(text, 1000))
-  }
-
-  private endRun(): void {
-    const { run, read, finding } = this
-    const { counts } = run
-    this.run = new Knowledge({}, this.reporter)
-    this.whileDown += counts.whileDown
-    read.applies += counts.applies
-    if (counts.messages === 0) return
-    const rule = finding !== null && finding.line >= this.runLine ? finding.rule : null
-    const missing =
-      rule === null && run.hasGap
-        ? null
-        : (unseenYes(run, rule, this.reader.mapping) ?? missingTraffic(run, rule))
-    if (missing !== null) this.addProblem(missing)
-    if (missing !== null && rule !== null) {
+  /** The one place where what was not understood meets the verdict. Findings before `from` are out of its reach. */
+  private weigh(doubts: readonly Doubt[], from = 0, mapping = this.reader.mapping): void {
+    const { finding, problems } = this
+    const undermining = doubts.filter(
+      (doubt) => finding !== null && finding.line >= from && undermines(doubt, finding),
+    )
+    if (undermining.length > 0) {
       this.finding = null
       this.later.clear()
     }
+    const told = doubts.filter((doubt) => !doubt.allowsPass || undermining.includes(doubt))
+    for (const text of told.map((doubt) => printable(doubt.text, 1000)))
+      if (problems.length < maxProblems && !problems.includes(text)) problems.push(text)
+    const parts = told.flatMap(({ draft }) => (draft ? [draft] : []))
+    this.draft = mergeDrafts(this.draft ?? mapping.json, parts) ?? this.draft
+  }
+
+  private endMapping(): void {
+    const { census } = this
+    if (census === null) return
+    this.census = null
+    this.assumed = census.remarks()
+    const { guessedAt } = this.reader.firstIndex
+    const doubts = census.doubts()
+    if (guessedAt !== null)
+      doubts.push({
+        text: `Line ${guessedAt}: an index is null, and no message shows whether the first entry has index 0 or 1. Say so in a mapping.`,
+        draft: { firstIndex: '<0 or 1>' },
+        undermines: indexRules,
+        allowsPass: true,
+      })
+    this.weigh(doubts, 0, census.mapping)
+  }
+
+  private endRun(): void {
+    const { run, order, unknown, read, finding, runLine } = this
+    const { counts } = run
+    this.run = new Knowledge({}, this.reporter)
+    this.order = new LineOrder()
+    this.unknown = new UnknownMessages()
+    this.whileDown += counts.whileDown
+    read.applies += counts.applies
+    const stood = (run.servers.get(finding?.node ?? '')?.candidacies.size ?? 0) > 0
+    const disorder = order.doubts(run.servers.size, stood)
+    this.isOrdered &&= disorder.every(({ allowsPass }) => allowsPass)
+    // A gap has been reported already, and explains why messages are missing.
+    const missing = missingTraffic(run, order, runLine).map((doubt) =>
+      run.hasGap ? { ...doubt, allowsPass: true } : doubt,
+    )
+    this.weigh([...unknown.doubts(run), ...disorder, ...missing], runLine)
+    if (order.firstFall !== null && !this.remarks.has('time-falls')) {
+      const text = 'the time goes back. The verdict rests on the order of the lines.'
+      this.remarks.set('time-falls', { text, line: order.firstFall, count: 1 })
+    }
+    if (counts.messages === 0) return
     read.runs++
     read.servers = Math.max(read.servers, run.members.size, run.servers.size)
     read.messages += counts.messages

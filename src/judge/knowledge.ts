@@ -1,4 +1,4 @@
-import type { Message, RunSettings, Sent } from './trace'
+import { checkLimit, type Message, type RunSettings, type Sent } from './trace'
 import type { Citation, RuleName } from './verdict'
 
 export interface Position {
@@ -98,6 +98,9 @@ export class ServerFacts {
   readonly undecided = new Set<Transit>()
   /** The latest deliveries from leaders, to point out an overtaken one. */
   readonly recent: { readonly line: number; readonly sentLine: number; readonly end: number }[] = []
+  /** The latest votes that arrived too late or twice, to point out one that was counted. */
+  readonly voidVotes: { readonly line: number; readonly voter: string; readonly term: number }[] =
+    []
   readonly channels = { vote: new Map<string, Channel>(), log: new Map<string, Channel>() }
   /** The keys of `delivered`, rising. */
   readonly leaderTerms: number[] = []
@@ -115,7 +118,7 @@ export class ServerFacts {
 
 /** Where the rules report to. */
 export interface Reporter {
-  accuse(rule: RuleName, text: string, proof: readonly Citation[]): void
+  accuse(rule: RuleName, text: string, proof: readonly Citation[], index?: number): void
   remark(name: string, text: string): void
   gap(reason: string): void
 }
@@ -144,14 +147,17 @@ export class Knowledge {
   /** 1 if indexes begin at 0 and leaderCommit may be the number of committed entries. */
   commitOffset = 0
   sightings = 0
+  private commandCharacters = 0
+  readonly terms = new Set<number>()
   readonly counts = {
     messages: 0,
-    otherMessages: 0,
     whileDown: 0,
+    zombies: 0,
     matchedReplies: 0,
     unmatchedReplies: 0,
     voteRepliesDelivered: 0,
     appendRepliesDelivered: 0,
+    repliesWithoutTerm: 0,
     withMatchIndex: 0,
     withCommands: 0,
     entries: 0,
@@ -196,6 +202,12 @@ export class Knowledge {
 
   server(name: string): ServerFacts {
     return this.servers.get(name) ?? put(this.servers, name, new ServerFacts(name))
+  }
+
+  /** Counts a command that is kept against the limit. */
+  keepCommand(command: string | null, line: number): string | null {
+    checkLimit('characters of commands', (this.commandCharacters += command?.length ?? 0), line)
+    return command
   }
 
   leaderOf(term: number): string | undefined {

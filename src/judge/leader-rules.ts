@@ -12,7 +12,7 @@ import {
   put,
   type Sighting,
 } from './knowledge'
-import { type MessageOf, type Sent, type TraceEntry, limitError, traceLimits } from './trace'
+import { checkLimit, type MessageOf, type Sent, type TraceEntry } from './trace'
 
 /** A server sends what only a leader may send. */
 export function checkLeader(
@@ -27,7 +27,8 @@ export function checkLeader(
   if (message.kind === 'Heartbeat' && message.leaderCommit === null) return
   if (message.kind === 'AppendEntries') {
     const flaw = flawOf(run, message, entries)
-    if (flaw !== null) return run.report.accuse('malformed', `${label(node)} sends ${flaw}`, [])
+    if (flaw !== null)
+      return run.report.accuse('malformed', `${label(node)} sends ${flaw.text}`, [], flaw.index)
     learnIndexing(run, message)
   }
   const server = run.server(node)
@@ -58,7 +59,7 @@ function flawOf(
   run: Knowledge,
   message: MessageOf<'AppendEntries'>,
   entries: readonly TraceEntry[],
-): string | null {
+): { readonly text: string; readonly index: number } | null {
   const { term, prevLogIndex, prevLogTerm } = message
   const mayCountFromZero = term === 0 || run.leaders.has(0)
   let before = 0
@@ -67,11 +68,15 @@ function flawOf(
       index: prevLogIndex + at,
       term: at === 0 ? prevLogTerm : (entries[at - 1]?.term ?? 0),
     }
+    const flaw = (text: string) => ({ text, index: position.index })
     if (at === 0 && prevLogIndex <= (run.origin ?? -1)) continue
-    if (position.term > term) return `${entryName(position)} in a message of term ${term}`
-    if (position.term < before) return `${entryName(position)} after an entry of term ${before}`
+    if (position.term > term) return flaw(`${entryName(position)} in a message of term ${term}`)
+    if (position.term < before)
+      return flaw(`${entryName(position)} after an entry of term ${before}`)
     if (position.term === 0 && position.index > Math.max(1, run.base) && !mayCountFromZero)
-      return `${at === 0 ? 'a prevLogTerm' : 'a term'} below 1 for index ${position.index}, which no entry can have`
+      return flaw(
+        `${at === 0 ? 'a prevLogTerm' : 'a term'} below 1 for index ${position.index}, which no entry can have`,
+      )
     before = position.term
   }
   return null
@@ -103,7 +108,7 @@ function positionsIn(
 function addToLog(run: Knowledge, leader: Leader, position: Sighting): void {
   const earlier = leader.log.get(position.index)
   if (earlier === undefined) {
-    if (++run.sightings > traceLimits.entries) throw limitError(position.line, 'entries')
+    checkLimit('entries', ++run.sightings, position.line)
     leader.log.set(position.index, position)
     if (position.index > (leader.last?.index ?? -1)) leader.last = position
   } else if (earlier.term !== position.term)
@@ -116,6 +121,7 @@ function addToLog(run: Knowledge, leader: Leader, position: Sighting): void {
           text: `${label(leader.node)} names ${entryName(earlier)} as part of its log`,
         },
       ],
+      position.index,
     )
 }
 
@@ -156,9 +162,10 @@ function checkEntry(
           text: `The same entry follows one of term ${entry.previousTerm}`,
         },
       ],
+      index,
     )
   if (entry.command === null) {
-    entry.command = command
+    entry.command = run.keepCommand(command, line)
     entry.commandLine = line
   } else if (command !== null && command !== entry.command) {
     const [now, before] = contrast(command, entry.command)
@@ -166,6 +173,7 @@ function checkEntry(
       'entry-differs',
       `${label(node)} sends ${entryName(entry)} with the command ${now}`,
       [{ line: entry.commandLine, text: `The same entry has the command ${before}` }],
+      index,
     )
   }
 }
@@ -202,6 +210,7 @@ function checkHasCommitted(run: Knowledge, leader: Leader, positions: readonly S
         ? [{ line: stood.line, text: `${label(node)} stands with ${logEnding(stood)}` }]
         : []),
     ],
+    committed.index,
   )
 }
 
@@ -236,6 +245,7 @@ function checkCommit(run: Knowledge, leader: Leader, leaderCommit: number, line:
             line: ack.line,
             text: `The best acknowledgement that has arrived from ${label(node)} reaches index ${ack.index}`,
           })),
+      commit,
     )
   }
   server.commitBound = Math.max(server.commitBound, commit)

@@ -5,7 +5,7 @@ import { checkCandidacy } from './election-rules'
 import type { Knowledge, ServerFacts, Span, Transit } from './knowledge'
 import { checkLeader } from './leader-rules'
 import { checkReply, checkTermKept } from './reply-rules'
-import type { Message, TraceEntry, TraceEvent } from './trace'
+import { checkLimit, type Message, type SendEvent, type TraceEntry, type TraceEvent } from './trace'
 
 /** Checks one event against what is known, and adds what it proves. */
 export function observe(run: Knowledge, event: TraceEvent): void {
@@ -30,8 +30,9 @@ export function observe(run: Knowledge, event: TraceEvent): void {
   }
 }
 
-function observeSend(run: Knowledge, event: Extract<TraceEvent, { ev: 'send' }>): void {
-  const { sent, entries, commitIndex, line } = event
+function observeSend(run: Knowledge, event: SendEvent): void {
+  const { sent, line } = event
+  const { entries, commitIndex } = event.reading
   const message = sent.message.kind === 'zombie' ? sent.message.original : sent.message
   run.transits[sent.serial] = null
   if (message.kind === 'client' || message.kind === 'unreadable') return
@@ -69,9 +70,11 @@ function observeSend(run: Knowledge, event: Extract<TraceEvent, { ev: 'send' }>)
     checkReply(run, transit, request)
   }
   const term = termOf(message) ?? -1
+  checkLimit('terms', run.terms.add(term).size, line)
   if (!isZombie && term > (server.highestSent?.term ?? -1)) server.highestSent = { term, line }
   if (!isZombie) count(run, message, entries)
-  else if (!isMarked && 'term' in message) {
+  else if (isMarked) counts.zombies++
+  else if ('term' in message) {
     counts.whileDown++
     run.report.remark(
       'no-boot',
@@ -83,7 +86,7 @@ function observeSend(run: Knowledge, event: Extract<TraceEvent, { ev: 'send' }>)
 
 function count({ counts }: Knowledge, message: Message, entries: readonly TraceEntry[]): void {
   if ('term' in message) counts.messages++
-  if (message.kind === 'other') counts.otherMessages++
+  if ('term' in message && message.term === null) counts.repliesWithoutTerm++
   if (message.kind === 'AppendEntries') counts.entries += message.entryCount
   if (entries.some(({ command }) => command !== null)) counts.withCommands++
   if (

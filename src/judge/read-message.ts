@@ -1,83 +1,117 @@
+import { innerViews, type View } from './envelope'
+import { type Fields, fieldsOf, flagOf, integer, leavesOf, mappedValue, valueAt } from './fields'
 import { canonicalCommand } from './json-lines'
-import type { Mapping } from './mapping'
-import { type Field, fieldsOfKey, kindOfName, type NameKind, normalize } from './spellings'
-import { isObject, type JsonObject, type Message, type TraceEntry } from './trace'
+import { mappedType, type Mapping } from './mapping'
+import { type Field, fieldsOfKey, kindOfName, type NameKind } from './spellings'
+import type { JsonObject, Message, TraceEntry } from './trace'
 
 type Kind = Exclude<Message['kind'], 'zombie'>
-type Fields = Partial<Record<Field, unknown>>
 
-/** One message while it is read. */
-interface Reading {
+/** How a message has a field that it needs. Of an answer, `set` is a yes, `zero` a no, and `implied` a yes that is left out. */
+export type FieldState = 'absent' | 'implied' | 'null' | 'invalid' | 'zero' | 'set'
+
+export const isLeftOut = (state?: FieldState): boolean => state === 'absent' || state === 'implied'
+
+/** A message, and how it was read. */
+export interface Reading {
+  readonly message: Message
+  readonly name: string
+  /** The object that has its fields. */
   readonly body: JsonObject
-  readonly fields: Fields
+  /** Of an AppendEntries. Empty if the trace gives only their number. */
+  readonly entries: readonly TraceEntry[]
+  /** As written. */
+  readonly firstEntry: unknown
+  readonly firstEntryIndex: number | null
+  /** Some implementations pass it on in messages of any kind. */
+  readonly commitIndex: number | null
+  readonly states: Partial<Record<Field, FieldState>>
+  /** The keys of a mapping that are needed to read it. */
+  readonly missing: readonly string[]
+  readonly isEtcd: boolean
+}
+
+interface Context {
+  /** The whole body, with any envelope. */
+  readonly root: JsonObject
+  readonly request: Message | null
   readonly mapping: Mapping
+  /** The index that null stands for. */
+  readonly noEntry: number
+}
+
+/** One view of a message while it is read. */
+interface Draft extends Context, View {
+  readonly fields: Fields
   readonly named: NameKind
   readonly omitsZero: boolean
+  readonly states: Reading['states']
   readonly missing: string[]
   readonly entries: TraceEntry[]
 }
 
 /**
  * Tells what a message is by its fields, its name and the request that it answers. It never guesses a value: a
- * message that seems to be Raft's and lacks a field is `unreadable`.
+ * message that seems to be Raft's and lacks a field is `unreadable`. The fields may be inside an envelope.
  */
 export function readMessage(
   name: string,
   body: JsonObject,
   request: Message | null,
   mapping: Mapping,
-): { message: Message; entries: readonly TraceEntry[]; commitIndex: number | null } {
-  const named = kindOfName(mapping.types.get(name) ?? name)
-  const fields = fieldsOf(body, mapping)
-  if (fields.term === undefined && named.family !== 'ignore') {
-    // {"type": "vote", "args": {…}}, or {"RequestVote": {…}}
-    for (const key in body) {
-      const inner = body[key]
-      const isWrapper = named.family !== null || kindOfName(key).family !== null
-      if (isWrapper && isObject(inner) && fieldsOf(inner, mapping).term !== undefined)
-        return readMessage(named.family === null ? key : name, inner, request, mapping)
-    }
+  noEntry = -1,
+): Reading {
+  const context = { root: body, request, mapping, noEntry }
+  const outer = { name, body, inner: body, hasTwoTerms: false }
+  let best = readView(outer, context)
+  const { family } = kindOfName(mappedType(name, mapping) ?? name)
+  if (family === 'ignore' || best.message.kind === 'PreVote' || flawsOf(best) === 0) return best
+  for (const view of innerViews(outer, request !== null && 'term' in request, mapping)) {
+    const reading = readView(view, context)
+    // An object that only resembles a message may be a client's value.
+    const isMere = best.message.kind === 'other' && reading.missing.includes('types')
+    if (!isMere && flawsOf(reading) < flawsOf(best)) best = reading
   }
+  return best
+}
+
+/** 0 for a message that has all its fields. */
+function flawsOf({ message, states, missing }: Reading): number {
+  if (message.kind === 'other') return 1000
+  let flaws = missing.includes('types') ? 100 : missing.length * 10
+  for (const field in states) if (isLeftOut(states[field as Field])) flaws++
+  if ('term' in message && message.term === null) flaws++
+  // Its position may be inside.
+  return message.kind === 'Heartbeat' ? flaws + 5 : flaws
+}
+
+function readView(view: View, context: Context): Reading {
+  const { name, body, inner, hasTwoTerms } = view
+  const { root, request, mapping, noEntry } = context
+  const named = kindOfName(mappedType(name, mapping) ?? name)
+  const fields = fieldsOf(body, mapping, root)
   const omitsZero = named.isEtcd || mapping.omitsZero
-  const reading: Reading = { body, fields, mapping, named, omitsZero, missing: [], entries: [] }
-  const message = readKind(reading, kindOf(reading, request, mapping.types.has(name)))
-  const { missing, entries } = reading
-  if (missing.length > 0)
-    return { message: { kind: 'unreadable', missing }, entries: [], commitIndex: null }
+  const [states, missing, entries]: [Draft['states'], string[], TraceEntry[]] = [{}, [], []]
+  // prettier-ignore
+  const draft: Draft = { name, body, inner, hasTwoTerms, root, request, mapping, noEntry, fields, named, omitsZero, states, missing, entries }
+  let message = readKind(draft, kindOf(draft))
+  if (hasTwoTerms && !mapping.fields.has('term') && 'term' in message) lack(draft, 'term', null)
+  if (message.kind === 'unreadable') missing.push('types')
+  if (missing.length > 0) message = { kind: 'unreadable', missing }
+  const firstEntry: unknown = Array.isArray(fields.entries) ? fields.entries[0] : undefined
+  const isFirst = states.prevLogIndex === 'null'
   return {
     message,
-    entries,
+    name,
+    body,
+    entries: missing.length > 0 ? [] : entries,
+    firstEntry,
+    firstEntryIndex: isFirst ? integer(fieldsOf(firstEntry, mapping).entryIndex) : null,
     commitIndex: 'leaderCommit' in message ? message.leaderCommit : integer(fields.leaderCommit),
+    states,
+    missing,
+    isEtcd: named.isEtcd,
   }
-}
-
-function fieldsOf(value: unknown, mapping: Mapping): Fields {
-  const fields: Fields = {}
-  if (isObject(value)) {
-    const ranks: Partial<Record<Field, number>> = {}
-    for (const key in value)
-      for (const { field, rank } of fieldsOfKey(key)) {
-        if (rank >= (ranks[field] ?? Infinity)) continue
-        ranks[field] = rank
-        fields[field] = value[key]
-      }
-  }
-  for (const [field, { path }] of mapping.fields) {
-    const mapped = path === null ? undefined : valueAt(value, path)
-    if (path === null || mapped !== undefined) fields[field] = mapped
-  }
-  return fields
-}
-
-function valueAt(root: unknown, path: readonly string[]): unknown {
-  return path.reduce<unknown>((value, step) => {
-    if (Array.isArray(value)) return value[Number(step)]
-    if (!isObject(value)) return undefined
-    if (Object.hasOwn(value, step)) return value[step]
-    const wanted = normalize(step)
-    for (const key in value) if (wanted !== '' && normalize(key) === wanted) return value[key]
-    return undefined
-  }, root)
 }
 
 const requestKinds = {
@@ -94,111 +128,175 @@ const replyKinds: Partial<Record<Message['kind'], Kind>> = {
   Heartbeat: 'HeartbeatReply',
 }
 
-function kindOf({ fields, named }: Reading, request: Message | null, isMapped: boolean): Kind {
+function kindOf(draft: Draft): Kind {
+  const { name, fields, named, request, mapping } = draft
   const { family, isReply, isEtcd } = named
   const has = (field: Field): boolean => fields[field] !== undefined
+  const isMapped = mappedType(name, mapping) !== null
   if (family === 'ignore') return 'other'
-  if (family === 'preVote' || fields.preVote === true) return 'PreVote'
+  if (family === 'preVote' || isPreVote(draft)) return 'PreVote'
   const asRequest = family === null ? undefined : requestKinds[family]
   const asReply = asRequest === undefined ? undefined : replyKinds[asRequest]
-  if (isEtcd) return (isReply ? asReply : asRequest) ?? 'other'
   const answered = request === null ? undefined : replyKinds[request.kind]
-  // Replies may carry a request's fields, and requests `in_reply_to`: the yes-or-no field comes first.
-  const hasAnswer = has('voteGranted') || has('success') || has('reject')
   const hasPrevious = has('prevLogIndex') || has('prevLogTerm')
+  // Some use etcd's names with the paper's fields.
+  const hasPaperFields = hasPrevious || has('success') || typeof fields.voteGranted === 'boolean'
+  if (isEtcd && !hasPaperFields) return (isReply ? asReply : asRequest) ?? 'other'
+  // Replies may carry a request's fields, and requests `in_reply_to`: the yes-or-no field comes first.
+  const answers = (['voteGranted', 'success', 'reject'] as const).filter((field) =>
+    isInName(draft, field) ? isYes(name, mapping.fields.get(field)?.yes) : has(field),
+  )
+  const isNamedReply =
+    (isInName(draft, 'voteGranted') || isInName(draft, 'success')) &&
+    (answered !== undefined || !(isMapped || hasPrevious || has('lastLogTerm')))
+  const hasAnswer =
+    answers.length > 0 || (isNamedReply && family !== 'heartbeat' && !has('lastIncludedIndex'))
   // One structure for all messages has the fields of both, and only the name can tell.
   const isUnion = hasAnswer && has('prevLogTerm') && has('leaderCommit') && answered === undefined
-  if (isUnion && !isReply) return (isMapped ? asRequest : undefined) ?? 'unreadable'
+  if (isUnion && !isReply) return (isMapped || isEtcd ? asRequest : undefined) ?? 'unreadable'
+  // A reply may have its request's name. Otherwise `types` decides.
+  if (isMapped && !isReply && asRequest !== undefined && request?.kind !== 'PreVote') {
+    const isAnswer = answered === asReply || (hasAnswer && !has('lastLogTerm') && !hasPrevious)
+    const hasEntries = Array.isArray(fields.entries) && fields.entries.length > 0
+    if (!isAnswer) return hasEntries && family === 'heartbeat' ? 'AppendEntries' : asRequest
+  }
   if (hasAnswer || isReply) {
     if (request?.kind === 'PreVote') return 'PreVote'
     if (answered !== undefined) return answered
     if (family === 'heartbeat' && hasAnswer) return 'AppendEntriesReply'
     if (asReply !== undefined) return asReply
-    if (has('voteGranted')) return 'RequestVoteReply'
+    if (answers.includes('voteGranted')) return 'RequestVoteReply'
     if (!has('term')) return 'other'
-    return has('success') ? 'AppendEntriesReply' : 'unreadable'
+    return answers.includes('success') ? 'AppendEntriesReply' : 'unreadable'
   }
   if (answered !== undefined && (family === null || asReply === answered) && !has('prevLogTerm'))
     return answered
+  return requestKindOf(draft)
+}
+
+function requestKindOf({ body, fields, named: { family }, request }: Draft): Kind {
+  const has = (field: Field): boolean => fields[field] !== undefined
+  const hasPrevious = has('prevLogIndex') || has('prevLogTerm')
   if (family === 'snapshot') {
     if (has('lastIncludedIndex') || request === null) return 'InstallSnapshot'
     return request.kind === 'AppendEntriesReply' ? 'InstallSnapshot' : 'InstallSnapshotReply'
   }
   if (family === 'vote') return 'RequestVote'
   // It may be a forwarded operation of a key-value store.
-  if (family === 'append' && !isMapped && !hasPrevious && !has('term')) return 'unreadable'
+  if (family === 'append' && !hasPrevious && !has('term')) return 'unreadable'
   if (hasPrevious || family === 'append' || (has('entries') && has('term'))) return 'AppendEntries'
   if (family === 'heartbeat') return has('term') ? 'Heartbeat' : 'other'
   if (has('lastIncludedIndex')) return 'InstallSnapshot'
   if (has('lastLogIndex') && has('lastLogTerm')) return 'RequestVote'
-  return has('term') && !has('leaderCommit') ? 'unreadable' : 'other'
+  // A term and a commit index may announce a commit. With a list, they are more than that.
+  const isNotice = has('leaderCommit') && !Object.values(body).some(Array.isArray)
+  return has('term') && !isNotice ? 'unreadable' : 'other'
 }
 
-function readKind(reading: Reading, kind: Kind): Message {
-  const { fields } = reading
+function isPreVote(draft: Draft): boolean {
+  const { fields, mapping } = draft
+  const { yes } = mapping.fields.get('preVote') ?? {}
+  if (yes !== undefined) return isYes(fields.preVote, yes)
+  const flag = flagOf(fields.preVote)
+  if (flag === null) lack(draft, 'preVote', fields.preVote)
+  return flag === true
+}
+
+/** A request for votes that says in some other way that it may be a pre-vote must not count as a real one. */
+function readVoteRequest(draft: Draft): Message {
+  const { root, fields, mapping } = draft
+  const isSettled = fields.preVote !== undefined || mapping.fields.has('preVote')
+  for (const { key, value } of isSettled ? [] : leavesOf(root)) {
+    const isNamed = typeof value === 'string' && /^(campaign)?pre.?(vote|elect)/i.test(value)
+    const isFlag = /pre(vot|elect|cand)|^(is)?(pre|dryrun|probe|trial)$/.test(key)
+    if (isNamed && fieldsOfKey(key).length === 0 && !key.endsWith('id')) return { kind: 'PreVote' }
+    if (isFlag && flagOf(value) !== false) lack(draft, 'preVote', value)
+  }
+  return {
+    kind: 'RequestVote',
+    term: required(draft, 'term'),
+    lastLogIndex: required(draft, 'lastLogIndex', 'index'),
+    lastLogTerm: positionTerm(draft, 'lastLogTerm'),
+  }
+}
+
+/** Whether the mapping takes an answer from the message's name. */
+function isInName({ mapping }: Draft, field: Field): boolean {
+  const path = mapping.fields.get(field)?.path
+  return path != null && path.join('.') === (mapping.typePath?.join('.') ?? 'type')
+}
+
+const isYes = (value: unknown, yes: unknown): boolean =>
+  typeof value === 'string' && typeof yes === 'string'
+    ? value.toLowerCase() === yes.toLowerCase()
+    : value === yes
+
+function readKind(draft: Draft, kind: Kind): Message {
+  const { fields } = draft
   switch (kind) {
     case 'RequestVote':
-      return {
-        kind,
-        term: required(reading, 'term'),
-        lastLogIndex: required(reading, 'lastLogIndex', 'index'),
-        lastLogTerm: positionTerm(reading, 'lastLogTerm'),
-      }
+      return readVoteRequest(draft)
     case 'RequestVoteReply':
-      return { kind, term: integer(fields.term), voteGranted: answer(reading, 'voteGranted') }
+      return { kind, term: integer(fields.term), voteGranted: answer(draft, 'voteGranted') }
     case 'AppendEntries':
-      return readAppend(reading)
+      return readAppend(draft)
     case 'AppendEntriesReply':
-      return readAppendReply(reading)
+      return readAppendReply(draft)
     case 'InstallSnapshot':
-      return readSnapshot(reading)
+      return readSnapshot(draft)
     case 'InstallSnapshotReply':
       return { kind, term: integer(fields.term), matchIndex: integer(fields.matchIndex) }
     case 'Heartbeat':
-      return { kind, term: required(reading, 'term'), leaderCommit: integer(fields.leaderCommit) }
+      return { kind, term: required(draft, 'term'), leaderCommit: integer(fields.leaderCommit) }
     case 'HeartbeatReply':
       return { kind, term: integer(fields.term) }
     case 'unreadable':
-      return { kind, missing: ['types'] }
+      return { kind, missing: [] }
     default:
       return { kind }
   }
 }
 
-function readAppend(reading: Reading): Message {
-  const prevLogIndex = required(reading, 'prevLogIndex', 'index')
+function readAppend(draft: Draft): Message {
+  const prevLogIndex = required(draft, 'prevLogIndex', 'index')
   return {
     kind: 'AppendEntries',
-    term: required(reading, 'term'),
+    term: required(draft, 'term'),
     prevLogIndex,
-    prevLogTerm: positionTerm(reading, 'prevLogTerm'),
-    entryCount: readEntries(reading, prevLogIndex),
-    leaderCommit: required(reading, 'leaderCommit'),
+    prevLogTerm: positionTerm(draft, 'prevLogTerm'),
+    entryCount: readEntries(draft, prevLogIndex),
+    leaderCommit: required(draft, 'leaderCommit'),
   }
 }
 
-function readEntries(reading: Reading, prevLogIndex: number): number {
-  const { body, fields, mapping, missing, entries } = reading
-  if (fields.entries === null) return 0
+function readEntries(draft: Draft, prevLogIndex: number): number {
+  const { inner, fields, mapping, states, missing, entries } = draft
   if (fields.entries === undefined) {
     // A heartbeat may leave the field out, but any list or object beside it could be the entries.
-    const mayHide = Object.entries(body).some(
+    const mayHide = Object.entries(inner).some(
       ([key, value]) => (typeof value === 'object' && value !== null) || /entr(y|ies)/i.test(key),
     )
-    if (mayHide && !reading.named.isEtcd && !mapping.fields.has('entries')) missing.push('entries')
+    states.entries = 'absent'
+    if (mayHide && !draft.named.isEtcd && !mapping.fields.has('entries')) missing.push('entries')
     return 0
   }
+  states.entries = 'set'
+  if (fields.entries === null) return 0
   if (!Array.isArray(fields.entries)) {
     const count = integer(fields.entries) ?? -1
-    if (count < 0) missing.push('entries')
+    if (count < 0) lack(draft, 'entries', fields.entries)
     return count
   }
+  const hasPrevious = states.prevLogIndex !== 'null' && !missing.includes('prevLogIndex')
   for (const entry of fields.entries) {
     const { entryTerm, entryIndex, entryCommand } = fieldsOf(entry, mapping)
     const term = integer(entryTerm)
     // Some send the previous entry along. Counting from prevLogIndex would then misplace all of them.
     const isShifted =
-      entries.length === 0 && (prevLogIndex > 0 || (term ?? 0) <= 0) && entryIndex === prevLogIndex
+      hasPrevious &&
+      entries.length === 0 &&
+      (prevLogIndex > 0 || (term ?? 0) <= 0) &&
+      entryIndex === prevLogIndex
     if (term === null || isShifted) {
       missing.push(term === null ? 'entryTerm' : 'entryIndex')
       break
@@ -220,67 +318,80 @@ function withOperands(op: unknown, entry: unknown): unknown {
   return { op, key, value: /get|read/i.test(op) ? null : valueAt(entry, ['value']) }
 }
 
-function readAppendReply(reading: Reading): Message {
-  const { body, fields, named, mapping } = reading
+function readAppendReply(draft: Draft): Message {
+  const { body, fields, named, mapping } = draft
   const term = integer(fields.term)
-  const success = answer(reading, 'success')
+  const success = answer(draft, 'success')
   const matchIndex = integer(
     mapping.fields.has('matchIndex')
       ? fields.matchIndex
       : (fields.matchIndex ?? valueAt(body, ['index']) ?? valueAt(body, ['lastlogidx'])),
   )
   // etcd tells a deposed leader the new term with an empty MsgAppResp, which accepts nothing.
-  if (named.isEtcd && success && (matchIndex ?? 0) === 0) return { kind: 'HeartbeatReply', term }
-  const isMatchAmbiguous = fields.matchIndex === undefined && !named.isEtcd
+  const isEtcd = named.isEtcd && fields.success === undefined
+  if (isEtcd && success && (matchIndex ?? 0) === 0) return { kind: 'HeartbeatReply', term }
+  const isMatchAmbiguous = fields.matchIndex === undefined && !isEtcd
   return { kind: 'AppendEntriesReply', term, success, matchIndex, isMatchAmbiguous }
 }
 
-function readSnapshot(reading: Reading): Message {
-  const { body, fields, mapping } = reading
+function readSnapshot(draft: Draft): Message {
+  const { body, fields, mapping } = draft
   const snapshot = valueAt(body, ['snapshot', 'metadata']) ?? valueAt(body, ['snapshot'])
   const inner = fieldsOf(snapshot, mapping)
   fields.lastIncludedIndex ??= inner.lastIncludedIndex ?? inner.entryIndex ?? fields.lastLogIndex
   return {
     kind: 'InstallSnapshot',
-    term: required(reading, 'term'),
-    lastIncludedIndex: required(reading, 'lastIncludedIndex'),
+    term: required(draft, 'term'),
+    lastIncludedIndex: required(draft, 'lastIncludedIndex'),
     lastIncludedTerm: integer(fields.lastIncludedTerm ?? inner.lastIncludedTerm ?? inner.term),
   }
 }
 
 /** A number is no answer without a mapping: some write 0 for yes, others 1. */
-function answer(reading: Reading, field: 'success' | 'voteGranted'): boolean {
-  const { body, fields, mapping, named, omitsZero } = reading
+function answer(draft: Draft, field: 'success' | 'voteGranted'): boolean {
+  const { name, root, body, fields, mapping, named, omitsZero, states } = draft
   const { path = null, yes } = mapping.fields.get(field) ?? {}
-  if (path !== null && yes !== undefined) {
-    const value = valueAt(body, path)
-    if (value === undefined && omitsZero) return !yes
-    if (typeof value === typeof yes || value === null || (yes === null && value !== undefined))
-      return value === yes
-  } else {
-    const value = fields[field] ?? fields.success
-    if (typeof value === 'boolean') return value
-    if (typeof fields.reject === 'boolean') return !fields.reject
-    if (value === undefined && fields.reject === undefined && omitsZero)
-      return named.isEtcd || mapping.fields.has('reject')
+  const say = (isAccepted: boolean): boolean => {
+    states[field] = isAccepted ? 'set' : 'zero'
+    return isAccepted
   }
-  reading.missing.push(field)
-  return false
+  const isMapped = path !== null && yes !== undefined
+  const value = isMapped
+    ? isInName(draft, field)
+      ? name
+      : mappedValue(path, root, body)
+    : (fields[field] ?? (isInName(draft, 'success') ? undefined : fields.success))
+  if (isMapped) {
+    if (typeof value === typeof yes || value === null || (yes === null && value !== undefined))
+      return say(isYes(value, yes))
+  } else if (typeof value === 'boolean') return say(value)
+  else if (typeof fields.reject === 'boolean') return say(!fields.reject)
+  const given = isMapped ? value : (value ?? fields.reject)
+  if (given !== undefined || !omitsZero) return lack(draft, field, given)
+  const isAccepted = isMapped ? !yes : named.isEtcd || mapping.fields.has('reject')
+  states[field] = isAccepted ? 'implied' : 'absent'
+  return isAccepted
 }
 
-function required(reading: Reading, field: Field, etcdName?: string): number {
-  const { body, fields, omitsZero } = reading
-  const value = fields[field] ?? (etcdName === undefined ? undefined : valueAt(body, [etcdName]))
-  const number = value === undefined && omitsZero && field !== 'term' ? 0 : integer(value)
-  if (number === null) reading.missing.push(field)
+function required(draft: Draft, field: Field, etcdName?: string): number {
+  const { body, fields, omitsZero, states } = draft
+  const given = fields[field]
+  const value = given === undefined && etcdName !== undefined ? valueAt(body, [etcdName]) : given
+  if (field !== 'term' && (value === null || (value === undefined && omitsZero))) {
+    states[field] = value === null ? 'null' : 'absent'
+    return value === null && !field.endsWith('Term') ? draft.noEntry : 0
+  }
+  const number = integer(value)
+  if (number === null) lack(draft, field, value)
+  else states[field] = number === 0 ? 'zero' : 'set'
   return number ?? 0
 }
 
-const positionTerm = (reading: Reading, field: Field): number =>
-  reading.fields[field] === null ? 0 : Math.max(0, required(reading, field, 'logterm'))
+const positionTerm = (draft: Draft, field: Field): number =>
+  Math.max(0, required(draft, field, 'logterm'))
 
-/** Protobuf's JSON writes 64-bit integers as strings. */
-export function integer(value: unknown): number | null {
-  const number = typeof value === 'string' && /^-?\d+$/.test(value) ? Number(value) : value
-  return typeof number === 'number' && Number.isSafeInteger(number) ? number : null
+function lack({ states, missing }: Draft, field: Field, value: unknown): false {
+  states[field] = value === undefined ? 'absent' : 'invalid'
+  missing.push(field)
+  return false
 }

@@ -1,12 +1,13 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
+import { CannotJudge } from '../lib/cannot-judge'
 import { judgeTrace, TraceJudge } from './judge'
 import { parseMapping } from './mapping'
 import { readMessage } from './read-message'
 import { verdictLines } from './report'
 import { replicated, TraceBuilder } from './testing/trace-builder'
-import { type JsonObject, TraceError, traceLimits } from './trace'
+import { type JsonObject, traceLimits } from './trace'
 
 const committed = replicated()
 committed.append('a', 'b', 1, [2, 1], [], 2)
@@ -280,7 +281,7 @@ describe('lines', () => {
     ['re names no earlier message', clean.replace('"re":6', '"re":4')],
     ['src or dest is missing', clean.replace('"src":"a"', '"src":null')],
     ["a is not among the start line's nodes", clean.replace('"a"', '"A"')],
-    ['Only one server sends', busy.text().replaceAll(/.*"re":.*\n.*\n/g, '')],
+    ['only a sends', busy.text().replaceAll(/.*"re":.*\n.*\n/g, '')],
     ['no reply to RequestVote is ever delivered', busy.text().replaceAll(/("re":.*\n).*\n/g, '$1')],
     ['Line 5: the event has no name', withLine(5, '{"t":1,"id":4}')],
     [
@@ -296,7 +297,7 @@ describe('lines', () => {
     ['from A to b', clean.replace('"src":"b","dest":"a"', '"src":"b","dest":"A"')],
     ['needs "ev":"send"', clean.replace('"send","id":4', '"reply","id":4')],
     ['a snapshot or the reply to one', echoed.text()],
-    ['no such request', clean.replaceAll(/prevLog|entries/g, 'x')],
+    ['no such request', clean.replaceAll(/prevLog|"entries":.*\]/g, (found) => (found === 'prevLog' ? 'x' : '"x":2'))],
   ])('cannot be judged: %s', (problem, text) => {
     const verdict = judgeTrace(text)
     expect(verdict).toMatchObject({ result: 'cannot be judged', finding: null })
@@ -344,7 +345,7 @@ describe('lines', () => {
     expect(verdictLines(judgeTrace(text))[0]).toContain('\\u001b[2J\\u000a announces')
   })
 
-  it('gives a verdict or a TraceError for any value in any field', () => {
+  it('gives a verdict or CannotJudge for any value in any field', () => {
     const value = /(?<=:)(\d+|"\w+"|true)/g
     const places = fc.nat({ max: clean.match(value)?.length ?? 0 })
     const property = fc.property(places, fc.json(), (place, json) => {
@@ -355,7 +356,7 @@ describe('lines', () => {
             .length > 0
         )
       } catch (error) {
-        return error instanceof TraceError
+        return error instanceof CannotJudge
       }
     })
     fc.assert(property, { seed: 1, numRuns: 500 })

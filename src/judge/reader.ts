@@ -1,17 +1,14 @@
-import { canonicalCommand, objectsOnLine } from './json-lines'
+import { CannotJudge } from '../lib/cannot-judge'
+import { bodyOf, messageName } from './envelope'
+import { eventFlag, meantEvent, readStart, timeOf, withKnownKeys } from './event-keys'
+import { integer, nameOf } from './fields'
+import { FirstIndex } from './first-index'
+import { canonicalCommand } from './json-lines'
+import { LineReader } from './line-reader'
 import { type Mapping, parseMapping } from './mapping'
-import { integer, readMessage } from './read-message'
+import { type Reading, readMessage } from './read-message'
 import { normalize } from './spellings'
-import {
-  isObject,
-  type JsonObject,
-  type Message,
-  type Sent,
-  limitError,
-  TraceError,
-  type TraceEvent,
-  traceLimits,
-} from './trace'
+import { checkLimit, type JsonObject, type Message, type Sent, type TraceEvent } from './trace'
 
 type Id = string | number
 
@@ -19,21 +16,30 @@ type Id = string | number
 export const looksLikeTrace = (text: string): boolean =>
   /[{,]\s*"ev"\s*:\s*"(start|send|recv|boot)"/.test(text.slice(0, 1_000_000))
 
+/** How far the reader looks ahead to learn what a null index is. */
+const maxWaiting = { events: 5000, characters: 8_000_000 }
+
 /**
  * Turns the text of a trace, in pieces of any size, into events. Each `start` line begins a new run, with ids
- * of its own. `write` and `end` throw a TraceError for a wrong `start` line and beyond `traceLimits`.
+ * of its own. `write` and `end` throw CannotJudge for a wrong `start` line and beyond `traceLimits`.
  */
 export class TraceReader {
-  lines = 0
   readonly skipped: Record<string, number> = {}
+  readonly firstIndex = new FirstIndex()
   /** The `start` line's mapping, with the caller's keys over it. */
   mapping: Mapping
   private readonly givenMapping: Mapping
   private readonly onEvent: (event: TraceEvent) => void
-  private partialLine = ''
-  private endedWithReturn = false
-  /** Only a gap if an event of the same run follows: a killed process leaves half a last line. */
-  private damagedLine: number | null = null
+  private readonly text = new LineReader({
+    event: (json, line) => this.takeEvent(withKnownKeys(json), line),
+    damage: (reason, line) => this.inTurn(() => this.onEvent({ ev: 'gap', line, t: null, reason })),
+    skip: (what) => this.skip(what),
+  })
+  /** The events since a null index, until the first entry's index is known. */
+  private waiting: (() => void)[] = []
+  private waitingCharacters = 0
+  /** Of the event that is being read. */
+  private line = 0
   private run = newRun()
 
   constructor(onEvent: (event: TraceEvent) => void, mapping: Mapping = parseMapping({})) {
@@ -41,66 +47,59 @@ export class TraceReader {
     this.mapping = this.givenMapping = mapping
   }
 
+  get lines(): number {
+    return this.text.lines
+  }
+
   write(text: string): void {
-    if (text === '') return
-    const fresh = this.endedWithReturn && text.startsWith('\n') ? text.slice(1) : text
-    this.endedWithReturn = text.endsWith('\r')
-    const pieces = fresh.includes('\r') ? fresh.split(/\r\n?|\n/) : fresh.split('\n')
-    for (const [at, piece] of pieces.entries()) {
-      if (at > 0) this.readLine()
-      this.partialLine += piece
-      if (this.partialLine.length > traceLimits.lineLength)
-        throw new TraceError(
-          `Line ${this.lines + 1} has more than ${traceLimits.lineLength.toLocaleString('en')} characters, which is the limit.`,
-        )
-    }
+    this.text.write(text)
+    if (this.waiting.length > 0) this.waitingCharacters += text.length
+    if (this.waitingCharacters > maxWaiting.characters) this.stopWaiting()
   }
 
   end(): void {
-    if (this.partialLine !== '') this.readLine()
-    this.forgiveLastLine()
+    this.text.end()
+    this.stopWaiting()
   }
 
-  private forgiveLastLine(): void {
-    if (this.damagedLine !== null) this.skip('incomplete last line')
-    this.damagedLine = null
-  }
-
-  private readLine(): void {
-    const text = this.partialLine
-    this.partialLine = ''
-    this.lines++
-    const { objects, isDamaged } = objectsOnLine(text)
-    const events = objects.filter((json) => 'ev' in json || ('id' in json && 't' in json))
-    if (events[0]?.ev === 'start') this.forgiveLastLine()
-    if (isDamaged || events.length > 0) this.reportDamage()
-    if (isDamaged) this.damagedLine = this.lines
-    else if (events.length === 0 && text.trim() !== '') this.skip('lines of other output')
-    for (const json of events) {
-      this.reportDamage()
-      const event = this.readEvent(json)
-      if (event !== null) this.onEvent(event)
-    }
-  }
-
-  private reportDamage(): void {
-    if (this.damagedLine === null) return
-    this.onEvent({
-      ev: 'gap',
-      line: this.damagedLine,
-      t: null,
-      reason: 'the event is not valid JSON on one line',
-    })
-    this.damagedLine = null
-  }
-
-  private readEvent(json: JsonObject): TraceEvent | null {
+  private takeEvent(json: JsonObject, line: number): void {
     const ev = typeof json.ev === 'string' ? normalize(json.ev) : ''
+    if (ev === 'start') this.stopWaiting()
+    if (ev === 'send' && this.waiting.length > 0) this.lookAhead(json)
+    this.inTurn(() => {
+      this.line = line
+      const event = this.readEvent(ev, json)
+      if (event !== null) this.onEvent(event)
+    })
+  }
+
+  private inTurn(read: () => void): void {
+    if (this.waiting.length === 0) read()
+    else if (this.waiting.push(read) > maxWaiting.events) this.stopWaiting()
+  }
+
+  private lookAhead(json: JsonObject): void {
+    const { mapping, firstIndex } = this
+    const body = bodyOf(json) ?? {}
+    firstIndex.learn(readMessage(messageName(json, body, mapping), body, null, mapping))
+    if (firstIndex.value !== null) this.stopWaiting()
+  }
+
+  private stopWaiting(): void {
+    const { waiting } = this
+    this.waiting = []
+    this.waitingCharacters = 0
+    if (waiting.length > 0 && this.firstIndex.value === null) this.firstIndex.guessedAt = this.line
+    for (const read of waiting) read()
+  }
+
+  private readEvent(ev: string, json: JsonObject): TraceEvent | null {
     if (ev === '') return this.gap('the event has no name in "ev"')
-    const line = this.lines
-    const t = typeof json.t === 'number' && Number.isFinite(json.t) ? json.t : null
-    if (ev === 'send') return this.readSend(json, t)
-    if (json.zombie === true) return this.skip('lines of killed instances')
+    const { line } = this
+    const t = timeOf(json)
+    const isZombie = eventFlag(json, 'zombie', line)
+    if (ev === 'send') return this.readSend(json, t, isZombie)
+    if (isZombie) return this.skip('lines of killed instances')
     if (ev === 'start') return this.readStart(json, t)
     if (ev === 'recv') {
       const id = idOf(json.id)
@@ -112,8 +111,12 @@ export class TraceReader {
       return { ev: 'other', line, t, json: { ...json, ev } }
     }
     if (ev !== 'crash' && ev !== 'boot' && ev !== 'apply') {
-      if (isObject(json.body) && 'id' in json && !this.run.byId.has(idOf(json.id) ?? ''))
+      const isKnown = this.run.byId.has(idOf(json.id) ?? '')
+      const meant = meantEvent(ev, isKnown ? { id: json.id } : json)
+      if (meant === 'send' || (bodyOf(json) !== null && 'id' in json && !isKnown))
         return this.gap('a message, also a reply, needs "ev":"send"')
+      if (meant !== null)
+        return this.gap(`the event "${ev}" is not read. If it means "${meant}", call it that`)
       this.skip('other events')
       return { ev: 'other', line, t, json }
     }
@@ -124,85 +127,70 @@ export class TraceReader {
     const index = integer(json.index)
     if (index === null) return this.gap('apply has no index')
     const command = canonicalCommand(json.command ?? json.cmd ?? json.op)
-    return { ev, line, t, node, index, command, isSnapshot: json.snapshot === true }
+    return { ev, line, t, node, index, command, isSnapshot: eventFlag(json, 'snapshot', line) }
   }
 
   private readStart(json: JsonObject, t: number | null): TraceEvent {
-    const line = this.lines
-    const wrong = (key: string, expected: string): never => {
-      throw new TraceError(`In the start line (line ${line}), "${key}" must be ${expected}.`)
-    }
-    const flag = (key: string, absent: boolean): boolean => {
-      const value = json[key] ?? absent
-      return typeof value === 'boolean' ? value : wrong(key, 'true or false')
-    }
-    const listed = json.nodes ?? []
-    const names: readonly unknown[] = Array.isArray(listed) ? listed : [null]
-    const nodes = [
-      ...new Set(names.map((name) => nameOf(name) ?? wrong('nodes', 'a list of names'))),
-    ]
-    const base = json.base == null ? null : (integer(json.base) ?? wrong('base', 'an index'))
-    const late = flag('late', false)
-    const membersChange = flag('membersChange', false)
-    this.mapping = parseMapping({
-      ...parseMapping(json.mapping ?? {}).json,
-      ...this.givenMapping.json,
-    })
+    const { mapping, ...settings } = readStart(json, this.line)
+    const { nodes, late, membersChange } = settings
+    const merged = { ...parseMapping(mapping).json, ...this.givenMapping.json }
+    if (JSON.stringify(merged) !== JSON.stringify(this.mapping.json))
+      this.mapping = parseMapping(merged)
     this.run = { ...newRun(), late, hasFixedMembers: nodes.length > 0 && !membersChange }
     for (const node of nodes) this.addServer(node)
-    return {
-      ev: 'start',
-      line,
-      t,
-      nodes,
-      base,
-      late,
-      membersChange,
-      compacts: flag('compacts', true),
-    }
+    return { ev: 'start', line: this.line, t, ...settings }
   }
 
-  private readSend(json: JsonObject, t: number | null): TraceEvent {
-    const { run, lines: line } = this
-    const body = isObject(json.body) ? json.body : {}
-    const src = nameOf(json.src) ?? ''
-    const dest = nameOf(json.dest) ?? ''
-    const name = nameOf(json.type) ?? nameOf(body.type) ?? nameOf(body.Type) ?? ''
-    const request = this.requestOf(idOf(json.re), body, { src, dest, name })
-    const read = readMessage(name, body, request?.message ?? null, this.mapping)
-    if (
-      request === null &&
-      json.zombie !== true &&
-      this.mayEchoSnapshot({ src, dest, name, message: read.message }, body)
-    ) {
+  private readSend(json: JsonObject, t: number | null, isZombie: boolean): TraceEvent | null {
+    const { run, line, mapping, firstIndex } = this
+    const body = bodyOf(json) ?? {}
+    const [src, dest] = [this.intern(nameOf(json.src)), this.intern(nameOf(json.dest))]
+    const outerName = messageName(json, body, mapping)
+    const request = this.requestOf(idOf(json.re), body, { src, dest, name: outerName })
+    const known = mapping.firstIndex ?? firstIndex.value
+    const noEntry = (known ?? (mapping.omitsZero ? 1 : 0)) - 1
+    const reading = readMessage(outerName, body, request?.message ?? null, mapping, noEntry)
+    if (known === null && firstIndex.guessedAt === null && hasNullIndex(reading)) {
+      this.waiting.push(() => this.takeEvent(json, line))
+      this.lookAhead(json)
+      return null
+    }
+    const name = this.intern(reading.name)
+    let read = reading.message
+    const mayEcho = request === null && !isZombie
+    if (mayEcho && this.mayEchoSnapshot({ src, dest, name, message: read }, reading.body)) {
       this.onEvent(this.gap('this may be a snapshot or the reply to one. Give replies "re"'))
-      read.message = { kind: 'other' }
+      read = { kind: 'other' }
     }
     const isBetweenServers = run.servers.has(src) && run.servers.has(dest)
-    const message: Message =
-      json.zombie === true
-        ? { kind: 'zombie', original: isBetweenServers ? read.message : { kind: 'client' } }
-        : this.checkEnds(read.message, src, dest, request)
+    const message: Message = isZombie
+      ? { kind: 'zombie', original: isBetweenServers ? read : { kind: 'client' } }
+      : this.checkEnds(read, src, dest, request)
     const sent = { line, serial: run.messages++, src, dest, name, message }
-    if (run.messages > traceLimits.messages) throw limitError(line, 'messages')
+    checkLimit('messages', run.messages, line)
     const skippedAs = skippedKinds[message.kind]
     if (skippedAs !== undefined) this.skip(skippedAs)
-    if (message.kind === 'other' && !isObject(json.body))
+    if (message.kind === 'other' && bodyOf(json) === null)
       this.onEvent(this.gap('the body is not a JSON object'))
-    const isRaft = skippedAs === undefined || (message.kind === 'client' && 'term' in read.message)
+    const isRaft = skippedAs === undefined || (message.kind === 'client' && 'term' in read)
     if (isRaft && json.re && request === null && !run.late)
       this.onEvent(this.gap(`re names no earlier message from ${dest} to ${src}`))
     this.remember(sent, idOf(json.id), idOf(body.msg_id))
-    return {
-      ev: 'send',
-      line,
-      t,
-      sent,
-      request,
-      body,
-      entries: read.entries,
-      commitIndex: read.commitIndex,
-    }
+    return { ev: 'send', line, t, sent, request, body, reading }
+  }
+
+  /** One copy of each name, however many messages have it. */
+  private intern(name: string | null): string {
+    const known = name === null ? '' : this.run.names.get(name)
+    if (known !== undefined || name === null) return known ?? ''
+    this.run.names.set(name, this.keep(name))
+    return name
+  }
+
+  private keep<T extends Id>(id: T): T {
+    if (typeof id === 'string') this.run.characters += id.length
+    checkLimit('characters of names and ids', this.run.characters, this.line)
+    return id
   }
 
   /** Whether a snapshot with the same name and index, but more fields, went the other way. */
@@ -243,10 +231,11 @@ export class TraceReader {
     if (id !== null) {
       const earlier = byId.get(id)
       if (earlier !== undefined)
-        throw new TraceError(
-          `Line ${sent.line} has the same id as line ${earlier.line}. Give each message an id of its own, and begin each run with a start line.`,
+        throw new CannotJudge(
+          sent.line,
+          `It has the same id as line ${earlier.line}. Give each message an id of its own, and begin each run with a start line.`,
         )
-      byId.set(id, sent)
+      byId.set(this.keep(id), sent)
     }
     if (msgId === null) return
     // A forwarded message keeps its client's number, which the server may use too.
@@ -255,7 +244,7 @@ export class TraceReader {
     // A restarted process counts from 1 again, so a reply with a reused number may answer either request.
     byMsgId.set(
       pair,
-      ids.set(msgId, ids.has(msgId) && sent.message.kind !== 'client' ? null : sent),
+      ids.set(this.keep(msgId), ids.has(msgId) && sent.message.kind !== 'client' ? null : sent),
     )
   }
 
@@ -280,16 +269,19 @@ export class TraceReader {
       this.addServer(dest)
       return message
     }
-    return servers.size === 0 && message.kind === 'unreadable' ? message : { kind: 'client' }
+    if (message.kind !== 'unreadable') return { kind: 'client' }
+    // With a term and Raft's name, it comes from a server that has not been seen yet.
+    const isFromServer =
+      !servers.has(src) && !message.missing.some((key) => key === 'term' || key === 'types')
+    return servers.size === 0 || isFromServer ? message : { kind: 'client' }
   }
 
   private addServer(name: string): void {
-    if (this.run.servers.add(name).size > traceLimits.servers)
-      throw limitError(this.lines, 'servers')
+    checkLimit('servers', this.run.servers.add(name).size, this.line)
   }
 
   private gap(reason: string): TraceEvent {
-    return { ev: 'gap', line: this.lines, t: null, reason }
+    return { ev: 'gap', line: this.line, t: null, reason }
   }
 
   private skip(what: string): null {
@@ -310,6 +302,8 @@ const newRun = () => ({
   late: false,
   hasFixedMembers: false,
   messages: 0,
+  characters: 0,
+  names: new Map<string, string>(),
   servers: new Set<string>(),
   byId: new Map<Id, Sent>(),
   snapshotFields: new Map<string, number>(),
@@ -319,5 +313,8 @@ const newRun = () => ({
 const idOf = (value: unknown): Id | null =>
   integer(value) ?? (typeof value === 'string' || typeof value === 'number' ? value : null)
 
-const nameOf = (value: unknown): string | null =>
-  (typeof value === 'string' && value !== '') || typeof value === 'number' ? String(value) : null
+const hasNullIndex = ({ states, message }: Reading): boolean =>
+  message.kind !== 'unreadable' &&
+  (states.lastLogIndex === 'null' ||
+    states.prevLogIndex === 'null' ||
+    states.leaderCommit === 'null')

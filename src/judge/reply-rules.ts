@@ -104,6 +104,7 @@ function checkAcceptance(
       'accepts-mismatch',
       `${label(server.name)} accepts a request that follows ${entryName(previous)}, which it can't have`,
       [citeRequest(request)],
+      previous.index,
     )
   assumeStored(server, request)
   // A follower may take only a part, and say so.
@@ -162,6 +163,7 @@ function checkRefusal(
     'forgets-entries',
     `${label(server.name)} refuses a request that follows ${entryName(previous)}, after ${held.ackLine === null ? 'sending' : 'acknowledging'} entries up to ${held.index}`,
     [...citeHolding(server, held), citeRequest(request), ...citeLoss(server, held, previous.index)],
+    previous.index,
   )
 }
 
@@ -182,7 +184,13 @@ function checkMatchIndex(
       'reply-index',
       `${text}. If the leader takes that field as matchIndex, say so in a mapping.`,
     )
-  else run.report.accuse('acks-too-much', text, request === null ? [] : [citeRequest(request)])
+  else
+    run.report.accuse(
+      'acks-too-much',
+      text,
+      request === null ? [] : [citeRequest(request)],
+      matchIndex,
+    )
 }
 
 function citeRequest({ sent, message }: Transit): Citation {

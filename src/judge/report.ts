@@ -1,4 +1,4 @@
-import { printable } from './json-lines'
+import { printable } from '../lib/printable'
 import { rules } from './rules'
 import type { Finding, Verdict } from './verdict'
 

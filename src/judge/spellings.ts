@@ -28,7 +28,7 @@ export type Field = keyof typeof spellings
 export interface NameKind {
   readonly family: 'preVote' | 'vote' | 'append' | 'snapshot' | 'heartbeat' | 'ignore' | null
   readonly isReply: boolean
-  /** etcd has one structure for all messages, so only the name tells them apart. */
+  /** etcd and TinyKV have one structure for all messages, so only the name tells them apart. */
   readonly isEtcd: boolean
 }
 
@@ -36,7 +36,7 @@ const families: readonly (readonly [NameKind['family'], RegExp])[] = [
   ['preVote', /pre(request)?vote|preelect/],
   [
     'ignore',
-    /^(ignore|error|msgprop)$|timeoutnow|readindex|transferlead|leader(ship)?transfer|forward|redirect|snapstatus/,
+    /^(ignore|error|msg(prop|propose|hup|beat|unreachable|checkquorum))$|timeoutnow|readindex|transferlead|leader(ship)?transfer|forward|redirect|snapstatus/,
   ],
   ['snapshot', /snap/],
   ['vote', /vote/],
@@ -50,8 +50,14 @@ export const kindOfName = memoize((name): NameKind => {
   const normal = normalize(name)
   return {
     family: families.find(([, pattern]) => pattern.test(normal))?.[0] ?? null,
-    isReply: /(res|resp|response|result|reply|ok|ack)(rpc|msg|message)?$/.test(normal),
-    isEtcd: /^msg(app|vote|snap|heartbeat)(resp)?$/.test(normal),
+    isReply:
+      /(res|resp|response|result|reply|ok|ack|granted|denied|accepted|rejected|refused|failed|success|failure)(rpc|msg|message)?$/.test(
+        normal,
+      ),
+    isEtcd:
+      /^(messagetype)?msg((app|vote|snap|heartbeat)(resp)?|(append|requestvote|snapshot|heartbeat)(response)?)$/.test(
+        normal,
+      ),
   }
 })
 
@@ -62,11 +68,12 @@ export const fieldsOfKey = memoize((key) =>
     .filter(({ rank }) => rank >= 0),
 )
 
-function memoize<T>(compute: (key: string) => T): (key: string) => T {
+export function memoize<T>(compute: (key: string) => T): (key: string) => T {
   const cache = new Map<string, T>()
   return (key) => {
     let value = cache.get(key)
     if (value === undefined) {
+      if (key.length > 1000) return compute(key)
       if (cache.size >= 1000) cache.clear()
       cache.set(key, (value = compute(key)))
     }

@@ -1,3 +1,6 @@
+import { CannotJudge } from '../lib/cannot-judge'
+import type { Reading } from './read-message'
+
 /**
  * The events of a trace of somebody else's Raft, with Figure 2's field names. Names of servers, terms and
  * indexes are the author's own: the first entry may have index 0, 1 or 2. See docs/reference/traces.md.
@@ -5,7 +8,7 @@
 export type TraceEvent = {
   /** The line of the file, from 1. Two events may share one. */
   readonly line: number
-  /** In milliseconds, for display only. */
+  /** The rules go by the order of the lines. Times can only cast doubt on that order. */
   readonly t: number | null
 } & (
   | ({ readonly ev: 'start' } & RunSettings)
@@ -16,10 +19,7 @@ export type TraceEvent = {
       readonly request: Sent | null
       /** As written, except that integers too large for a double are strings. */
       readonly body: JsonObject
-      /** Of an AppendEntries. Empty if the trace gives only their number. */
-      readonly entries: readonly TraceEntry[]
-      /** Some implementations pass it on in messages of any kind. */
-      readonly commitIndex: number | null
+      readonly reading: Reading
     }
   | { readonly ev: 'recv'; readonly sent: Sent }
   | { readonly ev: 'crash' | 'boot'; readonly node: string }
@@ -36,6 +36,8 @@ export type TraceEvent = {
   /** An event that the judge has no use for, such as a tester's fault. */
   | { readonly ev: 'other'; readonly json: JsonObject }
 )
+
+export type SendEvent = Extract<TraceEvent, { ev: 'send' }>
 
 export type JsonObject = Readonly<Record<string, unknown>>
 
@@ -119,22 +121,31 @@ export type Message =
 
 export type MessageOf<Kind extends Message['kind']> = Extract<Message, { kind: Kind }>
 
-/** A trace or a mapping that is refused as a whole. The message says why. */
-export class TraceError extends Error {}
-
+/** Within these, the judge needs less than 1 GB of heap. All but the first count in one run. */
 export const traceLimits = {
   lineLength: 16_000_000,
   servers: 100,
-  /** In one run. */
-  messages: 2_000_000,
-  /** In one run, counted once for each leader that sends them. */
-  entries: 2_000_000,
+  messages: 1_000_000,
+  terms: 100_000,
+  /** Counted once for each leader that sends them. */
+  entries: 1_000_000,
+  /** Each entry's command counts once, and once more if it is applied. */
+  'characters of commands': 100_000_000,
+  'characters of names and ids': 40_000_000,
 } as const
 
 export const isObject = (value: unknown): value is JsonObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-export const limitError = (line: number, what: 'servers' | 'messages' | 'entries'): TraceError =>
-  new TraceError(
-    `At line ${line}, the run has more than ${traceLimits[what].toLocaleString('en')} ${what}, which is the limit. The lines before it can be judged alone.`,
-  )
+/** Throws CannotJudge if a count is beyond its limit. */
+export function checkLimit(
+  what: Exclude<keyof typeof traceLimits, 'lineLength'>,
+  count: number,
+  line: number,
+): void {
+  if (count > traceLimits[what])
+    throw new CannotJudge(
+      line,
+      `The run has more than ${traceLimits[what].toLocaleString('en')} ${what}, which is the limit. The lines before this one can be judged alone.`,
+    )
+}

@@ -29,6 +29,8 @@ export interface Citation {
 export interface Finding extends Citation {
   readonly rule: RuleName
   readonly node: string
+  /** The index of the entry that it is about, if there is one. */
+  readonly index: number | null
   /** Earlier lines, in order. */
   readonly proof: readonly Citation[]
 }
@@ -49,6 +51,8 @@ export interface Verdict {
   readonly draftMapping: JsonObject | null
   readonly remarks: readonly { readonly name: string; readonly text: string }[]
   readonly notApplied: readonly { readonly rules: readonly RuleName[]; readonly reason: string }[]
+  /** False if the lines seem to be several logs, one after another. */
+  readonly isOrdered: boolean
   readonly read: {
     readonly lines: number
     readonly runs: number

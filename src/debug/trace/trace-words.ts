@@ -1,6 +1,6 @@
 import type { ExplainedHistory } from '../../check/linearizability/explain-history'
-import { printable } from '../../judge/json-lines'
 import type { Verdict } from '../../judge/verdict'
+import { printable } from '../../lib/printable'
 import type { TraceMessage, TraceStep } from './trace-run'
 
 /** A step in one sentence, in the author's names. */

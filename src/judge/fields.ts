@@ -1,0 +1,89 @@
+import type { Mapping } from './mapping'
+import { type Field, fieldsOfKey, normalize } from './spellings'
+import { isObject, type JsonObject } from './trace'
+
+export type Fields = Partial<Record<Field, unknown>>
+
+/** The values of a message or an entry under the paper's names. A mapping's paths start at `root`, or else at `value`. */
+export function fieldsOf(value: unknown, mapping: Mapping, root = value): Fields {
+  const fields: Fields = {}
+  if (isObject(value)) {
+    const ranks: Partial<Record<Field, number>> = {}
+    for (const key in value)
+      for (const { field, rank } of fieldsOfKey(key)) {
+        if (rank >= (ranks[field] ?? Infinity)) continue
+        ranks[field] = rank
+        fields[field] = value[key]
+      }
+  }
+  for (const [field, { path }] of mapping.fields) {
+    const mapped = path === null ? undefined : mappedValue(path, root, value)
+    if (path === null || mapped !== undefined) fields[field] = mapped
+  }
+  return fields
+}
+
+export function mappedValue(path: readonly string[], root: unknown, inner: unknown): unknown {
+  const value = valueAt(root, path)
+  return value === undefined && inner !== root ? valueAt(inner, path) : value
+}
+
+/** Keys are compared without case and punctuation. */
+export function valueAt(root: unknown, path: readonly string[]): unknown {
+  if (path.length > 1 && isObject(root) && Object.hasOwn(root, path.join('.')))
+    return root[path.join('.')]
+  return path.reduce<unknown>((value, step) => {
+    if (Array.isArray(value)) return value[Number(step)]
+    if (!isObject(value)) return undefined
+    if (Object.hasOwn(value, step)) return value[step]
+    const wanted = normalize(step)
+    for (const key in value) if (wanted !== '' && normalize(key) === wanted) return value[key]
+    return undefined
+  }, root)
+}
+
+/** A value in a body that is not an object. */
+export interface Leaf {
+  /** As a mapping would name it. */
+  readonly path: string
+  /** The last key of the path, in lower case and without punctuation. */
+  readonly key: string
+  readonly value: unknown
+}
+
+/** The first 100 leaves, down to the fourth level. A list is one leaf. */
+export function leavesOf(body: JsonObject): readonly Leaf[] {
+  const leaves: Leaf[] = []
+  function visit(object: JsonObject, prefix: string, depth: number): void {
+    for (const key in object) {
+      const value = object[key]
+      if (leaves.length >= 100) return
+      if (!isObject(value)) leaves.push({ path: prefix + key, key: normalize(key), value })
+      else if (depth < 3) visit(value, `${prefix}${key}.`, depth + 1)
+    }
+  }
+  visit(body, '', 0)
+  return leaves
+}
+
+/** Whether a key says who, which or when, and so is none of Raft's fields. */
+export const isRoutingKey = (key: string): boolean =>
+  /^(type|inreplyto|from|to|src|dest|source|sender|leader|candidate|follower|node|peer|server|t|ts|time|timestamp)$|(msg|message|rpc|req|request|leader|candidate|follower|voter|node|peer|server|sender|store|region|group|cluster|^)(id|type)$/.test(
+    key,
+  )
+
+/** Protobuf's JSON writes 64-bit integers as strings. */
+export function integer(value: unknown): number | null {
+  const number = typeof value === 'string' && /^-?\d+$/.test(value) ? Number(value) : value
+  return typeof number === 'number' && Number.isSafeInteger(number) ? number : null
+}
+
+/** A flag that is set or not, such as `preVote`. Null if its value says neither. */
+export function flagOf(value: unknown): boolean | null {
+  if (value === undefined || value === null) return false
+  const text = typeof value === 'object' ? '?' : JSON.stringify(value)
+  return /^"?(true|1)"?$/i.test(text) ? true : /^"?(false|0|)"?$/i.test(text) ? false : null
+}
+
+export const nameOf = (value: unknown): string | null =>
+  (typeof value === 'string' && value !== '') || typeof value === 'number' ? String(value) : null

@@ -1,0 +1,122 @@
+import { label } from './citations'
+import { absenceRules, type Doubt, orderRules } from './doubt'
+import type { TraceEvent } from './trace'
+
+/** Fewer messages than this may well have gone unanswered, or have passed between two servers only. */
+export const manyMessages = 20
+
+export const oneObserver =
+  'A trace needs the messages of all servers, in the order in which one observer saw them.'
+
+/** Looks for signs that the lines of a run are one server's log, or several logs one after another. */
+export class LineOrder {
+  /** The first line whose time is before that of the line above it. */
+  firstFall: number | null = null
+  private falls = 0
+  private lines = 0
+  private messages = 0
+  private hasRecv = false
+  /** The last six times with their lines. */
+  private readonly recent: { readonly t: number; readonly line: number }[] = []
+  /** Where three lines in a row are all earlier than the three above them. */
+  private deepFall: number | null = null
+  /** In the order of their first messages, with the lines of those. */
+  private readonly senders = new Map<string, number>()
+  private lastSender: string | null = null
+  private takeTurns = false
+  private readonly ends = new Set<string>()
+  /** The servers that send or get every message. */
+  private hubs: readonly string[] | null = null
+  /** The highest time of each server's own lines, which one clock wrote. */
+  private readonly latest = new Map<string, { readonly t: number; readonly line: number }>()
+  private accused: { readonly node: string; readonly t: number; readonly line: number } | null =
+    null
+  /** A line whose time puts it on the other side of the finding. */
+  private misplaced: number | null = null
+
+  take(event: TraceEvent): void {
+    const { t, line } = event
+    const isMessage = event.ev === 'send' || event.ev === 'recv'
+    if (isMessage ? !('term' in event.sent.message) : !('node' in event)) return
+    if (event.ev === 'recv') this.hasRecv = true
+    if (event.ev === 'send') this.takeMessage(event.sent.src, event.sent.dest, line)
+    if (t === null) return
+    this.takeTime(t, line)
+    const receiver = isMessage ? event.sent.dest : 'node' in event ? event.node : ''
+    const actor = event.ev === 'send' ? event.sent.src : receiver
+    if (t >= (this.latest.get(actor)?.t ?? t)) this.latest.set(actor, { t, line })
+    const isInput = event.ev !== 'send' || !this.hasRecv
+    if (isInput && receiver === this.accused?.node && t < this.accused.t) this.misplaced ??= line
+  }
+
+  /** The event that was just taken has the run's finding. */
+  accuse(node: string, t: number | null, line: number): void {
+    this.accused = { node, t: t ?? -Infinity, line }
+    const latest = this.latest.get(node)
+    if (t !== null && latest !== undefined && latest.t > t) this.misplaced = latest.line
+  }
+
+  /** `stood` says that the accused server has asked for votes. */
+  doubts(servers: number, stood: boolean): Doubt[] {
+    const doubts: Doubt[] = []
+    const { accused, senders, misplaced } = this
+    const isGrouped = senders.size > 1 && !this.takeTurns
+    const hasFewFalls = this.falls <= Math.max(servers, this.lines / 20)
+    const joinedAt = isGrouped ? this.firstFall : hasFewFalls ? this.deepFall : null
+    const isLong = this.messages >= manyMessages
+    if (joinedAt !== null)
+      doubts.push({
+        text: `Line ${joinedAt}: the time goes back, as if the logs of several servers were joined. ${oneObserver}`,
+        undermines: orderRules,
+      })
+    else if (misplaced !== null)
+      doubts.push({
+        text: `Line ${misplaced}: by its time, it belongs on the other side of line ${accused?.line}, and the verdict depends on that. ${oneObserver} If the lines are in that order, leave out the times.`,
+        undermines: orderRules,
+        allowsPass: true,
+      })
+    else if (isGrouped && this.lines === 0 && (isLong || !this.hasRecv))
+      doubts.push({
+        text: `Line ${[...senders.values()][1]}: each server's messages follow the last one's, as if their logs were joined. ${oneObserver}`,
+        undermines: orderRules,
+        allowsPass: !isLong,
+      })
+    const hub = this.hubs?.includes(accused?.node ?? '') === false ? this.hubs[0] : undefined
+    if (hub !== undefined && (isLong || (stood && this.ends.size > 2)))
+      doubts.push({
+        text: `Line ${accused?.line}: the verdict depends on what ${label(accused?.node ?? '')} got from other servers, but every message is from or to ${label(hub)}, as in its own log. ${oneObserver}`,
+        undermines: absenceRules,
+        allowsPass: true,
+      })
+    return doubts
+  }
+
+  /** The only server that sends, if there is just one. */
+  get loneSender(): string | undefined {
+    return this.senders.size === 1 ? (this.lastSender ?? undefined) : undefined
+  }
+
+  private takeMessage(src: string, dest: string, line: number): void {
+    this.messages++
+    if (!this.senders.has(src)) this.senders.set(src, line)
+    else if (src !== this.lastSender) this.takeTurns = true
+    this.lastSender = src
+    if (this.hubs?.length === 0) return
+    this.ends.add(src).add(dest)
+    this.hubs = (this.hubs ?? [dest, src]).filter((hub) => hub === src || hub === dest)
+  }
+
+  private takeTime(t: number, line: number): void {
+    const { recent } = this
+    this.lines++
+    if (t < (recent.at(-1)?.t ?? t)) {
+      this.falls++
+      this.firstFall ??= line
+    }
+    if (recent.push({ t, line }) > 6) recent.shift()
+    if (this.falls === 0 || this.deepFall !== null || recent.length < 6) return
+    const times = recent.map((each) => each.t)
+    if (Math.max(...times.slice(3)) < Math.min(...times.slice(0, 3)))
+      this.deepFall = recent[3]?.line ?? line
+  }
+}
