@@ -3,8 +3,10 @@ import { contrast } from './json-lines'
 import type { Knowledge } from './knowledge'
 import { checkLimit, type TraceEvent } from './trace'
 
+type ApplyEvent = Extract<TraceEvent, { ev: 'apply' }>
+
 /** A server gives an entry or a snapshot to its state machine. */
-export function checkApply(run: Knowledge, event: Extract<TraceEvent, { ev: 'apply' }>): void {
+export function checkApply(run: Knowledge, event: ApplyEvent): void {
   const { node, index, line, command } = event
   const server = run.server(node)
   run.counts.applies++
@@ -23,12 +25,17 @@ export function checkApply(run: Knowledge, event: Extract<TraceEvent, { ev: 'app
     // No-ops and configurations may never reach the state machine, but then on no server.
     const skipped = run.applied.get(index - 1) ?? run.applied.get(last.index + 1)
     const mayFollowSnapshot = run.late || server.mayHaveUpTo > last.index
-    if (index <= last.index) run.report.accuse('applies-out-of-order', text, proof)
+    if (index <= last.index) run.report.accuse('applies-out-of-order', text, proof, index)
     else if (!mayFollowSnapshot && skipped !== undefined)
-      run.report.accuse('applies-out-of-order', text, [
-        ...proof,
-        { line: skipped.line, text: `${label(skipped.node)} applies an entry between the two` },
-      ])
+      run.report.accuse(
+        'applies-out-of-order',
+        text,
+        [
+          ...proof,
+          { line: skipped.line, text: `${label(skipped.node)} applies an entry between the two` },
+        ],
+        index,
+      )
     else if (!mayFollowSnapshot) {
       run.notApplied.set(index - 1, { node, line, text })
       run.report.remark(
@@ -45,24 +52,35 @@ export function checkApply(run: Knowledge, event: Extract<TraceEvent, { ev: 'app
     Math.max(server.mayHaveUpTo, run.base, run.placeholder) < index - 1
   const before = isFirstEver ? run.applied.get(index - 1) : undefined
   if (before !== undefined)
-    run.report.accuse('applies-out-of-order', `${label(node)} begins to apply at index ${index}`, [
-      { line: before.line, text: `${label(before.node)} applies index ${index - 1}` },
-    ])
+    run.report.accuse(
+      'applies-out-of-order',
+      `${label(node)} begins to apply at index ${index}`,
+      [{ line: before.line, text: `${label(before.node)} applies index ${index - 1}` }],
+      index,
+    )
+  checkSameCommand(run, event)
+}
+
+function checkSameCommand(run: Knowledge, { node, index, line, command }: ApplyEvent): void {
   const skip = run.notApplied.get(index)
   if (skip !== undefined)
     run.report.accuse(
       'applies-differently',
       `${label(node)} applies index ${index}, which ${label(skip.node)} has skipped`,
       [skip],
+      index,
     )
   const first = run.applied.get(index)
   if (first?.command == null)
     run.applied.set(index, { node, line, command: run.keepCommand(command, line) })
   else if (command !== null && command !== first.command) {
     const [now, before] = contrast(command, first.command)
-    run.report.accuse('applies-differently', `${label(node)} applies ${now} at index ${index}`, [
-      { line: first.line, text: `${label(first.node)} applies ${before} at index ${index}` },
-    ])
+    run.report.accuse(
+      'applies-differently',
+      `${label(node)} applies ${now} at index ${index}`,
+      [{ line: first.line, text: `${label(first.node)} applies ${before} at index ${index}` }],
+      index,
+    )
   }
   checkLimit('entries', run.applied.size + run.notApplied.size, line)
 }

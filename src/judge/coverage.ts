@@ -128,8 +128,14 @@ export function progressRemarks(run: Knowledge): Verdict['remarks'] {
         name: 'refusals',
         text: `${label(name)} refused AppendEntries ${refusals} times.`,
       })
-  for (const name of run.members)
-    if (run.servers.get(name)?.highestSent == null)
-      remarks.push({ name: 'silent', text: `${label(name)} never sent a message of Raft's.` })
   return remarks
+}
+
+/** What may be missing from a run that passes: deliveries, or a member that may also have been down. */
+export function blindSpots(run: Knowledge): Verdict['remarks'] {
+  const silent = [...run.members]
+    .filter((name) => run.servers.get(name)?.highestSent == null)
+    .map((name) => ({ name: 'silent', text: `${label(name)} never sent a message of Raft's.` }))
+  const text = 'There are no recv lines, so every message counts as delivered.'
+  return run.hasRecv ? silent : [...silent, { name: 'no-recv', text }]
 }

@@ -8,6 +8,8 @@ import type { Finding, RuleName } from './verdict'
 export interface Doubt {
   /** What was found, with its line, and what to do. */
   readonly text: string
+  /** Those of the message that it is about. They are listed once for each message. */
+  readonly fields?: string
   /** The rules whose findings may be wrong because of it. */
   readonly undermines: readonly RuleName[] | 'all'
   /** Findings before this line stand. */

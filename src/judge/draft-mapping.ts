@@ -1,15 +1,30 @@
 import { printable } from '../lib/printable'
+import type { Doubt } from './doubt'
 import { integer, isRoutingKey, type Leaf, leavesOf } from './fields'
 import type { Mapping } from './mapping'
 import { type Field, normalize } from './spellings'
 import { isObject, type JsonObject, type SendEvent } from './trace'
 
-/** A sentence about a message, and one that lists its fields. */
-export function describeMessage({ sent, request, body }: SendEvent, predicate: string): string {
+/** What is needed of a message to speak of it later. Its body may be too large to keep. */
+export interface Excerpt {
+  readonly line: number
+  readonly subject: string
+  readonly fields: string
+}
+
+export function excerptOf({ sent, request, body }: SendEvent): Excerpt {
   const name = sent.name === '' ? 'a message' : printable(sent.name, 60)
   const subject = request?.name === sent.name ? `the reply to ${name}` : name
-  const fields = leavesOf(body).map(({ path, value }) => [path, value] as const)
-  return `Line ${sent.line}: ${subject} ${predicate}. Its fields: ${listFields(fields)}.`
+  const fields = listFields(leavesOf(body).map(({ path, value }) => [path, value]))
+  return { line: sent.line, subject, fields }
+}
+
+/** The text of a doubt about a message, and its fields. */
+export function about(
+  { line, subject, fields }: Excerpt,
+  predicate: string,
+): Pick<Doubt, 'text' | 'fields'> {
+  return { text: `Line ${line}: ${subject} ${predicate}`, fields }
 }
 
 /** The part of a mapping that says what kind of message this is. */
@@ -54,7 +69,14 @@ export function candidatesFor(field: Field, leaves: readonly Leaf[]): readonly L
         ? lists
         : leaves.flatMap(numbersIn)
   const hinted = typed.filter(({ path }) => hint.test(normalize(path)))
-  return hinted.length > 0 ? hinted : typed
+  if (hinted.length > 0 || isAnswer(field)) return hinted.length > 0 ? hinted : typed
+  const other =
+    field === 'leaderCommit'
+      ? /prev|term/
+      : /term$/i.test(field)
+        ? /index|idx|commit/
+        : /term|commit/
+  return typed.filter(({ path }) => !other.test(normalize(path)))
 }
 
 /** A position may be a pair, such as [index, term]. */
@@ -74,8 +96,9 @@ export function draftField(
   const name = placeholder(candidates)
   const isFlag = isAnswer(field) || field === 'preVote'
   if (!isFlag || typeof candidates[0]?.value === 'boolean') return { [field]: name }
-  const seen = values.map((value) => (typeof value === 'string' ? value : JSON.stringify(value)))
-  const yes = printable(seen.slice(0, 6).join(' or '), 200) || 'the value that means yes'
+  const seen = printable(values.slice(0, 6).map(String).join(' or '), 200)
+  const isText = values.length > 0 && values.every((value) => typeof value === 'string')
+  const yes = isText ? seen : `the value that means yes, such as ${seen || 1}, without quotes`
   return { [field]: { field: name, yes: `<${yes}>` } }
 }
 

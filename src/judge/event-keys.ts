@@ -94,11 +94,11 @@ export function meantEvent(ev: string, json: JsonObject): string | null {
   return meant?.[0] ?? null
 }
 
-/** In milliseconds if it is a date. Only the order of times matters. */
+/** A number that rises with an event's time, which may be a number, a date or a time of day. */
 export function timeOf(json: JsonObject): number | null {
   const value = json.t ?? json.time ?? json.ts ?? json.timestamp
   if (typeof value !== 'string') return typeof value === 'number' ? value : null
-  const date = /^\d\d:\d\d:/.test(value) ? `1970-01-01T${value}Z` : value
-  const time = /^[\d.]+$/.test(value) ? Number(value) : Date.parse(date)
-  return Number.isFinite(time) ? time : null
+  if (/^\d+(\.\d+)?$/.test(value)) return Number(value)
+  const parts = /^(?:\d{2}(\d\d)\D(\d\d)\D(\d\d)\D)?(\d\d):(\d\d):(\d\d(?:\.\d+)?)/.exec(value)
+  return parts?.slice(1).reduce((time, part) => time * 61 + Number(part || 0), 0) ?? null
 }

@@ -4,14 +4,16 @@ import { type Doubt, indexRules } from './doubt'
 import {
   candidatesFor,
   contentOf,
-  describeMessage,
+  about,
+  type Excerpt,
+  excerptOf,
   draftField,
   draftType,
   expectationOf,
   explainEntries,
   isAnswer,
 } from './draft-mapping'
-import { type Leaf, leavesOf, mappedValue } from './fields'
+import { integer, type Leaf, leavesOf, mappedValue } from './fields'
 import { type Knowledge, put } from './knowledge'
 import { type Mapping, meaningOf, parseMapping } from './mapping'
 import { type FieldState, isLeftOut, readMessage, type Reading } from './read-message'
@@ -23,14 +25,14 @@ import type { Verdict } from './verdict'
 interface Usage {
   readonly states: Set<FieldState>
   /** The first message that is unreadable for lack of it. */
-  missingIn: SendEvent | null
+  missingIn: Excerpt | null
   /** The first message that leaves it out, and the first that does so when 0 may be wrong. */
-  assumedIn: SendEvent | null
-  riskedIn: SendEvent | null
+  assumedIn: Excerpt | null
+  riskedIn: Excerpt | null
   /** The first reply, for a sentence about an answer that is never a yes. */
-  readonly first: SendEvent
+  readonly first: Excerpt
   /** Values that were not read, in messages without the field. By path. */
-  readonly unread: Map<string, Leaf & { readonly values: Set<unknown>; readonly event: SendEvent }>
+  readonly unread: Map<string, Leaf & { readonly values: Set<unknown>; readonly excerpt: Excerpt }>
   /** Paths that occur beside the field, and so are something else. */
   readonly beside: Set<string>
   isEtcd: boolean
@@ -92,12 +94,15 @@ export class FieldCensus {
 
   /** The fields that were taken as 0 although they never occur. */
   remarks(): Verdict['remarks'] {
-    return [...this.usages].flatMap(([field, { states, assumedIn, missingIn }]) =>
-      assumedIn === null || missingIn !== null || states.size > 1 || isAnswer(field)
+    // Before any entry is sent, a candidate's log is empty.
+    const isPlain = (field: Field, { riskedIn }: Usage): boolean =>
+      isAnswer(field) || (field.startsWith('lastLog') && riskedIn === null)
+    return [...this.usages].flatMap(([field, usage]) =>
+      usage.assumedIn === null || usage.states.size > 1 || isPlain(field, usage)
         ? []
         : {
             name: 'never-occurs',
-            text: `Line ${assumedIn.line}: no message has ${field}, so it was taken as ${field === 'entries' ? 'empty' : '0'}.`,
+            text: `Line ${usage.assumedIn.line}: no message has ${field}, so it was taken as ${field === 'entries' ? 'empty' : '0'}.`,
           },
     )
   }
@@ -115,13 +120,14 @@ export class FieldCensus {
     for (const key in states) {
       const field = key as Field
       const state = states[field] ?? 'set'
-      const usage = this.usages.get(field) ?? put(this.usages, field, newUsage(event))
+      const usage = this.usages.get(field) ?? put(this.usages, field, newUsage(excerptOf(event)))
       usage.states.add(state)
-      if (missing.includes(field)) usage.missingIn ??= event
+      if (missing.includes(field)) usage.missingIn ??= excerptOf(event)
       if (isLeftOut(state)) {
-        usage.assumedIn ??= event
+        usage.assumedIn ??= excerptOf(event)
         usage.isEtcd &&= reading.isEtcd
-        if (usage.riskedIn === null && this.mayBeSet(field, reading, run)) usage.riskedIn = event
+        if (usage.riskedIn === null && this.mayBeSet(field, reading, run))
+          usage.riskedIn = excerptOf(event)
       }
       const isLacking = isLeftOut(state) || state === 'invalid'
       if (isLacking) this.noteUnread(field, usage, event, reading)
@@ -157,10 +163,15 @@ export class FieldCensus {
       leaves.push({ path: this.mapping.typePath?.join('.') ?? 'type', key: 'type', value: name })
     for (const leaf of leaves) {
       if (!usage.unread.has(leaf.path) && usage.unread.size >= maxKept) continue
-      const value = Array.isArray(leaf.value) ? leaf.value.slice(0, 3) : leaf.value
+      const value = abridged(leaf.value)
       const { values } =
         usage.unread.get(leaf.path) ??
-        put(usage.unread, leaf.path, { ...leaf, value, values: new Set(), event })
+        put(usage.unread, leaf.path, {
+          ...leaf,
+          value,
+          values: new Set(),
+          excerpt: excerptOf(event),
+        })
       if (values.size < 6 && (typeof value !== 'object' || value === null)) values.add(value)
     }
   }
@@ -172,7 +183,7 @@ export class FieldCensus {
     const id = `types.${sent.name}`
     if (this.others.has(id) || this.others.size >= maxKept) return
     this.others.set(id, {
-      text: describeMessage(event, "seems to be Raft's, but its fields don't tell its kind"),
+      ...about(excerptOf(event), "seems to be Raft's, but its fields don't tell its kind."),
       draft: draftType(event, this.mapping, hasList ? 'AppendEntries' : undefined),
       undermines: 'all',
       from: line,
@@ -204,39 +215,38 @@ export class FieldCensus {
     }
   }
 
-  private explainMissing(field: Field, usage: Usage, event: SendEvent, omits: boolean): Doubt {
-    const problem = describeMessage(event, `has no ${field} that is ${expectationOf(field).type}`)
-    const doubt = { undermines: 'all', from: event.line } as const
+  private explainMissing(field: Field, usage: Usage, message: Excerpt, omits: boolean): Doubt {
     const path = this.mapping.fields.get(field)?.path
-    if (omits)
-      return {
-        ...doubt,
-        text: `${problem} If fields that are 0 or false are left out, use omitsZero.`,
-        draft: { omitsZero: true },
-      }
-    const draft = draftOf(field, usage)
-    const advice = path
-      ? ` The mapping reads it from "${printable(path.join('.'), 60)}": check that, and the type of its value.`
-      : draft === null
-        ? ` Write it in every such message${field === 'term' || isAnswer(field) ? '' : ', as null if there is no entry'}.`
-        : ''
-    return { ...doubt, text: problem + advice, draft }
+    const draft = omits ? { omitsZero: true } : draftOf(field, usage)
+    const advice = omits
+      ? ' If fields that are 0 or false are left out, use omitsZero.'
+      : path
+        ? ` The mapping reads it from "${printable(path.join('.'), 60)}": check that, and the type of its value.`
+        : draft === null
+          ? ` Write it in every such message${field === 'term' || isAnswer(field) ? '' : ', as null if there is no entry'}.`
+          : ''
+    return {
+      ...about(message, `has no ${field} that is ${expectationOf(field).type}.${advice}`),
+      undermines: 'all',
+      from: message.line,
+      draft,
+    }
   }
 
   /** A field that is left out is only 0 if it is there when it isn't 0. */
   private doubtAssumed(field: Field, usage: Usage): Doubt[] {
     const { states, assumedIn, riskedIn, first, isEtcd } = usage
     const isNamed = this.mapping.fields.has(field)
-    const doubt = (event: SendEvent, predicate: string, advice: string): Doubt => ({
-      text: `${describeMessage(event, predicate)} ${advice}`,
+    const doubt = (message: Excerpt, predicate: string, advice: string): Doubt => ({
+      ...about(message, `${predicate}. ${advice}`),
       undermines: 'all',
       from: assumedIn?.line ?? first.line,
     })
     const [suspect] = suspectsOf(field, usage)
     if (suspect !== undefined && (field !== 'entries' || isNamed || riskedIn !== null)) {
       const advice = `It is not taken as 0, since ${printable(suspect.path, 60)} may hold it. Name its field in the mapping.`
-      const event = usage.unread.get(suspect.path)?.event ?? first
-      return [{ ...doubt(event, `has no ${field}`, advice), draft: draftOf(field, usage) }]
+      const message = usage.unread.get(suspect.path)?.excerpt ?? first
+      return [{ ...doubt(message, `has no ${field}`, advice), draft: draftOf(field, usage) }]
     }
     if (isAnswer(field)) {
       const isPlain = assumedIn === null && this.mapping.fields.get(field)?.yes === undefined
@@ -248,7 +258,7 @@ export class FieldCensus {
     if (assumedIn === null || (isEtcd && field !== 'entries')) return []
     if (states.has('zero') && field !== 'entries') {
       const advice = `Other messages write 0 there, so it means something else. Write null for "no entry".`
-      return [{ ...doubt(assumedIn, `leaves out ${field}`, advice), ...onlyFindings }]
+      return [doubt(assumedIn, `leaves out ${field}`, advice)]
     }
     if (states.size > 1 || isNamed) return []
     const advice = `No message has it, so it is not taken as 0. Record it. If it is always 0, name it in the mapping.`
@@ -258,8 +268,6 @@ export class FieldCensus {
   }
 }
 
-const onlyFindings = { undermines: indexRules, allowsPass: true } as const
-
 /** The rules that a wrong 0 can mislead even before an entry is acknowledged. */
 const misleads: Partial<Record<Field, Doubt['undermines']>> = {
   prevLogIndex: ['entry-differs', 'leader-rewrites', 'acks-too-much'],
@@ -267,7 +275,13 @@ const misleads: Partial<Record<Field, Doubt['undermines']>> = {
   entries: indexRules,
 }
 
-const newUsage = (first: SendEvent): Usage => ({
+/** Enough of a value to tell its type. */
+function abridged(value: unknown): unknown {
+  if (typeof value === 'string') return value.length > 100 ? '…' : value
+  return Array.isArray(value) ? value.slice(0, 3).map(integer) : value
+}
+
+const newUsage = (first: Excerpt): Usage => ({
   states: new Set(),
   missingIn: null,
   assumedIn: null,

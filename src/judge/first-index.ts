@@ -1,3 +1,4 @@
+import { put } from './knowledge'
 import type { Reading } from './read-message'
 
 /**
@@ -10,22 +11,35 @@ export class FirstIndex {
   /** The first line that was read with a guess. */
   guessedAt: number | null = null
   private hasNullCommit = false
-  /** By a leader's term: how many entries it has sent after "no entry". */
-  private readonly sentFromStart = new Map<number, number>()
+  private hasPosition = false
+  /** By the term of a leader that began with an empty log: where its requests end, counted from 0 and from 1. */
+  private readonly ends = new Map<number, readonly [Set<number>, Set<number>]>()
 
-  learn({ message, states, firstEntryIndex }: Reading): void {
+  /** Positions without index 0 among them suggest 1. */
+  get guess(): 0 | 1 {
+    return this.hasPosition ? 1 : 0
+  }
+
+  learn({ message, states, entries, firstEntryIndex }: Reading): void {
     if (message.kind === 'RequestVote' && states.lastLogIndex === 'zero' && message.lastLogTerm > 0)
       this.value = 0
     if (message.kind !== 'AppendEntries') return
     const { term, prevLogIndex, prevLogTerm, entryCount } = message
-    const sent = this.sentFromStart.get(term) ?? 0
     if (states.prevLogIndex === 'null') {
-      this.sentFromStart.set(term, Math.max(sent, entryCount))
       if (firstEntryIndex === 0 || firstEntryIndex === 1) this.value = firstEntryIndex
-    } else if (prevLogTerm === 0) {
-      if (prevLogIndex <= 0) this.value = prevLogIndex === 0 ? 1 : 0
-    } else if (prevLogIndex === 0 || prevLogIndex === sent - 1) this.value = 0
-    else if (prevLogIndex === sent) this.value = 1
+      if (entries[0]?.term === term) {
+        const ends = this.ends.get(term) ?? put(this.ends, term, [new Set(), new Set()])
+        for (const [first, each] of ends.entries()) each.add(first + entryCount - 1)
+      }
+    } else if (prevLogIndex <= 0) this.value = prevLogIndex === 0 && prevLogTerm === 0 ? 1 : 0
+    else {
+      this.hasPosition = true
+      // Such a leader goes on where one of its requests has ended.
+      const ends = this.ends.get(term) ?? []
+      const [fromZero, fromOne] = ends.map((each) => each.has(prevLogIndex))
+      if (fromZero !== fromOne) this.value = fromOne === true ? 1 : 0
+      if (entryCount > 0) for (const each of ends) each.add(prevLogIndex + entryCount)
+    }
     if (states.leaderCommit === 'zero' && this.hasNullCommit) this.value = 0
     this.hasNullCommit ||= states.leaderCommit === 'null'
   }

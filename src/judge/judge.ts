@@ -1,5 +1,5 @@
 import { printable } from '../lib/printable'
-import { missingTraffic, progressRemarks, rulesNotApplied } from './coverage'
+import { missingTraffic, progressRemarks, rulesNotApplied, blindSpots } from './coverage'
 import { type Doubt, indexRules, undermines } from './doubt'
 import { mergeDrafts } from './draft-mapping'
 import { FieldCensus } from './field-census'
@@ -208,8 +208,11 @@ export class TraceJudge {
       this.later.clear()
     }
     const told = doubts.filter((doubt) => !doubt.allowsPass || undermining.includes(doubt))
-    for (const text of told.map((doubt) => printable(doubt.text, 1000)))
-      if (problems.length < maxProblems && !problems.includes(text)) problems.push(text)
+    for (const [at, { text, fields }] of told.entries()) {
+      const isListed = fields === undefined || fields === told[at - 1]?.fields
+      const problem = printable(isListed ? text : `${text} Its fields: ${fields}.`, 1200)
+      if (problems.length < maxProblems && !problems.includes(problem)) problems.push(problem)
+    }
     const parts = told.flatMap(({ draft }) => (draft ? [draft] : []))
     this.draft = mergeDrafts(this.draft ?? mapping.json, parts) ?? this.draft
   }
@@ -247,7 +250,7 @@ export class TraceJudge {
       run.hasGap ? { ...doubt, allowsPass: true } : doubt,
     )
     this.weigh([...unknown.doubts(run), ...disorder, ...missing], runLine)
-    if (order.firstFall !== null && !this.remarks.has('time-falls')) {
+    if (order.firstFall !== null && this.isOrdered && !this.remarks.has('time-falls')) {
       const text = 'the time goes back. The verdict rests on the order of the lines.'
       this.remarks.set('time-falls', { text, line: order.firstFall, count: 1 })
     }
@@ -259,7 +262,8 @@ export class TraceJudge {
     const committed = run.announcements.at(-1)?.index
     if (committed !== undefined) read.committed = Math.max(read.committed ?? 0, committed)
     const where = read.runs > 1 ? `In the last run, from line ${this.runLine}: ` : ''
-    this.stalled = (committed === undefined ? progressRemarks(run) : []).map(({ name, text }) => ({
+    const progress = committed === undefined ? progressRemarks(run) : []
+    this.stalled = [...progress, ...blindSpots(run)].map(({ name, text }) => ({
       name,
       text: where + text,
     }))

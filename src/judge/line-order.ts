@@ -20,6 +20,9 @@ export class LineOrder {
   private readonly recent: { readonly t: number; readonly line: number }[] = []
   /** Where three lines in a row are all earlier than the three above them. */
   private deepFall: number | null = null
+  /** The servers that every line since the last fall is about. One server's log has one. */
+  private owners: readonly string[] | null = null
+  private mayBeLogs = true
   /** In the order of their first messages, with the lines of those. */
   private readonly senders = new Map<string, number>()
   private lastSender: string | null = null
@@ -38,12 +41,14 @@ export class LineOrder {
     const { t, line } = event
     const isMessage = event.ev === 'send' || event.ev === 'recv'
     if (isMessage ? !('term' in event.sent.message) : !('node' in event)) return
+    // Boot lines at the top belong to no server's log.
+    if (this.messages === 0 && !isMessage) return
     if (event.ev === 'recv') this.hasRecv = true
     if (event.ev === 'send') this.takeMessage(event.sent.src, event.sent.dest, line)
     if (t === null) return
-    this.takeTime(t, line)
     const receiver = isMessage ? event.sent.dest : 'node' in event ? event.node : ''
     const actor = event.ev === 'send' ? event.sent.src : receiver
+    this.takeTime(t, line, [receiver, isMessage ? event.sent.src : receiver])
     if (t >= (this.latest.get(actor)?.t ?? t)) this.latest.set(actor, { t, line })
     const isInput = event.ev !== 'send' || !this.hasRecv
     if (isInput && receiver === this.accused?.node && t < this.accused.t) this.misplaced ??= line
@@ -61,8 +66,8 @@ export class LineOrder {
     const doubts: Doubt[] = []
     const { accused, senders, misplaced } = this
     const isGrouped = senders.size > 1 && !this.takeTurns
-    const hasFewFalls = this.falls <= Math.max(servers, this.lines / 20)
-    const joinedAt = isGrouped ? this.firstFall : hasFewFalls ? this.deepFall : null
+    const areLogs = this.mayBeLogs && this.falls <= Math.max(servers, this.lines / 20)
+    const joinedAt = isGrouped ? this.firstFall : areLogs ? this.deepFall : null
     const isLong = this.messages >= manyMessages
     if (joinedAt !== null)
       doubts.push({
@@ -106,13 +111,16 @@ export class LineOrder {
     this.hubs = (this.hubs ?? [dest, src]).filter((hub) => hub === src || hub === dest)
   }
 
-  private takeTime(t: number, line: number): void {
+  private takeTime(t: number, line: number, ends: readonly string[]): void {
     const { recent } = this
     this.lines++
     if (t < (recent.at(-1)?.t ?? t)) {
       this.falls++
       this.firstFall ??= line
+      this.owners = null
     }
+    if (this.mayBeLogs) this.owners = (this.owners ?? ends).filter((each) => ends.includes(each))
+    this.mayBeLogs &&= this.owners?.length !== 0
     if (recent.push({ t, line }) > 6) recent.shift()
     if (this.falls === 0 || this.deepFall !== null || recent.length < 6) return
     const times = recent.map((each) => each.t)

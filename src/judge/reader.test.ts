@@ -297,7 +297,10 @@ describe('lines', () => {
     ['from A to b', clean.replace('"src":"b","dest":"a"', '"src":"b","dest":"A"')],
     ['needs "ev":"send"', clean.replace('"send","id":4', '"reply","id":4')],
     ['a snapshot or the reply to one', echoed.text()],
-    ['no such request', clean.replaceAll(/prevLog|"entries":.*\]/g, (found) => (found === 'prevLog' ? 'x' : '"x":2'))],
+    [
+      'no such request',
+      clean.replace(/\{"term":1,"prevLog.*\}\}/, '{"type":"forward"}}').replace(',"re":6', ''),
+    ],
   ])('cannot be judged: %s', (problem, text) => {
     const verdict = judgeTrace(text)
     expect(verdict).toMatchObject({ result: 'cannot be judged', finding: null })

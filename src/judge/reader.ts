@@ -148,7 +148,7 @@ export class TraceReader {
     const outerName = messageName(json, body, mapping)
     const request = this.requestOf(idOf(json.re), body, { src, dest, name: outerName })
     const known = mapping.firstIndex ?? firstIndex.value
-    const noEntry = (known ?? (mapping.omitsZero ? 1 : 0)) - 1
+    const noEntry = (known ?? (mapping.omitsZero ? 1 : firstIndex.guess)) - 1
     const reading = readMessage(outerName, body, request?.message ?? null, mapping, noEntry)
     if (known === null && firstIndex.guessedAt === null && hasNullIndex(reading)) {
       this.waiting.push(() => this.takeEvent(json, line))

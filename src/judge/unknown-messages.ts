@@ -1,15 +1,14 @@
 import { absenceRules, type Doubt, holdingRules } from './doubt'
-import { describeMessage, draftType } from './draft-mapping'
+import { about, draftType, type Excerpt, excerptOf } from './draft-mapping'
 import { integer, isRoutingKey, leavesOf } from './fields'
 import type { Knowledge } from './knowledge'
 import { type Mapping, meaningOf } from './mapping'
 import { kindOfName, normalize } from './spellings'
-import type { SendEvent, Sent } from './trace'
+import type { JsonObject, SendEvent, Sent } from './trace'
 
 interface Sample {
-  readonly problem: string
-  readonly draft: Doubt['draft']
-  readonly line: number
+  readonly excerpt: Excerpt
+  readonly draft: JsonObject
   /** It has something like a term, or a list and a number. */
   readonly resemblesRaft: boolean
   /** It has a number, a flag or a list, as any vote or acknowledgement would. */
@@ -45,6 +44,8 @@ export class UnknownMessages {
             key === 'key' || (key === 'type' && operation.test(normalize(String(value)))),
         ))
     if (isOperation) return void this.operations.add(sent)
+    // A term and a commit index announce a commit, and the rules allow for that.
+    if (event.reading.commitIndex !== null && numbers.length <= 3 && !hasList) return
     this.count++
     const resemblesRaft = hasTerm || (hasList && numbers.length > 0)
     const hasValues =
@@ -53,9 +54,8 @@ export class UnknownMessages {
     const isTelling = known === undefined || (resemblesRaft && !known.resemblesRaft)
     if (!isTelling || this.samples.size >= (resemblesRaft ? 16 : 8)) return
     this.samples.set(sent.name, {
-      problem: describeMessage(event, 'is skipped, but may be one of Raft’s messages'),
+      excerpt: excerptOf(event),
       draft: draftType(event, mapping),
-      line: sent.line,
       resemblesRaft,
       hasValues,
     })
@@ -68,9 +68,12 @@ export class UnknownMessages {
     const isMost = this.count > messages
     const share = `${this.count.toLocaleString('en')} of ${(this.count + messages).toLocaleString('en')} messages between servers are unknown.`
     return [...this.samples.values()].map((sample, at) => ({
-      text: isMost && at === 0 ? `${sample.problem} ${share}` : sample.problem,
-      draft: sample.draft ?? null,
-      from: sample.line,
+      ...about(
+        sample.excerpt,
+        `is skipped, but may be Raft's.${isMost && at === 0 ? ` ${share}` : ''}`,
+      ),
+      draft: sample.draft,
+      from: sample.excerpt.line,
       undermines: sample.resemblesRaft
         ? [...absenceRules, ...holdingRules]
         : sample.hasValues || isMost

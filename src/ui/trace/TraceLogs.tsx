@@ -167,10 +167,9 @@ function useColumns({ run, step }: Cursor, width: number) {
   const columns = Math.max(1, Math.floor((width - 40 - layout.head) / layout.pitch))
   // A finding may be about one entry in the middle of a long request.
   const finding = step.mark === 'forbidden' ? run.verdict.finding : null
-  const named = /\b(?:entry|index) (\d+)/u.exec(finding?.text ?? '')?.[1]
   const by = paged.step === step ? paged.by : 0
   const clamp = (index: number) => Math.max(run.firstIndex, Math.min(end - columns + 1, index))
-  const first = clamp(clamp(Number(named ?? focus ?? end) - Math.floor(columns / 3)) + by)
+  const first = clamp(clamp((finding?.index ?? focus ?? end) - Math.floor(columns / 3)) + by)
   const indexes = Array.from({ length: columns }, (_, i) => first + i)
   const onEarlier = first <= run.firstIndex ? null : () => setPaged({ step, by: by - columns })
   const onLater = first + columns > end ? null : () => setPaged({ step, by: by + columns })
