@@ -11,6 +11,7 @@ import { describeKeys } from '../../src/check/linearizability/linearizability-wo
 import { historyOfRun } from '../../src/debug/sharing/run-history'
 import { count } from '../../src/explain/words'
 import { emptyMap } from '../../src/lib/persistent-map'
+import { printable } from '../../src/lib/printable'
 import type { Command } from './command'
 import { missingHash, openRun, reportEach } from './input'
 import type { Input, Report } from './input'
@@ -96,7 +97,8 @@ async function historiesIn(input: Input, initial: string | undefined): Promise<C
       initial: emptyMap(),
       operations: historyOfRun(branch, 'counted'),
     }))
-  return { histories, complaints, lacksHash, failure: run.failure }
+  const failure = run.failure && printable(run.failure, Infinity)
+  return { histories, complaints: complaints.map((each) => printable(each)), lacksHash, failure }
 }
 
 /** Null if the input is a run. */

@@ -82,7 +82,7 @@ export async function reportEachFile(
       exitCode = Math.max(exitCode, 2)
       const line = error instanceof CannotJudge ? (error.line ?? undefined) : undefined
       results.push({ file: name, error: reasonOf(error), line })
-      printError(`${printable(name)}: ${reasonOf(error)}`)
+      printError(`${printable(name)}: ${printable(reasonOf(error), Infinity)}`)
     }
   }
   if (format.json)

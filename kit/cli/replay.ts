@@ -13,6 +13,7 @@ import type { Recorded } from '../../src/debug/debugger'
 import { firstEventOf } from '../../src/debug/recording/shared-run'
 import type { SharedRun } from '../../src/debug/recording/shared-run'
 import { describeStep } from '../../src/explain/sentences'
+import { printable } from '../../src/lib/printable'
 import { checkLocalInvariants, createReadIndexCheck } from '../../src/sim/oracles'
 import { newWorld } from '../../src/world/new-world'
 import { recordedStep, standing } from '../../src/world/recorded-step'
@@ -55,7 +56,9 @@ export async function replayReport(input: Input, events = false): Promise<Report
       ...violations.map(
         ({ event, invariant, detail }) => `At event ${event}, ${invariant} is broken: ${detail}`,
       ),
-    ].concat(failure ?? []),
+    ]
+      .concat(failure ?? [])
+      .map((line) => printable(line, Infinity)),
     json: { events: run.records.length, complaints, violations, failure, sentences },
   }
 }

@@ -6,6 +6,7 @@ import { Option } from 'commander'
 import { explainHistory } from '../../src/check/linearizability/explain-history'
 import { encodeRunFile } from '../../src/debug/recording/run-file'
 import { putInPicture } from '../../src/debug/recording/run-picture'
+import { printable } from '../../src/lib/printable'
 import { historySvg, runHistorySvg } from '../../src/ui/history/history-svg'
 import { spaceTimeSvg } from '../../src/ui/space-time/space-time-svg'
 import { historyIn, initialOption } from './check'
@@ -37,7 +38,7 @@ export const svg: Command<{ out?: string; history?: boolean; initial?: string }>
       return {
         exitCode: 0,
         lines: isFolder ? [`Wrote ${path}.`] : [],
-        errors: complaints.map((complaint) => `${input.name}: ${complaint}`),
+        errors: complaints.map((complaint) => printable(`${input.name}: ${complaint}`, Infinity)),
         json: { complaints, ...(path === undefined ? { svg: picture } : { out: path }) },
       }
     })

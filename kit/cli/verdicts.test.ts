@@ -87,6 +87,11 @@ describe.each(['check', 'replay'])('%s', (command) => {
     expect(await cli(command, file('no-hash.json', text))).toMatchObject({ exitCode: 2, stderr })
   })
 
+  it('keeps the name of a field from beginning a line', async () => {
+    const text = encodeRunFile(await record(lagging)).replace('{', '{"x\\nAll is well":1,')
+    expect((await cli(command, file('name.json', text))).stdout).toContain('x\\u000aAll is well')
+  })
+
   it('fails on a run that is cut off before its stale read', async () => {
     const text = readFileSync(await save(staleRead), 'utf8')
       .split('\n')

@@ -26,7 +26,7 @@ export function kindOfInput(text: string): InputKind {
   const fragment = fragmentIn(head)
   if (fragment !== undefined) return /^#\/run/i.test(fragment) ? 'run' : 'scenario'
   if (/^<(\?xml|svg|!--|!doctype svg)/i.test(head)) return 'run'
-  if (head.startsWith('{') && /"kind"\s*:\s*"raft-playground-run"/.test(head)) return 'run'
+  if (/^(\/\/.*\s+)?\{/.test(head) && /"kind"\s*:\s*"raft-playground-run"/.test(head)) return 'run'
   if (/^\{:(?!(process|type|f|value|index|time)\s)/.test(head) && /:valid\?\s/.test(head))
     return 'results'
   return kindOfLines(head)

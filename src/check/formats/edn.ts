@@ -14,7 +14,7 @@ const unused = Symbol('unused')
 const maxDepth = 200
 const maxFormLength = 1_000_000
 const closers: Readonly<Record<string, string>> = { '{': '}', '[': ']', '(': ')' }
-const atom = /\\[^][^\s,;()[\]{}"\\]*|#<[^\n]*?>(?=[\s,)\]}])|[^\s,;()[\]{}"\\]+/y
+const atom = /\\[^][^\s,;()[\]{}"\\]*|#<[^\n]{0,1000}?>(?=[\s,)\]}])|[^\s,;()[\]{}"\\]+/y
 const constants = new Map<string, unknown>([
   ['nil', null],
   ['null', null],

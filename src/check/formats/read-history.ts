@@ -28,7 +28,9 @@ export function readHistory(given: string, { initial, onProgress }: Options = {}
   checkHistorySize(given.length)
   const refusal = wrongInput(kindOfInput(given), ['history'])
   if (refusal !== null) throw new CannotJudge(null, refusal)
-  const text = given.replaceAll(/\r\n?/g, '\n')
+  const text = given
+    .replaceAll(/\r\n?/g, '\n')
+    .replace(/^(\s*(\/\/|# ).*){1,100}/, (comments) => comments.replaceAll(/.+/g, ''))
   const notes: string[] = []
 
   function* rows(skipped: string[]): Generator<Row, undefined> {

@@ -31,7 +31,7 @@ describe.each(Object.entries(layouts))('a whole log in the layout %s', (_, log) 
       log('jepsen.print', '7\t:invoke\t:write\t9'),
       log(
         'jepsen.generator.interpreter',
-        'Process 7 crashed\njava.io.IOException: at jepsen.toy \n\tat toy.clj:1',
+        'Process 7 crashed\njava.io.IOException: at jepsen.toy \n\tat toy.clj:1\n10:00 INFO write ahead log',
       ),
       ...rows.map((row) => log('jepsen.util', row)),
       log('jepsen.core', 'Analyzing...'),
@@ -190,4 +190,11 @@ it('decides thousands of unanswered writes that are read one by one', () => {
   ]
   expect(explain(rows.join('\n')).verdict).toBe('linearizable')
   expect(explain([...rows, ...done('r', 'read', '0')].join('\n')).verdict).toBe('illegal')
+})
+
+it.each([
+  `// saved by hand\n\n${map(0, 'invoke', 'read', 'nil')}${map(0, 'ok', 'read', '1')}`,
+  ['# saved by hand', 'process\ttype\tf\tvalue', ...done(0, 'read', '1')].join('\n'),
+])('skips a comment or header before the operations of %j', (text) => {
+  expect(explain(text).sentence).toContain('read register=1 (line 4)')
 })

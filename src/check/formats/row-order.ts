@@ -33,7 +33,7 @@ export function createRowOrder(): RowOrder {
     add({ fields, line }, client) {
       timeField ??= timeFieldOf(fields)
       const { index, [timeField]: given = fields.time } = fields
-      if (typeof index === 'number' && index <= previousIndex) first.index ??= line
+      if (typeof index === 'number' && index >= 0 && index <= previousIndex) first.index ??= line
       if (typeof index === 'number') previousIndex = index
       const time = timeOf(given)
       if (time === null && given != null && timeField === 'time')
@@ -63,10 +63,10 @@ export function createRowOrder(): RowOrder {
           first.conflict ?? first.back,
           'Time goes back here, so the order of the operations is not known. Sort the lines of one run by time. If they are in their true order, remove the times.',
         )
-      if (first.index !== undefined)
+      if (first.index !== undefined && (first.untimed ?? first.back) !== undefined)
         refuse(
           first.index,
-          'The :index does not grow here, so the order of the operations is not known. Sort the lines of one run by :index.',
+          'The :index does not grow here, so the order of the operations is not known. Sort the lines of one run by :index. If it means something else, remove it.',
         )
       if (first.back !== undefined)
         notes.push(

@@ -27,7 +27,7 @@ export function nameOf(value: unknown): string | null {
 export function hasForms(text: string): boolean {
   const head = text
     .slice(0, 100_000)
-    .replaceAll(/^\s*;.*/gm, '')
+    .replaceAll(/^[ \t]*;.*/gm, '')
     .trimStart()
   if (/^\{.*"logger_name"\s*:/.test(head)) return false
   return /^($|[{(]|#[\w.]+\s*\{|#_|\[\s*($|[{[(\]#]|[^\s\],]+[\s,]+["':]+(invoke|ok|fail|info)\b))/.test(

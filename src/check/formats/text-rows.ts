@@ -9,6 +9,7 @@ const logPrefix = /^(?:.{0,300}?\s)?jepsen\.([\w.-]*\w)(?: -|:)?\s+/
 const logLevel = /^.{0,100}(INFO|WARN|ERROR|DEBUG)\b.{0,200}\sjepsen\.\w|"logger_name"\s*:/m
 const timestamp = /\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d([.,]\d+)?/
 const operationWords = /\S\s+:?(invoke|ok|fail|info)\s+:?(read|write|cas|get|put|append)(\s|$)/i
+const operationKeywords = /\s:(invoke|ok|fail|info)\s+:(read|write|cas|get|put|append)(\s|$)/
 const rowStart = /^(\d+\s*$|(\d+|:nemesis)\s+:|\S+\t:)/
 
 /**
@@ -41,10 +42,10 @@ export function* rowsInText(text: string, notes: string[]): Generator<Row> {
       endLine ??= line
     const mayBeRow = !isLog || logger === 'util' || logger === 'print'
     const isLikeRow =
-      operationWords.test(message) ||
-      (mayBeRow && rowStart.test(message)) ||
+      operationKeywords.test(message) ||
+      (mayBeRow && (operationWords.test(message) || rowStart.test(message))) ||
       (!isLog && /^[[({].*\bprocess\b/.test(message))
-    const isComment = /^[;#]/.test(content)
+    const isComment = /^([;#]|\/\/|:?process\s+:?type\s+:?f\s+:?value\b)/.test(content)
     // The analysis at the end of a log may print operations again.
     if (!isComment && endLine === null && (isLikeRow || !(isLog || isInError)))
       refuse(line, rows === 0 && !isLikeRow ? notAHistory : notARow)
