@@ -1,7 +1,8 @@
 import { expose } from 'comlink'
 
 import { acquireServerLock } from '../src/adapters/lock-web'
-import { createIndexedDbSpill, spillName } from '../src/adapters/spill-indexeddb'
+import { spillName } from '../src/adapters/disk/database-indexeddb'
+import { createIndexedDbSpill } from '../src/adapters/spill-indexeddb'
 import { serveMemoryDisks } from '../src/adapters/disk/storage-remote'
 import { createRecorderService } from '../src/cluster/recorder/recorder-service'
 

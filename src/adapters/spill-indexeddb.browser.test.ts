@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest'
 
-import { createIndexedDbSpill, spillName } from './spill-indexeddb'
+import { spillName } from './disk/database-indexeddb'
+import { createIndexedDbSpill } from './spill-indexeddb'
 import type { SpillStore } from './spill-indexeddb'
 
 const name = spillName('spill-test')

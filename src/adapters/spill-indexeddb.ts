@@ -15,11 +15,6 @@ export interface SpillStore {
 /** Chunks kept on disk for all runs together. Beyond that, the oldest are deleted. */
 const maxChunks = 1024
 
-/** The name of the database with a cluster's older records. */
-export function spillName(cluster: string): string {
-  return `raft/${cluster}/recording`
-}
-
 interface Chunk {
   readonly run: string
   readonly first: number

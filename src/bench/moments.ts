@@ -1,4 +1,5 @@
-import { createIndexedDbSpill, spillName } from '../adapters/spill-indexeddb'
+import { spillName } from '../adapters/disk/database-indexeddb'
+import { createIndexedDbSpill } from '../adapters/spill-indexeddb'
 import type { SpillStore } from '../adapters/spill-indexeddb'
 import { createDice } from '../sim/dice'
 import { debugPage } from '../store/route'

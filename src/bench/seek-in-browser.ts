@@ -1,4 +1,5 @@
-import { createIndexedDbSpill, spillName } from '../adapters/spill-indexeddb'
+import { spillName } from '../adapters/disk/database-indexeddb'
+import { createIndexedDbSpill } from '../adapters/spill-indexeddb'
 import { usedBytes } from './heap'
 import type { Report } from './report'
 import { measureSeek } from './seek'

@@ -29,6 +29,8 @@ export function range(first: number, last: number): string {
   return first === last ? `index ${first}` : `${first} to ${last}`
 }
 
+export const counts = ['No', 'One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven', 'Eight', 'Nine']
+
 export function count(n: number, one: string, many = `${one}s`): string {
   return `${grouped(n)} ${n === 1 ? one : many}`
 }

@@ -8,6 +8,11 @@ export function databaseName(cluster: string, server: string): string {
   return `raft/${cluster}/${server}`
 }
 
+/** The name of the database with a cluster's older records. */
+export function spillName(cluster: string): string {
+  return databaseName(cluster, 'recording')
+}
+
 /** Deletes the databases of these servers, after all open connections to them have closed. */
 export async function deleteDatabases(cluster: string, servers: readonly string[]): Promise<void> {
   await deleteNamed(servers.map((server) => databaseName(cluster, server)))

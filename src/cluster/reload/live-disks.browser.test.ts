@@ -1,9 +1,9 @@
 import { afterEach, describe, expect, it } from 'vitest'
 
-import { databaseName, databaseNames } from '../../adapters/disk/database-indexeddb'
+import { databaseName, databaseNames, spillName } from '../../adapters/disk/database-indexeddb'
 import { readDatabase, writeDisk } from '../../adapters/disk/disk-indexeddb'
 import { createIndexedDbNote, noteName } from '../../adapters/note-indexeddb'
-import { createIndexedDbSpill, spillName } from '../../adapters/spill-indexeddb'
+import { createIndexedDbSpill } from '../../adapters/spill-indexeddb'
 import { term } from '../../raft/index'
 import { emptyDisk } from '../../world/new-world'
 import { defaultSettings } from '../live/live-cluster'

@@ -3,10 +3,10 @@ import {
   databaseNames,
   deleteDatabases,
   deleteNamed,
+  spillName,
 } from '../../adapters/disk/database-indexeddb'
 import { createIndexedDbNote } from '../../adapters/note-indexeddb'
 import type { NoteStore } from '../../adapters/note-indexeddb'
-import { spillName } from '../../adapters/spill-indexeddb'
 import { serverNames } from '../../world/bounds'
 import { readNote } from './settings'
 import type { Living, LiveNote } from './settings'

@@ -1,4 +1,4 @@
-import { count } from '../../explain/words'
+import { count, counts } from '../../explain/words'
 import { hasQuorum, isJoint, term, votersOf } from '../../raft/index'
 import type { ServerId, Term } from '../../raft/index'
 import { isCut } from '../../server/links'
@@ -97,8 +97,6 @@ function severalLeaders(world: World, leaders: readonly ServerSlot[]): string {
 function termOf({ server }: Pick<ServerSlot, 'server'>): number {
   return server?.raft.currentTerm ?? 0
 }
-
-export const counts = ['No', 'One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven', 'Eight', 'Nine']
 
 /** `S1`, `S1 and S2`, `S1, S2 and S3`. */
 export function listed(names: readonly string[]): string {
