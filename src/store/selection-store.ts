@@ -17,6 +17,7 @@ export type DialogName =
   | 'newCluster'
   | 'options'
   | 'real'
+  | 'rules'
   | 'share'
   | 'voters'
 export type Theme = 'auto' | 'light' | 'dark'

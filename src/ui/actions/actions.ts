@@ -269,6 +269,7 @@ export const actions = {
   themeAuto: shows('Theme: system', { theme: 'auto' }),
   share: opens('Share, save and open…', 'share'),
   options: opens('Options and rules…', 'options'),
+  rules: opens('Show what breaks without a rule…', 'rules'),
   voters: opens('Change voters…', 'voters'),
   newCluster: opens('New cluster…', 'newCluster'),
   clusters: opens('Saved clusters…', 'clusters'),

@@ -1,6 +1,5 @@
-import { speed } from '../../explain/words'
+import { counts, speed } from '../../explain/words'
 import { navigate } from '../../store/navigate'
-import { counts } from '../page/stage-words'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { HeroStage } from '../stage/HeroStage'
@@ -26,6 +25,7 @@ export function FirstRunPage({ firstRun }: { readonly firstRun: FirstRun | null 
   return (
     <main className={styles.page}>
       <div className={styles.words}>
+        <p className={styles.purpose}>Raft keeps servers in agreement, even when some fail.</p>
         <h1>
           <span>{first}</span> <span>{second}</span>
         </h1>
@@ -57,7 +57,7 @@ export function FirstRunPage({ firstRun }: { readonly firstRun: FirstRun | null 
             className={styles.skip}
             onClick={() => navigate(viewStore, { page: 'sandbox' })}
           >
-            Skip the introduction
+            Open the sandbox
           </button>
         </p>
       </div>

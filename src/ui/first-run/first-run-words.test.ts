@@ -2,12 +2,21 @@ import { describe, expect, it } from 'vitest'
 
 import { toldCluster } from '../../cluster/testing/told-cluster'
 import { entries } from '../../lib/persistent-map'
-import { fromMs, configurationOf, logIndex, serverId } from '../../raft/index'
+import {
+  fromMs,
+  configurationOf,
+  entriesBetween,
+  firstIndex,
+  lastIndex,
+  logIndex,
+  serverId,
+} from '../../raft/index'
 import type { ServerId } from '../../raft/index'
 import type { Request } from '../../world/request'
 import { sampleWorld } from '../../world/testing/sample-world'
 import { plainHeader } from '../../world/testing/header'
 import type { World } from '../../world/world'
+import { cellText } from '../stage/MiniLog'
 import { greeting } from './FirstRunPage'
 import {
   committedIn,
@@ -103,6 +112,9 @@ describe('the first writes of a first visit', () => {
       while (!isDone) await ask({ type: 'step' })
     }
     expect(valuesIn(world())).toEqual({ x: '1', y: '2' })
+    const log = leaderIn(world())?.raft.log
+    const cells = log && entriesBetween(log, firstIndex(log), lastIndex(log)).map(cellText)
+    expect(cells).toEqual(['', '', 'x=1', 'y=2'])
   })
 
   it('are none where something was asked for or written', async () => {

@@ -1,3 +1,4 @@
+import { setPresenting } from '../../store/navigate'
 import type { Speech, Theme } from '../../store/selection-store'
 import { actions } from '../actions/actions'
 import { useDialogs } from '../parts/Dialog'
@@ -13,7 +14,7 @@ const speeches: readonly (readonly [Speech, string])[] = [
   ['all', 'everything'],
 ]
 
-const dialogs = ['newCluster', 'clusters', 'share', 'options', 'http', 'help'] as const
+const dialogs = ['rules', 'newCluster', 'clusters', 'share', 'options', 'http', 'help'] as const
 
 interface MenuItemsProps {
   readonly onLeave: () => void
@@ -22,13 +23,27 @@ interface MenuItemsProps {
 export function MenuItems({ onLeave }: MenuItemsProps) {
   const open = useDialogs()
   const { viewStore } = useStores()
-  const { theme, hasKeys, speech } = useFrameStore(viewStore, (state) => ({
+  const { theme, hasKeys, speech, hasPresent } = useFrameStore(viewStore, (state) => ({
     theme: state.theme,
     hasKeys: state.hasKeys,
     speech: state.speech,
+    // A lesson has this in its own menu.
+    hasPresent: state.route.page === 'sandbox' || state.route.page === 'debug',
   }))
   return (
     <>
+      {hasPresent && (
+        <button
+          type="button"
+          className={styles.item}
+          onClick={() => {
+            onLeave()
+            setPresenting(viewStore, true)
+          }}
+        >
+          {actions.present.label}
+        </button>
+      )}
       {dialogs.map((name) => (
         <button
           key={name}

@@ -1,5 +1,7 @@
-import { shortEntry } from '../../explain/words'
+import { shortOperation } from '../../explain/words'
+import { decodeCommand } from '../../kv/command'
 import { entryAt, firstIndex, lastIndex, logIndex, serverId } from '../../raft/index'
+import type { Entry } from '../../raft/index'
 import type { World } from '../../world/world'
 import { fitText } from '../logs/log-texts'
 import { cellOf, logsView, rowView } from '../logs/log-view'
@@ -55,7 +57,17 @@ function newest(world: World | null, server: string): readonly string[] {
     const entry = entryAt(log, logIndex(index))
     if (entry === undefined) continue
     const seal = cellOf(row, view, index, false)?.seal ?? 'none'
-    cells.push(`${index} ${entry.term} ${seal} ${shortEntry(entry).replaceAll(' ', '\u00a0')}`)
+    const text = cellText(entry).replaceAll(' ', '\u00a0')
+    cells.push(`${index} ${entry.term} ${seal} ${text}`)
   }
   return cells
+}
+
+/** Only what a new visitor can read: a no-op or a session has no text, and setting an absent key reads as a put. */
+export function cellText(entry: Entry): string {
+  const command = entry.type === 'command' ? decodeCommand(entry.command) : null
+  if (command?.type !== 'operation') return ''
+  const { operation } = command
+  const isCreate = operation.type === 'cas' && operation.expected === null
+  return isCreate ? shortOperation({ ...operation, type: 'put' }) : shortOperation(operation)
 }
