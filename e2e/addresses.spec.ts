@@ -49,6 +49,26 @@ test('“Try it yourself” gives a task and running servers, and Back leads to 
   await learn.expectStep('The end.')
 })
 
+test('a reload restarts the servers, and one button continues the scene, also after a second reload', async ({
+  raft,
+  view,
+}) => {
+  await raft.openWithLeader()
+  await raft.partition(['S1', 'S2'], ['S3', 'S4', 'S5'])
+  await raft.pause()
+  await raft.crash('S5')
+  await raft.reload()
+  await expect(view.server('S5')).not.toHaveAttribute('data-role', 'down')
+  await expect(view.button('Continue where I was')).toBeVisible()
+  await raft.reload()
+  await view.button('Continue where I was').click()
+  const { links } = await raft.until(
+    ({ mode, servers }) => mode === 'paused' && servers[4]?.status === 'down',
+  )
+  expect(links.cuts).not.toEqual([])
+  await expect(view.button('Continue where I was')).toBeHidden()
+})
+
 test('a reload shows the branch that was open', async ({ raft, debug, view }) => {
   await raft.openWithLeader()
   await raft.put('x', 'before the fork')

@@ -12,7 +12,7 @@ import { openCluster } from './cluster/open-cluster'
 import type { Opened } from './cluster/open-cluster'
 import { followAddress } from './store/address'
 import { addNotice, windowsStore } from './store/cluster-store'
-import { modeOf, parseRoute, type Page } from './store/route'
+import { parseRoute, type Page } from './store/route'
 import { keepMoved, keepView, recallPage, recallView } from './store/view-memory'
 import { isGreeted, nextFrame } from './ui/first-run/first-frame'
 import { App, preloadPage } from './ui/page/App'
@@ -199,21 +199,10 @@ async function keepScenario({ site, name }: ClusterNames): Promise<void> {
 }
 
 /** Shows the branch that was open before a reload, and saves branches from now on. */
-async function keepBranches(
-  { cluster, clusterStore, viewStore }: Stores,
-  { site, name }: ClusterNames,
-): Promise<void> {
-  const { startKeepingBranches } = await import('./store/kept-branches-store')
-  const flush = await startKeepingBranches(
-    cluster,
-    `${site}${name}`,
-    createLocalSettings('raft-branch', ''),
-    () => modeOf(viewStore.getState().route) === 'learn',
-  ).catch(() => async () => {})
+async function keepBranches(stores: Stores, { site, name }: ClusterNames): Promise<void> {
+  const { keepRuns } = await import('./store/keep-runs')
   // A script that reloads the page expects its own cluster.
-  const isRestored = address.searchParams.get('greeting') !== 'off'
-  const { keepOpenBranch } = await import('./store/open-branch')
-  await keepOpenBranch(cluster, viewStore, clusterStore, flush, isRestored)
+  await keepRuns(stores, `${site}${name}`, address.searchParams.get('greeting') !== 'off')
 }
 
 /** The page also works without a database, or if a file can't be loaded. It just saves less. */

@@ -2,8 +2,10 @@ import { createStore } from 'zustand/vanilla'
 
 import { openIndexedDbBranches } from '../adapters/branches-indexeddb'
 import type { KeptBranch } from '../adapters/branches-indexeddb'
-import { keepBranches, keepOwnName } from '../debug/branches/kept-branches'
+import type { LeftRun } from '../debug/branches/before-reload'
+import { keepBranches, keepOwnName, putBranch } from '../debug/branches/kept-branches'
 import type { Debugger } from '../debug/debugger'
+import type { KeptAcrossReload } from './reload-store'
 import type { Memory } from './view-memory'
 
 /**
@@ -31,15 +33,27 @@ export async function startKeepingBranches(
   name: string,
   memory: Memory,
   isLesson: () => boolean,
+  reload: KeptAcrossReload | null,
 ): Promise<() => Promise<void>> {
   keepOwnName(cluster, memory.load(name), (own) => memory.save(name, own))
   const store = await openIndexedDbBranches(name)
+  async function put(runs: readonly LeftRun[]): Promise<void> {
+    for (const { text, ...kept } of runs) {
+      const isStored = (await store.list()).some(({ id, at }) => id === kept.id && at >= kept.at)
+      // The disk may be full.
+      if (!isStored) await putBranch(store, kept, text).catch(() => undefined)
+    }
+  }
+  await put(reload?.earlier ?? [])
   keptBranchesStore.setState({ branches: await store.list(), read: store.read })
   const onChange = (branches: readonly KeptBranch[]) => keptBranchesStore.setState({ branches })
   const flush = keepBranches(cluster, store, onChange, isLesson)
   // A hidden page may be closed without another event.
   document.addEventListener('visibilitychange', () => {
-    if (document.hidden) void flush()
+    if (!document.hidden) return
+    void flush()
+    const { own } = cluster.state()
+    put(reload?.current().filter(({ id }) => id === own) ?? []).catch(() => undefined)
   })
   return flush
 }

@@ -58,6 +58,11 @@ export function hasLesson({ lastPages }: ViewState): boolean {
   return lastPages.learn.page === 'lesson'
 }
 
+/** Whether the page's address makes its run again after a reload. */
+export function bringsItsRun(page: Page): boolean {
+  return page.page === 'lesson' || ('link' in page && page.link !== null)
+}
+
 /** A player's view of the step. The editor's preview has a store of its own. */
 export interface PositionStore {
   readonly getState: () => LessonPosition

@@ -4,7 +4,7 @@ import { reasonOf } from '../lib/reason-of'
 import { saveInEntry, savedInEntry } from './address'
 import { addNotice, type ClusterStore } from './cluster-store'
 import { keptBranchesStore } from './kept-branches-store'
-import { navigate } from './navigate'
+import { bringsItsRun, navigate } from './navigate'
 import { debugPage, modeOf } from './route'
 import { scenarioRunStore } from './scenario-run-store'
 import type { ViewStore } from './selection-store'
@@ -29,18 +29,15 @@ export async function keepOpenBranch(
   const seen = new Set<string>()
   let latest = ''
   let timer: ReturnType<typeof setTimeout> | undefined
-  const bringsItsRun = () => {
-    const { route } = view.getState()
-    return route.page === 'lesson' || ('link' in route && route.link !== null)
-  }
   addEventListener('popstate', () => {
     clearTimeout(timer)
-    if (bringsItsRun()) return
+    if (bringsItsRun(view.getState().route)) return
     returnTo(cluster, savedInEntry().branch).catch((error: unknown) =>
       addNotice(clusterStore, reasonOf(error)),
     )
   })
-  if (isRestored && before !== null && !isLesson() && !bringsItsRun()) await reopen(cluster, before)
+  if (isRestored && before !== null && !isLesson() && !bringsItsRun(view.getState().route))
+    await reopen(cluster, before)
   cluster.watch(({ shown, own, moment, branches }) => {
     // The entry of a link that is being opened has no run yet.
     if (view.getState().route.page === 'link') return void seen.add(shown)

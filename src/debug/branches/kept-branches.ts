@@ -1,7 +1,8 @@
 import type { BranchStore, KeptBranch } from '../../adapters/branches-indexeddb'
-import type { Branch, Debugger } from '../debugger'
+import type { World } from '../../world/world'
+import type { Branch, Debugger, Recorded } from '../debugger'
 import { writeRunFile } from '../recording/run-file'
-import { isGiven, readName } from '../recording/shared-run'
+import { isGiven, readName, type SharedRun } from '../recording/shared-run'
 import { inSlices } from '../sharing/in-slices'
 import { growth } from './checkpoints'
 
@@ -21,12 +22,16 @@ const mostLetters = 5_000_000
  */
 const usualRestMs = 5000
 const restPerWork = 20
-/** The names that chaos and the futures of an entry give their branches. */
-const generatedName = /^(chaos \d+|entry \d+ lost)( \(\d+\))?$/u
+/** The name under which the own cluster's run is stored when its page ends. */
+export const beforeReload = 'before reload'
+/** How many such runs are stored besides the branches. */
+const mostReloads = 3
+/** The names that a reload, chaos and the futures of an entry give their branches. */
+const generatedName = /^(continued|chaos \d+|entry \d+ lost)( \(\d+\))?$/u
 
 /**
  * Stores each branch, so that a later page can open it. The own cluster's branch is left out,
- * because a reload brings it back anyway. A branch is written at once when it is left or renamed,
+ * because it is stored when the page ends (`before-reload.ts`). A branch is written at once when it is left or renamed,
  * and every few seconds while it grows. Calls `onChange` with all stored branches whenever they change.
  * Branches that begin while `isLesson` is true are left out until something is done in them later, because a
  * lesson makes the same ones again. Returns a function that writes all changes at once.
@@ -62,7 +67,10 @@ export function keepBranches(
     const { branches, own } = cluster.state()
     return branches.filter(
       (branch) =>
-        branch.id !== own && !isRuleRun(branch) && written.get(branch.id) !== stamp(branch),
+        branch.id !== own &&
+        !isRuleRun(branch) &&
+        !isBeforeReload(branch) &&
+        written.get(branch.id) !== stamp(branch),
     )
   }
 
@@ -84,8 +92,7 @@ export function keepBranches(
     written.set(id, stamp(branch))
     const text = await textOf(cluster, branch)
     if (text === null) return
-    const others = (await store.list()).filter((other) => other.id !== id)
-    await store.put({ id, name, length, at: Date.now() }, text, tooMany(others))
+    await putBranch(store, { id, name, length, at: Date.now() }, text)
     onChange(await store.list())
   }
 
@@ -93,13 +100,26 @@ export function keepBranches(
 }
 
 /**
- * The branches to delete when there are too many: the oldest first, and those that the user has not
- * named before the others.
+ * Stores a branch, and deletes others if there are too many: the oldest first, and those that the user has not named
+ * before the others.
  */
-function tooMany(others: readonly KeptBranch[]): readonly string[] {
+export async function putBranch(store: BranchStore, kept: KeptBranch, text: string): Promise<void> {
+  const isReload = isBeforeReload(kept)
+  const others = (await store.list()).filter(
+    (other) => other.id !== kept.id && isBeforeReload(other) === isReload,
+  )
   const named = others.filter(({ name }) => isGiven(name) && !generatedName.test(name))
   const rest = others.filter((other) => !named.includes(other))
-  return [...named, ...rest].slice(mostBranches - 1).map(({ id }) => id)
+  const deleted = [...named, ...rest].slice((isReload ? mostReloads : mostBranches) - 1)
+  await store.put(
+    kept,
+    text,
+    deleted.map(({ id }) => id),
+  )
+}
+
+function isBeforeReload({ name }: Pick<Branch, 'name'>): boolean {
+  return name.replace(/ \(\d+\)$/u, '') === beforeReload
 }
 
 /** A rule's run (`rules/rule-run.ts`) can be made again, so it must not push out the user's branches. */
@@ -114,10 +134,18 @@ function stamp({ name, length }: Branch): string {
 /** The file of a branch; null if it is too large. */
 async function textOf(cluster: Debugger, { id, name, length }: Branch): Promise<string | null> {
   const cut = Math.max(0, Math.floor((length - mostEvents) / cutInterval) * cutInterval)
-  const { header, records, stood } = await cluster.recording(length, id, length - cut)
-  const { image } = header
-  if (image !== null && growth({ ...image, servers: {} }, image) > mostLetters) return null
-  const run = { header: { ...header, run: id }, records, stood, name, beside: null }
+  const recorded = await cluster.recording(length, id, length - cut)
+  const { image } = recorded.header
+  if (image !== null && sizeOf(image) > mostLetters) return null
+  const text = (await inSlices(writeRunFile(keptRun(recorded, { id, name, length })))).join('')
+  return text.length > mostLetters ? null : text
+}
+
+/** A branch's recording as a run that opens at its end. */
+export function keptRun(
+  { header, records, stood }: Recorded,
+  { id, name, length }: Pick<Branch, 'id' | 'name' | 'length'>,
+): SharedRun {
   const view = {
     moment: length,
     hash: NaN,
@@ -125,8 +153,12 @@ async function textOf(cluster: Debugger, { id, name, length }: Branch): Promise<
     stage: 'ring',
     breakpoints: [],
   } as const
-  const text = (await inSlices(writeRunFile({ ...run, ...view }))).join('')
-  return text.length > mostLetters ? null : text
+  return { header: { ...header, run: id }, records, stood, name, beside: null, ...view }
+}
+
+/** An estimate of a world's bytes. */
+export function sizeOf(world: World): number {
+  return growth({ ...world, servers: {} }, world)
 }
 
 /** The disk is full, or a new cluster has removed the branch. What was written last stays. */

@@ -1,6 +1,6 @@
 import type { KeptBranch } from '../../adapters/branches-indexeddb'
 import { withFreeNames } from '../../debug/branches/branch-names'
-import { mostBranches, mostEvents } from '../../debug/branches/kept-branches'
+import { beforeReload, mostBranches, mostEvents } from '../../debug/branches/kept-branches'
 import { count, grouped } from '../../explain/words'
 import { addNotice } from '../../store/cluster-store'
 import { keptBranchesStore } from '../../store/kept-branches-store'
@@ -51,7 +51,7 @@ export function KeptLimit() {
   return (
     <p className="kicker">
       {mostBranches} branches survive a reload, named ones first, each with its last{' '}
-      {grouped(mostEvents)} events.
+      {grouped(mostEvents)} events. Your cluster’s run is kept as “{beforeReload}”.
     </p>
   )
 }

@@ -1,9 +1,12 @@
 import { dismissNotice } from '../../store/cluster-store'
 import { modeOf } from '../../store/route'
 import { Icon } from '../parts/Icon'
+import { Region, lazy } from '../parts/Region'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import styles from './Notices.module.css'
+
+const ReloadOffer = lazy(async () => ({ default: (await import('./ReloadOffer')).ReloadOffer }))
 
 const shown = 2
 
@@ -15,10 +18,19 @@ export function Notices() {
   const notices = useFrameStore(clusterStore, (state) => state.notices)
   // The cluster's own notices, whose ids are not negative, say nothing about a trace.
   const isTrace = useFrameStore(viewStore, ({ route }) => route.page === 'trace')
+  const hasCluster = useFrameStore(
+    viewStore,
+    ({ route }) => route.page === 'sandbox' || (route.page === 'debug' && route.link === null),
+  )
   const newest = notices.filter(({ id }) => !isTrace || id < 0).slice(-shown)
   return (
     <div className={styles.notices}>
       {!isLesson && !isTrace && <Alarm />}
+      {hasCluster && (
+        <Region name="The offer" isSmall>
+          <ReloadOffer />
+        </Region>
+      )}
       {newest.map(({ id, kind, text }) => (
         <div key={id} className={styles.notice} data-kind={kind}>
           <Icon name={kind === 'problem' ? 'warn' : 'help'} />

@@ -55,8 +55,7 @@ export class Region extends Component<RegionProps, RegionState> {
       <div role="alert" className={styles.failed} data-small={isSmall} style={{ gridArea: area }}>
         <p title={isSmall ? why : undefined}>
           <strong>{title}</strong>
-          {!isSmall &&
-            ` ${why} The cluster keeps running. A reload keeps its data and starts a new recording.`}
+          {!isSmall && ` ${why} The cluster keeps running. A reload keeps its data.`}
         </p>
         <button type="button" className="btn" onClick={this.onRetry}>
           Try again
