@@ -1,17 +1,21 @@
 import { readText, withoutFence } from '../../adapters/decode-text'
 import { checkHistorySize, historyLimits, readHistory } from '../../check/formats/read-history'
 import { explainHistory } from '../../check/linearizability/explain-history'
+import type { HistoryOperation } from '../../check/linearizability/history'
 import { findWrongAnswers } from '../../check/linearizability/wrong-answers'
 import { emptyMap } from '../../lib/persistent-map'
+import { createCachedDecoder, type CachedJson } from './text-cache'
 
 export interface CheckProgress {
   readonly activity: 'Reading' | 'Searching for an order'
   readonly percent: number
 }
 
+const decodeOperations = createCachedDecoder<readonly HistoryOperation[]>()
+
 /** What the checker's worker offers. Text crosses to another thread several times as fast as objects. */
 export const checkerService = {
-  findWrongAnswers: (json: string) => findWrongAnswers(JSON.parse(json)),
+  findWrongAnswers: (operations: CachedJson) => findWrongAnswers(decodeOperations(operations)),
   explain: (json: string): string =>
     JSON.stringify(explainHistory({ initial: emptyMap(), ...JSON.parse(json) })),
   async explainFile(

@@ -6,9 +6,13 @@ import type { HistoryOperation } from '../../check/linearizability/history'
 import type { AnswerCheck } from '../../check/linearizability/wrong-answers'
 import type { CheckProgress, checkerService } from './checker-service'
 import { createOpenAnswers } from './open-answers'
+import { createCachedEncoder, type CachedJson } from './text-cache'
 import { keepThreadScripts, startThread } from './thread-scripts'
 
-type Call<T> = (remote: Remote<typeof checkerService>) => Promise<T>
+type Call<T> = (
+  remote: Remote<typeof checkerService>,
+  encode: (value: unknown) => CachedJson,
+) => Promise<T>
 
 interface Checker {
   call<T>(call: Call<T>): Promise<T>
@@ -19,7 +23,7 @@ let shared: Promise<Checker> | null = null
 
 /** Runs `findWrongAnswers` in a worker. */
 export function checkInWorker(operations: readonly HistoryOperation[]): Promise<AnswerCheck> {
-  return callShared((remote) => remote.findWrongAnswers(JSON.stringify(operations)))
+  return callShared((remote, encode) => remote.findWrongAnswers(encode(operations)))
 }
 
 /** Runs `explainHistory` in the same worker. */
@@ -75,5 +79,6 @@ async function startChecker(): Promise<Checker> {
     terminate(event.message || 'The checker could not be started.')
   }
   const remote = wrap<typeof checkerService>(worker)
-  return { call: (call) => answers.orEnd(call(remote)), terminate }
+  const encode = createCachedEncoder()
+  return { call: (call) => answers.orEnd(call(remote, encode)), terminate }
 }
