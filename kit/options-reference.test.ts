@@ -7,7 +7,7 @@ import { optionList, paperOptions } from '../src/raft/index'
 import type { OptionName, RaftOption } from '../src/raft/index'
 import { scenarioHeader } from '../src/scenario/run/first-world'
 import { optionWords } from '../src/ui/dialogs/option-words'
-import { ruleGroups, ruleNames, ruleWords } from '../src/ui/dialogs/rule-table'
+import { ruleGroups, ruleNames, ruleWords } from '../src/raft/rule-table'
 
 const page = 'docs/reference/options-and-rules.md'
 const marker = '<!-- The rest is generated: UPDATE=1 npm run unit -- options-reference -->'

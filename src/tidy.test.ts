@@ -360,7 +360,9 @@ function judgeImport(path: string, { from, isType }: Import): readonly string[] 
 function judgeDoor(path: string, from: string): readonly string[] {
   const target = join(dirname(path), from)
   const isInside = path.startsWith('src/raft/')
-  const isDoor = target === 'src/raft/index' || !target.startsWith('src/raft')
+  // The sentences of the rules would otherwise be loaded with every server.
+  const isDoor =
+    ['src/raft/index', 'src/raft/rule-table'].includes(target) || !target.startsWith('src/raft')
   return isInside || isDoor ? [] : ['enters raft beside its door, raft/index']
 }
 

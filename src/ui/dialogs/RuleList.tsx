@@ -2,6 +2,7 @@ import { useId, type MouseEvent } from 'react'
 
 import { capital, count } from '../../explain/words'
 import { allRules } from '../../raft/index'
+import { ruleGroups, ruleNames, ruleWords, type RuleName } from '../../raft/rule-table'
 import type { Rules } from '../../raft/index'
 import { navigate } from '../../store/navigate'
 import { ruleLink } from '../../store/route'
@@ -11,8 +12,6 @@ import { Problem } from '../parts/Section'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { useRequest } from '../parts/use-request'
-import { ruleGroups, ruleWords, ruleNames, rulesOff } from './rule-table'
-import type { RuleName } from './rule-table'
 
 /** Every rule of Raft that can be switched off, to see what goes wrong without it. */
 export function RuleList() {
@@ -111,7 +110,7 @@ function RuleRow({ name, isOn, onChange }: RuleRowProps) {
 }
 
 function offText(rules: Rules): string {
-  const off = rulesOff(rules)
+  const off = ruleNames.filter((name) => !rules[name]).length
   return off === 0
     ? `All ${ruleNames.length} rules are on.`
     : `${count(off, 'rule is', 'rules are')} off.`

@@ -101,7 +101,7 @@ export const optionWords: {
   maxEntries: {
     group: 'Replication and flow',
     label: 'Batch',
-    help: 'Entries in one AppendEntries.',
+    help: 'Entries in one AppendEntries, if flow control is on.',
     unit: 'entries',
   },
   maxAppendBytes: {

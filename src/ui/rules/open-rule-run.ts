@@ -1,7 +1,7 @@
 import { RequestError } from '../../cluster/cluster'
 import { recordRuleRun } from '../../debug/rules/rule-run'
 import { ruleRunStore } from '../../store/rule-run-store'
-import { ruleNames, ruleWords } from '../dialogs/rule-table'
+import { ruleNames, ruleWords } from '../../raft/rule-table'
 import type { Stores } from '../parts/stores'
 
 /** Shows what breaks without a rule, at the deciding event. The user's own cluster waits meanwhile. */

@@ -1,5 +1,3 @@
-import type { Rules } from '../../raft/index'
-
 /** The groups of rules, in the order of the list. */
 export const ruleGroups = [
   'elections',
@@ -22,8 +20,14 @@ interface RuleWords {
   readonly protects: string
 }
 
-/** A description of every rule that can be switched off. */
-export const ruleWords: Readonly<Record<keyof Rules, RuleWords>> = {
+/**
+ * The safety rules that a user can switch off. Raft needs all of them. Each is read by the handler that obeys it.
+ * Checkers find out what breaks without a rule; the core never asserts it.
+ *
+ * A fix that changes what a step does is a new rule, marked `later`. Recordings from before the fix don't have it, so it
+ * is off there and they fold as they did. Stored clusters and scenarios start from `allRules` and get it.
+ */
+export const ruleWords = {
   oneVotePerTerm: rule(
     'elections',
     'A server votes for at most one candidate a term',
@@ -133,11 +137,13 @@ export const ruleWords: Readonly<Record<keyof Rules, RuleWords>> = {
     '§5.1',
     'liveness',
   ),
-  sendNextBatch: rule(
-    'replication',
-    'Entries that didn’t fit into a message follow once it is acknowledged',
-    '§5.3',
-    'liveness',
+  sendNextBatch: later(
+    rule(
+      'replication',
+      'Entries that didn’t fit into a message follow once it is acknowledged',
+      '§5.3',
+      'liveness',
+    ),
   ),
   ignoreStaleRefusals: rule(
     'replication',
@@ -217,11 +223,13 @@ export const ruleWords: Readonly<Record<keyof Rules, RuleWords>> = {
     'thesis §6.4',
     'Linearizability',
   ),
-  echoOnlyWithinTerm: rule(
-    'reads',
-    'The refusal of a message from an older term confirms no round',
-    '§5.1; thesis §6.4',
-    'Linearizability',
+  echoOnlyWithinTerm: later(
+    rule(
+      'reads',
+      'The refusal of a message from an older term confirms no round',
+      '§5.1; thesis §6.4',
+      'Linearizability',
+    ),
   ),
   readWhenApplied: rule(
     'reads',
@@ -295,17 +303,10 @@ function rule(group: RuleGroup, text: string, section: string, protects: string)
   return { group, text, section, protects }
 }
 
-export type RuleName = keyof Rules
-
-export const ruleNames = namesOf(ruleWords)
-
-/** The number of rules that are switched off. */
-export function rulesOff(rules: Rules): number {
-  return ruleNames.filter((name) => !rules[name]).length
+function later(words: RuleWords): RuleWords & { readonly isLater: true } {
+  return { ...words, isLater: true }
 }
 
-/** `Object.keys` with the type of the keys. */
-function namesOf(words: Readonly<Record<RuleName, RuleWords>>): readonly RuleName[] {
-  const isName = (name: string): name is RuleName => Object.hasOwn(words, name)
-  return Object.keys(words).filter(isName)
-}
+export type RuleName = keyof typeof ruleWords
+
+export const ruleNames = Object.keys(ruleWords) as readonly RuleName[]

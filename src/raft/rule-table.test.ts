@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
-import { allRules } from '../../raft/index'
-import { ruleGroups, ruleWords, ruleNames, rulesOff } from './rule-table'
+import { ruleGroups, ruleWords, ruleNames } from './rule-table'
+import { allRules } from './rules'
 
 describe('the rules in words', () => {
   it('are all there, each in a group, with its section and what it protects', () => {
@@ -18,10 +18,5 @@ describe('the rules in words', () => {
   it('say each thing once', () => {
     const text = ruleNames.map((name) => ruleWords[name].text)
     expect(new Set(text).size).toBe(text.length)
-  })
-
-  it('are counted where they are off', () => {
-    expect(rulesOff(allRules)).toBe(0)
-    expect(rulesOff({ ...allRules, rememberVote: false, confirmReads: false })).toBe(2)
   })
 })
