@@ -24,6 +24,7 @@ interface FuzzOptions {
   readonly jobs: string
   readonly rule: readonly string[]
   readonly mutants?: true
+  readonly shard?: string
   readonly out: string
 }
 
@@ -37,6 +38,7 @@ export const fuzz: Command<FuzzOptions> = {
     new Option('--jobs <number>', 'how many threads run').default('2'),
     new Option('--rule <name...>', 'turn these rules off').default([], 'none'),
     new Option('--mutants', 'turn each rule off in turn, and say what finds it'),
+    new Option('--shard <part>', 'with --mutants: only a part of the rules, such as 2/4'),
     new Option('--out <folder>', 'where a failure is saved').default('node_modules/.cache/fuzz'),
   ],
   async run(options) {
@@ -47,8 +49,10 @@ export const fuzz: Command<FuzzOptions> = {
     const fuzzers = options.fuzzer === undefined ? fuzzerNames : [options.fuzzer]
     if (options.mutants) {
       const all = rules.length > 0 ? rules : Object.keys(allRules).map(parseRule)
-      return reportMutants(all, { fuzzers, seeds, json })
+      return reportMutants(shardOf(all, options.shard ?? '1/1'), { fuzzers, seeds, json })
     }
+    if (options.shard !== undefined)
+      throw new Error('--shard needs --mutants. Divide seeds with --seeds.')
     const change = Object.fromEntries(rules.map((name) => [name, false]))
     const task = { fuzzers, change, ...(seeds ?? { from: 1, to: 1000 }) }
     const { totals, coverage, failed } = await search(task, jobs)
@@ -73,6 +77,15 @@ function parseRule(name: string): keyof Rules {
   const isRule = (text: string): text is keyof Rules => Object.hasOwn(allRules, text)
   if (isRule(name)) return name
   throw new Error(`There is no rule ${name}.`)
+}
+
+function shardOf<T>(all: readonly T[], text: string): readonly T[] {
+  const [, part, parts] = /^(\d+)\/(\d+)$/.exec(text) ?? []
+  if (part === undefined || parts === undefined)
+    throw new Error(`--shard takes a part such as 2/4, not ${text}.`)
+  const count = wholeNumber('--shard', parts, 1, all.length)
+  const first = wholeNumber('--shard', part, 1, count) - 1
+  return all.filter((_, i) => i % count === first)
 }
 
 /** Seeds have 32 bits: larger numbers would repeat the runs of smaller ones. */

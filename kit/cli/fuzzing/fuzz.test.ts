@@ -16,6 +16,8 @@ it.each([
   ['--seeds 4294967296', 'from 0 to 4294967295'],
   ['--jobs 0', '--jobs takes a number'],
   ['--fuzzer other', 'timed, clockless'],
+  ['--mutants --shard 5/4', 'from 1 to 4'],
+  ['--shard 1/4', 'needs --mutants'],
   ['--mutants --rule other', 'There is no rule other'],
 ])('fuzz %s exits with 2', async (args, why) => {
   expect(await fuzz(args)).toMatchObject({ exitCode: 2, stderr: expect.stringContaining(why) })
@@ -60,6 +62,13 @@ describe('fuzz --mutants', () => {
     expect(stdout).toMatch(/^majorityCommits +timed: seed 1, .* s, Durability/)
     expect(stdout).toContain('Not found: countOwnTermsVotesOnly.')
     expect(exitCode).toBe(1)
+  })
+
+  it('takes every second rule with --shard 2/2', async () => {
+    const { stdout } = await fuzz(
+      '--mutants --json --seeds 1 --shard 2/2 --rule oneVotePerTerm majorityCommits rememberVote',
+    )
+    expect(JSON.parse(stdout).mutants).toMatchObject([{ rule: 'majorityCommits' }])
   })
 
   it('exits with 0 if a scenario finds what the fuzzers miss', async () => {
