@@ -16,6 +16,14 @@ const locate = (/** @type {string} */ name) => resolve(process.env['INIT_CWD'] ?
 const isFolder = (/** @type {string} */ name) =>
   statSync(locate(name), { throwIfNoEntry: false })?.isDirectory() === true
 
+const testsByData = {
+  'etcd-quorum.json': 'src/raft/quorum',
+  'etcd-confchange.json': 'src/raft/configuration',
+  'etcd-interaction.json': 'src/raft/interaction',
+  porcupine: 'src/check/porcupine',
+  knossos: 'src/check/knossos',
+}
+
 const traces = args.find((name) => existsSync(join(locate(name), 'index.json')))
 const [vectors, ...filters] = args.filter((name) => name !== traces)
 // A mistyped folder must not pass for a filter.
@@ -32,6 +40,12 @@ if (args.length === 0 || missing !== undefined) {
   install()
   if (vectors === undefined) filters.push('src/judge/')
   else process.env['CONFORMANCE_DIR'] = locate(vectors)
+  if (vectors !== undefined && filters.length === 0) {
+    for (const [name, tests] of Object.entries(testsByData))
+      if (existsSync(join(locate(vectors), name))) filters.push(tests)
+      else console.log(`There is no ${name}, so its tests are left out.`)
+    filters.push('src/judge/')
+  }
   if (traces === undefined)
     console.log('No folder of traces was given, so their tests are left out.')
   else process.env['CONFORMANCE_TRACES'] = locate(traces)

@@ -21,6 +21,12 @@ const quick = [
   command('lint', 'oxlint', 'bin/oxlint', ['--type-aware', '--deny-warnings']),
   command('unused code', 'knip', 'bin/knip.js', ['--no-progress']),
   command('types', 'typescript', 'bin/tsc', ['-b']),
+  command('format', 'prettier', 'bin/prettier.cjs', [
+    '--check',
+    '--cache',
+    '--log-level=warn',
+    '.',
+  ]),
   vitest(['unit', 'simulation']),
   chromium,
   { ...vitest(['browser']), needs: [chromium.name] },
@@ -31,12 +37,6 @@ const quick = [
 
 /** @type {readonly Stage[]} */
 const long = [
-  command('format', 'prettier', 'bin/prettier.cjs', [
-    '--check',
-    '--cache',
-    '--log-level=warn',
-    '.',
-  ]),
   { name: 'Go recorder', execute: checkGoRecorder },
   chromium,
   build,
