@@ -7,11 +7,10 @@ import { withNewBrowser } from './bench-start.mjs'
  *
  * @typedef {import('../src/bench/report').Report} Report
  * @typedef {import('playwright').Page} Page
+ * @typedef {{ raft?: import('../src/api/window-raft').RaftApi }} WithRaft
  */
 const settleMs = 4000
 const watchedMs = 8000
-const hasLeader = `globalThis.raft?.state().servers.some(({ role }) => role === 'leader')`
-const isPaused = `globalThis.raft?.state().mode === 'paused'`
 
 /**
  * @param {string} address
@@ -21,11 +20,11 @@ export function idle(address) {
   return withNewBrowser(async (page) => {
     await page.addInitScript(countFrames)
     await page.goto(`${address}?greeting=off&speed=0.05`)
-    const running = await watch(page, hasLeader)
+    const running = await watch(page, 'live')
     await page.evaluate('raft.pause()')
-    const paused = await watch(page, isPaused)
+    const paused = await watch(page, 'paused')
     await page.goto(`${address}#/learn/figure-8/4`)
-    const lesson = await watch(page, isPaused)
+    const lesson = await watch(page, 'paused')
     const findings = [
       findingOf('the sandbox at 1/20×', running, 18, true),
       findingOf('the paused sandbox', paused, 2, false),
@@ -52,10 +51,10 @@ function findingOf(what, { percent, perSecond }, maxPercent, isMoving) {
 
 /**
  * @param {Page} page
- * @param {string} isReady an expression
+ * @param {'live' | 'paused'} mode
  */
-async function watch(page, isReady) {
-  await page.waitForFunction(`${isReady} && navigator.serviceWorker.controller !== null`)
+async function watch(page, mode) {
+  await page.waitForFunction(isReady, mode, { polling: 200 })
   await page.waitForTimeout(settleMs)
   const session = await page.context().browser()?.newBrowserCDPSession()
   if (session === undefined) throw new Error('The browser has no session.')
@@ -75,6 +74,17 @@ async function watch(page, isReady) {
   )
   const seconds = after.seconds - before.seconds
   return { percent: (100 * used) / seconds, perSecond: (after.frames - before.frames) / seconds }
+}
+
+/**
+ * Runs in the page: whether it is in this mode, has a leader if it runs, and has loaded all its files.
+ *
+ * @param {'live' | 'paused'} mode
+ */
+function isReady(mode) {
+  const state = /** @type {WithRaft} */ (/** @type {unknown} */ (globalThis)).raft?.state()
+  if (state?.mode !== mode || navigator.serviceWorker.controller === null) return false
+  return mode === 'paused' || state.servers.some(({ role }) => role === 'leader')
 }
 
 /** Runs in the page: counts the frames in which a callback of the page ran. */

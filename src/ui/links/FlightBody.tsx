@@ -45,7 +45,7 @@ export const FlightBody = memo(function FlightBody({
       className={styles.flight}
       data-message={message.type}
       data-id={flight.id}
-      data-named={isNamed}
+      data-tip={isNamed ? undefined : labelOf(message)}
       data-selected={isSelected}
     >
       <button
@@ -62,9 +62,11 @@ export const FlightBody = memo(function FlightBody({
           <MessageGlyph message={message} />
         </svg>
       </button>
-      <span className={styles.name} data-above={heading > 20 && heading < 160} aria-hidden="true">
-        {labelOf(message)}
-      </span>
+      {isNamed && (
+        <span className={styles.name} data-above={heading > 20 && heading < 160} aria-hidden="true">
+          {labelOf(message)}
+        </span>
+      )}
     </li>
   )
 })
