@@ -204,7 +204,7 @@ test('a puzzle is solved in the picture, over a reload, and remembered @journey'
   await learn.act('Time out S2').click()
   await expect(learn.goal).toContainText('1 of 6 moves')
   await view.server('S1').click()
-  await expect(learn.act('Write to S1')).toBeVisible()
+  await expect(learn.act('Put to S1')).toBeVisible()
   await learn.expectFewControls()
   expect(await view.axe()).toEqual([])
   // S1 learns of the new term, so it is no leader any more.

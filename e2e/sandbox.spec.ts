@@ -2,26 +2,26 @@ import { expect, test } from './pages/test'
 
 test.use({ viewport: { width: 1280, height: 720 } })
 
-test('the four main actions are in view among at most 40 controls, and the rest stays unfolded', async ({
+test('the four main actions are in view among at most 33 controls, and the rest stays unfolded', async ({
   raft,
   view,
 }) => {
   await raft.openWithLeader()
-  const loss = view.slider('Lose messages')
+  const loss = view.slider('Drop messages')
   for (const control of [view.commandLine, view.button('Crash S5'), view.button('Halves'), loss])
     await expect(control).toBeInViewport({ ratio: 1 })
   const controls = await view.controls()
   expect(controls).toContain('Send')
-  expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(40)
+  expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(33)
 
   await view.button('Send').click()
-  await expect(view.button(/^Client C1, write x=7, S\d: done$/)).toBeVisible()
-  await expect(view.values).toHaveText(Array<string>(5).fill('x=7'))
-  await expect(view.entriesWith('S3', 'x=7').first()).toBeVisible()
+  await expect(view.button(/^Client C1, put x=1, S\d: done$/)).toBeVisible()
+  await expect(view.values).toHaveText(Array<string>(5).fill('x=1'))
+  await expect(view.entriesWith('S3', 'x=1').first()).toBeVisible()
 
   await view.fold('Members').click()
   await loss.press('ArrowRight')
-  await expect(view.fold('Network')).toContainText('5 %')
+  await expect(view.button('5 % dropped between servers: heal')).toBeVisible()
   await raft.reload()
   await expect(view.button('Add server')).toBeVisible()
   await expect(view.button('Crash all')).toBeHidden()
@@ -32,12 +32,16 @@ test('the main actions are on the server, the link and the message', async ({ ra
   await view.server('S1').click()
   await view.button('Time out').click()
   await view.message('S1 to S2').click()
-  await view.button('Lose this message').click()
+  await view.button('Drop this message').click()
   await expect(view.message('S1 to S2')).toHaveCount(0)
 
   await view.link('S3', 'S4').press('Enter')
-  await view.button('Lose half of its messages').click()
-  await expect(view.button('Lose none of its messages')).toBeVisible()
+  await view.button('Drop half of its messages').click()
+  await expect(view.button('Drop none of its messages')).toBeVisible()
+  await expect(view.linkLabel('S3', 'S4')).toHaveText('50 % dropped')
+  await view.button('Heal all').click()
+  await expect(view.link('S3', 'S4')).toHaveText('Link S3–S4')
+  await expect(view.linkLabel('S3', 'S4')).toHaveCount(0)
   await view.button('Cut this link').click()
   await expect(view.headline).toContainText('S3–S4 cut')
 
@@ -46,11 +50,53 @@ test('the main actions are on the server, the link and the message', async ({ ra
   await expect(view.headline).toContainText('5 links are cut')
   await view.button('Reconnect this server').click()
   await expect(view.headline).toContainText('S3–S4 cut')
-  await view.button('Write to this server').click()
-  await expect(view.button(/^Client C1, write x=1, waits/)).toBeVisible()
+  await view.button('Put to this server').click()
+  await expect(view.button(/^Client C1, put x=1, waits/)).toBeVisible()
   await view.button('Crash this server').click()
+  await expect(view.button('S2 crashed: restart')).toBeVisible()
   await view.button('Restart this server').click()
   await expect(view.server('S2')).toHaveAttribute('data-role', 'follower')
+})
+
+test('by mouse: a put waits on one side of a partition, commits on the other, and is replaced', async ({
+  raft,
+  view,
+}) => {
+  const { commands, commandTarget: picker } = view
+  await raft.openWithLeader()
+  await raft.setOptions({ checkQuorum: false })
+  await view.button('Send').click()
+  await expect(commands).toHaveText([/^put x = 1 to any server S\d: committed at index \d+/])
+  const old = await raft.pauseWithLeader()
+  await view.button('Halves').click()
+  await raft.play()
+  await raft.untilLeader({ after: old.term })
+
+  // Paused, so that the client does not give up on a slow machine.
+  const rival = await raft.pauseWithLeader()
+  await view.server(old.id).click()
+  await view.button('Put').click()
+  await expect(commands.first()).toHaveText(
+    `put x = 2 to ${old.id} waiting: ${old.id} reaches 2 of 5 and needs 3`,
+  )
+  await picker.selectOption(rival.id)
+  await view.button('Send').click()
+  await raft.play()
+  await expect(commands.first()).toContainText(`put x = 3 to ${rival.id} ${rival.id}: committed`)
+  await expect(commands.nth(1)).toHaveAttribute('data-state', /waiting|unknown/)
+  await commands.first().click()
+  await expect(view.entriesWith(rival.id, 'x=3').first()).toHaveAttribute('aria-selected', 'true')
+
+  await view.button(/^partition .*: heal$/).click()
+  await expect(commands.nth(1)).toContainText(/replaced: S\d overwrote its entry at index/)
+  await expect(view.button('Heal all')).toHaveCount(0)
+
+  await view.command('explode')
+  await raft.page.evaluate(() => window.raft.newCluster(5))
+  await expect(view.commandResult).toContainText('End with @S1')
+  await expect(view.commandResult).not.toContainText('explode')
+  await expect(commands).toHaveCount(0)
+  await expect(picker).toHaveValue('')
 })
 
 test('a stale answer is marked on the card of its client', async ({ raft, view }) => {
@@ -64,7 +110,7 @@ test('a stale answer is marked on the card of its client', async ({ raft, view }
   ]
   const text = [...lines, 'get B x @S3 mode=local', 'get C x @S1 mode=local'].join('\n')
   await raft.visit(`./#/scenario?${new URLSearchParams({ text })}`)
-  await expect(view.button('Client B, read x, S3: no x, stale')).toBeVisible()
-  await expect(view.button('Client C, read x, S1: x=1')).toBeVisible()
+  await expect(view.button('Client B, get x, S3: no x, stale')).toBeVisible()
+  await expect(view.button('Client C, get x, S1: x=1')).toBeVisible()
   await expect(view.button(/^Client C1/)).toHaveCount(0)
 })

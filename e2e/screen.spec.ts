@@ -23,7 +23,7 @@ test('a command is typed, committed on all servers, and answered @journey', asyn
   await view.command('get x')
   await expect(view.commandResult).toContainText('10')
   await view.command('exists x')
-  await expect(view.commandResult).toContainText(/^x exists, committed at index \d+/)
+  await expect(view.commandResult).toContainText(/^S\d: x exists, committed at index \d+/)
 })
 
 test('a command that cannot be taken is refused in one sentence', async ({ raft, view }) => {
@@ -61,7 +61,9 @@ test('what a minority leader is asked has no answer, and the screen does not cal
   await view.button('Leader alone').click()
   await raft.play()
   await view.command(`put x 1 @${old.id}`)
-  await expect(view.commandResult).toHaveText('no answer in time: it may have happened')
+  await expect(view.commandResult).toHaveText(
+    /^unknown: no answer in time\. Its entry at index \d+ is not committed$/,
+  )
   await view.button('Heal all').click()
   await raft.untilConverged()
   await view.expectOneLeader()

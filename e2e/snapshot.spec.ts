@@ -15,6 +15,7 @@ test('a follower that missed what was compacted installs the snapshot, and keeps
   const leader = await raft.pauseWithLeader()
 
   await view.server(leader.id).click()
+  await view.unfold('More')
   await view.button('Compact').click()
   await raft.until(
     ({ servers }, id) => servers.some((server) => server.id === id && server.snapshot !== null),

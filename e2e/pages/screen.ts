@@ -11,6 +11,9 @@ export class Screen {
   readonly announced: Locator
   readonly commandLine: Locator
   readonly commandResult: Locator
+  readonly commandTarget: Locator
+  /** The rows of the list of commands, newest first. */
+  readonly commands: Locator
   readonly playback: Locator
   readonly verdicts: Locator
   readonly crashLeader: Locator
@@ -35,6 +38,8 @@ export class Screen {
     this.announced = page.getByRole('status')
     this.commandLine = page.getByRole('textbox', { name: /^Command, for example/ })
     this.commandResult = page.locator('#command-result')
+    this.commandTarget = page.getByRole('combobox', { name: 'Send to' })
+    this.commands = page.getByRole('list', { name: 'Commands' }).getByRole('button')
     this.playback = page.getByTestId('playback')
     this.verdicts = page.getByRole('list', { name: 'Verdicts' })
     this.crashLeader = page.getByRole('button', { name: 'Crash the leader' })
@@ -99,6 +104,17 @@ export class Screen {
   /** The heading of a section of the sandbox that can be folded. */
   fold(title: string): Locator {
     return this.page.locator('summary').filter({ hasText: new RegExp(`^${title}`) })
+  }
+
+  /** The words that are drawn on a link. */
+  linkLabel(a: string, b: string): Locator {
+    return this.page.locator(`[data-label="${a}-${b}"]`)
+  }
+
+  /** Opens the fold with exactly this title, unless it is open. */
+  async unfold(title: string): Promise<void> {
+    const summary = this.page.locator('summary').filter({ hasText: new RegExp(`^${title}\\s*$`) })
+    if ((await summary.locator('..').getAttribute('open')) === null) await summary.click()
   }
 
   /** The controls that are not hidden, without those of the picture and the list of events. */

@@ -18,6 +18,7 @@ export class ServerWindow {
     // The last window is in front of it.
     await page.bringToFront()
     await screen.server(server).click()
+    await screen.unfold('More')
     const opening = page.context().waitForEvent('page')
     await screen.button('Pop out').click()
     const opened = new ServerWindow(await opening)

@@ -1,48 +1,56 @@
 import { useRef, useState } from 'react'
 import type { FormEvent, KeyboardEvent } from 'react'
 
+import { describeResult } from '../../explain/operation-words'
+import { serverId } from '../../raft/index'
 import type { ViewStore } from '../../store/selection-store'
+import { serversOf } from '../../world/queries'
+import { CommandList } from '../commands/CommandList'
+import { nextValue, useCommandTarget } from '../commands/command-target'
+import { logRestMs } from '../logs/log-view'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { problemText } from '../parts/use-request'
 import styles from './CommandBar.module.css'
-import { indexOfOperation, resultText } from './command-result'
-import type { CommandResult } from './command-result'
 import { commandForms, commandWords, parseCommand } from './parse-command'
 
 const historyLength = 50
-/** An empty field shows this command, and sends it. */
-const example = 'put x 7'
-const hint = `or ${commandWords.filter((word) => word !== 'put').join(', ')}`
+const listedCommands = 8
+const hint = `Or ${commandWords.filter((word) => word !== 'put').join(', ')}. End with @S1 to ask only S1.`
 
-/** One input line for client commands, and the result of the last one. */
+/** One input line for client commands, the server that they go to, and their outcomes: in a panel of several. */
 export function CommandBar({ isInPanel = false }: { readonly isInPanel?: boolean }) {
-  const { cluster, clusterStore } = useStores()
+  const { cluster, clusterStore, debugStore } = useStores()
   const [line, setLine] = useState('')
-  const [result, setResult] = useState<CommandResult | null>(null)
+  const [target] = useCommandTarget()
+  // An empty field shows this command, and sends it.
+  const example = useFrameStore(clusterStore, ({ world }) => `put x ${nextValue(world)}`, logRestMs)
+  const own = useFrameStore(debugStore, (state) => state.own)
+  const [refusal, setRefusal] = useState<{ readonly own: string; readonly text: string } | null>(
+    null,
+  )
+  const problem = refusal?.own === own ? refusal.text : null
   const { remember, onKeyDown } = useHistory(setLine)
-  const asked = useRef(0)
 
   const run = async () => {
     const text = line.trim() === '' ? example : line
     const parsed = parseCommand(text)
-    if (parsed.type === 'problem') return setResult(parsed)
+    if (parsed.type === 'problem') return setRefusal({ own, text: parsed.text })
     const { operation, server, mode } = parsed
     remember(text)
-    const number = ++asked.current
-    const since = clusterStore.getState().world?.count ?? 0
-    const start = cluster.worldNow()
-    const say = (said: CommandResult) => {
-      if (number === asked.current) setResult(said)
-    }
     setLine('')
-    say({ type: 'waiting', operation })
+    setRefusal(null)
     try {
-      const outcome = await cluster.request({ ...operation, server, mode, as: null })
-      const ms = (cluster.worldNow() - start) / 1000
-      say({ type: 'answered', operation, outcome, ms, since })
+      const result = await cluster.request({
+        ...operation,
+        server: server ?? target,
+        mode,
+        as: null,
+      })
+      // A client that is full refuses at once, and the run has no trace of the command.
+      if (result.type === 'overloaded') setRefusal({ own, text: describeResult(operation, result) })
     } catch (error) {
-      say({ type: 'problem', text: problemText(error) })
+      setRefusal({ own, text: problemText(error) })
     }
   }
   const onSubmit = (event: FormEvent) => {
@@ -61,9 +69,9 @@ export function CommandBar({ isInPanel = false }: { readonly isInPanel?: boolean
         id="command-line"
         aria-label={`Command, for example ${commandForms.join(', ')}`}
         aria-describedby="command-result"
-        aria-invalid={result?.type === 'problem'}
+        aria-invalid={problem !== null}
         placeholder={example}
-        title="End with @S2 to ask only that server"
+        title={hint}
         autoComplete="off"
         autoCapitalize="none"
         spellCheck={false}
@@ -72,13 +80,35 @@ export function CommandBar({ isInPanel = false }: { readonly isInPanel?: boolean
         onChange={(event) => setLine(event.target.value)}
         onKeyDown={onKeyDown}
       />
+      <TargetPicker />
       <button type="submit" className="btn ink">
         Send
       </button>
-      <p id="command-result" data-state={result?.type ?? 'none'}>
-        {result === null ? hint : <Result result={result} />}
-      </p>
+      <CommandList most={isInPanel ? listedCommands : 1} problem={problem} hint={hint} />
     </form>
+  )
+}
+
+function TargetPicker() {
+  const { clusterStore } = useStores()
+  const servers = useFrameStore(clusterStore, ({ world }) => serversOf(world))
+  const [target, setTarget] = useCommandTarget()
+  return (
+    <label className={styles.target}>
+      <span aria-hidden="true">to:</span>
+      <select
+        aria-label="Send to"
+        value={target ?? ''}
+        onChange={({ target: { value } }) => setTarget(value === '' ? null : serverId(value))}
+      >
+        <option value="">any server</option>
+        {servers.map((id) => (
+          <option key={id} value={id}>
+            {id} only
+          </option>
+        ))}
+      </select>
+    </label>
   )
 }
 
@@ -98,22 +128,6 @@ function useHistory(setLine: (line: string) => void) {
     setLine(history.current[place.current] ?? '')
   }
   return { remember, onKeyDown }
-}
-
-/** The result. The index of its entry follows once the records show where the command was logged. */
-function Result({ result }: { readonly result: CommandResult }) {
-  const { clusterStore } = useStores()
-  const found = useRef<{ readonly of: CommandResult; readonly index: number } | null>(null)
-  const index = useFrameStore(clusterStore, ({ recent }) => {
-    if (found.current?.of === result) return found.current.index
-    if (result.type !== 'answered') return null
-    const at = indexOfOperation(recent, result.operation, result.since)
-    if (at !== null) found.current = { of: result, index: at }
-    return at
-  })
-  const isStanding = useFrameStore(clusterStore, ({ world }) => world?.perMille === 0)
-  const text = resultText(result, index, isStanding)
-  return <span title={text}>{text}</span>
 }
 
 /** Focuses the command line, which may be in another tab. */

@@ -71,4 +71,12 @@ describe('a command line', () => {
     const parsed = parseCommand(line)
     expect(parsed.type === 'problem' && parsed.text).toMatch(new RegExp(`^${start}`))
   })
+
+  it.each(['fly x', 'put x 1 S2', 'put x 1 to s2', 'put x 1 @ S2', 'put x 1 @2', 'get x S2'])(
+    '%s is told how to name a server',
+    (line) => {
+      const parsed = parseCommand(line)
+      expect(parsed.type === 'problem' && parsed.text).toContain('@S1')
+    },
+  )
 })

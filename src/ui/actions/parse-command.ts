@@ -22,6 +22,8 @@ export const commandForms = Object.values(spellings).map(
   ({ word, example }) => `${word} ${example}`,
 )
 
+const forms = `${commandForms.join(', ')}. End it with @S1 to ask only S1.`
+
 /** The words that begin a command. */
 export const commandWords = Object.values(spellings).map(({ word }) => word)
 
@@ -35,8 +37,8 @@ export function parseCommand(line: string): ParsedCommand {
   if (words === null) return problem('A closing quote is missing.')
   const pins = words.filter(isPin)
   const [verb, ...given] = words.filter((word) => !isPin(word))
-  if (verb === undefined) return problem(`Type a command: ${commandForms.join(', ')}.`)
-  if (pins.length > 1) return problem('Name only one server after @.')
+  if (verb === undefined) return problem(`Type a command: ${forms}`)
+  if (pins.length > 1) return problem('Name only one server, as in: put x 7 @S1')
   const mode = verb.text.toLowerCase() === 'get' ? modeOf(given) : null
   if (mode === undefined) return problem(unknownMode)
   const rest = mode === null ? given : given.slice(0, -1)
@@ -47,7 +49,7 @@ export function parseCommand(line: string): ParsedCommand {
 }
 
 const modes: readonly ReadMode[] = ['log', 'readIndex', 'lease', 'local']
-const unknownMode = 'The read mode is log, readindex, lease or local, as in: get x local'
+const unknownMode = 'The read mode is log, readindex, lease or local, as in: get x local @S1'
 
 /** The read mode after a `get`'s key, or undefined if that word is not one. */
 function modeOf([, second]: readonly Word[]): ReadMode | null | undefined {
@@ -70,7 +72,7 @@ function parseOperation(verb: string, given: readonly Word[]): Operation | strin
   const type = operationTypes.find(isMeant) ?? synonyms.get(verb)
   if (type === undefined) {
     const near = nearWord(verb, commandWords)
-    const advice = near === null ? `Try ${commandForms.join(', ')}.` : `Did you mean ${near}?`
+    const advice = near === null ? `Try ${forms}` : `Did you mean ${near}?`
     return `Unknown command “${verb}”. ${advice}`
   }
   const fields = fieldsOf(type)
@@ -79,7 +81,11 @@ function parseOperation(verb: string, given: readonly Word[]): Operation | strin
   if (first === undefined || words.length < least || words.length > fields.length) {
     const { takes, example } = spellings[type]
     const quotes = least > 0 ? '. Put quotes around spaces.' : ''
-    return `${verb} takes ${takes}: ${verb} ${example}${quotes}`
+    // `put x 7 S1`, `put x 7 to S1`, `put x 7 @ S1`.
+    const isAddressed =
+      words.length > fields.length && /^(@.*|S\d+)$/i.test(words.at(-1)?.text ?? '')
+    const advice = isAddressed ? '. End it with @S1 to ask only S1.' : quotes
+    return `${verb} takes ${takes}: ${verb} ${example}${advice}`
   }
   const values = fields.map(([, kind], i) => valueOf(words[i], kind))
   if (values.includes(undefined)) return `${verb} needs a whole number, not “${words[0]?.text}”.`

@@ -29,15 +29,21 @@ export function HelpDialog({ isOpen, onClose }: HelpDialogProps) {
         </button>
       </p>
       <p className={styles.text}>
+        A command goes to <b>any server</b>, and the client looks for the leader. To ask one server
+        only, pick it under <b>to:</b>, end the command with its name, as in{' '}
+        <code>put x 7 @S1</code>, or select the server and press <b>Put</b>.
+      </p>
+      <p className={styles.text}>
         You can pause time and go back: drag the timeline, or press ←. In <b>Debug</b> you choose
         what happens next. If you do something in the past, a new <b>branch</b> starts. The old one
         stays, and you can compare the two. <b>Fork here</b> continues the servers from the moment
         that is shown.
       </p>
       <p className={styles.text}>
-        <b>Pop out</b> moves a server into a window of its own, where it can be read from afar.
-        Close that window, and the server has crashed. Open it again, and the server recovers. With
-        Ctrl K, you find <b>Pop out all servers</b>, which fills a screen with them.
+        <b>Pop out</b>, under <b>More</b> in a server’s panel, moves it into a window of its own,
+        where it can be read from afar. Close that window, and the server has crashed. Open it
+        again, and the server recovers. With Ctrl K, you find <b>Pop out all servers</b>, which
+        fills a screen with them.
       </p>
       <div className={styles.columns}>
         <section>

@@ -11,6 +11,7 @@ import type { ServerSlot, World } from '../../world/world'
 import { actions, crashOrRestart, cutOrHeal, isPossible, timeOut } from '../actions/actions'
 import type { Action, ActionState } from '../actions/actions'
 import { canPopOut, popOut } from '../actions/pop-out'
+import { healAll } from '../faults/active-faults'
 
 /** An action that the palette can show. */
 export type NamedAction = Action & { readonly label: string }
@@ -109,8 +110,12 @@ function serverActions(world: World, { id: server, status, server: running }: Se
 function clusterActions(world: World): readonly NamedAction[] {
   const ids = Object.values(world.servers).map(({ id }) => id)
   const pairs = ids.flatMap((a, i) => ids.slice(i + 1).map((b) => ({ a, b })))
+  const healing = healAll(world)
   return [
-    asks('Heal all links', { type: 'heal', from: null, to: null }),
+    asks(
+      'Heal all links',
+      ...(healing.length > 0 ? healing : [{ type: 'heal', from: null, to: null } as const]),
+    ),
     ...pairs.map(({ a, b }) => {
       const requests = cutOrHeal(world, a, b)
       return asks(`${requests[0]?.type === 'heal' ? 'Heal' : 'Cut'} ${a} – ${b}`, ...requests)

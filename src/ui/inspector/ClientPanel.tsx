@@ -1,6 +1,5 @@
 import { describeOperation } from '../../explain/operation-words'
 import { peerName } from '../../explain/words'
-import { focusCommandLine } from '../actions/CommandBar'
 import panel from '../parts/Panel.module.css'
 import { Section, Fields, PanelHead } from '../parts/Section'
 import { useStores } from '../parts/stores'
@@ -12,7 +11,7 @@ const most = 12
 
 /** One client: the server that it takes for the leader, and its pending commands. */
 export function ClientPanel({ id }: { readonly id: string }) {
-  const { cluster, clusterStore, viewStore } = useStores()
+  const { cluster, clusterStore } = useStores()
   const world = usePolled(() => clusterStore.getState().world, 120)
   const client = world?.clients[id]
   if (client === undefined) return <ScenarioClient id={id} />
@@ -23,11 +22,6 @@ export function ClientPanel({ id }: { readonly id: string }) {
       <PanelHead title={peerName(id)}>
         <span>client</span>
       </PanelHead>
-      <div className={panel.actions}>
-        <button type="button" className="btn" onClick={() => focusCommandLine(viewStore)}>
-          Put…
-        </button>
-      </div>
       <p className={panel.why}>
         {client.leaderHint === null
           ? 'It knows no leader, so it asks one server after another.'

@@ -5,10 +5,14 @@ import { lastIndex } from '../../raft/index'
 import type { DiskFault } from '../../server/disk-fault'
 import type { Request } from '../../world/request'
 import type { ServerSlot } from '../../world/world'
+import { diskState } from '../faults/active-faults'
+import { useDiskChanges } from '../faults/use-faults'
 import controls from '../parts/Controls.module.css'
 import { Dial } from '../parts/Dial'
 import panel from '../parts/Panel.module.css'
 import { Section } from '../parts/Section'
+import { useStores } from '../parts/stores'
+import { useFrameStore } from '../parts/use-frame-store'
 
 export interface DiskFaultsProps {
   readonly slot: ServerSlot
@@ -36,15 +40,14 @@ export function DiskFaults({ slot, send }: DiskFaultsProps) {
   const { id: server, disk } = slot
   const [kind, setKind] = useState<Kind>('loseEntries')
   const [lost, setLost] = useState(1)
-  const [delayMs, setDelay] = useState(0)
-  const [isFull, setFull] = useState(false)
+  const { clusterStore } = useStores()
+  const disks = useDiskChanges()
+  const { delayMs, isFull } = useFrameStore(clusterStore, ({ world }) =>
+    world === null ? { delayMs: 0, isFull: false } : diskState(world, slot, disks),
+  )
   const isDown = slot.server === null
   const entries = disk.log.entries.size
-  const set = (how: { readonly delayMs: number; readonly isFull: boolean }) => {
-    setDelay(how.delayMs)
-    setFull(how.isFull)
-    send({ type: 'disk', server, ...how })
-  }
+  const set = (how: ReturnType<typeof diskState>) => send({ type: 'disk', server, ...how })
   return (
     <Section title="Disk faults" note={faultText(slot)}>
       <div className={controls.row}>

@@ -5,12 +5,13 @@ import { windowsStore } from '../../store/cluster-store'
 import { configurationIn, leaderOf, standingOf } from '../../world/queries'
 import type { Request } from '../../world/request'
 import type { ServerSlot, World } from '../../world/world'
-import { focusCommandLine } from '../actions/CommandBar'
 import { popOut } from '../actions/pop-out'
+import { nextPut, nextValue } from '../commands/command-target'
 import { Dial } from '../parts/Dial'
 import panel from '../parts/Panel.module.css'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
+import { Fold } from '../sandbox/Fold'
 
 export interface ServerActionsProps {
   readonly world: World
@@ -24,39 +25,52 @@ export function ServerActions({ world, slot, send }: ServerActionsProps) {
   const isDown = status === 'down' || status === 'refused'
   const isFrozen = status === 'frozen'
   const isLeader = slot.server?.raft.role.type === 'leader'
-  const { clusterStore, viewStore } = useStores()
+  return (
+    <div className={panel.actions}>
+      <Action
+        words={isDown ? 'Restart' : 'Crash'}
+        onClick={() =>
+          send(isDown ? { type: 'restart', server } : { type: 'crash', server, fault: null })
+        }
+      />
+      <Action
+        words={isFrozen ? 'Thaw' : 'Freeze'}
+        isOff={isDown}
+        onClick={() => send({ type: isFrozen ? 'thaw' : 'freeze', server })}
+      />
+      <Action
+        words={isLeader ? 'Heartbeat' : 'Time out'}
+        isOff={status !== 'up'}
+        title={isLeader ? 'Fires the heartbeat timer now' : 'Fires the election timer now'}
+        onClick={() =>
+          send({ type: 'timeout', server, timer: isLeader ? 'heartbeat' : 'election' })
+        }
+      />
+      <Action
+        words="Put"
+        title={`Sends “put x ${nextValue(world)}” to ${server} only`}
+        onClick={() => send(nextPut(world, server))}
+      />
+      <LeadershipAction world={world} slot={slot} send={send} />
+      <MemberAction world={world} slot={slot} send={send} />
+    </div>
+  )
+}
+
+/** The rare actions, folded. */
+export function MoreActions({ slot, send }: Omit<ServerActionsProps, 'world'>) {
+  const { id: server, status } = slot
+  const { clusterStore } = useStores()
   const isOut = useFrameStore(windowsStore, ({ servers }) => servers.includes(server))
   return (
-    <>
+    <Fold title="More">
       <div className={panel.actions}>
-        <Action
-          words={isDown ? 'Restart' : 'Crash'}
-          onClick={() =>
-            send(isDown ? { type: 'restart', server } : { type: 'crash', server, fault: null })
-          }
-        />
-        <Action
-          words={isFrozen ? 'Thaw' : 'Freeze'}
-          isOff={isDown}
-          onClick={() => send({ type: isFrozen ? 'thaw' : 'freeze', server })}
-        />
-        <Action
-          words={isLeader ? 'Heartbeat' : 'Time out'}
-          isOff={status !== 'up'}
-          title={isLeader ? 'Fires the heartbeat timer now' : 'Fires the election timer now'}
-          onClick={() =>
-            send({ type: 'timeout', server, timer: isLeader ? 'heartbeat' : 'election' })
-          }
-        />
-        <Action words="Put…" onClick={() => focusCommandLine(viewStore)} />
-        <LeadershipAction world={world} slot={slot} send={send} />
         <Action
           words="Compact"
           isOff={status !== 'up' || (slot.server?.lastApplied ?? 0) === 0}
           title="Replaces the applied entries by a snapshot (§7)"
           onClick={() => send({ type: 'snapshot', server })}
         />
-        <MemberAction world={world} slot={slot} send={send} />
         {hasWindows && (
           <Action
             words="Pop out"
@@ -75,7 +89,7 @@ export function ServerActions({ world, slot, send }: ServerActionsProps) {
         unit="×"
         onCommit={(rate) => send({ type: 'skewClock', server, rate })}
       />
-    </>
+    </Fold>
   )
 }
 

@@ -17,9 +17,9 @@ import { useFrameStore, usePolled } from '../parts/use-frame-store'
 import { useRequest } from '../parts/use-request'
 import { DiskSection } from './DiskSection'
 import { HealthSection } from './HealthSection'
-import { ServerActions } from './ServerActions'
+import { MoreActions, ServerActions } from './ServerActions'
 import { LeaderSection, ConfigurationSection, ValuesSection, VotesSection } from './ServerSections'
-import { serverWhy } from './server-words'
+import { electionTimerText, ms, serverWhy } from './server-words'
 
 /** One server: its state as in Figure 2, persistent and volatile parts apart, and its real database. */
 export function ServerPanel({ id }: { readonly id: ServerId }) {
@@ -46,6 +46,7 @@ export function ServerPanel({ id }: { readonly id: ServerId }) {
           slot.server !== null &&
           ' It runs in a window of its own, and closing that is a crash.'}
       </p>
+      <MoreActions slot={slot} send={send} />
       <VotesOf world={world} slot={slot} />
       <Section title="On disk" note="survives a crash">
         <Fields of={durableFields(slot)} />
@@ -160,10 +161,7 @@ function memoryFields(
     ['lastApplied', lastApplied],
     role.type === 'leader'
       ? ['next heartbeat', `in ${ms(role.heartbeatDeadline - own)}`]
-      : [
-          'election timer',
-          `${ms(role.electionTimeout - (role.electionDeadline - own))} of ${ms(role.electionTimeout)}`,
-        ],
+      : ['election timer', electionTimerText(raft, own)],
     ...(role.type === 'follower' ? [['leader', role.leaderId ?? 'unknown'] as const] : []),
     ...(waiting.length > 0 ? [['clients waiting', waiting.length] as const] : []),
     ...(reads.length > 0 ? [['reads waiting', reads.length] as const] : []),
@@ -176,8 +174,4 @@ function memoryFields(
           ] as const,
         ]),
   ]
-}
-
-function ms(micros: number): string {
-  return `${Math.max(0, Math.round(micros / 1000))} ms`
 }

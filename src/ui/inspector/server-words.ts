@@ -1,8 +1,8 @@
 import { count } from '../../explain/words'
-import { hasQuorum, isVoter, lastIndex, members, votersOf } from '../../raft/index'
+import { hasQuorum, isVoter, lastIndex, members, runningTimers, votersOf } from '../../raft/index'
 import type { Configuration, RaftNode, ServerId } from '../../raft/index'
 import { isCut } from '../../server/links'
-import { neededText, placedOf } from '../../world/queries'
+import { membersOf, neededText, placedOf, standingOf } from '../../world/queries'
 import type { ServerSlot, World } from '../../world/world'
 
 /** Explains a server's state in one or two sentences. */
@@ -22,7 +22,7 @@ export function serverWhy(world: World, slot: ServerSlot): string {
 }
 
 function roleWhy(world: World, raft: RaftNode, configuration: Configuration): string {
-  const { id, role, currentTerm } = raft
+  const { role, currentTerm } = raft
   const voters = votersOf(configuration)
   switch (role.type) {
     case 'leader':
@@ -36,26 +36,36 @@ function roleWhy(world: World, raft: RaftNode, configuration: Configuration): st
       return `It asks for votes. It has ${votes} of ${voters.length} and needs ${neededText(configuration)}.`
     }
     case 'follower':
-      return followerWhy(role.leaderId, currentTerm, id, configuration)
+      return followerWhy(world, raft, role.leaderId, configuration)
   }
 }
 
 function followerWhy(
+  world: World,
+  { id, currentTerm }: RaftNode,
   leaderId: ServerId | null,
-  currentTerm: number,
-  id: ServerId,
   configuration: Configuration,
 ): string {
+  // A follower remembers its leader after that has stopped sending to it.
+  const leader = leaderId === null ? undefined : world.servers[leaderId]?.server?.raft.role
+  const isServed =
+    leaderId !== null &&
+    leader?.type === 'leader' &&
+    id in leader.progress &&
+    !isCut(world.links, leaderId, id)
   if (!isVoter(configuration, id)) {
     if (!members(configuration).includes(id)) {
-      return leaderId === null
-        ? 'It is not a member yet, and waits to be added.'
-        : `It is not a member according to its own log, but ${leaderId} sends it entries.`
+      return isServed
+        ? `It is not a member according to its own log, but ${leaderId} sends it entries.`
+        : 'It is not a member, and no leader sends it entries. It waits to be added.'
     }
-    return leaderId === null
-      ? 'It is a learner: it receives the log but has no vote. It hears from no leader.'
-      : `It is a learner: ${leaderId} sends it the log, but it has no vote.`
+    return isServed
+      ? `It is a learner: ${leaderId} sends it the log, but it has no vote.`
+      : 'It is a learner: it receives the log but has no vote. It hears from no leader.'
   }
+  const current = membersOf(world)
+  if (!isServed && current.isCommitted && standingOf(current.configuration, id) === 'outside')
+    return 'It was removed, but its own log does not say so. When its election timer ends, it asks for votes.'
   return leaderId === null
     ? `It has not heard from a leader in term ${currentTerm}. When its election timer ends, it asks for votes.`
     : `It follows ${leaderId}. If it hears nothing until its election timer ends, it asks for votes.`
@@ -90,4 +100,17 @@ function isReachable(world: World, from: ServerId, to: ServerId): boolean {
   const status = world.servers[to]?.status
   const { links } = world
   return status === 'up' && !isCut(links, from, to) && !isCut(links, to, from)
+}
+
+/** How much of its election timeout has passed at `own`, the time of its own clock. */
+export function electionTimerText(raft: RaftNode, own: number): string {
+  const { role } = raft
+  if (role.type === 'leader' || !runningTimers(raft).some(({ timer }) => timer === 'election'))
+    return 'not running'
+  const left = Math.max(0, role.electionDeadline - own)
+  return `${ms(role.electionTimeout - left)} of ${ms(role.electionTimeout)}`
+}
+
+export function ms(micros: number): string {
+  return `${Math.max(0, Math.round(micros / 1000))} ms`
 }

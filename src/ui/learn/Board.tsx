@@ -147,7 +147,7 @@ function serverPiece(slot: ServerSlot, world: World, { scenario }: Lesson): Piec
     actions: {
       [role === 'leader' ? 'Heartbeat' : `Time out ${id}`]: timeout,
       [`${server === null ? 'Restart' : 'Crash'} ${id}`]: crashOrRestart(world, id),
-      ...(role === 'leader' && { [`Write to ${id}`]: writeTo(slot, world) }),
+      ...(role === 'leader' && { [`Put to ${id}`]: writeTo(slot, world) }),
       ...(fault !== undefined &&
         server !== null && { [`Crash and ${lost}`]: { type: 'crash', server: id, fault } }),
     },

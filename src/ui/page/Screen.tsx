@@ -6,6 +6,7 @@ import { modeOf } from '../../store/route'
 import type { PhoneTab } from '../../store/selection-store'
 import { CommandBar } from '../actions/CommandBar'
 import { useShortcuts } from '../actions/use-shortcuts'
+import { FaultChips } from '../faults/FaultChips'
 import { Feed } from '../feed/Feed'
 import { HealthContext } from '../inspector/HealthSection'
 import { Inspector } from '../inspector/Inspector'
@@ -67,6 +68,7 @@ export function Screen() {
               <div className={styles.story}>
                 <Region name="The heading" isSmall>
                   <Headline />
+                  {frame === 'wide' && <FaultChips />}
                 </Region>
               </div>
               {!isNarrow && <StageSwitch />}
@@ -250,6 +252,7 @@ function Tabbed({ tabs, isTight, isNarrow }: TabbedProps) {
               {tab === 'events' && <Feed />}
               {tab === 'inspect' && <Inspector />}
             </Region>
+            <FaultChips isInPanel />
           </div>
         )}
         {isTight && tab === 'control' && mode === 'debug' && <CommandBar />}

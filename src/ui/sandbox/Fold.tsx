@@ -1,3 +1,4 @@
+import { useEffect, useEffectEvent } from 'react'
 import type { ReactNode } from 'react'
 
 import styles from '../parts/Controls.module.css'
@@ -8,17 +9,23 @@ interface FoldProps {
   readonly title: string
   /** The state of what is inside, in a few words. */
   readonly note?: string
+  /** It opens when this becomes true. */
+  readonly isWanted?: boolean
   readonly children: ReactNode
 }
 
 /** A section that is folded at first, and stays as the user left it. */
-export function Fold({ title, note, children }: FoldProps) {
+export function Fold({ title, note, isWanted = false, children }: FoldProps) {
   const { viewStore } = useStores()
   const isOpen = useFrameStore(viewStore, ({ unfolded }) => unfolded.includes(title))
-  const setOpen = (open: boolean) =>
+  const setOpen = (isNowOpen: boolean) =>
     viewStore.setState(({ unfolded }) => ({
-      unfolded: [...unfolded.filter((other) => other !== title), ...(open ? [title] : [])],
+      unfolded: [...unfolded.filter((other) => other !== title), ...(isNowOpen ? [title] : [])],
     }))
+  const open = useEffectEvent(() => setOpen(true))
+  useEffect(() => {
+    if (isWanted) open()
+  }, [isWanted])
   return (
     <details
       className={styles.folded}

@@ -4,13 +4,13 @@ import type { RequestResult } from '../../cluster/cluster'
 import type { Request } from '../../world/request'
 import styles from '../parts/Controls.module.css'
 import { useStores } from '../parts/stores'
-import { Fold } from './Fold'
 
-/** Sends many writes to the cluster, so that there is something that could be lost. */
+/** Sends many puts to the cluster, so that there is something that could be lost. */
 export function LoadSection() {
   const { counts, rate, setRate, burst } = useLoad()
   return (
-    <Fold title="Load" note={counts.asked === 0 ? 'none' : `${counts.asked} puts sent`}>
+    <>
+      <h4>Load{counts.asked > 0 && `: ${counts.asked} puts sent`}</h4>
       <div className={styles.row}>
         {[2, 10].map((perSecond) => (
           <button
@@ -28,7 +28,7 @@ export function LoadSection() {
         </button>
       </div>
       {counts.asked > 0 && <p className={styles.say}>{summary(counts)}</p>}
-    </Fold>
+    </>
   )
 }
 

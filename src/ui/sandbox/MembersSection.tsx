@@ -1,3 +1,5 @@
+import type { ReactNode } from 'react'
+
 import { count } from '../../explain/words'
 import { isJoint } from '../../raft/index'
 import type { ServerId } from '../../raft/index'
@@ -15,7 +17,7 @@ import { Fold } from './Fold'
 const most = 9
 
 /** The voters, and buttons that change the membership. A single server is promoted or removed in the inspector. */
-export function MembersSection() {
+export function MembersSection({ children }: { readonly children: ReactNode }) {
   const { clusterStore } = useStores()
   const open = useDialogs()
   const { send, problem } = useRequest()
@@ -26,7 +28,7 @@ export function MembersSection() {
   if (members === null) return null
   const isFull = servers.length >= most
   return (
-    <Fold title="Members" note={noteOf(members)}>
+    <Fold title="Members and load" note={noteOf(members)}>
       <p className={styles.say}>{sentenceOf(members, servers)}</p>
       <div className={styles.row} style={{ marginTop: 6 }}>
         <button
@@ -52,6 +54,7 @@ export function MembersSection() {
         </button>
       </div>
       <Problem text={problem} />
+      {children}
     </Fold>
   )
 }

@@ -1,16 +1,15 @@
 import { useState } from 'react'
 
-import { defaultLinkRule, defaultLinks, faultsOf } from '../../server/links'
+import { defaultLinkRule, defaultLinks } from '../../server/links'
 import type { LinkRule } from '../../server/links'
 import styles from '../parts/Controls.module.css'
 import { Problem, Section } from '../parts/Section'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { useRequest } from '../parts/use-request'
-import { Fold } from './Fold'
 import { RuleDials } from './RuleDials'
 
-/** The share of the messages between servers that is lost. */
+/** The share of the messages between servers that is dropped. */
 export function LossSection() {
   const { clusterStore } = useStores()
   const { send, problem } = useRequest()
@@ -26,11 +25,11 @@ export function LossSection() {
       send({ type: 'link', which: { type: 'servers' }, rule: { ...rule, lossPercent } })
   }
   return (
-    <Section title="Lose messages" note={`${lossPercent} %`}>
+    <Section title="Drop messages" note={`${lossPercent} %`}>
       <input
         type="range"
         className={styles.slider}
-        aria-label="Lose messages"
+        aria-label="Drop messages"
         aria-valuetext={`${lossPercent} %`}
         step={5}
         value={lossPercent}
@@ -52,10 +51,10 @@ export function NetworkSection() {
   const set = (type: 'servers' | 'clients') => (rule: LinkRule) =>
     send({ type: 'link', which: { type }, rule })
   return (
-    <Fold title="Network" note={summary(links.servers)}>
-      <h4>Between servers</h4>
-      <RuleDials rule={links.servers} onChange={set('servers')} />
-      <h4>To clients</h4>
+    <>
+      <h4>Links between servers</h4>
+      <RuleDials rule={links.servers} without="lossPercent" onChange={set('servers')} />
+      <h4>Links to clients</h4>
       <RuleDials rule={links.clients} onChange={set('clients')} />
       <div className={styles.row} style={{ marginTop: 8 }}>
         <button
@@ -84,13 +83,6 @@ export function NetworkSection() {
         </button>
       </div>
       <Problem text={problem} />
-    </Fold>
+    </>
   )
-}
-
-function summary(rule: LinkRule): string {
-  const { delayMinMs, delayMaxMs } = rule
-  const delay = delayMinMs === delayMaxMs ? `${delayMinMs}` : `${delayMinMs}–${delayMaxMs}`
-  const faults = faultsOf(rule).filter(({ percent }) => percent > 0)
-  return [`${delay} ms`, ...faults.map(({ word, percent }) => `${percent} % ${word}`)].join(', ')
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import { serverId } from '../../raft/index'
 import { sampleWorld } from '../../world/testing/sample-world'
-import { cutLinks, groupsOf, halves, leaderAlone, sidesNow } from './PartitionSection'
+import { groupsOf, halves, leaderAlone, sidesNow } from './PartitionSection'
 
 const servers = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)
 const [, , S3] = servers
@@ -54,12 +54,5 @@ describe('sides of a partition', () => {
   ])('shows what is cut now: %s', (_why, cuts, sides) => {
     const world = sampleWorld()
     expect(sidesNow({ ...world, links: { ...world.links, cuts } })).toEqual(sides)
-  })
-
-  it('counts cut links, and those cut one way', () => {
-    const world = sampleWorld()
-    expect(cutLinks(world)).toEqual({ cut: 1, oneWay: 0 })
-    const links = { ...world.links, cuts: ['S1>S3', 'S2>S1', 'S1>S2'] }
-    expect(cutLinks({ ...world, links })).toEqual({ cut: 2, oneWay: 1 })
   })
 })

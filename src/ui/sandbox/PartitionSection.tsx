@@ -1,27 +1,33 @@
 import { useState } from 'react'
 
-import { count } from '../../explain/words'
 import type { ServerId } from '../../raft/index'
 import { isCut } from '../../server/links'
 import { leaderOf, serversOf } from '../../world/queries'
 import type { World } from '../../world/world'
+import { healAll } from '../faults/active-faults'
+import { endFault } from '../faults/use-faults'
 import styles from '../parts/Controls.module.css'
 import { Section, Problem } from '../parts/Section'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { useRequest } from '../parts/use-request'
 
-/** The two usual partitions, and the button that heals every link. */
+/** The two usual partitions, and while a link has a fault, the button that heals all. */
 export function PartitionSection() {
-  const { clusterStore } = useStores()
-  const { send, problem } = useRequest()
+  const { cluster, clusterStore } = useStores()
+  const { send, run, problem } = useRequest()
   const servers = useFrameStore(clusterStore, ({ world }) => serversOf(world))
   const leader = useFrameStore(clusterStore, ({ world }) =>
     world === null ? null : leaderOf(world),
   )
-  const cuts = useFrameStore(clusterStore, ({ world }) =>
-    world === null ? { cut: 0, oneWay: 0 } : cutLinks(world),
+  const hasFaults = useFrameStore(
+    clusterStore,
+    ({ world }) => world !== null && healAll(world).length > 0,
   )
+  const heal = () => {
+    const { world } = clusterStore.getState()
+    if (world !== null) run(() => endFault(cluster, healAll(world), world.perMille > 0))
+  }
   if (servers.length < 2) return null
   const preset = (label: string, made: Sides) => (
     <button
@@ -33,18 +39,20 @@ export function PartitionSection() {
     </button>
   )
   return (
-    <Section title="Partition" note={cuts.cut === 0 ? undefined : describeCuts(cuts)}>
-      <div className={styles.row}>
+    <Section title="Partition">
+      <div className={styles.presets}>
         {preset('Leader alone', leaderAlone(servers, leader))}
         {preset('Halves', halves(servers, leader))}
-        <button
-          type="button"
-          className={styles.small}
-          disabled={cuts.cut === 0}
-          onClick={() => send({ type: 'heal', from: null, to: null })}
-        >
-          Heal all
-        </button>
+        {hasFaults && (
+          <button
+            type="button"
+            className={styles.small}
+            title="Ends all faults of links"
+            onClick={heal}
+          >
+            Heal all
+          </button>
+        )}
       </div>
       <Problem text={problem} />
     </Section>
@@ -131,10 +139,6 @@ function SideTable({ servers, chosen, onChoose }: SideTableProps) {
   )
 }
 
-function describeCuts({ cut, oneWay }: { readonly cut: number; readonly oneWay: number }): string {
-  return `${count(cut, 'link')} cut${oneWay === 0 ? '' : `, ${oneWay} one way`}`
-}
-
 /** A server's side. A free server keeps all its links. */
 type Side = 'A' | 'B' | 'free'
 /** Has no side for a server whose cut links are not those of a partition in two. */
@@ -187,26 +191,6 @@ export function sidesNow(world: World): Sides {
   )
   const stands = [...found].filter(([, side]) => isPartition || side === 'free')
   return Object.fromEntries(stands)
-}
-
-/** The number of cut links between servers, and how many of them are cut in one direction only. */
-export function cutLinks(world: World): {
-  readonly cut: number
-  readonly oneWay: number
-} {
-  const { links } = world
-  const servers = serversOf(world)
-  let cut = 0
-  let oneWay = 0
-  servers.forEach((a, i) => {
-    for (const b of servers.slice(i + 1)) {
-      const there = isCut(links, a, b)
-      const back = isCut(links, b, a)
-      if (there || back) cut++
-      if (there !== back) oneWay++
-    }
-  })
-  return { cut, oneWay }
 }
 
 function sidesBy(servers: readonly ServerId[], sideOf: (id: ServerId) => Side): Sides {

@@ -1,7 +1,10 @@
+import { chaosStoreOf } from '../../store/chaos-store'
 import { CommandBar } from '../actions/CommandBar'
 import { ChaosSection } from '../chaos/ChaosSection'
 import styles from '../parts/Controls.module.css'
 import { Section } from '../parts/Section'
+import { useStores } from '../parts/stores'
+import { useFrameStore } from '../parts/use-frame-store'
 import { PictureKey } from '../stage/PictureKey'
 import { Fold } from './Fold'
 import { LoadSection } from './LoadSection'
@@ -11,8 +14,11 @@ import { PartitionSection, SideChooser } from './PartitionSection'
 import { CrashButtons, ServersSection } from './ServersSection'
 import { SettingsSection } from './SettingsSection'
 
-/** The Sandbox panel: the four main actions and chaos, and below them everything else, folded. */
+/** The Sandbox panel: the four main actions, and below them everything else, folded. */
 export function Controls() {
+  const { cluster, debugStore } = useStores()
+  const own = useFrameStore(debugStore, (state) => state.own)
+  const hasChaos = useFrameStore(chaosStoreOf(cluster), ({ report }) => report !== null)
   return (
     <div className={styles.controls}>
       <h2 className="vh">Controls</h2>
@@ -23,15 +29,17 @@ export function Controls() {
         <ServersSection />
         <PartitionSection />
         <LossSection />
-        <ChaosSection />
       </div>
-      <Fold title="More faults">
+      <Fold title="More faults" note="chaos, delay, sides" isWanted={hasChaos}>
+        <ChaosSection />
         <CrashButtons />
         <SideChooser />
+        <NetworkSection />
       </Fold>
-      <NetworkSection />
-      <LoadSection />
-      <MembersSection />
+      <MembersSection>
+        {/* A new cluster begins without load. */}
+        <LoadSection key={own} />
+      </MembersSection>
       <SettingsSection />
       <div className={styles.legend}>
         <PictureKey isOnSlide={false} />

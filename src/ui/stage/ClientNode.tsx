@@ -42,7 +42,12 @@ export const ClientNode = memo(function ClientNode({
         client === id && serial === last?.serial && event === last.event,
     )
   const fault = last?.operation?.type === 'get' ? 'stale' : 'wrong'
-  const badge = isWrong ? fault : pending > 1 ? `${pending} pending` : null
+  const others = pending - (state === 'waiting' ? 1 : 0)
+  const badge = isWrong
+    ? fault
+    : others > 0
+      ? `${others} more ${others === 1 ? 'waits' : 'wait'}`
+      : null
   const label = [`Client ${name}`, last && request, answer, badge].filter(Boolean).join(', ')
   return (
     <button
@@ -59,7 +64,11 @@ export const ClientNode = memo(function ClientNode({
         <b>{name}</b> {request}
       </span>
       <span className={styles.answer}>{answer}</span>
-      {badge !== null && <span className={styles.badge}>{badge}</span>}
+      {badge !== null && (
+        <span className={styles.badge} data-waiting={!isWrong}>
+          {badge}
+        </span>
+      )}
     </button>
   )
 })

@@ -12,6 +12,7 @@ import { SelectionBar } from './SelectionBar'
 import { ServerNode } from './ServerNode'
 import { SideNode } from './SideNode'
 import styles from './Stage.module.css'
+import { StageLabels } from './StageLabels'
 import { StageTools } from './StageTools'
 import { flowNodes } from './flow-nodes'
 import { useStage } from '../layout/stage-context'
@@ -61,6 +62,7 @@ export function Flow() {
           <Links />
           <Halves />
           <RequestLines />
+          <StageLabels />
         </div>
         <Flights />
         <SelectionBar />

@@ -6,6 +6,7 @@ import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { linkState } from '../links/LinkLine'
 import styles from './Stage.module.css'
+import { faultLines } from './link-marks'
 import type { Link } from '../layout/stage-layout'
 
 interface LinkListProps {
@@ -40,6 +41,9 @@ interface LinkButtonProps {
 function LinkButton({ link: { a, b }, isFirst, onFocus }: LinkButtonProps) {
   const { clusterStore, viewStore } = useStores()
   const state = useFrameStore(clusterStore, ({ world }) => linkState(world, a, b, false))
+  const faults = useFrameStore(clusterStore, ({ world }) =>
+    world === null ? [] : faultLines(world, a, b),
+  )
   const isSelected = useFrameStore(viewStore, ({ selection }) => {
     return selection?.type === 'link' && selection.a === a && selection.b === b
   })
@@ -63,6 +67,7 @@ function LinkButton({ link: { a, b }, isFirst, onFocus }: LinkButtonProps) {
       >
         Link {a}–{b}
         {said[state]}
+        {faults.map((words) => `, ${words}`).join('')}
       </button>
     </li>
   )

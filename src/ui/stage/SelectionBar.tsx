@@ -1,14 +1,11 @@
-import { get } from '../../lib/persistent-map'
 import { serverId } from '../../raft/index'
 import { modeOf } from '../../store/route'
 import type { Selection } from '../../store/selection-store'
-import type { World } from '../../world/world'
 import { pointAt } from '../layout/lane'
 import type { Point } from '../layout/lane'
 import type { Size } from '../layout/ring'
 import { useStage } from '../layout/stage-context'
 import type { StageLayout } from '../layout/stage-layout'
-import { partGone } from '../links/detail'
 import { logRestMs } from '../logs/log-view'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
@@ -17,7 +14,7 @@ import { useRequest } from '../parts/use-request'
 import styles from './StageTools.module.css'
 import { selectionActions } from './selection-actions'
 
-/** In the sandbox, buttons beside the selected server, link or message. */
+/** In the sandbox, buttons beside the selected server or link. */
 export function SelectionBar() {
   const { viewStore } = useStores()
   const selection = useFrameStore(viewStore, (state) =>
@@ -33,7 +30,7 @@ function Buttons({ selection }: { readonly selection: Selection }) {
   const isPhone = useIsPhone()
   const world = useFrameStore(clusterStore, (state) => state.world, logRestMs)
   const actions = selectionActions(world, selection)
-  const anchor = world && anchorOf(selection, world, layout)
+  const anchor = anchorOf(selection, layout)
   if (anchor === null || actions.length === 0) return null
   const width = actions.reduce((sum, { label }) => sum + 20 + 6.5 * label.length, 0)
   const size = { width, height: isPhone ? 44 : 28 }
@@ -59,17 +56,10 @@ function Buttons({ selection }: { readonly selection: Selection }) {
   )
 }
 
-function anchorOf(selection: Selection, world: World, layout: StageLayout): Point | null {
+function anchorOf(selection: Selection, layout: StageLayout): Point | null {
   if (selection.type === 'server') return layout.servers.get(selection.server) ?? null
-  if (selection.type === 'link') {
-    const line = layout.line(selection.a, selection.b)
-    return line && pointAt(line, 0.5)
-  }
-  const flight = selection.type === 'message' ? get(world.inFlight, selection.id) : undefined
-  if (flight === undefined) return null
-  const lane = layout.lane(flight.from, flight.to)
-  // A button that moved with the message would be hard to hit.
-  return lane && pointAt(lane, world.perMille === 0 ? partGone(flight, world.at) : 0.5)
+  const line = selection.type === 'link' ? layout.line(selection.a, selection.b) : null
+  return line && pointAt(line, 0.5)
 }
 
 /** The middle of a box beside a point, inside the stage, where it covers the least. */

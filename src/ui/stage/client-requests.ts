@@ -36,7 +36,10 @@ export function activeClients(state: Shown): readonly string[] {
 
 export function lastRequestOf({ world, recent }: Shown, id: string): LastRequest | null {
   const client = world?.clients[id]
-  return (client && pendingOf(client)) ?? requestsAfter(recent).get(id) ?? null
+  const waiting = (client && pendingOf(client)) ?? null
+  const known = requestsAfter(recent).get(id) ?? null
+  // A command may be answered while an earlier one still waits.
+  return waiting !== null && waiting.serial >= (known?.serial ?? 0) ? waiting : known
 }
 
 function pendingOf({ pending, registration }: Client): LastRequest | null {
@@ -69,6 +72,7 @@ function fold(requests: Map<string, LastRequest>, { record, applied, event }: Re
         .map(({ message }) => message)
         .filter((message) => message.type === 'ClientResponse')
         .findLast((message) => message.serial === serial)
+      if (serial < (requests.get(record.client)?.serial ?? 0)) continue
       requests.set(record.client, {
         serial,
         operation,

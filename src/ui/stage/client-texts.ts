@@ -23,12 +23,12 @@ export function clientTexts(last: LastRequest | null): ClientTexts {
 
 function requestText(operation: Operation | null): string {
   if (operation === null) return 'register'
-  if (operation.type === 'get') return `read ${quoted(operation.key)}`
+  if (operation.type === 'get') return `get ${quoted(operation.key)}`
   if (operation.type === 'delete' || operation.type === 'exists')
     return `${operation.type} ${quoted(operation.key)}`
   const command = shortOperation(operation)
-  // A long command needs the whole line.
-  return command.length > 5 ? command : `write ${command}`
+  // Other commands have signs of their own, and a long one needs the whole line.
+  return command.length > 5 || operation.type !== 'put' ? command : `put ${command}`
 }
 
 const failures = {

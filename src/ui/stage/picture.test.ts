@@ -35,18 +35,18 @@ describe('the clients on the stage', () => {
     ['hb S1', []],
     [
       'mark a; put A x=1 @S1; mark b; fork a; put B x=2 @S1; fork b; settle',
-      ['A write x=1, S1: done'],
+      ['A put x=1, S1: done'],
     ],
-    ['put A x=1 @S1', ['A write x=1, waits for S1']],
-    ['put A x=1 @S2', ['A write x=1, S2: ask S1']],
-    ['put A x=1 @S1; crash S1', ['A write x=1, S1: no answer']],
-    ['get A x @S2 mode=local', ['A read x, S2: no x']],
+    ['put A x=1 @S1', ['A put x=1, waits for S1']],
+    ['put A x=1 @S2', ['A put x=1, S2: ask S1']],
+    ['put A x=1 @S1; crash S1', ['A put x=1, S1: no answer']],
+    ['get A x @S2 mode=local', ['A get x, S2: no x']],
     [
       'put A x=1 @S1; settle; get B x @S1 mode=readindex; settle',
-      ['A write x=1, S1: done', 'B read x, S1: x=1'],
+      ['A put x=1, S1: done', 'B get x, S1: x=1'],
     ],
-    ['put A x=1 @S1; mark m; settle; put B x=2 @S1; fork m', ['A write x=1, waits for S1']],
-    ['put A x=1 @S1; mark m; settle; fork m; put B x=2 @S1; fork m', ['A write x=1, waits for S1']],
+    ['put A x=1 @S1; mark m; settle; put B x=2 @S1; fork m', ['A put x=1, waits for S1']],
+    ['put A x=1 @S1; mark m; settle; fork m; put B x=2 @S1; fork m', ['A put x=1, waits for S1']],
   ])('after %s', async (lines, cards) => {
     expect((await after(lines)).cards()).toEqual(cards)
   })
@@ -55,7 +55,7 @@ describe('the clients on the stage', () => {
     const asked = (await after('put A x=1 @S1')).world?.count ?? 0
     const { cluster, cards } = await after('put A x=1 @S1; settle; put B x=2 @S1')
     await cluster.goTo(asked)
-    expect(cards()).toEqual(['A write x=1, waits for S1'])
+    expect(cards()).toEqual(['A put x=1, waits for S1'])
   })
 
   it('leave with their scenario', async () => {

@@ -1,11 +1,13 @@
-import { get } from '../../lib/persistent-map'
+import { shallow } from 'zustand/vanilla/shallow'
+
 import type { ServerId } from '../../raft/index'
-import { isCut, ruleOf } from '../../server/links'
+import { isCut, isServer, ruleOf } from '../../server/links'
 import type { Peer } from '../../server/messages'
 import type { Selection } from '../../store/selection-store'
 import { serversOf } from '../../world/queries'
 import type { Request } from '../../world/request'
 import type { World } from '../../world/world'
+import { nextPut } from '../commands/command-target'
 
 interface SelectionAction {
   readonly label: string
@@ -14,16 +16,14 @@ interface SelectionAction {
   readonly requests: readonly Request[]
 }
 
-/** The sandbox's main actions for the selected server, link or message. */
+/** The sandbox's main actions for the selected server or link. */
 export function selectionActions(
   world: World | null,
   selection: Selection,
 ): readonly SelectionAction[] {
   if (world === null) return []
   if (selection.type === 'server') return serverActions(world, selection.server)
-  if (selection.type === 'link') return linkActions(world, selection.a, selection.b)
-  if (selection.type !== 'message' || get(world.inFlight, selection.id) === undefined) return []
-  return [action('Lose', 'this message', { type: 'drop', message: selection.id })]
+  return selection.type === 'link' ? linkActions(world, selection.a, selection.b) : []
 }
 
 function serverActions(world: World, server: ServerId): readonly SelectionAction[] {
@@ -32,19 +32,10 @@ function serverActions(world: World, server: ServerId): readonly SelectionAction
   const object = 'this server'
   if (slot.status === 'down' || slot.status === 'refused')
     return [action('Restart', object, { type: 'restart', server })]
-  // A new value each time, so that the write can be followed.
-  const value = String(Math.max(1, ...Object.values(world.clients).map((one) => one.nextSerial)))
   return [
     action('Crash', object, { type: 'crash', server, fault: null }),
     ...isolation(world, server),
-    action('Write', 'to this server', {
-      type: 'put',
-      key: 'x',
-      value,
-      server,
-      mode: null,
-      as: null,
-    }),
+    action('Put', 'to this server', nextPut(world, server)),
   ]
 }
 
@@ -68,18 +59,23 @@ function linkActions({ links }: World, a: Peer, b: Peer): readonly SelectionActi
   const ways = bothWays(a, b)
   const type = ways.some(({ from, to }) => isCut(links, from, to)) ? 'heal' : 'cut'
   const isLossy = ways.some(({ from, to }) => ruleOf(links, from, to).lossPercent > 0)
-  const losses = ways.map(({ from, to }): Request => ({
-    type: 'link',
-    which: { type: 'one', from, to },
-    rule: { ...ruleOf(links, from, to), lossPercent: isLossy ? 0 : 50 },
-  }))
+  const general = isServer(a) && isServer(b) ? links.servers : links.clients
+  const losses = ways.map(({ from, to }): Request => {
+    const rule = { ...ruleOf(links, from, to), lossPercent: isLossy ? 0 : 50 }
+    // A link that is like the others again follows their later changes.
+    return {
+      type: 'link',
+      which: { type: 'one', from, to },
+      rule: shallow(rule, general) ? null : rule,
+    }
+  })
   return [
     action(
       type === 'heal' ? 'Heal' : 'Cut',
       'this link',
       ...ways.map((way): Request => ({ type, ...way })),
     ),
-    action(isLossy ? 'Lose none' : 'Lose half', 'of its messages', ...losses),
+    action(isLossy ? 'Drop none' : 'Drop half', 'of its messages', ...losses),
   ]
 }
 

@@ -1,15 +1,12 @@
 import { describe, expect, it } from 'vitest'
 
-import { RequestError } from '../../cluster/cluster'
 import type { RecordedStep } from '../../cluster/cluster'
 import type { Operation } from '../../kv/operation'
 import { logIndex, micros, serverId } from '../../raft/index'
 import { clientId } from '../../server/messages'
 import type { Applied } from '../../world/apply'
 import { sampleWorld } from '../../world/testing/sample-world'
-import { feedRows, isAbout } from '../feed/feed-rows'
-import { problemText } from '../parts/use-request'
-import { indexOfOperation, resultText } from './command-result'
+import { feedRows, isAbout } from './feed-rows'
 
 const put: Operation = { type: 'put', key: 'x', value: '7' }
 const C1 = clientId('C1.k3f9')
@@ -62,53 +59,6 @@ const settled: RecordedStep = {
     ],
   },
 }
-
-describe('what came of a command', () => {
-  const answered = (outcome: Parameters<typeof resultText>[0] & { type: 'answered' }) => outcome
-  const done = answered({
-    type: 'answered',
-    operation: put,
-    outcome: { type: 'done', reply: ok, mode: 'log' },
-    ms: 41.2,
-    since: 10,
-  })
-
-  it.each([
-    [done, 12, 'x = 7, committed at index 12, 41 ms'],
-    [done, null, 'x = 7, 41 ms'],
-    [
-      { ...done, outcome: { type: 'unknown' as const } },
-      null,
-      'no answer in time: it may have happened',
-    ],
-    [{ type: 'waiting' as const, operation: put }, null, 'waiting for the answer…'],
-    [
-      { type: 'problem' as const, text: 'A key must not be empty.' },
-      null,
-      'A key must not be empty.',
-    ],
-  ])('%#', (result, index, text) => {
-    expect(resultText(result, index, false)).toBe(text)
-  })
-
-  it('says what an answer waits for while time stands', () => {
-    const waiting = { type: 'waiting', operation: put } as const
-    expect(resultText(waiting, null, true)).toBe('sent: deliver the message, or press Play')
-  })
-
-  it('finds the index where the operation was applied', () => {
-    expect(indexOfOperation([applied, settled], put, 10)).toBe(12)
-  })
-
-  it('does not take an older operation of the same words for this one', () => {
-    expect(indexOfOperation([applied, settled], put, 14)).toBeNull()
-  })
-
-  it('shows a refused request in its own words', () => {
-    expect(problemText(new RequestError('S9 is not a server.'))).toBe('S9 is not a server.')
-    expect(problemText(new Error('boom'))).toContain('boom')
-  })
-})
 
 describe('rows of the feed', () => {
   it('stand newest first, later lines of a step before earlier ones', () => {

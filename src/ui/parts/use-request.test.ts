@@ -1,0 +1,9 @@
+import { expect, it } from 'vitest'
+
+import { RequestError } from '../../cluster/cluster'
+import { problemText } from './use-request'
+
+it('shows a refused request in its own words', () => {
+  expect(problemText(new RequestError('S9 is not a server.'))).toBe('S9 is not a server.')
+  expect(problemText(new Error('boom'))).toContain('boom')
+})
