@@ -2,7 +2,7 @@ import { expect, test } from './pages/test'
 
 test.use({ viewport: { width: 1280, height: 720 } })
 
-test('the four main actions are in view among at most 33 controls, and the rest stays unfolded', async ({
+test('the four main actions are in view among at most 32 controls, and the rest stays unfolded', async ({
   raft,
   view,
 }) => {
@@ -12,14 +12,14 @@ test('the four main actions are in view among at most 33 controls, and the rest 
     await expect(control).toBeInViewport({ ratio: 1 })
   const controls = await view.controls()
   expect(controls).toContain('Send')
-  expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(33)
+  expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(32)
 
   await view.button('Send').click()
   await expect(view.button(/^Client C1, put x=1, S\d: done$/)).toBeVisible()
   await expect(view.values).toHaveText(Array<string>(5).fill('x=1'))
   await expect(view.entriesWith('S3', 'x=1').first()).toBeVisible()
 
-  await view.fold('Members').click()
+  await view.fold('Settings and members').click()
   await loss.press('ArrowRight')
   await expect(view.button('5 % dropped between servers: heal')).toBeVisible()
   await raft.reload()

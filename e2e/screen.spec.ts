@@ -58,6 +58,7 @@ test('what a minority leader is asked has no answer, and the screen does not cal
   // Otherwise it would step down before the command arrives.
   await raft.setOptions({ checkQuorum: false })
   const old = await raft.pauseWithLeader()
+  await view.fold('More faults').click()
   await view.button('Leader alone').click()
   await raft.play()
   await view.command(`put x 1 @${old.id}`)

@@ -1,5 +1,3 @@
-import type { ReactNode } from 'react'
-
 import { count } from '../../explain/words'
 import { isJoint } from '../../raft/index'
 import type { ServerId } from '../../raft/index'
@@ -11,13 +9,12 @@ import { Problem } from '../parts/Section'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { useRequest } from '../parts/use-request'
-import { Fold } from './Fold'
 
 /** The most servers of a cluster. */
 const most = 9
 
 /** The voters, and buttons that change the membership. A single server is promoted or removed in the inspector. */
-export function MembersSection({ children }: { readonly children: ReactNode }) {
+export function MembersSection() {
   const { clusterStore } = useStores()
   const open = useDialogs()
   const { send, problem } = useRequest()
@@ -28,7 +25,8 @@ export function MembersSection({ children }: { readonly children: ReactNode }) {
   if (members === null) return null
   const isFull = servers.length >= most
   return (
-    <Fold title="Members and load" note={noteOf(members)}>
+    <>
+      <h4>Members: {noteOf(members)}</h4>
       <p className={styles.say}>{sentenceOf(members, servers)}</p>
       <div className={styles.row} style={{ marginTop: 6 }}>
         <button
@@ -54,8 +52,7 @@ export function MembersSection({ children }: { readonly children: ReactNode }) {
         </button>
       </div>
       <Problem text={problem} />
-      {children}
-    </Fold>
+    </>
   )
 }
 

@@ -12,7 +12,7 @@ import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { useRequest } from '../parts/use-request'
 
-/** The two usual partitions, and while a link has a fault, the button that heals all. */
+/** The usual partition, and while a link has a fault, the button that heals all. */
 export function PartitionSection() {
   const { cluster, clusterStore } = useStores()
   const { send, run, problem } = useRequest()
@@ -29,20 +29,18 @@ export function PartitionSection() {
     if (world !== null) run(() => endFault(cluster, healAll(world), world.perMille > 0))
   }
   if (servers.length < 2) return null
-  const preset = (label: string, made: Sides) => (
-    <button
-      type="button"
-      className={styles.small}
-      onClick={() => send({ type: 'partition', groups: groupsOf(servers, made) ?? [] })}
-    >
-      {label}
-    </button>
-  )
+  const groups = groupsOf(servers, halves(servers, leader)) ?? []
   return (
     <Section title="Partition">
       <div className={styles.presets}>
-        {preset('Leader alone', leaderAlone(servers, leader))}
-        {preset('Halves', halves(servers, leader))}
+        <button
+          type="button"
+          className={styles.small}
+          title="Splits the servers in two, with the leader on the smaller side"
+          onClick={() => send({ type: 'partition', groups })}
+        >
+          Halves
+        </button>
         {hasFaults && (
           <button
             type="button"
@@ -67,9 +65,14 @@ export function SideChooser() {
   const [chosen, setChosen] = useState<Sides | null>(null)
   const servers = useFrameStore(clusterStore, ({ world }) => serversOf(world))
   const now = useFrameStore(clusterStore, ({ world }) => (world === null ? {} : sidesNow(world)))
+  const leader = useFrameStore(clusterStore, ({ world }) => world && leaderOf(world))
   if (servers.length < 2) return null
   const current = chosen ?? now
   const groups = groupsOf(servers, current)
+  const apply = (wanted: Sides) => {
+    send({ type: 'partition', groups: groupsOf(servers, wanted) ?? [] })
+    setChosen(null)
+  }
   return (
     <>
       <h4>Choose sides</h4>
@@ -78,17 +81,23 @@ export function SideChooser() {
         chosen={current}
         onChoose={(id, side) => setChosen({ ...current, [id]: side })}
       />
-      <button
-        type="button"
-        className={styles.small}
-        disabled={groups === null}
-        onClick={() => {
-          if (groups !== null) send({ type: 'partition', groups })
-          setChosen(null)
-        }}
-      >
-        Apply partition
-      </button>
+      <div className={styles.row}>
+        <button
+          type="button"
+          className={styles.small}
+          disabled={groups === null}
+          onClick={() => apply(current)}
+        >
+          Apply partition
+        </button>
+        <button
+          type="button"
+          className={styles.small}
+          onClick={() => apply(leaderAlone(servers, leader))}
+        >
+          Leader alone
+        </button>
+      </div>
       <Problem text={problem} />
     </>
   )

@@ -36,11 +36,11 @@ export function Controls() {
         <SideChooser />
         <NetworkSection />
       </Fold>
-      <MembersSection>
+      <SettingsSection>
+        <MembersSection />
         {/* A new cluster begins without load. */}
         <LoadSection key={own} />
-      </MembersSection>
-      <SettingsSection />
+      </SettingsSection>
       <div className={styles.legend}>
         <PictureKey isOnSlide={false} />
       </div>

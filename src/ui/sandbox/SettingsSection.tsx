@@ -1,3 +1,5 @@
+import type { ReactNode } from 'react'
+
 import { count } from '../../explain/words'
 import { allRules, paperOptions, productionElections } from '../../raft/index'
 import styles from '../parts/Controls.module.css'
@@ -10,8 +12,8 @@ import { KeptLine } from '../time/KeptLine'
 import { Fold } from './Fold'
 import { TimingSection } from './TimingSection'
 
-/** The kind of Raft, its timeouts, the way to options and rules, and where the cluster is stored. */
-export function SettingsSection() {
+/** Below its children: the kind of Raft, its timeouts, the way to options and rules, and where the cluster is stored. */
+export function SettingsSection({ children }: { readonly children: ReactNode }) {
   const { clusterStore } = useStores()
   const { send, problem } = useRequest()
   const open = useDialogs()
@@ -25,7 +27,12 @@ export function SettingsSection() {
     return preVote && checkQuorum
   })
   return (
-    <Fold title="Settings" note={off === 0 ? 'all rules on' : `! ${count(off, 'rule')} off`}>
+    <Fold
+      title="Settings and members"
+      note={off === 0 ? 'all rules on' : `! ${count(off, 'rule')} off`}
+    >
+      {children}
+      <h4>Rules</h4>
       <label className={styles.check}>
         <input
           type="checkbox"
