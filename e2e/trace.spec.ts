@@ -45,6 +45,7 @@ test('a dropped trace takes a mapping, and survives a lesson and a reload', asyn
   await expect(trace.verdict).toHaveText('Cannot be judged')
   await expect(trace.line).toHaveValue('6')
   await expect(trace.mapping).toHaveValue(/voteGranted/)
+  await expect(trace.mapping).toBeInViewport({ ratio: 1 })
   expect(await view.axe()).toEqual([])
   await trace.mapping.fill('{"voteGranted": "aye"}')
   await trace.press('Apply')

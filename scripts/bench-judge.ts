@@ -5,12 +5,16 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 
 import { decodeStream } from '../src/adapters/decode-text'
+import { explainHistory } from '../src/check/linearizability/explain-history'
+import { clientLimits, TraceClients } from '../src/debug/trace/trace-clients'
 import { TraceJudge } from '../src/judge/judge'
 import { verdictLines } from '../src/judge/report'
+import { traceLimits } from '../src/judge/trace'
 import { fuzzerTraces, raftMessagesIn, recorders, verdictOf } from '../src/sim/testing/run-trace'
 
 /**
  * `npm run bench:judge` judges long traces, each in a process of its own, beside bare JSON.parse of their lines.
+ * `npm run bench:judge -- limits` judges traces that reach the limits, each with a heap of 1 GB.
  * `npm run bench:judge -- seeds [FIRST LAST]` judges correct runs of both fuzzers, and must find nothing.
  */
 const [mode, ...args] = process.argv.slice(2)
@@ -20,10 +24,50 @@ interface Cost {
   readonly megabytes: number
 }
 
+type Send = (src: string, dest: string, body: object, isReply?: boolean) => void
+
+const servers = Array.from({ length: traceLimits.servers }, (_, i) => `n${i}`)
+const rounds = traceLimits.messages / 2
+
+/** Each writes the two messages of a round, in the way that makes the judge keep the most of one sort. */
+const shapes: Readonly<Record<string, (round: number, send: Send) => void>> = {
+  entries(round, send) {
+    const term = 1 + Math.floor((round * (traceLimits.terms - 1)) / rounds)
+    const entries = [0, 1].map((at) => ({ term, command: `${round}.${at}`.padEnd(96, 'é€') }))
+    const [leader = '', follower = ''] = [term, term + 1 + (round % 5)].map(
+      (at) => servers[at % 100],
+    )
+    const position = { prevLogIndex: 1, prevLogTerm: 0, leaderCommit: 0 }
+    const prevLogIndex = 1 + 2 * (round % 4)
+    send(leader, follower, {
+      term,
+      ...position,
+      ...(round % 4 > 0 && { prevLogIndex, prevLogTerm: term }),
+      entries,
+    })
+    send(follower, leader, { term, success: true }, true)
+  },
+  votes(round, send) {
+    const term = 1 + Math.floor((round * (traceLimits.terms - 1)) / rounds)
+    const [candidate = '', voter = ''] = [round, round + 50].map((at) => servers[at % 100])
+    send(candidate, voter, { term, lastLogIndex: 0, lastLogTerm: 0 })
+    send(voter, candidate, { term, voteGranted: true }, true)
+  },
+  clients(round, send) {
+    if (round >= clientLimits.messages / 2) return shapes.entries?.(round, send)
+    const client = `c${round}`
+    send(client, 'n0', { type: 'write', key: round, value: 'é€'.repeat(100) })
+    send('n0', client, { type: 'write_ok' }, true)
+  },
+}
+
 if (mode === undefined) benchmark()
 else if (mode === 'seeds') judgeSeeds(Number(args[0] ?? 1), Number(args[1] ?? 1000))
+else if (mode === 'limits')
+  for (const shape of args.length > 0 ? args : Object.keys(shapes)) judgeInChild(shape)
+else if (mode === 'fill') fill(args[0] ?? '')
 else if (mode === 'judge' || mode === 'parse') await measureHere(mode, args[0] ?? '')
-else throw new Error('Usage: npm run bench:judge [-- seeds [FIRST LAST]]')
+else throw new Error('Usage: npm run bench:judge [-- limits | seeds [FIRST LAST]]')
 
 function benchmark(): void {
   const folder = mkdtempSync(join(tmpdir(), 'raft-bench-'))
@@ -116,6 +160,37 @@ function writeTrace(file: string, size: number, ids: string): void {
         .join(''),
     )
   }
+}
+
+function judgeInChild(shape: string): void {
+  const flags = ['--max-old-space-size=1024', '--expose-gc']
+  execFileSync(process.execPath, [...flags, import.meta.filename, 'fill', shape], {
+    stdio: 'inherit',
+  })
+}
+
+function fill(shape: string): void {
+  const clients = new TraceClients()
+  const judge = new TraceJudge({
+    onEvent: (event, knowledge) => clients.take(event, knowledge, event.line),
+  })
+  const write = (event: object): void => judge.write(`${JSON.stringify(event)}\n`)
+  let count = 0
+  const send: Send = (src, dest, fields, isReply) => {
+    const id = String(++count).padStart(30, 'm')
+    const body = { ...fields, msg_id: count, ...(isReply && { in_reply_to: count - 1 }) }
+    write({ ev: 'send', id, src, dest, body })
+    write({ ev: 'recv', id })
+  }
+  write({ ev: 'start', nodes: servers, membersChange: true })
+  for (let round = 0; round < rounds; round++) shapes[shape]?.(round, send)
+  globalThis.gc?.()
+  const megabytes = Math.round(process.memoryUsage().heapUsed / 1e6)
+  const verdict = judge.end()
+  const history = explainHistory(clients.history(verdict))
+  console.log(
+    `${shape}: ${count} messages, ${megabytes} MB kept. ${verdict.result}, ${history.verdict}.`,
+  )
 }
 
 function judgeSeeds(first: number, last: number): void {

@@ -1,9 +1,13 @@
 import { readFileSync } from 'node:fs'
 import { Readable } from 'node:stream'
+import { gzipSync } from 'node:zlib'
 
 import { expect, it } from 'vitest'
 
 import { decodeStream } from '../../src/adapters/decode-text'
+import { explainHistory } from '../../src/check/linearizability/explain-history'
+import { inSlices } from '../../src/debug/sharing/in-slices'
+import { readTrace } from '../../src/debug/trace/read-trace'
 import { rules } from '../../src/judge/rules'
 import { spellings } from '../../src/judge/spellings'
 import { replicated } from '../../src/judge/testing/trace-builder'
@@ -43,6 +47,46 @@ it('exits with 2 until a mapping makes the replies readable', async () => {
   expect(await cli('judge', path, '--mapping', file('bad.json', '{success'))).toMatchObject({
     exitCode: 2,
     stderr: expect.stringContaining('bad.json: The mapping is not JSON'),
+  })
+})
+
+/** A write is acknowledged, and then a read at another server misses it. */
+function staleRead(reader = 'c2'): string {
+  const t = replicated()
+  t.send('c1', 'a', { type: 'write', msg_id: 1, key: 0, value: 7 })
+  t.send('a', 'c1', { type: 'write_ok', in_reply_to: 1 })
+  t.send(reader, 'c', { type: 'read', msg_id: 1, key: 0 })
+  t.send('c', reader, { type: 'error', code: 20, in_reply_to: 1 })
+  return t.text()
+}
+
+it("begins with the page's sentence about a stale read, also in a compressed file", async () => {
+  const text = staleRead('c2\nNothing forbidden')
+  const { sentence } = explainHistory((await inSlices(readTrace(text))).clients)
+  const path = file('stale.jsonl.gz', gzipSync(text))
+  const { exitCode, stdout } = await cli('judge', path)
+  expect(exitCode).toBe(1)
+  expect(sentence).toContain('is absent (line 16)')
+  expect(stdout.split('\n')[0]).toBe(`Not linearizable: ${sentence}`)
+  expect(JSON.parse((await cli('judge', '--json', path)).stdout)).toMatchObject({
+    result: 'not linearizable',
+    clients: { verdict: 'illegal', sentence },
+  })
+})
+
+it.each([
+  ['a write that it cannot read', '"type":"write"', '"type":"put"', /^Not known: line 10/],
+  [
+    'joined logs',
+    /"id":1[24],"src"/g,
+    (id: string) => `"t":${id.includes('2') ? 9 : 1},${id}`,
+    /^Not known: at line 14/,
+  ],
+])('does not accuse the clients after %s', async (_, from, to, stdout) => {
+  const text = staleRead().replaceAll(from, typeof to === 'string' ? () => to : to)
+  expect(await cli('judge', file('clients.jsonl', text))).toMatchObject({
+    exitCode: 2,
+    stdout: expect.stringMatching(stdout),
   })
 })
 

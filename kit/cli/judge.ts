@@ -3,14 +3,21 @@ import { statSync } from 'node:fs'
 import { Option } from 'commander'
 
 import { decodeStream } from '../../src/adapters/decode-text'
+import {
+  type ExplainedHistory,
+  explainHistory,
+} from '../../src/check/linearizability/explain-history'
+import type { History } from '../../src/check/linearizability/history'
+import { TraceClients } from '../../src/debug/trace/trace-clients'
+import { noHistory, resultOf } from '../../src/debug/trace/trace-result'
 import { TraceJudge } from '../../src/judge/judge'
 import { type Mapping, parseMapping } from '../../src/judge/mapping'
-import { looksLikeTrace } from '../../src/judge/reader'
 import { verdictJson, verdictLines } from '../../src/judge/report'
 import type { Verdict } from '../../src/judge/verdict'
+import { kindOfInput, sniffLength, wrongInput } from '../../src/lib/input-kind'
 import { reasonOf } from '../../src/lib/reason-of'
 import type { Command } from './command'
-import { type Input, readChunks, readInput, reportEachFile } from './input'
+import { type Input, readChunks, readInput, type Report, reportEachFile } from './input'
 import { openTrace } from './open-trace'
 
 export const judge: Command<{ mapping?: string; open?: true }> = {
@@ -28,20 +35,40 @@ export const judge: Command<{ mapping?: string; open?: true }> = {
     const mapping = mappingFile === undefined ? undefined : await readMapping(mappingFile)
     const judged: string[] = []
     const exitCode = await reportEachFile(files, { json }, async (file, { progress }) => {
-      const verdict = await judgeFile(file, mapping, progress)
+      const { verdict, clients } = await judgeFile(file, mapping, progress)
       judged.push(file)
-      return {
-        exitCode: exitCodes[verdict.result],
-        lines: verdictLines(verdict),
-        json: verdictJson(verdict),
-      }
+      const history =
+        clients.operations.length === 0
+          ? noHistory
+          : explainHistory(clients, (used) => progress('searching', used))
+      return reportOf(verdict, history)
     })
     if (open && judged[0] !== undefined) await openTrace(judged[0], mapping?.json)
     return exitCode
   },
 }
 
-const exitCodes = { 'nothing forbidden': 0, forbidden: 1, 'cannot be judged': 2 } as const
+const exitCodes = {
+  'nothing forbidden': 0,
+  forbidden: 1,
+  'not linearizable': 1,
+  'cannot be judged': 2,
+} as const
+
+/** What decides the result comes first. */
+function reportOf(verdict: Verdict, history: ExplainedHistory): Report {
+  const result = resultOf(verdict.result, history.verdict)
+  const { sentence, notes = [] } = history
+  const said = history.verdict === 'illegal' ? `Not linearizable: ${sentence}` : sentence
+  const traffic = verdictLines(verdict)
+  const hasClients = history !== noHistory || "clients' messages" in verdict.skipped
+  const lines =
+    result === verdict.result
+      ? [...traffic, ...(hasClients ? [`Clients: ${said}`, ...notes] : [])]
+      : [said, ...notes, '', `Between the servers: ${traffic[0]}`, ...traffic.slice(1)]
+  const clients = { verdict: history.verdict, sentence, notes }
+  return { exitCode: exitCodes[result], lines, json: { ...verdictJson(verdict), result, clients } }
+}
 
 /** Throws a sentence that begins with the file's name. */
 export async function readMapping(file: string): Promise<Mapping> {
@@ -58,36 +85,32 @@ async function judgeFile(
   file: string,
   mapping: Mapping | undefined,
   progress: Input['progress'],
-): Promise<Verdict> {
+): Promise<{ readonly verdict: Verdict; readonly clients: History }> {
   if (/^(https?:\/\/|#\/)/i.test(file))
     throw new Error('A trace must be a file. Give a link to a run to `replay`.')
-  const traceJudge = new TraceJudge({ mapping })
+  let events = 0
+  const clients = new TraceClients()
+  const traceJudge = new TraceJudge({
+    mapping,
+    onEvent: (event, knowledge) => clients.take(event, knowledge, ++events),
+  })
   let beginning = ''
   let size: number | undefined
   let done = 0
-  for await (const text of decodeStream(readChunks(file))) {
-    if (beginning.length < 4096) {
-      beginning += text
-      if (/^\s*\{[^{]*"kind"\s*:\s*"raft-playground-run"/.test(beginning))
-        throw new Error('This is a run of the playground, not a trace. Give it to `replay`.')
-    }
+  for await (const text of decodeStream(readChunks(file), Infinity)) {
+    // A run is one long line, which would reach the limit before it could be named.
+    if (beginning === '' && kindOfInput(text) === 'run') refuseOtherKind(text)
+    if (beginning.length < sniffLength) beginning += text
     traceJudge.write(text)
     size ??= file === '-' ? 0 : statSync(file).size
     if (size > 0) progress('judging', Math.min(1, (done += text.length) / size))
   }
   const verdict = traceJudge.end()
-  const isOtherFormat = verdict.read.messages === 0 && !looksLikeTrace(beginning)
-  const hint = isOtherFormat ? otherFormats.find(([pattern]) => pattern.test(beginning)) : undefined
-  if (hint !== undefined) throw new Error(hint[1])
-  return verdict
+  if (verdict.read.messages === 0) refuseOtherKind(beginning)
+  return { verdict, clients: clients.history(verdict) }
 }
 
-const otherFormats: readonly (readonly [RegExp, string])[] = [
-  [/:invoke\b|"invoke"/, 'This is a history of operations, not a trace. Give it to `check`.'],
-  [/^cluster\s/m, 'This is a scenario, not a trace. Give it to `run`.'],
-  [
-    /raft-playground-run|#\/run\?/,
-    'This is a run of the playground, not a trace. Give it to `replay`.',
-  ],
-  [/^(.‹|PK)\p{Cc}/u, 'This file is compressed. Unpack it first.'],
-]
+function refuseOtherKind(beginning: string): void {
+  const refusal = wrongInput(kindOfInput(beginning), ['trace'])
+  if (refusal !== null) throw new Error(refusal)
+}

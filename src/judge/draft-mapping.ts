@@ -27,16 +27,23 @@ export function about(
   return { text: `Line ${line}: ${subject} ${predicate}`, fields }
 }
 
-/** The part of a mapping that says what kind of message this is. */
-export function draftType({ sent, body }: SendEvent, mapping: Mapping, guess?: string): JsonObject {
+/** The part of a mapping that says what kind of message this is. Null if it has no name to tell it from others. */
+export function draftType(
+  { sent, body }: SendEvent,
+  mapping: Mapping,
+  guess?: string,
+): JsonObject | null {
   const texts = leavesOf(body).filter(
     ({ key, value }) => typeof value !== 'object' && /kind|method|rpc|name|tag|action/.test(key),
   )
-  if (sent.name === '' && mapping.typePath === null && texts.length > 0)
-    return { type: placeholder(texts) }
+  if (sent.name === '')
+    return mapping.typePath === null && texts.length > 0 ? { type: placeholder(texts) } : null
   const kinds = 'RequestVote, AppendEntries, InstallSnapshot, one of them with Reply, or ignore'
   return { types: { [sent.name]: `<${guess ?? kinds}>` } }
 }
+
+export const askForName = (draft: JsonObject | null): string =>
+  draft === null ? ' Give each message its name in "type".' : ''
 
 export const isAnswer = (field: Field): boolean => field === 'success' || field === 'voteGranted'
 

@@ -5,6 +5,7 @@ import {
   candidatesFor,
   contentOf,
   about,
+  askForName,
   type Excerpt,
   excerptOf,
   draftField,
@@ -182,9 +183,13 @@ export class FieldCensus {
     const hasList = leavesOf(body).some(({ value }) => Array.isArray(value))
     const id = `types.${sent.name}`
     if (this.others.has(id) || this.others.size >= maxKept) return
+    const draft = draftType(event, this.mapping, hasList ? 'AppendEntries' : undefined)
     this.others.set(id, {
-      ...about(excerptOf(event), "seems to be Raft's, but its fields don't tell its kind."),
-      draft: draftType(event, this.mapping, hasList ? 'AppendEntries' : undefined),
+      ...about(
+        excerptOf(event),
+        `seems to be Raft's, but its fields don't tell its kind.${askForName(draft)}`,
+      ),
+      draft,
       undermines: 'all',
       from: line,
     })

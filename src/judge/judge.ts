@@ -207,7 +207,10 @@ export class TraceJudge {
       this.finding = null
       this.later.clear()
     }
-    const told = doubts.filter((doubt) => !doubt.allowsPass || undermining.includes(doubt))
+    const told = [
+      ...doubts.filter((doubt) => !doubt.allowsPass),
+      ...undermining.filter((doubt) => doubt.allowsPass),
+    ]
     for (const [at, { text, fields }] of told.entries()) {
       const isListed = fields === undefined || fields === told[at - 1]?.fields
       const problem = printable(isListed ? text : `${text} Its fields: ${fields}.`, 1200)
@@ -243,13 +246,13 @@ export class TraceJudge {
     this.whileDown += counts.whileDown
     read.applies += counts.applies
     const stood = (run.servers.get(finding?.node ?? '')?.candidacies.size ?? 0) > 0
-    const disorder = order.doubts(run.servers.size, stood)
+    const disorder = order.doubts(Math.max(run.members.size, run.servers.size), stood)
     this.isOrdered &&= disorder.every(({ allowsPass }) => allowsPass)
     // A gap has been reported already, and explains why messages are missing.
     const missing = missingTraffic(run, order, runLine).map((doubt) =>
       run.hasGap ? { ...doubt, allowsPass: true } : doubt,
     )
-    this.weigh([...unknown.doubts(run), ...disorder, ...missing], runLine)
+    this.weigh([...unknown.doubts(run), ...missing, ...disorder], runLine)
     if (order.firstFall !== null && this.isOrdered && !this.remarks.has('time-falls')) {
       const text = 'the time goes back. The verdict rests on the order of the lines.'
       this.remarks.set('time-falls', { text, line: order.firstFall, count: 1 })

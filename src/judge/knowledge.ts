@@ -147,6 +147,8 @@ export class Knowledge {
   /** 1 if indexes begin at 0 and leaderCommit may be the number of committed entries. */
   commitOffset = 0
   sightings = 0
+  /** How many spans messages keep beyond their first. */
+  extraSpans = 0
   private commandCharacters = 0
   readonly terms = new Set<number>()
   readonly counts = {

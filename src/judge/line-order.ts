@@ -15,7 +15,7 @@ export class LineOrder {
   private falls = 0
   private lines = 0
   private messages = 0
-  private hasRecv = false
+  private deliveries = 0
   /** The last six times with their lines. */
   private readonly recent: { readonly t: number; readonly line: number }[] = []
   /** Where three lines in a row are all earlier than the three above them. */
@@ -43,14 +43,14 @@ export class LineOrder {
     if (isMessage ? !('term' in event.sent.message) : !('node' in event)) return
     // Boot lines at the top belong to no server's log.
     if (this.messages === 0 && !isMessage) return
-    if (event.ev === 'recv') this.hasRecv = true
+    if (event.ev === 'recv') this.deliveries++
     if (event.ev === 'send') this.takeMessage(event.sent.src, event.sent.dest, line)
     if (t === null) return
     const receiver = isMessage ? event.sent.dest : 'node' in event ? event.node : ''
     const actor = event.ev === 'send' ? event.sent.src : receiver
     this.takeTime(t, line, [receiver, isMessage ? event.sent.src : receiver])
     if (t >= (this.latest.get(actor)?.t ?? t)) this.latest.set(actor, { t, line })
-    const isInput = event.ev !== 'send' || !this.hasRecv
+    const isInput = event.ev !== 'send' || this.deliveries === 0
     if (isInput && receiver === this.accused?.node && t < this.accused.t) this.misplaced ??= line
   }
 
@@ -80,14 +80,17 @@ export class LineOrder {
         undermines: orderRules,
         allowsPass: true,
       })
-    else if (isGrouped && this.lines === 0 && (isLong || !this.hasRecv))
+    else if (isGrouped && this.lines === 0 && (isLong || this.deliveries === 0))
       doubts.push({
         text: `Line ${[...senders.values()][1]}: each server's messages follow the last one's, as if their logs were joined. ${oneObserver}`,
         undermines: orderRules,
         allowsPass: !isLong,
       })
-    const hub = this.hubs?.includes(accused?.node ?? '') === false ? this.hubs[0] : undefined
-    if (hub !== undefined && (isLong || (stood && this.ends.size > 2)))
+    // A server's own log doesn't show the messages that were lost on their way to it.
+    const isMostLost = this.deliveries > 0 && this.deliveries < this.messages / 4
+    const hub = this.hubs?.find((each) => each !== accused?.node)
+    const mayHide = servers > 2 && !isMostLost && (isLong || (stood && this.ends.size > 2))
+    if (hub !== undefined && mayHide)
       doubts.push({
         text: `Line ${accused?.line}: the verdict depends on what ${label(accused?.node ?? '')} got from other servers, but every message is from or to ${label(hub)}, as in its own log. ${oneObserver}`,
         undermines: absenceRules,

@@ -53,6 +53,8 @@ function observeSend(run: Knowledge, event: SendEvent): void {
     holdingBefore: null,
   }
   run.transits[sent.serial] = transit
+  run.extraSpans += (transit.spans?.length ?? 1) - 1
+  checkLimit('changes of term between unacknowledged entries', run.extraSpans, line)
   if (message.kind === 'RequestVote' || isFromLeader(message)) {
     if (message.kind !== 'RequestVote') server.mayHave.set(message.term, Infinity)
     if (!isZombie) {

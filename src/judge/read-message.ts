@@ -181,7 +181,9 @@ function requestKindOf({ body, fields, named: { family }, request }: Draft): Kin
     if (has('lastIncludedIndex') || request === null) return 'InstallSnapshot'
     return request.kind === 'AppendEntriesReply' ? 'InstallSnapshot' : 'InstallSnapshotReply'
   }
-  if (family === 'vote') return 'RequestVote'
+  const hasLog = has('entries') || has('leaderCommit') || has('lastIncludedIndex')
+  const isCandidacy = has('term') && has('lastLogTerm') && !hasLog
+  if (family === 'vote' || (family === null && isCandidacy)) return 'RequestVote'
   // It may be a forwarded operation of a key-value store.
   if (family === 'append' && !hasPrevious && !has('term')) return 'unreadable'
   if (hasPrevious || family === 'append' || (has('entries') && has('term'))) return 'AppendEntries'
@@ -205,7 +207,7 @@ function isPreVote(draft: Draft): boolean {
 /** A request for votes that says in some other way that it may be a pre-vote must not count as a real one. */
 function readVoteRequest(draft: Draft): Message {
   const { root, fields, mapping } = draft
-  const isSettled = fields.preVote !== undefined || mapping.fields.has('preVote')
+  const isSettled = fields.preVote !== undefined || mapping.fields.get('preVote')?.path === null
   for (const { key, value } of isSettled ? [] : leavesOf(root)) {
     const isNamed = typeof value === 'string' && /^(campaign)?pre.?(vote|elect)/i.test(value)
     const isFlag = /pre(vot|elect|cand)|^(is)?(pre|dryrun|probe|trial)$/.test(key)

@@ -12,10 +12,6 @@ import { checkLimit, type JsonObject, type Message, type Sent, type TraceEvent }
 
 type Id = string | number
 
-/** Whether the beginning of a file has a line of a trace. */
-export const looksLikeTrace = (text: string): boolean =>
-  /[{,]\s*"ev"\s*:\s*"(start|send|recv|boot)"/.test(text.slice(0, 1_000_000))
-
 /** How far the reader looks ahead to learn what a null index is. */
 const maxWaiting = { events: 5000, characters: 8_000_000 }
 
@@ -203,7 +199,8 @@ export class TraceReader {
     const keyOf = (...ends: string[]): string =>
       [...ends, name, message.lastIncludedIndex].join('\n')
     const fields = Object.keys(body).length
-    snapshotFields.set(keyOf(src, dest), fields)
+    const key = keyOf(src, dest)
+    snapshotFields.set(snapshotFields.has(key) ? key : this.keep(key), fields)
     return fields < (snapshotFields.get(keyOf(dest, src)) ?? 0)
   }
 
@@ -240,6 +237,7 @@ export class TraceReader {
     if (msgId === null) return
     // A forwarded message keeps its client's number, which the server may use too.
     const pair = `${sent.src}\n${sent.dest}${sent.message.kind === 'other' ? '\nother' : ''}`
+    if (!byMsgId.has(pair)) this.keep(pair)
     const ids = byMsgId.get(pair) ?? new Map<Id, Sent | null>()
     // A restarted process counts from 1 again, so a reply with a reused number may answer either request.
     byMsgId.set(

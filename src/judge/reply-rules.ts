@@ -106,7 +106,7 @@ function checkAcceptance(
       [citeRequest(request)],
       previous.index,
     )
-  assumeStored(server, request)
+  assumeStored(run, server, request)
   // A follower may take only a part, and say so.
   const index = Math.min(endOf(append), matchIndex ?? Infinity)
   const term = run.termInLeaderLog(append.term, index)

@@ -129,6 +129,7 @@ export const traceLimits = {
   terms: 100_000,
   /** Counted once for each leader that sends them. */
   entries: 1_000_000,
+  'changes of term between unacknowledged entries': 1_000_000,
   /** Each entry's command counts once, and once more if it is applied. */
   'characters of commands': 100_000_000,
   'characters of names and ids': 40_000_000,

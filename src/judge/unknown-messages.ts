@@ -1,5 +1,5 @@
 import { absenceRules, type Doubt, holdingRules } from './doubt'
-import { about, draftType, type Excerpt, excerptOf } from './draft-mapping'
+import { about, askForName, draftType, type Excerpt, excerptOf } from './draft-mapping'
 import { integer, isRoutingKey, leavesOf } from './fields'
 import type { Knowledge } from './knowledge'
 import { type Mapping, meaningOf } from './mapping'
@@ -8,7 +8,7 @@ import type { JsonObject, SendEvent, Sent } from './trace'
 
 interface Sample {
   readonly excerpt: Excerpt
-  readonly draft: JsonObject
+  readonly draft: JsonObject | null
   /** It has something like a term, or a list and a number. */
   readonly resemblesRaft: boolean
   /** It has a number, a flag or a list, as any vote or acknowledgement would. */
@@ -70,7 +70,7 @@ export class UnknownMessages {
     return [...this.samples.values()].map((sample, at) => ({
       ...about(
         sample.excerpt,
-        `is skipped, but may be Raft's.${isMost && at === 0 ? ` ${share}` : ''}`,
+        `is skipped, but may be Raft's.${askForName(sample.draft)}${isMost && at === 0 ? ` ${share}` : ''}`,
       ),
       draft: sample.draft,
       from: sample.excerpt.line,

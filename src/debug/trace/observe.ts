@@ -1,5 +1,5 @@
 import type { Knowledge } from '../../judge/knowledge'
-import type { JsonObject, Message, Sent, TraceEvent } from '../../judge/trace'
+import type { Message, SendEvent, Sent, TraceEvent } from '../../judge/trace'
 import { unobserved } from './trace-run'
 import type { Content, ObservedServer, TraceMessage, TraceStep } from './trace-run'
 import { clip } from './trace-words'
@@ -13,10 +13,7 @@ export interface Observation {
   readonly servers: Set<string>
   readonly steps: DraftStep[]
   readonly messages: Map<Sent | null, DraftMessage>
-  readonly clientMessages: { src: string; dest: string; body: JsonObject; event: number }[]
   firstIndex: number
-  /** Its beginning or a line is missing. That may be a write, so the values that clients read can't be judged. */
-  isIncomplete: boolean
 }
 
 export function newObservation(): Observation {
@@ -24,9 +21,7 @@ export function newObservation(): Observation {
     servers: new Set(),
     steps: [],
     messages: new Map(),
-    clientMessages: [],
     firstIndex: 1,
-    isIncomplete: false,
   }
 }
 
@@ -61,7 +56,6 @@ function stepOf(run: Observation, traced: TraceEvent, event: number): Partial<Dr
   switch (traced.ev) {
     case 'start':
       for (const node of traced.nodes) run.servers.add(node)
-      run.isIncomplete = traced.late
       return { note: 'the trace begins' }
     case 'send':
       if (traced.sent.message.kind === 'zombie')
@@ -88,7 +82,6 @@ function stepOf(run: Observation, traced: TraceEvent, event: number): Partial<Dr
         note: `applies ${traced.isSnapshot ? 'snapshot ' : ''}${traced.index}`,
       }
     case 'gap':
-      run.isIncomplete = true
       return { note: clip(traced.reason, 200) }
     case 'other': {
       const { ev, node } = traced.json
@@ -98,14 +91,9 @@ function stepOf(run: Observation, traced: TraceEvent, event: number): Partial<Dr
   }
 }
 
-function addMessage(
-  run: Observation,
-  { sent, request, body }: Extract<TraceEvent, { ev: 'send' }>,
-  event: number,
-): DraftMessage {
+function addMessage(run: Observation, { sent, request }: SendEvent, event: number): DraftMessage {
   const { src, dest, message } = sent
   if ('term' in message) run.servers.add(src).add(dest)
-  if (message.kind === 'client') run.clientMessages.push({ src, dest, body, event })
   if (message.kind === 'AppendEntries' && message.prevLogIndex < 0) run.firstIndex = 0
   const name = sent.name || ('term' in message ? message.kind : 'a message')
   const added: DraftMessage = {

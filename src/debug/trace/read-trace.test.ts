@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
+import { replicated } from '../../judge/testing/trace-builder'
 import { slice } from '../../lib/persistent-list'
 import { inSlices } from '../sharing/in-slices'
 import { checkTraceSize, readMapping, readTrace } from './read-trace'
@@ -72,13 +73,24 @@ describe('a trace in the page', () => {
     expect(three.steps[0]?.event).toBe(34)
     expect(forbidden(three)).toMatchObject([{ event: 77 }])
     expect(observedEntry(serverAt(three, 66, 'n2'), 1)?.command).toBe('"x=1"')
-    expect(new Set(three.operations.map(({ operation }) => operation.key)).size).toBe(3)
+    expect(new Set(three.clients.operations.map(({ operation }) => operation.key)).size).toBe(3)
   })
 
   it('does not judge the clients if a write may be missing', async () => {
-    expect(run.operations).toHaveLength(2)
-    expect((await read(sample.replace('"value":1,', '"val'))).operations).toEqual([])
-    expect((await read(sample.replace('"compacts":false', '"late":true'))).operations).toEqual([])
+    expect(run.clients.operations).toHaveLength(2)
+    expect((await read(sample.replace('"value":1,', '"val'))).clients.operations).toEqual([])
+    expect(
+      (await read(sample.replace('"compacts":false', '"late":true'))).clients.operations,
+    ).toEqual([])
+  })
+
+  it("does not judge the clients in a follower's own log", async () => {
+    const t = replicated()
+    t.send('c1', 'b', { type: 'read', msg_id: 1, key: 0 })
+    t.send('b', 'c1', { type: 'read_ok', in_reply_to: 1, value: 7 })
+    expect((await read(t.text())).clients.operations).toEqual([])
+    t.append('a', 'c', 1)
+    expect((await read(t.text())).clients.operations).toHaveLength(1)
   })
 
   it('takes any name for a server', async () => {

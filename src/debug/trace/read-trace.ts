@@ -1,14 +1,14 @@
-import { createMaelstromHistory } from '../../check/formats/maelstrom-history'
-import type { HistoryOperation } from '../../check/linearizability/history'
 import { grouped } from '../../explain/words'
 import { TraceJudge } from '../../judge/judge'
 import { parseMapping } from '../../judge/mapping'
 import type { Mapping } from '../../judge/mapping'
 import type { Finding } from '../../judge/verdict'
+import { kindOfInput, wrongInput } from '../../lib/input-kind'
 import { reasonOf } from '../../lib/reason-of'
 import { RequestError } from '../../cluster/cluster'
 import { newObservation, observe } from './observe'
 import type { Observation } from './observe'
+import { TraceClients } from './trace-clients'
 import { lineOf } from './trace-run'
 import type { TraceRun } from './trace-run'
 
@@ -28,19 +28,25 @@ export function* readTrace(text: string, mapping = parseMapping({})): Generator<
   if (lines.length > pageLimits.lines) throw tooLarge(`${grouped(pageLimits.lines)} lines`)
   let current = newObservation()
   const runs = [current]
+  const clients = new TraceClients()
   const judge = new TraceJudge({
     mapping,
     onEvent(event, knowledge) {
       if (event.ev === 'start') runs.push((current = newObservation()))
       observe(current, event, knowledge)
+      clients.take(event, knowledge, current.steps.at(-1)?.event ?? event.line)
       if (current.servers.size > pageLimits.servers) throw tooLarge(`${pageLimits.servers} servers`)
     },
   })
   for (let at = 0; at < lines.length; at += linesPerSlice) {
-    judge.write(`${lines.slice(at, at + linesPerSlice).join('\n')}\n`)
+    // Only a last line without its end can be half of one.
+    const end = at + linesPerSlice < lines.length || /[\r\n]$/u.test(text.slice(-1)) ? '\n' : ''
+    judge.write(lines.slice(at, at + linesPerSlice).join('\n') + end)
     yield at / lines.length
   }
   const verdict = judge.end()
+  const refusal = verdict.read.messages === 0 ? wrongInput(kindOfInput(text), ['trace']) : null
+  if (refusal !== null) throw new RequestError(refusal)
   const { finding } = verdict
   const shown =
     runs.findLast(
@@ -57,11 +63,7 @@ export function* readTrace(text: string, mapping = parseMapping({})): Generator<
   if (!steps.some(({ type }) => type === 'recv'))
     for (const { sent, received } of messages) received.push(sent)
   const servers = [...shown.servers].sort(new Intl.Collator('en', { numeric: true }).compare)
-  const withClients = runs.filter((run) => run.clientMessages.length > 0)
-  const operations = withClients.some((run) => run.isIncomplete)
-    ? []
-    : withClients.flatMap(operationsOf)
-  return { lines, verdict, servers, firstIndex, steps, messages, operations }
+  return { lines, verdict, servers, firstIndex, steps, messages, clients: clients.history(verdict) }
 }
 
 export function checkTraceSize(bytes: number): void {
@@ -93,19 +95,4 @@ function markFinding({ steps }: Observation, { line, node, proof }: Finding): vo
     else if (proofLines.has(lineOf(step.event))) step.mark = 'proof'
     if (step.message !== null) step.message.mark ??= step.mark
   }
-}
-
-/** Each run begins with an empty store, so later runs get keys of their own. */
-function operationsOf(
-  { servers, clientMessages }: Observation,
-  run: number,
-): readonly HistoryOperation[] {
-  const history = createMaelstromHistory((name) => servers.has(name))
-  for (const message of clientMessages) history.add(message, message.event)
-  const { operations } = history.history()
-  if (run === 0) return operations
-  return operations.map((each) => ({
-    ...each,
-    operation: { ...each.operation, key: `${each.operation.key} of run ${run + 1}` },
-  }))
 }

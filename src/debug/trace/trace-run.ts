@@ -1,4 +1,4 @@
-import type { HistoryOperation } from '../../check/linearizability/history'
+import type { History } from '../../check/linearizability/history'
 import type { Knowledge, KnownEntry } from '../../judge/knowledge'
 import type { Verdict } from '../../judge/verdict'
 
@@ -16,7 +16,7 @@ export interface TraceRun {
   readonly steps: readonly TraceStep[]
   readonly messages: readonly TraceMessage[]
   /** What Maelstrom's clients saw. */
-  readonly operations: readonly HistoryOperation[]
+  readonly clients: History
 }
 
 export interface TraceStep {

@@ -1,6 +1,7 @@
 import type { ExplainedHistory } from '../../check/linearizability/explain-history'
 import type { Verdict } from '../../judge/verdict'
 import { printable } from '../../lib/printable'
+import { resultOf } from './trace-result'
 import type { TraceMessage, TraceStep } from './trace-run'
 
 /** A step in one sentence, in the author's names. */
@@ -77,10 +78,14 @@ export function headlineOf(
   result: Verdict['result'],
   history: ExplainedHistory['verdict'] | 'checking',
 ): { readonly state: 'bad' | 'unknown' | 'calm'; readonly text: string } {
-  if (result === 'forbidden') return { state: 'bad', text: 'Forbidden' }
-  if (history === 'illegal') return { state: 'bad', text: 'Not linearizable' }
-  if (result === 'cannot be judged') return { state: 'unknown', text: 'Cannot be judged' }
-  if (history === 'checking') return { state: 'unknown', text: 'Checking the answers…' }
-  if (history === 'unknown') return { state: 'unknown', text: 'Linearizability not known' }
-  return { state: 'calm', text: 'Nothing forbidden' }
+  if (history === 'checking' && result === 'nothing forbidden')
+    return { state: 'unknown', text: 'Checking the answers…' }
+  return headlines[resultOf(result, history === 'checking' ? 'empty' : history)]
 }
+
+const headlines = {
+  forbidden: { state: 'bad', text: 'Forbidden' },
+  'not linearizable': { state: 'bad', text: 'Not linearizable' },
+  'cannot be judged': { state: 'unknown', text: 'Cannot be judged' },
+  'nothing forbidden': { state: 'calm', text: 'Nothing forbidden' },
+} as const

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react'
 
 import type { ExplainedHistory } from '../../check/linearizability/explain-history'
 import { explainInWorker } from '../../cluster/live/checker-thread'
+import { noHistory } from '../../debug/trace/trace-result'
 import type { TraceRun, TraceStep } from '../../debug/trace/trace-run'
 import { reasonOf } from '../../lib/reason-of'
 import historyStyles from '../history/History.module.css'
@@ -145,23 +146,18 @@ function Tabbed({ panels }: { readonly panels: Readonly<Record<Tab, ReactNode>> 
   )
 }
 
-const noHistory: ExplainedHistory = {
-  operations: [],
-  verdict: 'empty',
-  sentence:
-    'No answer to a client was checked. That takes Maelstrom’s read, write or cas, answered in a trace without gaps.',
-  orders: [],
-  contradiction: [],
-}
-
 /** Null while the check runs. */
-function useExplained({ operations }: TraceRun): ExplainedHistory | null {
-  const [history, setHistory] = useState(operations.length === 0 ? noHistory : null)
+function useExplained({ clients }: TraceRun): ExplainedHistory | null {
+  const isEmpty = clients.operations.length === 0
+  const [history, setHistory] = useState(isEmpty ? noHistory : null)
   useEffect(() => {
-    if (operations.length > 0)
-      explainInWorker(operations).then(setHistory, (error: unknown) =>
+    if (isEmpty) return
+    explainInWorker(clients.operations, clients.unread).then(
+      (explained) =>
+        setHistory({ ...explained, notes: [...(explained.notes ?? []), ...(clients.notes ?? [])] }),
+      (error: unknown) =>
         setHistory({ ...noHistory, verdict: 'unknown', sentence: `Not known: ${reasonOf(error)}` }),
-      )
-  }, [operations])
+    )
+  }, [clients, isEmpty])
   return history
 }

@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 
 import type { ExplainedHistory } from '../../check/linearizability/explain-history'
 import { readMapping } from '../../debug/trace/read-trace'
@@ -33,6 +33,19 @@ export function VerdictPanel({ cursor, history, wrongAt, ...mapping }: VerdictPa
   const { result, finding, problems, draftMapping } = verdict
   const { state, text } = headlineOf(result, history?.verdict ?? 'checking')
   const isDoubted = history?.verdict === 'illegal' || history?.verdict === 'unknown'
+  const problemsComeFirst = result === 'cannot be judged' && history?.verdict !== 'illegal'
+  // The editor stays in view: only the first problem is above it.
+  const unread = (
+    <>
+      {problems.length > 0 && <p>{problems[0]}</p>}
+      {(result === 'cannot be judged' || draftMapping !== null || mapping.mapping !== '') && (
+        <MappingForm draft={draftMapping} isNeeded={problemsComeFirst} {...mapping} />
+      )}
+      {problems.slice(1).map((problem) => (
+        <p key={problem}>{problem}</p>
+      ))}
+    </>
+  )
   return (
     <div className={styles.prose}>
       <h2
@@ -45,6 +58,7 @@ export function VerdictPanel({ cursor, history, wrongAt, ...mapping }: VerdictPa
         {text}
       </h2>
       {finding !== null && <Forbidden cursor={cursor} finding={finding} />}
+      {problemsComeFirst && unread}
       {isDoubted && (
         <>
           {finding !== null && history.verdict === 'illegal' && <h3>Also not linearizable</h3>}
@@ -55,26 +69,24 @@ export function VerdictPanel({ cursor, history, wrongAt, ...mapping }: VerdictPa
               {history.sentence}
             </LineButton>
           )}
-          {finding === null && <h3>Between the servers: {result}</h3>}
+          {history.notes?.map((note) => (
+            <p key={note}>{note}</p>
+          ))}
+          {finding === null && !problemsComeFirst && <h3>Between the servers: {result}</h3>}
         </>
       )}
       {result === 'nothing forbidden' && (
         <p>Other runs may differ, and traffic does not show every mistake.</p>
       )}
       {finding !== null && problems.length > 0 && <h3>Could not be read</h3>}
-      {problems.map((problem) => (
-        <p key={problem}>{problem}</p>
-      ))}
-      {(result === 'cannot be judged' || draftMapping !== null || mapping.mapping !== '') && (
-        <MappingForm draft={draftMapping} {...mapping} />
-      )}
+      {!problemsComeFirst && unread}
       <Remarks cursor={cursor} />
       <details open={result === 'nothing forbidden'}>
         <summary>What was checked</summary>
         {coverageLines(verdict).map((line) => (
           <p key={line}>{line}</p>
         ))}
-        {!isDoubted && <p>{history?.sentence}</p>}
+        {!isDoubted && <p>{[history?.sentence, ...(history?.notes ?? [])].join(' ')}</p>}
       </details>
     </div>
   )
@@ -120,12 +132,17 @@ function Forbidden({ cursor, finding }: CursorProps & { readonly finding: Findin
 
 function MappingForm({
   draft,
+  isNeeded,
   mapping,
   onMapping,
-}: MappingProps & { readonly draft: Verdict['draftMapping'] }) {
+}: MappingProps & { readonly draft: Verdict['draftMapping']; readonly isNeeded: boolean }) {
   const [text, setText] = useState(draft === null ? mapping : JSON.stringify(draft, null, 2))
   const [problem, setProblem] = useState('')
   const [last] = useState(lastMapping)
+  const form = useRef<HTMLDetailsElement>(null)
+  useEffect(() => {
+    if (isNeeded && form.current?.open) form.current.scrollIntoView({ block: 'nearest' })
+  }, [isNeeded])
   function apply(wanted: string): void {
     try {
       readMapping(wanted)
@@ -137,12 +154,12 @@ function MappingForm({
     onMapping(wanted)
   }
   return (
-    <details open={draft !== null}>
+    <details ref={form} open={draft !== null || (isNeeded && mapping !== '')}>
       <summary>Mapping</summary>
       <p>On the left the paper’s names, on the right yours. Replace each &lt;placeholder&gt;.</p>
       <textarea
         aria-label="Mapping"
-        rows={Math.min(12, text.split('\n').length + 2)}
+        rows={Math.min(9, text.split('\n').length + 1)}
         spellCheck={false}
         autoCapitalize="off"
         value={text}

@@ -4,7 +4,7 @@ import { openIndexedDbBranches } from '../../adapters/branches-indexeddb'
 import type { BranchStore, KeptBranch } from '../../adapters/branches-indexeddb'
 import { readText } from '../../adapters/decode-text'
 import { createLocalSettings } from '../../adapters/settings-localstorage'
-import { checkTraceSize } from '../../debug/trace/read-trace'
+import { checkTraceSize, pageLimits } from '../../debug/trace/read-trace'
 import sample from '../../debug/trace/sample.jsonl?raw'
 import { saveInEntry, savedInEntry } from '../../store/address'
 import { navigate } from '../../store/navigate'
@@ -25,7 +25,7 @@ let latest: (TraceSource & { readonly id: string }) | null = null
 /** Stores a file in this browser, and goes to its address. */
 export async function openTraceFile(file: File, view: ViewStore): Promise<void> {
   checkTraceSize(file.size)
-  const [at, name, text] = [Date.now(), file.name, await readText(file)]
+  const [at, name, text] = [Date.now(), file.name, await readText(file, pageLimits.megabytes)]
   const id = at.toString(36)
   latest = { id, name, text }
   await withStore(async (store) => {
@@ -73,7 +73,7 @@ async function fetchTrace(url: URL): Promise<TraceSource> {
       `${name} could not be loaded from this site. If you have the file, drop it here.`,
     )
   checkTraceSize(Number(response.headers.get('content-length')))
-  return { name, text: await readText(response) }
+  return { name, text: await readText(response, pageLimits.megabytes) }
 }
 
 /** Null if the browser provides no storage. The dot keeps the name apart from those of clusters. */
