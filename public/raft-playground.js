@@ -1,3 +1,4 @@
+// @ts-check
 /**
  * Shows the Raft playground inside other pages. Load it with `<script src="…/raft-playground.js" defer></script>`.
  * Then `<raft-run src="#/learn/split-vote/3"></raft-run>` is a frame with that link, and so is a code block of the
@@ -5,14 +6,16 @@
  * page around it.
  */
 {
-  const site = new URL('./', document.currentScript.src)
+  const site = new URL('./', /** @type {HTMLScriptElement} */ (document.currentScript).src)
   const parameters = ['view', 'controls', 'theme', 'speed']
 
   class RaftRun extends HTMLElement {
     /** What the frame shows: {step, steps, text, isPlaying}. Null until it is loaded. A `state` event tells of changes. */
     state = null
+    /** @type {HTMLIFrameElement | null} */
     #frame = null
     #isReady = false
+    /** @type {object[]} */
     #waiting = []
 
     connectedCallback() {
@@ -42,6 +45,7 @@
     /** After `moveBefore`, the frame goes on as it was. */
     connectedMoveCallback() {}
 
+    /** @param {number} step */
     goTo(step) {
       this.#send({ raft: 'goTo', step })
     }
@@ -65,18 +69,24 @@
       const address = new URL(this.getAttribute('src') ?? scenario, site)
       address.searchParams.set('embed', '')
       for (const name of parameters)
-        if (this.hasAttribute(name)) address.searchParams.set(name, this.getAttribute(name))
+        if (this.hasAttribute(name)) address.searchParams.set(name, this.getAttribute(name) ?? '')
       return address
     }
 
+    /** @param {object} command */
     #send(command) {
-      if (this.#isReady) this.#frame.contentWindow.postMessage(command, site.origin)
+      if (this.#isReady) this.#frame?.contentWindow?.postMessage(command, site.origin)
       else this.#waiting.push(command)
     }
 
-    /** Only this element's own frame is listened to, and only while it shows the playground. */
+    /**
+     * Only this element's own frame is listened to, and only while it shows the playground.
+     *
+     * @param {MessageEvent} event
+     */
     #hear = ({ source, origin, data }) => {
-      if (source !== this.#frame?.contentWindow || origin !== site.origin) return
+      if (this.#frame === null || source !== this.#frame.contentWindow || origin !== site.origin)
+        return
       if (data?.raft === 'ready') {
         this.#isReady = true
         for (const command of this.#waiting.splice(0)) this.#send(command)
@@ -91,7 +101,7 @@
   for (const code of document.querySelectorAll('pre > code.language-raft')) {
     const run = document.createElement('raft-run')
     run.textContent = code.textContent
-    code.parentElement.replaceWith(run)
+    code.parentElement?.replaceWith(run)
   }
   customElements.define('raft-run', RaftRun)
 }

@@ -4,35 +4,39 @@
  */
 
 /* global files, extras, version */
+const worker = /** @type {ServiceWorkerGlobalScope} */ (/** @type {unknown} */ (self))
+const { clients } = worker
+
 /** Other copies of the site may be under the same origin. */
-const ours = `raft-playground ${new URL(self.registration.scope).pathname} `
+const ours = `raft-playground ${new URL(worker.registration.scope).pathname} `
 const slowMs = 3000
 const maxRedirects = 20
 const isWebKit = /AppleWebKit(?!.*Chrome\/)/.test(navigator.userAgent)
 
-self.addEventListener('install', (event) => {
-  self.skipWaiting()
+worker.addEventListener('install', (event) => {
+  void worker.skipWaiting()
   // A host may leave out the extras, such as the article.
   event.waitUntil(Promise.all([...files.map(keep), Promise.allSettled(extras.map(keep))]))
 })
 
-self.addEventListener('activate', (event) => {
+worker.addEventListener('activate', (event) => {
   // The page of the first visit gets the HTTP interface, too.
   event.waitUntil(Promise.all([deleteOldVersions(), clients.claim()]))
 })
 
-self.addEventListener('fetch', (event) => {
+worker.addEventListener('fetch', (event) => {
   const { method, url } = event.request
-  if (url.startsWith(`${self.registration.scope}api/v1/`)) event.respondWith(answerApi(event))
+  if (url.startsWith(`${worker.registration.scope}api/v1/`)) event.respondWith(answerApi(event))
   else if (method === 'GET') event.respondWith(answer(event.request))
 })
 
 /** Takes over a page that a hard reload has loaded past this worker, or tells a page its id. */
-self.addEventListener('message', (event) => {
+worker.addEventListener('message', (event) => {
   if (event.data === 'claim') event.waitUntil(clients.claim())
-  else event.ports[0].postMessage(event.source.id)
+  else if (event.source instanceof Client) event.ports[0]?.postMessage(event.source.id)
 })
 
+/** @param {FetchEvent} event */
 async function answerApi({ clientId, request }) {
   const { url, method, headers, redirect } = request
   const forwarded = { url, method, headers: [...headers], body: await request.arrayBuffer() }
@@ -41,14 +45,19 @@ async function answerApi({ clientId, request }) {
   for (let redirects = 0; redirects <= maxRedirects; redirects++) {
     const response = await askPage(clientId, forwarded)
     if (response.status !== 307 || !followsHere) return response
-    forwarded.url = new URL(response.headers.get('Location'), url).href
+    forwarded.url = new URL(response.headers.get('Location') ?? '', url).href
   }
   return Response.error()
 }
 
-/** Forwards a request to the page that sent it, or to another one if that runs no cluster (`src/api/serve-api.ts`). */
+/**
+ * Forwards a request to the page that sent it, or to another one if that runs no cluster (`src/api/serve-api.ts`).
+ *
+ * @param {string} clientId
+ * @param {object} forwarded
+ */
 async function askPage(clientId, forwarded) {
-  const { held } = await navigator.locks.query()
+  const { held = [] } = await navigator.locks.query()
   const pages = (await clients.matchAll()).filter(({ id }) =>
     held.some(({ name }) => name === `raft-http/${id}`),
   )
@@ -79,27 +88,37 @@ const noAnswer = {
   body: '{"error":"The page that runs the cluster was closed, so the outcome is unknown."}',
 }
 
+/** @param {string} file */
 async function keep(file) {
-  // Past the browser's own cache, which may still have the page of an older version.
-  const response = await fetch(file, { cache: 'reload' })
+  // The page has loaded most assets already, and their names change with their content. Of other files, the browser's
+  // own cache may still have an older version.
+  const response = await fetch(file, { cache: file.startsWith('assets/') ? 'default' : 'reload' })
   if (!response.ok) throw new Error(`${file}: status ${response.status}`)
   const cache = await caches.open(ours + version)
   // A copy, because browsers refuse to navigate to a response that was redirected.
   await cache.put(cacheKey(file), new Response(await response.blob(), response))
 }
 
-/** `index.html` is the folder's page, and some hosts show `article.html` as `article`. */
+/**
+ * `index.html` is the folder's page, and some hosts show `article.html` as `article`.
+ *
+ * @param {string} address
+ */
 function cacheKey(address) {
-  const { origin, pathname } = new URL(address, self.registration.scope)
+  const { origin, pathname } = new URL(address, worker.registration.scope)
   return origin + pathname.replace(/(index)?\.html$/, '')
 }
 
-/** The names in `assets/` change with their content. All other files are asked for again. */
+/**
+ * The names in `assets/` change with their content. All other files are asked for again.
+ *
+ * @param {Request} request
+ */
 async function answer(request) {
   const stored = caches
     .match(cacheKey(request.url), { cacheName: ours + version, ignoreVary: true })
     .catch(() => null)
-  if (request.url.startsWith(`${self.registration.scope}assets/`))
+  if (request.url.startsWith(`${worker.registration.scope}assets/`))
     return (await stored) ?? fetch(request)
   const fresh = fetch(request).catch(() => Response.error())
   const found = await Promise.race([fresh, new Promise((resolve) => setTimeout(resolve, slowMs))])
