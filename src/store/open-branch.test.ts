@@ -4,6 +4,7 @@ import { openSimulatedCluster } from '../cluster/simulated/simulated-cluster'
 import { openDebugger } from '../debug/open-debugger'
 import { scenarioRun } from '../debug/testing/shared-runs'
 import { plainHeader } from '../world/testing/header'
+import { savedInEntry } from './address'
 import { createClusterStore } from './cluster-store'
 import { navigate } from './navigate'
 import { keepOpenBranch } from './open-branch'
@@ -22,17 +23,18 @@ afterEach(() => {
 /** A page that shows the run of a link. `goTo` moves to a history entry that has saved this branch. */
 async function openLink(link: string) {
   const page = new EventTarget()
-  const history = { state: {}, replaceState() {} }
+  const history = { state: {}, replaceState: (state: object) => void (history.state = state) }
   vi.spyOn(globalThis, 'setTimeout')
   vi.stubGlobal('location', {})
   vi.stubGlobal('history', history)
   vi.stubGlobal('addEventListener', page.addEventListener.bind(page))
   const cluster = openDebugger(openSimulatedCluster(plainHeader))
   const view = createViewStore({})
-  navigate(view, debugPage('next', link))
+  navigate(view, { page: 'link', kind: 'run', link })
   await keepOpenBranch(cluster, view, createClusterStore(cluster), async () => {})
   await cluster.open(await scenarioRun('src/scenario/lessons/01-first-leader.raft'))
   await cluster.goTo(5)
+  navigate(view, debugPage('next', link))
   function goTo(branch: { id: string; event: number } | null): void {
     history.state = { branch }
     navigate(view, { page: 'sandbox' })
@@ -44,6 +46,7 @@ async function openLink(link: string) {
 it('Back shows the own cluster again, and Forward the opened run', async () => {
   const { cluster, goTo } = await openLink('#/run?v=3')
   const { own, shown } = cluster.state()
+  expect(savedInEntry().branch).toEqual({ id: shown, event: 5 })
   goTo(null)
   await expect.poll(() => cluster.state()).toMatchObject({ shown: own, moment: null })
   goTo({ id: shown, event: 5 })

@@ -1,4 +1,4 @@
-import type { Branch, Debugger } from '../debug/debugger'
+import type { Branch, DebugState, Debugger } from '../debug/debugger'
 import { firstEventOf } from '../debug/recording/shared-run'
 import { reasonOf } from '../lib/reason-of'
 import { saveInEntry, savedInEntry } from './address'
@@ -38,7 +38,14 @@ export async function keepOpenBranch(
   })
   if (isRestored && before !== null && !isLesson() && !bringsItsRun(view.getState().route))
     await reopen(cluster, before)
-  cluster.watch(({ shown, own, moment, branches }) => {
+  cluster.watch(save)
+  view.subscribe(({ route }, { route: left }) => {
+    // A link has opened its run.
+    if (left.page === 'link' && route.page === 'debug' && route.link === left.link)
+      save(cluster.state())
+  })
+
+  function save({ shown, own, moment, branches }: DebugState): void {
     // The entry of a link that is being opened has no run yet.
     if (view.getState().route.page === 'link') return void seen.add(shown)
     const branch = shown === own || isLesson() ? null : { id: shown, event: moment?.event ?? null }
@@ -60,7 +67,7 @@ export async function keepOpenBranch(
       // A running branch is stored every few seconds. One that stands still is stored to its end.
       if (branch !== null && clusterStore.getState().world?.perMille === 0) void flush()
     }, debounceMs)
-  })
+  }
 }
 
 type SavedBranch = { readonly id: string; readonly event: number | null }
