@@ -75,15 +75,18 @@ test('time stops when S2 becomes leader, and goes on from that moment', async ({
 
   await expect(byHand.stopped).toContainText(/^Paused at event [\d,]+: S2 becomes leader/)
 
-  await expect(view.playback).toHaveText('Review')
+  await expect.poll(async () => (await raft.state()).mode).toBe('review')
+  await expect(view.playback).toHaveText('Paused')
+  await expect(debug.forkHere).toBeHidden()
   const { stop, event } = await debug.where()
   expect(stop?.sentence).toContain('S2 becomes leader')
   expect(event).toBe(stop?.event)
   expect(await raft.server('S2')).toMatchObject({ role: 'leader' })
-  await debug.forkHere.click()
-  await expect(view.playback).toHaveText('Paused')
+  await byHand.act(/^AppendEntries, S2 to S3/, 'Deliver')
+  await expect.poll(async () => (await raft.state()).mode).toBe('paused')
+  expect((await debug.where()).branches).toMatchObject([{ name: 'main' }])
   await raft.play()
-  expect(await raft.put('x', 'from the fork')).toMatchObject({ type: 'done' })
+  expect(await raft.put('x', 'after the hit')).toMatchObject({ type: 'done' })
 })
 
 test("a killed leader's write under way is lost, and in another branch it is kept", async ({

@@ -74,8 +74,7 @@ export class ByHand {
   }
 
   /**
-   * Waits until the list stops changing. The page draws once a frame, and a write that completes by itself
-   * changes the list again, so a click could hit a row that is gone.
+   * Waits until the list stops changing. The page draws once a frame, so a click could hit a row that is gone.
    */
   private async listStands(): Promise<void> {
     // While time is paused, a request waits for the step in progress.
@@ -83,9 +82,6 @@ export class ByHand {
     await this.page.evaluate(async () => {
       for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame)
     })
-    const landByThemselves = this.page.getByRole('button', { name: 'automatic', exact: true })
-    if ((await landByThemselves.getAttribute('aria-pressed')) !== 'true') return
-    await expect(this.row(/write completes/)).toHaveCount(0)
   }
 
   private async firstAction(): Promise<string> {

@@ -81,9 +81,10 @@ export interface Cluster {
   subscribe(listener: (event: ClusterEvent) => void): () => void
   /**
    * Begins a new run from this world, paused. Its servers continue from the state that they have in
-   * it, on disks with the same content. Events are numbered on from those of the image.
+   * it, on disks with the same content. Events are numbered on from those of the image. With
+   * `isOwn`, the new run becomes the user's own cluster, and the one before it is deleted.
    */
-  load(image: World): Promise<void>
+  load(image: World, isOwn?: boolean): Promise<void>
   /**
    * Goes back to the user's own cluster, as it was when it was left: the one that was opened, or
    * the latest new one. Does nothing while that cluster runs.

@@ -97,12 +97,18 @@ export function createDebuggerContext(cluster: Cluster): DebuggerContext {
     },
     show(moment) {
       const wasPast = state.moment !== null
-      change({ moment, shown: moment?.branch ?? live })
+      change({ moment, shown: moment?.branch ?? live, pausedAt: pausedAtAfter(state, moment) })
       if (moment !== null || wasPast) emit({ type: 'moment', moment })
     },
     shownWorld: () => state.moment?.world ?? tree.last(live),
     ...createTask(change),
   }
+}
+
+/** The present moves on with a user who looks at the events after it. */
+function pausedAtAfter({ pausedAt, live }: DebugState, moment: Moment | null): number | null {
+  if (pausedAt === null || moment === null) return null
+  return moment.branch === live ? Math.max(pausedAt, moment.event) : pausedAt
 }
 
 const firstState: DebugState = {
@@ -112,6 +118,7 @@ const firstState: DebugState = {
   shown: '',
   moment: null,
   stop: null,
+  pausedAt: null,
   breakpoints: [],
   behind: 0,
   unread: 0,

@@ -32,6 +32,8 @@ export interface Branch {
   readonly divergence: { readonly event: number; readonly sentence: string } | null
   /** Whether a recorded hash of its own events was compared with the fold. */
   readonly isCompared: boolean
+  /** The ids that it had before it was rewound. */
+  readonly formerIds?: readonly string[]
 }
 
 /** A past moment that is shown. */
@@ -83,6 +85,11 @@ export interface DebugState {
   /** Null: the present of the live branch is shown. */
   readonly moment: Moment | null
   readonly stop: Stop | null
+  /**
+   * Threads stop a few events after a breakpoint's hit. This is the event of the live branch that counts as the
+   * present then; null at other times. A request there drops the later events instead of forking.
+   */
+  readonly pausedAt: number | null
   readonly breakpoints: readonly SetBreakpoint[]
   /**
    * The number of live events that breakpoints have yet to check, because the page skipped them.
@@ -150,6 +157,10 @@ export interface Debugger extends Cluster {
   settled(): Promise<void>
   /** Shows the present of the live branch again. */
   backToPresent(): Promise<void>
+  /** Pauses, and takes an event that has just happened in the live branch as the present: see `pausedAt`. */
+  pauseAt(event: number): Promise<void>
+  /** Plays on from `pausedAt`. If one of the events after it hits a breakpoint, time stays paused there. */
+  resume(): Promise<void>
   /** Continues the servers from the moment that is shown, in a new branch and with time stopped. */
   fork(): Promise<void>
   /** Moves forward event by event until the breakpoint is hit or `stopRunning` is called. */
@@ -186,4 +197,9 @@ export interface Debugger extends Cluster {
   setBreakpoints(breakpoints: readonly SetBreakpoint[]): void
   /** The events that a request would cause at the moment that is shown. Nothing is changed. */
   foresee(request: Request): Promise<readonly RecordedStep[]>
+}
+
+/** Whether the moment at `pausedAt` is shown, which for the user is the present. */
+export function isAtPause({ moment, live, pausedAt }: DebugState): boolean {
+  return moment?.branch === live && moment.event === pausedAt
 }

@@ -99,6 +99,60 @@ describe('moving through time', () => {
   })
 })
 
+describe('an event that is taken as the present', () => {
+  const crash: Request = { type: 'crash', server: s2, fault: null }
+  const names = () => debug.state().branches.map(({ name }) => name)
+
+  beforeEach(async () => {
+    await debug.request(timeout)
+    await steps(30)
+  })
+
+  it('is continued in the same branch, which keeps its past and its forks', async () => {
+    await debug.goTo(10)
+    await debug.fork()
+    await debug.backToOwn()
+    await debug.goTo(15)
+    const before = hashes()
+    await debug.pauseAt(20)
+    await debug.request(crash)
+    const { branches, live, own, moment } = debug.state()
+    expect([names(), own, moment]).toEqual([['main', 'fork 1'], live, null])
+    expect(branches[1]?.parent).toEqual({ branch: live, event: 10 })
+    expect(branches[0]?.length).toBeLessThan(30)
+    await steps(10)
+    const end = hashes()
+    const { header, records } = await debug.recording(Infinity)
+    const folded = records.reduce((world, record) => apply(world, record).world, newWorld(header))
+    expect(hashText(worldHash(folded))).toBe(end)
+    await debug.goTo(15)
+    expect(hashes()).toBe(before)
+  })
+
+  it('is continued by a step', async () => {
+    await debug.pauseAt(20)
+    await debug.move('next')
+    expect([names(), debug.state().moment]).toEqual([['main'], null])
+    expect(present.count).toBeLessThan(30)
+  })
+
+  it('does not keep an earlier moment from forking', async () => {
+    await debug.pauseAt(20)
+    await debug.goTo(15)
+    await debug.request(crash)
+    expect(names()).toEqual(['main', 'fork 1'])
+  })
+
+  it('forks if another branch begins after it', async () => {
+    await debug.goTo(25)
+    await debug.fork()
+    await debug.backToOwn()
+    await debug.pauseAt(20)
+    await debug.request(crash)
+    expect(names()).toEqual(['main', 'fork 1', 'fork 2'])
+  })
+})
+
 describe('acting in the past', () => {
   it('does what was done already by walking on', async () => {
     await debug.request(timeout)

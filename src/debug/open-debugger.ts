@@ -24,9 +24,9 @@ import type { SharedRun } from './recording/shared-run'
 export function openDebugger(cluster: Cluster): Debugger {
   const context = createDebuggerContext(cluster)
   const { tree } = context
-  const loadMoves = loadOnce(async () => (await import('./moves/moves')).createMoves(context))
-  const stopper = createTimeStopper(context, loadMoves)
   const runs = newClusterRuns()
+  const loadMoves = loadOnce(async () => (await import('./moves/moves')).createMoves(context, runs))
+  const stopper = createTimeStopper(context, loadMoves)
   const parts: Parts = {
     context,
     runs,
@@ -41,12 +41,7 @@ export function openDebugger(cluster: Cluster): Debugger {
   return {
     request: (asked) =>
       asked?.type === 'disk' ? changeDisk(parts, asked) : carryOut(parts, asked),
-    diskChanges: (id) =>
-      parts.diskChanges.filter(
-        ({ branch, event }) =>
-          branch === id ||
-          (tree.has(branch) && tree.sharing(branch, event + 1).some((each) => each.id === id)),
-      ),
+    diskChanges: (id) => parts.diskChanges.filter((change) => isIn(tree, id, change)),
     move: async (to) => (await loadMoves()).move(to),
     settled: async () => (await loadMoves()).settled(),
     fork: async () => (await loadMoves()).fork(),
@@ -56,6 +51,8 @@ export function openDebugger(cluster: Cluster): Debugger {
     subscribe: (listener) => subscribe(parts, listener),
     goTo: async (event, branch) => (await loadMoves()).goTo(event, branch),
     backToPresent: async () => (await loadMoves()).backToPresent(),
+    pauseAt: async (event) => (await loadMoves()).pauseAt(event),
+    resume: async () => (await loadMoves()).resume(),
     runUntil: (breakpoint) => runUntil(parts, breakpoint),
     stopRunning: context.abort,
     events: (from, to, branch = context.state().shown) => tree.events(branch, from, to),
@@ -150,7 +147,7 @@ function hearWorld(
   context.setRunning(world.perMille > 0 || world.count === 0)
   context.emit(event)
   const begun = { own: runs.own, shown: context.live(), moment: null, stop: null, unread: 0 }
-  context.change(isNewRun ? begun : {})
+  context.change(isNewRun ? { ...begun, pausedAt: null } : {})
 }
 
 function hearAudit(
@@ -194,6 +191,7 @@ async function carryOut(parts: Parts, asked: Request): Promise<RequestResult> {
   // Any other request continues from where time was stopped, and may lead to another stop.
   if (type !== 'pause' && context.state().stop !== null) context.change({ stop: null })
   if (type === 'pause' || type === 'play') parts.isHeld = false
+  if (type === 'play') context.change({ pausedAt: null })
   if (context.state().moment === null || ofThePresent.has(type))
     return context.cluster.request(asked)
   return (await loadMoves()).requestInPast(asked)
@@ -208,6 +206,15 @@ async function changeDisk(parts: Parts, request: DiskChange['request']): Promise
   parts.diskChanges.push({ branch: context.live(), event, request, run, incarnation })
   context.change({})
   return result
+}
+
+/** Whether a disk was changed in a branch or in its past. */
+function isIn(tree: BranchTree, id: string, { branch, event }: DiskChange): boolean {
+  const made = tree
+    .branches()
+    .find((each) => each.id === branch || each.formerIds?.includes(branch))
+  if (made === undefined) return false
+  return made.id === id || tree.sharing(made.id, event + 1).some((each) => each.id === id)
 }
 
 async function runUntil(

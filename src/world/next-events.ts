@@ -56,12 +56,6 @@ export function nextEvent(world: World): NextEvent | null {
   return nextEvents(world).find(({ blocked }) => blocked === null) ?? null
 }
 
-/** Whether the event is a message to a server that is down. Its delivery changes no server. */
-export function isToCrashedServer(event: NextEvent | null, { servers }: World): boolean {
-  const to = event?.flying?.to
-  return to !== undefined && isServer(to) && servers[to]?.server === null
-}
-
 const nothing = { blocked: null, loss: null, flying: null, timer: null } as const
 
 function writeOf({ id, writing, server, status }: ServerSlot, { at }: World): readonly NextEvent[] {

@@ -70,7 +70,10 @@ export function openLiveCluster(opened: LiveClusterOptions): Cluster {
       listener({ type: 'world', world: cluster.current.world(), isNewRun: true })
       return unsubscribe
     },
-    load: (image) => goOn(cluster, image, (name) => keeping.leaveFor(image, name)),
+    async load(image, isOwn = false) {
+      await goOn(cluster, image, (name) => keeping.leaveFor(image, name))
+      if (isOwn) await keeping.makeOwn()
+    },
     async backToOwn() {
       if (cluster.left === null || keeping.isOwn()) return
       const { world: image, wasPaused } = cluster.left

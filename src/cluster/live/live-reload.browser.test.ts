@@ -2,6 +2,7 @@ import { afterEach, expect, it } from 'vitest'
 
 import { databaseNames, deleteNamed } from '../../adapters/disk/database-indexeddb'
 import { digest } from '../../lib/digest'
+import { patiently } from '../../lib/testing/patiently'
 import { isJoint } from '../../raft/index'
 import type { ServerId } from '../../raft/index'
 import type { Request } from '../../world/request'
@@ -116,6 +117,20 @@ async function written(): Promise<readonly string[]> {
   const own = names.filter((each) => each.startsWith(`raft/${name}`) && /S\d$/.test(each))
   return [...new Set(own.map((each) => each.slice(0, -'/S1'.length)))]
 }
+
+it('an image that is loaded as the own cluster replaces its disks, also for a reload', async () => {
+  await openNew()
+  await put('x', 'kept')
+  const past = await pausedWorld()
+  await cluster.request({ type: 'play' })
+  await put('x', 'dropped')
+  await cluster.load(past, true)
+  await cluster.backToOwn()
+  expect(disksIn(world)).toEqual(disksIn(past))
+  await patiently(async () => expect(await written()).toEqual([`raft/${name}/${world.header.run}`]))
+  await reload()
+  expect(await get('x')).toBe('kept')
+})
 
 it('the own cluster is there again, whatever took its place, and nothing of that', async () => {
   await openNew()

@@ -30,6 +30,8 @@ export interface Keeping {
   addServer(): Promise<ServerId>
   /** Replaces the own cluster by a run from an image, on databases of its own. */
   leaveFor(image: World, run: string): void
+  /** Makes what runs the own cluster, and deletes the former one. All servers must have their disks by then. */
+  makeOwn(): Promise<void>
   /** Returns to the own cluster, on the databases that it left. */
   returnToOwn(): void
   /** How a server of an image starts. A server of the own cluster finds its disk as it left it. */
@@ -67,6 +69,13 @@ export function createKeeping(opened: LiveClusterOptions): Keeping {
       const next = livingInImage(disksOf(cluster, run), image)
       leaveFor(kept, next)
       disks?.announce(next.disks)
+    },
+    async makeOwn() {
+      if (isOwn(kept)) return
+      const former = kept.own.disks
+      kept.own = kept.living
+      await keep(kept, kept.living)
+      disks?.remove([former]).catch(unlessKept)
     },
     returnToOwn: () => leaveFor(kept, kept.own),
     startOf: (slot) =>

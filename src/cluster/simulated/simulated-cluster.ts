@@ -49,8 +49,8 @@ export function openSimulatedCluster(header: RunHeader): Cluster {
       listener({ type: 'world', world: current.world(), isNewRun: true })
       return unsubscribe
     },
-    async load(image) {
-      left ??= current.world()
+    async load(image, isOwn = false) {
+      left = isOwn ? null : (left ?? current.world())
       begin(image)
     },
     async backToOwn() {

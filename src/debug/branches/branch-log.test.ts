@@ -165,6 +165,16 @@ describe('a branch of any length', () => {
     }
   })
 
+  it('gives a long run more room than a short one', () => {
+    const countWith = (longRun: number) => {
+      const limits = { interval: 5, most: 1e6, mostBytes: 300_000, longRun }
+      const checkpoints = createCheckpoints(first, limits)
+      for (const { applied } of run) checkpoints.offer(applied.world)
+      return checkpoints.count()
+    }
+    expect(countWith(run.length / 2)).toBeGreaterThan(2 * countWith(run.length * 1000))
+  })
+
   it('remembers no more than there is room for', () => {
     const most = 300_000
     const checkpoints = createCheckpoints(first, { interval: 5, most: 1e6, mostBytes: most })

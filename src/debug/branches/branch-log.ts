@@ -2,7 +2,7 @@ import type { RecordedStep } from '../../cluster/cluster'
 import type { WorldRecord } from '../../world/record'
 import { recordedStep, standing } from '../../world/recorded-step'
 import type { World } from '../../world/world'
-import { createCheckpoints } from './checkpoints'
+import { createCheckpoints, type Checkpoints } from './checkpoints'
 
 /** Reads records of one run: at most `count` from event `first` on, as far as they are kept. */
 export type ReadRecords = (first: number, count: number) => Promise<readonly WorldRecord[]>
@@ -31,8 +31,7 @@ export interface BranchLog {
    * that exists and is kept.
    */
   segmentOf(event: number): Promise<Segment>
-  /** The number of worlds kept. */
-  checkpoints(): number
+  readonly checkpoints: Checkpoints
 }
 
 /** The most events in a segment: some milliseconds of folding. */
@@ -107,7 +106,7 @@ export function createBranchLog(
       folding = segment.catch(() => {})
       return segment
     },
-    checkpoints: checkpoints.count,
+    checkpoints,
   }
 }
 

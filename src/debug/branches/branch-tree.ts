@@ -28,6 +28,11 @@ export interface BranchTree {
    * the parent.
    */
   add(added: AddedBranch): void
+  /**
+   * Drops the events of a branch after the first world of the run that continues it. The branch takes that run's id,
+   * so that nothing remembered about the dropped events is taken for the new ones. No fork may begin at those.
+   */
+  rewind(id: string, world: World, read: ReadRecords): void
   /** Removes all branches. */
   clear(): void
   hear(id: string, steps: readonly RecordedStep[]): void
@@ -94,6 +99,7 @@ export function createBranchTree(): BranchTree {
     has: (id) => branches.has(id),
     branch: (id) => stored(branches, id).branch,
     add: (added) => add(branches, added),
+    rewind: (id, world, read) => rewind(branches, id, world, read),
     clear: () => branches.clear(),
     hear: (id, steps) => hear(stored(branches, id), steps),
     jump(id, world) {
@@ -136,7 +142,7 @@ export function createBranchTree(): BranchTree {
       const found = stored(branches, id)
       found.branch = { ...found.branch, name }
     },
-    checkpoints: (id) => stored(branches, id).log.checkpoints(),
+    checkpoints: (id) => stored(branches, id).log.checkpoints.count(),
     sharing: (id, event) => sharing(branches, id, event),
   }
 }
@@ -162,6 +168,32 @@ function add(
   }
   const log = createBranchLog(first, read, undefined, undefined, stood)
   branches.set(id, { branch, log, read, stood })
+}
+
+function rewind(branches: Branches, former: string, world: World, read: ReadRecords): void {
+  const { branch, log, stood: stoodBefore } = stored(branches, former)
+  const { count: length, header } = world
+  const id = header.run
+  const stood = [...stoodBefore, length]
+  const rewound: Branch = {
+    ...branch,
+    id,
+    length,
+    timeline: timelineUntil(branch.timeline, placeOf(world)),
+    violations: branch.violations.filter(({ event }) => event <= length),
+    formerIds: [...(branch.formerIds ?? []), former],
+  }
+  const shorter = createBranchLog(log.first, read, log.checkpoints.before(length), undefined, stood)
+  shorter.jump(world)
+  const all = [...branches.values()]
+  branches.clear()
+  for (const each of all) {
+    const { parent } = each.branch
+    if (parent?.branch === former)
+      each.branch = { ...each.branch, parent: { ...parent, branch: id } }
+    if (each.branch !== branch) branches.set(each.branch.id, each)
+    else branches.set(id, { branch: rewound, log: shorter, read, stood })
+  }
 }
 
 function hear(heard: StoredBranch, steps: readonly RecordedStep[]): void {

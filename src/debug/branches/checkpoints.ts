@@ -15,6 +15,8 @@ export interface Checkpoints {
   notAfter(event: number): World
   /** The earliest world after an event, or null. */
   after(event: number): World | null
+  /** A copy with only the worlds before an event. */
+  before(event: number): Checkpoints
   count(): number
 }
 
@@ -24,12 +26,15 @@ interface CheckpointLimits {
   readonly most: number
   /** The most bytes that they may take up, as estimated by `growth`. */
   readonly mostBytes: number
+  /** A short run gets a part of `mostBytes`: 30 % at first, and all of it from this many events on. */
+  readonly longRun?: number
 }
 
 /**
- * Folding from one to the next takes some milliseconds. The interval only grows after some hours.
+ * An hour at ten commands a second has 1.2 million events, and keeps a world every 4,000. For small values the
+ * estimate is about twice the real size. Large values fill a short run's part within seconds.
  */
-const usualLimits: CheckpointLimits = { interval: 1000, most: 2048, mostBytes: 24e6 }
+const usualLimits: CheckpointLimits = { interval: 1000, most: 2048, mostBytes: 80e6, longRun: 1e6 }
 
 interface Checkpoint {
   readonly world: World
@@ -46,7 +51,8 @@ export function createCheckpoints(first: World, limits = usualLimits): Checkpoin
     const last = kept.at(-1)?.world ?? first
     if (world.count <= last.count) return
     put(world, last)
-    while (kept.length > 2 && (kept.length > limits.most || bytes > limits.mostBytes)) thin()
+    const room = limits.mostBytes * Math.min(1, 0.3 + (0.7 * world.count) / (limits.longRun ?? 1))
+    while (kept.length > 2 && (kept.length > limits.most || bytes > room)) thin()
   }
 
   function put(world: World, before: World): void {
@@ -83,6 +89,11 @@ export function createCheckpoints(first: World, limits = usualLimits): Checkpoin
     add,
     notAfter: (event) => kept[placeOf(event)]?.world ?? first,
     after: (event) => kept[placeOf(event) + 1]?.world ?? null,
+    before(event) {
+      const copy = createCheckpoints(first, { ...limits, interval })
+      for (const { world } of kept) if (world.count < event) copy.add(world)
+      return copy
+    },
     count: () => kept.length,
   }
 }

@@ -8,13 +8,15 @@ import { nextName } from './branch-names'
 export interface ClusterRuns {
   /**
    * Oldest first; the last one is the live branch's. A branch has a single run, except that of the
-   * own cluster: the user leaves that cluster and returns to it.
+   * own cluster, which the user leaves and returns to, and one that was rewound.
    */
   all: readonly ClusterRun[]
   /** The branch of the user's own cluster. */
   own: string
   /** The next run continues the own branch. */
   isGoingBack: boolean
+  /** The next run continues the live branch from an earlier event, and the events after that are dropped. */
+  isRewinding: boolean
 }
 
 interface ClusterRun {
@@ -25,16 +27,18 @@ interface ClusterRun {
 }
 
 export function newClusterRuns(): ClusterRuns {
-  return { all: [], own: '', isGoingBack: false }
+  return { all: [], own: '', isGoingBack: false, isRewinding: false }
 }
 
 /** The cluster has begun another run: one that continues from a moment, or a new one. */
 export function beginRun(context: DebuggerContext, runs: ClusterRuns, world: World): void {
   const { run: id, parent } = world.header
-  const isBack = runs.isGoingBack && branchOf(runs, parent?.run ?? '') === runs.own
-  if (isBack) context.setLive(runs.own)
+  const left = branchOf(runs, parent?.run ?? '')
+  if (runs.isGoingBack && left === runs.own) context.setLive(runs.own)
+  else if (runs.isRewinding && left === context.live()) rewindBranch(context, runs, world)
   else beginBranch(context, runs, world)
   runs.isGoingBack = false
+  runs.isRewinding = false
   const base = parent === null ? 0 : world.count
   runs.all = [...runs.all, { branch: context.live(), id, base }]
 }
@@ -64,6 +68,14 @@ function beginBranch(context: DebuggerContext, runs: ClusterRuns, world: World):
   if (world.count > first.count) tree.jump(header.run, world)
 }
 
+function rewindBranch(context: DebuggerContext, runs: ClusterRuns, world: World): void {
+  const [former, id] = [context.live(), world.header.run]
+  context.tree.rewind(former, world, (event, count) => readBranch(context, runs, id, event, count))
+  runs.all = runs.all.map((run) => (run.branch === former ? { ...run, branch: id } : run))
+  if (runs.own === former) runs.own = id
+  context.setLive(id)
+}
+
 /** Most branches have the id of their only run. */
 function branchOf({ all }: ClusterRuns, run: string): string {
   return all.find(({ id }) => id === run)?.branch ?? run
@@ -82,6 +94,6 @@ async function readBranch(
   if (run === undefined) return []
   // A run may have recorded more events after it was left. The next run does not continue from
   // them.
-  const until = own[place + 1]?.base ?? Infinity
+  const until = Math.min(...own.slice(place + 1).map(({ base }) => base))
   return cluster.readRecords(run.id, first, Math.min(count, until - first + 1))
 }

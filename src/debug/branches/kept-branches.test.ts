@@ -107,6 +107,17 @@ describe('a branch that is kept', () => {
     expect(kept).toMatchObject([{ name: 'fork 1', length }])
   })
 
+  it('is stored once, also if it was rewound', async () => {
+    await debug.request({ type: 'timeout', server: s1, timer: 'election' })
+    await debug.fork()
+    await steps(10)
+    await flush()
+    await debug.pauseAt((kept[0]?.length ?? 0) - 5)
+    await steps(1)
+    await flush()
+    expect(kept).toMatchObject([{ id: debug.state().live, name: 'fork 1' }])
+  })
+
   it('is none of a lesson, until the learner goes on with it elsewhere', async () => {
     await debug.request({ type: 'timeout', server: s1, timer: 'election' })
     await debug.fork()

@@ -88,11 +88,11 @@ export function keepBranches(
   }
 
   async function write(branch: Branch): Promise<void> {
-    const { id, name, length } = branch
+    const { id, name, length, formerIds } = branch
     written.set(id, stamp(branch))
     const text = await textOf(cluster, branch)
     if (text === null) return
-    await putBranch(store, { id, name, length, at: Date.now() }, text)
+    await putBranch(store, { id, name, length, at: Date.now() }, text, formerIds)
     onChange(await store.list())
   }
 
@@ -103,19 +103,20 @@ export function keepBranches(
  * Stores a branch, and deletes others if there are too many: the oldest first, and those that the user has not named
  * before the others.
  */
-export async function putBranch(store: BranchStore, kept: KeptBranch, text: string): Promise<void> {
+export async function putBranch(
+  store: BranchStore,
+  kept: KeptBranch,
+  text: string,
+  formerIds: readonly string[] = [],
+): Promise<void> {
   const isReload = isBeforeReload(kept)
   const others = (await store.list()).filter(
-    (other) => other.id !== kept.id && isBeforeReload(other) === isReload,
+    (other) => ![kept.id, ...formerIds].includes(other.id) && isBeforeReload(other) === isReload,
   )
   const named = others.filter(({ name }) => isGiven(name) && !generatedName.test(name))
   const rest = others.filter((other) => !named.includes(other))
   const deleted = [...named, ...rest].slice((isReload ? mostReloads : mostBranches) - 1)
-  await store.put(
-    kept,
-    text,
-    deleted.map(({ id }) => id),
-  )
+  await store.put(kept, text, [...formerIds, ...deleted.map(({ id }) => id)])
 }
 
 function isBeforeReload({ name }: Pick<Branch, 'name'>): boolean {

@@ -385,3 +385,15 @@ it('a server that is named is looked for in what was jumped over', async () => {
   played.jump(hit + 500)
   expect((await stopped()).event).toBe(hit)
 })
+
+it('resumes from a hit to the next one among the events that ran on, and then plays', async () => {
+  const anyCommit: Breakpoint = { type: 'commit', server: null, index: 1 }
+  setOn(leads, anyCommit)
+  const all = [...new Set([...hitsOf(leads), ...hitsOf(anyCommit)])].toSorted((a, b) => a - b)
+  played.tell((all[1] ?? 0) + 1)
+  await patiently(() => expect(debug.state().moment?.event).toBe(all[0]))
+  await debug.resume()
+  expect(debug.state()).toMatchObject({ pausedAt: all[1], stop: { event: all[1] } })
+  await debug.resume()
+  expect(debug.state()).toMatchObject({ pausedAt: null, stop: null, moment: null })
+})

@@ -2,7 +2,12 @@ import { afterEach, expect, it } from 'vitest'
 
 import { defaultSettings } from '../../cluster/live/live-cluster'
 import { openRealCluster } from '../../cluster/testing/real-cluster'
+import { serverId } from '../../raft/index'
 import { s1, s2 } from '../../server/testing/servers'
+import { apply } from '../../world/apply'
+import { worldHash } from '../../world/hash'
+import { newWorld } from '../../world/new-world'
+import { standing } from '../../world/recorded-step'
 import { plainOptions } from '../../world/testing/header'
 import type { World } from '../../world/world'
 import type { DebugState, Debugger } from '../debugger'
@@ -80,6 +85,44 @@ it.each<Breakpoint>([
       ? Object.values(world.servers).some(({ server }) => (server?.raft.commitIndex ?? 0) >= 1)
       : leaders(world).length > 0
   expect([holds(before), holds(step.applied.world)]).toEqual([false, true])
+})
+
+it.each(['own', 'fork'])('a request at a hit goes on in the same branch: %s', async (which) => {
+  open(0)
+  await debug.verify()
+  if (which === 'fork') await debug.fork()
+  const names = debug.state().branches.map(({ name }) => name)
+  const breakpoint: Breakpoint = { type: 'role', server: null, role: 'leader' }
+  debug.setBreakpoints([{ id: 1, breakpoint, isOn: true }])
+  await debug.request({ type: 'setSpeed', speed: 1 })
+  await debug.request({ type: 'play' })
+  for (let hits = 0; hits < 2; hits++) {
+    const { moment, pausedAt } = await reach(isShown)
+    const [leader] = moment === null ? [] : leaders(moment.world)
+    if (moment === null || leader === undefined) throw new Error('a leader is shown')
+    expect(pausedAt).toBe(moment.event)
+    await expect(debug.request({ type: 'restart', server: serverId('S9') })).rejects.toThrow('S9')
+    expect(debug.state()).toMatchObject({ moment, pausedAt })
+
+    await debug.request({ type: 'crash', server: leader.id, fault: null })
+
+    const { branches, live, own, ...state } = debug.state()
+    expect(state).toMatchObject({ moment: null, pausedAt: null })
+    expect(branches.map(({ name }) => name)).toEqual(names)
+    expect(live === own).toBe(which === 'own')
+    const later = await debug.events(moment.event + 1, Infinity)
+    expect(later.every(({ applied }) => applied.world.at === moment.world.at)).toBe(true)
+    await debug.request({ type: 'restart', server: leader.id })
+    await debug.request({ type: 'play' })
+  }
+  await reach(isShown)
+  const { header, records, stood } = await debug.recording(happening.count)
+  const end = records.reduce(
+    (world, record) => apply(standing(world, stood), record).world,
+    newWorld(header),
+  )
+  expect(worldHash(end)).toBe(worldHash(await debug.worldAt(end.count, debug.state().live)))
+  expect((await debug.verify()).divergence).toBeNull()
 })
 
 /** Two servers lead the same term, since one vote is enough. */

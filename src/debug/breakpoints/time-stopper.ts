@@ -48,16 +48,20 @@ export function createTimeStopper(
     context.change({ stop })
     // If the user looks at something else while time is stopped, the view stays there.
     const isElsewhere = moment !== null && moment.event !== known?.event
+    // The events after a violation are evidence, and those after a pause may be the user's work. Both must stay.
+    const isPresent = context.isRunning() && hit.breakpoint.type !== 'violation'
     if (context.isRunning() || (event <= rewindLimit && !isElsewhere))
-      showMoment(stop).catch(unlessOver)
+      showMoment(stop, isPresent).catch(unlessOver)
   }
 
-  async function showMoment(stop: Stop): Promise<void> {
+  async function showMoment(stop: Stop, isPresent: boolean): Promise<void> {
     const live = context.live()
     if (context.isRunning()) await cluster.request({ type: 'pause' })
     const { goTo } = await loadMoves()
     // The user may have moved on in the meantime, or an earlier hit was found.
-    if (context.state().stop === stop) await goTo(stop.event, live)
+    if (context.state().stop !== stop) return
+    context.change({ pausedAt: isPresent ? stop.event : null })
+    await goTo(stop.event, live)
   }
 
   return {

@@ -1,6 +1,6 @@
 import { RequestError } from '../../cluster/cluster'
 import type { Cluster, RequestResult } from '../../cluster/cluster'
-import { isToCrashedServer, nextEvent } from '../../world/next-events'
+import { nextEvent } from '../../world/next-events'
 import { isSubmitted } from '../../world/request'
 import type { Request } from '../../world/request'
 import { checkRequest } from '../../world/validate'
@@ -154,10 +154,12 @@ export async function move(context: DebuggerContext, travel: Travel, to: Move): 
 
 /** Makes the next event happen. Messages that reach a crashed server before it are lost on the way. */
 async function step(context: DebuggerContext, travel: Travel): Promise<void> {
-  const world = context.shownWorld()
+  const before = context.shownWorld().count
   await actInPast(context, travel, { type: 'step' })
-  const isLost = isToCrashedServer(nextEvent(world), world)
-  if (isLost && nextEvent(context.shownWorld()) !== null) await step(context, travel)
+  const world = context.shownWorld()
+  const steps = await context.tree.events(context.state().shown, before + 1, world.count)
+  const isLost = steps.some(({ record }) => record.type === 'discard' && record.reason === 'down')
+  if (isLost && nextEvent(world) !== null) await step(context, travel)
 }
 
 /** Forks before an event, and repeats everything that was done after it. */

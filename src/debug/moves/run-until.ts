@@ -45,6 +45,13 @@ export async function runUntil(
   }
 }
 
+/** Plays on from the shown moment, unless a recorded event after it hits a breakpoint. */
+export async function resume(context: DebuggerContext, travel: Travel): Promise<void> {
+  context.change({ stop: null })
+  const isAtEnd = await context.work('Running on', (report) => goToHit(context, travel, report))
+  if (isAtEnd) await context.cluster.request({ type: 'play' })
+}
+
 /** An invalid predicate never becomes true. */
 function whyNever(breakpoint: Breakpoint): string | null {
   if (breakpoint.type !== 'predicate') return null

@@ -13,6 +13,7 @@ import type { DialogName } from '../parts/Dialog'
 import { backToOwn } from '../parts/stores'
 import type { Stores } from '../parts/stores'
 import type { PlaybackEvent } from '../time/playback.machine'
+import { backToPresent } from '../time/use-move'
 import { focusCommandLine } from './CommandBar'
 import { canPopOut, popOut } from './pop-out'
 
@@ -202,7 +203,7 @@ export const actions = {
   backToPresent: {
     label: 'Back to the present',
     isPossible: ({ isPast }) => isPast,
-    run: ({ attempt, cluster }) => attempt(() => cluster.backToPresent()),
+    run: ({ attempt, cluster }) => attempt(() => backToPresent(cluster)),
   },
   backToOwn: {
     label: 'Back to my cluster',

@@ -6,7 +6,7 @@ import { useStores } from '../parts/stores'
 import { useRequest } from '../parts/use-request'
 import { useMove } from '../time/use-move'
 import { usePlayback } from '../time/use-playback'
-import { shownOf } from '../time/use-shown'
+import { isPast, shownOf } from '../time/use-shown'
 import type { ActionPage, ActionState } from './actions'
 
 /** The parts of the page that actions need, from React's contexts. */
@@ -27,7 +27,7 @@ export function debugPart(
   state: DebugState,
 ): Omit<ActionState, 'world' | 'selection' | 'isPresenting'> {
   return {
-    isPast: state.moment !== null,
+    isPast: isPast(state),
     isAway: shownOf(state).isAway,
     isBusy: state.work !== null,
     branches: state.branches.length,

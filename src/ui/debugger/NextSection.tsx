@@ -4,7 +4,7 @@ import { count } from '../../explain/words'
 import { isServer } from '../../server/links'
 import { select } from '../../store/selection-store'
 import type { Selection } from '../../store/selection-store'
-import { isToCrashedServer, nextEvents } from '../../world/next-events'
+import { nextEvents } from '../../world/next-events'
 import type { NextEvent } from '../../world/next-events'
 import type { Request } from '../../world/request'
 import type { World } from '../../world/world'
@@ -12,6 +12,7 @@ import { Problem } from '../parts/Section'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { useRequest } from '../parts/use-request'
+import { isPast as isPastShown } from '../time/use-shown'
 import { NextRow, DiskSwitch } from './NextRow'
 import styles from './NextSection.module.css'
 
@@ -21,9 +22,9 @@ const page = 60
 /** What can happen next at the shown moment, in the order of due times, with the actions for each event. */
 export function NextSection() {
   const { clusterStore, debugStore } = useStores()
-  const isPast = useFrameStore(debugStore, ({ moment }) => moment !== null)
-  const world = useFrameStore(clusterStore, ({ world: shown }) =>
-    shown !== null && (isPast || shown.perMille === 0) ? shown : null,
+  const isPast = useFrameStore(debugStore, isPastShown)
+  const world = useFrameStore(clusterStore, ({ world: shown, present }) =>
+    present !== null || shown?.perMille === 0 ? shown : null,
   )
   const { send, problem } = useRequest()
   return (
@@ -55,7 +56,11 @@ interface NextListProps {
 
 function NextList({ world, isPast, send }: NextListProps) {
   const { viewStore } = useStores()
-  const all = useMemo(() => nextEvents(world), [world])
+  // An automatic write completes with the event that began it, and is no choice.
+  const all = useMemo(
+    () => nextEvents(world).filter(({ kind }) => kind !== 'write' || world.disk === 'hand'),
+    [world],
+  )
   const [isLostShown, setLostShown] = useState(false)
   const lost = all.filter((choice) => isToCrashedServer(choice, world))
   const others = all.filter((choice) => !lost.includes(choice))
@@ -151,6 +156,10 @@ function useKeptFocus(world: World, send: NextListProps['send']) {
     send(request)
   }
   return { list, act }
+}
+
+function isToCrashedServer({ flying }: NextEvent, { servers }: World): boolean {
+  return flying !== null && isServer(flying.to) && servers[flying.to]?.server === null
 }
 
 function selectionOf({ peer, flying }: NextEvent): Selection {

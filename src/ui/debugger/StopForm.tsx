@@ -47,7 +47,6 @@ export function StopForm({ isRunning, isBusy, onAdd, onRun }: StopFormProps) {
     event.preventDefault()
     withMade((breakpoint) => {
       onAdd(breakpoint)
-      setDraft({ ...draft, text: '', number: '' })
       speak(`Added: ${breakpointText(breakpoint)}.`)
     })
   }

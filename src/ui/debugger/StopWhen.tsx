@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState, useSyncExternalStore } from 'react'
+import { useRef, useState, useSyncExternalStore } from 'react'
 
 import { breakpointText } from '../../debug/breakpoints/breakpoint'
 import type { Breakpoint, SetBreakpoint } from '../../debug/breakpoints/breakpoint'
@@ -26,21 +26,34 @@ export function StopWhen() {
   )
   const isBusy = useFrameStore(debugStore, (state) => state.work !== null)
   const [isAdding, setAdding] = useState(false)
-  const section = useRef<HTMLElement>(null)
-  // Scrolls the form into view, because it may open below the visible part of the panel.
-  useEffect(() => {
-    if (isAdding) section.current?.scrollIntoView({ block: 'nearest' })
-  }, [isAdding])
   const until = useRunUntil()
   /** Edits the current list of the store, which may be newer than what is drawn. */
   const change = (edit: (before: readonly SetBreakpoint[]) => readonly SetBreakpoint[]) =>
     cluster.setBreakpoints(edit(debugStore.getState().breakpoints))
+  const opener = useRef<HTMLButtonElement>(null)
+  const add = (breakpoint: Breakpoint) => {
+    change((all) => withBreakpoint(all, breakpoint))
+    setAdding(false)
+    opener.current?.focus()
+  }
   const isRunning = (breakpoint: Breakpoint) => until.running === breakpointCode(breakpoint)
   const toggleRun = (breakpoint: Breakpoint) =>
     isRunning(breakpoint) ? until.stop() : until.run(breakpoint)
   return (
-    <section ref={section} className={styles.stops} aria-labelledby="stop-when">
-      <h2 id="stop-when">Breakpoints</h2>
+    <section className={styles.stops} aria-labelledby="stop-when">
+      <div className={styles.head}>
+        <h2 id="stop-when">Breakpoints</h2>
+        <button
+          ref={opener}
+          type="button"
+          className={controls.small}
+          aria-expanded={isAdding}
+          aria-controls="stop-form"
+          onClick={() => setAdding(!isAdding)}
+        >
+          Add…
+        </button>
+      </div>
       <ul>
         {breakpoints.map(({ id, breakpoint, isOn }) => (
           <StopItem
@@ -55,23 +68,7 @@ export function StopWhen() {
       </ul>
       <StopProgress hasOwnStop={until.running === null} />
       <Problem text={until.problem} />
-      <button
-        type="button"
-        className={controls.small}
-        aria-expanded={isAdding}
-        aria-controls="stop-form"
-        onClick={() => setAdding(!isAdding)}
-      >
-        Add…
-      </button>
-      {isAdding && (
-        <StopForm
-          isRunning={isRunning}
-          isBusy={isBusy}
-          onRun={toggleRun}
-          onAdd={(breakpoint) => change((all) => withBreakpoint(all, breakpoint))}
-        />
-      )}
+      {isAdding && <StopForm isRunning={isRunning} isBusy={isBusy} onRun={toggleRun} onAdd={add} />}
     </section>
   )
 }

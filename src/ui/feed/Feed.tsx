@@ -122,7 +122,14 @@ function MainEvents({ cursor, restMs, isHeld }: ListProps) {
 function sourceOf(state: DebugState) {
   const { id, timeline } = shownBranch(state)
   const { marks, commits, asked, violations } = timeline
-  return { branch: id, last: Infinity, marks, commits, asked, violations }
+  return {
+    branch: id,
+    last: (id === state.live ? state.pausedAt : null) ?? Infinity,
+    marks,
+    commits,
+    asked,
+    violations,
+  }
 }
 
 /** Every sentence of the latest steps, and of those before the shown moment. */

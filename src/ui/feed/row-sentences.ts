@@ -1,7 +1,7 @@
 import type { Debugger } from '../../debug/debugger'
 import { markWords, type TimelineMark } from '../../debug/timeline/mark'
 import { allSentencesOf } from '../../explain/sentences'
-import { capital, count, range } from '../../explain/words'
+import { capital, count } from '../../explain/words'
 import type { Decision } from '../../raft/index'
 import type { RecordedStep, Sentence } from '../../world/recorded-step'
 import { feedRows, type FeedRow } from './feed-rows'
@@ -100,6 +100,7 @@ function replacementSentence(
   subject: string,
   { fromIndex, toIndex, oldTerm, newTerm }: Extract<Decision, { readonly type: 'truncated' }>,
 ): Sentence {
-  const text = `replaces ${range(fromIndex, toIndex)}: it had term ${oldTerm} there, the leader has term ${newTerm}`
+  const range = fromIndex === toIndex ? fromIndex : `${fromIndex} to ${toIndex}`
+  const text = `replaces index ${range}: it had term ${oldTerm} there, the leader has term ${newTerm}`
   return { subject, text, section: '§5.3', about: null, kind: 'other', isMilestone: true }
 }

@@ -12,7 +12,7 @@ import { backToOwn, useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { useRequest } from '../parts/use-request'
 import styles from './Transport.module.css'
-import { useMove } from './use-move'
+import { backToPresent, useMove } from './use-move'
 import { usePlayback } from './use-playback'
 import { useShown } from './use-shown'
 
@@ -163,7 +163,7 @@ export function ReviewButtons() {
             <button
               type="button"
               className={styles.way}
-              onClick={() => leave(() => (isVisit ? cluster.move('end') : cluster.backToPresent()))}
+              onClick={() => leave(() => (isVisit ? cluster.move('end') : backToPresent(cluster)))}
             >
               Back to the present
             </button>

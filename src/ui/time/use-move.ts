@@ -1,6 +1,6 @@
 import { useCallback } from 'react'
 
-import type { Move } from '../../debug/debugger'
+import type { Debugger, Move } from '../../debug/debugger'
 import { moveScenario } from '../../store/scenario-run-store'
 import { useStores } from '../parts/stores'
 import { useRequest } from '../parts/use-request'
@@ -11,10 +11,20 @@ export function useMove(): (to: Move) => void {
   const { run } = useRequest('notice')
   return useCallback(
     (to) => {
-      const { moment, live } = cluster.state()
+      const { moment, live, shown, pausedAt } = cluster.state()
       if (to === 'next' && moment === null && moveScenario('step', live)) return
-      run(() => cluster.move(to))
+      run(() =>
+        to === 'end' && shown === live && pausedAt !== null
+          ? backToPresent(cluster)
+          : cluster.move(to),
+      )
     },
     [cluster, run],
   )
+}
+
+/** Shows what the user takes for the present, which after a breakpoint is its hit. */
+export function backToPresent(cluster: Debugger): Promise<void> {
+  const { live, pausedAt } = cluster.state()
+  return pausedAt === null ? cluster.backToPresent() : cluster.goTo(pausedAt, live)
 }

@@ -3,6 +3,7 @@ import { createActor } from 'xstate'
 import { createStore } from 'zustand/vanilla'
 import type { StoreApi } from 'zustand/vanilla'
 
+import { isAtPause } from '../../debug/debugger'
 import { addNotice } from '../../store/cluster-store'
 import type { ClusterState } from '../../store/cluster-store'
 import { moveScenario } from '../../store/scenario-run-store'
@@ -11,6 +12,7 @@ import type { Request } from '../../world/request'
 import { useStores } from '../parts/stores'
 import type { Stores } from '../parts/stores'
 import { problemText } from '../parts/use-request'
+import { isPast } from './use-shown'
 import { playbackMachine } from './playback.machine'
 import type { PlaybackEvent } from './playback.machine'
 
@@ -38,8 +40,9 @@ export function usePlayback(): Playback {
 
 /** Connects the playback state machine to the cluster. */
 export function startPlayback({ cluster, clusterStore, debugStore }: Stores): StoreApi<Playback> {
+  const showProblem = (error: unknown) => addNotice(clusterStore, problemText(error))
   const ask = (request: Request) => {
-    cluster.request(request).catch((error: unknown) => addNotice(clusterStore, problemText(error)))
+    cluster.request(request).catch(showProblem)
   }
   const actor = createActor(
     playbackMachine.provide({
@@ -78,14 +81,15 @@ export function startPlayback({ cluster, clusterStore, debugStore }: Stores): St
     send(event) {
       const { moment, live } = debugStore.getState()
       const isToggle = event.type === 'toggle'
-      if (isToggle && moment !== null) set({ isReplaying: !get().isReplaying })
+      if (isToggle && isAtPause(debugStore.getState())) cluster.resume().catch(showProblem)
+      else if (isToggle && moment !== null) set({ isReplaying: !get().isReplaying })
       else if (!isToggle || !moveScenario('goOn', live)) actor.send(event)
     },
   }))
   actor.subscribe((now) => playback.setState({ state: now.value, perMille: now.context.perMille }))
-  debugStore.subscribe(({ moment }) => {
+  debugStore.subscribe((state) => {
     const { isReplaying, stopReplay } = playback.getState()
-    if (moment === null && isReplaying) stopReplay()
+    if (isReplaying && !isPast(state)) stopReplay()
   })
   return playback
 }

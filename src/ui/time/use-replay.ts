@@ -10,6 +10,7 @@ import { useStores } from '../parts/stores'
 import { useMedia } from '../parts/use-media'
 import { problemText } from '../parts/use-request'
 import type { Playback } from './use-playback'
+import { lastEvent } from './use-shown'
 
 /** How often the screen changes at most with reduced motion, in milliseconds. */
 const calmMs = 250
@@ -44,7 +45,7 @@ export function useReplay({ isReplaying, perMille, stopReplay }: Playback): void
       if (next.event === moment.event) return
       isGoing = true
       cluster
-        .goTo(next.event)
+        .goTo(Math.min(next.event, lastEvent(debugStore.getState())))
         .catch((error: unknown) => {
           addNotice(clusterStore, problemText(error))
           stop()

@@ -1,4 +1,4 @@
-import type { DebugState } from '../../debug/debugger'
+import { isAtPause, type DebugState } from '../../debug/debugger'
 import { shownBranch } from '../../store/debug-store'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
@@ -31,12 +31,22 @@ export function shownOf(state: DebugState): Shown {
   const firstError = Math.min(...errors.map((event) => event ?? Infinity))
   return {
     event: state.moment?.event ?? length,
-    last: length,
+    last: lastEvent(state),
     earliest,
     branch: name,
-    isPast: state.moment !== null,
+    isPast: isPast(state),
     isLive: state.shown === state.live,
     isAway: state.shown !== state.own || state.live !== state.own,
     firstError: Number.isFinite(firstError) ? firstError : null,
   }
+}
+
+/** Whether the user sees the past. A breakpoint's hit is the present, although the servers stopped a little later. */
+export function isPast(state: DebugState): boolean {
+  return state.moment !== null && !isAtPause(state)
+}
+
+/** The last event of the shown branch, without those that happened after a breakpoint's hit. */
+export function lastEvent(state: DebugState): number {
+  return (state.shown === state.live ? state.pausedAt : null) ?? shownBranch(state).length
 }
