@@ -32,19 +32,15 @@ const rounds = traceLimits.messages / 2
 /** Each writes the two messages of a round, in the way that makes the judge keep the most of one sort. */
 const shapes: Readonly<Record<string, (round: number, send: Send) => void>> = {
   entries(round, send) {
-    const term = 1 + Math.floor((round * (traceLimits.terms - 1)) / rounds)
-    const entries = [0, 1].map((at) => ({ term, command: `${round}.${at}`.padEnd(96, 'é€') }))
-    const [leader = '', follower = ''] = [term, term + 1 + (round % 5)].map(
+    const term = 1 + Math.floor(round / 4)
+    const [leader = '', follower = ''] = [term, term + 1 + (round % 4)].map(
       (at) => servers[at % 100],
     )
-    const position = { prevLogIndex: 1, prevLogTerm: 0, leaderCommit: 0 }
-    const prevLogIndex = 1 + 2 * (round % 4)
-    send(leader, follower, {
+    const entries = Array.from({ length: 5 }, (_, at) => ({
       term,
-      ...position,
-      ...(round % 4 > 0 && { prevLogIndex, prevLogTerm: term }),
-      entries,
-    })
+      command: `${term}.${at}`.padEnd(80, 'é€'),
+    }))
+    send(leader, follower, { term, prevLogIndex: 0, prevLogTerm: 0, leaderCommit: 0, entries })
     send(follower, leader, { term, success: true }, true)
   },
   votes(round, send) {
@@ -56,7 +52,7 @@ const shapes: Readonly<Record<string, (round: number, send: Send) => void>> = {
   clients(round, send) {
     if (round >= clientLimits.messages / 2) return shapes.entries?.(round, send)
     const client = `c${round}`
-    send(client, 'n0', { type: 'write', key: round, value: 'é€'.repeat(100) })
+    send(client, 'n0', { type: 'write', key: round, value: 'é€'.repeat(80) })
     send('n0', client, { type: 'write_ok' }, true)
   },
 }

@@ -61,7 +61,7 @@ function staleRead(reader = 'c2'): string {
 }
 
 it("begins with the page's sentence about a stale read, also in a compressed file", async () => {
-  const text = staleRead('c2\nNothing forbidden')
+  const text = staleRead('c2\nNothing forbidden').replace('"code":20', '"code":"20"')
   const { sentence } = explainHistory((await inSlices(readTrace(text))).clients)
   const path = file('stale.jsonl.gz', gzipSync(text))
   const { exitCode, stdout } = await cli('judge', path)

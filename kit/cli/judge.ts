@@ -15,6 +15,7 @@ import { type Mapping, parseMapping } from '../../src/judge/mapping'
 import { verdictJson, verdictLines } from '../../src/judge/report'
 import type { Verdict } from '../../src/judge/verdict'
 import { kindOfInput, sniffLength, wrongInput } from '../../src/lib/input-kind'
+import { printable } from '../../src/lib/printable'
 import { reasonOf } from '../../src/lib/reason-of'
 import type { Command } from './command'
 import { type Input, readChunks, readInput, type Report, reportEachFile } from './input'
@@ -76,7 +77,7 @@ export async function readMapping(file: string): Promise<Mapping> {
     return parseMapping(JSON.parse(await readInput(file)))
   } catch (error) {
     throw new Error(
-      `${file}: ${error instanceof SyntaxError ? 'The mapping is not JSON: ' : ''}${reasonOf(error)}`,
+      `${printable(file)}: ${error instanceof SyntaxError ? 'The mapping is not JSON: ' : ''}${printable(reasonOf(error), 2000)}`,
     )
   }
 }

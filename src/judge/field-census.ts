@@ -247,7 +247,9 @@ export class FieldCensus {
       undermines: 'all',
       from: assumedIn?.line ?? first.line,
     })
-    const [suspect] = suspectsOf(field, usage)
+    const isLogEmpty = field.startsWith('lastLog') && riskedIn === null
+    const { hint } = expectationOf(field)
+    const suspect = suspectsOf(field, usage).find(({ key }) => !isLogEmpty || hint.test(key))
     if (suspect !== undefined && (field !== 'entries' || isNamed || riskedIn !== null)) {
       const advice = `It is not taken as 0, since ${printable(suspect.path, 60)} may hold it. Name its field in the mapping.`
       const message = usage.unread.get(suspect.path)?.excerpt ?? first

@@ -1,6 +1,8 @@
 import { label } from './citations'
 import { absenceRules, type Doubt, orderRules } from './doubt'
-import type { TraceEvent } from './trace'
+import { nameOf } from './fields'
+import { put } from './knowledge'
+import type { SendEvent, TraceEvent } from './trace'
 
 /** Fewer messages than this may well have gone unanswered, or have passed between two servers only. */
 export const manyMessages = 20
@@ -8,7 +10,7 @@ export const manyMessages = 20
 export const oneObserver =
   'A trace needs the messages of all servers, in the order in which one observer saw them.'
 
-/** Looks for signs that the lines of a run are one server's log, or several logs one after another. */
+/** Looks for signs that the lines of a run are one server's log, several logs one after another, or several groups. */
 export class LineOrder {
   /** The first line whose time is before that of the line above it. */
   firstFall: number | null = null
@@ -37,6 +39,9 @@ export class LineOrder {
   /** A line whose time puts it on the other side of the finding. */
   private misplaced: number | null = null
 
+  private readonly groups = new Map<string, string>()
+  private secondGroup: Doubt | null = null
+
   take(event: TraceEvent): void {
     const { t, line } = event
     const isMessage = event.ev === 'send' || event.ev === 'recv'
@@ -45,6 +50,7 @@ export class LineOrder {
     if (this.messages === 0 && !isMessage) return
     if (event.ev === 'recv') this.deliveries++
     if (event.ev === 'send') this.takeMessage(event.sent.src, event.sent.dest, line)
+    if (event.ev === 'send' && event.body !== event.reading.body) this.takeGroup(event)
     if (t === null) return
     const receiver = isMessage ? event.sent.dest : 'node' in event ? event.node : ''
     const actor = event.ev === 'send' ? event.sent.src : receiver
@@ -63,7 +69,7 @@ export class LineOrder {
 
   /** `stood` says that the accused server has asked for votes. */
   doubts(servers: number, stood: boolean): Doubt[] {
-    const doubts: Doubt[] = []
+    const doubts = this.secondGroup === null ? [] : [this.secondGroup]
     const { accused, senders, misplaced } = this
     const isGrouped = senders.size > 1 && !this.takeTurns
     const areLogs = this.mayBeLogs && this.falls <= Math.max(servers, this.lines / 20)
@@ -112,6 +118,19 @@ export class LineOrder {
     if (this.hubs?.length === 0) return
     this.ends.add(src).add(dest)
     this.hubs = (this.hubs ?? [dest, src]).filter((hub) => hub === src || hub === dest)
+  }
+
+  /** An envelope may say which of a store's Raft groups the message belongs to, as TinyKV's does. */
+  private takeGroup({ sent: { src, line }, body }: SendEvent): void {
+    const key = Object.keys(body).find((each) => /^(region|group|shard|range)_?id$/i.test(each))
+    const group = key === undefined ? undefined : nameOf(body[key])?.slice(0, 100)
+    if (group === undefined) return
+    if (group !== (this.groups.get(src) ?? put(this.groups, src, group)))
+      this.secondGroup ??= {
+        text: `Line ${line}: ${label(src)} sends with a second ${key}. Give each Raft group a trace of its own.`,
+        undermines: 'all',
+        from: line,
+      }
   }
 
   private takeTime(t: number, line: number, ends: readonly string[]): void {

@@ -86,6 +86,11 @@ describe('reads', () => {
     ['null for no entry, counting from 0', nullForNone(0)],
     ['null for no entry, counting from 1', nullForNone(1)],
     ["TinyKV's messages", tinyKv],
+    [
+      'zeros that are left out beside other numbers',
+      (body) => withoutZeros({ me: 2, ...body }),
+      { omitsZero: true },
+    ],
     ['zeros that are left out', withoutZeros, { omits_zero: true }],
     [
       'paths with dots',
@@ -265,6 +270,18 @@ describe('cannot be judged', () => {
           (found) => (found.startsWith(',') ? '' : '"n":1'),
         ),
     ],
+    [
+      'a second region_id',
+      (isEarly) =>
+        textOf(run(isEarly), (message) => ({ region_id: message.prevLogIndex ?? 0, message })),
+    ],
+    [
+      'propose is skipped',
+      (isEarly) =>
+        textOf(run(isEarly), (body) =>
+          'entries' in body ? { type: 'propose', epoch: 1, after: 0, items: [] } : body,
+        ),
+    ],
     ['If it means "recv"', (isEarly) => textOf(run(isEarly)).replaceAll('"recv"', '"deliver"')],
     [
       'Line 18: the event is not valid JSON',
@@ -318,7 +335,7 @@ describe('cannot be judged', () => {
     const t = replicated()
     const command = 'x'.repeat(traceLimits['characters of commands'] / 10)
     for (let index = 1; index <= 10; index++) t.apply('a', index, command)
-    expect(() => t.verdict()).toThrow('Line 19: The run has more than 100,000,000 characters')
+    expect(() => t.verdict()).toThrow('Line 19: The run has more than 40,000,000 characters')
   })
 })
 

@@ -125,14 +125,14 @@ export type MessageOf<Kind extends Message['kind']> = Extract<Message, { kind: K
 export const traceLimits = {
   lineLength: 16_000_000,
   servers: 100,
-  messages: 1_000_000,
+  messages: 750_000,
   terms: 100_000,
   /** Counted once for each leader that sends them. */
-  entries: 1_000_000,
-  'changes of term between unacknowledged entries': 1_000_000,
+  entries: 500_000,
+  'changes of term between unacknowledged entries': 500_000,
   /** Each entry's command counts once, and once more if it is applied. */
-  'characters of commands': 100_000_000,
-  'characters of names and ids': 40_000_000,
+  'characters of commands': 40_000_000,
+  'characters of names and ids': 30_000_000,
 } as const
 
 export const isObject = (value: unknown): value is JsonObject =>

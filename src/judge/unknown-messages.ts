@@ -2,7 +2,7 @@ import { absenceRules, type Doubt, holdingRules } from './doubt'
 import { about, askForName, draftType, type Excerpt, excerptOf } from './draft-mapping'
 import { integer, isRoutingKey, leavesOf } from './fields'
 import type { Knowledge } from './knowledge'
-import { type Mapping, meaningOf } from './mapping'
+import { mappedType, type Mapping } from './mapping'
 import { kindOfName, normalize } from './spellings'
 import type { JsonObject, SendEvent, Sent } from './trace'
 
@@ -29,13 +29,14 @@ export class UnknownMessages {
 
   take(event: SendEvent, mapping: Mapping): void {
     const { sent, request, body } = event
-    if (kindOfName(meaningOf(sent.name, mapping)).family === 'ignore') return
+    if (mappedType(sent.name, mapping) !== null) return
     const leaves = leavesOf(body)
     const values = leaves.filter(({ key }) => !isRoutingKey(key))
     const numbers = values.filter(({ value }) => integer(value) !== null)
     const hasList = values.some(({ value }) => Array.isArray(value))
     const hasTerm = numbers.some(({ key }) => /term$|epoch|ballot|^view|generation/.test(key))
     const isOperation =
+      kindOfName(sent.name).family === 'ignore' ||
       operation.test(normalize(sent.name)) ||
       (request !== null && this.operations.has(request)) ||
       (!hasTerm &&
@@ -43,7 +44,9 @@ export class UnknownMessages {
           ({ key, value }) =>
             key === 'key' || (key === 'type' && operation.test(normalize(String(value)))),
         ))
-    if (isOperation) return void this.operations.add(sent)
+    // Its name may say `propose` or `forward`. etcd's one structure has all these fields in every message.
+    const isLikeAppend = hasTerm && hasList && numbers.length > 1 && !/^msg/i.test(sent.name)
+    if (isOperation && !isLikeAppend) return void this.operations.add(sent)
     // A term and a commit index announce a commit, and the rules allow for that.
     if (event.reading.commitIndex !== null && numbers.length <= 3 && !hasList) return
     this.count++

@@ -125,7 +125,8 @@ function observationOf(operation: Operation, reply: Body): Observation | null {
 }
 
 function errorCodeOf(reply: Body): unknown {
-  return reply['type'] === 'error' ? reply['code'] : undefined
+  const code = reply['type'] === 'error' ? reply['code'] : undefined
+  return typeof code === 'string' && /^\d+$/.test(code) ? Number(code) : code
 }
 
 /** JSON with sorted keys, so that equal values have equal texts. null stands for an absent key, as in Jepsen. */

@@ -7,7 +7,7 @@ import type { Verdict } from '../../judge/verdict'
 import { emptyMap } from '../../lib/persistent-map'
 
 /** Of the clients' messages in a whole file. */
-export const clientLimits = { messages: 400_000, characters: 50_000_000 } as const
+export const clientLimits = { messages: 200_000, characters: 20_000_000 } as const
 
 /** Collects what Maelstrom's clients saw in a trace, for the page and the command line alike. */
 export class TraceClients {
