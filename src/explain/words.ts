@@ -1,7 +1,6 @@
-import { decodeCommand } from '../kv/command'
 import { definitionOf, withTexts } from '../kv/operation'
 import type { Command, Operation } from '../kv/operation'
-import type { Entry, Rules, ServerId } from '../raft/index'
+import type { Rules, ServerId } from '../raft/index'
 import type { Peer } from '../server/messages'
 
 /* Short texts that sentences, labels and panels share. Long keys and values are only shortened here. */
@@ -14,14 +13,6 @@ export function shortOperation(operation: Operation): string {
 export function shortCommand(command: Command): string {
   if (command.type === 'operation') return shortOperation(command.operation)
   return `register ${peerName(command.client)}`
-}
-
-export function shortEntry(entry: Entry): string {
-  if (entry.type === 'noop') return '∅'
-  if (entry.type === 'configuration') return '⚙'
-  const command = decodeCommand(entry.command)
-  if (command === null) return '?'
-  return command.type === 'register' ? peerName(command.client) : shortCommand(command)
 }
 
 /** `index 9`, `9 to 12`. */
