@@ -19,7 +19,7 @@ export function ReloadOffer() {
     run(() => continueRun(cluster, offer))
   }
   return (
-    <div className={styles.notice} role="status">
+    <div className={styles.notice}>
       <p>The reload restarted all servers from their disks.</p>
       <button type="button" className="btn ink" onClick={onContinue}>
         Continue where I was
