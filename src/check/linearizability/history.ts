@@ -15,7 +15,7 @@ export interface History extends HistorySource {
 }
 
 /** What a reader knows about a history that came from a file. */
-export interface HistorySource {
+interface HistorySource {
   /** The first value of the keys that `initial` lacks; null if they are absent. A file doesn't tell, so it is assumed. */
   readonly assumed?: string | null
   /** Whether there is only one key, which has no name in the file. */
