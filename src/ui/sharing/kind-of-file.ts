@@ -23,6 +23,7 @@ export async function kindOfFile(file: File): Promise<FileKind> {
     return link === null ? { kind, link: fragmentIn(start) } : { kind: 'scenario', link }
   }
   if (/\.raft(\.txt)?$/i.test(file.name)) return { kind: 'scenario' }
+  if (/\.raftrun\.json$/i.test(file.name)) return { kind: 'run' }
   const refusal = wrongInput(kind, [])
   if (refusal !== null) throw new RequestError(refusal)
   if (/\.edn$/i.test(file.name)) return { kind: 'history' }
