@@ -4,6 +4,7 @@ import type { StageView } from '../../debug/recording/shared-run'
 import { healthOf } from '../../store/health-store'
 import { modeOf } from '../../store/route'
 import type { PhoneTab } from '../../store/selection-store'
+import { serversOf } from '../../world/queries'
 import { CommandBar } from '../actions/CommandBar'
 import { useShortcuts } from '../actions/use-shortcuts'
 import { FaultChips } from '../faults/FaultChips'
@@ -38,12 +39,13 @@ const CompareView = lazy(async () => ({
 
 /** The cluster and its panels. If there is no room for all of them, the user chooses one by tabs. */
 export function Screen() {
-  const { cluster, viewStore } = useStores()
+  const { cluster, clusterStore, viewStore } = useStores()
   const stage = useFrameStore(viewStore, (state) => state.stage)
   const isDebug = useFrameStore(viewStore, (state) => modeOf(state.route) === 'debug')
   const frame = useFrame()
   useShortcuts()
-  const isLow = useMedia('(max-height: 759px)')
+  const hasManyLogs = useFrameStore(clusterStore, ({ world }) => serversOf(world).length > 5)
+  const isLow = useMedia(`(max-height: ${hasManyLogs ? 959 : 759}px)`)
   // A phone in landscape: the stage gets the full height.
   const isFlat = useMedia('(max-height: 499px)') && frame === 'middle'
   const isTight = frame === 'phone' || isFlat

@@ -16,9 +16,13 @@ const servers = ['S1', 'S2', 'S3'].map(serverId)
 const across: View = { isDown: false, width: 700, height: 388, from: 0, columns: 40 }
 const down: View = { isDown: true, width: 390, height: 500, from: 0, columns: 40 }
 
-it.each([leastBreadth(3, false), 90])('at a height of %i, no label covers a lane', (height) => {
+it.each([leastBreadth(3, false), 106])('at a height of %i, no label covers a lane', (height) => {
   const view = { ...across, height }
-  const layout = layOut(diagram(), view, null)
+  const layout = layOut(
+    diagram(() => ({ text: 'x=1', weight: 2 })),
+    view,
+    null,
+  )
   const boxes = placeLabels(layout, view, null).map(boxOf)
   const covered = layout.lanes.filter(({ u }) =>
     boxes.some((box) => u > box.y && u < box.y + box.height),
