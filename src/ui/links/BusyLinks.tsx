@@ -5,7 +5,7 @@ import { isCut } from '../../server/links'
 import { useStores } from '../parts/stores'
 import styles from './BusyLinks.module.css'
 import { peerOf } from './Links'
-import { detailOf } from './detail'
+import { detailOf, shownPerMille } from './detail'
 import { pathOf } from '../layout/lane'
 import { useStage } from '../layout/stage-context'
 
@@ -45,7 +45,7 @@ function useBusyLinks(): readonly string[] {
       const now = performance.now()
       for (const [, flight] of entries(world.inFlight)) {
         const { from, to } = flight
-        const isDrawn = detailOf(flight, world.perMille) !== 'none'
+        const isDrawn = detailOf(flight, shownPerMille(clusterStore.getState())) !== 'none'
         if (!flight.isStray && !isDrawn && !isCut(world.links, from, to))
           lastSeen.set(from < to ? `${from}>${to}` : `${to}>${from}`, now)
       }

@@ -11,7 +11,7 @@ import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { FlightBody } from './FlightBody'
 import styles from './Flights.module.css'
-import { detailOf, partGone, chooseFlights, isDead } from './detail'
+import { detailOf, partGone, chooseFlights, isDead, shownPerMille } from './detail'
 import { pointAt } from '../layout/lane'
 import { useStage } from '../layout/stage-context'
 import type { StageLayout } from '../layout/stage-layout'
@@ -33,10 +33,10 @@ export function Flights() {
     return page === 'sandbox' || page === 'debug' || selection?.type === 'message'
   })
   const flights = useFlights(layout)
-  const perMille = useFrameStore(clusterStore, ({ world }) => world?.perMille ?? 0)
+  const perMille = useFrameStore(clusterStore, shownPerMille)
   const list = useRef<HTMLUListElement>(null)
-  const areNamed =
-    isOnSlide && perMille === 0 && flights.length <= (layout.kind === 'phone' ? 2 : 4)
+  const isPaused = useFrameStore(clusterStore, ({ world }) => world?.perMille === 0)
+  const areNamed = isOnSlide && isPaused && flights.length <= (layout.kind === 'phone' ? 2 : 4)
   useFlying(list, flights, areNamed)
   const onKeyDown = (event: KeyboardEvent) => rove(event, list.current)
   return (
@@ -114,9 +114,10 @@ function LostBody({ flight }: { readonly flight: InFlight }) {
 function useFlights(layout: StageLayout): readonly InFlight[] {
   const { clusterStore } = useStores()
   const last = useRef<Chosen>(nothingYet)
-  return useFrameStore(clusterStore, ({ world }: ClusterState) => {
+  return useFrameStore(clusterStore, (state: ClusterState) => {
+    const { world } = state
     if (world === null) return nothingYet.flights
-    const { inFlight, perMille } = world
+    const [inFlight, perMille] = [world.inFlight, shownPerMille(state)]
     const known = last.current
     if (known.inFlight === inFlight && known.perMille === perMille && known.layout === layout) {
       return known.flights

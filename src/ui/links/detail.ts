@@ -2,10 +2,16 @@ import { messageName } from '../../explain/messages'
 import { serverId } from '../../raft/index'
 import { isCut, isServer } from '../../server/links'
 import type { Message } from '../../server/messages'
+import type { ClusterState } from '../../store/cluster-store'
 import type { InFlight, World } from '../../world/world'
 
 /** How much of a message is drawn: the shape with arrow and tail, the shape alone, or nothing. */
 export type Detail = 'full' | 'body' | 'none'
+
+/** The speed of the picture. A past moment stands still, though its world has the speed of that time. */
+export function shownPerMille({ world, present }: Pick<ClusterState, 'world' | 'present'>): number {
+  return present === null ? (world?.perMille ?? 0) : 0
+}
 
 /** Depends on how long the flight takes on the screen, because a short one would only flicker. */
 export function detailOf(flight: InFlight, perMille: number): Detail {

@@ -15,6 +15,7 @@ import { useRequest } from '../parts/use-request'
 import { MessageBody } from './MessageBody'
 import styles from './MessageCard.module.css'
 import { cardStore } from './card-store'
+import { dropMessage } from './catch-message'
 import { receiverOf, type Receiver } from './comparison'
 import { placeCard, type Obstacle } from './place-card'
 import { useCatching } from './use-catching'
@@ -75,7 +76,7 @@ interface CardProps extends Omit<SelectedProps, 'id'> {
 }
 
 function Card({ flight, receiver, isGone, layer, canDrop }: CardProps) {
-  const { cluster, viewStore } = useStores()
+  const stores = useStores()
   const { run } = useRequest('notice')
   const card = useRef<HTMLElement>(null)
   const { id, from, to, message } = flight
@@ -85,8 +86,8 @@ function Card({ flight, receiver, isGone, layer, canDrop }: CardProps) {
     cardStore.setState({ id })
     return () => cardStore.setState({ id: null })
   }, [id])
-  const close = () => select(viewStore, null)
-  const drop = () => run(() => cluster.request({ type: 'drop', message: id }).then(close))
+  const close = () => select(stores.viewStore, null)
+  const drop = () => run(() => dropMessage(stores, id))
   return (
     <section ref={card} className={styles.card} aria-label="Selected message" tabIndex={-1}>
       <div className={styles.head}>

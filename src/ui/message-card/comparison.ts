@@ -51,7 +51,7 @@ export function receiverOf({ from, to, isStray }: InFlight, world: World): Recei
 /** What one side has at an index. Without `entry`, only the term is known. */
 export type Cell = { readonly term: number; readonly entry?: Entry } | 'snapshot' | 'none'
 
-export interface Column {
+interface Column {
   readonly index: number
   readonly sent: Cell | null
   readonly stored: Cell | null

@@ -2,7 +2,7 @@ import type { Point } from '../layout/lane'
 import type { Size } from '../layout/ring'
 
 /** A rectangle in the window. The point is its top left corner. */
-export type Box = Point & Size
+type Box = Point & Size
 
 /** Something that should stay in view, and what covering all of it costs, in pixels of distance. */
 export interface Obstacle extends Box {

@@ -1,18 +1,15 @@
 import { useEffect, useEffectEvent, useRef } from 'react'
 
-import { get } from '../../lib/persistent-map'
 import type { MessageId } from '../../server/messages'
-import { select } from '../../store/selection-store'
 import type { InFlight } from '../../world/world'
 import { useStage } from '../layout/stage-context'
-import { useStores, type Stores } from '../parts/stores'
+import { useStores } from '../parts/stores'
 import { useRequest } from '../parts/use-request'
+import { catchMessage } from './catch-message'
 import { findAimedAt, trailMs } from './trail'
 
 /** Up to this many pixels, a press is a click and not a drag. */
 const clickDistance = 10
-/** More events than happen in a trail's time at the speeds at which messages are drawn. */
-const searchedEvents = 500
 
 /**
  * While time runs, a click on a message, or on where it just was, catches it. Such a message is chosen when the
@@ -71,31 +68,4 @@ export function useCatching(layer: HTMLElement | null, flights: readonly InFligh
     stage.addEventListener('click', onClick, options)
     return () => listening.abort()
   }, [layer, run, stores])
-}
-
-/**
- * Pauses time with the message in flight, and selects it. If it has just arrived, the page goes back to the event
- * before. Time runs again when the selection is cleared, unless the user has moved in time meanwhile.
- */
-async function catchMessage(stores: Stores, id: MessageId): Promise<void> {
-  const { cluster, clusterStore, viewStore } = stores
-  await cluster.request({ type: 'pause' })
-  await cluster.caughtUp()
-  const { world } = clusterStore.getState()
-  if (world !== null && get(world.inFlight, id) === undefined) {
-    const steps = await cluster.events(Math.max(1, world.count - searchedEvents), world.count)
-    const arrival = steps.findLast(({ applied }) => applied.taken.some((each) => each.id === id))
-    if (arrival !== undefined) await cluster.goTo(arrival.event - 1)
-  }
-  select(viewStore, { type: 'message', id })
-  const caughtAt = clusterStore.getState().world?.at
-  const unsubscribe = viewStore.subscribe(({ selection }) => {
-    if (selection?.type === 'message') return
-    unsubscribe()
-    if (selection !== null || clusterStore.getState().world?.at !== caughtAt) return
-    cluster
-      .backToPresent()
-      .then(() => cluster.request({ type: 'play' }))
-      .catch(reportError)
-  })
 }
