@@ -258,7 +258,7 @@ describe('the result', () => {
     problem: null,
     traffic: { ...unread, result: 'nothing forbidden', read: { ...unread.read, leaders: 1 } },
     history: { initial: emptyMap(), operations: [] },
-    linearizability: { type: 'linearizable' },
+    search: { orders: [], wrong: [], undecided: [] },
     requests: 1,
     acknowledged: 1,
     requestedFaults: [],
@@ -300,7 +300,8 @@ describe('the result', () => {
     ['both checks decided', {}, 0],
     ['unreadable traffic', { traffic: { ...clean.traffic, result: 'cannot be judged' } }, 2],
     ['no leader seen', { traffic: { ...clean.traffic, read: unread.read } }, 2],
-    ['an undecided search', { linearizability: { type: 'unknown', keys: ['0'] } }, 2],
+    ['an undecided search', { search: { ...clean.search, undecided: ['0'] } }, 2],
+    ['an unread answer', { history: { ...clean.history, unread: 'line 3 has…' } }, 2],
     [
       'delays, but no partition yet',
       { requestedFaults: ['reorder', 'partition'], faults: { ...clean.faults, reorder: 9 } },

@@ -53,7 +53,7 @@ export function createRecorder(folder: string, nodes: readonly string[]): Record
       judge.write(line)
       lines++
       const { src, dest, body } = fields
-      if (ev === 'send') clients.add({ src: String(src), dest: String(dest), body }, lines)
+      if (ev === 'send') clients.add({ src: String(src), dest: String(dest), body }, lines, lines)
       return lastMessage
     },
     hasFinding: () => judge.finding !== null,

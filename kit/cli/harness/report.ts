@@ -1,8 +1,7 @@
 import { join } from 'node:path'
 
+import { explainKeys, type ExplainedHistory, type KeyResults } from '../../../src/check/linearizability/explain-history'
 import type { History } from '../../../src/check/linearizability/history'
-import type { Verdict as Linearizability } from '../../../src/check/linearizability/linearizability'
-import { describeVerdict } from '../../../src/check/linearizability/linearizability-words'
 import { verdictJson, verdictLines } from '../../../src/judge/report'
 import type { Verdict } from '../../../src/judge/verdict'
 import type { Report } from '../input'
@@ -19,7 +18,7 @@ export interface Run {
   readonly problem: Problem | null
   readonly traffic: Verdict
   readonly history: History
-  readonly linearizability: Linearizability
+  readonly search: KeyResults
   readonly requests: number
   readonly acknowledged: number
   readonly requestedFaults: readonly Fault[]
@@ -47,10 +46,10 @@ const excusedLoss =
   'A node refused an entry that it once had. Unless it takes snapshots, that is a bug: run again with --no-snapshots.'
 
 export function reportOf(run: Run): Report {
-  const { history, traffic, linearizability, ...facts } = run
-  const [result, reason] = conclude(run)
+  const { history, traffic, search, ...facts } = run
+  const clients = explainKeys(history, search)
+  const [result, reason] = conclude(run, clients)
   const { exitCode, label } = results[result]
-  const clients = describeClients(run)
   const isLossExcused =
     traffic.finding === null && traffic.remarks.some(({ name }) => name === 'maybe-compacted')
   const warnings = [
@@ -82,7 +81,13 @@ export function reportOf(run: Run): Report {
       coverage: { leaders: traffic.read.leaders, ...run.coverage, restarts: run.faults.restart },
       warnings,
       traffic: verdictJson(traffic),
-      linearizability: { ...linearizability, ...clients, operations: history.operations.length },
+      linearizability: {
+        type: clients.verdict === 'empty' ? 'unchecked' : clients.verdict,
+        ...search.wrong[0],
+        ...(clients.verdict === 'unknown' && { keys: search.undecided }),
+        sentence: clients.sentence,
+        operations: history.operations.length,
+      },
     },
   }
 }
@@ -133,12 +138,12 @@ function missedFaults({ requestedFaults, faults }: Run): readonly Fault[] {
 }
 
 /** A proven violation counts however the run ended. A pass needs a whole run, and both checks decided. */
-function conclude(run: Run): readonly [keyof typeof results, string] {
-  const { traffic, linearizability, problem } = run
+function conclude(run: Run, clients: ExplainedHistory): readonly [keyof typeof results, string] {
+  const { traffic, history, problem } = run
   const { finding } = traffic
   if (finding !== null)
     return ['failed', `Line ${finding.line} of the trace is forbidden (${finding.rule}).`]
-  if (linearizability.type === 'illegal')
+  if (clients.verdict === 'illegal')
     return ['failed', "The clients' history is not linearizable."]
   if (problem !== null)
     return [
@@ -152,7 +157,8 @@ function conclude(run: Run): readonly [keyof typeof results, string] {
       'no verdict',
       'Writes were acknowledged, but no AppendEntries was recognised. See --mapping.',
     ]
-  if (linearizability.type === 'unknown')
+  if (history.unread !== undefined) return ['no verdict', `In the trace, ${history.unread}`]
+  if (clients.verdict === 'unknown')
     return ['no verdict', 'The search for a linearizable order was not decided.']
   const missed = missedFaults(run).map((fault) => faultWords[fault])
   if (missed.length > 0)
@@ -161,16 +167,4 @@ function conclude(run: Run): readonly [keyof typeof results, string] {
       `The run ended before any ${missed.join(' or ')}. Raise --time, or choose --faults none.`,
     ]
   return ['passed', 'Nothing forbidden was sent in this run, and its history is linearizable.']
-}
-
-function describeClients({ linearizability, history }: Run): {
-  readonly type: string
-  readonly sentence: string
-} {
-  if (history.operations.every(({ response }) => response === null))
-    return { type: 'unchecked', sentence: 'There is nothing to check for linearizability.' }
-  const line =
-    linearizability.type === 'illegal' ? linearizability.longest.stuck?.response?.at : undefined
-  const place = line === undefined ? '' : ` That answer is line ${line} of the trace.`
-  return { type: linearizability.type, sentence: describeVerdict(linearizability, history) + place }
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 
 import { Option } from 'commander'
 
-import { checkLinearizability } from '../../../src/check/linearizability/linearizability'
+import { searchKeys } from '../../../src/check/linearizability/explain-history'
 import { wholeNumber } from '../command'
 import type { Command } from '../command'
 import { readMapping } from '../judge'
@@ -74,7 +74,7 @@ export const test: Command<Flags> = {
 
     const { traffic, history } = recorder.finish()
     const showProgress = startProgress()
-    const linearizability = checkLinearizability(history, undefined, () =>
+    const search = searchKeys(history, () =>
       showProgress('checking linearizability'),
     )
     const report = reportOf({
@@ -83,7 +83,7 @@ export const test: Command<Flags> = {
       requestedFaults: plan.faults,
       traffic,
       history,
-      linearizability,
+      search,
       ...summaryOf(cluster),
     })
     if (flags.json) printJson(report.json)
