@@ -113,7 +113,9 @@ export class Nemesis {
       network.maxVoteDelayMs = null
       network.withhold(null)
       const hasWrite = clients.watchWrites()
-      await cluster.waitFor(() => hasWrite() || this.#isOver(), this.#writeWaitMs())
+      // One node of two can't write alone.
+      const waitMs = cluster.nodes.length > 2 ? this.#writeWaitMs() : 0
+      await cluster.waitFor(() => hasWrite() || this.#isOver(), waitMs)
       await undo()
     }
   }
