@@ -8,6 +8,7 @@ import { scenarioHeader } from '../../src/scenario/run/first-world'
 import { runScenario } from '../../src/scenario/run/run'
 import type { ScenarioFailure, ScenarioRun } from '../../src/scenario/run/run'
 import { transcriptText } from '../../src/scenario/run/transcript'
+import { judgePredicate } from '../../src/world/predicate/predicate-holds'
 import type { RunHeader, WorldRecord } from '../../src/world/record'
 import type { RecordedStep } from '../../src/world/recorded-step'
 import type { World } from '../../src/world/world'
@@ -94,6 +95,8 @@ function missedGoal(scenario: Scenario, solution: Solution | null): readonly Sce
   const failure = (sentence: string) => [{ line, column: 1, sentence }]
   if (solution === null) return failure('A puzzle needs a `say` line before its solution.')
   const { isReached, lost } = progressIn(goal, solution.start, solution.steps)
-  if (isReached) return []
+  const needsNoMove =
+    solution.steps.length === 0 && judgePredicate(goal.condition, solution.start).holds
+  if (isReached || needsNoMove) return []
   return failure(`The solution does not reach the goal "${goal.text}". ${lost ?? ''}`.trim())
 }

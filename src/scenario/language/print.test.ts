@@ -33,7 +33,7 @@ describe('a scenario as data', () => {
           )
         : [],
     )
-    expect(new Set(expectations).size).toBe(serverFieldNames.length + 9)
+    expect(new Set(expectations).size).toBe(serverFieldNames.length + 10)
   })
 
   it('survives the way into text and back', () => {
