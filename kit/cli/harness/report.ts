@@ -1,6 +1,10 @@
 import { join } from 'node:path'
 
-import { explainKeys, type ExplainedHistory, type KeyResults } from '../../../src/check/linearizability/explain-history'
+import {
+  explainKeys,
+  type ExplainedHistory,
+  type KeyResults,
+} from '../../../src/check/linearizability/explain-history'
 import type { History } from '../../../src/check/linearizability/history'
 import { verdictJson, verdictLines } from '../../../src/judge/report'
 import type { Verdict } from '../../../src/judge/verdict'
@@ -143,8 +147,7 @@ function conclude(run: Run, clients: ExplainedHistory): readonly [keyof typeof r
   const { finding } = traffic
   if (finding !== null)
     return ['failed', `Line ${finding.line} of the trace is forbidden (${finding.rule}).`]
-  if (clients.verdict === 'illegal')
-    return ['failed', "The clients' history is not linearizable."]
+  if (clients.verdict === 'illegal') return ['failed', "The clients' history is not linearizable."]
   if (problem !== null)
     return [
       problem.kind === 'node' || problem.kind === 'progress' ? 'failed' : 'no verdict',

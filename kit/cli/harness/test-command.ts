@@ -74,9 +74,7 @@ export const test: Command<Flags> = {
 
     const { traffic, history } = recorder.finish()
     const showProgress = startProgress()
-    const search = searchKeys(history, () =>
-      showProgress('checking linearizability'),
-    )
+    const search = searchKeys(history, () => showProgress('checking linearizability'))
     const report = reportOf({
       seed,
       folder,
