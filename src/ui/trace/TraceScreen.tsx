@@ -54,7 +54,7 @@ export function TraceScreen({ run, first, hasKeys, ...mapping }: TraceScreenProp
   return (
     <>
       {isWide && (
-        <aside className={screenStyles.left} aria-label="Verdict">
+        <aside className={styles.left} aria-label="Verdict">
           {panels.verdict}
         </aside>
       )}
@@ -87,7 +87,7 @@ export function TraceScreen({ run, first, hasKeys, ...mapping }: TraceScreenProp
         {isWide && panels.logs}
       </main>
       {isWide ? (
-        <aside className={screenStyles.right} aria-label="Line">
+        <aside className={styles.right} aria-label="Line">
           {panels.line}
         </aside>
       ) : (
