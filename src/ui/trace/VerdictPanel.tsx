@@ -155,7 +155,10 @@ function MappingForm({
   }
   return (
     <details ref={form} open={draft !== null || (isNeeded && mapping !== '')}>
-      <summary>Mapping</summary>
+      {/* On a small screen, the headline is scrolled away. */}
+      <summary>
+        {isNeeded && draft !== null ? 'A mapping is needed to judge it' : 'Mapping'}
+      </summary>
       <p>On the left the paper’s names, on the right yours. Replace each &lt;placeholder&gt;.</p>
       <textarea
         aria-label="Mapping"
