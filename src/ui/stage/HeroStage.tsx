@@ -3,9 +3,15 @@ import { useMemo } from 'react'
 import { kindFor } from '../layout/ring'
 import { StageContext } from '../layout/stage-context'
 import { layoutStage } from '../layout/stage-layout'
+import { Links } from '../links/Links'
+import { Region, lazy } from '../parts/Region'
 import styles from './Stage.module.css'
-import { StillFlow } from './StillFlow'
+import { StillServers } from './StillServers'
 import { useStageBox } from './use-stage-box'
+
+// No message is sent before the first election timeout.
+const BusyLinks = lazy(async () => ({ default: (await import('../links/BusyLinks')).BusyLinks }))
+const Flights = lazy(async () => ({ default: (await import('../links/Flights')).Flights }))
 
 /** The stage of the first page: the cluster as a picture, without anything to move. It does without React Flow. */
 export function HeroStage() {
@@ -25,7 +31,14 @@ export function HeroStage() {
     >
       {shared !== null && (
         <StageContext value={shared}>
-          <StillFlow />
+          <Region name="The traffic" isSmall>
+            <BusyLinks />
+          </Region>
+          <Links />
+          <StillServers />
+          <Region name="The messages" isSmall>
+            <Flights />
+          </Region>
         </StageContext>
       )}
     </div>
