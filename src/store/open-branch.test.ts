@@ -40,7 +40,12 @@ async function openLink(link: string) {
     navigate(view, { page: 'sandbox' })
     page.dispatchEvent(new Event('popstate'))
   }
-  return { cluster, goTo, address: () => formatRoute(view.getState().route) }
+  function type(): void {
+    history.state = {}
+    navigate(view, { page: 'sandbox' })
+    page.dispatchEvent(Object.assign(new Event('popstate'), { state: null }))
+  }
+  return { cluster, goTo, type, address: () => formatRoute(view.getState().route) }
 }
 
 it('Back shows the own cluster again, and Forward the opened run', async () => {
@@ -51,6 +56,13 @@ it('Back shows the own cluster again, and Forward the opened run', async () => {
   await expect.poll(() => cluster.state()).toMatchObject({ shown: own, moment: null })
   goTo({ id: shown, event: 5 })
   await expect.poll(() => cluster.state()).toMatchObject({ shown, moment: { event: 5 } })
+})
+
+it('a new address keeps the run that is shown', async () => {
+  const { cluster, type } = await openLink('#/run?v=3')
+  const { shown } = cluster.state()
+  type()
+  expect(savedInEntry().branch).toEqual({ id: shown, event: 5 })
 })
 
 it('a fork leaves the address of its link', async () => {

@@ -29,9 +29,12 @@ export async function keepOpenBranch(
   const seen = new Set<string>()
   let latest = ''
   let timer: ReturnType<typeof setTimeout> | undefined
-  addEventListener('popstate', () => {
+  addEventListener('popstate', ({ state }) => {
     clearTimeout(timer)
+    latest = ''
     if (bringsItsRun(view.getState().route)) return
+    // An address that was typed or clicked has a new entry, and keeps the run as a change of mode does.
+    if (state === null) return save(cluster.state())
     returnTo(cluster, savedInEntry().branch).catch((error: unknown) =>
       addNotice(clusterStore, reasonOf(error)),
     )
