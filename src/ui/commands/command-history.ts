@@ -27,7 +27,7 @@ export interface SentCommand {
   readonly firstAsked: ServerId | null
   /** Null while the client waits. */
   readonly end: CommandEnd | null
-  /** Its first entry that a server overwrote. */
+  /** An entry of it that was overwritten, if possible by the server that was asked first. */
   readonly replaced: EntryPlace | null
 }
 
@@ -97,11 +97,12 @@ async function readCommands(source: Source, timeline: Timeline, world: World, mo
     .filter(({ type }) => type === 'truncation')
     .map(({ event }) => event)
   const removed = await readEach(source, 'removed', removedAt, truncations.slice(0, maxTruncations))
-  return newest.map((command): SentCommand => ({
-    ...command,
-    firstAsked: starts.find(({ id }) => id === command.id)?.server ?? null,
-    replaced: removed.find(({ id }) => id === command.id)?.place ?? null,
-  }))
+  return newest.map((command): SentCommand => {
+    const firstAsked = starts.find(({ id }) => id === command.id)?.server ?? null
+    const places = removed.filter(({ id }) => id === command.id).map(({ place }) => place)
+    const replaced = places.find(({ server }) => server === firstAsked) ?? places[0] ?? null
+    return { ...command, firstAsked, replaced }
+  })
 }
 
 function cached<T>({ branch, cache }: Source, name: string, read: () => Promise<T>): Promise<T> {

@@ -16,8 +16,8 @@ import { commandRow } from './command-outcome'
 const [S1, S2, S3] = [serverId('S1'), serverId('S2'), serverId('S3')]
 
 /** Three servers led by S1, after `put x 1` was committed at index 3. */
-async function sandbox() {
-  const { cluster, clusterStore } = openStores(openSimulatedCluster(plainHeader), {})
+async function sandbox(header = plainHeader) {
+  const { cluster, clusterStore } = openStores(openSimulatedCluster(header), {})
   const read = commandReader(cluster)
   const world = () => clusterStore.getState().world!
   const rows = async (reader = read) =>
@@ -110,6 +110,27 @@ describe('a put on each side of a partition', () => {
       'put x = 2 to S1 | unknown: no answer in time. Its entry at index 4 is not committed',
     )
   })
+})
+
+it('names the server that was asked, even if its follower overwrote the entry first', async () => {
+  const [S4, S5] = [serverId('S4'), serverId('S5')]
+  const { ask, send, until, stepUntil, world } = await sandbox({
+    ...plainHeader,
+    servers: [S1, S2, S3, S4, S5],
+  })
+  await ask({
+    type: 'partition',
+    groups: [
+      [S1, S2],
+      [S3, S4, S5],
+    ],
+  })
+  await send('put x 2 @S1')
+  await stepUntil(() => leaderOf(world()) !== S1)
+  await ask({ type: 'partition', groups: [[S1], [S2, S3, S4, S5]] })
+  await until('S2 overwrote')
+  await ask(heal)
+  await until('replaced: S1 overwrote its entry at index 4')
 })
 
 it('a put to any server says that the old leader had it first, and who answered', async () => {

@@ -42,7 +42,7 @@ export function StageLabels() {
         if (words === null || place === undefined) return null
         return (
           <g key={slot.id} data-kind="faulty" data-label={slot.id}>
-            <Label at={{ x: place.x, y: place.y + layout.disc / 2 + 12 }} lines={[words]} />
+            <Label at={{ x: place.x, y: place.y + layout.disc / 2 + 18 }} lines={[words]} />
           </g>
         )
       })}
