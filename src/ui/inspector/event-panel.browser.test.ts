@@ -123,6 +123,15 @@ describe('the panel of an event', () => {
 
   it('is reached from the feed, and says so of an event that is not there', async () => {
     await patiently(() => expect(rows('ol [aria-current] button')).toContain('Why'))
+    const all = [...document.querySelectorAll('ol li')]
+    const oldest = all.at(-1)
+    oldest?.querySelector('button')?.click()
+    await patiently(() => expect(oldest?.ariaCurrent).toBe('step'))
+    expect(stores.cluster.state().moment?.event).toBe(parseInt(oldest?.textContent ?? ''))
+    await stores.cluster.goTo(0)
+    await patiently(() => expect(rows('ol [data-later=true]')).toHaveLength(all.length))
+    await stores.cluster.backToPresent()
+    await patiently(() => expect(rows('ol [aria-current] button')).toContain('Why'))
     await click('Why')
     await patiently(() => expect(selection()?.type).toBe('event'))
     await patiently(() => expect(text()).toMatch(/Event \d+/))
