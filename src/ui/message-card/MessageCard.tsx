@@ -142,9 +142,9 @@ function usePlace(
     const { current } = card
     const stage = layer.closest('[role=group]')
     if (current === null || stage === null) return
+    const zoom = isOnSlide ? stage.clientWidth / layout.size.width : 1
+    current.style.setProperty('--scale', String(Math.min(1.8, Math.max(1, zoom * 0.85))))
     const place = () => {
-      const zoom = isOnSlide ? stage.clientWidth / layout.size.width : 1
-      current.style.setProperty('--scale', String(Math.min(1.8, Math.max(1, zoom * 0.85))))
       const ends = `[data-server="${CSS.escape(from)}"], [data-server="${CSS.escape(to)}"]`
       const message = boxesOf(layer, selectedMessage, 20_000, 10)
       const servers = boxesOf(stage, ends, 3000, 8)
@@ -163,7 +163,7 @@ function usePlace(
       )
       current.style.translate = `${x}px ${y}px`
     }
-    // It also reports the first size, before the card is painted.
+    place()
     const observer = new ResizeObserver(place)
     observer.observe(current)
     addEventListener('resize', place)
