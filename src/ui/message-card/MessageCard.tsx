@@ -161,7 +161,7 @@ function usePlace(
         [...message, ...servers, ...others, ...controls, ...words, ...room],
         { width, height },
       )
-      current.style.translate = `${x}px ${y}px`
+      current.style.setProperty('translate', `${x}px ${y}px`)
     }
     place()
     const observer = new ResizeObserver(place)
