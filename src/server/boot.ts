@@ -6,8 +6,6 @@ import { chunksOf, bootRaft, configurationOf, term } from '../raft/index'
 import type { HardState, Micros, RaftOptions, Rules, ServerId, Snapshot } from '../raft/index'
 import type { Disk } from './disk'
 import { isCompactedByBytes } from './execute'
-import type { HostOptions } from './host-options'
-import type { BootReport } from './report'
 import type { DraftServer, Server } from './server'
 
 interface Boot {
@@ -75,29 +73,6 @@ function hardStateOf({ disk, rules }: Boot): HardState {
   return {
     currentTerm: rules.rememberTerm ? disk.currentTerm : term(0),
     votedFor: rules.rememberVote && rules.rememberTerm ? disk.votedFor : null,
-  }
-}
-
-/**
- * Reports that a server has started from its disk. Includes the content of the disk only if the run doesn't
- * know it yet.
- */
-export function bootReport(
-  { id, incarnation, voters, seed, isDiskKnown, options, rules }: HostOptions,
-  disk: Disk,
-  moment: Pick<BootReport, 'at' | 'now' | 'ratePerMille' | 'links'>,
-): BootReport {
-  return {
-    type: 'boot',
-    server: id,
-    incarnation,
-    voters,
-    seed,
-    serial: disk.serial,
-    disk: isDiskKnown ? null : disk,
-    options,
-    rules,
-    ...moment,
   }
 }
 

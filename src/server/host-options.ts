@@ -3,7 +3,7 @@ import type { Disk, Persist } from './disk'
 import type { LinkRules, Posted } from './links'
 import type { OwnClock } from './own-clock'
 import type { Clock, Network, Storage } from './ports'
-import type { ServerReport } from './report'
+import type { BootReport, ServerReport } from './report'
 import type { Server } from './server'
 import type { Step } from './step'
 
@@ -61,4 +61,27 @@ export interface HostPorts {
    * instead of running the step again.
    */
   readonly report: (reports: readonly ServerReport[], isUrgent: boolean, done?: DoneStep) => void
+}
+
+/**
+ * Reports that a server has started from its disk. Includes the content of the disk only if the run doesn't
+ * know it yet.
+ */
+export function bootReport(
+  { id, incarnation, voters, seed, isDiskKnown, options, rules }: HostOptions,
+  disk: Disk,
+  moment: Pick<BootReport, 'at' | 'now' | 'ratePerMille' | 'links'>,
+): BootReport {
+  return {
+    type: 'boot',
+    server: id,
+    incarnation,
+    voters,
+    seed,
+    serial: disk.serial,
+    disk: isDiskKnown ? null : disk,
+    options,
+    rules,
+    ...moment,
+  }
 }
