@@ -4,25 +4,21 @@ import { cpus, loadavg } from 'node:os'
 import { measureCore } from '../src/bench/core-speed'
 import { measureFate } from '../src/bench/fate-speed'
 import { measureFuzzer } from '../src/bench/fuzzer-speed'
-import { measureLogLength } from '../src/bench/log-length'
 import { findingLine } from '../src/bench/report'
 import type { Report } from '../src/bench/report'
 import { measureSeek } from '../src/bench/seek'
-import { measureSimulator } from '../src/bench/simulator-speed'
 import { createFileChunks } from './file-chunks'
 
 /**
- * `npm run bench:core`: measures the core and the simulator in Node, and prints the results with their goals. A
+ * `npm run bench:core`: measures the core, the fuzzer and seeking in Node, and prints the results with their goals. A
  * missed goal doesn't make it fail, but servers with different states do. To run only some parts, name them:
- * `npm run bench:core -- log`.
+ * `npm run bench:core -- fate`.
  */
 const parts: Readonly<Record<string, () => Report | Promise<Report>>> = {
   async commands() {
     const { bareLiferaft, liferaft } = await import('./peer/liferaft')
     return measureCore(liferaft, bareLiferaft)
   },
-  log: measureLogLength,
-  simulator: measureSimulator,
   fuzzer: () => measureFuzzer(() => process.cpuUsage().user / 1e6),
   fate: () =>
     measureFate(

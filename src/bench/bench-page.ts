@@ -2,34 +2,20 @@ import '../ui/page/tokens.css'
 import { tryTabLock } from '../adapters/lock-web'
 import { reasonOf } from '../lib/reason-of'
 import { measureCommits } from './commits'
-import { measureKills } from './kills'
-import { seekInBrowser } from './seek-in-browser'
-import type { ShowScreen } from './moments'
 import { findingLine } from './report'
 import type { Report } from './report'
 
 /** The benchmarks, for the browser's console and for `npm run bench`. */
 export interface Bench {
   commits(servers: number): Promise<Report>
-  kills(): Promise<Report>
-  seek(): Promise<Report>
-  moments(): Promise<Report>
 }
 
 /**
  * The page at `?bench`. It offers the benchmarks in the console and shows their results as plain text. No
  * cluster or screen runs beside them.
  */
-export async function showBench(root: HTMLElement, showScreen: ShowScreen): Promise<Bench> {
-  const bench: Bench = {
-    commits: measureCommits,
-    kills: measureKills,
-    seek: seekInBrowser,
-    async moments() {
-      const { measureMoments } = await import('./moments')
-      return measureMoments(root, showScreen)
-    },
-  }
+export async function showBench(root: HTMLElement): Promise<Bench> {
+  const bench: Bench = { commits: measureCommits }
   const button = document.createElement('button')
   const results = document.createElement('pre')
   const cores = navigator.hardwareConcurrency
@@ -37,7 +23,7 @@ export async function showBench(root: HTMLElement, showScreen: ShowScreen): Prom
   results.textContent = [
     'How fast this cluster is in this browser, beside the least that any replicated log must do here:',
     'as many workers, BroadcastChannel, one strict IndexedDB record a batch, a majority of disks, no Raft.',
-    `${cores} cores. All servers share one disk and its queue. Takes about six minutes.`,
+    `${cores} cores. All servers share one disk and its queue.`,
     '',
   ].join('\n')
   button.textContent = 'Measure'
@@ -51,9 +37,6 @@ export async function showBench(root: HTMLElement, showScreen: ShowScreen): Prom
 
   async function measureAll(): Promise<void> {
     for (const servers of [3, 5]) show(await bench.commits(servers))
-    show(await bench.kills())
-    show(await bench.seek())
-    show(await bench.moments())
     print(['', 'Done.'])
   }
 
