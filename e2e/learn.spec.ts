@@ -89,7 +89,7 @@ test('a lesson shows its own servers, and the own cluster comes back after it', 
   await raft.until(({ servers }) => servers.some(({ values }) => values['mine'] === '1'), null)
 })
 
-test('a link shows its picture and takes keys before the servers start, and keeps stored progress', async ({
+test('a link shows its words before the app, and its picture and keys before the servers start, and keeps stored progress', async ({
   raft,
   learn,
   view,
@@ -98,8 +98,13 @@ test('a link shows its picture and takes keys before the servers start, and keep
     localStorage.setItem('raft-view/view', '{"theme":"dark","lessonsDone":["figure-8"]}'),
   )
   const startCluster = await learn.delayCluster()
-  await raft.visit('./?speed=0#/learn/first-leader')
+  const sendApp = await learn.delayApp()
+  await raft.page.goto('./?speed=0#/learn/first-leader', { waitUntil: 'commit' })
+  await expect(learn.earlyText).toContainText(election.title)
+  await expect(learn.earlyText).toContainText(election.say(1))
+  sendApp()
   await expect(learn.text).toContainText(election.say(1))
+  await expect(learn.earlyText).toHaveCount(0)
   await expect(view.servers).toHaveCount(3)
   await expect(view.isDark).toBeVisible()
   await view.press('ArrowRight')

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { frames, framesUnderLoad, scrolling } from './bench-frames.mjs'
 import { idle } from './bench-idle.mjs'
 import { memory } from './bench-memory.mjs'
-import { start } from './bench-start.mjs'
+import { slowLesson, start } from './bench-start.mjs'
 import { trace } from './bench-trace.mjs'
 import { ensureChromium, launchOptions } from './chromium.mjs'
 import { install, root, run } from './install.mjs'
@@ -16,7 +16,7 @@ import { install, root, run } from './install.mjs'
  *
  * A missed goal doesn't make it fail; the exit code is 0 unless something could not be measured. Builds the
  * site into a folder of its own. Uses a new browser profile on disk, since Playwright's default contexts keep
- * IndexedDB in memory. To run only some parts, name them: `npm run bench -- commits kills`.
+ * IndexedDB in memory. To run only some parts, name them: `npm run bench -- commits start`.
  *
  * @typedef {import('../src/bench/report').Report} Report
  * @typedef {import('../src/bench/report').Finding} Finding
@@ -27,11 +27,9 @@ const dist = join(root, 'node_modules', '.cache', 'bench')
 /** @type {Readonly<Record<string, (context: BrowserContext, address: string) => Promise<Report>>>} */
 const parts = {
   start: (_, address) => start(address, dist),
+  lesson: () => slowLesson(dist),
   commits3: (context, address) => commits(context, address, 3),
   commits5: (context, address) => commits(context, address, 5),
-  kills: (context, address) => onBenchPage(context, address, (bench) => bench.kills()),
-  seek: (context, address) => onBenchPage(context, address, (bench) => bench.seek()),
-  moments: (context, address) => onBenchPage(context, address, (bench) => bench.moments()),
   frames,
   framesUnderLoad,
   scrolling,
@@ -123,29 +121,19 @@ function findingLine({ what, measured, aim, isMet }) {
 }
 
 /**
- * @param {BrowserContext} context
- * @param {string} address
- * @param {number} servers
- */
-function commits(context, address, servers) {
-  return onBenchPage(context, address, (bench, count) => bench.commits(count), servers)
-}
-
-/**
- * Runs a benchmark on the page at `?bench`.
+ * Measures commits on the page at `?bench`.
  *
  * @param {BrowserContext} context
  * @param {string} address
- * @param {(bench: import('../src/bench/bench-page').Bench, servers: number) => Promise<Report>} what
  * @param {number} servers
  * @returns {Promise<Report>}
  */
-async function onBenchPage(context, address, what, servers = 5) {
+async function commits(context, address, servers) {
   const page = await context.newPage()
   try {
     await page.goto(`${address}?bench`)
     const bench = await page.waitForFunction(() => /** @type {any} */ (globalThis).bench)
-    return await bench.evaluate(what, servers)
+    return await bench.evaluate(({ commits: measured }, count) => measured(count), servers)
   } finally {
     await page.close()
   }

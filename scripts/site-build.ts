@@ -8,7 +8,7 @@ import type { HtmlTagDescriptor, Plugin, Rolldown } from 'vite'
 
 /** The Vite plugins that complete the built site: its first frame, its security policy and its service worker. */
 export function sitePlugins(): Plugin[] {
-  return [firstFrame, headOfSite, offline]
+  return [firstFrame(), headOfSite, offline]
 }
 
 /** How the site's code is split into files. */
@@ -121,26 +121,36 @@ function hashOf(text: string): string {
   return `'sha256-${createHash('sha256').update(text).digest('base64')}'`
 }
 
-/** Adds the first page to the built HTML, so that a new visitor sees it at once. */
-const firstFrame: Plugin = {
-  name: 'first-frame',
-  apply: 'build',
-  async transformIndexHtml(html) {
-    const server = await createServer({
-      root,
-      configFile: false,
-      appType: 'custom',
-      logLevel: 'error',
-      optimizeDeps: { noDiscovery: true },
-      server: { middlewareMode: true, watch: null, ws: false },
-    })
-    try {
-      const module = await server.ssrLoadModule('/src/ui/first-run/first-frame-html.tsx')
-      return html.replace('<div id="root">', (tag) => tag + String(module['firstFrameHtml']()))
-    } finally {
-      await server.close()
-    }
-  },
+/**
+ * Adds the first page to the built HTML, and writes the lessons' sentences into a file of their own, so that a visitor
+ * sees either before the app has arrived.
+ */
+function firstFrame(): Plugin {
+  let firstPage = ''
+  return {
+    name: 'first-frame',
+    apply: 'build',
+    async buildStart() {
+      const server = await createServer({
+        root,
+        configFile: false,
+        appType: 'custom',
+        logLevel: 'error',
+        optimizeDeps: { noDiscovery: true },
+        server: { middlewareMode: true, watch: null, ws: false },
+      })
+      try {
+        const page = await server.ssrLoadModule('/src/ui/first-run/first-frame-html.tsx')
+        firstPage = String(page['firstFrameHtml']())
+        const lessons = await server.ssrLoadModule('/src/ui/learn/lesson-texts.ts')
+        const source = JSON.stringify(await lessons['lessonTexts']())
+        this.emitFile({ type: 'asset', name: 'lesson-texts.json', source })
+      } finally {
+        await server.close()
+      }
+    },
+    transformIndexHtml: (html) => html.replace('<div id="root">', (tag) => tag + firstPage),
+  }
 }
 
 /** `src/start.ts` with everything that it imports. */
@@ -214,6 +224,7 @@ const headOfSite: Plugin = {
           name: 'later',
           content: later.map(({ fileName }) => `./${fileName}`).join(' '),
         }),
+        inHead('meta', { name: 'lesson-texts', content: addressOf('/lesson-texts-') }),
         inHead('script', { defer: true, src: addressOf('/first-script-') }),
         {
           tag: 'script',

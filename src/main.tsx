@@ -40,7 +40,7 @@ async function start(): Promise<void> {
   if (address.searchParams.has('bench')) {
     const { showBench } = await import('./bench/bench-page')
     root.replaceChildren()
-    Object.assign(window, { bench: await showBench(document.body, draw) })
+    Object.assign(window, { bench: await showBench(document.body) })
   } else if (address.searchParams.has('embed')) {
     const { openEmbed } = await import('./ui/embed/open-embed')
     await openEmbed(root, address)
@@ -143,6 +143,7 @@ function explainRefusal(opened: Exclude<Opened, OpenCluster>): void {
 
 /** Shows why this page has no cluster. In the console and in tests, any use of `raft` throws the same text. */
 function refuse(title: string, text: string, way: Way | null = null): void {
+  document.getElementById('lesson-frame')?.remove()
   createRoot(root).render(<PlainPage title={title} text={text} way={way} />)
   const raft = new Proxy(
     {},

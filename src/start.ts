@@ -1,6 +1,7 @@
 import { isBrowserSupported, tooOld } from './browser-support'
-import { parseRoute } from './store/route'
-import { nextFrame, showFirstFrame } from './ui/first-run/first-frame'
+import { parseRoute, type LessonPage } from './store/route'
+import { isOtherPage, nextFrame, showFirstFrame } from './ui/first-run/first-frame'
+import { showLessonFrame, type LessonTexts } from './ui/first-run/lesson-frame'
 
 /*
  * The first script. It is small, and everything else waits until its picture is drawn. The build puts it into the page,
@@ -23,11 +24,29 @@ async function start(file: string): Promise<void> {
   const app = new URL(file, location.href).href
   if (!document.querySelector<HTMLStyleElement>('style#first-styles')?.sheet) await loadStyles()
   const drawn = showFirstFrame(new URL(location.href)) ? nextFrame() : null
+  const route = parseRoute(location.hash)
+  // On a slow network, the app's files would otherwise crowd the few words out.
+  if (route?.page === 'lesson' && !isOtherPage(new URL(location.href).searchParams))
+    await requestLessonFrame(route)
   // Not in the HTML: there, the browser would read the app before it draws.
   void addLink('modulepreload', app)
-  if (parseRoute(location.hash)?.page === 'lesson') preloadLesson()
+  if (route?.page === 'lesson') preloadLesson()
   await drawn
   await import(/* @vite-ignore */ app)
+}
+
+/** Resolves when the words begin to arrive. If they don't, the app shows them. */
+async function requestLessonFrame(route: LessonPage): Promise<void> {
+  const { hash } = location
+  const response = await fetch(metaContent('lesson-texts')).catch(() => null)
+  response?.json().then(
+    (texts: LessonTexts) => location.hash === hash && showLessonFrame(texts, route),
+    () => {},
+  )
+}
+
+function metaContent(name: string): string {
+  return document.querySelector(`meta[name=${name}]`)?.getAttribute('content') ?? ''
 }
 
 /** For hosts that forbid inline styles. */
@@ -37,10 +56,12 @@ async function loadStyles(): Promise<void> {
 }
 
 /** Resolves once the file has loaded or failed. */
-function addLink(rel: string, href: string): Promise<unknown> {
+function addLink(rel: string, href: string, more: Partial<HTMLLinkElement> = {}): Promise<unknown> {
   return new Promise((resolve) => {
     const link = document.createElement('link')
-    document.head.append(Object.assign(link, { rel, href, onload: resolve, onerror: resolve }))
+    document.head.append(
+      Object.assign(link, more, { rel, href, onload: resolve, onerror: resolve }),
+    )
   })
 }
 
@@ -51,7 +72,9 @@ function showSentence(text: string): void {
 
 /** Requests the files of a lesson's page together with the app, which would ask for them only once it runs. */
 function preloadLesson(): void {
-  const later = document.querySelector('meta[name=later]')?.getAttribute('content') ?? ''
-  for (const file of later.split(' ').filter((name) => /\/(lesson|xstate)-.*\.js$/.test(name)))
-    void addLink('modulepreload', file)
+  for (const file of metaContent('later').split(' ')) {
+    if (/\/(lesson|xstate)-.*\.js$/.test(file)) void addLink('modulepreload', file)
+    if (/\/lesson-.*\.css$/.test(file))
+      void addLink('preload', file, { as: 'style', crossOrigin: '' })
+  }
 }

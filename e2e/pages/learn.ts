@@ -102,6 +102,19 @@ export class Learn {
     await activate(this.next)
   }
 
+  /** The title and sentence that a lesson's link shows before the app has arrived. */
+  get earlyText(): Locator {
+    return this.page.locator('#lesson-frame')
+  }
+
+  /** Holds the app's script back. Returns a function that lets it arrive. */
+  async delayApp(): Promise<() => void> {
+    let release = () => {}
+    const released = new Promise<void>((resolve) => (release = resolve))
+    await this.page.route('**/assets/start-*.js', (route) => released.then(() => route.continue()))
+    return release
+  }
+
   /** Keeps pages opened from now on waiting for their cluster's lock. Returns a function that lets the page go on. */
   async delayCluster(): Promise<() => Promise<void>> {
     await this.page.addInitScript(() => {

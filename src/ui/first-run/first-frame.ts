@@ -13,7 +13,7 @@ export function isGreeted({ hash, searchParams }: URL): boolean {
   return !isRouteLike(hash) && !isOtherPage(searchParams) && searchParams.get('greeting') !== 'off'
 }
 
-function isOtherPage(parameters: URLSearchParams): boolean {
+export function isOtherPage(parameters: URLSearchParams): boolean {
   return ['bench', 'embed', 'present', 'preview', 'server'].some((name) => parameters.has(name))
 }
 
