@@ -61,7 +61,7 @@ export function openLongRun(run: string, perSecond: number, spill: SpillStore): 
 }
 
 /** A cluster that plays this run. It can be shown and continued, but rejects all requests. */
-export function clusterOf({ header, second, read }: LongRun): Cluster & { goOn(): void } {
+function clusterOf({ header, second, read }: LongRun): Cluster & { goOn(): void } {
   const listeners = new Set<(event: ClusterEvent) => void>()
   let world = newWorld(header)
   const refuse = () => Promise.reject(new RequestError('This run was recorded.'))

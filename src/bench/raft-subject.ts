@@ -21,7 +21,7 @@ export interface RaftSubject extends Subject {
  * Opens a new cluster at 1×, with all its parts: the recorder records, folds and checks, and the page folds
  * again. Resolves once a leader has answered.
  */
-export async function openRaft(servers: number): Promise<RaftSubject> {
+async function openRaft(servers: number): Promise<RaftSubject> {
   const names = serverNames.slice(0, servers)
   await deleteDatabases(cluster, names)
   const live = openLiveCluster({

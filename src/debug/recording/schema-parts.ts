@@ -102,7 +102,7 @@ export const operation = v.variant(
 ) as unknown as v.GenericSchema<unknown, Operation>
 
 export const configuration = configurationSchema(v.object)
-export const entry = entrySchema(v.object)
+const entry = entrySchema(v.object)
 export const messages = messageSchemas(v.object)
 export const log = v.object({ baseIndex: count, baseTerm: count, entries: listOf(entry) })
 export const snapshot = v.object({
