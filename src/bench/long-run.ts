@@ -1,14 +1,12 @@
 import type { SpillStore } from '../adapters/spill-indexeddb'
 import { defaultClientOptions } from '../client/client'
-import { RequestError } from '../cluster/cluster'
-import type { Cluster, ClusterEvent, RecordedStep } from '../cluster/cluster'
+import type { RecordedStep } from '../cluster/cluster'
 import { createTape } from '../cluster/recorder/tape'
 import { allRules, defaultRaftOptions, serverId } from '../raft/index'
 import { defaultLinks } from '../server/links'
 import { clientId } from '../server/messages'
 import { createSimulation, headerOf } from '../sim/simulation'
 import type { SimulationOptions } from '../sim/simulation'
-import { newWorld } from '../world/new-world'
 import type { RunHeader, WorldRecord } from '../world/record'
 
 const servers = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)
@@ -57,34 +55,6 @@ export function openLongRun(run: string, perSecond: number, spill: SpillStore): 
       return heard
     },
     read: tape.read,
-  }
-}
-
-/** A cluster that plays this run. It can be shown and continued, but rejects all requests. */
-function clusterOf({ header, second, read }: LongRun): Cluster & { goOn(): void } {
-  const listeners = new Set<(event: ClusterEvent) => void>()
-  let world = newWorld(header)
-  const refuse = () => Promise.reject(new RequestError('This run was recorded.'))
-  return {
-    goOn() {
-      const steps = second()
-      world = steps.at(-1)?.applied.world ?? world
-      for (const listener of listeners) listener({ type: 'records', steps, world })
-    },
-    subscribe(listener) {
-      listeners.add(listener)
-      listener({ type: 'world', world, isNewRun: true })
-      return () => listeners.delete(listener)
-    },
-    readRecords: (_, first, count) => read(first, count),
-    worldNow: () => world.at,
-    request: refuse,
-    load: refuse,
-    backToOwn: refuse,
-    readDisk: refuse,
-    caughtUp: refuse,
-    verify: refuse,
-    close: async () => {},
   }
 }
 

@@ -33,7 +33,7 @@ export interface LessonPosition {
   readonly moves: readonly Request[]
 }
 
-interface LessonPage extends LessonPosition {
+export interface LessonPage extends LessonPosition {
   readonly page: 'lesson'
   /** The lesson's name in addresses, such as `figure-8`, or the link that contains it. */
   readonly name: string
