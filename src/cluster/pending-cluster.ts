@@ -1,7 +1,6 @@
 import { newWorld } from '../world/new-world'
 import type { Cluster } from './cluster'
-import { defaultSettings } from './live/live-cluster'
-import { livingAsSet, newHeader } from './reload/settings'
+import { livingAsSet, newHeader, defaultSettings } from './reload/settings'
 
 /**
  * Stands in for a cluster that is still being opened, so that the page can be drawn first. Subscribers get a world

@@ -4,7 +4,7 @@ import type { Request } from '../world/request'
 import type { World } from '../world/world'
 import type { Breakpoint, SetBreakpoint } from './breakpoints/breakpoint'
 import type { SharedRun } from './recording/shared-run'
-import type { Timeline } from './timeline/timeline'
+import type { Timeline } from './timeline/timeline-data'
 
 /**
  * One course of events: a run as it was recorded, or its continuation from a moment of another

@@ -17,9 +17,9 @@ import {
 import { integer, type Leaf, leavesOf, mappedValue } from './fields'
 import { type Knowledge, put } from './knowledge'
 import { type Mapping, meaningOf, parseMapping } from './mapping'
-import { type FieldState, isLeftOut, readMessage, type Reading } from './read-message'
+import { isLeftOut, readMessage } from './read-message'
 import { type Field, fieldsOfKey, kindOfName, normalize } from './spellings'
-import type { JsonObject, SendEvent } from './trace'
+import type { JsonObject, SendEvent, Reading, FieldState } from './trace'
 import type { Verdict } from './verdict'
 
 /** How one field appears in the messages that need it. */

@@ -3,33 +3,11 @@ import { type Fields, fieldsOf, flagOf, integer, leavesOf, mappedValue, valueAt 
 import { canonicalCommand } from './json-lines'
 import { mappedType, type Mapping } from './mapping'
 import { type Field, fieldsOfKey, kindOfName, type NameKind } from './spellings'
-import type { JsonObject, Message, TraceEntry } from './trace'
+import type { JsonObject, Message, TraceEntry, FieldState, Reading } from './trace'
 
 type Kind = Exclude<Message['kind'], 'zombie'>
 
-/** How a message has a field that it needs. Of an answer, `set` is a yes, `zero` a no, and `implied` a yes that is left out. */
-export type FieldState = 'absent' | 'implied' | 'null' | 'invalid' | 'zero' | 'set'
-
 export const isLeftOut = (state?: FieldState): boolean => state === 'absent' || state === 'implied'
-
-/** A message, and how it was read. */
-export interface Reading {
-  readonly message: Message
-  readonly name: string
-  /** The object that has its fields. */
-  readonly body: JsonObject
-  /** Of an AppendEntries. Empty if the trace gives only their number. */
-  readonly entries: readonly TraceEntry[]
-  /** As written. */
-  readonly firstEntry: unknown
-  readonly firstEntryIndex: number | null
-  /** Some implementations pass it on in messages of any kind. */
-  readonly commitIndex: number | null
-  readonly states: Partial<Record<Field, FieldState>>
-  /** The keys of a mapping that are needed to read it. */
-  readonly missing: readonly string[]
-  readonly isEtcd: boolean
-}
 
 interface Context {
   /** The whole body, with any envelope. */

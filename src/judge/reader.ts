@@ -6,9 +6,10 @@ import { FirstIndex } from './first-index'
 import { canonicalCommand } from './json-lines'
 import { LineReader } from './line-reader'
 import { type Mapping, parseMapping } from './mapping'
-import { type Reading, readMessage } from './read-message'
+import { readMessage } from './read-message'
 import { normalize } from './spellings'
 import { checkLimit, type JsonObject, type Message, type Sent, type TraceEvent } from './trace'
+import type { Reading } from './trace'
 
 type Id = string | number
 

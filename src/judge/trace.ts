@@ -1,5 +1,5 @@
 import { CannotJudge } from '../lib/cannot-judge'
-import type { Reading } from './read-message'
+import type { Field } from './spellings'
 
 /**
  * The events of a trace of somebody else's Raft, with Figure 2's field names. Names of servers, terms and
@@ -149,4 +149,26 @@ export function checkLimit(
       line,
       `The run has more than ${traceLimits[what].toLocaleString('en')} ${what}, which is the limit. The lines before this one can be judged alone.`,
     )
+}
+
+/** How a message has a field that it needs. Of an answer, `set` is a yes, `zero` a no, and `implied` a yes that is left out. */
+export type FieldState = 'absent' | 'implied' | 'null' | 'invalid' | 'zero' | 'set'
+
+/** A message, and how it was read. */
+export interface Reading {
+  readonly message: Message
+  readonly name: string
+  /** The object that has its fields. */
+  readonly body: JsonObject
+  /** Of an AppendEntries. Empty if the trace gives only their number. */
+  readonly entries: readonly TraceEntry[]
+  /** As written. */
+  readonly firstEntry: unknown
+  readonly firstEntryIndex: number | null
+  /** Some implementations pass it on in messages of any kind. */
+  readonly commitIndex: number | null
+  readonly states: Partial<Record<Field, FieldState>>
+  /** The keys of a mapping that are needed to read it. */
+  readonly missing: readonly string[]
+  readonly isEtcd: boolean
 }

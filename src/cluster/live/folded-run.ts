@@ -7,13 +7,12 @@ import type { ClusterEvent } from '../cluster'
 import { isToStart, ordinaryStart } from '../host-start'
 import type { HostStart } from '../host-start'
 import { inboxOf } from '../inbox-of'
-import type { Keeping } from '../reload/live-keeping'
+import type { Keeping, KeepingOptions } from '../reload/live-keeping'
 import type { Subscribers } from '../subscribers'
 import { createTaskQueue } from '../task-queue'
 import type { TaskQueue } from '../task-queue'
 import { createFoldWaits } from './fold-waits'
 import type { FoldWaits } from './fold-waits'
-import type { LiveClusterOptions } from './live-cluster'
 import type { LiveRun } from './live-run'
 import { startLiveRun } from './live-start'
 import { windowClosed } from './live-threads'
@@ -38,7 +37,7 @@ export interface FoldedRun {
 }
 
 export interface FoldedRunPorts {
-  readonly opened: LiveClusterOptions
+  readonly opened: Pick<KeepingOptions, 'cluster' | 'storage'>
   readonly keeping: Keeping
   readonly threads: Threads
   readonly subscribers: Subscribers

@@ -1,14 +1,12 @@
 import { reasonOf } from '../../lib/reason-of'
-import { defaultRaftOptions, allRules } from '../../raft/index'
-import type { RaftOptions, Rules } from '../../raft/index'
 import type { RunHeader } from '../../world/record'
 import { inPerMille } from '../../world/request'
 import type { Request } from '../../world/request'
 import type { ServerSlot, World } from '../../world/world'
 import { RequestError } from '../cluster'
-import type { Audit, Cluster, RequestResult, StorageKind } from '../cluster'
-import type { LiveDisks } from '../reload/live-disks'
+import type { Audit, Cluster, RequestResult } from '../cluster'
 import { createKeeping } from '../reload/live-keeping'
+import type { KeepingOptions } from '../reload/live-keeping'
 import { headerFrom, newHeader, newRunName } from '../reload/settings'
 import { createSubscribers } from '../subscribers'
 import { loadOnce } from '../task-queue'
@@ -17,40 +15,15 @@ import type { FoldedRun, FoldedRunPorts } from './folded-run'
 import { createThreads } from './live-threads'
 import type { Threads } from './live-threads'
 
-/** The settings that a reload needs besides the databases. */
-export interface ClusterSettings {
-  /** The number of servers in the first configuration. */
-  readonly servers: number
-  /** The number of servers added since. The logs say which of them are members. */
-  readonly spares: number
-  readonly options: RaftOptions
-  readonly rules: Rules
-}
-
-export const defaultSettings: ClusterSettings = {
-  servers: 5,
-  spares: 0,
-  options: defaultRaftOptions,
-  rules: allRules,
-}
-
-export interface LiveClusterOptions {
-  /** The prefix of the database names. */
-  readonly cluster: string
-  /** For a new cluster, and for this one if no note of it exists. */
-  readonly settings: ClusterSettings
-  readonly storage: StorageKind
+export interface LiveClusterOptions extends KeepingOptions {
   /** Threads that were started before. */
   readonly threads?: Threads
-  /** The stored note of this cluster; null or missing for a new one. */
-  readonly disks?: LiveDisks | null
   /** The initial speed: world time per real time, in thousandths. */
   readonly perMille: number
   /** Whether the cluster starts with stopped time. */
   readonly isStopped?: boolean
   /** The version of the build, for the recording's header. */
   readonly build: string
-  readonly saveSettings: (settings: ClusterSettings) => void
 }
 
 /**
@@ -100,6 +73,7 @@ export function openLiveCluster(opened: LiveClusterOptions): Cluster {
 
 /** The run that is on the page now, and what the next one must know. */
 interface State extends FoldedRunPorts {
+  readonly opened: LiveClusterOptions
   current: FoldedRun
   /** The speed while time runs. */
   playPerMille: number

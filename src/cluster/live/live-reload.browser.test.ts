@@ -9,9 +9,10 @@ import type { Request } from '../../world/request'
 import type { ServerSlot, World } from '../../world/world'
 import type { Cluster, StorageKind } from '../cluster'
 import { openLiveDisks } from '../reload/live-disks'
+import type { ClusterSettings } from '../reload/settings'
+import { defaultSettings } from '../reload/settings'
 import { submit } from '../testing/real-cluster'
-import { defaultSettings, openLiveCluster } from './live-cluster'
-import type { ClusterSettings } from './live-cluster'
+import { openLiveCluster } from './live-cluster'
 
 const settings: ClusterSettings = { ...defaultSettings, servers: 3 }
 

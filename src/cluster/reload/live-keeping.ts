@@ -3,14 +3,13 @@ import type { ServerId } from '../../raft/index'
 import { nextAfter } from '../../world/new-world'
 import type { ServerSlot, World } from '../../world/world'
 import { RequestError } from '../cluster'
+import type { StorageKind } from '../cluster'
 import { startOnExistingDisk, startFrom, isToStart } from '../host-start'
 import type { HostStart } from '../host-start'
-import type { LiveClusterOptions } from '../live/live-cluster'
-import type { LiveRun } from '../live/live-run'
 import { newLiveDisks } from './live-disks'
 import type { LiveDisks } from './live-disks'
 import { disksOf, livingAsSet, livingInImage, settingsOf } from './settings'
-import type { Living } from './settings'
+import type { Living, ClusterSettings } from './settings'
 
 /**
  * Manages the databases of the user's own cluster, which a reload brings back, and those of what
@@ -37,7 +36,7 @@ export interface Keeping {
   /** How a server of an image starts. A server of the own cluster finds its disk as it left it. */
   startOf(slot: ServerSlot): HostStart
   /** Resolves once the image's servers have started. */
-  settle(run: LiveRun, image: World): Promise<void>
+  settle(run: StartingRun, image: World): Promise<void>
   /**
    * Replaces the own cluster by a new one on databases of its own, so that at no moment some
    * servers have forgotten what others remember. If that fails, the old one stays the own cluster.
@@ -48,7 +47,23 @@ export interface Keeping {
   close(): void
 }
 
-export function createKeeping(opened: LiveClusterOptions): Keeping {
+export interface KeepingOptions {
+  /** The prefix of the database names. */
+  readonly cluster: string
+  /** For a new cluster, and for this one if no note of it exists. */
+  readonly settings: ClusterSettings
+  readonly storage: StorageKind
+  /** The stored note of this cluster; null or missing for a new one. */
+  readonly disks?: LiveDisks | null
+  readonly saveSettings: (settings: ClusterSettings) => void
+}
+
+interface StartingRun {
+  /** Resolves once the server has started. */
+  ready(server: ServerId): Promise<void>
+}
+
+export function createKeeping(opened: KeepingOptions): Keeping {
   const { cluster, storage, settings } = opened
   const disks = storage === 'memory' ? null : (opened.disks ?? newLiveDisks(cluster))
   const own = disks?.own() ?? livingAsSet(cluster, settings)
@@ -95,7 +110,7 @@ export function createKeeping(opened: LiveClusterOptions): Keeping {
 }
 
 interface Kept {
-  readonly opened: LiveClusterOptions
+  readonly opened: KeepingOptions
   /** null if the disks are in memory. */
   readonly disks: LiveDisks | null
   own: Living
@@ -168,7 +183,11 @@ function unlessKept(): void {}
  * Resolves once the servers of an image have started in a run. If `databases` is given, the disks
  * of servers that are down are written there too, so that the user can look at them.
  */
-async function settleImage(run: LiveRun, image: World, databases: string | null): Promise<void> {
+async function settleImage(
+  run: StartingRun,
+  image: World,
+  databases: string | null,
+): Promise<void> {
   const slots = Object.values(image.servers)
   await Promise.all(slots.filter(isToStart).map(({ id }) => run.ready(id)))
   const down = databases === null ? [] : slots.filter((slot) => !isToStart(slot))

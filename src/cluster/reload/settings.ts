@@ -8,7 +8,23 @@ import { parentOf } from '../../world/new-world'
 import * as part from '../../world/option-schemas'
 import type { RunHeader } from '../../world/record'
 import type { World } from '../../world/world'
-import type { ClusterSettings } from '../live/live-cluster'
+
+/** The settings that a reload needs besides the databases. */
+export interface ClusterSettings {
+  /** The number of servers in the first configuration. */
+  readonly servers: number
+  /** The number of servers added since. The logs say which of them are members. */
+  readonly spares: number
+  readonly options: RaftOptions
+  readonly rules: Rules
+}
+
+export const defaultSettings: ClusterSettings = {
+  servers: 5,
+  spares: 0,
+  options: defaultRaftOptions,
+  rules: allRules,
+}
 
 /** Options that older pages did not store get the defaults of a new cluster. */
 const options = v.object({

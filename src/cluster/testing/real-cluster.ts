@@ -1,7 +1,8 @@
 import type { Request } from '../../world/request'
 import type { Cluster, RequestResult } from '../cluster'
-import { defaultSettings, openLiveCluster } from '../live/live-cluster'
+import { openLiveCluster } from '../live/live-cluster'
 import type { LiveClusterOptions } from '../live/live-cluster'
+import { defaultSettings } from '../reload/settings'
 
 /** Three servers on real threads. By default, their disks are deleted with the page. */
 export function openRealCluster(wanted: Partial<LiveClusterOptions> = {}): Cluster {

@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from 'vitest'
 
-import { defaultSettings } from '../../cluster/live/live-cluster'
+import { defaultSettings } from '../../cluster/reload/settings'
 import { openRealCluster } from '../../cluster/testing/real-cluster'
 import { serverId } from '../../raft/index'
 import { s1, s2 } from '../../server/testing/servers'

@@ -3,7 +3,7 @@ import type { List } from '../../lib/persistent-list'
 import { between, countThrough, eventOf } from './event-list'
 import { isMilestone } from './mark'
 import type { TimelineMark } from './mark'
-import type { Timeline, EventTime } from './timeline'
+import type { Timeline, EventTime } from './timeline-data'
 
 /** The first milestone after an event, or null. */
 export function milestoneAfter(timeline: Timeline, event: number): number | null {

@@ -1,14 +1,7 @@
 import { at } from '../../lib/persistent-list'
 import type { List } from '../../lib/persistent-list'
 import { addBounded, countThrough, lastOf } from './event-list'
-import type { Timeline } from './timeline'
-
-/** A stretch of a run between two marks in which there were only heartbeats. */
-export interface Quiet {
-  readonly from: number
-  /** The event that ended it. */
-  readonly event: number
-}
+import type { Quiet, Timeline } from './timeline-data'
 
 /** The fewest events that are left out. Shorter stretches are shown. */
 export const leastQuiet = 24

@@ -27,7 +27,7 @@ import {
   timelineUntil,
   withViolation,
 } from './timeline'
-import type { Timeline } from './timeline'
+import type { Timeline } from './timeline-data'
 
 function boot(server: ServerId, incarnation = 1, ms = 0): WorldRecord {
   const at = micros(ms * 1000)

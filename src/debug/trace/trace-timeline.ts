@@ -1,6 +1,6 @@
 import { append, emptyList } from '../../lib/persistent-list'
 import type { Stretch, TimelineMark } from '../timeline/mark'
-import type { Timeline } from '../timeline/timeline'
+import type { Timeline } from '../timeline/timeline-data'
 import { unobserved } from './trace-run'
 import type { TraceRun } from './trace-run'
 

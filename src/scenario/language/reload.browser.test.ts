@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 
 import type { Cluster } from '../../cluster/cluster'
-import { defaultSettings } from '../../cluster/live/live-cluster'
 import { openLiveDisks } from '../../cluster/reload/live-disks'
+import { defaultSettings } from '../../cluster/reload/settings'
 import { openRealCluster } from '../../cluster/testing/real-cluster'
 import { digest } from '../../lib/digest'
 import type { World } from '../../world/world'

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 
 import type { Cluster } from '../../cluster/cluster'
-import { defaultSettings } from '../../cluster/live/live-cluster'
+import { defaultSettings } from '../../cluster/reload/settings'
 import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
 import { openRealCluster } from '../../cluster/testing/real-cluster'
 import { parseScenario } from '../language/parse'

@@ -1,7 +1,7 @@
 import type { Client, ClientResult } from '../../client/client'
 import type { Debugger } from '../../debug/debugger'
 import { between, countThrough } from '../../debug/timeline/event-list'
-import type { Timeline } from '../../debug/timeline/timeline'
+import type { Timeline } from '../../debug/timeline/timeline-data'
 import { decodeCommand } from '../../kv/command'
 import type { Operation } from '../../kv/operation'
 import { slice } from '../../lib/persistent-list'

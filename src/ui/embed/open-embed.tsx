@@ -1,7 +1,8 @@
 import { createRoot } from 'react-dom/client'
 
-import { openLiveCluster, defaultSettings } from '../../cluster/live/live-cluster'
+import { openLiveCluster } from '../../cluster/live/live-cluster'
 import { keepThreadScripts } from '../../cluster/live/thread-scripts'
+import { defaultSettings } from '../../cluster/reload/settings'
 import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
 import type { Cluster } from '../../cluster/cluster'
 import { speedFrom } from '../../cluster/speeds'

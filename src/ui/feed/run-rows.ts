@@ -1,6 +1,6 @@
 import { countThrough } from '../../debug/timeline/event-list'
 import type { TimelineMark } from '../../debug/timeline/mark'
-import type { Timeline } from '../../debug/timeline/timeline'
+import type { Timeline } from '../../debug/timeline/timeline-data'
 import { slice, type List } from '../../lib/persistent-list'
 
 /** A row of the list of events. Rows come from a branch's timeline, so they don't depend on the shown moment. */

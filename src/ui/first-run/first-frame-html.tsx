@@ -1,8 +1,7 @@
 import type { ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 
-import { defaultSettings } from '../../cluster/live/live-cluster'
-import { livingAsSet, newHeader } from '../../cluster/reload/settings'
+import { livingAsSet, newHeader, defaultSettings } from '../../cluster/reload/settings'
 import { createStillCluster } from '../../store/still-cluster'
 import { newWorld } from '../../world/new-world'
 import { App } from '../page/App'

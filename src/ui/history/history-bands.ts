@@ -1,5 +1,5 @@
 import { countThrough, between } from '../../debug/timeline/event-list'
-import type { Timeline } from '../../debug/timeline/timeline'
+import type { Timeline } from '../../debug/timeline/timeline-data'
 import { slice } from '../../lib/persistent-list'
 import type { List } from '../../lib/persistent-list'
 

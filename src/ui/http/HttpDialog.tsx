@@ -169,7 +169,7 @@ async function send(stores: Stores, asked: Asked): Promise<Answer> {
 }
 
 /** The most events that are searched for those of a command. */
-const mostEvents = 5000
+const maxEvents = 5000
 
 /** What happened for a command on this key that was sent after an event. */
 async function rowsFor(
@@ -179,11 +179,11 @@ async function rowsFor(
 ): Promise<readonly FeedRow[]> {
   const { world, recent } = clusterStore.getState()
   const last = world?.count ?? 0
-  const steps = await cluster.events(Math.max(since + 1, last - mostEvents), last)
+  const steps = await cluster.events(Math.max(since + 1, last - maxEvents), last)
   const { eventsOfCommand } = await import('../space-time/command-events')
   const events = eventsOfCommand(steps, key)
   const told = recent.filter(({ event }) => events.has(event))
-  return feedRows(told, () => true, mostEvents).toReversed()
+  return feedRows(told, () => true, maxEvents).toReversed()
 }
 
 function requestOf({ method, path, body, header }: Asked): Request {

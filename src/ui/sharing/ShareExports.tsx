@@ -99,7 +99,7 @@ async function diagramOf(steps: readonly RecordedStep[]): Promise<string> {
 }
 
 /** The most events in files for tools that draw every event. */
-const mostEvents = 5000
+const maxEvents = 5000
 
 /** Saves the run as files, for this page and for other tools. */
 export function ShareExports({ shown, extent }: ShareExportsProps) {
@@ -113,7 +113,7 @@ export function ShareExports({ shown, extent }: ShareExportsProps) {
   const [still] = useState(() => stillOf(stores, selection))
   const last = lastEventOf(shown, extent)
   const name = fileNameOf(shown.header)
-  const steps = () => stores.cluster.events(Math.max(1, last - mostEvents + 1), last, shown.branch)
+  const steps = () => stores.cluster.events(Math.max(1, last - maxEvents + 1), last, shown.branch)
   const source: ExportSource = {
     name,
     run: () => sharedFrom(stores, shown, extent),

@@ -94,7 +94,7 @@ type ShareLink =
   | { readonly type: 'failed'; readonly problem: string }
 
 /** A longer run is not even read: at four bytes an event, its link would be too long. */
-const mostEvents = 20_000
+const maxEvents = 20_000
 
 /** Creates the link again whenever what is shared changes. */
 function useShareLink(shown: Shown, extent: Extent): ShareLink {
@@ -106,7 +106,7 @@ function useShareLink(shown: Shown, extent: Extent): ShareLink {
       if (isWanted) setMade({ of: extent, link })
     }
     const make = async () => {
-      if (eventsIn(shown, extent) > mostEvents) return say({ type: 'made', link: null })
+      if (eventsIn(shown, extent) > maxEvents) return say({ type: 'made', link: null })
       const run = await sharedFrom(stores, shown, extent)
       const fragment = await shareAsLink(run, (done) => say({ type: 'making', done }))
       const page = `${location.origin}${location.pathname}`

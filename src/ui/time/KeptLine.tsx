@@ -1,4 +1,4 @@
-import type { Thinned } from '../../debug/timeline/timeline'
+import type { Thinned } from '../../debug/timeline/timeline-data'
 import { count, grouped } from '../../explain/words'
 import { shownBranch } from '../../store/debug-store'
 import styles from '../parts/Controls.module.css'

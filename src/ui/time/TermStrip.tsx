@@ -1,6 +1,6 @@
 import { memo, useMemo } from 'react'
 
-import type { Timeline } from '../../debug/timeline/timeline'
+import type { Timeline } from '../../debug/timeline/timeline-data'
 import { shownBranch } from '../../store/debug-store'
 import { serversOf } from '../../world/queries'
 import { useStores } from '../parts/stores'

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react'
 
-import type { Timeline as TimelineOfRun } from '../../debug/timeline/timeline'
+import type { Timeline as TimelineOfRun } from '../../debug/timeline/timeline-data'
 import { shownBranch } from '../../store/debug-store'
 import { serversOf } from '../../world/queries'
 import { Icon } from '../parts/Icon'

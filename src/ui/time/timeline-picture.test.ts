@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import type { TimelineMark, Stretch } from '../../debug/timeline/mark'
-import type { Timeline } from '../../debug/timeline/timeline'
+import type { Timeline } from '../../debug/timeline/timeline-data'
 import { append, emptyList } from '../../lib/persistent-list'
 import type { List } from '../../lib/persistent-list'
 import { drawTimeline, timeText } from './timeline-picture'

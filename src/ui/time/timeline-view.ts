@@ -1,5 +1,5 @@
 import { latestNews, leastQuiet } from '../../debug/timeline/quiet'
-import type { Timeline } from '../../debug/timeline/timeline'
+import type { Timeline } from '../../debug/timeline/timeline-data'
 import { slice } from '../../lib/persistent-list'
 
 /**

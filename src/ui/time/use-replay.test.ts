@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import { newTimeline } from '../../debug/timeline/timeline'
-import type { EventTime, Timeline } from '../../debug/timeline/timeline'
+import type { Timeline, EventTime } from '../../debug/timeline/timeline-data'
 import { append, emptyList } from '../../lib/persistent-list'
 import { newWorld } from '../../world/new-world'
 import { plainHeader } from '../../world/testing/header'

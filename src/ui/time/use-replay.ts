@@ -2,7 +2,7 @@ import { useEffect, useEffectEvent } from 'react'
 
 import { countThrough } from '../../debug/timeline/event-list'
 import { atOf, eventAt } from '../../debug/timeline/milestones'
-import type { Timeline } from '../../debug/timeline/timeline'
+import type { Timeline } from '../../debug/timeline/timeline-data'
 import { at } from '../../lib/persistent-list'
 import { addNotice } from '../../store/cluster-store'
 import { shownBranch } from '../../store/debug-store'

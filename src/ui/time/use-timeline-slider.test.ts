@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import type { TimelineMark } from '../../debug/timeline/mark'
 import { newTimeline, withViolation } from '../../debug/timeline/timeline'
-import type { Timeline } from '../../debug/timeline/timeline'
+import type { Timeline } from '../../debug/timeline/timeline-data'
 import { append } from '../../lib/persistent-list'
 import { newWorld } from '../../world/new-world'
 import { plainHeader } from '../../world/testing/header'

@@ -3,7 +3,7 @@ import type { HTMLAttributes, KeyboardEvent, PointerEvent } from 'react'
 
 import { countThrough } from '../../debug/timeline/event-list'
 import type { TimelineMark } from '../../debug/timeline/mark'
-import type { Timeline } from '../../debug/timeline/timeline'
+import type { Timeline } from '../../debug/timeline/timeline-data'
 import { grouped } from '../../explain/words'
 import { slice } from '../../lib/persistent-list'
 import { addNotice } from '../../store/cluster-store'

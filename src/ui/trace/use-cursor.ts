@@ -2,7 +2,7 @@ import { useEffect, useEffectEvent, useMemo, useState } from 'react'
 
 import type { Move } from '../../debug/debugger'
 import { milestoneAfter, milestoneBefore } from '../../debug/timeline/milestones'
-import type { Timeline } from '../../debug/timeline/timeline'
+import type { Timeline } from '../../debug/timeline/timeline-data'
 import { stepIndexAt } from '../../debug/trace/trace-run'
 import type { TraceRun, TraceStep } from '../../debug/trace/trace-run'
 import { traceTimeline } from '../../debug/trace/trace-timeline'
