@@ -5,9 +5,9 @@ import type { HistoryOperation } from '../src/check/linearizability/history'
 import { checkLinearizability } from '../src/check/linearizability/linearizability'
 import { executeOn } from '../src/kv/execute'
 import type { Operation } from '../src/kv/operation'
+import { createDice } from '../src/lib/dice'
+import type { Dice } from '../src/lib/dice'
 import { emptyMap } from '../src/lib/persistent-map'
-import { createDice } from '../src/sim/dice'
-import type { Dice } from '../src/sim/dice'
 
 /**
  * `npm run bench:check`: the processor time of the linearizability checker on one key. About five operations

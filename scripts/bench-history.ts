@@ -1,6 +1,6 @@
 import { readHistory } from '../src/check/formats/read-history'
 import { explainHistory } from '../src/check/linearizability/explain-history'
-import { createDice } from '../src/sim/dice'
+import { createDice } from '../src/lib/dice'
 import { historySvg } from '../src/ui/history/history-svg'
 
 /**

@@ -1,13 +1,6 @@
 import { randomUUID } from 'node:crypto'
 
-/** A JSON value as text, which `stringifyExact` writes as it is. */
-export class RawJson {
-  readonly text: string
-
-  constructor(text: string) {
-    this.text = text
-  }
-}
+import { RawJson } from '../../src/lib/sorted-json'
 
 /**
  * Like `JSON.parse`, but numbers that a double would round become `RawJson`. Node 20 gives a reviver no source text, so
@@ -34,15 +27,4 @@ function fitsDouble(token: string): boolean {
 
 function digitsOf(number: string): string {
   return number.replaceAll(/e.*|\D/gi, '').replaceAll(/^0+|(?<!0)0+$/g, '')
-}
-
-/** Writes JSON with sorted keys, so that equal values have equal texts. */
-export function stringifyExact(value: unknown): string {
-  if (value instanceof RawJson) return value.text
-  if (typeof value !== 'object' || value === null) return JSON.stringify(value ?? null)
-  if (Array.isArray(value)) return `[${value.map(stringifyExact).join(',')}]`
-  const fields = Object.entries(value)
-    .filter(([, each]) => each !== undefined)
-    .toSorted(([a], [b]) => (a < b ? -1 : 1))
-  return `{${fields.map(([key, each]) => `${JSON.stringify(key)}:${stringifyExact(each)}`).join(',')}}`
 }

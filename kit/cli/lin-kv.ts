@@ -11,6 +11,7 @@ import { isKey, isValue, maxKeyBytes, maxValueBytes } from '../../src/kv/operati
 import type { Operation } from '../../src/kv/operation'
 import { reasonOf } from '../../src/lib/reason-of'
 import { seedOf } from '../../src/lib/seed-of'
+import { RawJson, sortedJson } from '../../src/lib/sorted-json'
 import { allRules, defaultRaftOptions, fromMs, micros, serverId } from '../../src/raft/index'
 import type { RaftOptions, ServerId } from '../../src/raft/index'
 import { startHost } from '../../src/server/host'
@@ -22,7 +23,7 @@ import type { Peer } from '../../src/server/messages'
 import type { Envelope, Network } from '../../src/server/ports'
 import { wholeNumber } from './command'
 import type { Command } from './command'
-import { RawJson, parseExact, stringifyExact } from './lin-kv-json'
+import { parseExact } from './lin-kv-json'
 import { linesOf } from './lines'
 import { print, printError } from './output'
 
@@ -127,7 +128,7 @@ export function createLinKvNode(write: (line: string) => void, timing: Timing) {
       const { src, dest, body } = message
       const reply = (answer: Body) =>
         write(
-          stringifyExact({
+          sortedJson({
             src: dest,
             dest: src,
             body: { ...answer, in_reply_to: body['msg_id'] },
@@ -259,7 +260,7 @@ function operationIn(body: Body): Operation | ReturnType<typeof problem> {
     return problem(10, 'create_if_not_exists is not supported here.')
   const missing = names.find((name) => !(name in body))
   if (missing !== undefined) return problem(12, `The request has no ${missing}.`)
-  const [key = '', first = '', second = ''] = names.map((name) => stringifyExact(body[name]))
+  const [key = '', first = '', second = ''] = names.map((name) => sortedJson(body[name]))
   if (!isKey(key)) return problem(12, `The key is longer than ${maxKeyBytes / 1024} KiB of JSON.`)
   if (!isValue(first) || !isValue(second))
     return problem(12, `The value is longer than ${maxValueBytes / 1024} KiB of JSON.`)

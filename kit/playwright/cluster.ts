@@ -10,6 +10,7 @@ import type { RequestResult } from '../../src/cluster/cluster'
 import type { ChaosResult } from '../../src/debug/chaos/report'
 import type { ChaosOptions } from '../../src/debug/chaos/settings'
 import { operationTypes } from '../../src/kv/operation'
+import { ellipsize } from '../../src/lib/printable'
 import type { RaftMessage } from '../../src/raft/index'
 import { fieldsOfRequest } from '../../src/world/request-fields'
 import type { Asked } from '../../src/world/request-schemas'
@@ -225,7 +226,7 @@ function byName(
 function asWord(value: unknown): string {
   if (value === undefined) return ''
   const text = typeof value === 'string' ? value : JSON.stringify(value)
-  return text.length > 40 ? `${text.slice(0, 40)}…` : text
+  return ellipsize(text, 40)
 }
 
 /** Does something to all messages in flight that match, in the order in which they were sent. */

@@ -5,6 +5,7 @@ import type { ExpectMatcherState, MatcherReturnType } from '@playwright/test'
 
 import type { RaftState, ServerState } from '../../src/api/snapshot'
 import type { Invariant } from '../../src/check/checker'
+import { sortedJson } from '../../src/lib/sorted-json'
 import { watchedOf } from './cluster'
 import type { Cluster } from './cluster'
 import { NotCommitted, until } from './in-page'
@@ -268,9 +269,7 @@ function isConverged({ servers }: RaftState, { isNot }: Negatable): boolean {
     running.some(({ id, leader }) => id === leader) &&
     agree(({ leader, lastIndex }) => `${leader} ${lastIndex}`) &&
     agree(({ log, snapshot }) => log.at(-1)?.term ?? snapshot?.lastIncludedTerm) &&
-    agree(({ values }) =>
-      JSON.stringify(Object.entries(values).toSorted(([a], [b]) => (a < b ? -1 : 1))),
-    )
+    agree(({ values }) => sortedJson(values))
   return isSo !== isNot
 }
 

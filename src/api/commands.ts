@@ -4,6 +4,7 @@ import type { Debugger } from '../debug/debugger'
 import { describeResult } from '../explain/operation-words'
 import { whyNoCommit } from '../explain/why-no-commit'
 import type { Operation, OperationReply } from '../kv/operation'
+import { ellipsize } from '../lib/printable'
 import type { ClusterStore } from '../store/cluster-store'
 import type { World } from '../world/world'
 import type { CommandRequest } from './requests-by-name'
@@ -95,5 +96,5 @@ function standsStill(operation: Operation, sentence: string | null): CommandErro
 }
 
 function nameOf({ type, key }: Operation): string {
-  return `${type} ${key.length > 40 ? `${key.slice(0, 40)}…` : key}`
+  return `${type} ${ellipsize(key, 40)}`
 }

@@ -1,7 +1,7 @@
 import type { SpillStore } from '../adapters/spill-indexeddb'
 import { createBranchTree } from '../debug/branches/branch-tree'
 import type { BranchTree } from '../debug/branches/branch-tree'
-import { createDice } from '../sim/dice'
+import { createDice } from '../lib/dice'
 import { newWorld } from '../world/new-world'
 import { quantile } from './closed-loop'
 import { openLongRun } from './long-run'

@@ -1,5 +1,6 @@
 import { definitionOf, withTexts } from '../kv/operation'
 import type { Command, Operation } from '../kv/operation'
+import { ellipsize } from '../lib/printable'
 import type { Rules, ServerId } from '../raft/index'
 import type { Peer } from '../server/messages'
 
@@ -55,7 +56,7 @@ export function capital(text: string): string {
 const longest = 24
 
 export function shortened(text: string): string {
-  return text.length <= longest ? text : `${text.slice(0, longest - 1)}…`
+  return ellipsize(text, longest, longest - 1)
 }
 
 /** Quotes a text that contains spaces or is empty. */

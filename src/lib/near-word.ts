@@ -1,3 +1,5 @@
+import { ellipsize } from './printable'
+
 /**
  * A sentence about an unknown name: it suggests the name that was probably meant, or lists the known ones.
  * `what` is the kind of name: `There is no option heartbeat: did you mean heartbeatInterval?`
@@ -18,7 +20,7 @@ const maxListLength = 60
 /** Shortens a text from outside so that it fits into a sentence, on one line. */
 export function brief(text: string): string {
   const line = text.slice(0, 41).replaceAll(/\s/g, ' ')
-  return line.length > 40 ? `${line.slice(0, 40)}…` : line
+  return ellipsize(line, 40)
 }
 
 /** The first word that starts with the text, or else contains it. null for texts of one or two letters. */

@@ -1,9 +1,9 @@
 import type { Operation, OperationType } from '../kv/operation'
 import { unreachable } from '../lib/assert'
+import { createDice } from '../lib/dice'
+import type { Dice } from '../lib/dice'
 import type { ClientId } from '../server/messages'
 import type { Plan, TimedAction } from './plan'
-import { createDice } from './dice'
-import type { Dice } from './dice'
 
 /**
  * Draws the operations of the clients, each at its own pace, with a burst now and then. Every client appends

@@ -1,9 +1,9 @@
 import { unreachable } from '../lib/assert'
+import type { Dice } from '../lib/dice'
 import { serverId } from '../raft/index'
 import type { ServerId } from '../raft/index'
 import { linkKey } from '../server/links'
 import type { ClientId, Peer } from '../server/messages'
-import type { Dice } from './dice'
 import type { Target } from './target'
 
 /** A way to partition the network. */

@@ -1,6 +1,6 @@
+import type { Dice } from '../lib/dice'
 import { defaultLinkRule } from '../server/links'
 import type { LinkRule } from '../server/links'
-import type { Dice } from './dice'
 
 /** The kinds of faults and changes that can happen during a run. */
 const troubles = [

@@ -3,6 +3,7 @@ import { dirname } from 'node:path'
 
 import { createCheckedFold } from '../../../src/check/checked-fold'
 import { encodeRunFile } from '../../../src/debug/recording/run-file'
+import { ellipsize } from '../../../src/lib/printable'
 import type { Rules } from '../../../src/raft/index'
 import { scenarioOf } from '../../../src/scenario/from-run/run-from'
 import type { Found } from '../../../src/sim/oracles'
@@ -41,7 +42,7 @@ export async function saveFailure(
   const [runFile, scenarioFile] = [`${path}.raftrun.json`, `${path}.raft`]
   const rules = Object.keys(change).join(' ')
   const command = `raft-playground fuzz --fuzzer ${failed.fuzzer} --seeds ${failed.seed}${rules && ` --rule ${rules}`}`
-  const summary = detail.length > 500 ? `${detail.slice(0, 500)}…` : detail
+  const summary = ellipsize(detail, 500)
   const failure = `This run failed in the fuzzer. ${what}: ${summary} To repeat it in version ${header.build}: ${command}`
   const view = { name: what, failure, selection: null, stage: 'ring', breakpoints: [] } as const
   const end = { moment: records.length, hash: worldHash(fold.world()) }

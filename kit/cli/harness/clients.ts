@@ -1,4 +1,4 @@
-import type { Dice } from '../../../src/sim/dice'
+import type { Dice } from '../../../src/lib/dice'
 import { checkReply, excerpt } from './protocol'
 import type { Body } from './protocol'
 

@@ -1,7 +1,9 @@
 import * as v from 'valibot'
 
 import { parseJson } from '../../../src/lib/json'
-import { parseExact, stringifyExact } from '../lin-kv-json'
+import { ellipsize } from '../../../src/lib/printable'
+import { sortedJson } from '../../../src/lib/sorted-json'
+import { parseExact } from '../lin-kv-json'
 
 export type Body = Readonly<Record<string, unknown>>
 
@@ -90,7 +92,7 @@ const quote = (text: string): string => excerpt(JSON.stringify(text))
 export function withId(line: string, id: number): string {
   const hasOwnId = line.includes('"id"') && Object.hasOwn(JSON.parse(line) as Body, 'id')
   return hasOwnId
-    ? stringifyExact({ ...(parseExact(line) as Body), id })
+    ? sortedJson({ ...(parseExact(line) as Body), id })
     : `{"id":${id},${line.slice(1)}`
 }
 
@@ -119,5 +121,5 @@ export function unbatch(body: Body): readonly Body[] {
 }
 
 export function excerpt(text: string): string {
-  return text.length > 200 ? `${text.slice(0, 200)}…` : text
+  return ellipsize(text, 200)
 }

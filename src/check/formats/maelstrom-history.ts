@@ -1,6 +1,7 @@
 import type { Operation } from '../../kv/operation'
 import { meantField } from '../../lib/cannot-judge'
 import { emptyMap } from '../../lib/persistent-map'
+import { sortedJson } from '../../lib/sorted-json'
 import type { History, HistoryOperation, Observation } from '../linearizability/history'
 
 type Body = Readonly<Record<string, unknown>>
@@ -131,10 +132,5 @@ function errorCodeOf(reply: Body): unknown {
 
 /** JSON with sorted keys, so that equal values have equal texts. null stands for an absent key, as in Jepsen. */
 function textOf(value: unknown): string | null {
-  if (value === null || value === undefined) return null
-  return JSON.stringify(value, (_, part: unknown) =>
-    typeof part === 'object' && part !== null && !Array.isArray(part)
-      ? Object.fromEntries(Object.entries(part).toSorted(([a], [b]) => (a < b ? -1 : 1)))
-      : part,
-  )
+  return value === null || value === undefined ? null : sortedJson(value)
 }

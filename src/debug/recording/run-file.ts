@@ -1,4 +1,5 @@
 import { endOfString, parseJson } from '../../lib/json'
+import { ellipsize } from '../../lib/printable'
 import { hashText } from '../../world/hash'
 import type { RunHeader, WorldRecord } from '../../world/record'
 import { readRecord } from './record-schemas'
@@ -217,7 +218,7 @@ function viewOf(
 }
 
 function strangeText(names: readonly string[]): string {
-  const named = names.slice(0, 5).map((name) => (name.length > 60 ? `${name.slice(0, 60)}…` : name))
+  const named = names.slice(0, 5).map((name) => ellipsize(name, 60))
   const more = names.length > named.length ? ' and others' : ''
   return `This file has fields that this page does not know, which are left out: ${named.join(', ')}${more}.`
 }

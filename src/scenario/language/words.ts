@@ -1,4 +1,5 @@
 import { invisible } from '../../lib/find-name'
+import { ellipsize } from '../../lib/printable'
 import { fitsUtf8 } from '../../lib/utf8'
 
 /**
@@ -124,6 +125,6 @@ export function splitOnce(word: Word, separator: string | RegExp): readonly [Wor
 /** A word as error messages show it: shortened, and without invisible characters. */
 export function shown({ text }: Word): string {
   if (text === '') return 'nothing'
-  const short = text.length > 40 ? `${text.slice(0, 40)}…` : text
+  const short = ellipsize(text, 40)
   return `\`${short.replace(/[\p{Cc}\p{Cf}\p{Cs}]/gu, '\uFFFD')}\``
 }

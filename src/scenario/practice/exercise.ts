@@ -1,4 +1,4 @@
-import { drawInteger, randomFrom } from '../../lib/random'
+import { createDice } from '../../lib/dice'
 
 /** A generated question. */
 export interface Exercise {
@@ -32,12 +32,7 @@ export interface Random {
 }
 
 export function createRandom(seed: number): Random {
-  let state = randomFrom(seed)
-  function integer(min: number, max: number): number {
-    const drawn = drawInteger(state, min, max)
-    state = drawn.state
-    return drawn.integer
-  }
+  const { integer } = createDice(seed, '')
   return {
     integer,
     pick(items) {

@@ -1,10 +1,10 @@
+import { createDice } from '../../lib/dice'
+import type { Dice } from '../../lib/dice'
 import { allRules, defaultRaftOptions, serverId } from '../../raft/index'
 import type { RaftOptions, Rules } from '../../raft/index'
 import { defaultLinks } from '../../server/links'
 import { newWorld } from '../../world/new-world'
 import type { World } from '../../world/world'
-import { createDice } from '../dice'
-import type { Dice } from '../dice'
 import { headerOf } from '../simulation'
 
 /** Draws a new cluster from a seed. Every combination of options is possible. `change` switches rules off. */

@@ -1,3 +1,4 @@
+import { createDice } from '../../lib/dice'
 import { termAt } from '../../raft/index'
 import type { Position } from '../../raft/index'
 import { committedLog } from '../../world/committed'
@@ -9,7 +10,6 @@ import type { Execution } from '../clockless/execution'
 import { heal } from '../clockless/heal'
 import type { Move } from '../clockless/moves'
 import { recordingOf } from '../clockless/recording'
-import { createDice } from '../dice'
 import { leaderOf } from '../target'
 
 /** How the futures of one moment ended for an entry. */

@@ -5,6 +5,7 @@ import { describeSeen, shorten } from '../../check/linearizability/linearizabili
 import { count } from '../../explain/words'
 import { type Operation, withTexts } from '../../kv/operation'
 import { describeOperation } from '../../kv/spelling'
+import { ellipsize } from '../../lib/printable'
 import { type Shape, shape } from '../parts/svg-file'
 import type { Band } from './history-bands'
 import type { Bar, Chart } from './history-chart'
@@ -227,5 +228,5 @@ function clipValue(text: string, width: number): string {
 
 function clip(text: string, width: number): string {
   const length = Math.floor(width / charWidth)
-  return text.length <= length ? text : length < 4 ? '' : `${text.slice(0, length - 1)}…`
+  return text.length > length && length < 4 ? '' : ellipsize(text, length, length - 1)
 }

@@ -1,3 +1,4 @@
+import { ellipsize } from '../../lib/printable'
 import type { Point, Standing } from './space-time'
 import type { Lit } from './space-time-cone'
 import type { At, Layout, LineAt, PointAt, View } from './space-time-layout'
@@ -90,7 +91,7 @@ function textOf({ label, events, event }: Point, lit: Lit | null): string {
 }
 
 function brief(text: string): string {
-  return text.length <= longest ? text : `${text.slice(0, longest - 1)}…`
+  return ellipsize(text, longest, longest - 1)
 }
 
 /** The terms without a label of their own event that names them. */

@@ -1,5 +1,6 @@
 import { findName, invisible } from '../../lib/find-name'
 import { nearWord } from '../../lib/near-word'
+import { ellipsize } from '../../lib/printable'
 import { quantifiers, roleWords } from './predicate'
 import type { Kind } from './predicate'
 import {
@@ -143,5 +144,5 @@ function meant(text: string, known: readonly string[], spellings = known): strin
 }
 
 function short(text: string): string {
-  return text.length > 20 ? `${text.slice(0, 20)}…` : text
+  return ellipsize(text, 20)
 }

@@ -1,4 +1,4 @@
-import { draw, randomFrom } from '../lib/random'
+import { draw, randomFrom } from './random'
 
 /** Random choices from a seed. They depend only on the seed and on the choices made before. */
 export interface Dice {
