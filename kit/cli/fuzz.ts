@@ -101,7 +101,7 @@ function parseSeeds(text: string): Seeds {
 
 function coverageText(coverage: Coverage): string {
   const cells = [...coverage].map(
-    ([sight, times]) => `${sight.padEnd(26)}${String(times).padStart(9)}`,
+    ([point, times]) => `${point.padEnd(26)}${String(times).padStart(9)}`,
   )
   const length = Math.ceil(cells.length / 3)
   const rows = Array.from(

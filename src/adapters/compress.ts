@@ -19,12 +19,12 @@ export async function pack(bytes: Uint8Array<ArrayBuffer>): Promise<string> {
  * Reads a text made by `pack`. If the text is cut off, returns what can still be read. The output is counted
  * piece by piece, so that a few bytes that would expand to gigabytes are given up early.
  */
-export async function unpack(text: string, mostBytes: number): Promise<Unpacked> {
+export async function unpack(text: string, maxBytes: number): Promise<Unpacked> {
   const packed = fromBase64(text)
   if (packed === null) return { type: 'foreign' }
   const stream = new DecompressionStream('deflate-raw')
   const [{ end, pieces, length }] = await Promise.all([
-    readAll(stream.readable.getReader(), mostBytes),
+    readAll(stream.readable.getReader(), maxBytes),
     writeAll(stream.writable.getWriter(), packed),
   ])
   if (end === 'tooMuch') return { type: 'tooMuch' }
@@ -40,7 +40,7 @@ interface Pieces {
 
 async function readAll(
   reader: ReadableStreamDefaultReader<Uint8Array>,
-  mostBytes: number,
+  maxBytes: number,
 ): Promise<Pieces> {
   const pieces: Uint8Array[] = []
   let length = 0
@@ -49,7 +49,7 @@ async function readAll(
       const { done, value } = await reader.read()
       if (done) return { end: 'whole', pieces, length }
       length += value.length
-      if (length > mostBytes) break
+      if (length > maxBytes) break
       pieces.push(value)
     }
   } catch {
@@ -70,7 +70,7 @@ async function writeAll(
 ): Promise<void> {
   try {
     for (let from = 0; from < packed.length;) {
-      const count = Math.min(mostAtOnce, Math.ceil((packed.length - from) / 2))
+      const count = Math.min(maxAtOnce, Math.ceil((packed.length - from) / 2))
       await writer.write(packed.slice(from, from + count))
       from += count
     }
@@ -82,7 +82,7 @@ async function writeAll(
 }
 
 /** Bytes given to the decompressor at a time. They can expand a thousandfold. */
-const mostAtOnce = 1024
+const maxAtOnce = 1024
 
 function joined(pieces: readonly Uint8Array[], length: number): Uint8Array<ArrayBuffer> {
   const all = new Uint8Array(length)

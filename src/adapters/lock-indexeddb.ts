@@ -2,7 +2,7 @@
 export type Release = () => void
 
 /** How long the browser may take to tell whether a database is open. */
-const patienceMs = 5000
+const openTimeoutMs = 5000
 /** How long a page that was closed or reloaded may take to release its lock. */
 export const releaseTimeoutMs = 1000
 
@@ -54,7 +54,7 @@ export function holdDatabase(
     if (!isAnswered) attempt()
   }
 
-  refuseAfter(patienceMs)
+  refuseAfter(openTimeoutMs)
   try {
     attempt()
   } catch {

@@ -5,7 +5,7 @@ export type Reporter<T> = (reports: readonly T[], isUrgent: boolean) => number
  * How long a report that nothing depends on may wait for others to share its post, in real milliseconds: a frame, since
  * the page shows nothing sooner.
  */
-const patienceMs = 16
+const maxBatchDelayMs = 16
 
 /**
  * Sends reports as text over a port of their own. An urgent report is posted before this returns, together
@@ -35,7 +35,7 @@ export function createReporter<T>(port: MessagePort): Reporter<T> {
     else if (!isScheduled) {
       // The timer stays set even if nothing is left to post, which is cheaper than setting it again.
       isScheduled = true
-      setTimeout(onTimer, patienceMs)
+      setTimeout(onTimer, maxBatchDelayMs)
     }
     return posts
   }

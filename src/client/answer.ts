@@ -5,7 +5,7 @@ import { ask, backOff } from './attempt'
 import type { ClientResult } from './client'
 import type { Pending } from './pending'
 import { onExpired, onRegistered } from './session'
-import { believe, forget, pendingOf, settle } from './transition'
+import { setLeaderHint, forget, pendingOf, settle } from './transition'
 import type { Transition } from './transition'
 
 /**
@@ -16,7 +16,7 @@ export function onResponse(t: Transition, { from, serial, outcome }: ClientRespo
   const one = serial === 0 ? t.client.registration : pendingOf(t, serial)
   if (one === null) return
   if (outcome.type === 'done') {
-    if (outcome.mode === 'log') believe(t, from)
+    if (outcome.mode === 'log') setLeaderHint(t, from)
     onDone(t, one, outcome)
     return
   }
@@ -47,7 +47,7 @@ function onDone(t: Transition, one: Pending, done: Extract<ClientOutcome, { type
 }
 
 /** Two servers could redirect the client to each other forever. */
-const mostRedirects = 3
+const maxRedirects = 3
 
 function onRedirect(
   t: Transition,
@@ -56,10 +56,10 @@ function onRedirect(
   { leaderId }: { readonly leaderId: ServerId | null },
 ): void {
   const isHelp = leaderId !== null && leaderId !== from && t.client.servers.includes(leaderId)
-  if (isHelp) believe(t, leaderId)
+  if (isHelp) setLeaderHint(t, leaderId)
   else forget(t, (hint) => hint === from)
   if (endIfPinned(t, one, { type: 'redirected', leaderId })) return
-  if (!isHelp || one.redirects >= mostRedirects) backOff(t, one)
+  if (!isHelp || one.redirects >= maxRedirects) backOff(t, one)
   else ask(t, { ...one, redirects: one.redirects + 1 })
 }
 

@@ -91,7 +91,7 @@ function messageOf(
     return { type: 'ClientRequest', from, to, serial, command }
   }
   const { request, operation } = one
-  assert(request.type !== 'queued', 'what waits for a session is not sent')
+  assert(request.type !== 'queued', 'a queued request must not be sent')
   return request.type === 'read'
     ? { type: 'ClientRead', from, to, serial, key: operation.key, mode: request.mode }
     : { type: 'ClientRequest', from, to, serial, command: request.command }

@@ -126,7 +126,7 @@ describe('the host of a client', () => {
     const { host, submit, endTask, pass, answer, results, wire } = setUp()
     submit()
     endTask()
-    host.bury(s1, 1, 0)
+    host.dropMessagesAfter(s1, 1, 0)
     host.receive([answer(1, 15)])
     pass(15)
     expect(results).toEqual([])

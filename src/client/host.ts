@@ -89,7 +89,7 @@ export interface ClientHost {
   /** Drops one waiting message; false if it is not here. */
   discard(id: MessageId): boolean
   /** Ignores everything that this incarnation of `peer` sent after its step `lastN`. */
-  bury(peer: Peer, incarnation: number, lastN: number): void
+  dropMessagesAfter(peer: Peer, incarnation: number, lastN: number): void
   close(): void
 }
 
@@ -119,7 +119,7 @@ export function startClientHost(options: ClientHostOptions, ports: ClientPorts):
     },
     forget: (id) => inbox.forget(id),
     wake() {
-      host.orders.push(asItIs({ type: 'wake' }))
+      host.orders.push(gatherOrder({ type: 'wake' }))
       drain()
     },
     lastStep: () => host.client.n,
@@ -138,8 +138,8 @@ export function startClientHost(options: ClientHostOptions, ports: ClientPorts):
       reports.flush()
       return isHere
     },
-    bury(peer, incarnation, lastN) {
-      inbox.bury(peer, incarnation, lastN, host.onDiscarded)
+    dropMessagesAfter(peer, incarnation, lastN) {
+      inbox.dropMessagesAfter(peer, incarnation, lastN, host.onDiscarded)
       reports.flush()
     },
     close: () => close(host),
@@ -197,7 +197,7 @@ function newHostState(options: ClientHostOptions, ports: ClientPorts): HostState
 }
 
 function receiveLinks({ orders, links, drain }: HostState): void {
-  orders.push(asItIs({ type: 'links', version: links.version }))
+  orders.push(gatherOrder({ type: 'links', version: links.version }))
   drain()
 }
 
@@ -214,7 +214,7 @@ function gather(host: HostState): readonly Gathered[] {
     else batch.push(received(id, message))
   }
   const deadline = clientDeadline(host.client)
-  if (deadline !== null && deadline <= at) batch.push(asItIs({ type: 'wake' }))
+  if (deadline !== null && deadline <= at) batch.push(gatherOrder({ type: 'wake' }))
   return batch
 }
 
@@ -264,7 +264,7 @@ function rest({ reports, ports, isRunning, client, inbox, drain }: HostState): v
 }
 
 function order(host: HostState, input: Order, onSettled: OnSettled | null = null): void {
-  host.orders.push(asItIs(input, onSettled))
+  host.orders.push(gatherOrder(input, onSettled))
   if (host.isScheduled) return
   host.isScheduled = true
   host.ports.schedule(() => {
@@ -294,7 +294,7 @@ interface Gathered {
 /** These inputs are recorded unchanged. */
 type Order = Exclude<ClientInput, { readonly type: 'receive' }>
 
-function asItIs(input: Order, onSettled: Gathered['onSettled'] = null): Gathered {
+function gatherOrder(input: Order, onSettled: Gathered['onSettled'] = null): Gathered {
   return { input, recorded: input, onSettled }
 }
 

@@ -58,7 +58,7 @@ export function settle(t: Transition, ended: PendingOperation, result: ClientRes
   t.effects.push({ type: 'settled', serial, operation, result, submittedAt })
 }
 
-export function believe(t: Transition, leaderHint: ServerId): void {
+export function setLeaderHint(t: Transition, leaderHint: ServerId): void {
   t.client.leaderHint = leaderHint
 }
 

@@ -27,7 +27,7 @@ type AskType =
   | ('changeVoters' | 'addServer' | 'promote' | 'demote' | 'removeServer')
 
 /** Carries out a request that is made to one server by hand. */
-export async function obeyAsk(
+export async function carryOutAsk(
   request: Extract<Request, { readonly type: AskType }>,
   ports: AskPorts,
 ): Promise<void> {

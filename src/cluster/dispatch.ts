@@ -6,11 +6,11 @@ import { inPerMille } from '../world/request'
 import type { Request } from '../world/request'
 import { checkRequest } from '../world/validate'
 import type { World } from '../world/world'
-import { obeyAsk, onlyByHand } from './ask'
+import { carryOutAsk, onlyByHand } from './ask'
 import type { AskPorts } from './ask'
 import { RequestError } from './cluster'
 import { changeLinks, isLinkRequest } from './links-change'
-import { misfitOf } from './reload/settings'
+import { optionsConflict } from './reload/settings'
 import { isStoppedRequest, obeyStopped } from './stopped'
 import type { StoppedPorts } from './stopped'
 
@@ -78,12 +78,12 @@ export async function dispatch(request: Request, unchecked: DispatchPorts): Prom
     case 'newCluster':
       throw onlyByHand(request)
     default:
-      return obeyAsk(request, ports)
+      return carryOutAsk(request, ports)
   }
 }
 
 function configure(changed: Configured, ports: DispatchPorts): Promise<void> {
-  const misfit = misfitOf(changed.options)
+  const misfit = optionsConflict(changed.options)
   if (misfit !== null) throw new RequestError(misfit)
   return ports.configure(changed)
 }

@@ -11,7 +11,7 @@ import { createThreads } from './live/live-threads'
 import type { Threads } from './live/live-threads'
 import { keepThreadScripts } from './live/thread-scripts'
 import { openLiveDisks } from './reload/live-disks'
-import { livingAsSet, readSettings, defaultSettings } from './reload/settings'
+import { clusterFromSettings, readSettings, defaultSettings } from './reload/settings'
 import { speedFrom } from './speeds'
 
 /** The result of opening the page's cluster. */
@@ -56,7 +56,7 @@ export async function openCluster(address: URL): Promise<Opened> {
   // A frame with an opaque origin can start workers only from copies.
   if (origin === 'null') await keepThreadScripts()
   // They start while the databases open. Most clusters have this many servers.
-  threads.prepare(livingAsSet(name, defaultSettings).servers)
+  threads.prepare(clusterFromSettings(name, defaultSettings).servers)
   const named = await nameSite(new URL('.', address).pathname)
   const site = named ?? ''
   const cluster = `${site}${name}`

@@ -1,13 +1,13 @@
 import { newWorld } from '../world/new-world'
 import type { Cluster } from './cluster'
-import { livingAsSet, newHeader, defaultSettings } from './reload/settings'
+import { clusterFromSettings, newHeader, defaultSettings } from './reload/settings'
 
 /**
  * Stands in for a cluster that is still being opened, so that the page can be drawn first. Subscribers get a world
  * whose servers have not started, then the cluster's own as a new run. Everything else waits for the cluster.
  */
 export function pendingCluster(opening: Promise<Cluster>): Cluster {
-  const world = newWorld(newHeader('', '', livingAsSet('', defaultSettings)))
+  const world = newWorld(newHeader('', '', clusterFromSettings('', defaultSettings)))
   let opened: Cluster | null = null
   void opening.then((cluster) => (opened = cluster))
   return {

@@ -71,23 +71,23 @@ export async function obeyStopped(request: StoppedRequest, ports: StoppedPorts):
   const { at } = world
   switch (request.type) {
     case 'deliver':
-      return deliver(flyingIn(world, request.message), ports)
+      return deliver(inFlightMessage(world, request.message), ports)
     case 'drop':
-      return lose(flyingIn(world, request.message), 'byHand', ports)
+      return lose(inFlightMessage(world, request.message), 'byHand', ports)
     case 'hold':
     case 'release': {
-      const { id, isHeld, to } = flyingIn(world, request.message)
+      const { id, isHeld, to } = inFlightMessage(world, request.message)
       const isAsked = request.type === 'hold'
       if (isHeld === isAsked) throw new RequestError(`That message is ${isHeld ? '' : 'not '}held.`)
       if (isAsked) await forget(id, to, ports)
       await ports.record({ type: request.type, message: id, at })
-      return isAsked ? undefined : bring(id, ports)
+      return isAsked ? undefined : putInInbox(id, ports)
     }
     case 'duplicate': {
-      const { id } = flyingIn(world, request.message)
+      const { id } = inFlightMessage(world, request.message)
       const copy = nextCopy(world, id)
       await ports.record({ type: 'duplicate', message: id, copy, at })
-      return bring(copy, ports)
+      return putInInbox(copy, ports)
     }
     case 'complete': {
       const slot = slotIn(world, request.server)
@@ -183,14 +183,14 @@ async function forget(id: MessageId, to: InFlight['to'], ports: StoppedPorts): P
 }
 
 /** Puts a message into its receiver's inbox, so that it arrives when time goes on. */
-async function bring(id: MessageId, ports: StoppedPorts): Promise<void> {
-  const { due, to, message } = flyingIn(ports.world(), id)
+async function putInInbox(id: MessageId, ports: StoppedPorts): Promise<void> {
+  const { due, to, message } = inFlightMessage(ports.world(), id)
   const order = { type: 'receive', envelope: { id, due, message } } as const
   if (!isServer(to)) await ports.orderClient(to, order)
   else if (ports.world().servers[to]?.server != null) await ports.order(to, order)
 }
 
-function flyingIn(world: World, id: MessageId): InFlight {
+function inFlightMessage(world: World, id: MessageId): InFlight {
   const flying = get(world.inFlight, id)
   if (flying === undefined) throw new RequestError('That message is no longer in flight.')
   return flying

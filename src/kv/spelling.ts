@@ -35,7 +35,7 @@ export const spellings = {
     takes: 'one key',
     notate: ({ key }) => `get ${key}`,
     describe: ({ key }) => `get ${key}`,
-    answer: holdsNow,
+    answer: currentValueText,
   },
   append: {
     word: 'append',
@@ -43,7 +43,7 @@ export const spellings = {
     takes: 'a key and a value',
     notate: ({ key, value }) => `${key}+'${value}'`,
     describe: ({ key, value }) => `append ${value} to ${key}`,
-    answer: holdsNow,
+    answer: currentValueText,
   },
   delete: {
     word: 'del',
@@ -60,7 +60,7 @@ export const spellings = {
     notate: ({ key, expected, value }) => `${key}?${expected ?? '∅'}→${value}`,
     describe: ({ key, expected, value }) =>
       `set ${key} = ${value} if it ${expected === null ? 'is absent' : `holds ${expected}`}`,
-    answer: holdsNow,
+    answer: currentValueText,
   },
   increment: {
     word: 'incr',
@@ -68,7 +68,7 @@ export const spellings = {
     takes: 'a key and a number',
     notate: ({ key, by }) => (by < 0 ? `${key}-=${-by}` : `${key}+=${by}`),
     describe: ({ key, by }) => `increment ${key} by ${by}`,
-    answer: holdsNow,
+    answer: currentValueText,
   },
   exists: {
     word: 'exists',
@@ -85,7 +85,7 @@ export function spellingOf(operation: Operation): Spelling<Operation> {
   return spellings[operation.type]
 }
 
-function holdsNow({ key }: Operation, value: string | null): string {
+function currentValueText({ key }: Operation, value: string | null): string {
   return value === null ? `${key} is absent` : `${key} = ${value}`
 }
 

@@ -1,5 +1,5 @@
 /** The deepest nesting accepted. The JSON written by this project has about 20 levels at most. */
-const mostDepth = 200
+const maxDepth = 200
 /** Shorter texts are not checked for nesting: they can't do harm, and thousands of commands are parsed. */
 const harmless = 1000
 
@@ -29,7 +29,7 @@ function isDeep(text: string): boolean {
       i = endOfString(text, i)
       if (i < 0) return false
     } else if (sign === opens.list || sign === opens.object) {
-      if (++depth > mostDepth) return true
+      if (++depth > maxDepth) return true
     } else if (sign === closes.list || sign === closes.object) depth--
   }
   return false

@@ -5,15 +5,15 @@
  */
 export function sharedText(text: string): string {
   if (text.length < large) return text
-  const known = lately.find((each) => each === text)
+  const known = recentTexts.find((each) => each === text)
   if (known !== undefined) return known
-  lately[next] = text
-  next = (next + 1) % mostLately
+  recentTexts[next] = text
+  next = (next + 1) % maxRecentTexts
   return text
 }
 
 /** In UTF-16 units. */
 const large = 1024
-const mostLately = 32
-const lately: string[] = []
+const maxRecentTexts = 32
+const recentTexts: string[] = []
 let next = 0

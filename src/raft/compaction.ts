@@ -46,7 +46,7 @@ export function compact(
   const earlier = configurations.filter(({ index }) => index <= lastApplied)
   const base = earlier.at(-1)
   assert(base !== undefined, 'the configuration a log begins with is never cut off')
-  const wanted = tailBegins(log, lastApplied, options)
+  const wanted = compactionIndex(log, lastApplied, options)
   const snapshot = snapshotOf(lastApplied, lastIncludedTerm, base.configuration, data)
   const node: RaftNode = {
     ...before,
@@ -60,7 +60,7 @@ export function compact(
 }
 
 /** The last entry to cut off, given that everything through `lastApplied` could be. */
-function tailBegins(
+function compactionIndex(
   log: Log,
   lastApplied: LogIndex,
   { snapshotTail, snapshotThresholdBytes = 0 }: RaftOptions,

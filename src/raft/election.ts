@@ -117,7 +117,7 @@ function becomePreCandidate(t: Transition): void {
     const position = { lastLogIndex: last.index, lastLogTerm: last.term }
     t.messages.push({ type: 'PreVote', from: node.id, to, term: asked, ...position })
   }
-  campaignIfWelcome(t, candidate)
+  campaignIfPreVoteWon(t, candidate)
 }
 
 /**
@@ -169,10 +169,10 @@ export function onPreVoteResponse(t: Transition, response: PreVoteResponse): voi
     ...counted,
     ...countVotes(currentConfiguration(node), node.role.votes),
   })
-  campaignIfWelcome(t, node.role)
+  campaignIfPreVoteWon(t, node.role)
 }
 
-function campaignIfWelcome(t: Transition, { votes }: DraftPreCandidate): void {
+function campaignIfPreVoteWon(t: Transition, { votes }: DraftPreCandidate): void {
   const configuration = currentConfiguration(t.node)
   const isWelcome = voteResult(configuration, votes, electionRules(t.node.rules)) === 'won'
   if (isWelcome && mayCampaign(t.node)) campaign(t, false)

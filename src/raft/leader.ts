@@ -20,7 +20,7 @@ import {
   newProgress,
   onMatched,
   probeFrom,
-  lookForLosses,
+  detectLosses,
   sendSnapshot,
 } from './replication'
 import { others, currentConfiguration } from './transition'
@@ -75,7 +75,7 @@ export function onPropose(t: Transition, commands: readonly string[]): void {
 
 /** Handles an answer to AppendEntries: the follower's log matches up to an index, or it differs (§5.3). */
 export function onAppendEntriesResponse(t: Transition, response: AppendEntriesResponse): void {
-  const heard = hear(t, response)
+  const heard = recordResponse(t, response)
   if (heard === null) return
   if (!response.success) return onRefused(t, heard, response)
   const { leader, progress } = heard
@@ -89,7 +89,7 @@ export function onAppendEntriesResponse(t: Transition, response: AppendEntriesRe
     if (progress.matchIndex !== matchIndex) advanceWith(t, leader, from, progress)
     if (progress.nextIndex > nextIndex && isNextBatchDue(t, nextIndex, progress)) t.due.push(from)
   }
-  lookForLosses(t, leader, from, progress, response.round)
+  detectLosses(t, leader, from, progress, response.round)
 }
 
 /**
@@ -139,7 +139,7 @@ function askAgain(
 
 /** The follower has received a piece of the snapshot, or doesn't need the rest (§7). */
 export function onInstallSnapshotResponse(t: Transition, response: InstallSnapshotResponse): void {
-  const heard = hear(t, response)
+  const heard = recordResponse(t, response)
   if (heard === null) return
   const { leader, progress } = heard
   const { from, matchIndex, nextOffset, lastIncludedIndex } = response
@@ -178,7 +178,7 @@ interface Heard {
  * Records that a follower answered in this term, and which round. Returns null if the answer doesn't count:
  * this server no longer leads that follower, or the request is older than this term or `Progress.sinceRound`.
  */
-function hear(
+function recordResponse(
   t: Transition,
   response: AppendEntriesResponse | InstallSnapshotResponse,
 ): Heard | null {

@@ -68,7 +68,7 @@ export function manageMembers(t: Transition): void {
   leaveJointIfDue(t, node.role)
   promoteIfCaughtUp(t, node.role)
   if (placeOf(t) > node.commitIndex) return
-  sayGoodbye(t, node.role)
+  notifyRemovedServers(t, node.role)
   const isRemoved = !isVoter(currentConfiguration(node), node.id)
   if (isRemoved && node.rules.stepDownWhenRemoved) becomeFollower(t, 'removed', node.id)
 }
@@ -77,7 +77,7 @@ export function manageMembers(t: Transition): void {
  * Tells removed servers once that they are no longer members, so that they stop campaigning. No answer is
  * needed.
  */
-function sayGoodbye(t: Transition, leader: DraftLeader): void {
+function notifyRemovedServers(t: Transition, leader: DraftLeader): void {
   const leaving = Object.entries(leader.leaving).map(
     ([id, index]) => [serverId(id), index] as const,
   )

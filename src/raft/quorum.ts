@@ -101,7 +101,7 @@ function isNewHalfEnough({ outgoing }: Configuration, rules: QuorumRules): boole
   return outgoing.length === 0 || !rules.areBothHalvesNeeded
 }
 
-function neededOf(half: readonly ServerId[], rules: QuorumRules): number {
+function quorumSize(half: readonly ServerId[], rules: QuorumRules): number {
   return rules.isMajorityNeeded ? majority(half) : tooFew(half)
 }
 
@@ -118,7 +118,7 @@ function voteResultOf(
     if (vote === undefined) unanswered++
     else if (vote) granted++
   }
-  const needed = neededOf(half, rules)
+  const needed = quorumSize(half, rules)
   if (granted >= needed) return 'won'
   return granted + unanswered >= needed ? 'pending' : 'lost'
 }
@@ -131,7 +131,7 @@ function committedIndexOf(
 ): LogIndex {
   const descending: LogIndex[] = []
   for (const id of half) insert(descending, indexOf(id))
-  return descending[neededOf(half, rules) - 1] ?? unbounded
+  return descending[quorumSize(half, rules) - 1] ?? unbounded
 }
 
 function hasQuorumOf(
@@ -142,7 +142,7 @@ function hasQuorumOf(
   if (half.length === 0) return true
   let counted = 0
   for (const id of half) if (isCounted(id)) counted++
-  return counted >= neededOf(half, rules)
+  return counted >= quorumSize(half, rules)
 }
 
 /**

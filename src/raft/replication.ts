@@ -41,7 +41,7 @@ export function onHeartbeatTimeout(t: Transition): void {
  * A follower answered a later round than that of the messages still unanswered, so those were lost or
  * delayed.
  */
-export function lookForLosses(
+export function detectLosses(
   t: Transition,
   leader: DraftLeader,
   from: ServerId,
@@ -55,7 +55,7 @@ export function lookForLosses(
   }
   const oldest = progress.inflight[0]
   const isLate = oldest !== undefined && round > oldest.round
-  if (isLate) askWhatCame(t, leader, from, progress)
+  if (isLate) probeForLoss(t, leader, from, progress)
 }
 
 /** Sends the next piece of the snapshot. The one after it waits for the answer (§7). */
@@ -122,7 +122,7 @@ function sendHeartbeat(
 ): void {
   const { state, matchIndex } = progress
   const isFull = state === 'probe' || (state === 'replicate' && !hasRoom(t.node, progress))
-  if (isFull) return askWhatCame(t, leader, to, progress)
+  if (isFull) return probeForLoss(t, leader, to, progress)
   // Compacted entries have no term. Index 0 matches every log.
   const isThere = matchIndex >= t.node.log.baseIndex
   sendEmpty(t, leader, to, isThere ? matchIndex : logIndex(0))
@@ -132,7 +132,7 @@ function sendHeartbeat(
  * Sends an AppendEntries after everything that is still unanswered, so that the answer shows whether that
  * arrived.
  */
-function askWhatCame(
+function probeForLoss(
   t: Transition,
   leader: DraftLeader,
   to: ServerId,

@@ -241,8 +241,8 @@ function configurationsOf({ log, snapshot, bootstrap }: BootRaft): readonly Plac
  */
 function onReceive(t: Transition, message: RaftMessage): void {
   const { node } = t
-  if (message.type === 'RequestVote' && isDisturbing(t, message)) return
-  if (message.term > node.currentTerm && isOfItsTerm(message)) takeTerm(t, message)
+  if (message.type === 'RequestVote' && isDisruptiveVoteRequest(t, message)) return
+  if (message.term > node.currentTerm && carriesSenderTerm(message)) takeTerm(t, message)
   if (message.term < node.currentTerm && isRefusedWhenOlder(t, message)) refuse(t, message)
   else handle(t, message)
 }
@@ -251,7 +251,7 @@ function onReceive(t: Transition, message: RaftMessage): void {
  * A server that hears from a leader ignores the candidate's term, unless the leader asked for the election
  * (§6).
  */
-function isDisturbing(t: Transition, request: RequestVote): boolean {
+function isDisruptiveVoteRequest(t: Transition, request: RequestVote): boolean {
   if (!t.node.options.sticky || request.isTransfer) return false
   const heard = heardLeader(t)
   if (heard === null) return false
@@ -261,7 +261,7 @@ function isDisturbing(t: Transition, request: RequestVote): boolean {
 }
 
 /** A pre-vote and its grant name a term that no server has started yet (thesis §9.6). */
-function isOfItsTerm(message: RaftMessage): boolean {
+function carriesSenderTerm(message: RaftMessage): boolean {
   if (message.type === 'PreVote') return false
   return message.type !== 'PreVoteResponse' || !message.voteGranted
 }

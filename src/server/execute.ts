@@ -36,11 +36,11 @@ export function executeEntries(
     memory.executeOnce === executeOnce &&
     memory.entries.length === entries.length &&
     memory.entries.every((entry, i) => entry === entries[i])
-  const known = lately.find(isSame)
+  const known = recentExecutions.find(isSame)
   if (known !== undefined) return known.execution
   const execution = execute(store, firstIndex, entries, executeOnce)
-  lately.push({ store, firstIndex, entries, executeOnce, execution })
-  if (lately.length > maxLately) lately.shift()
+  recentExecutions.push({ store, firstIndex, entries, executeOnce, execution })
+  if (recentExecutions.length > maxRecentExecutions) recentExecutions.shift()
   return execution
 }
 
@@ -52,8 +52,8 @@ interface Memory {
   readonly execution: Execution
 }
 
-const lately: Memory[] = []
-const maxLately = 4
+const recentExecutions: Memory[] = []
+const maxRecentExecutions = 4
 
 function execute(
   before: Store,

@@ -302,7 +302,7 @@ describe('messages', () => {
   it('of the dead, sent after the last step that counts, are discarded', () => {
     const { host, bring, pass, news } = follower()
     const waiting = bring(heartbeat, 15)
-    host.bury(s2, 1, 1)
+    host.dropMessagesAfter(s2, 1, 1)
     const late = bring(heartbeat, 15)
     pass(15)
     const reason = 'olderIncarnation'
@@ -501,12 +501,12 @@ describe('a host that goes on from an image', () => {
     expect(inputsOf(news())[0]).toEqual(['stored', 'timeout'])
   })
 
-  it.each<{ why: string; goOn: (host: Host) => void }>([
-    { why: 'time', goOn: (host) => host.setRunning(true) },
-    { why: 'who completes it', goOn: (host) => host.complete() },
-  ])('lets it land for $why', ({ goOn }) => {
+  it.each<{ why: string; resume: (host: Host) => void }>([
+    { why: 'time', resume: (host) => host.setRunning(true) },
+    { why: 'who completes it', resume: (host) => host.complete() },
+  ])('lets it land for $why', ({ resume }) => {
     const { host, writing } = stands()
-    goOn(host)
+    resume(host)
     expect(writing()).toBe(1)
   })
 

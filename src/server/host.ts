@@ -57,7 +57,7 @@ export interface Host {
   /** Drops one waiting message; false if it is not here. */
   discard(id: MessageId): boolean
   /** Ignores everything that this incarnation of `peer` sent after its step `lastN`. */
-  bury(peer: Peer, incarnation: number, lastN: number): void
+  dropMessagesAfter(peer: Peer, incarnation: number, lastN: number): void
   /** Reports the digest of the current state; false if the server has not started yet. */
   hash(): boolean
   close(): void
@@ -91,7 +91,7 @@ export function startHost(options: HostOptions, ports: HostPorts): Host {
     timeout: (timer) => order(host, { type: 'timeout', timer }),
     ask: (ask) => order(host, { type: 'ask', ask }),
     deliver(envelope) {
-      writer.goOn()
+      writer.resume()
       intake.deliver(envelope)
       drain()
     },
@@ -112,8 +112,8 @@ export function startHost(options: HostOptions, ports: HostPorts): Host {
       reports.flush(true)
       return isHere
     },
-    bury(peer, incarnation, lastN) {
-      intake.bury(peer, incarnation, lastN)
+    dropMessagesAfter(peer, incarnation, lastN) {
+      intake.dropMessagesAfter(peer, incarnation, lastN)
       reports.flush()
     },
     hash() {
@@ -215,7 +215,7 @@ function start(host: HostState, disk: Disk, dropped?: string): void {
   if (host.isClosed) return
   const { image } = host.options
   if (image === null) boot(host, disk, dropped)
-  else goOn(host, image)
+  else startFromImage(host, image)
   if (host.isFrozen && image === null) reportFrozen(host)
   reportHash(host)
   host.drain()
@@ -239,13 +239,13 @@ function boot(host: HostState, disk: Disk, dropped?: string): void {
  * The recording already has this server, so no boot is reported. The hash that follows confirms that the
  * state is the same.
  */
-function goOn(host: HostState, image: HostImage): void {
+function startFromImage(host: HostState, image: HostImage): void {
   const { writer, intake } = host
   host.server = image.server
   host.ownClock = image.clock
   host.isFrozen = image.isFrozen
   if (image.write !== null) writer.takeOver(image.write)
-  if (host.isRunning) writer.goOn()
+  if (host.isRunning) writer.resume()
   for (const missed of missedBy(image.server, host.options)) intake.order(missed)
 }
 
@@ -349,7 +349,7 @@ function isBusy(host: HostState, { writing, failure }: Server): boolean {
 }
 
 function order({ writer, intake, drain }: HostState, input: Order): void {
-  writer.goOn()
+  writer.resume()
   intake.order(input)
   drain()
 }
@@ -374,11 +374,11 @@ function reportFrozen({ server, options, ports, isFrozen }: HostState): void {
 }
 
 function setRunning(host: HostState, isRunning: boolean): void {
-  const isGoingOn = isRunning && !host.isRunning
+  const isResuming = isRunning && !host.isRunning
   host.isRunning = isRunning
   host.notBefore = host.ports.clock.now()
-  if (isGoingOn) {
-    host.writer.goOn()
+  if (isResuming) {
+    host.writer.resume()
     if (isTimerDue(host, host.ports.clock.now())) host.intake.order({ type: 'restartTimers' })
   }
   host.drain()

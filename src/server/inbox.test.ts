@@ -23,7 +23,8 @@ function setUp(maxBytes?: number) {
     inbox,
     refused,
     add: (...envelopes: Envelope[]) => inbox.add(envelopes, onRefused),
-    bury: (incarnation: number, lastN: number) => inbox.bury(s2, incarnation, lastN, onRefused),
+    dropMessagesAfter: (incarnation: number, lastN: number) =>
+      inbox.dropMessagesAfter(s2, incarnation, lastN, onRefused),
     take: (now: number) => inbox.take(micros(now)).map(({ id }) => id),
   }
 }
@@ -101,8 +102,8 @@ describe('a grave', () => {
     { why: 'what was sent after it', n: 8, incarnation: 1, kept: false },
     { why: 'what the next incarnation sent', n: 8, incarnation: 2, kept: true },
   ])('of S2 1/7 and $why', ({ n, incarnation, kept }) => {
-    const { add, bury, take, refused } = setUp()
-    bury(1, 7)
+    const { add, dropMessagesAfter, take, refused } = setUp()
+    dropMessagesAfter(1, 7)
     const envelope = sent(n, 10, incarnation)
     add(envelope)
     expect(take(10)).toEqual(kept ? [envelope.id] : [])
@@ -110,27 +111,27 @@ describe('a grave', () => {
   })
 
   it('discards what is waiting here already', () => {
-    const { add, bury, take, refused } = setUp()
+    const { add, dropMessagesAfter, take, refused } = setUp()
     add(sent(7, 10), sent(8, 10))
-    bury(1, 7)
+    dropMessagesAfter(1, 7)
     expect(refused).toEqual([[sent(8, 10).id, 'olderIncarnation']])
     expect(take(10)).toEqual([sent(7, 10).id])
   })
 
   it('is not forgotten over the next one', () => {
-    const { add, bury, take } = setUp()
-    bury(1, 7)
-    bury(2, 3)
+    const { add, dropMessagesAfter, take } = setUp()
+    dropMessagesAfter(1, 7)
+    dropMessagesAfter(2, 3)
     add(sent(8, 10, 1), sent(4, 10, 2))
     expect(take(10)).toEqual([])
   })
 
   it('is of one server', () => {
-    const { inbox, bury, add, take } = setUp()
-    inbox.bury(s3, 1, 0, () => {})
+    const { inbox, dropMessagesAfter, add, take } = setUp()
+    inbox.dropMessagesAfter(s3, 1, 0, () => {})
     add(sent(1, 10))
     expect(take(10)).toHaveLength(1)
-    bury(1, 0)
+    dropMessagesAfter(1, 0)
     add(sent(1, 10))
     expect(take(10)).toHaveLength(0)
   })

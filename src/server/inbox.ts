@@ -24,7 +24,7 @@ export interface Inbox {
   /** Removes an envelope, or ignores it when it arrives. */
   forget(id: MessageId): void
   /** Ignores everything that this incarnation of `peer` sent after its step `lastN`. */
-  bury(peer: Peer, incarnation: number, lastN: number, onRefused: OnRefused): void
+  dropMessagesAfter(peer: Peer, incarnation: number, lastN: number, onRefused: OnRefused): void
 }
 
 type OnRefused = (id: MessageId, reason: DiscardReason) => void
@@ -91,7 +91,7 @@ export function createInbox(maxBytes: number = maxInboxBytes): Inbox {
     forget(id) {
       if (!remove(id)) unwanted.add(id)
     },
-    bury(peer, incarnation, lastN, onRefused) {
+    dropMessagesAfter(peer, incarnation, lastN, onRefused) {
       graves.set(`${peer}.${incarnation}`, lastN)
       for (const { id } of keep((envelope) => !isZombie(envelope.id)))
         onRefused(id, 'olderIncarnation')

@@ -54,7 +54,7 @@ export interface Intake {
   /** Ignores this message, now or when it arrives, without reporting it. */
   forget(id: MessageId): void
   /** Ignores everything that this incarnation of `peer` sent after its step `lastN`. */
-  bury(peer: Peer, incarnation: number, lastN: number): void
+  dropMessagesAfter(peer: Peer, incarnation: number, lastN: number): void
 }
 
 export function createIntake(onDiscarded: (id: MessageId, reason: DiscardReason) => void): Intake {
@@ -72,7 +72,7 @@ export function createIntake(onDiscarded: (id: MessageId, reason: DiscardReason)
   }
 
   return {
-    order: (order) => void orders.push(asItIs(order)),
+    order: (order) => void orders.push(gatherOrder(order)),
     deliver({ id, message }) {
       inbox.forget(id)
       orders.push(received(id, message))
@@ -85,12 +85,12 @@ export function createIntake(onDiscarded: (id: MessageId, reason: DiscardReason)
     put: (envelope) => inbox.put(envelope, onDiscarded),
     take(moment) {
       if (moment.isWriting && completion === null) return []
-      const batch = completion === null ? orders : [asItIs(completion), ...orders]
+      const batch = completion === null ? orders : [gatherOrder(completion), ...orders]
       completion = null
       orders = []
       if (!moment.isRunning) return batch
       addMessages(batch, moment)
-      if (moment.isTimerDue) batch.push(asItIs({ type: 'wake' }))
+      if (moment.isTimerDue) batch.push(gatherOrder({ type: 'wake' }))
       return batch
     },
     nextDue: () => inbox.nextDue(),
@@ -100,7 +100,8 @@ export function createIntake(onDiscarded: (id: MessageId, reason: DiscardReason)
       return isHere
     },
     forget: (id) => inbox.forget(id),
-    bury: (peer, incarnation, lastN) => inbox.bury(peer, incarnation, lastN, onDiscarded),
+    dropMessagesAfter: (peer, incarnation, lastN) =>
+      inbox.dropMessagesAfter(peer, incarnation, lastN, onDiscarded),
   }
 }
 
@@ -113,6 +114,6 @@ function received(id: MessageId, message: Message, due: Micros | null = null): G
   }
 }
 
-function asItIs(input: Order): Gathered {
+function gatherOrder(input: Order): Gathered {
   return { input, recorded: input, due: null }
 }

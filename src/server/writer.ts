@@ -11,7 +11,7 @@ export interface Writer {
    */
   takeOver(persist: Persist): void
   /** Completes the write that was taken over, unless writes are held back. */
-  goOn(): void
+  resume(): void
   /** With true, writes wait for `complete`. With false, a waiting write is released. */
   setHolding(isHolding: boolean): void
   /** Releases the write that is held back; false if there is none. */
@@ -53,7 +53,7 @@ export function createWriter(
     takeOver(persist) {
       held = persist
     },
-    goOn() {
+    resume() {
       if (!isHolding) complete()
     },
     setHolding(next) {

@@ -6,7 +6,7 @@ import type { CrashPoint } from './crash-point'
  * What the fuzzer must have seen at least once, next to the invariant that it could break. A checker whose
  * case never occurs proves nothing.
  */
-const sights = [
+const coveragePoints = [
   // Elections.
   'elected',
   'deposed',
@@ -77,35 +77,35 @@ const sights = [
   'hashCompared',
 ] as const
 
-export type Sight = (typeof sights)[number] | `crash: ${CrashPoint}`
+export type CoveragePoint = (typeof coveragePoints)[number] | `crash: ${CrashPoint}`
 
 /** How often each was seen. */
-export type Coverage = Map<Sight, number>
+export type Coverage = Map<CoveragePoint, number>
 
-const allSights: readonly Sight[] = [
-  ...sights,
-  ...crashPoints.map((point): Sight => `crash: ${point}`),
+const allCoveragePoints: readonly CoveragePoint[] = [
+  ...coveragePoints,
+  ...crashPoints.map((point): CoveragePoint => `crash: ${point}`),
 ]
 
 export function newCoverage(): Coverage {
-  return new Map(allSights.map((sight) => [sight, 0]))
+  return new Map(allCoveragePoints.map((point) => [point, 0]))
 }
 
 /** Counts one occurrence. */
-export type Count = (sight: Sight) => void
+export type Count = (point: CoveragePoint) => void
 
 export type Decided = Judged['applied']['decisions'][number]
 
-export function count(coverage: Coverage, sight: Sight, times = 1): void {
-  coverage.set(sight, (coverage.get(sight) ?? 0) + times)
+export function count(coverage: Coverage, point: CoveragePoint, times = 1): void {
+  coverage.set(point, (coverage.get(point) ?? 0) + times)
 }
 
 /** Adds the counts of another run. */
 export function addCoverage(to: Coverage, more: Coverage): void {
-  for (const [sight, times] of more) count(to, sight, times)
+  for (const [point, times] of more) count(to, point, times)
 }
 
 /** Everything that was never seen. */
-export function unseen(coverage: Coverage): readonly Sight[] {
-  return allSights.filter((sight) => coverage.get(sight) === 0)
+export function unseen(coverage: Coverage): readonly CoveragePoint[] {
+  return allCoveragePoints.filter((point) => coverage.get(point) === 0)
 }

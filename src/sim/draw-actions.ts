@@ -8,8 +8,8 @@ import { crashPoints } from './crash-point'
 import { drawOperations } from './draw-operations'
 import { drawShape } from './partition'
 import type { Target } from './target'
-import { drawWeather } from './troubles'
-import type { Trouble } from './troubles'
+import { drawLinkRule } from './fault-kinds'
+import type { FaultKind } from './fault-kinds'
 
 type Drawn = Omit<Plan, 'actions'>
 type Setup = Pick<Plan, 'servers' | 'spares' | 'clients' | 'links' | 'options'>
@@ -28,9 +28,9 @@ function drawFaults(plan: Drawn): readonly TimedAction[] {
   const timed: TimedAction[] = []
   let atMs = 0
   while ((atMs += dice.integer(1, pauseMs)) < plan.faultsMs) {
-    const trouble = dice.oneOf(plan.troubles)
-    if (trouble === undefined) break
-    const actions = drawTrouble(plan, dice, trouble, leaving)
+    const kind = dice.oneOf(plan.faultKinds)
+    if (kind === undefined) break
+    const actions = drawFaultOfKind(plan, dice, kind, leaving)
     for (const action of [...actions, ...drawLeaving(dice, leaving)]) timed.push({ atMs, action })
   }
   return timed
@@ -49,15 +49,15 @@ function drawLeaving(dice: Dice, leaving: ReadonlySet<ServerId>): readonly Actio
 }
 
 /** Draws one fault or change of this kind. */
-export function drawTrouble(
+export function drawFaultOfKind(
   plan: Setup,
   dice: Dice,
-  trouble: Trouble,
+  kind: FaultKind,
   leaving: Set<ServerId>,
 ): readonly Action[] {
   const { servers, spares, links } = plan
   const server = drawTarget(plan, dice)
-  switch (trouble) {
+  switch (kind) {
     case 'crash': {
       const point = dice.oneOf(crashPoints) ?? 'idle'
       const downMs = dice.pick([20, 100, 400, 1500])
@@ -68,11 +68,11 @@ export function drawTrouble(
       return [
         dice.chance(35) ? { type: 'heal' } : { type: 'partition', shape: drawShape(plan, dice) },
       ]
-    case 'weather':
+    case 'linkFaults':
       return [
         dice.chance(40)
-          ? { type: 'weather', servers: links.servers, clients: links.clients }
-          : { type: 'weather', servers: drawWeather(dice), clients: drawWeather(dice) },
+          ? { type: 'linkFaults', servers: links.servers, clients: links.clients }
+          : { type: 'linkFaults', servers: drawLinkRule(dice), clients: drawLinkRule(dice) },
       ]
     case 'freeze':
       return [{ type: 'freeze', server, ms: dice.pick([50, 300, 1000]) }]
@@ -108,7 +108,7 @@ export function drawTrouble(
     case 'configure':
       return [{ type: 'configure', options: drawChangeOfOptions(plan, dice) }]
     default:
-      return unreachable(trouble)
+      return unreachable(kind)
   }
 }
 

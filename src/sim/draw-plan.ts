@@ -7,18 +7,19 @@ import { defaultLinks } from '../server/links'
 import { clientId } from '../server/messages'
 import { drawActions } from './draw-actions'
 import type { Plan } from './plan'
-import { drawTroubles, drawWeather } from './troubles'
+import { drawFaultKinds, drawLinkRule } from './fault-kinds'
 
 /** Draws a whole run from a seed. `change` switches rules of Raft off. */
 export function drawPlan(seed: number, change: Partial<Rules> = {}): Plan {
   const dice = createDice(seed, 'plan')
   const count = dice.pick([3, 3, 3, 5, 5, 5, 4, 2, 1, 7])
-  const troubles = drawTroubles(dice)
-  const spares = troubles.includes('members') ? dice.integer(1, 3) : 0
+  const faultKinds = drawFaultKinds(dice)
+  const spares = faultKinds.includes('members') ? dice.integer(1, 3) : 0
   const names = Array.from({ length: count + spares }, (_, i) => serverId(`S${i + 1}`))
   const clients = Array.from({ length: dice.integer(1, 4) }, (_, i) => clientId(`C${i + 1}.sim`))
   // A lease assumes equal clock rates and no early timeouts (thesis §6.4.1; see assumptions.test.ts).
-  const isLeased = !troubles.includes('skew') && !troubles.includes('timeout') && dice.chance(50)
+  const isLeased =
+    !faultKinds.includes('skew') && !faultKinds.includes('timeout') && dice.chance(50)
   const drawn = {
     seed,
     servers: names.slice(0, count),
@@ -26,7 +27,7 @@ export function drawPlan(seed: number, change: Partial<Rules> = {}): Plan {
     clients,
     options: drawOptions(dice),
     rules: { ...allRules, ...change },
-    links: { ...defaultLinks, servers: drawWeather(dice), clients: drawWeather(dice) },
+    links: { ...defaultLinks, servers: drawLinkRule(dice), clients: drawLinkRule(dice) },
     clientOptions: {
       ...defaultClientOptions,
       giveUpAfter: fromMs(dice.pick([6000, 1500, 700])),
@@ -35,7 +36,7 @@ export function drawPlan(seed: number, change: Partial<Rules> = {}): Plan {
     },
     diskMinMs: 0.2,
     diskMaxMs: dice.pick([1, 5, 5, 40]),
-    troubles,
+    faultKinds,
     modes: drawModes(dice, isLeased),
     faultsMs: dice.integer(2500, 4500),
   }

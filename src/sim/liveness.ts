@@ -78,7 +78,7 @@ function whyNotWinning(world: World, slot: ServerSlot): string {
     return `cannot win: ${of} does not run`
   if (ahead !== undefined && !hasQuorum(configuration, isBehind)) {
     const theirs = lastPosition(ahead.raft.log)
-    return `cannot win: its log is behind ${ahead.id} (${spell(mine)} < ${spell(theirs)})`
+    return `cannot win: its log is behind ${ahead.id} (${positionText(mine)} < ${positionText(theirs)})`
   }
   return `could win: its log is as good as those of ${of}, and it is a ${raft.role.type} of term ${raft.currentTerm}`
 }
@@ -91,7 +91,7 @@ function whyNotCommitting(world: World, { id, raft }: Server): string {
     return `${other} ${each.matchIndex} (${each.state}${isUp ? '' : ', down'})`
   })
   const transfer = role.transfer === null ? '' : ` It hands over to ${role.transfer.to}.`
-  return `${id} leads term ${raft.currentTerm}, ends at ${spell(lastPosition(raft.log))} and has committed ${raft.commitIndex}; matched: ${matched.join(', ')}.${transfer}`
+  return `${id} leads term ${raft.currentTerm}, ends at ${positionText(lastPosition(raft.log))} and has committed ${raft.commitIndex}; matched: ${matched.join(', ')}.${transfer}`
 }
 
 function whyDown(slot: ServerSlot | undefined): string {
@@ -103,7 +103,7 @@ function whyDown(slot: ServerSlot | undefined): string {
 function whyDifferent(leader: Server, server: Server): string | null {
   const [theirs, mine] = [lastPosition(leader.raft.log), lastPosition(server.raft.log)]
   if (theirs.index !== mine.index || theirs.term !== mine.term)
-    return `${server.id} holds ${spell(mine)}, ${leader.id} ${spell(theirs)}.`
+    return `${server.id} holds ${positionText(mine)}, ${leader.id} ${positionText(theirs)}.`
   if (server.lastApplied !== mine.index)
     return `${server.id} has applied ${server.lastApplied} of ${mine.index} entries.`
   return digest(server.store) === digest(leader.store)
@@ -116,6 +116,6 @@ function isAhead(theirs: Position, mine: Position): boolean {
 }
 
 /** An index and its term: `3@t2`. */
-function spell({ index, term }: Position): string {
+function positionText({ index, term }: Position): string {
   return `${index}@t${term}`
 }

@@ -66,7 +66,7 @@ tellPart('3D', 'log compaction', {
 const interval = 10
 
 /** The size limit for a log on disk, in bytes, as in the course. */
-const mostLogBytes = 2000
+const maxLogBytes = 2000
 
 function createCluster(seed: number, isUnreliable: boolean) {
   const watch = createSnapshotWatch()
@@ -112,6 +112,6 @@ function expectShortLogs({ simulation, servers }: MitCluster): void {
   for (const id of servers) {
     const slot = simulation.world().servers[id]
     const disk = slot?.writing ?? slot?.disk
-    if (disk !== undefined) expect(logBytes(disk), id).toBeLessThan(mostLogBytes)
+    if (disk !== undefined) expect(logBytes(disk), id).toBeLessThan(maxLogBytes)
   }
 }

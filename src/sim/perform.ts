@@ -43,7 +43,7 @@ export function perform(context: ActionContext, action: Action): void {
     }
     case 'heal':
       return simulation.setLinks({ cuts: [] })
-    case 'weather':
+    case 'linkFaults':
       return simulation.setLinks({ servers: action.servers, clients: action.clients })
     case 'configure':
       return simulation.configure(action.options)

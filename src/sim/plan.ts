@@ -7,7 +7,7 @@ import type { ClientId } from '../server/messages'
 import type { CrashPoint } from './crash-point'
 import type { Shape } from './partition'
 import type { Target } from './target'
-import type { Trouble } from './troubles'
+import type { FaultKind } from './fault-kinds'
 
 /** A whole run as plain data, before it begins: the cluster, and all actions. */
 export interface Plan {
@@ -22,7 +22,7 @@ export interface Plan {
   readonly diskMinMs: number
   readonly diskMaxMs: number
   /** The kinds of faults in this run. Each run has only some. */
-  readonly troubles: readonly Trouble[]
+  readonly faultKinds: readonly FaultKind[]
   /** How clients read. */
   readonly modes: readonly (ReadMode | null)[]
   /** How long the phase of faults lasts, in milliseconds of world time. */
@@ -58,7 +58,7 @@ export type Action =
     }
   | { readonly type: 'partition'; readonly shape: Shape }
   | { readonly type: 'heal' }
-  | { readonly type: 'weather'; readonly servers: LinkRule; readonly clients: LinkRule }
+  | { readonly type: 'linkFaults'; readonly servers: LinkRule; readonly clients: LinkRule }
   | { readonly type: 'freeze'; readonly server: Target; readonly ms: number }
   | { readonly type: 'skew'; readonly server: Target; readonly ratePerMille: number }
   | { readonly type: 'timeout'; readonly server: Target; readonly timer: Timer }

@@ -10,7 +10,7 @@ import type { Shape } from './partition'
 
 /** A plan as lines of text: options that differ from the defaults, and all actions. */
 export function printPlan(plan: Plan): readonly string[] {
-  const { seed, servers, spares, clients, options, rules, troubles } = plan
+  const { seed, servers, spares, clients, options, rules, faultKinds } = plan
   const changed = Object.entries(options).filter(
     ([name, value]) => value !== Object.entries(defaultRaftOptions).find(([n]) => n === name)?.[1],
   )
@@ -20,7 +20,7 @@ export function printPlan(plan: Plan): readonly string[] {
     ...(off.length === 0 ? [] : [`rules off: ${off.join(', ')}`]),
     `options: ${changed.map(([name, value]) => `${name} ${value}`).join(', ')}`,
     `links: ${JSON.stringify(plan.links.servers)}, of clients ${JSON.stringify(plan.links.clients)}`,
-    `disks: ${plan.diskMinMs} to ${plan.diskMaxMs} ms; sessions: ${plan.clientOptions.maxSessions}; troubles: ${troubles.join(', ')}`,
+    `disks: ${plan.diskMinMs} to ${plan.diskMaxMs} ms; sessions: ${plan.clientOptions.maxSessions}; faults: ${faultKinds.join(', ')}`,
     ...plan.actions.map(
       ({ atMs, action }) => `${String(atMs).padStart(6)} ms  ${printAction(action)}`,
     ),
@@ -62,8 +62,8 @@ function printAction(action: Action): string {
       return `partition: ${printShape(action.shape)}`
     case 'heal':
       return 'heal all links'
-    case 'weather':
-      return `weather: ${JSON.stringify(action.servers)}, of clients ${JSON.stringify(action.clients)}`
+    case 'linkFaults':
+      return `link faults: ${JSON.stringify(action.servers)}, of clients ${JSON.stringify(action.clients)}`
     case 'freeze':
       return `freeze ${action.server} for ${action.ms} ms`
     case 'skew':

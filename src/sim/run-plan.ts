@@ -33,12 +33,12 @@ export interface PlanRun {
 }
 
 /** After healing, the cluster must commit something within this many of its longest election timeouts. */
-const patience = 20
+const timeoutsToCommit = 20
 /**
  * Within this many, it must also answer all clients and settle. Time in which a follower is catching up counts
  * for neither limit: a narrow window or naive backtracking takes a round trip for each entry.
  */
-const longPatience = 120
+const timeoutsToSettle = 120
 /**
  * The recording of one seed in this many is folded again. That takes a quarter of a run, and what a recording
  * lacks, most of them lack.
@@ -62,7 +62,7 @@ export function runPlan(plan: Plan, coverage: Coverage): PlanRun {
       records.push(judged.record)
       sees(judged)
       history = foldClients(history, judged)
-      latent ??= checkLocalInvariants(judged) ?? accusationIn(judged, plan)
+      latent ??= checkLocalInvariants(judged) ?? falseLossReportIn(judged, plan)
     },
     onDeath: (point) => count(coverage, `crash: ${point}`),
   })
@@ -82,10 +82,10 @@ export function runPlan(plan: Plan, coverage: Coverage): PlanRun {
   for (let each = retired.size; each > 0; each--) count(coverage, 'serverRetired')
 
   const judges: readonly (() => Found | null)[] = [
-    () => judgePeace(simulation, plan, retired, workload),
-    () => judgeWords(simulation, workload),
+    () => checkLiveness(simulation, plan, retired, workload),
+    () => checkAppendedWords(simulation, workload),
     () => checkHistory(history),
-    () => (plan.seed % seedsPerRecording === 0 ? judgeRecording(simulation, records) : null),
+    () => (plan.seed % seedsPerRecording === 0 ? checkRecording(simulation, records) : null),
     () => latent,
   ]
   let finding = simulation.finding()
@@ -99,7 +99,7 @@ export function runPlan(plan: Plan, coverage: Coverage): PlanRun {
 }
 
 /** Heals everything and requires that the cluster commits, answers and settles in time. */
-function judgePeace(
+function checkLiveness(
   simulation: Simulation,
   plan: Plan,
   retired: ReadonlySet<ServerId>,
@@ -109,7 +109,7 @@ function judgePeace(
   const [client] = plan.clients
   heal(simulation, plan, retired)
   const before = workload.written()
-  const committed = () => mostOf(simulation, ({ raft }) => raft.commitIndex)
+  const committed = () => maxOverServers(simulation, ({ raft }) => raft.commitIndex)
   const committedBefore = committed()
   const isAnswered = () => workload.written() > before
   let hasEnded = false
@@ -126,14 +126,14 @@ function judgePeace(
     })
   }
   let isAgreed = false
-  for (let asks = 0, waited = 0; asks < maxAsks && waited < longPatience && !isAgreed; asks++) {
+  for (let asks = 0, waited = 0; asks < maxAsks && waited < timeoutsToSettle && !isAgreed; asks++) {
     const worldBefore = simulation.world()
     ask()
     const isReached = () => isAnswered() && hasAgreed(simulation.world())
     isAgreed = simulation.runUntil(isReached, askEvery * timeoutMs)
     hasEnded = isAgreed
     if (!isCatchingUp(worldBefore, simulation.world())) waited += askEvery
-    const isTooLate = committed() === committedBefore && waited >= patience
+    const isTooLate = committed() === committedBefore && waited >= timeoutsToCommit
     if (simulation.finding() !== null) return null
     if (isTooLate) return { what: 'Liveness', detail: whyNoProgress(simulation.world()) }
   }
@@ -171,28 +171,29 @@ function heal(simulation: Simulation, plan: Plan, retired: ReadonlySet<ServerId>
  */
 const repairsAfterMs = [0, 100, 600]
 
-function judgeWords(simulation: Simulation, workload: Workload): Found | null {
+function checkAppendedWords(simulation: Simulation, workload: Workload): Found | null {
   for (const server of runningServers(simulation.world())) {
     // Servers that wait to be added, or were removed, are behind.
-    const isBehind = server.lastApplied < mostOf(simulation, ({ lastApplied }) => lastApplied)
+    const isBehind =
+      server.lastApplied < maxOverServers(simulation, ({ lastApplied }) => lastApplied)
     const detail = isBehind ? null : workload.judge(server)
     if (detail !== null) return { what: 'Lost or Doubled Write', detail }
   }
   return null
 }
 
-function mostOf(simulation: Simulation, what: (server: Server) => number): number {
+function maxOverServers(simulation: Simulation, what: (server: Server) => number): number {
   return Math.max(0, ...runningServers(simulation.world()).map(what))
 }
 
 /** A leader reports that a follower lost acknowledged entries, although no disk in this run loses any. */
-function accusationIn({ applied }: Judged, { actions }: Plan): Found | null {
+function falseLossReportIn({ applied }: Judged, { actions }: Plan): Found | null {
   const said = applied.decisions.find(({ type }) => type === 'promiseBroken')
   if (said === undefined || actions.some(({ action }) => action.type === 'corrupt')) return null
   return { what: 'False Alarm', detail: JSON.stringify(said) }
 }
 
-function judgeRecording(simulation: Simulation, records: readonly WorldRecord[]): Found | null {
+function checkRecording(simulation: Simulation, records: readonly WorldRecord[]): Found | null {
   const world = simulation.world()
   const detail = whyNotRefolded(world.header, records, world)
   return detail === null ? null : { what: 'Recording', detail }

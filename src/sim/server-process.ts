@@ -11,7 +11,7 @@ import { openDisk } from './simulated-disk'
 import type { SimulatedDisk } from './simulated-disk'
 
 /** The environment of a server's process, which outlives it. */
-export interface Surroundings {
+export interface ProcessEnvironment {
   readonly time: VirtualTime
   readonly servers: SimulatedHub
   readonly clients: SimulatedHub
@@ -19,11 +19,11 @@ export interface Surroundings {
   /** Calls back when a write is to end. */
   readonly onWrite: (complete: () => void) => void
   readonly report: (reports: readonly ServerReport[], done?: DoneStep) => void
-  readonly onDeath: (death: Death) => void
+  readonly onDeath: (death: ProcessExit) => void
 }
 
 /** How a process ended. */
-interface Death {
+interface ProcessExit {
   /** The last step that was reported. */
   readonly lastN: number
   readonly at: CrashPoint
@@ -45,33 +45,33 @@ export interface ServerProcess {
 }
 
 /** How long a process may take to reach the point where it is to crash. */
-const longestAgony = fromMs(50)
+const maxCrashDelay = fromMs(50)
 
 /**
  * Simulates the thread of one server: the same host as in a worker, on ports that can be cut off between any
  * two effects. An exception kills the process, as it would kill a worker.
  */
-export function startProcess(options: HostOptions, world: Surroundings): ServerProcess {
-  const life: Life = { armed: null, diedAt: null }
+export function startProcess(options: HostOptions, world: ProcessEnvironment): ServerProcess {
+  const crashState: CrashState = { armed: null, crashedAt: null }
   let isBuried = false
   let lastN = options.image?.server.n ?? 0
 
   /** Every call of the host goes through here, so that a crash or an exception ends the process. */
   function enter(run: () => void): void {
-    if (life.diedAt !== null) return
+    if (crashState.crashedAt !== null) return
     try {
       run()
     } catch (error) {
       if (!(error instanceof Error)) throw error
-      bury('idle', error.message)
+      endProcess('idle', error.message)
     }
-    if (life.diedAt !== null) bury(life.diedAt, null)
+    if (crashState.crashedAt !== null) endProcess(crashState.crashedAt, null)
   }
 
-  function bury(at: CrashPoint, failure: string | null): void {
+  function endProcess(at: CrashPoint, failure: string | null): void {
     if (isBuried) return
     isBuried = true
-    life.diedAt = at
+    crashState.crashedAt = at
     host.close()
     storage.onDeath(at)
     world.onDeath({ lastN, at, failure })
@@ -79,23 +79,23 @@ export function startProcess(options: HostOptions, world: Surroundings): ServerP
 
   function join(hub: SimulatedHub): Network {
     const onEnvelopes: OnEnvelopes = (envelopes) => enter(() => host.receive(envelopes))
-    const onMalformed = (reason: string) => bury('idle', reason)
-    return untilDeath(hub.join({ self: options.id, onEnvelopes, onMalformed }), life)
+    const onMalformed = (reason: string) => endProcess('idle', reason)
+    return networkUntilCrash(hub.join({ self: options.id, onEnvelopes, onMalformed }), crashState)
   }
 
   function report(reports: readonly ServerReport[], isUrgent: boolean, done?: DoneStep): void {
     const last = reports.at(-1)
     const isStep = last?.type === 'step'
-    if (life.diedAt !== null || (isStep && diesAt(life, 'beforeReport'))) return
+    if (crashState.crashedAt !== null || (isStep && crashesAt(crashState, 'beforeReport'))) return
     if (isStep) lastN = last.n
     world.report(reports, done)
-    if (isStep && isUrgent) diesAt(life, 'afterReport')
+    if (isStep && isUrgent) crashesAt(crashState, 'afterReport')
   }
 
   const storage = openDisk(world.disk, {
-    isDead: () => life.diedAt !== null,
-    dies: () => diesAt(life, 'beforeWrite'),
-    inTime: (land) => world.onWrite(() => enter(() => endWrite(life, land))),
+    isDead: () => crashState.crashedAt !== null,
+    dies: () => crashesAt(crashState, 'beforeWrite'),
+    inTime: (land) => world.onWrite(() => enter(() => endWrite(crashState, land))),
   })
   const { now, alarm } = world.time.clock()
   const host = startHost(options, {
@@ -108,40 +108,43 @@ export function startProcess(options: HostOptions, world: Surroundings): ServerP
 
   return {
     order: (what) => enter(() => what(host)),
-    fail: (reason) => bury('idle', reason),
+    fail: (reason) => endProcess('idle', reason),
     close: () => host.close(),
     crash(at) {
-      life.armed = at
-      if (at === 'idle') bury('idle', null)
-      else world.time.schedule(micros(world.time.now() + longestAgony), () => bury('idle', null))
+      crashState.armed = at
+      if (at === 'idle') endProcess('idle', null)
+      else
+        world.time.schedule(micros(world.time.now() + maxCrashDelay), () =>
+          endProcess('idle', null),
+        )
     },
   }
 }
 
 /** The point where a process is to crash, and the point where it did. After that, it has no more effects. */
-interface Life {
+interface CrashState {
   armed: CrashPoint | null
-  diedAt: CrashPoint | null
+  crashedAt: CrashPoint | null
 }
 
 /** Whether the process crashes at this point. The rest of the step then never happens. */
-function diesAt(life: Life, point: CrashPoint): boolean {
-  if (life.diedAt === null && life.armed === point) life.diedAt = point
-  return life.diedAt === point
+function crashesAt(crashState: CrashState, point: CrashPoint): boolean {
+  if (crashState.crashedAt === null && crashState.armed === point) crashState.crashedAt = point
+  return crashState.crashedAt === point
 }
 
 /** Completes a write, unless the process crashes at that moment. */
-function endWrite(life: Life, land: () => void): void {
+function endWrite(crashState: CrashState, land: () => void): void {
   const points = ['writeLost', 'writeTorn', 'writeLanded'] as const
-  if (!points.some((point) => diesAt(life, point))) land()
+  if (!points.some((point) => crashesAt(crashState, point))) land()
 }
 
 /** A network that a process can post to until it dies, which may happen halfway through a post. */
-function untilDeath(network: Network, life: Life): Network {
+function networkUntilCrash(network: Network, crashState: CrashState): Network {
   return {
     send(envelopes) {
-      if (life.diedAt !== null) return
-      const isCutShort = envelopes.length > 1 && diesAt(life, 'halfSends')
+      if (crashState.crashedAt !== null) return
+      const isCutShort = envelopes.length > 1 && crashesAt(crashState, 'halfSends')
       network.send(isCutShort ? envelopes.slice(0, envelopes.length / 2) : envelopes)
     },
     close: () => network.close(),

@@ -18,7 +18,7 @@ export interface Shrunk {
  * Makes a failing plan smaller while it still fails in the same way: fewer actions (delta debugging, Zeller
  * 2002), fewer clients and servers, simpler link rules and options, less time. The result is deterministic.
  */
-export function shrink(failing: Plan, mostRuns = 300): Shrunk {
+export function shrink(failing: Plan, maxRuns = 300): Shrunk {
   let plan = failing
   let run = runPlan(plan, newCoverage())
   const what = run.finding?.what
@@ -26,7 +26,7 @@ export function shrink(failing: Plan, mostRuns = 300): Shrunk {
 
   /** Accepts a smaller plan if it fails in the same way. */
   function take(smaller: Plan): boolean {
-    if (runs >= mostRuns || what === undefined) return false
+    if (runs >= maxRuns || what === undefined) return false
     runs++
     const tried = runPlan(smaller, newCoverage())
     if (tried.finding?.what !== what) return false
@@ -35,19 +35,19 @@ export function shrink(failing: Plan, mostRuns = 300): Shrunk {
     return true
   }
 
-  for (let isSmaller = true; isSmaller && runs < mostRuns;) {
-    const before = weigh(plan)
+  for (let isSmaller = true; isSmaller && runs < maxRuns;) {
+    const before = planSize(plan)
     take(withoutAfter(plan, run))
     for (const id of [...plan.spares, ...plan.servers].toReversed()) take(withoutServer(plan, id))
     for (const client of plan.clients.toReversed()) take(withoutPeers(plan, [client]))
     dropActions(() => plan, take)
-    for (const plainer of plainerThan(plan)) take({ ...plan, ...plainer })
-    isSmaller = weigh(plan) < before
+    for (const plainer of simplerSettings(plan)) take({ ...plan, ...plainer })
+    isSmaller = planSize(plan) < before
   }
   return { plan, run, runs }
 }
 
-function weigh({ actions, servers, spares, clients, faultsMs }: Plan): number {
+function planSize({ actions, servers, spares, clients, faultsMs }: Plan): number {
   return (
     actions.length * 10 + (servers.length + spares.length + clients.length) * 10 + faultsMs / 1000
   )
@@ -100,7 +100,7 @@ function actionWithout(action: Action, isGone: (peer: Peer | null) => boolean): 
   return named.some((peer) => peer !== 'leader' && isGone(peer)) ? null : action
 }
 
-function plainerThan(plan: Plan): readonly Partial<Plan>[] {
+function simplerSettings(plan: Plan): readonly Partial<Plan>[] {
   const { version } = plan.links
   return [
     { links: { ...defaultLinks, version } },

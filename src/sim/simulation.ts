@@ -159,8 +159,8 @@ function newState(options: SimulationOptions): State {
     },
     onCrash({ server, incarnation, lastN }, at) {
       options.onDeath?.(at)
-      orderAll(state, (host) => host.bury(server, incarnation, lastN))
-      for (const host of state.clients.values()) host.bury(server, incarnation, lastN)
+      orderAll(state, (host) => host.dropMessagesAfter(server, incarnation, lastN))
+      for (const host of state.clients.values()) host.dropMessagesAfter(server, incarnation, lastN)
     },
   })
   const state: State = { ...cluster, seeds: createDice(options.seed, 'boots'), finding: null }

@@ -4,11 +4,11 @@ import type { Configuration, Micros, RaftNode, ServerId } from '../raft/index'
 import { linkKey } from '../server/links'
 import type { Server } from '../server/server'
 import { count as countIn } from './coverage'
-import type { Count, Coverage, Decided, Sight } from './coverage'
+import type { Count, Coverage, Decided, CoveragePoint } from './coverage'
 
 /** Counts everything that the records of one run show. */
 export function watchInto(coverage: Coverage): (judged: Judged) => void {
-  const count = (sight: Sight) => countIn(coverage, sight)
+  const count = (point: CoveragePoint) => countIn(coverage, point)
   const before = new Map<ServerId, Server>()
   const disks = watchDisks(count)
   const messages = watchMessages(count)

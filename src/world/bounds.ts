@@ -8,19 +8,19 @@ import type { ServerId } from '../raft/index'
  */
 
 /** Entries, terms, events, steps, serial numbers, bytes: a billion. */
-export const mostCounted = 2 ** 30
+export const maxCounted = 2 ** 30
 /** The most starts of one server: the numbers of its reads begin at this count times 2³². */
-export const mostStarts = 2 ** 20
+export const maxStarts = 2 ** 20
 /** Times and durations in microseconds; about three years. */
-export const mostMicros = 1e14
+export const maxMicros = 1e14
 /** The limits for the rate of a server's own clock; 1 is normal. */
 export const slowestClock = 0.1
 export const fastestClock = 10
 /** The longest delay of a link, in milliseconds one way. */
-export const mostDelayMs = 10_000
-export const mostServers = 9
+export const maxDelayMs = 10_000
+export const maxServers = 9
 /** All names that a server can have: S1 to S9. */
-export const serverNames: readonly ServerId[] = Array.from({ length: mostServers }, (_, i) =>
+export const serverNames: readonly ServerId[] = Array.from({ length: maxServers }, (_, i) =>
   serverId(`S${i + 1}`),
 )
 

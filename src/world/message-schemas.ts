@@ -1,7 +1,7 @@
 import * as v from 'valibot'
 
 import type { Message } from '../server/messages'
-import { isFreeName, mostStarts } from './bounds'
+import { isFreeName, maxStarts } from './bounds'
 import { count, flag, readMode, server, servers, whole } from './option-schemas'
 
 /*
@@ -13,7 +13,7 @@ type ObjectSchema = typeof v.object
 
 export const text = v.string()
 export const uint32 = whole(0, 2 ** 32 - 1)
-export const readId = whole(0, (mostStarts + 1) * 2 ** 32)
+export const readId = whole(0, (maxStarts + 1) * 2 ** 32)
 
 const name = v.pipe(v.string(), v.minLength(1), v.maxLength(2000), v.check(isFreeName))
 export const client = v.pipe(

@@ -2,7 +2,7 @@ import * as v from 'valibot'
 
 import { optionList, raftOptions } from '../raft/index'
 import type { RaftOption } from '../raft/index'
-import { mostCounted, mostServers } from './bounds'
+import { maxCounted, maxServers } from './bounds'
 
 /*
  * The parts that schemas for requests, files, links and the browser's storage share. They are separate from the
@@ -22,10 +22,10 @@ export const oneOf = <const Name extends string>(...names: readonly Name[]) =>
   v.picklist(names, `${names.slice(0, -1).join(', ')} or ${names.at(-1)}`)
 
 /** Numbers that count something: entries, terms, indexes, events, bytes. */
-export const count = whole(0, mostCounted)
+export const count = whole(0, maxCounted)
 export const flag = v.boolean('true or false')
 export const server = v.pipe(v.string(), v.regex(/^S[1-9]$/))
-export const servers = v.pipe(v.array(server), v.maxLength(mostServers))
+export const servers = v.pipe(v.array(server), v.maxLength(maxServers))
 export const readMode = oneOf(...raftOptions.reads.choices)
 
 /**
@@ -42,7 +42,7 @@ export function optionSchema(option: RaftOption, holder: 'request' | 'run') {
     case 'choice':
       return oneOf(...option.choices)
     case 'number':
-      return whole(option.min, isRequest ? option.max : mostCounted)
+      return whole(option.min, isRequest ? option.max : maxCounted)
   }
 }
 

@@ -12,9 +12,9 @@ import type { LinkRule } from '../server/links'
 import {
   fastestClock,
   isFreeName,
-  mostCounted,
-  mostDelayMs,
-  mostServers,
+  maxCounted,
+  maxDelayMs,
+  maxServers,
   slowestClock,
 } from './bounds'
 import { count, flag, number, oneOf, optionSchema, readMode, whole } from './option-schemas'
@@ -49,7 +49,7 @@ const expected = v.nullable(text('The expected value', maxValueBytes))
 const peer = v.string('the name of a server, such as S1')
 const server = v.optional(v.nullable(peer), null)
 const percent = number(0, 100)
-const delay = number(0, mostDelayMs, ' ms')
+const delay = number(0, maxDelayMs, ' ms')
 const ruleNames = Object.keys(allRules) as (keyof Rules)[]
 
 /** Each fault of a link. One that older runs don't have is `exactOptional`. */
@@ -67,10 +67,7 @@ const client = v.pipe(
 )
 const as = v.optional(
   v.nullable(
-    fields(
-      { client, serial: whole(0, mostCounted) },
-      'an object with a client and a serial number',
-    ),
+    fields({ client, serial: whole(0, maxCounted) }, 'an object with a client and a serial number'),
   ),
   null,
 )
@@ -166,7 +163,7 @@ export const requestSchemas = [
     type: v.literal('register'),
     client,
     server: peer,
-    limit: v.optional(whole(1, mostCounted), defaultClientOptions.maxSessions),
+    limit: v.optional(whole(1, maxCounted), defaultClientOptions.maxSessions),
   }),
   fields({ type: v.literal('crash'), server: peer, fault }),
   fields({ type: v.literal('restart'), server: peer }),
@@ -236,7 +233,7 @@ export const requestSchemas = [
     rule: v.picklist(ruleNames, ({ input }) => unknownName('rule', String(input), ruleNames)),
     isOn: flag,
   }),
-  fields({ type: v.literal('newCluster'), servers: whole(1, mostServers) }),
+  fields({ type: v.literal('newCluster'), servers: whole(1, maxServers) }),
 ] as const
 
 /** A request as callers may write it: names are plain text, and fields with a default can be omitted. */

@@ -24,10 +24,10 @@ export interface ByteWriter {
  */
 let bytes = new Uint8Array(4096)
 /** A larger buffer is not kept. */
-const mostKept = 1024 * 1024
+const maxKept = 1024 * 1024
 
 export function createByteWriter(): ByteWriter {
-  if (bytes.length > mostKept) bytes = new Uint8Array(4096)
+  if (bytes.length > maxKept) bytes = new Uint8Array(4096)
   let end = 0
   const reserve = (count: number) => {
     if (end + count <= bytes.length) return
@@ -53,7 +53,7 @@ export function createByteWriter(): ByteWriter {
   const utf8 = (chunks: readonly string[], length: number) => {
     // The length comes first but is known only afterwards, so it has a fixed size of four bytes.
     // A large text is measured, with room for a checksum after it: the worst case would triple a snapshot.
-    reserve(8 + (length * 3 > mostKept ? sum(chunks, utf8Length) : length * 3))
+    reserve(8 + (length * 3 > maxKept ? sum(chunks, utf8Length) : length * 3))
     let written = 0
     for (const chunk of chunks)
       written += encoder.encodeInto(chunk, bytes.subarray(end + 4 + written)).written

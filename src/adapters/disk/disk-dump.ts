@@ -33,19 +33,27 @@ function hardStateRow(bytes: Uint8Array): DiskRow {
   return {
     store: 'hardState',
     key: hardStateKey,
-    ...told(bytes, decodeHardState(bytes), sayHardState),
+    ...describeRecord(bytes, decodeHardState(bytes), describeHardState),
   }
 }
 
 function snapshotRow({ serial, bytes }: StoredRecord): DiskRow {
-  return { store: 'snapshots', key: serial, ...told(bytes, decodeSnapshot(bytes), saySnapshot) }
+  return {
+    store: 'snapshots',
+    key: serial,
+    ...describeRecord(bytes, decodeSnapshot(bytes), describeSnapshot),
+  }
 }
 
 function segmentRow({ serial, bytes }: StoredRecord): DiskRow {
-  return { store: 'segments', key: serial, ...told(bytes, decodeSegment(bytes), saySegment) }
+  return {
+    store: 'segments',
+    key: serial,
+    ...describeRecord(bytes, decodeSegment(bytes), describeSegment),
+  }
 }
 
-function told<T>(
+function describeRecord<T>(
   bytes: Uint8Array,
   decoded: Decoded<T>,
   say: (value: T) => string,
@@ -55,15 +63,15 @@ function told<T>(
   return { bytes: bytes.length, isIntact, text }
 }
 
-function sayHardState({ currentTerm, votedFor }: HardState): string {
+function describeHardState({ currentTerm, votedFor }: HardState): string {
   return `term ${currentTerm}, ${votedFor === null ? 'no vote' : `voted ${votedFor}`}`
 }
 
-function saySnapshot({ snapshot }: SnapshotRecord): string {
+function describeSnapshot({ snapshot }: SnapshotRecord): string {
   return `through entry ${snapshot.lastIncludedIndex} of term ${snapshot.lastIncludedTerm}`
 }
 
-function saySegment({ firstIndex, entries }: Segment): string {
+function describeSegment({ firstIndex, entries }: Segment): string {
   if (entries.length === 0) return `ends before entry ${firstIndex}`
   if (entries.length === 1) return `entry ${firstIndex}`
   return `entries ${firstIndex} to ${firstIndex + entries.length - 1}`

@@ -51,7 +51,7 @@ export interface EncodedWrite {
 /** `previous` is the last completed write of the same incarnation; null before the first. */
 export function encodeWrite(write: Persist, previous: Persist | null): EncodedWrite {
   const { serial, currentTerm, votedFor, compaction, change } = write
-  assert(compaction === null || change !== null, 'a snapshot comes with the log that is left')
+  assert(compaction === null || change !== null, 'a compaction needs a log change')
   const withHardState =
     compaction !== null ||
     change === null ||

@@ -80,7 +80,7 @@ export function serveMemoryDisks(): MemoryDisks {
     serve: (name, port) => {
       const disk = disks.get(name) ?? newMemoryDisk()
       disks.set(name, disk)
-      shut(ports.get(name))
+      closePort(ports.get(name))
       ports.set(name, port)
       serveDisk(disk, port)
     },
@@ -90,7 +90,7 @@ export function serveMemoryDisks(): MemoryDisks {
       if (disk !== undefined) replaceRecords(disk, faultRecords(recordsOf(disk), fault))
     },
     erase: () => {
-      for (const port of ports.values()) shut(port)
+      for (const port of ports.values()) closePort(port)
       ports.clear()
       disks.clear()
     },
@@ -98,7 +98,7 @@ export function serveMemoryDisks(): MemoryDisks {
 }
 
 /** Stops reading from a port, including messages that have already arrived. */
-function shut(port: MessagePort | undefined): void {
+function closePort(port: MessagePort | undefined): void {
   if (port === undefined) return
   port.onmessage = null
   port.close()

@@ -7,7 +7,7 @@ import type { ClusterEvent } from '../cluster'
 import { isToStart, ordinaryStart } from '../host-start'
 import type { HostStart } from '../host-start'
 import { inboxOf } from '../inbox-of'
-import type { Keeping, KeepingOptions } from '../reload/live-keeping'
+import type { ClusterStorage, ClusterStorageOptions } from '../reload/cluster-storage'
 import type { Subscribers } from '../subscribers'
 import { createTaskQueue } from '../task-queue'
 import type { TaskQueue } from '../task-queue'
@@ -37,8 +37,8 @@ export interface FoldedRun {
 }
 
 export interface FoldedRunPorts {
-  readonly opened: Pick<KeepingOptions, 'cluster' | 'storage'>
-  readonly keeping: Keeping
+  readonly opened: Pick<ClusterStorageOptions, 'cluster' | 'storage'>
+  readonly clusterStorage: ClusterStorage
   readonly threads: Threads
   readonly subscribers: Subscribers
 }
@@ -46,13 +46,13 @@ export interface FoldedRunPorts {
 export function startFoldedRun(
   header: RunHeader,
   perMille: number,
-  { opened, keeping, threads, subscribers }: FoldedRunPorts,
+  { opened, clusterStorage, threads, subscribers }: FoldedRunPorts,
 ): FoldedRun {
   let world = newWorld(header)
   /** For servers of the image that have not started in this run. */
-  const starts = header.image === null ? new Map() : startsOf(world, keeping)
+  const starts = header.image === null ? new Map() : startsOf(world, clusterStorage)
   const { cluster: spill, storage } = opened
-  const cluster = keeping.living().disks
+  const cluster = clusterStorage.living().disks
   const run = startLiveRun({ header, cluster, spill, storage, perMille, threads, onFailure })
   const waits = createFoldWaits(() => world, run.lastEvent)
   const stopFolding = foldForPage(world, run.next, hear)
@@ -61,7 +61,7 @@ export function startFoldedRun(
   function onFailure(server: ServerId | null, reason: string): void {
     if (server === null) return subscribers.warn(null, `The recorder stopped: ${reason}`)
     if (reason !== windowClosed) subscribers.warn(server, `${server} stopped: ${reason}`)
-    run.crash(server, reason).catch(unlessOver)
+    run.crash(server, reason).catch(ignoreEndedRun)
   }
 
   /** Ends a server whose disk refused a write, and one that refused to start. */
@@ -88,8 +88,10 @@ export function startFoldedRun(
     if (isImage && !isToStart(slot)) return
     const inbox = inboxOf(world, slot.id)
     // The own cluster may have been left before its servers had read their disks.
-    const isDiskKnown = isImage && !keeping.isOwn()
-    run.boot(slot.id, { isDiskKnown, start: takeStart(starts, slot.id), inbox }).catch(unlessOver)
+    const isDiskKnown = isImage && !clusterStorage.isOwn()
+    run
+      .boot(slot.id, { isDiskKnown, start: takeStart(starts, slot.id), inbox })
+      .catch(ignoreEndedRun)
   }
 
   return {
@@ -117,8 +119,8 @@ function takeStart(starts: Map<ServerId, HostStart>, server: ServerId): HostStar
   return start
 }
 
-function startsOf({ servers }: World, keeping: Keeping): Map<ServerId, HostStart> {
-  return new Map(Object.values(servers).map((slot) => [slot.id, keeping.startOf(slot)]))
+function startsOf({ servers }: World, clusterStorage: ClusterStorage): Map<ServerId, HostStart> {
+  return new Map(Object.values(servers).map((slot) => [slot.id, clusterStorage.startOf(slot)]))
 }
 
 /**
@@ -130,4 +132,4 @@ function isLatest({ id, incarnation }: ServerSlot, run: LiveRun): boolean {
 }
 
 /** Requests to a run that is over are refused, which needs no second message. */
-export function unlessOver(): void {}
+export function ignoreEndedRun(): void {}

@@ -38,7 +38,7 @@ export interface LiveClients {
   /** Makes clients without a session ask for one, if time runs and there is a leader. */
   register(world: World): void
   discard: ClientHost['discard']
-  bury: ClientHost['bury']
+  dropMessagesAfter: ClientHost['dropMessagesAfter']
   setLinks(links: LinkRules): void
   setRunning(isRunning: boolean): void
   /** `servers` are all servers of the cluster, with the added one. */
@@ -97,8 +97,8 @@ export function startLiveClients(ports: LiveClientsPorts): LiveClients {
       }
     },
     discard: (id) => hosts.some((host) => host.discard(id)),
-    bury: (peer, incarnation, lastN) =>
-      hosts.forEach((host) => host.bury(peer, incarnation, lastN)),
+    dropMessagesAfter: (peer, incarnation, lastN) =>
+      hosts.forEach((host) => host.dropMessagesAfter(peer, incarnation, lastN)),
     setLinks: (links) => hosts.forEach((host) => host.setLinks(links)),
     setRunning: (running) => hosts.forEach((host) => host.setRunning(running)),
     addServer(added, all) {
@@ -189,10 +189,10 @@ function shareClock(clock: Clock): () => Clock {
   function arm(): void {
     let earliest: Micros | null = null
     for (const { at } of alarms.values()) if (earliest === null || at < earliest) earliest = at
-    clock.alarm(earliest, ring)
+    clock.alarm(earliest, onAlarm)
   }
 
-  function ring(): void {
+  function onAlarm(): void {
     const now = clock.now()
     for (const [view, { at, wake }] of alarms) {
       if (at > now) continue

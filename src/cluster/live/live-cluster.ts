@@ -5,17 +5,17 @@ import type { Request } from '../../world/request'
 import type { ServerSlot, World } from '../../world/world'
 import { RequestError } from '../cluster'
 import type { Audit, Cluster, RequestResult } from '../cluster'
-import { createKeeping } from '../reload/live-keeping'
-import type { KeepingOptions } from '../reload/live-keeping'
+import { createClusterStorage } from '../reload/cluster-storage'
+import type { ClusterStorageOptions } from '../reload/cluster-storage'
 import { headerFrom, newHeader, newRunName } from '../reload/settings'
 import { createSubscribers } from '../subscribers'
 import { loadOnce } from '../task-queue'
-import { startFoldedRun, unlessOver } from './folded-run'
+import { startFoldedRun, ignoreEndedRun } from './folded-run'
 import type { FoldedRun, FoldedRunPorts } from './folded-run'
 import { createThreads } from './live-threads'
 import type { Threads } from './live-threads'
 
-export interface LiveClusterOptions extends KeepingOptions {
+export interface LiveClusterOptions extends ClusterStorageOptions {
   /** Threads that were started before. */
   readonly threads?: Threads
   /** The initial speed: world time per real time, in thousandths. */
@@ -32,9 +32,9 @@ export interface LiveClusterOptions extends KeepingOptions {
  */
 export function openLiveCluster(opened: LiveClusterOptions): Cluster {
   const cluster = newState(opened)
-  const { keeping, subscribers, threads } = cluster
+  const { clusterStorage, subscribers, threads } = cluster
   cluster.current.open()
-  sweep(cluster).catch(unlessOver)
+  sweep(cluster).catch(ignoreEndedRun)
   return {
     request: (asked) => request(cluster, asked),
     subscribe(listener) {
@@ -44,13 +44,13 @@ export function openLiveCluster(opened: LiveClusterOptions): Cluster {
       return unsubscribe
     },
     async load(image, isOwn = false) {
-      await goOn(cluster, image, (name) => keeping.leaveFor(image, name))
-      if (isOwn) await keeping.makeOwn()
+      await continueFromImage(cluster, image, (name) => clusterStorage.leaveFor(image, name))
+      if (isOwn) await clusterStorage.makeOwn()
     },
     async backToOwn() {
-      if (cluster.left === null || keeping.isOwn()) return
+      if (cluster.left === null || clusterStorage.isOwn()) return
       const { world: image, wasPaused } = cluster.left
-      await goOn(cluster, image, keeping.returnToOwn)
+      await continueFromImage(cluster, image, clusterStorage.returnToOwn)
       if (!wasPaused) await request(cluster, { type: 'play' })
     },
     readRecords: (name, first, count) => cluster.current.run.readRecords(name, first, count),
@@ -58,15 +58,15 @@ export function openLiveCluster(opened: LiveClusterOptions): Cluster {
     async readDisk(server) {
       if (opened.storage === 'memory') return cluster.current.run.readDisk(server)
       const { readDatabase } = await import('../../adapters/disk/disk-indexeddb')
-      return readDatabase(keeping.living().disks, server)
+      return readDatabase(clusterStorage.living().disks, server)
     },
     // A subscriber to a run that has ended gets the next run's first world instead.
-    caughtUp: () => cluster.current.waits.caughtUp().catch(unlessOver),
+    caughtUp: () => cluster.current.waits.caughtUp().catch(ignoreEndedRun),
     verify: () => verify(cluster),
     async close() {
       end(cluster, 'The cluster is closed.')
       threads.end()
-      keeping.close()
+      clusterStorage.close()
     },
   }
 }
@@ -92,10 +92,10 @@ interface State extends FoldedRunPorts {
 const startingOver = 'The cluster is starting over.'
 
 function newState(opened: LiveClusterOptions): State {
-  const keeping = createKeeping(opened)
+  const clusterStorage = createClusterStorage(opened)
   const { threads = createThreads() } = opened
-  const ports = { opened, keeping, threads, subscribers: createSubscribers() }
-  const header = newHeader(opened.build, newRunName(), keeping.living())
+  const ports = { opened, clusterStorage, threads, subscribers: createSubscribers() }
+  const header = newHeader(opened.build, newRunName(), clusterStorage.living())
   const { perMille, isStopped: isPaused = false } = opened
   return {
     ...ports,
@@ -124,10 +124,10 @@ function end(cluster: State, why: string, isLeaving = false): void {
 }
 
 /** Deletes what earlier pages left behind, once the servers have started. */
-async function sweep({ current, keeping }: State): Promise<void> {
+async function sweep({ current, clusterStorage }: State): Promise<void> {
   const ids = Object.values(current.world().servers).map(({ id }) => id)
-  await Promise.all(ids.map((id) => current.run.ready(id))).catch(unlessOver)
-  await keeping.sweep()
+  await Promise.all(ids.map((id) => current.run.ready(id))).catch(ignoreEndedRun)
+  await clusterStorage.sweep()
 }
 
 // Not loaded with the page, because the servers start at that time.
@@ -139,12 +139,12 @@ async function request(cluster: State, asked: Request): Promise<RequestResult> {
   // A request that arrives while a new cluster begins goes to that cluster.
   while (cluster.whyClosed === startingOver) await cluster.begun
   checkOpen(cluster)
-  const { keeping, current } = cluster
+  const { clusterStorage, current } = cluster
   return takeRequest(asked, {
     ...current,
-    newServer: keeping.addServer,
+    newServer: clusterStorage.addServer,
     setSpeed: (wanted) => setSpeed(cluster, wanted),
-    keepOptions: keeping.change,
+    keepOptions: clusterStorage.change,
     startOver: (servers) => startOver(cluster, servers),
   })
 }
@@ -178,13 +178,13 @@ function setSpeed(cluster: State, wanted: SpeedRequest): void {
 async function startOver(cluster: State, servers: number): Promise<void> {
   while (cluster.whyClosed === startingOver) await cluster.begun
   checkOpen(cluster)
-  const { keeping, opened } = cluster
+  const { clusterStorage, opened } = cluster
   end(cluster, startingOver)
   const name = newRunName()
-  const noted = keeping.beginNew(servers, name).then(() => null, reasonOf)
+  const noted = clusterStorage.beginNew(servers, name).then(() => null, reasonOf)
   cluster.begun = noted.then(() => {
     if (cluster.whyClosed === startingOver)
-      begin(cluster, newHeader(opened.build, name, keeping.living()))
+      begin(cluster, newHeader(opened.build, name, clusterStorage.living()))
   })
   await cluster.begun
   const problem = await noted
@@ -194,15 +194,19 @@ async function startOver(cluster: State, servers: number): Promise<void> {
 /**
  * Replaces the current run by one that continues from an image. The own cluster is paused first.
  */
-async function goOn(cluster: State, image: World, takePlace: (run: string) => void): Promise<void> {
-  const { keeping } = cluster
+async function continueFromImage(
+  cluster: State,
+  image: World,
+  takePlace: (run: string) => void,
+): Promise<void> {
+  const { clusterStorage } = cluster
   const wasPaused = cluster.isPaused
-  if (!keeping.isOwn()) return replaceRun(cluster, image, wasPaused, takePlace)
+  if (!clusterStorage.isOwn()) return replaceRun(cluster, image, wasPaused, takePlace)
   for (let isLeft = false; !isLeft;) {
     if (!cluster.isPaused) await request(cluster, { type: 'pause' })
     await cluster.current.queue.run(async () => {
       // A request in the meantime may have resumed the cluster.
-      isLeft = cluster.isPaused || !keeping.isOwn()
+      isLeft = cluster.isPaused || !clusterStorage.isOwn()
       if (isLeft) await replaceRun(cluster, image, wasPaused, takePlace)
     })
   }
@@ -215,22 +219,22 @@ async function replaceRun(
   takePlace: (run: string) => void,
 ): Promise<void> {
   checkOpen(cluster)
-  const { keeping, current, opened } = cluster
-  if (keeping.isOwn()) cluster.left = { world: current.world(), wasPaused }
+  const { clusterStorage, current, opened } = cluster
+  if (clusterStorage.isOwn()) cluster.left = { world: current.world(), wasPaused }
   end(cluster, startingOver, true)
   const name = newRunName()
   takePlace(name)
-  begin(cluster, headerFrom(opened.build, name, keeping.living(), image))
+  begin(cluster, headerFrom(opened.build, name, clusterStorage.living(), image))
   const settling = settle(cluster, image)
-  cluster.settled = settling.catch(unlessOver)
+  cluster.settled = settling.catch(ignoreEndedRun)
   await settling
 }
 
 async function settle(cluster: State, image: World): Promise<void> {
-  const { current, keeping, subscribers } = cluster
+  const { current, clusterStorage, subscribers } = cluster
   const { run, waits } = current
   try {
-    await keeping.settle(run, image)
+    await clusterStorage.settle(run, image)
     const isComing = ({ id, status }: ServerSlot) => status === 'starting' && run.live(id) !== null
     await waits.until(({ servers }) => !Object.values(servers).some(isComing))
   } catch (error) {

@@ -205,8 +205,9 @@ async function crash(
     .remote()
     .crash(id, incarnation, clock.now(), failure, fault, lock)
     .then(async (lastN) => {
-      for (const other of running(run)) other.order((worker) => worker.bury(id, incarnation, lastN))
-      clients.bury(id, incarnation, lastN)
+      for (const other of running(run))
+        other.order((worker) => worker.dropMessagesAfter(id, incarnation, lastN))
+      clients.dropMessagesAfter(id, incarnation, lastN)
       if (fault !== null) await damage(run, id, fault)
     })
   return recorder.orEnd(slot.buried)

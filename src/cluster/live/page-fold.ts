@@ -8,7 +8,7 @@ import { afterMs, frameMs, yieldToBrowser } from '../task-queue'
 /** The milliseconds of each frame that folding may use. */
 const frameBudgetMs = 8
 /** After this many milliseconds, messages to the page are handled first: a client may wait for them. */
-const breathMs = 1
+const yieldAfterMs = 1
 /** The number of records between two checks of the clock. */
 const slice = 8
 
@@ -61,7 +61,7 @@ export function foldForPage(
             world = step.applied.world
             steps.push(step)
           }
-        } while (done < records.length && performance.now() - from < breathMs)
+        } while (done < records.length && performance.now() - from < yieldAfterMs)
         spentMs += performance.now() - from
       }
       toldAt = performance.now()

@@ -28,16 +28,16 @@ import type { ServerWorker, StartServer } from './worker-types'
  * crash ends it.
  */
 export function createServerService(): ServerWorker {
-  let life: Life | null = null
+  let runningServer: RunningServer | null = null
   /**
    * Incremented by each start and leave, so that a start that waited for its lock notices that it
    * is outdated.
    */
   let generation = 0
 
-  function now(): Life {
-    if (life === null) throw new Error('the server has not started')
-    return life
+  function now(): RunningServer {
+    if (runningServer === null) throw new Error('the server has not started')
+    return runningServer
   }
 
   return {
@@ -45,15 +45,15 @@ export function createServerService(): ServerWorker {
       const mine = ++generation
       const release = await acquireServerLock(serverLock(start.cluster, start.host.id))
       if (mine !== generation) return release()
-      life = begin(start, { report, disk, onLate, release })
+      runningServer = begin(start, { report, disk, onLate, release })
     },
     leave() {
       generation++
-      if (life === null) return
-      life.host.close()
-      life.clock.close()
-      life.release()
-      life = null
+      if (runningServer === null) return
+      runningServer.host.close()
+      runningServer.clock.close()
+      runningServer.release()
+      runningServer = null
     },
     setClock(mapping) {
       const { speed, clock, host } = now()
@@ -70,7 +70,8 @@ export function createServerService(): ServerWorker {
     setDisk: (delayMs, isFull) => now().storage.set(delayMs, isFull),
     setRate: (ratePerMille) => now().host.setRate(ratePerMille),
     discard: (id) => now().host.discard(id),
-    bury: (peer, incarnation, lastN) => now().host.bury(peer, incarnation, lastN),
+    dropMessagesAfter: (peer, incarnation, lastN) =>
+      now().host.dropMessagesAfter(peer, incarnation, lastN),
     hash: () => now().host.hash(),
     now: () => now().clock.now(),
     realNow,
@@ -78,7 +79,7 @@ export function createServerService(): ServerWorker {
 }
 
 /** The parts of a running server on its thread. */
-interface Life {
+interface RunningServer {
   readonly host: Host
   readonly report: Reporter<ServerReport>
   readonly clock: WorldClock
@@ -88,14 +89,14 @@ interface Life {
   readonly release: Release
 }
 
-interface LifePorts {
+interface RunningServerPorts {
   readonly report: MessagePort
   readonly disk: MessagePort | null
   readonly onLate: (standsAt: Micros) => void
   readonly release: Release
 }
 
-function begin(start: StartServer, ports: LifePorts): Life {
+function begin(start: StartServer, ports: RunningServerPorts): RunningServer {
   const { host: options, network, clock: mapping, inbox } = start
   const speed = { perMille: mapping.perMille }
   // On a slow machine the clock may report a delay before the host exists.
@@ -135,7 +136,7 @@ function begin(start: StartServer, ports: LifePorts): Life {
 function openDisk(
   { cluster, host: { id } }: StartServer,
   port: MessagePort | null,
-  speed: Life['speed'],
+  speed: RunningServer['speed'],
 ): FaultyStorage {
   const storage =
     port === null ? createIndexedDbStorage(databaseName(cluster, id)) : createRemoteStorage(port)

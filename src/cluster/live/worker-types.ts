@@ -47,7 +47,7 @@ export interface ServerWorker {
   setDisk(delayMs: number, isFull: boolean): void
   setRate(ratePerMille: number): void
   discard(id: MessageId): boolean
-  bury(peer: Peer, incarnation: number, lastN: number): void
+  dropMessagesAfter(peer: Peer, incarnation: number, lastN: number): void
   /** Reports a hash. Resolves once it has been posted; false if the server has no state yet. */
   hash(): boolean
   /** The world time on this thread. */

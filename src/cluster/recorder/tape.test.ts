@@ -12,12 +12,12 @@ const numbers = (from: number, to: number) =>
   Array.from({ length: Math.max(0, to - from + 1) }, (_, i) => from + i)
 
 /** Keeps this many chunks. The test decides when a read is answered. */
-function spillOf(mostChunks: number) {
+function spillOf(maxChunks: number) {
   let chunks: { readonly first: number; readonly records: readonly WorldRecord[] }[] = []
   const waiting: (() => void)[] = []
   const spill: Spill = {
     write(first, records) {
-      chunks = [...chunks, { first, records }].slice(-mostChunks)
+      chunks = [...chunks, { first, records }].slice(-maxChunks)
     },
     read: (first, count) =>
       new Promise((resolve) => {
@@ -48,8 +48,8 @@ const doings = fc.array(
 describe('a tape', () => {
   it('reads in order what was pushed, whatever is spilled or lost meanwhile', async () => {
     await fc.assert(
-      fc.asyncProperty(doings, fc.integer({ min: 1, max: 6 }), async (all, mostChunks) => {
-        const { spill, answer } = spillOf(mostChunks)
+      fc.asyncProperty(doings, fc.integer({ min: 1, max: 6 }), async (all, maxChunks) => {
+        const { spill, answer } = spillOf(maxChunks)
         const tape = createTape(0, spill)
         const reads: { readonly first: number; readonly last: number; read: Promise<unknown> }[] =
           []

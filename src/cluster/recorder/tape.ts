@@ -21,8 +21,8 @@ export interface Tape {
   last(): number
   /** The record with that number, if it is in memory. */
   at(event: number): WorldRecord | undefined
-  /** The records from `first` to `last` that are in memory, up to `mostBytes` but at least one. */
-  slice(first: number, last: number, mostBytes: number): readonly WorldRecord[]
+  /** The records from `first` to `last` that are in memory, up to `maxBytes` but at least one. */
+  slice(first: number, last: number, maxBytes: number): readonly WorldRecord[]
   /** The number of the first record in memory. */
   firstKept(): number
   /** The number of the first record that can be read. */
@@ -75,8 +75,8 @@ export function createTape(base: number, spill: Spill | null): Tape {
     },
     last: () => gone + kept.length,
     at: (event) => kept[event - gone - 1],
-    slice: (first, last, mostBytes) =>
-      upTo(kept, Math.max(0, first - gone - 1), last - gone, mostBytes),
+    slice: (first, last, maxBytes) =>
+      upTo(kept, Math.max(0, first - gone - 1), last - gone, maxBytes),
     firstKept: () => gone + 1,
     earliest: () => spill?.earliest() ?? base + 1,
     trim(until) {
@@ -98,19 +98,19 @@ export function createTape(base: number, spill: Spill | null): Tape {
   }
 }
 
-/** The records between two positions, up to `mostBytes` but at least one. */
+/** The records between two positions, up to `maxBytes` but at least one. */
 function upTo(
   records: readonly WorldRecord[],
   from: number,
   to: number,
-  mostBytes: number,
+  maxBytes: number,
 ): readonly WorldRecord[] {
   let end = from
   let bytes = 0
   while (end < Math.min(to, records.length)) {
     const record = records[end]
     bytes += record === undefined ? 0 : recordBytes(record)
-    if (bytes > mostBytes && end > from) break
+    if (bytes > maxBytes && end > from) break
     end++
   }
   return records.slice(from, end)

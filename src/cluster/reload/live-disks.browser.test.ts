@@ -8,7 +8,7 @@ import { term } from '../../raft/index'
 import { emptyDisk } from '../../world/new-world'
 import { openLiveDisks } from './live-disks'
 import type { LiveDisks } from './live-disks'
-import { livingAsSet, defaultSettings } from './settings'
+import { clusterFromSettings, defaultSettings } from './settings'
 import type { LiveNote } from './settings'
 
 let cluster = ''
@@ -32,7 +32,7 @@ async function openNew(): Promise<LiveDisks> {
 
 afterEach(kill)
 
-const living = (disks: string) => livingAsSet(disks, defaultSettings)
+const living = (disks: string) => clusterFromSettings(disks, defaultSettings)
 
 /** Three servers write their terms. */
 async function write(disks: string): Promise<void> {

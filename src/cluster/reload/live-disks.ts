@@ -9,7 +9,7 @@ import { createIndexedDbNote } from '../../adapters/note-indexeddb'
 import type { NoteStore } from '../../adapters/note-indexeddb'
 import { serverNames } from '../../world/bounds'
 import { readNote } from './settings'
-import type { Living, LiveNote } from './settings'
+import type { StoredCluster, LiveNote } from './settings'
 
 /**
  * Keeps track of which databases of a cluster must stay: those of the user's own cluster, which a
@@ -23,11 +23,11 @@ import type { Living, LiveNote } from './settings'
  */
 export interface LiveDisks {
   /** What a reload brings back; null if it is what the settings say. */
-  own(): Living | null
+  own(): StoredCluster | null
   /** Lists databases that are about to be created under this name. */
   announce(disks: string): void
   /** Resolves once a reload would bring this cluster back. */
-  keep(own: Living): Promise<void>
+  keep(own: StoredCluster): Promise<void>
   /** Deletes the databases of runs that were left. */
   remove(left: readonly string[]): Promise<void>
   /** Deletes the databases of runs that earlier pages left behind. */
@@ -92,7 +92,7 @@ function createLiveDisks(
     own: () => note.living,
     announce(disks) {
       announced.add(disks)
-      change({ disks: [...note.disks, disks] }).catch(unlessKept)
+      change({ disks: [...note.disks, disks] }).catch(ignoreStorageError)
     },
     async keep(own) {
       const before = note.living
@@ -120,4 +120,4 @@ function createLiveDisks(
 }
 
 /** If deleting fails, the next page that opens the cluster tries again. */
-function unlessKept(): void {}
+function ignoreStorageError(): void {}

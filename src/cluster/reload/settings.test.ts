@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { allRules, defaultRaftOptions, fromMs } from '../../raft/index'
-import { misfitOf, readNote, readSettings, livingAsSet } from './settings'
+import { optionsConflict, readNote, readSettings, clusterFromSettings } from './settings'
 
 const kept = { servers: 5, spares: 0, options: defaultRaftOptions, rules: allRules }
 
@@ -53,14 +53,14 @@ describe('settings that were kept', () => {
     fc.assert(
       fc.property(fc.anything(), (found) => {
         const settings = readSettings(found)
-        if (settings !== null) expect(misfitOf(settings.options)).toBeNull()
+        if (settings !== null) expect(optionsConflict(settings.options)).toBeNull()
       }),
     )
   })
 })
 
 describe('a note that was kept', () => {
-  const living = livingAsSet('main/a1', kept)
+  const living = clusterFromSettings('main/a1', kept)
   const note = { living, disks: ['main', 'main/a1'] }
 
   it('comes back as it was', () => {

@@ -3,7 +3,7 @@ import * as v from 'valibot'
 import { allRules, defaultRaftOptions, serverId } from '../../raft/index'
 import type { RaftOptions, Rules, ServerId } from '../../raft/index'
 import { defaultLinks } from '../../server/links'
-import { mostServers } from '../../world/bounds'
+import { maxServers } from '../../world/bounds'
 import { parentOf } from '../../world/new-world'
 import * as part from '../../world/option-schemas'
 import type { RunHeader } from '../../world/record'
@@ -35,11 +35,8 @@ const options = v.object({
 const rules = v.record(v.string(), v.boolean())
 
 const schema = v.object({
-  servers: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(mostServers)),
-  spares: v.optional(
-    v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(mostServers - 1)),
-    0,
-  ),
+  servers: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(maxServers)),
+  spares: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(maxServers - 1)), 0),
   options,
   rules,
 })
@@ -95,7 +92,7 @@ function optionsOf(found: v.InferOutput<typeof options>): RaftOptions | null {
   // Brands exist only for the compiler; every number was checked.
   const kept = found as Partial<RaftOptions>
   const whole = { ...defaultRaftOptions, ...kept }
-  return misfitOf(whole) === null ? whole : null
+  return optionsConflict(whole) === null ? whole : null
 }
 
 /** The rules of this version, each on unless it was switched off. */
@@ -105,7 +102,7 @@ function rulesOf(found: Readonly<Record<string, boolean>>): Rules {
 }
 
 /** One sentence about options that are valid one by one but contradict each other, or null. */
-export function misfitOf(options: RaftOptions): string | null {
+export function optionsConflict(options: RaftOptions): string | null {
   if (options.electionTimeoutMin > options.electionTimeoutMax)
     return 'The minimum election timeout must not exceed the maximum.'
   if (options.heartbeatInterval >= options.electionTimeoutMin)
@@ -114,7 +111,7 @@ export function misfitOf(options: RaftOptions): string | null {
 }
 
 /** What runs on the page: the name of its databases, and the settings that are not in them. */
-export interface Living {
+export interface StoredCluster {
   /** The cluster's name, or that name and the run's if the databases began with a run. */
   readonly disks: string
   /** The servers of the first configuration. */
@@ -128,7 +125,7 @@ export interface Living {
 /** Everything that is stored about a cluster besides its servers' databases. */
 export interface LiveNote {
   /** The user's own cluster, which a reload brings back; null while it is as the settings say. */
-  readonly living: Living | null
+  readonly living: StoredCluster | null
   /** The names under which databases may exist, oldest first. */
   readonly disks: readonly string[]
 }
@@ -139,25 +136,28 @@ export function disksOf(cluster: string, run: string): string {
 }
 
 /** A cluster with the settings that are stored in this browser. */
-export function livingAsSet(disks: string, settings: ClusterSettings): Living {
+export function clusterFromSettings(disks: string, settings: ClusterSettings): StoredCluster {
   const { servers, spares, options, rules } = settings
   const names = { servers: named(0, servers), spares: named(servers, spares) }
   return { disks, ...names, options, rules }
 }
 
 /** The servers of an image, on databases of their own. */
-export function livingInImage(disks: string, { header, servers, options, rules }: World): Living {
+export function clusterFromImage(
+  disks: string,
+  { header, servers, options, rules }: World,
+): StoredCluster {
   const first = new Set(header.servers)
   const spares = Object.values(servers).flatMap(({ id }) => (first.has(id) ? [] : [id]))
   return { disks, servers: header.servers, spares, options, rules }
 }
 
-export function settingsOf({ servers, spares, options, rules }: Living): ClusterSettings {
+export function settingsOf({ servers, spares, options, rules }: StoredCluster): ClusterSettings {
   return { servers: servers.length, spares: spares.length, options, rules }
 }
 
 /** The header of a run that begins from the databases. */
-export function newHeader(build: string, run: string, living: Living): RunHeader {
+export function newHeader(build: string, run: string, living: StoredCluster): RunHeader {
   const { servers, spares, options, rules } = living
   const [seed = 1] = crypto.getRandomValues(new Uint32Array(1))
   return {
@@ -176,7 +176,12 @@ export function newHeader(build: string, run: string, living: Living): RunHeader
 }
 
 /** The header of a run that continues from an image, paused. */
-export function headerFrom(build: string, run: string, living: Living, image: World): RunHeader {
+export function headerFrom(
+  build: string,
+  run: string,
+  living: StoredCluster,
+  image: World,
+): RunHeader {
   const { seed, servers, spares } = image.header
   const known = { parent: parentOf(image), seed, servers, spares }
   return { ...newHeader(build, run, living), ...known, image: { ...image, perMille: 0 } }

@@ -6,7 +6,7 @@ import type { World } from '../../world/world'
 import type { Debugger, Recorded } from '../debugger'
 import { encodeRunFile } from '../recording/run-file'
 import { freeName } from './branch-names'
-import { beforeReload, keptRun, mostEvents, sizeOf } from './kept-branches'
+import { beforeReload, keptRun, maxEvents, sizeOf } from './kept-branches'
 
 /** A branch as the page left it, with the text of its run file. */
 export interface LeftRun extends KeptBranch {
@@ -42,7 +42,7 @@ export function recordForReload(
   }
 
   async function refill(id: string, tape: Tape, first: World): Promise<void> {
-    const { header, records, stood } = await cluster.recording(first.count, id, mostEvents)
+    const { header, records, stood } = await cluster.recording(first.count, id, maxEvents)
     // A fork begins with time stopped, which no record says.
     const stops = first.perMille === 0 && first.count > 0 ? [...stood, first.count] : stood
     if (tape.parts.length === 1) tape.parts.unshift({ header, records: [...records], stood: stops })
@@ -89,7 +89,7 @@ function append(tape: Tape | undefined, records: readonly WorldRecord[], world: 
   if (tape === undefined || part === undefined) return
   for (const record of records) part.records.push(record)
   tape.last = world
-  if (part.records.length >= mostEvents)
+  if (part.records.length >= maxEvents)
     tape.parts = [...(sizeOf(world) > maxLength ? [] : [part]), partFrom(world)]
 }
 

@@ -58,11 +58,11 @@ const digestOf = (world: World) => [
 ]
 
 /** Keeps this many chunks. */
-function spillOf(mostChunks: number): Spill {
+function spillOf(maxChunks: number): Spill {
   let chunks: { readonly first: number; readonly records: readonly WorldRecord[] }[] = []
   return {
     write(at, records) {
-      chunks = [...chunks, { first: at, records }].slice(-mostChunks)
+      chunks = [...chunks, { first: at, records }].slice(-maxChunks)
     },
     async read(at, count) {
       const from = at - (chunks[0]?.first ?? 1)
@@ -85,7 +85,7 @@ const doings = fc.array(
 const limits = fc.record({
   interval: fc.integer({ min: 1, max: 150 }),
   most: fc.integer({ min: 2, max: 12 }),
-  mostBytes: fc.integer({ min: 1000, max: 1_000_000 }),
+  maxBytes: fc.integer({ min: 1000, max: 1_000_000 }),
 })
 
 describe('a branch of any length', () => {
@@ -152,7 +152,7 @@ describe('a branch of any length', () => {
   })
 
   it('remembers so many worlds at most, and those evenly', () => {
-    const checkpoints = createCheckpoints(first, { interval: 5, most: 16, mostBytes: 1e9 })
+    const checkpoints = createCheckpoints(first, { interval: 5, most: 16, maxBytes: 1e9 })
     for (const { applied } of run) checkpoints.offer(applied.world)
     expect(run.length).toBeGreaterThan(1500)
     expect(checkpoints.count()).toBeLessThanOrEqual(16)
@@ -167,7 +167,7 @@ describe('a branch of any length', () => {
 
   it('gives a long run more room than a short one', () => {
     const countWith = (longRun: number) => {
-      const limits = { interval: 5, most: 1e6, mostBytes: 300_000, longRun }
+      const limits = { interval: 5, most: 1e6, maxBytes: 300_000, longRun }
       const checkpoints = createCheckpoints(first, limits)
       for (const { applied } of run) checkpoints.offer(applied.world)
       return checkpoints.count()
@@ -177,7 +177,7 @@ describe('a branch of any length', () => {
 
   it('remembers no more than there is room for', () => {
     const most = 300_000
-    const checkpoints = createCheckpoints(first, { interval: 5, most: 1e6, mostBytes: most })
+    const checkpoints = createCheckpoints(first, { interval: 5, most: 1e6, maxBytes: most })
     for (const { applied } of run) checkpoints.offer(applied.world)
     let held = 0
     let before = first

@@ -25,8 +25,8 @@ interface CheckpointLimits {
   readonly interval: number
   readonly most: number
   /** The most bytes that they may take up, as estimated by `growth`. */
-  readonly mostBytes: number
-  /** A short run gets a part of `mostBytes`: 30 % at first, and all of it from this many events on. */
+  readonly maxBytes: number
+  /** A short run gets a part of `maxBytes`: 30 % at first, and all of it from this many events on. */
   readonly longRun?: number
 }
 
@@ -34,7 +34,7 @@ interface CheckpointLimits {
  * An hour at ten commands a second has 1.2 million events, and keeps a world every 4,000. For small values the
  * estimate is about twice the real size. Large values fill a short run's part within seconds.
  */
-const usualLimits: CheckpointLimits = { interval: 1000, most: 2048, mostBytes: 80e6, longRun: 1e6 }
+const usualLimits: CheckpointLimits = { interval: 1000, most: 2048, maxBytes: 80e6, longRun: 1e6 }
 
 interface Checkpoint {
   readonly world: World
@@ -51,7 +51,7 @@ export function createCheckpoints(first: World, limits = usualLimits): Checkpoin
     const last = kept.at(-1)?.world ?? first
     if (world.count <= last.count) return
     put(world, last)
-    const room = limits.mostBytes * Math.min(1, 0.3 + (0.7 * world.count) / (limits.longRun ?? 1))
+    const room = limits.maxBytes * Math.min(1, 0.3 + (0.7 * world.count) / (limits.longRun ?? 1))
     while (kept.length > 2 && (kept.length > limits.most || bytes > room)) thin()
   }
 

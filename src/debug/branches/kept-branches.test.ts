@@ -9,7 +9,7 @@ import { plainHeader } from '../../world/testing/header'
 import type { Debugger } from '../debugger'
 import { openDebugger } from '../open-debugger'
 import { openFile } from '../sharing/share-run'
-import { keepBranches, keepOwnName, mostBranches, mostEvents } from './kept-branches'
+import { keepBranches, keepOwnName, maxBranches, maxEvents } from './kept-branches'
 
 const s1 = serverId('S1')
 
@@ -157,12 +157,12 @@ describe('a branch that is kept', () => {
     await debug.request({ type: 'timeout', server: s1, timer: 'election' })
     await debug.fork()
     debug.rename(debug.state().live, 'mine')
-    for (let i = 0; i <= mostBranches; i++) {
+    for (let i = 0; i <= maxBranches; i++) {
       await debug.fork()
       await steps(1)
     }
     await flush()
-    const forks = Array.from({ length: mostBranches - 1 }, (_, i) => `fork ${mostBranches + 1 - i}`)
+    const forks = Array.from({ length: maxBranches - 1 }, (_, i) => `fork ${maxBranches + 1 - i}`)
     expect(kept.map(({ name }) => name)).toEqual([...forks, 'mine'])
   })
 
@@ -170,7 +170,7 @@ describe('a branch that is kept', () => {
     'is not evicted by runs like “%s” if the user named it',
     async (name) => {
       await debug.request({ type: 'timeout', server: s1, timer: 'election' })
-      for (let i = 0; i <= mostBranches + 1; i++) {
+      for (let i = 0; i <= maxBranches + 1; i++) {
         await debug.fork()
         debug.rename(debug.state().live, i === 0 ? 'mine' : `${name} (${i})`)
         await flush()
@@ -179,11 +179,11 @@ describe('a branch that is kept', () => {
     },
   )
 
-  it(`has its last ${mostEvents} events, and the same state after them`, async () => {
+  it(`has its last ${maxEvents} events, and the same state after them`, async () => {
     await debug.request({ type: 'timeout', server: s1, timer: 'election' })
     await steps(30)
     await debug.fork()
-    while ((debug.state().branches[1]?.length ?? 0) <= mostEvents + 1100)
+    while ((debug.state().branches[1]?.length ?? 0) <= maxEvents + 1100)
       await debug.request({ type: 'step' })
     const { length = 0 } = debug.state().branches[1] ?? {}
     await debug.goTo(length - 1)
@@ -195,7 +195,7 @@ describe('a branch that is kept', () => {
     const { earliest = 0, length: found } = debug.state().branches[1] ?? {}
     expect(found).toBe(length)
     expect(earliest).toBeGreaterThan(0)
-    expect(length - earliest).toBeGreaterThanOrEqual(mostEvents)
+    expect(length - earliest).toBeGreaterThanOrEqual(maxEvents)
     await debug.goTo(length - 1)
     expect(shownHash()).toBe(before)
   })

@@ -7,15 +7,15 @@ import { inSlices } from '../sharing/in-slices'
 import { growth } from './checkpoints'
 
 /** The most branches that are stored. At least the last events of each are kept. */
-export const mostBranches = 10
-export const mostEvents = 5000
+export const maxBranches = 10
+export const maxEvents = 5000
 /**
  * A long branch is stored from a multiple of this number of events, so that the world there is
  * folded once and not for each write.
  */
 const cutInterval = 1000
 /** The most characters in a branch's file. A larger branch is not stored. */
-const mostLetters = 5_000_000
+const maxLetters = 5_000_000
 /**
  * The least time between two writes of a growing branch, in milliseconds, and as a multiple of the
  * time that the last write took.
@@ -25,7 +25,7 @@ const restPerWork = 20
 /** The name under which the own cluster's run is stored when its page ends. */
 export const beforeReload = 'before reload'
 /** How many such runs are stored besides the branches. */
-const mostReloads = 3
+const maxReloads = 3
 /** The names that a reload, chaos and the futures of an entry give their branches. */
 const generatedName = /^(continued|chaos \d+|entry \d+ lost)( \(\d+\))?$/u
 
@@ -83,7 +83,7 @@ export function keepBranches(
 
   async function writeChanged(): Promise<void> {
     const began = performance.now()
-    for (const branch of changed()) await write(branch).catch(unlessKept)
+    for (const branch of changed()) await write(branch).catch(ignoreStorageError)
     restMs = Math.max(usualRestMs, restPerWork * (performance.now() - began))
   }
 
@@ -115,7 +115,7 @@ export async function putBranch(
   )
   const named = others.filter(({ name }) => isGiven(name) && !generatedName.test(name))
   const rest = others.filter((other) => !named.includes(other))
-  const deleted = [...named, ...rest].slice((isReload ? mostReloads : mostBranches) - 1)
+  const deleted = [...named, ...rest].slice((isReload ? maxReloads : maxBranches) - 1)
   await store.put(kept, text, [...formerIds, ...deleted.map(({ id }) => id)])
 }
 
@@ -134,12 +134,12 @@ function stamp({ name, length }: Branch): string {
 
 /** The file of a branch; null if it is too large. */
 async function textOf(cluster: Debugger, { id, name, length }: Branch): Promise<string | null> {
-  const cut = Math.max(0, Math.floor((length - mostEvents) / cutInterval) * cutInterval)
+  const cut = Math.max(0, Math.floor((length - maxEvents) / cutInterval) * cutInterval)
   const recorded = await cluster.recording(length, id, length - cut)
   const { image } = recorded.header
-  if (image !== null && sizeOf(image) > mostLetters) return null
+  if (image !== null && sizeOf(image) > maxLetters) return null
   const text = (await inSlices(writeRunFile(keptRun(recorded, { id, name, length })))).join('')
-  return text.length > mostLetters ? null : text
+  return text.length > maxLetters ? null : text
 }
 
 /** A branch's recording as a run that opens at its end. */
@@ -163,7 +163,7 @@ export function sizeOf(world: World): number {
 }
 
 /** The disk is full, or a new cluster has removed the branch. What was written last stays. */
-function unlessKept(): void {}
+function ignoreStorageError(): void {}
 
 /**
  * Gives the own cluster's branch the name that it had on an earlier page, if any, and calls back

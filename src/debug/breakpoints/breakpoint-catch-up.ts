@@ -54,11 +54,11 @@ export async function checkWaiting({
       if (step === null) return
       unchecked.before = step.applied.world
       check(before, step)
-      if (performance.now() >= sliceEnd) await breathe()
+      if (performance.now() >= sliceEnd) await yieldToPage()
     }
   }
 
-  async function breathe(): Promise<void> {
+  async function yieldToPage(): Promise<void> {
     // Not a timer: in a hidden page timers fire once a second.
     await yieldToBrowser()
     reportBacklog()

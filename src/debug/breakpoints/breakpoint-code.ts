@@ -65,14 +65,14 @@ export const messageTypes: readonly RaftMessage['type'][] = [
 ]
 
 /** The longest predicate accepted from a link or a file. */
-const mostPredicate = 2000
+const maxPredicateLength = 2000
 
 const fieldSchemas: Readonly<Record<Field['kind'], v.GenericSchema>> = {
   server: v.nullable(server),
   role: v.picklist(roles),
   message: v.nullable(v.picklist(messageTypes)),
   number: count,
-  text: v.pipe(v.string(), v.maxLength(mostPredicate)),
+  text: v.pipe(v.string(), v.maxLength(maxPredicateLength)),
 }
 
 /** A breakpoint in a file. */

@@ -25,7 +25,7 @@ export interface BreakpointWatcher {
 }
 
 /** The most events kept in memory while they wait. Others are read back. */
-const mostHeld = 8000
+const maxHeld = 8000
 /**
  * How often the number of waiting events is reported, in milliseconds. A shorter delay is not
  * reported.
@@ -44,13 +44,13 @@ export function createBreakpointWatcher(
     hear(before, steps) {
       if (!breakpointState.isLooking()) return
       if (backlog.checking !== null || !breakpointState.isLoaded()) {
-        const isTooMuch = heldOf(waiting) + steps.length > mostHeld
+        const isTooMuch = heldOf(waiting) + steps.length > maxHeld
         const until = before.count + steps.length
         return wait(backlog, { before, until, steps: isTooMuch ? null : steps })
       }
       let found = before
       for (const step of steps) {
-        if (step.event > lastThatMatters(context)) return
+        if (step.event > lastRelevantEvent(context)) return
         check(backlog, found, step)
         found = step.applied.world
       }
@@ -94,13 +94,13 @@ function check({ context, stopAt }: Backlog, before: World, step: RecordedStep):
 }
 
 /** Time may be stopped for the event after this one. */
-function lastThatMatters(context: DebuggerContext): number {
+function lastRelevantEvent(context: DebuggerContext): number {
   return (context.state().stop?.event ?? Infinity) - 1
 }
 
 function wait(backlog: Backlog, { before, until: last, steps }: UncheckedEvents): void {
   const { context, waiting } = backlog
-  const until = Math.min(last, lastThatMatters(context))
+  const until = Math.min(last, lastRelevantEvent(context))
   if (before.count >= until) return
   const newest = waiting.at(-1)
   const isOne = steps === null && newest?.steps === null && newest.until === before.count

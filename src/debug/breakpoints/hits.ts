@@ -164,7 +164,7 @@ interface Watched {
 
 /** The predicates checked most recently, by text; the oldest first. */
 const watched = new Map<string, Watched>()
-const mostWatched = 64
+const maxWatched = 64
 
 /**
  * Whether a predicate becomes true with the step from one world to the next. Each text is parsed
@@ -185,7 +185,7 @@ function begin(text: string): Watched {
   const watch = { predicate, world: null, holds: false }
   watched.set(text, watch)
   for (const oldest of watched.keys()) {
-    if (watched.size <= mostWatched) break
+    if (watched.size <= maxWatched) break
     watched.delete(oldest)
   }
   return watch

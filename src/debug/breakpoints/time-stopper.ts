@@ -51,7 +51,7 @@ export function createTimeStopper(
     // The events after a violation are evidence, and those after a pause may be the user's work. Both must stay.
     const isPresent = context.isRunning() && hit.breakpoint.type !== 'violation'
     if (context.isRunning() || (event <= rewindLimit && !isElsewhere))
-      showMoment(stop, isPresent).catch(unlessOver)
+      showMoment(stop, isPresent).catch(ignoreEndedRun)
   }
 
   async function showMoment(stop: Stop, isPresent: boolean): Promise<void> {
@@ -87,7 +87,7 @@ export function createTimeStopper(
       breakpointState.set(breakpoints, tree.last(context.live()).count)
       if (!breakpointState.isLooking()) watcher.forget()
       if (breakpoints.some(({ breakpoint }) => breakpoint.type !== 'violation'))
-        watcher.load().catch(unlessNeeded)
+        watcher.load().catch(ignoreLoadError)
       context.change({ breakpoints, unread: 0 })
     },
     settled: watcher.settled,
@@ -95,7 +95,7 @@ export function createTimeStopper(
 }
 
 /** It is loaded again when it is needed. */
-function unlessNeeded(): void {}
+function ignoreLoadError(): void {}
 
 /** The run ended in the meantime. */
-function unlessOver(): void {}
+function ignoreEndedRun(): void {}

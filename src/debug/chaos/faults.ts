@@ -5,7 +5,7 @@ import type { ServerId } from '../../raft/index'
 import { defaultLinkRule, defaultLinks, linkKey } from '../../server/links'
 import type { LinkRule } from '../../server/links'
 import type { ClientId, Peer } from '../../server/messages'
-import { drawTrouble } from '../../sim/draw-actions'
+import { drawFaultOfKind } from '../../sim/draw-actions'
 import { cutsOf } from '../../sim/partition'
 import type { Shape } from '../../sim/partition'
 import type { Action } from '../../sim/plan'
@@ -15,11 +15,11 @@ import type { Request } from '../../world/request'
 import type { World } from '../../world/world'
 
 /** The kinds of faults, each with the fuzzer's name for it. */
-const troubles = {
+const fuzzerKinds = {
   crash: 'crash',
   partition: 'partition',
   'one-way': 'partition',
-  loss: 'weather',
+  loss: 'linkFaults',
   freeze: 'freeze',
 } as const
 const kinds = ['crash', 'partition', 'one-way', 'loss', 'freeze', 'minority'] as const
@@ -59,7 +59,7 @@ export function drawFault(seed: number, n: number, world: World): Fault {
   const plan = { servers, clients, spares: [], links: defaultLinks, options: world.options }
   // The fuzzer also draws repairs, and faults without effect.
   for (;;) {
-    const fault = faultOf(drawTrouble(plan, dice, troubles[kind], new Set()), peers)
+    const fault = faultOf(drawFaultOfKind(plan, dice, fuzzerKinds[kind], new Set()), peers)
     if (fault?.kind === kind) return fault
   }
 }
@@ -100,7 +100,7 @@ function faultOf(actions: readonly Action[], peers: Peers): Fault | null {
         end: [{ type: 'thaw', server }],
       }
     }
-    case 'weather': {
+    case 'linkFaults': {
       const { lossPercent, delayMaxMs } = action.servers
       if (lossPercent === 0) return null
       const text = `${lossPercent} % loss, delays to ${delayMaxMs} ms`

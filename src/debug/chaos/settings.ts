@@ -1,7 +1,7 @@
 import * as v from 'valibot'
 
 import { RequestError } from '../../cluster/cluster'
-import { misfitOf } from '../../cluster/reload/settings'
+import { optionsConflict } from '../../cluster/reload/settings'
 import { unknownName } from '../../lib/near-word'
 import { allRules, defaultRaftOptions, votersOf } from '../../raft/index'
 import type { RaftOptions, Rules } from '../../raft/index'
@@ -66,7 +66,7 @@ export function parseChaosLink(fragment: string, world: World): ChaosSettings {
         options = { ...options, ...checked.request.options }
     }
   }
-  const misfit = misfitOf(options)
+  const misfit = optionsConflict(options)
   if (misfit !== null) throw new RequestError(misfit)
   return { ...parseNumbers(seed, faults, servers), options, rules }
 }

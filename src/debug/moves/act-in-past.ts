@@ -38,7 +38,7 @@ export async function actInPast(
   const { moment } = context.state()
   const { request } = checked
   if (moment === null) return done(cluster, request)
-  const already = await whoDid(context.tree, moment, request)
+  const already = await branchesWithRequest(context.tree, moment, request)
   if (already === null) {
     // Stay at this moment even if the user looks elsewhere in the meantime.
     await cluster.load(moment.world)
@@ -59,7 +59,7 @@ async function done(cluster: Cluster, asked: Request): Promise<Done> {
  * The existing branches that continue from this moment with the same request, and their position
  * after it. Rejects if the request would be refused.
  */
-async function whoDid(tree: BranchTree, moment: Moment, asked: Request) {
+async function branchesWithRequest(tree: BranchTree, moment: Moment, asked: Request) {
   const { foresee, lengthOfSame } = await import('./foresee')
   // Only real disks have a delay, so it cannot be foreseen.
   if (asked.type === 'disk') return null

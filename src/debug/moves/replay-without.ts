@@ -11,7 +11,7 @@ import type { ReplayReport } from '../debugger'
 import { requestWords } from './request-words'
 
 /** The most requests that are repeated. */
-const mostRequests = 2000
+const maxRequests = 2000
 
 export interface ReplayOrders {
   /** The event that is left out. */
@@ -43,7 +43,7 @@ export async function replayWithout(orders: ReplayOrders): Promise<ReplayReport>
     ...kept.map((request) => ({ request, step: left, before })),
     ...requestsAfter(left, later),
   ]
-  const done = all.slice(0, mostRequests)
+  const done = all.slice(0, maxRequests)
   const skipped: string[] = isFollowing
     ? ['This event can’t be left out: it follows from earlier ones.']
     : []
@@ -70,7 +70,7 @@ export async function replayWithout(orders: ReplayOrders): Promise<ReplayReport>
     paused.stop()
   }
   if (all.length > done.length)
-    skipped.push(`Only the first ${grouped(mostRequests)} requests were repeated.`)
+    skipped.push(`Only the first ${grouped(maxRequests)} requests were repeated.`)
   return { without: wordsOf(left), replayed, skipped }
 }
 
@@ -147,7 +147,7 @@ function watch(cluster: Cluster): PausedCluster {
   return {
     stop,
     world() {
-      if (world === null) throw new Error('a cluster tells its world to whoever subscribes')
+      if (world === null) throw new Error('the cluster sent no world to its subscriber')
       return world
     },
     /**

@@ -31,7 +31,7 @@ export async function runUntil(
       if (context.state().moment !== null && !(await goToHit(context, travel, report))) return
       const live = context.live()
       let began = performance.now()
-      while (isGoingOn(context, live)) {
+      while (shouldContinue(context, live)) {
         await cluster.request({ type: 'step' })
         report(context.shownWorld().count - first, null)
         if (performance.now() - began < sliceMs) continue
@@ -63,7 +63,7 @@ function whyNever(breakpoint: Breakpoint): string | null {
  * Whether to go on: the breakpoint was not hit, and the user has not resumed time, looked at the
  * past or begun a new run.
  */
-function isGoingOn(context: DebuggerContext, live: string): boolean {
+function shouldContinue(context: DebuggerContext, live: string): boolean {
   const { stop, moment } = context.state()
   const isElsewhere = moment !== null || context.isRunning() || context.live() !== live
   return !context.isAborted() && stop === null && !isElsewhere

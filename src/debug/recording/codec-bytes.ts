@@ -20,7 +20,7 @@ export interface Coder {
 }
 
 /** This value cannot be written in the short form. The record is written as JSON instead. */
-export class Unwritable extends Error {
+export class EncodeError extends Error {
   override readonly name = 'Unwritable'
 }
 
@@ -30,8 +30,8 @@ export class EndOfBytes extends Error {
 }
 
 /** The bytes contain an impossible value. */
-export class BadBytes extends Error {
-  override readonly name = 'BadBytes'
+export class DecodeError extends Error {
+  override readonly name = 'DecodeError'
 }
 
 export interface Writer extends Coder {
@@ -43,20 +43,20 @@ export function createWriter(): Writer {
   let bytes: number[] = []
   const count = (value: number | null): number => {
     if (value === null || !Number.isSafeInteger(value) || value < 0)
-      throw new Unwritable('no whole number')
+      throw new EncodeError('not a whole number')
     let rest = value
     for (; rest >= 0x80; rest = Math.floor(rest / 0x80)) bytes.push(0x80 | (rest % 0x80))
     bytes.push(rest)
     return value
   }
   const near = (value: number | null, expected: number): number => {
-    if (value === null) throw new Unwritable('nothing to write')
+    if (value === null) throw new EncodeError('missing value')
     const away = value - expected
     count(away < 0 ? -2 * away - 1 : 2 * away)
     return value
   }
   const text = (value: string | null): string => {
-    if (value === null || /\p{Surrogate}/u.test(value)) throw new Unwritable('no text')
+    if (value === null || /\p{Surrogate}/u.test(value)) throw new EncodeError('invalid text')
     const written = encoder.encode(value)
     count(written.length)
     for (const byte of written) bytes.push(byte)
@@ -70,12 +70,12 @@ export function createWriter(): Writer {
     oneOf(value, all) {
       const place = all.findIndex((each) => each === value)
       const found = all[place]
-      if (found === undefined) throw new Unwritable('none of the list')
+      if (found === undefined) throw new EncodeError('value is not in the list')
       count(place)
       return found
     },
     changes(value, expected) {
-      if (value === null) throw new Unwritable('nothing to write')
+      if (value === null) throw new EncodeError('missing value')
       const known = new Map<string, unknown>(Object.entries(expected))
       const changed = Object.entries(value).filter(([name, each]) => !isSame(each, known.get(name)))
       text(changed.length === 0 ? '' : JSON.stringify(Object.fromEntries(changed)))
@@ -102,7 +102,7 @@ export function createReader(bytes: Uint8Array): Reader {
       const byte = bytes[next++]
       if (byte === undefined) throw new EndOfBytes('it ends too early')
       value += (byte & 0x7f) * scale
-      if (!Number.isSafeInteger(value)) throw new BadBytes('it holds an impossible number')
+      if (!Number.isSafeInteger(value)) throw new DecodeError('invalid number')
       if (byte < 0x80) return value
     }
   }
@@ -114,7 +114,7 @@ export function createReader(bytes: Uint8Array): Reader {
     try {
       return decoder.decode(bytes.subarray(from, next))
     } catch {
-      throw new BadBytes('it holds what is not text')
+      throw new DecodeError('invalid text')
     }
   }
   return {
@@ -123,13 +123,13 @@ export function createReader(bytes: Uint8Array): Reader {
     near(_, expected) {
       const away = count()
       const value = expected + (away % 2 === 1 ? -(away + 1) / 2 : away / 2)
-      if (!Number.isSafeInteger(value)) throw new BadBytes('it holds an impossible number')
+      if (!Number.isSafeInteger(value)) throw new DecodeError('invalid number')
       return value
     },
     text,
     oneOf(_, all) {
       const found = all[count()]
-      if (found === undefined) throw new BadBytes('it names what is not there')
+      if (found === undefined) throw new DecodeError('index is outside the list')
       return found
     },
     changes(_, expected) {
@@ -147,7 +147,7 @@ export const asExpected: Coder = {
   near: (_, expected) => expected,
   text: () => '',
   oneOf(_, [first]) {
-    if (first === undefined) throw new BadBytes('nothing is expected')
+    if (first === undefined) throw new DecodeError('no value is expected here')
     return first
   },
   changes: (_, expected) => expected,
@@ -160,7 +160,7 @@ const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 export function parsedObject(text: string): object {
   const value = parseJson(text)
   if (typeof value === 'object' && value !== null) return value
-  throw new BadBytes('it holds what is not JSON')
+  throw new DecodeError('invalid JSON')
 }
 
 /** Whether two values of plain data are equal, whatever the order of their fields. */

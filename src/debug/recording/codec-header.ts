@@ -1,9 +1,9 @@
 import { serverId } from '../../raft/index'
 import type { Rules, ServerId } from '../../raft/index'
-import { mostServers } from '../../world/bounds'
+import { maxServers } from '../../world/bounds'
 import { formatDefaults } from '../../world/format-defaults'
 import type { RunHeader } from '../../world/record'
-import { BadBytes, isSame, parsedObject } from './codec-bytes'
+import { DecodeError, isSame, parsedObject } from './codec-bytes'
 import type { Coder } from './codec-bytes'
 import { briefImage, wholeImage } from './codec-image'
 import type { BriefImage } from './codec-image'
@@ -65,7 +65,7 @@ function codeNames(
   const isUsual = names === null ? null : isSame(names, usual(names.length)) ? 1 : 0
   if (coder.count(isUsual) === 1) {
     const length = coder.count(names?.length ?? null)
-    if (length > mostServers) throw new BadBytes('it has too many servers')
+    if (length > maxServers) throw new DecodeError('too many servers')
     return usual(length)
   }
   const text = coder.text(names?.join(',') ?? null)
@@ -109,7 +109,7 @@ function codeStood(
   given: readonly number[] | null,
 ): readonly number[] {
   const length = coder.count(given?.length ?? null)
-  if (length > mostStood) throw new BadBytes('it has too many forks')
+  if (length > maxPauses) throw new DecodeError('too many forks')
   let last = first
   return Array.from({ length }, (_, i) => {
     last += coder.count(given === null ? null : (given[i] ?? 0) - last)
@@ -118,4 +118,4 @@ function codeStood(
 }
 
 /** The most events at which time was stopped, one for each fork that a branch descends from. */
-export const mostStood = 1000
+export const maxPauses = 1000

@@ -10,7 +10,7 @@ import { formatDefaults } from '../../world/format-defaults'
 import { emptyDisk } from '../../world/new-world'
 import type { WorldRecord } from '../../world/record'
 import type { ServerSlot, World } from '../../world/world'
-import { asExpected, BadBytes, isSame, parsedObject, Unwritable } from './codec-bytes'
+import { asExpected, DecodeError, isSame, parsedObject, EncodeError } from './codec-bytes'
 import type { Coder } from './codec-bytes'
 import { nextDue, waitingFor } from './codec-scene'
 import type { Scene } from './codec-scene'
@@ -30,13 +30,13 @@ export function codeRecord(coder: Coder, scene: Scene, record: WorldRecord | nul
   if (head < steps) return codeOther(coder, world, head, record)
   const shape = shapes[(head - steps) % shapes.length]
   const who = peersOf(world)[Math.floor((head - steps) / shapes.length)]
-  if (who === undefined || shape === undefined) throw new BadBytes('it names nobody')
+  if (who === undefined || shape === undefined) throw new DecodeError('unknown server or client')
   const slot = slotOf(world, who)
   if (slot !== undefined && shape === 'hash') return codeHash(slot)
   if (slot !== undefined)
     return codeStep(coder, scene, slot, shape, record?.type === 'step' ? record : null)
   const client = world.clients[who]
-  if (client === undefined || shape === 'hash') throw new BadBytes('it names nobody')
+  if (client === undefined || shape === 'hash') throw new DecodeError('unknown server or client')
   return codeClientStep(coder, scene, client, shape, record?.type === 'clientStep' ? record : null)
 }
 
@@ -51,7 +51,7 @@ export function writeByItself(coder: Coder, scene: Scene, record: WorldRecord): 
 function happeningNext(scene: Scene): WorldRecord {
   const { who, isTimer } = nextDue(scene.world)
   const slot = who === null ? undefined : slotOf(scene.world, who)
-  if (slot === undefined) throw new BadBytes('nothing happens by itself')
+  if (slot === undefined) throw new DecodeError('no event is due')
   return codeStep(asExpected, scene, slot, isTimer ? 'wake' : 'first', null)
 }
 
@@ -64,7 +64,7 @@ export function codeAsJson(coder: Coder, record: WorldRecord | null): WorldRecor
 
 function readJson(text: string): WorldRecord {
   const read = readRecord(parsedObject(text))
-  if (read === null) throw new BadBytes('it holds what is no record')
+  if (read === null) throw new DecodeError('invalid record')
   return read
 }
 
@@ -119,7 +119,7 @@ function codeOther(
 ): WorldRecord {
   if (head === json) return readJson(coder.text(null))
   const type: Other | undefined = others[head - 1]
-  if (type === undefined) throw new BadBytes('it holds a record of an unknown type')
+  if (type === undefined) throw new DecodeError('unknown record type')
   const same = <T extends WorldRecord['type']>(wanted: T) => of(record, wanted)
   const given = record !== null && 'at' in record ? record.at : null
   const at = micros(coder.near(given, world.at))
@@ -244,7 +244,7 @@ function codeMessage(coder: Coder, world: World, id: MessageId | null): MessageI
 
 function knownSlot(world: World, id: ServerId): ServerSlot {
   const slot = world.servers[id]
-  if (slot === undefined) throw new Unwritable(`${id} is not in the world`)
+  if (slot === undefined) throw new EncodeError(`${id} is not in the world`)
   return slot
 }
 

@@ -10,7 +10,7 @@ import { ownTime } from '../../server/own-clock'
 import type { HashReport, StepReport, RecordedInput } from '../../server/report'
 import type { ManualRequest } from '../../server/server'
 import type { ServerSlot, InFlight, World } from '../../world/world'
-import { BadBytes, Unwritable } from './codec-bytes'
+import { DecodeError, EncodeError } from './codec-bytes'
 import type { Coder } from './codec-bytes'
 import { expectedAt, waitingFor } from './codec-scene'
 import type { Scene } from './codec-scene'
@@ -53,7 +53,7 @@ export function codeStep(
   record: StepReport | null,
 ): StepReport {
   const { id, incarnation, clock, server } = slot
-  if (server === null) throw new Unwritable('it is not running')
+  if (server === null) throw new EncodeError('the server is not running')
   const given = givenTo(scene, id, serialOf(slot))
   const inputs = serverInputs(codeInputs(coder, given, shape, record?.inputs ?? null))
   const at = micros(coder.near(record?.at ?? null, expectedAt(scene, id, inputs)))
@@ -76,7 +76,7 @@ export function codeClientStep(
 
 /** A digest is not written if it equals the fold's, since the reader's fold has the same one. */
 export function codeHash({ id, incarnation, server }: ServerSlot): HashReport {
-  if (server === null) throw new Unwritable('it is not running')
+  if (server === null) throw new EncodeError('the server is not running')
   return { type: 'hash', server: id, incarnation, n: server.n, hash: digest(server) }
 }
 
@@ -88,7 +88,7 @@ function codeInputs(
 ): readonly AnyInput[] {
   const next = (): AnyInput => {
     const flying = given.waiting.shift()
-    if (flying === undefined) throw new BadBytes('it receives what was not sent')
+    if (flying === undefined) throw new DecodeError('the received message was not sent')
     return { type: 'receive', message: flying.id }
   }
   switch (shape) {
@@ -106,15 +106,15 @@ function codeInputs(
       return [{ type: 'timeout', timer: 'election' }]
     case 'any': {
       const length = coder.count(inputs?.length ?? null)
-      if (length > mostInputs) throw new BadBytes('it is given too much')
+      if (length > maxInputs) throw new DecodeError('too many inputs')
       return Array.from({ length }, (_, i) => codeInput(coder, given, inputs?.[i] ?? null))
     }
     case 'hash':
-      throw new BadBytes('a hash is given nothing')
+      throw new DecodeError('a hash record has no inputs')
   }
 }
 
-const mostInputs = 100_000
+const maxInputs = 100_000
 
 function givenTo({ world }: Scene, who: Peer, serial: number): Given {
   return { world, waiting: [...waitingFor(world, who)], serial }
@@ -240,7 +240,8 @@ function codeField(coder: Coder, kind: FieldKind, value: unknown): string | numb
 /** Converts inputs for a server's step. The writer's own inputs are always valid. */
 function serverInputs(inputs: readonly AnyInput[]): readonly RecordedInput[] {
   return inputs.map((input) => {
-    if (input.type === 'submit' || input.type === 'servers') throw new Unwritable('not of a server')
+    if (input.type === 'submit' || input.type === 'servers')
+      throw new EncodeError('not an input of a server')
     return input
   })
 }
@@ -255,7 +256,7 @@ function clientInputs(inputs: readonly AnyInput[]): readonly RecordedClientInput
       case 'servers':
         return input
       default:
-        throw new Unwritable('not of a client')
+        throw new EncodeError('not an input of a client')
     }
   })
 }

@@ -5,7 +5,14 @@ import { newWorld } from '../../world/new-world'
 import type { RunHeader, WorldRecord } from '../../world/record'
 import { standing } from '../../world/recorded-step'
 import type { World } from '../../world/world'
-import { BadBytes, createReader, createWriter, EndOfBytes, isSame, Unwritable } from './codec-bytes'
+import {
+  DecodeError,
+  createReader,
+  createWriter,
+  EndOfBytes,
+  isSame,
+  EncodeError,
+} from './codec-bytes'
 import type { Reader, Writer } from './codec-bytes'
 import { codeHeader, codeBranches } from './codec-header'
 import type { CodedBranches } from './codec-header'
@@ -271,7 +278,7 @@ function recordBytes(
 }
 
 function isExpected(error: unknown): boolean {
-  return error instanceof Unwritable || error instanceof BadBytes || error instanceof EndOfBytes
+  return error instanceof EncodeError || error instanceof DecodeError || error instanceof EndOfBytes
 }
 
 type Beginning =

@@ -3,7 +3,7 @@ import { ellipsize } from '../../lib/printable'
 import { hashText } from '../../world/hash'
 import type { RunHeader, WorldRecord } from '../../world/record'
 import { readRecord } from './record-schemas'
-import { packed, strangeFields } from './schema-parts'
+import { packed, unknownFields } from './schema-parts'
 import {
   readName,
   lastOf,
@@ -114,7 +114,7 @@ export function* readRunFile(text: string): Generator<Progress, Opened> {
   yield 0
   const strange = new Set([
     ...Object.keys(head).filter((name) => !fields.includes(name)),
-    ...strangeFields(head['header'], packed(header), 'header'),
+    ...unknownFields(head['header'], packed(header), 'header'),
   ])
 
   const first = firstEventOf(header)
@@ -142,7 +142,7 @@ export function* readRunFile(text: string): Generator<Progress, Opened> {
   }
   if (head['beside'] !== undefined && beside === null)
     complaints.push('The other branch of this file could not be read.')
-  if (strange.size > 0) complaints.push(strangeText([...strange]))
+  if (strange.size > 0) complaints.push(unknownFieldsText([...strange]))
   const lost = beside === null ? given : null
   const run = { header, records, beside, ...viewOf(head, { first, last, beside, lost }) }
   return { type: 'opened', run, complaints }
@@ -157,8 +157,8 @@ function* readLines(
   for (const value of values) {
     const record = readRecord(value)
     if (record === null) return { records, isDamaged: true }
-    if (strange.size < mostNamed)
-      for (const name of strangeFields(value, packed(record))) strange.add(`${record.type}.${name}`)
+    if (strange.size < maxNamed)
+      for (const name of unknownFields(value, packed(record))) strange.add(`${record.type}.${name}`)
     records.push(record)
     if (records.length % sliceLength === 0)
       yield Math.min(1, records.length / Math.max(1, Number(events)))
@@ -194,7 +194,7 @@ const fields = [
 ]
 /** The number of records between two progress reports. */
 const sliceLength = 200
-const mostNamed = 8
+const maxNamed = 8
 
 /**
  * The moment and the view to open the run with, as far as they can be read. NaN stands for a
@@ -217,7 +217,7 @@ function viewOf(
   }
 }
 
-function strangeText(names: readonly string[]): string {
+function unknownFieldsText(names: readonly string[]): string {
   const named = names.slice(0, 5).map((name) => ellipsize(name, 60))
   const more = names.length > named.length ? ' and others' : ''
   return `This file has fields that this page does not know, which are left out: ${named.join(', ')}${more}.`

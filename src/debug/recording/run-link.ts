@@ -113,7 +113,7 @@ export function openedLink(link: RunLink, found: ReadRun): Opened {
 export const damagedLink = 'This link is damaged or cut off: nothing of its run can be read.'
 export const newerLink =
   'This link was made by another version of the playground; this page cannot read it.'
-export const tooMuchLink =
+export const linkTooLong =
   'This link is not opened: what is packed in it would become more than 1 MB.'
 
 function endingText(what: string, ending: Ending, last: number, build: string): string {

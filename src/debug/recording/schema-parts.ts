@@ -5,7 +5,7 @@ import { append, emptyList, slice } from '../../lib/persistent-list'
 import { emptyMap, set, entries } from '../../lib/persistent-map'
 import { allRules, type RaftOptions, type Rules } from '../../raft/index'
 import type { SingleDiskFault } from '../../server/disk-fault'
-import { fastestClock, mostCounted, mostMicros, mostStarts, slowestClock } from '../../world/bounds'
+import { fastestClock, maxCounted, maxMicros, maxStarts, slowestClock } from '../../world/bounds'
 import { formatDefaults } from '../../world/format-defaults'
 import {
   client,
@@ -28,9 +28,9 @@ import { diskFaults, linkRule } from '../../world/request-schemas'
 export { client, messageId, readId, text, uint32 } from '../../world/message-schemas'
 export * from '../../world/option-schemas'
 
-export const incarnation = whole(0, mostStarts)
+export const incarnation = whole(0, maxStarts)
 /** A time or a duration in microseconds. */
-export const time = whole(0, mostMicros)
+export const time = whole(0, maxMicros)
 /** The rate of a server's own clock, in thousandths. */
 export const clockRate = number(1000 * slowestClock, 1000 * fastestClock)
 
@@ -91,7 +91,7 @@ export const fault = v.nullable(
 const fieldSchemas = {
   text,
   textOrAbsent: v.nullable(text),
-  amount: v.pipe(v.number(), v.integer(), v.minValue(-mostCounted), v.maxValue(mostCounted)),
+  amount: v.pipe(v.number(), v.integer(), v.minValue(-maxCounted), v.maxValue(maxCounted)),
 }
 export const operation = v.variant(
   'type',
@@ -147,7 +147,7 @@ function isTree(value: object): value is Tree {
 }
 
 /** The names of some fields that the schema didn't accept: `records.colour`. */
-export function strangeFields(given: unknown, read: unknown, path = ''): readonly string[] {
+export function unknownFields(given: unknown, read: unknown, path = ''): readonly string[] {
   if (typeof given !== 'object' || given === null) return []
   if (typeof read !== 'object' || read === null) return []
   const known = new Map<string, unknown>(Object.entries(read))
@@ -155,7 +155,7 @@ export function strangeFields(given: unknown, read: unknown, path = ''): readonl
   for (const [name, value] of Object.entries(given)) {
     const place = Array.isArray(given) ? path : path === '' ? name : `${path}.${name}`
     if (!known.has(name)) found.push(place)
-    else found.push(...strangeFields(value, known.get(name), place))
+    else found.push(...unknownFields(value, known.get(name), place))
     if (found.length > 8) break
   }
   return [...new Set(found)]

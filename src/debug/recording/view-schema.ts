@@ -2,7 +2,7 @@ import * as v from 'valibot'
 
 import type { SetBreakpoint } from '../breakpoints/breakpoint'
 import { breakpointSchema } from '../breakpoints/breakpoint-code'
-import { mostStood } from './codec-header'
+import { maxPauses } from './codec-header'
 import * as part from './schema-parts'
 import { readName, readHash } from './shared-run'
 import type { BesideBranch, StageView, Selection } from './shared-run'
@@ -41,7 +41,7 @@ export function readStage(value: unknown): StageView {
   return v.is(stage, value) ? value : 'ring'
 }
 
-const stood = v.pipe(v.array(count), v.maxLength(mostStood))
+const stood = v.pipe(v.array(count), v.maxLength(maxPauses))
 const beside = v.object({
   parting: count,
   isShown: v.boolean(),

@@ -11,7 +11,7 @@ import {
   newerLink,
   openedLink,
   parseLink,
-  tooMuchLink,
+  linkTooLong,
 } from '../recording/run-link'
 import { takeFromPicture } from '../recording/run-picture'
 import { refused } from '../recording/shared-run'
@@ -49,7 +49,7 @@ export async function openLink(fragment: string, onProgress?: OnProgress): Promi
   if (link === null) return null
   if (!isKnown(link.version)) return refused(link.data === '' ? damagedLink : newerLink)
   const unpacked = await unpack(link.data, maxLinkBytes)
-  if (unpacked.type === 'tooMuch') return refused(tooMuchLink)
+  if (unpacked.type === 'tooMuch') return refused(linkTooLong)
   if (unpacked.type === 'foreign' || unpacked.bytes.length === 0) return refused(damagedLink)
   const found = await inSlices(readRun(unpacked.bytes), onProgress)
   return verified(openedLink(link, found), onProgress)

@@ -7,14 +7,14 @@ import { recordedStep, standing } from '../../world/recorded-step'
 import type { Debugger } from '../debugger'
 
 /** The number of records folded before the page gets the thread back. */
-const recordsABreath = 500
+const recordsPerYield = 500
 /** A scenario has at most five thousand lines, and few records become less than one. */
-const mostRecords = 40_000
+const maxRecords = 40_000
 
 /** Writes the branch that is shown as a scenario, up to the moment that is shown. */
 export async function writtenRun(
   cluster: Debugger,
-  breathe: (part: number) => Promise<void>,
+  yieldToPage: (part: number) => Promise<void>,
 ): Promise<WrittenScenario> {
   const { shown, moment, branches } = cluster.state()
   const branch = branches.find(({ id }) => id === shown)
@@ -23,11 +23,13 @@ export async function writtenRun(
   const first = newWorld(header)
   const steps: RecordedStep[] = []
   let world = first
-  for (const [i, record] of records.slice(0, mostRecords).entries()) {
-    if (i % recordsABreath === 0) await breathe(0)
+  for (const [i, record] of records.slice(0, maxRecords).entries()) {
+    if (i % recordsPerYield === 0) await yieldToPage(0)
     const step = recordedStep(standing(world, stood), record)
     world = step.applied.world
     steps.push(step)
   }
-  return scenarioOf(first, steps, (done) => breathe(steps.length === 0 ? 1 : done / steps.length))
+  return scenarioOf(first, steps, (done) =>
+    yieldToPage(steps.length === 0 ? 1 : done / steps.length),
+  )
 }

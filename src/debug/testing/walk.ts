@@ -25,7 +25,7 @@ export interface Walk {
 }
 
 /** The most events of one "run until". */
-const mostRunning = 60
+const maxRunning = 60
 
 export function startWalk(): Walk {
   const debug = openDebugger(openSimulatedCluster(plainHeader))
@@ -61,7 +61,7 @@ export function startWalk(): Walk {
 
   async function runUntil(breakpoint: Breakpoint): Promise<void> {
     const stop = debug.watch(({ work }) => {
-      if ((work?.done ?? 0) > mostRunning) debug.stopRunning()
+      if ((work?.done ?? 0) > maxRunning) debug.stopRunning()
     })
     try {
       await debug.runUntil(breakpoint)

@@ -4,20 +4,20 @@ import { addBounded, countThrough, lastOf } from './event-list'
 import type { Quiet, Timeline } from './timeline-data'
 
 /** The fewest events that are left out. Shorter stretches are shown. */
-export const leastQuiet = 24
+export const minQuietEvents = 24
 /** From this many events on, diagrams show that something is left out. */
-export const leastBroken = 2 * leastQuiet
-const mostQuiets = 20_000
+export const minGapEvents = 2 * minQuietEvents
+const maxQuiets = 20_000
 
 /** Call this before adding a mark at an event, since the mark ends a quiet stretch. */
 export function endQuiet(timeline: Timeline, event: number): List<Quiet> {
-  const from = latestNews(timeline)
-  if (event - from <= leastQuiet) return timeline.quiets
-  return addBounded(timeline.quiets, { from, event }, mostQuiets, 'olderHalf').list
+  const from = lastMarkedEvent(timeline)
+  if (event - from <= minQuietEvents) return timeline.quiets
+  return addBounded(timeline.quiets, { from, event }, maxQuiets, 'olderHalf').list
 }
 
 /** The last event with a mark; the first event if there is none. */
-export function latestNews({ first, marks, commits, asked, answered }: Timeline): number {
+export function lastMarkedEvent({ first, marks, commits, asked, answered }: Timeline): number {
   return Math.max(
     first.event,
     lastOf(marks)?.event ?? 0,
@@ -30,8 +30,8 @@ export function latestNews({ first, marks, commits, asked, answered }: Timeline)
 /** The quiet stretch that contains an event, after its first one; null if there is none. */
 export function quietAt(timeline: Timeline, event: number): Quiet | null {
   const { quiets, last } = timeline
-  const from = latestNews(timeline)
-  if (event > from) return last.event - from > leastQuiet ? { from, event: last.event } : null
+  const from = lastMarkedEvent(timeline)
+  if (event > from) return last.event - from > minQuietEvents ? { from, event: last.event } : null
   const next = at(quiets, countThrough(quiets, event))
   return next !== undefined && next.from < event ? next : null
 }
@@ -42,14 +42,14 @@ export function quietAt(timeline: Timeline, event: number): Quiet | null {
  */
 export function acrossQuiet(timeline: Timeline, event: number, way: -1 | 1): number {
   const quiet = quietAt(timeline, event + way)
-  if (quiet === null || quiet.from === latestNews(timeline)) return event
+  if (quiet === null || quiet.from === lastMarkedEvent(timeline)) return event
   return way < 0 ? quiet.from : quiet.event
 }
 
 /** The event itself, or the nearer end of the quiet stretch that contains it. */
-export function nearestNews(timeline: Timeline, event: number): number {
+export function nearestShownEvent(timeline: Timeline, event: number): number {
   const quiet = quietAt(timeline, event)
   if (quiet === null) return event
-  const isLasting = quiet.from === latestNews(timeline)
+  const isLasting = quiet.from === lastMarkedEvent(timeline)
   return isLasting || event - quiet.from < quiet.event - event ? quiet.from : quiet.event
 }

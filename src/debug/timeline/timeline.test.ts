@@ -16,7 +16,7 @@ import type { World } from '../../world/world'
 import { drawnRun } from '../testing/drawn-run'
 import { isMilestone, markWords } from './mark'
 import { atOf, eventAt, marksBetween, milestoneAfter, milestoneBefore } from './milestones'
-import { latestNews, quietAt } from './quiet'
+import { lastMarkedEvent, quietAt } from './quiet'
 import {
   extendTimeline,
   jumpTo,
@@ -212,7 +212,7 @@ describe('a run of any length', () => {
       { from: 0, event: 100 },
       { from: 110, event: 700 },
     ])
-    expect(latestNews(timeline)).toBe(700)
+    expect(lastMarkedEvent(timeline)).toBe(700)
     expect([105, 110, 400, 700, 800].map((event) => quietAt(timeline, event)?.from)).toEqual([
       undefined,
       undefined,

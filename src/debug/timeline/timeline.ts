@@ -41,7 +41,7 @@ export function newTimeline(world: World): Timeline {
 export function extendTimeline(before: Timeline, { record, applied }: RecordedStep): Timeline {
   const { world, decisions, settled } = applied
   const { count: event } = world
-  let timeline = goOn(before, placeOf(world))
+  let timeline = withLastEvent(before, placeOf(world))
   if ('server' in record) timeline = addStretch(timeline, world, record.server, 'recorded')
   switch (record.type) {
     case 'step': {
@@ -71,7 +71,7 @@ export function extendTimeline(before: Timeline, { record, applied }: RecordedSt
 export function jumpTo(before: Timeline, world: World): Timeline {
   return Object.values(world.servers).reduce(
     (timeline, { id }) => addStretch(timeline, world, id, 'found'),
-    addCuts(goOn(before, placeOf(world)), world, 'found'),
+    addCuts(withLastEvent(before, placeOf(world)), world, 'found'),
   )
 }
 
@@ -114,7 +114,7 @@ export function placeOf({ count, at: time }: World): EventTime {
  * The fields are written out because this runs at every event, and V8 creates a literal ten times
  * as fast as a spread.
  */
-function goOn(before: Timeline, last: EventTime): Timeline {
+function withLastEvent(before: Timeline, last: EventTime): Timeline {
   const { first, lanes, cuts, marks, commits, asked, answered } = before
   const { quiets, violations, thinned } = before
   let { samples, sampledEvery } = before

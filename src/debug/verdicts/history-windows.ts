@@ -63,14 +63,14 @@ function extend(part: HistoryWindow, step: RecordedStep): void {
   if (history === part.history) return
   part.history = history
   for (const event of history?.last?.events ?? []) {
-    if (event.type === 'invoked') part.size += 1 + surcharge(event.operation)
+    if (event.type === 'invoked') part.size += 1 + extraCost(event.operation)
     if (event.type !== 'ended' || event.serial === 0) continue
     part.isDirty = true
-    if (event.result.type === 'done') part.size += surcharge(event.result.reply)
+    if (event.result.type === 'done') part.size += extraCost(event.result.reply)
   }
 }
 
-function surcharge(part: { readonly type: string; readonly value?: string | null }): number {
+function extraCost(part: { readonly type: string; readonly value?: string | null }): number {
   return (part.value?.length ?? 0) / charactersPerOperation
 }
 

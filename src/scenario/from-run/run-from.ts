@@ -137,8 +137,8 @@ async function writeWait(writing: Writing, { applied }: RecordedStep): Promise<v
   const duration = isByHand ? writing.passed : Math.floor(writing.passed / 1000) * 1000
   if (duration === 0) return
   writing.passed -= duration
-  for (let left = duration; left > 0 && !writing.paper.isFull(); left -= mostAtOnce)
-    await write(writing, { type: 'wait', duration: micros(Math.min(left, mostAtOnce)) })
+  for (let left = duration; left > 0 && !writing.paper.isFull(); left -= maxAtOnce)
+    await write(writing, { type: 'wait', duration: micros(Math.min(left, maxAtOnce)) })
 }
 
 function statementFor(writing: Writing, request: Request, step: RecordedStep): Statement | null {
@@ -234,7 +234,7 @@ function expectAll(paper: Paper, world: World, recorded: World): void {
 const stepsABreath = 25
 
 /** The most microseconds in one `wait`. */
-const mostAtOnce = 3_600_000_000
+const maxAtOnce = 3_600_000_000
 
 /**
  * The lines that declare the initial world: the declarations, and one read for each client that has
@@ -256,7 +256,7 @@ function lineWith(statement: Statement): ScenarioLine {
 
 function stageWorld(running: RunningScenario): World {
   const world = running.world()
-  if (world === null) throw new Error('a cluster tells its world to whoever subscribes')
+  if (world === null) throw new Error('the cluster sent no world to its subscriber')
   return world
 }
 

@@ -1,6 +1,6 @@
 import { RequestError } from '../../cluster/cluster'
 import type { Cluster, ClusterEvent, RecordedStep } from '../../cluster/cluster'
-import { misfitOf } from '../../cluster/reload/settings'
+import { optionsConflict } from '../../cluster/reload/settings'
 import { queueOf } from '../../cluster/stopped'
 import type { Request } from '../../world/request'
 import type { World } from '../../world/world'
@@ -239,7 +239,7 @@ async function carryOut(run: Run, statement: Statement, line: ScenarioLine): Pro
 /** Loads the declared world before the first line that does something. */
 async function begin(run: Run): Promise<void> {
   if (run.judge !== null) return
-  const misfit = misfitOf(run.options.options)
+  const misfit = optionsConflict(run.options.options)
   if (misfit !== null) throw new RequestError(misfit)
   const first = firstWorld(run.scenario, run.options)
   run.judge = createJudge(first)
@@ -358,7 +358,7 @@ function observedIn(run: Run): Observed {
 }
 
 function now(run: Run): World {
-  if (run.world === null) throw new Error('a cluster tells its world to whoever subscribes')
+  if (run.world === null) throw new Error('the cluster sent no world to its subscriber')
   return run.world
 }
 

@@ -52,7 +52,7 @@ describe('with all rules on', () => {
       'writeLost',
       'writeLandedUnseen',
     ] as const
-    for (const sight of wanted) expect(unseen(coverage)).not.toContain(sight)
+    for (const point of wanted) expect(unseen(coverage)).not.toContain(point)
   })
 
   it.each([1, 2, 3, 4])('seed %i repeats from its moves and from its recording', (seed) => {

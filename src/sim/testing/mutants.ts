@@ -45,7 +45,7 @@ export const mutants: readonly Mutant[] = [
 ]
 
 /** How many seeds are tried for each rule. */
-const mostSeeds = 120
+const maxSeeds = 120
 
 export interface FoundMutant {
   readonly seed: number
@@ -59,7 +59,7 @@ export function findMutant(
   { rule, breaks }: Mutant,
   known: readonly number[] = [],
 ): FoundMutant | null {
-  const seeds = [...known, ...Array.from({ length: mostSeeds }, (_, i) => i + 1)]
+  const seeds = [...known, ...Array.from({ length: maxSeeds }, (_, i) => i + 1)]
   for (const seed of seeds) {
     const { finding } = runSeed(seed, newCoverage(), { [rule]: false })
     if (finding !== null && breaks.includes(finding.what)) return { seed, finding }

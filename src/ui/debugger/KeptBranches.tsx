@@ -1,6 +1,6 @@
 import type { KeptBranch } from '../../adapters/branches-indexeddb'
 import { withFreeNames } from '../../debug/branches/branch-names'
-import { beforeReload, mostBranches, mostEvents } from '../../debug/branches/kept-branches'
+import { beforeReload, maxBranches, maxEvents } from '../../debug/branches/kept-branches'
 import { count, grouped } from '../../explain/words'
 import { addNotice } from '../../store/cluster-store'
 import { keptBranchesStore } from '../../store/kept-branches-store'
@@ -50,8 +50,8 @@ export function KeptLimit() {
   if (!isKept) return null
   return (
     <p className="kicker">
-      {mostBranches} branches survive a reload, named ones first, each with its last{' '}
-      {grouped(mostEvents)} events. Your cluster’s run is kept as “{beforeReload}”.
+      {maxBranches} branches survive a reload, named ones first, each with its last{' '}
+      {grouped(maxEvents)} events. Your cluster’s run is kept as “{beforeReload}”.
     </p>
   )
 }

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 
-import { livingAsSet, newHeader, defaultSettings } from '../../cluster/reload/settings'
+import { clusterFromSettings, newHeader, defaultSettings } from '../../cluster/reload/settings'
 import { createStillCluster } from '../../store/still-cluster'
 import { newWorld } from '../../world/new-world'
 import { App } from '../page/App'
@@ -19,7 +19,7 @@ const small: Size = { width: 350, height: 450 }
  * (`vite.config.ts`), so that a new visitor sees it before any other file has arrived.
  */
 export function firstFrameHtml(): string {
-  const header = newHeader('', '', livingAsSet('', defaultSettings))
+  const header = newHeader('', '', clusterFromSettings('', defaultSettings))
   const stores = openStores(createStillCluster(newWorld(header)), {
     route: { page: 'intro', isPresenting: false },
   })

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react'
 
-import { leastBroken } from '../../debug/timeline/quiet'
+import { minGapEvents } from '../../debug/timeline/quiet'
 import { addNotice } from '../../store/cluster-store'
 import { select } from '../../store/selection-store'
 import { useStores } from '../parts/stores'
@@ -53,7 +53,7 @@ export function SpaceTime() {
   const inView = model.points.slice(from, from + columns)
   const isAtStart = from === 0 && (steps[0]?.event ?? 0) <= place.first
   const isAtEnd = from + columns >= model.points.length && model.last >= place.latest
-  const isQuiet = isAtEnd && place.moment === null && place.last - place.latest >= leastBroken
+  const isQuiet = isAtEnd && place.moment === null && place.last - place.latest >= minGapEvents
 
   const expand = (event: number) =>
     setOptions({ ...options, expanded: new Set([...options.expanded, event]) })

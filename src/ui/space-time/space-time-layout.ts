@@ -1,4 +1,4 @@
-import { leastBroken } from '../../debug/timeline/quiet'
+import { minGapEvents } from '../../debug/timeline/quiet'
 import type { Diagram, DrawnLine, Lane, LaneStretch, Point, Standing } from './space-time'
 import { standing } from './space-time-cone'
 import type { Lit } from './space-time-cone'
@@ -119,7 +119,7 @@ export function layOut(model: Diagram, view: View, lit: Lit | null): Layout {
     })),
     breaks: points.flatMap(({ event }, column) => {
       const before = points[column - 1]?.events.at(-1) ?? event
-      return isSeen(column) && event - before >= leastBroken ? [t(column - 0.5)] : []
+      return isSeen(column) && event - before >= minGapEvents ? [t(column - 0.5)] : []
     }),
   }
 }

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState, useEffectEvent } from 'react'
 
-import { acrossQuiet, latestNews, nearestNews } from '../../debug/timeline/quiet'
+import { acrossQuiet, lastMarkedEvent, nearestShownEvent } from '../../debug/timeline/quiet'
 import { shownBranch } from '../../store/debug-store'
 import type { RecordedStep } from '../../world/recorded-step'
 import { useStores } from '../parts/stores'
@@ -29,8 +29,15 @@ export function usePlace(): BranchPosition {
   const shown = useFrameStore(debugStore, (state) => {
     const { id, length, earliest, timeline } = shownBranch(state)
     const moment = state.moment?.event ?? null
-    const news = Math.max(earliest + 1, nearestNews(timeline, moment ?? timeline.last.event))
-    return { branch: id, moment, news, latest: latestNews(timeline), first: earliest + 1, length }
+    const news = Math.max(earliest + 1, nearestShownEvent(timeline, moment ?? timeline.last.event))
+    return {
+      branch: id,
+      moment,
+      news,
+      latest: lastMarkedEvent(timeline),
+      first: earliest + 1,
+      length,
+    }
   })
   const present = usePolled(() => clusterStore.getState().world?.count ?? 0, restMs)
   const { moment, length } = shown

@@ -1,7 +1,7 @@
 import { between, countThrough } from '../../debug/timeline/event-list'
 import type { TimelineMark, Stretch } from '../../debug/timeline/mark'
 import { atOf } from '../../debug/timeline/milestones'
-import { leastBroken } from '../../debug/timeline/quiet'
+import { minGapEvents } from '../../debug/timeline/quiet'
 import type { Timeline } from '../../debug/timeline/timeline-data'
 import { grouped } from '../../explain/words'
 import { at, emptyList, slice } from '../../lib/persistent-list'
@@ -128,7 +128,7 @@ function drawTicks(list: List<number>, view: View, width: number): readonly numb
 function drawBreaks(view: View, width: number): readonly number[] {
   const drawn: number[] = []
   for (const { from, to } of view.folds) {
-    if (to - from < leastBroken) continue
+    if (to - from < minGapEvents) continue
     const x = xOf(view, width, (from + to) / 2)
     if (x > 0 && x < width && x - (drawn.at(-1) ?? -Infinity) >= 16) drawn.push(x)
   }

@@ -1,10 +1,10 @@
-import { latestNews, leastQuiet } from '../../debug/timeline/quiet'
+import { lastMarkedEvent, minQuietEvents } from '../../debug/timeline/quiet'
 import type { Timeline } from '../../debug/timeline/timeline-data'
 import { slice } from '../../lib/persistent-list'
 
 /**
  * The visible part of the timeline, in places. Each event takes one place, but a quiet stretch takes only
- * `leastQuiet` places, however long it is.
+ * `minQuietEvents` places, however long it is.
  */
 export interface View {
   readonly from: number
@@ -31,12 +31,12 @@ const margin = 0.1
 export function foldsOf(timeline: Timeline): readonly Fold[] {
   const { quiets, last } = timeline
   const over = slice(quiets, 0, quiets.size).map(({ from, event }) => ({ from, to: event }))
-  const news = latestNews(timeline)
-  const all = last.event - news > leastQuiet ? [...over, { from: news, to: last.event }] : over
+  const news = lastMarkedEvent(timeline)
+  const all = last.event - news > minQuietEvents ? [...over, { from: news, to: last.event }] : over
   let saved = 0
   return all.map(({ from, to }) => {
     const fold = { from, to, place: from - saved }
-    saved += to - from - leastQuiet
+    saved += to - from - minQuietEvents
     return fold
   })
 }
@@ -47,8 +47,8 @@ export function placeOf(folds: readonly Fold[], event: number): number {
   if (fold === undefined) return event
   const { from, to, place } = fold
   return event < to
-    ? place + ((event - from) / (to - from)) * leastQuiet
-    : place + leastQuiet + event - to
+    ? place + ((event - from) / (to - from)) * minQuietEvents
+    : place + minQuietEvents + event - to
 }
 
 /** The event at a place. It is a fraction between two events. */
@@ -57,7 +57,9 @@ export function eventOf(folds: readonly Fold[], place: number): number {
   if (fold === undefined) return place
   const { from, to } = fold
   const along = place - fold.place
-  return along < leastQuiet ? from + (along / leastQuiet) * (to - from) : to + along - leastQuiet
+  return along < minQuietEvents
+    ? from + (along / minQuietEvents) * (to - from)
+    : to + along - minQuietEvents
 }
 
 /** The last quiet stretch for which `holds` is true. It must be true for all before it. */

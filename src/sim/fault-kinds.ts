@@ -3,10 +3,10 @@ import { defaultLinkRule } from '../server/links'
 import type { LinkRule } from '../server/links'
 
 /** The kinds of faults and changes that can happen during a run. */
-const troubles = [
+const faultKinds = [
   'crash',
   'partition',
-  'weather',
+  'linkFaults',
   'freeze',
   'skew',
   'timeout',
@@ -17,15 +17,15 @@ const troubles = [
   'configure',
 ] as const
 
-export type Trouble = (typeof troubles)[number]
+export type FaultKind = (typeof faultKinds)[number]
 
 /**
  * Draws some of the kinds, at least one. If everything goes wrong in the same run, it seldom gets far enough
  * for rare events (swarm testing).
  */
-export function drawTroubles(dice: Dice): readonly Trouble[] {
+export function drawFaultKinds(dice: Dice): readonly FaultKind[] {
   const percent = dice.pick([35, 55, 80])
-  const some = troubles.filter(() => dice.chance(percent))
+  const some = faultKinds.filter(() => dice.chance(percent))
   return some.length === 0 ? ['crash'] : some
 }
 
@@ -33,7 +33,7 @@ export function drawTroubles(dice: Dice): readonly Trouble[] {
  * Draws the loss, copies and delays for a kind of link. With a wide range of delays, messages overtake each
  * other.
  */
-export function drawWeather(dice: Dice): LinkRule {
+export function drawLinkRule(dice: Dice): LinkRule {
   const bad: LinkRule = {
     lossPercent: dice.pick([0, 5, 20, 30]),
     duplicatePercent: dice.pick([0, 5, 20]),

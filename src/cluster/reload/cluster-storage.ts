@@ -8,23 +8,23 @@ import { startOnExistingDisk, startFrom, isToStart } from '../host-start'
 import type { HostStart } from '../host-start'
 import { newLiveDisks } from './live-disks'
 import type { LiveDisks } from './live-disks'
-import { disksOf, livingAsSet, livingInImage, settingsOf } from './settings'
-import type { Living, ClusterSettings } from './settings'
+import { disksOf, clusterFromSettings, clusterFromImage, settingsOf } from './settings'
+import type { StoredCluster, ClusterSettings } from './settings'
 
 /**
  * Manages the databases of the user's own cluster, which a reload brings back, and those of what
  * runs on the page: the own cluster, or a fork or a scenario in its place. The databases of the
  * latter are deleted once it is left.
  */
-export interface Keeping {
-  living(): Living
+export interface ClusterStorage {
+  living(): StoredCluster
   /** Whether the own cluster runs, and nothing in its place. */
   isOwn(): boolean
   /**
    * Stores changed options or rules. Rejects with one sentence if a reload would not bring them
    * back.
    */
-  change(changed: Pick<Living, 'options' | 'rules'>): Promise<void>
+  change(changed: Pick<StoredCluster, 'options' | 'rules'>): Promise<void>
   /** Adds one more server to what runs, and resolves with its name. */
   addServer(): Promise<ServerId>
   /** Replaces the own cluster by a run from an image, on databases of its own. */
@@ -47,7 +47,7 @@ export interface Keeping {
   close(): void
 }
 
-export interface KeepingOptions {
+export interface ClusterStorageOptions {
   /** The prefix of the database names. */
   readonly cluster: string
   /** For a new cluster, and for this one if no note of it exists. */
@@ -63,59 +63,59 @@ interface StartingRun {
   ready(server: ServerId): Promise<void>
 }
 
-export function createKeeping(opened: KeepingOptions): Keeping {
+export function createClusterStorage(opened: ClusterStorageOptions): ClusterStorage {
   const { cluster, storage, settings } = opened
   const disks = storage === 'memory' ? null : (opened.disks ?? newLiveDisks(cluster))
-  const own = disks?.own() ?? livingAsSet(cluster, settings)
-  const kept: Kept = { opened, disks, own, living: own, left: [], isClosed: false }
+  const own = disks?.own() ?? clusterFromSettings(cluster, settings)
+  const state: State = { opened, disks, own, living: own, left: [], isClosed: false }
   return {
-    living: () => kept.living,
-    isOwn: () => isOwn(kept),
-    change: (changed) => keep(kept, { ...kept.living, ...changed }),
+    living: () => state.living,
+    isOwn: () => isOwn(state),
+    change: (changed) => keep(state, { ...state.living, ...changed }),
     async addServer() {
-      const { living } = kept
+      const { living } = state
       // `living` may already contain a server that the world does not show yet.
       const next = nextAfter([...living.servers, ...living.spares])
       if (next.type === 'none') throw new RequestError(next.why)
-      await keep(kept, { ...living, spares: [...living.spares, next.server] })
+      await keep(state, { ...living, spares: [...living.spares, next.server] })
       return next.server
     },
     leaveFor(image, run) {
-      const next = livingInImage(disksOf(cluster, run), image)
-      leaveFor(kept, next)
+      const next = clusterFromImage(disksOf(cluster, run), image)
+      leaveFor(state, next)
       disks?.announce(next.disks)
     },
     async makeOwn() {
-      if (isOwn(kept)) return
-      const former = kept.own.disks
-      kept.own = kept.living
-      await keep(kept, kept.living)
-      disks?.remove([former]).catch(unlessKept)
+      if (isOwn(state)) return
+      const former = state.own.disks
+      state.own = state.living
+      await keep(state, state.living)
+      disks?.remove([former]).catch(ignoreStorageError)
     },
-    returnToOwn: () => leaveFor(kept, kept.own),
+    returnToOwn: () => leaveFor(state, state.own),
     startOf: (slot) =>
-      isOwn(kept) && disks !== null ? startOnExistingDisk(slot) : startFrom(slot),
+      isOwn(state) && disks !== null ? startOnExistingDisk(slot) : startFrom(slot),
     async settle(run, image) {
-      const mine = kept.living
-      await settleImage(run, image, disks === null || isOwn(kept) ? null : mine.disks)
-      if (kept.living === mine && !kept.isClosed) removeLeft(kept)
+      const mine = state.living
+      await settleImage(run, image, disks === null || isOwn(state) ? null : mine.disks)
+      if (state.living === mine && !state.isClosed) removeLeft(state)
     },
-    beginNew: (servers, run) => beginNew(kept, servers, run),
+    beginNew: (servers, run) => beginNew(state, servers, run),
     sweep: async () => disks?.sweep(),
     close() {
-      kept.isClosed = true
+      state.isClosed = true
       disks?.close()
     },
   }
 }
 
-interface Kept {
-  readonly opened: KeepingOptions
+interface State {
+  readonly opened: ClusterStorageOptions
   /** null if the disks are in memory. */
   readonly disks: LiveDisks | null
-  own: Living
+  own: StoredCluster
   /** What runs on the page: `own`, or a fork or a scenario in its place. */
-  living: Living
+  living: StoredCluster
   /**
    * The databases of runs that were left. They are deleted once the next run no longer needs their
    * threads.
@@ -124,60 +124,60 @@ interface Kept {
   isClosed: boolean
 }
 
-function isOwn({ living, own }: Kept): boolean {
+function isOwn({ living, own }: State): boolean {
   return living === own
 }
 
 /**
  * Stores a change for reloads, unless a fork or a scenario runs: their settings end with them.
  */
-async function keep(kept: Kept, changed: Living): Promise<void> {
-  const before = kept.living
-  const wasOwn = isOwn(kept)
-  kept.living = changed
+async function keep(state: State, changed: StoredCluster): Promise<void> {
+  const before = state.living
+  const wasOwn = isOwn(state)
+  state.living = changed
   if (!wasOwn) return
-  kept.own = changed
-  kept.opened.saveSettings(settingsOf(changed))
+  state.own = changed
+  state.opened.saveSettings(settingsOf(changed))
   try {
-    await kept.disks?.keep(changed)
+    await state.disks?.keep(changed)
   } catch (error) {
-    if (kept.own === changed) kept.own = before
-    if (kept.living === changed) kept.living = before
+    if (state.own === changed) state.own = before
+    if (state.living === changed) state.living = before
     throw new RequestError(reasonOf(error))
   }
 }
 
-async function beginNew(kept: Kept, servers: number, run: string): Promise<void> {
-  const { opened, disks, own } = kept
+async function beginNew(state: State, servers: number, run: string): Promise<void> {
+  const { opened, disks, own } = state
   const name = disks === null ? opened.cluster : disksOf(opened.cluster, run)
-  const next = livingAsSet(name, { ...settingsOf(own), servers, spares: 0 })
-  leaveFor(kept, own)
+  const next = clusterFromSettings(name, { ...settingsOf(own), servers, spares: 0 })
+  leaveFor(state, own)
   disks?.announce(name)
   // The disk may be full, so that even the note does not fit.
   await disks?.keep(next).catch(async () => {
     await disks.makeRoomFor(name)
     await disks.keep(next)
   })
-  kept.left = [...kept.left, kept.own.disks]
-  kept.own = next
-  kept.living = next
+  state.left = [...state.left, state.own.disks]
+  state.own = next
+  state.living = next
   opened.saveSettings(settingsOf(next))
-  removeLeft(kept)
+  removeLeft(state)
 }
 
-function leaveFor(kept: Kept, next: Living): void {
-  if (!isOwn(kept)) kept.left = [...kept.left, kept.living.disks]
-  kept.living = next
+function leaveFor(state: State, next: StoredCluster): void {
+  if (!isOwn(state)) state.left = [...state.left, state.living.disks]
+  state.living = next
 }
 
-function removeLeft(kept: Kept): void {
-  const old = kept.left
-  kept.left = []
-  kept.disks?.remove(old).catch(unlessKept)
+function removeLeft(state: State): void {
+  const old = state.left
+  state.left = []
+  state.disks?.remove(old).catch(ignoreStorageError)
 }
 
 /** If deleting fails, the next page that opens the cluster tries again. */
-function unlessKept(): void {}
+function ignoreStorageError(): void {}
 
 /**
  * Resolves once the servers of an image have started in a run. If `databases` is given, the disks
