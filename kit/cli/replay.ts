@@ -16,7 +16,7 @@ import { describeStep } from '../../src/explain/sentences'
 import { printable } from '../../src/lib/printable'
 import { checkLocalInvariants, createReadIndexCheck } from '../../src/sim/oracles'
 import { newWorld } from '../../src/world/new-world'
-import { recordedStep, standing } from '../../src/world/recorded-step'
+import { recordedStep, pausedIfForked } from '../../src/world/recorded-step'
 import type { RecordedStep } from '../../src/world/recorded-step'
 import type { Command } from './command'
 import { missingHash, openRun, reportEach } from './input'
@@ -100,7 +100,7 @@ export function stepsOf(
   let world = newWorld(header)
   return records.map((record, i) => {
     progress('replaying', i / records.length)
-    const step = recordedStep(standing(world, stood), record)
+    const step = recordedStep(pausedIfForked(world, stood), record)
     ;({ world } = step.applied)
     return step
   })

@@ -185,9 +185,9 @@ async function begin(
 ): Promise<void> {
   const { page } = cluster
   const { name = 'main', servers = 5, seed, run, speed = 1, options = {} } = wanted
-  const isStanding = seed !== undefined || run !== undefined || speed === 0
+  const isPaused = seed !== undefined || run !== undefined || speed === 0
   const address = new URLSearchParams({ cluster: name, greeting: 'off', speed: String(speed) })
-  if (isStanding) address.set('speed', '0')
+  if (isPaused) address.set('speed', '0')
   await page.goto(`${site}?${address.toString()}`)
   await untilReady(page)
   await watchedOf(cluster).ledger.update('findings')
@@ -198,7 +198,7 @@ async function begin(
     await untilReady(page)
   }
   // In the paper's Raft, each heartbeat that is late on a busy machine costs an election.
-  const production = isStanding ? {} : { preVote: true, checkQuorum: true }
+  const production = isPaused ? {} : { preVote: true, checkQuorum: true }
   const changed = { ...production, ...options }
   if (Object.keys(changed).length > 0) await call(page, 'setOptions', [changed])
 }

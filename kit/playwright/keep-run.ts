@@ -10,7 +10,7 @@ import { shareAsLink } from '../../src/debug/sharing/share-run'
 import { sentenceText, sentencesOf } from '../../src/explain/sentences'
 import { worldHash } from '../../src/world/hash'
 import { newWorld } from '../../src/world/new-world'
-import { recordedStep, standing } from '../../src/world/recorded-step'
+import { recordedStep, pausedIfForked } from '../../src/world/recorded-step'
 import { historyPicture } from './verdicts'
 import type { Watched } from './watched'
 
@@ -72,7 +72,7 @@ function replay(recording: Recorded): {
   const story: string[] = []
   let world = newWorld(header)
   for (const [i, record] of records.entries()) {
-    const step = recordedStep(standing(world, stood), record)
+    const step = recordedStep(pausedIfForked(world, stood), record)
     ;({ world } = step.applied)
     const sentences = i < records.length - storyEvents ? [] : sentencesOf(step)
     if (sentences.length > 0) story.push(`${step.event} ${sentences.map(sentenceText).join(' ')}`)

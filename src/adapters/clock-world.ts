@@ -15,7 +15,7 @@ export interface ClockMapping {
 
 export interface WorldClock extends Clock {
   /**
-   * Follows this mapping from now on, and starts again if the clock had stopped. Each mapping needs a fresh
+   * Follows this mapping from now on, and starts again if the clock was paused. Each mapping needs a fresh
    * `realMs`: an old one looks like a message that arrived late.
    */
   setMapping(mapping: ClockMapping): void
@@ -58,7 +58,7 @@ export function createWorldClock(first: ClockMapping, options: WorldClockOptions
   let mapping = first
   let lastReading = first.worldMicros
   let seenAliveMs = realNow()
-  let isStanding = false
+  let isPaused = false
   let pending: { readonly at: Micros; readonly wake: () => void } | null = null
   const timer = createTimer(arm)
 
@@ -68,13 +68,13 @@ export function createWorldClock(first: ClockMapping, options: WorldClockOptions
     const unseenMs = realMs - seenAliveMs
     seenAliveMs = Math.max(seenAliveMs, realMs)
     const isLate = lateAfterMs !== null && unseenMs > lateAfterMs && mapping.perMille > 0
-    if (isLate && !isStanding) stand()
-    if (!isStanding) lastReading = micros(Math.max(lastReading, worldAt(mapping, realMs)))
+    if (isLate && !isPaused) pause()
+    if (!isPaused) lastReading = micros(Math.max(lastReading, worldAt(mapping, realMs)))
     return lastReading
   }
 
-  function stand(): void {
-    isStanding = true
+  function pause(): void {
+    isPaused = true
     timer.clear()
     options.onLate(lastReading)
   }
@@ -86,14 +86,14 @@ export function createWorldClock(first: ClockMapping, options: WorldClockOptions
   function arm(): void {
     const world = now()
     const alarm = pending
-    if (alarm === null || isStanding || mapping.perMille === 0) return
+    if (alarm === null || isPaused || mapping.perMille === 0) return
     if (alarm.at <= world) return queueMicrotask(() => fire(alarm))
     const waitMs = Math.min(Math.ceil((alarm.at - world) / mapping.perMille), longestTimerMs)
     if (timer.firesAt() > seenAliveMs + waitMs) timer.set(seenAliveMs, waitMs)
   }
 
   function fire(alarm: NonNullable<typeof pending>): void {
-    if (pending !== alarm || isStanding || mapping.perMille === 0) return
+    if (pending !== alarm || isPaused || mapping.perMille === 0) return
     pending = null
     alarm.wake()
   }
@@ -110,7 +110,7 @@ export function createWorldClock(first: ClockMapping, options: WorldClockOptions
       mapping = next
       lastReading = micros(Math.max(lastReading, next.worldMicros))
       seenAliveMs = Math.min(next.realMs, realNow())
-      isStanding = false
+      isPaused = false
       timer.clear()
       arm()
     },

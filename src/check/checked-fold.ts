@@ -1,7 +1,7 @@
 import { apply } from '../world/apply'
 import type { Done } from '../world/apply'
 import type { WorldRecord } from '../world/record'
-import { standing } from '../world/recorded-step'
+import { pausedIfForked } from '../world/recorded-step'
 import type { RecordedStep } from '../world/recorded-step'
 import type { World } from '../world/world'
 import { allCheckers } from './all-checkers'
@@ -27,7 +27,7 @@ export interface CheckedFold {
 }
 
 interface FoldOptions {
-  /** See `standing`. */
+  /** See `pausedIfForked`. */
   readonly stood?: readonly number[]
   readonly checkers?: readonly Checker[]
 }
@@ -60,7 +60,7 @@ export function createCheckedFold(
   return {
     world: () => world,
     add(record, done) {
-      const applied = apply(standing(world, stood), record, done)
+      const applied = apply(pausedIfForked(world, stood), record, done)
       const step = { record, applied, event: applied.world.count }
       check(step)
       return step

@@ -2,7 +2,7 @@ import type { MessageId } from '../server/messages'
 import type { Envelope } from '../server/ports'
 import type { ClientHost } from './host'
 
-/** An order of the user to a client's host while time is stopped. */
+/** An order of the user to a client's host while time is paused. */
 export type ClientOrder =
   | { readonly type: 'deliver'; readonly envelope: Envelope }
   /** Puts the message into the client's inbox, since no channel will deliver it. */

@@ -71,7 +71,7 @@ export interface ClientHost {
   ): void
   /** Handles envelopes from the network. */
   receive(envelopes: readonly Envelope[]): void
-  /** Delivers one message now, as the user ordered while time was stopped. */
+  /** Delivers one message now, as the user ordered while time was paused. */
   deliver(envelope: Envelope): void
   /** Ignores this message, now or when it arrives. */
   forget(id: MessageId): void

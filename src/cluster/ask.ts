@@ -9,7 +9,7 @@ import { isOperation } from '../world/request'
 import type { Request } from '../world/request'
 import type { World } from '../world/world'
 import { RequestError } from './cluster'
-import { registrationByHand, requestByHand } from './stopped'
+import { registrationByHand, requestByHand } from './paused'
 
 /** A cluster whose servers can be given requests by hand. */
 export interface AskPorts {

@@ -11,13 +11,13 @@ import type { AskPorts } from './ask'
 import { RequestError } from './cluster'
 import { changeLinks, isLinkRequest } from './links-change'
 import { optionsConflict } from './reload/settings'
-import { isStoppedRequest, obeyStopped } from './stopped'
-import type { StoppedPorts } from './stopped'
+import { isPausedRequest, carryOutPaused } from './paused'
+import type { PausedPorts } from './paused'
 
 export type Configured = Pick<World, 'options' | 'rules'>
 
 /** What a live and a simulated cluster do differently. The caller has checked that it is possible. */
-export interface DispatchPorts extends StoppedPorts, AskPorts {
+export interface DispatchPorts extends PausedPorts, AskPorts {
   /** Whether a server has a host now. The world may show that a little later. */
   isRunning(server: ServerId): boolean
   links(): LinkRules
@@ -50,7 +50,7 @@ export async function dispatch(request: Request, unchecked: DispatchPorts): Prom
     order: (server, order) => unchecked.order(running(server), order),
     ask: (server, ask) => unchecked.ask(running(server), ask),
   }
-  if (isStoppedRequest(request)) return obeyStopped(request, ports)
+  if (isPausedRequest(request)) return carryOutPaused(request, ports)
   if (isLinkRequest(request)) return ports.setLinks(changeLinks(ports.links(), request))
   const { options, rules } = ports.world()
   switch (request.type) {

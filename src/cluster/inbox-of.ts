@@ -4,7 +4,7 @@ import type { Envelope } from '../server/ports'
 import type { World } from '../world/world'
 
 /**
- * The messages that wait for a server or a client while time is stopped, in the form that its host receives.
+ * The messages that wait for a server or a client while time is paused, in the form that its host receives.
  */
 export function inboxOf({ inFlight, perMille }: World, id: Peer): readonly Envelope[] {
   if (perMille !== 0) return []

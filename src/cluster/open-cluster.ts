@@ -85,7 +85,7 @@ export async function openCluster(address: URL): Promise<Opened> {
   const first = isNew ? { ...defaultSettings, options: paperOptions } : defaultSettings
   if (isNew) settings.save(name, first)
   used.save(name, Date.now())
-  const { perMille, isStopped, problem } = speedFrom(address.searchParams.get('speed'))
+  const { perMille, isPaused, problem } = speedFrom(address.searchParams.get('speed'))
   const opened = openLiveCluster({
     cluster,
     settings: readSettings(settings.load(name)) ?? first,
@@ -93,7 +93,7 @@ export async function openCluster(address: URL): Promise<Opened> {
     threads,
     disks,
     perMille,
-    isStopped,
+    isPaused,
     build: version,
     saveSettings: (changed) => settings.save(name, changed),
   })

@@ -6,14 +6,14 @@ const speeds: readonly number[] = [10, 20, 50, 100, 200, 500, 1000]
 /** Slow enough to watch the first election. */
 const firstPerMille = 50
 
-/** The speed in an address, where 1 is real time and 0 starts with stopped time, and what is wrong with it. */
+/** The speed in an address, where 1 is real time and 0 starts with paused time, and what is wrong with it. */
 export function speedFrom(text: string | null): {
-  /** The speed to resume at while time is stopped. */
+  /** The speed to resume at while time is paused. */
   readonly perMille: number
-  readonly isStopped: boolean
+  readonly isPaused: boolean
   readonly problem: string | null
 } {
-  const first = { perMille: firstPerMille, isStopped: text === '0', problem: null }
+  const first = { perMille: firstPerMille, isPaused: text === '0', problem: null }
   if (text === null || text === '0') return first
   // Numbers above 1 are thousandths, as in the first release.
   const speed = Number(text) > 1 ? Number(text) / 1000 : Number(text)

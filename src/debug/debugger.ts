@@ -97,13 +97,13 @@ export interface DebugState {
   readonly behind: number
   /** The number of events that breakpoints could not check, because they could not be read back. */
   readonly unread: number
-  /** The speed that was last set, where 1 is real time. A world doesn't show it while time is stopped. */
+  /** The speed that was last set, where 1 is real time. A world doesn't show it while time is paused. */
   readonly speed?: number
   readonly work: Work | null
   readonly report: ReplayReport | null
 }
 
-/** The recording of a branch from its first input on, and the events at which time was stopped. */
+/** The recording of a branch from its first input on, and the events at which time was paused. */
 export type Recorded = Pick<SharedRun, 'header' | 'records' | 'stood'>
 
 /** A disk was made slow, full or normal after an event. Recordings only have the consequences. */
@@ -149,7 +149,7 @@ export interface Debugger extends Cluster {
   /** Shows a branch as it was after an event. The default is the branch that is shown. */
   goTo(event: number, branch?: string): Promise<void>
   /**
-   * Moves one event or one milestone forward or back. At the end of the live branch, while time is stopped,
+   * Moves one event or one milestone forward or back. At the end of the live branch, while time is paused,
    * moving forward makes the earliest possible event happen.
    */
   move(to: Move): Promise<void>
@@ -161,7 +161,7 @@ export interface Debugger extends Cluster {
   pauseAt(event: number): Promise<void>
   /** Plays on from `pausedAt`. If one of the events after it hits a breakpoint, time stays paused there. */
   resume(): Promise<void>
-  /** Continues the servers from the moment that is shown, in a new branch and with time stopped. */
+  /** Continues the servers from the moment that is shown, in a new branch and with time paused. */
   fork(): Promise<void>
   /** Moves forward event by event until the breakpoint is hit or `stopRunning` is called. */
   runUntil(breakpoint: Breakpoint): Promise<void>

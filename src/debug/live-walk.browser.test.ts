@@ -17,11 +17,11 @@ let present: World
 let problems: string[]
 let opened = 0
 
-function open(isStopped: boolean): void {
+function open(isPaused: boolean): void {
   opened++
   problems = []
   debug = openDebugger(
-    openRealCluster({ storage: opened % 2 === 0 ? 'indexedDb' : 'memory', isStopped }),
+    openRealCluster({ storage: opened % 2 === 0 ? 'indexedDb' : 'memory', isPaused }),
   )
   debug.subscribe((event) => {
     if (event.type === 'world' || event.type === 'records') present = event.world
@@ -36,7 +36,7 @@ function shown(): World {
   return debug.state().moment?.world ?? present
 }
 
-/** Resolves after this many more events, or when time is stopped. */
+/** Resolves after this many more events, or when time is paused. */
 function happen(count: number): Promise<void> {
   const until = present.count + count
   return new Promise((resolve) => {

@@ -143,7 +143,7 @@ function hearWorld(
     tree.jump(context.live(), world)
     stopper.jump(before, world)
   }
-  // A run without events has not reported yet whether its time is stopped.
+  // A run without events has not reported yet whether its time is paused.
   context.setRunning(world.perMille > 0 || world.count === 0)
   context.emit(event)
   const begun = { own: runs.own, shown: context.live(), moment: null, stop: null, unread: 0 }
@@ -188,7 +188,7 @@ async function carryOut(parts: Parts, asked: Request): Promise<RequestResult> {
     return result
   }
   const type = typeOf(asked)
-  // Any other request continues from where time was stopped, and may lead to another stop.
+  // Any other request continues from where time was paused, and may lead to another stop.
   if (type !== 'pause' && context.state().stop !== null) context.change({ stop: null })
   if (type === 'pause' || type === 'play') parts.isHeld = false
   if (type === 'play') context.change({ pausedAt: null })

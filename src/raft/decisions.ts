@@ -11,7 +11,7 @@ import type { Timer } from './node'
 export type Decision =
   /** The election timer ran out (§5.2). */
   | { readonly type: 'timedOut'; readonly term: Term }
-  /** Time was stopped, and these timers were restarted because their deadlines had passed meanwhile. */
+  /** Time was paused, and these timers were restarted because their deadlines had passed meanwhile. */
   | { readonly type: 'timersRestarted'; readonly timers: readonly Timer[] }
   /** The server asks whether it could win an election for this term (thesis §9.6). */
   | {

@@ -51,7 +51,7 @@ export type RaftInput =
   | { readonly type: 'wake' }
   /** Fires one timer now, whatever its deadline. */
   | { readonly type: 'timeout'; readonly timer: Timer }
-  /** Time was stopped: restarts the timers whose deadlines passed meanwhile. */
+  /** Time was paused: restarts the timers whose deadlines passed meanwhile. */
   | { readonly type: 'restartTimers' }
   /** Everything up to `lastIndex` is durable on this server's own disk. */
   | { readonly type: 'stored'; readonly lastIndex: LogIndex }

@@ -82,7 +82,7 @@ export function outwaitsLeases({ sticky, safeLeases = false }: RaftOptions): boo
 }
 
 /**
- * The user stopped time and moved it forward. Timers whose deadlines passed meanwhile are restarted;
+ * The user paused time and moved it forward. Timers whose deadlines passed meanwhile are restarted;
  * otherwise every server would campaign at once, and every leader would step down. An overdue heartbeat is
  * simply sent.
  */

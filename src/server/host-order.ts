@@ -6,7 +6,7 @@ import type { MessageId } from './messages'
 import type { Envelope } from './ports'
 import type { ManualRequest } from './server'
 
-/** An order of the user to a server's host. It is carried out at once, whether time is running or stopped. */
+/** An order of the user to a server's host. It is carried out at once, whether time is running or paused. */
 export type HostOrder =
   | { readonly type: 'deliver'; readonly envelope: Envelope }
   /**

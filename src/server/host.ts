@@ -32,7 +32,7 @@ export interface Host {
   configure(options: RaftOptions, rules: Rules): void
   timeout(timer: Timer): void
   ask(ask: ManualRequest): void
-  /** Delivers one message now, as the user ordered while time was stopped. */
+  /** Delivers one message now, as the user ordered while time was paused. */
   deliver(envelope: Envelope): void
   /** Ignores this message, now or when it arrives. */
   forget(id: MessageId): void
@@ -41,7 +41,7 @@ export interface Host {
   /** Releases the write that is held back; false if there is none. */
   complete(): boolean
   /**
-   * Calls back with the number of the last step, once all orders are handled and, while time is stopped, no
+   * Calls back with the number of the last step, once all orders are handled and, while time is paused, no
    * write is in progress.
    */
   whenIdle(then: (n: number) => void): void

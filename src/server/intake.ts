@@ -23,7 +23,7 @@ interface Moment {
   readonly at: Micros
   /** Whether a write is in progress. Then nothing comes before its completion. */
   readonly isWriting: boolean
-  /** false while world time is stopped. */
+  /** false while world time is paused. */
   readonly isRunning: boolean
   /** Whether a timer of the server has run out. */
   readonly isTimerDue: boolean

@@ -99,7 +99,7 @@ export type Input =
   /** Fires the timers whose deadlines have passed. */
   | { readonly type: 'wake' }
   | { readonly type: 'timeout'; readonly timer: Timer }
-  /** Time was stopped: restarts the timers whose deadlines passed meanwhile. */
+  /** Time was paused: restarts the timers whose deadlines passed meanwhile. */
   | { readonly type: 'restartTimers' }
   | { readonly type: 'stored'; readonly serial: number }
   | { readonly type: 'storeFailed'; readonly serial: number; readonly reason: string }

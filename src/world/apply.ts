@@ -105,7 +105,7 @@ function stillKnown({ linkHistory, links, servers, clients }: World): World['lin
 }
 
 /**
- * Applies what the user did to a message in flight while time was stopped. A message that is held leaves the
+ * Applies what the user did to a message in flight while time was paused. A message that is held leaves the
  * queue. When it is released, it goes to the end of the queue, and so does a copy.
  */
 function applyHandled(world: World, record: HandledRecord | DuplicateRecord): Applied {

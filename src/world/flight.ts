@@ -54,7 +54,7 @@ export function land(
 
 /**
  * Marks all messages to a server that has crashed or just started as strays, since they are lost. While time
- * is stopped, they wait in the world instead, and the server gets them if it runs when they are delivered.
+ * is paused, they wait in the world instead, and the server gets them if it runs when they are delivered.
  */
 export function stray({ inFlight, perMille }: World, server: ServerId): World['inFlight'] {
   if (perMille === 0) return inFlight
@@ -73,7 +73,7 @@ const strayFor = fromMs(10_000)
 /**
  * Removes messages that will never be received, once every few records. A message that was due while its
  * server was down becomes a stray, and strays are removed after a while. Messages to a frozen server stay,
- * since they wait in its inbox. While time is stopped, nothing is removed.
+ * since they wait in its inbox. While time is paused, nothing is removed.
  */
 export function sweep({
   count,

@@ -17,7 +17,7 @@ export const emptyDisk: Disk = {
 
 /**
  * The world before the first record. All servers are about to start, or everything is as in the image, with
- * time stopped. Events continue the numbers of the image.
+ * time paused. Events continue the numbers of the image.
  */
 export function newWorld(header: RunHeader): World {
   const { image, servers, spares } = header

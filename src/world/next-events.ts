@@ -33,7 +33,7 @@ export interface NextEvent {
 }
 
 /**
- * Everything that can happen next while time is stopped, in the order in which it would happen if time
+ * Everything that can happen next while time is paused, in the order in which it would happen if time
  * continued. At the same time, writes come first, then messages in the order of the queue, then timers.
  * Blocked events keep their place. Servers that can't do anything are at the end.
  */

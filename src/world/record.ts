@@ -28,7 +28,7 @@ interface NewServerRecord {
   readonly at: Micros
 }
 
-/** The user did something to a message in flight while time was stopped. */
+/** The user did something to a message in flight while time was paused. */
 export interface HandledRecord {
   readonly type: 'hold' | 'release'
   readonly message: MessageId

@@ -46,9 +46,9 @@ export function recordedStep(before: World, record: WorldRecord): RecordedStep {
 }
 
 /**
- * The world that the next record applies to. A fork begins with time stopped, but its records don't say so.
+ * The world that the next record applies to. A fork begins with time paused, but its records don't say so.
  * `stood` lists the events where that happens, for reading on from the branch that the fork left.
  */
-export function standing(world: World, stood: readonly number[]): World {
+export function pausedIfForked(world: World, stood: readonly number[]): World {
   return world.perMille > 0 && stood.includes(world.count) ? { ...world, perMille: 0 } : world
 }

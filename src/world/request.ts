@@ -45,22 +45,22 @@ export type Request =
   | { readonly type: 'link'; readonly which: LinkChoice; readonly rule: LinkRule | null }
   /** Drops one message that is in flight. */
   | { readonly type: 'drop'; readonly message: MessageId }
-  /** Only while time is stopped: delivers one message now, whether or not it is due. */
+  /** Only while time is paused: delivers one message now, whether or not it is due. */
   | { readonly type: 'deliver'; readonly message: MessageId }
-  /** Only while time is stopped: the message stays where it is until it is released. */
+  /** Only while time is paused: the message stays where it is until it is released. */
   | { readonly type: 'hold'; readonly message: MessageId }
   | { readonly type: 'release'; readonly message: MessageId }
-  /** Only while time is stopped: adds a copy of the message at the end of the queue. */
+  /** Only while time is paused: adds a copy of the message at the end of the queue. */
   | { readonly type: 'duplicate'; readonly message: MessageId }
-  /** Only while time is stopped: completes the write that a server is waiting for. */
+  /** Only while time is paused: completes the write that a server is waiting for. */
   | { readonly type: 'complete'; readonly server: ServerId }
-  /** Whether writes complete by themselves or wait for `complete`, while time is stopped. */
+  /** Whether writes complete by themselves or wait for `complete`, while time is paused. */
   | { readonly type: 'setDisk'; readonly disk: 'auto' | 'hand' }
-  /** Only while time is stopped: advances world time by this much without firing timers. */
+  /** Only while time is paused: advances world time by this much without firing timers. */
   | { readonly type: 'advance'; readonly ms: number }
-  /** Only while time is stopped: advances to the earliest event that can happen next, and lets it happen. */
+  /** Only while time is paused: advances to the earliest event that can happen next, and lets it happen. */
   | { readonly type: 'step' }
-  /** Only while time is stopped: a client retries operations that have waited too long, or gives them up. */
+  /** Only while time is paused: a client retries operations that have waited too long, or gives them up. */
   | { readonly type: 'wake'; readonly client: string }
   /** Fires the server's timer now. */
   | { readonly type: 'timeout'; readonly server: ServerId; readonly timer: Timer }
@@ -140,7 +140,7 @@ export function isOperation(request: Request): request is Operation & Asking {
 }
 
 /**
- * Whether a client sends this request. Its result arrives later, while time is stopped only after some more
+ * Whether a client sends this request. Its result arrives later, while time is paused only after some more
  * steps.
  */
 export function isSubmitted(

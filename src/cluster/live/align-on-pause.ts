@@ -25,7 +25,7 @@ export function notYetUp({ servers }: World, run: Pick<LiveRun, 'live'>): readon
 /**
  * Aligns a cluster that was just paused. Its threads stop one after the other, and a server that is
  * starting stops late. Afterwards all clocks show the same time, and a server that has come up in
- * the meantime has the messages that wait for it, as if all had stopped at once.
+ * the meantime has the messages that wait for it, as if all had paused at once.
  */
 export async function alignOnPause(
   wereNotUp: readonly ServerId[],
@@ -33,13 +33,13 @@ export async function alignOnPause(
 ): Promise<void> {
   const { run, world } = ports
   const latest = await run.latestShown()
-  if (!run.isStanding()) return
+  if (!run.isPaused()) return
   const { at } = world()
   // Clocks never go back, so all move on to the latest time.
   if (latest > at) await ports.record({ type: 'advance', at: latest })
   else run.setTime(at)
   for (const id of wereNotUp)
     for (const envelope of inboxOf(world(), id))
-      if (run.isStanding() && run.live(id) !== null)
+      if (run.isPaused() && run.live(id) !== null)
         await ports.order(id, { type: 'receive', envelope })
 }

@@ -5,10 +5,10 @@ import type { ServerId } from '../../raft/index'
 import type { MessageId } from '../../server/messages'
 import type { Request } from '../../world/request'
 import type { World } from '../../world/world'
-import { queueOf } from '../stopped'
+import { queueOf } from '../paused'
 import { openRealCluster } from '../testing/real-cluster'
 
-/** Three real servers with a leader. Time is stopped, and only the leader's heartbeats are in flight. */
+/** Three real servers with a leader. Time is paused, and only the leader's heartbeats are in flight. */
 async function setUp() {
   const cluster = openRealCluster()
   let world: World | null = null

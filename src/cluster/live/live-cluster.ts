@@ -20,8 +20,8 @@ export interface LiveClusterOptions extends ClusterStorageOptions {
   readonly threads?: Threads
   /** The initial speed: world time per real time, in thousandths. */
   readonly perMille: number
-  /** Whether the cluster starts with stopped time. */
-  readonly isStopped?: boolean
+  /** Whether the cluster starts with paused time. */
+  readonly isPaused?: boolean
   /** The version of the build, for the recording's header. */
   readonly build: string
 }
@@ -96,7 +96,7 @@ function newState(opened: LiveClusterOptions): State {
   const { threads = createThreads() } = opened
   const ports = { opened, clusterStorage, threads, subscribers: createSubscribers() }
   const header = newHeader(opened.build, newRunName(), clusterStorage.living())
-  const { perMille, isStopped: isPaused = false } = opened
+  const { perMille, isPaused = false } = opened
   return {
     ...ports,
     current: startFoldedRun(header, isPaused ? 0 : perMille, ports),

@@ -45,9 +45,9 @@ function until(isReached: () => boolean): Promise<void> {
 /** Pauses the cluster, but delays the message to one thread, so its clock goes on for a while. */
 async function pauseLate(): Promise<void> {
   await until(() => [s1, s3].every((id) => world.servers[id]?.status === 'up'))
-  const isStopped = until(() => world.perMille === 0)
+  const isPaused = until(() => world.perMille === 0)
   const paused = cluster.request({ type: 'pause' })
-  await isStopped
+  await isPaused
   const { at } = world
   const began = realNow()
   while (realNow() - began < 20) await yieldToBrowser()

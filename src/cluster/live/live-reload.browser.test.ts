@@ -103,7 +103,7 @@ async function get(key: string): Promise<string | null> {
   return outcome.reply.value
 }
 
-/** The world after time was stopped. */
+/** The world after time was paused. */
 async function pausedWorld(): Promise<World> {
   await cluster.request({ type: 'pause' })
   return world

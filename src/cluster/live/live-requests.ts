@@ -15,7 +15,7 @@ import type { Configured, DispatchPorts } from '../dispatch'
 import { startFromInitialSnapshot } from '../host-start'
 import type { HostStart } from '../host-start'
 import { inboxOf } from '../inbox-of'
-import { isStoppedRequest } from '../stopped'
+import { isPausedRequest } from '../paused'
 import { afterMs, frameMs } from '../task-queue'
 import type { TaskQueue } from '../task-queue'
 import { alignOnPause, notYetUp } from './align-on-pause'
@@ -55,7 +55,7 @@ export async function takeRequest(asked: Request, parts: LiveParts): Promise<Req
   return parts.queue.run(() => carried)
 }
 
-/** While time is stopped, requests run one at a time. Crashes and client commands do not wait. */
+/** While time is paused, requests run one at a time. Crashes and client commands do not wait. */
 function isInTurn(request: Request, { perMille }: World): boolean {
   return perMille === 0 && isAwaited(request)
 }
@@ -65,24 +65,24 @@ function isAwaited(request: Request): boolean {
 }
 
 /**
- * Carries out one request on a cluster of workers. While time is stopped, it resolves when everything
+ * Carries out one request on a cluster of workers. While time is paused, it resolves when everything
  * that the request caused is folded, so that the next request sees the result.
  */
 async function carryOutLive(wanted: Request, live: LiveParts): Promise<RequestResult> {
   const { run, waits, world } = live
   waits.check()
-  // The first record says whether time is stopped.
+  // The first record says whether time is paused.
   if (isAwaited(wanted)) await waits.until(({ count }) => count > (run.header.image?.count ?? 0))
-  const isStopped = world().perMille === 0 && wanted.type !== 'play'
-  const ports = portsOf({ ...live, isStopped })
+  const isPaused = world().perMille === 0 && wanted.type !== 'play'
+  const ports = portsOf({ ...live, isPaused })
   // If the caller starts a new cluster in the same tick, refuse the request rather than leave its outcome unknown.
   await Promise.resolve()
   waits.check()
   const isPause = wanted.type === 'pause'
-  const wereNotUp = isPause && !isStopped ? notYetUp(world(), run) : []
+  const wereNotUp = isPause && !isPaused ? notYetUp(world(), run) : []
   const outcome = await carryOut(wanted, ports)
   // A move by hand has waited for each of its effects.
-  if ((isStopped || isPause) && !isStoppedRequest(wanted)) {
+  if ((isPaused || isPause) && !isPausedRequest(wanted)) {
     await run.idle()
     // If the run ends first, which also ends its operations, there is nothing left to wait for.
     await waits.caughtUp().catch(() => undefined)
@@ -92,11 +92,11 @@ async function carryOutLive(wanted: Request, live: LiveParts): Promise<RequestRe
 }
 
 interface Ports extends LiveParts, DispatchPorts {
-  /** Whether time was stopped when the request came. */
-  readonly isStopped: boolean
+  /** Whether time was paused when the request came. */
+  readonly isPaused: boolean
 }
 
-type Moment = LiveParts & Pick<Ports, 'isStopped'>
+type Moment = LiveParts & Pick<Ports, 'isPaused'>
 
 function portsOf(live: Moment): Ports {
   const { run, waits } = live
@@ -114,7 +114,7 @@ function portsOf(live: Moment): Ports {
     },
     async ask(server, ask) {
       const answer = waits.answered(server, ask)
-      // While time is stopped, wait until the server's write has landed too, so that the next scenario
+      // While time is paused, wait until the server's write has landed too, so that the next scenario
       // line finds it done.
       const [outcome] = await Promise.all([answer, order(live, server, { type: 'ask', ask })])
       return outcome
@@ -138,7 +138,7 @@ function portsOf(live: Moment): Ports {
 }
 
 async function order(
-  { run, waits, world, isStopped }: Moment,
+  { run, waits, world, isPaused }: Moment,
   server: ServerId,
   given: HostOrder,
 ): Promise<void> {
@@ -146,7 +146,7 @@ async function order(
   await run.order(server, given)
   await waits.caughtUp()
   // A server that cannot go on is ended, which is also an effect of the order.
-  if (isStopped && !wasEnding) await waits.until(({ servers }) => !isEnding(servers[server]))
+  if (isPaused && !wasEnding) await waits.until(({ servers }) => !isEnding(servers[server]))
 }
 
 function isEnding(slot: ServerSlot | undefined): boolean {
@@ -187,14 +187,14 @@ async function carryOut(request: Request, ports: Ports): Promise<RequestResult> 
   if (request.type === 'pause' || request.type === 'play' || request.type === 'setSpeed') {
     ports.setSpeed(request)
     await ports.waits.caughtUp()
-  } else if (request.type === 'drop' && !ports.isStopped) await drop(request.message, ports)
+  } else if (request.type === 'drop' && !ports.isPaused) await drop(request.message, ports)
   else await dispatch(request, ports)
   return accepted
 }
 
 async function setLinks(links: LinkRules, ports: Ports): Promise<void> {
   const { run, waits } = ports
-  if (!ports.isStopped) return run.setLinks(links)
+  if (!ports.isPaused) return run.setLinks(links)
   await ports.record({ type: 'links', links, at: run.now() })
   run.keepLinks(links)
   await waits.caughtUp()
@@ -204,7 +204,7 @@ async function setLinks(links: LinkRules, ports: Ports): Promise<void> {
 async function configure(changed: Configured, ports: Ports): Promise<void> {
   const { run } = ports
   await ports.keepOptions(changed)
-  if (!ports.isStopped) return run.configure(changed.options, changed.rules)
+  if (!ports.isPaused) return run.configure(changed.options, changed.rules)
   run.keepOptions(changed.options, changed.rules)
   await ports.record({ type: 'options', ...changed, at: run.now() })
   await orderInTurn({ type: 'configure', ...changed }, ports)
@@ -226,7 +226,7 @@ async function drop(id: MessageId, ports: Ports): Promise<void> {
     isGone === false &&
     !flying.isStray &&
     !flying.isHeld &&
-    !run.isStanding() &&
+    !run.isPaused() &&
     run.now() < flying.due
   if (!isEarly) throw new RequestError('That message has already arrived.')
   await afterMs(frameMs)

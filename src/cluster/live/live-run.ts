@@ -27,7 +27,7 @@ export interface LiveRun {
   /** Registers a new server, which can then be booted. */
   addServer(server: ServerId): void
   /**
-   * Sends an order to a running server. Resolves when it is done; while time is stopped, also everything that
+   * Sends an order to a running server. Resolves when it is done; while time is paused, also everything that
    * follows from it.
    */
   order(server: ServerId, order: HostOrder): Promise<void>
@@ -36,7 +36,7 @@ export interface LiveRun {
   record(record: PageRecord): void
   /** The latest time that any clock of the run shows, once all threads have started. */
   latestShown(): Promise<Micros>
-  /** Sets the world's clock, which must be stopped. */
+  /** Sets the world's clock, which must be paused. */
   setTime(at: Micros): void
   /** Resolves once a server's thread has started and its state is loaded. */
   ready(server: ServerId): Promise<void>
@@ -44,8 +44,8 @@ export interface LiveRun {
   retire(server: ServerId): void
   /** The running server, or null while it is down. */
   live(server: ServerId): LiveServer | null
-  /** Whether time is stopped. */
-  isStanding(): boolean
+  /** Whether time is paused. */
+  isPaused(): boolean
   setSpeed(perMille: number): void
   /** Sets the rate of a server's own clock, now and after each restart. */
   setRate(server: ServerId, ratePerMille: number): Promise<void>

@@ -47,7 +47,7 @@ export function startLiveRun(started: LiveRunOptions): LiveRun {
     record: recorder.record,
     latestShown: () => latestShown(run),
     setTime: (at) => setClocks(run, at),
-    isStanding: () => run.mapping.perMille === 0,
+    isPaused: () => run.mapping.perMille === 0,
     setSpeed(perMille) {
       const at = clock.now()
       recorder.record({ type: 'speed', perMille, at })

@@ -14,7 +14,7 @@ const slice = 8
 
 /**
  * Folds the recorder's batches within the time of each frame, and notifies subscribers at most once a frame; while
- * time stands, at once. It asks for the next batch only when the last one is folded; the recorder may then send a
+ * time is paused, at once. It asks for the next batch only when the last one is folded; the recorder may then send a
  * checkpoint to continue from.
  */
 export function foldForPage(

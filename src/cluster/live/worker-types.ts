@@ -18,7 +18,7 @@ export interface StartServer {
   /** The prefix of the run's channel names. */
   readonly network: string
   readonly clock: ClockMapping
-  /** The messages that waited for the server while time was stopped or it was down: see `inboxOf`. */
+  /** The messages that waited for the server while time was paused or it was down: see `inboxOf`. */
   readonly inbox: readonly Envelope[]
 }
 

@@ -10,7 +10,7 @@ import { createTaskQueue } from '../task-queue'
 import { startSimulatedRun } from './simulated-run'
 
 /**
- * A cluster whose time is always stopped. It runs the same hosts as the workers do, but in one thread
+ * A cluster whose time is always paused. It runs the same hosts as the workers do, but in one thread
  * on simulated ports. Every request is carried out at once, and its effects are folded before it
  * returns.
  */
@@ -67,7 +67,7 @@ export function openSimulatedCluster(header: RunHeader): Cluster {
   }
 }
 
-/** The header of a run that continues from an image, with stopped time. */
+/** The header of a run that continues from an image, with paused time. */
 function headerAfter(image: World, header: RunHeader): RunHeader {
   const { seed, servers, spares } = image.header
   const parent = parentOf(image)

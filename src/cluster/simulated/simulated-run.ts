@@ -37,7 +37,7 @@ import { inboxOf } from '../inbox-of'
 import { createTape } from '../recorder/tape'
 import type { Tape } from '../recorder/tape'
 
-/** One run of hosts in one thread, whose time is stopped. The effects of each call are folded before it ends. */
+/** One run of hosts in one thread, whose time is paused. The effects of each call are folded before it ends. */
 export interface SimulatedRun extends DispatchPorts {
   /** Starts the clients and servers. */
   open(): void
@@ -137,7 +137,7 @@ function portsOf(run: State): DispatchPorts {
     },
     restart: async (id) => restart(run, id),
     setRate: async (id, rate) => processes.get(id)?.order((host) => host.setRate(rate)),
-    // A disk's delay has no effect while time is stopped.
+    // A disk's delay has no effect while time is paused.
     setDisk: async (id, _, isFull) => setFull(run, id, isFull),
     async addServer() {
       const id = serverId(`S${Object.keys(fold.world().servers).length + 1}`)

@@ -7,7 +7,7 @@ import type { Request } from '../../world/request'
 import { plainHeader } from '../../world/testing/header'
 import type { World } from '../../world/world'
 import type { RequestResult } from '../cluster'
-import { queueOf } from '../stopped'
+import { queueOf } from '../paused'
 import { openSimulatedCluster } from './simulated-cluster'
 
 const [s1, s2, s3] = [serverId('S1'), serverId('S2'), serverId('S3')]

@@ -43,7 +43,7 @@ export function recordForReload(
 
   async function refill(id: string, tape: Tape, first: World): Promise<void> {
     const { header, records, stood } = await cluster.recording(first.count, id, maxEvents)
-    // A fork begins with time stopped, which no record says.
+    // A fork begins with time paused, which no record says.
     const stops = first.perMille === 0 && first.count > 0 ? [...stood, first.count] : stood
     if (tape.parts.length === 1) tape.parts.unshift({ header, records: [...records], stood: stops })
     touch(id, records)

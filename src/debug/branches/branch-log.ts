@@ -1,6 +1,6 @@
 import type { RecordedStep } from '../../cluster/cluster'
 import type { WorldRecord } from '../../world/record'
-import { recordedStep, standing } from '../../world/recorded-step'
+import { recordedStep, pausedIfForked } from '../../world/recorded-step'
 import type { World } from '../../world/world'
 import { createCheckpoints, type Checkpoints } from './checkpoints'
 
@@ -118,7 +118,7 @@ function foldOn(
 ): readonly RecordedStep[] {
   let world = before
   return records.map((record) => {
-    const step = recordedStep(standing(world, stood), record)
+    const step = recordedStep(pausedIfForked(world, stood), record)
     world = step.applied.world
     return step
   })

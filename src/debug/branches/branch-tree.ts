@@ -59,7 +59,7 @@ export interface BranchTree {
    * first input.
    */
   records(id: string, after: number, until: number): Promise<readonly WorldRecord[]>
-  /** The events up to `until` after which time was stopped although no record says so. */
+  /** The events up to `until` after which time was paused although no record says so. */
   stood(id: string, until: number): Promise<readonly number[]>
   rename(id: string, name: string): void
   /** The number of worlds kept of a branch. */
@@ -75,7 +75,7 @@ interface AddedBranch {
   readonly first: World
   readonly parent: { readonly branch: string; readonly event: number } | null
   readonly read: ReadRecords
-  /** For a run from a link or a file: the events after which it says that time was stopped. */
+  /** For a run from a link or a file: the events after which it says that time was paused. */
   readonly stood?: readonly number[]
 }
 

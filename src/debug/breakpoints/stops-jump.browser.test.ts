@@ -7,7 +7,7 @@ import { s1, s2 } from '../../server/testing/servers'
 import { apply } from '../../world/apply'
 import { worldHash } from '../../world/hash'
 import { newWorld } from '../../world/new-world'
-import { standing } from '../../world/recorded-step'
+import { pausedIfForked } from '../../world/recorded-step'
 import { plainOptions } from '../../world/testing/header'
 import type { World } from '../../world/world'
 import type { DebugState, Debugger } from '../debugger'
@@ -118,7 +118,7 @@ it.each(['own', 'fork'])('a request at a hit goes on in the same branch: %s', as
   await reach(isShown)
   const { header, records, stood } = await debug.recording(happening.count)
   const end = records.reduce(
-    (world, record) => apply(standing(world, stood), record).world,
+    (world, record) => apply(pausedIfForked(world, stood), record).world,
     newWorld(header),
   )
   expect(worldHash(end)).toBe(worldHash(await debug.worldAt(end.count, debug.state().live)))

@@ -66,7 +66,7 @@ const recoveryMs = 15_000
 
 /**
  * Runs clients and faults on an empty cluster in a new branch, heals it, and judges it. The branch stays live, with time
- * stopped. Progress goes to the store.
+ * paused. Progress goes to the store.
  */
 export async function runChaos(
   cluster: Debugger,
@@ -254,7 +254,7 @@ async function send(run: Run, requests: readonly Request[]): Promise<void> {
 
 /**
  * Keeps the clients going for some world time, or until something is done. It sends nothing and doesn't return while
- * time is stopped or the past is shown, where a request would fork the run.
+ * time is paused or the past is shown, where a request would fork the run.
  */
 async function wait(run: Run, ms: number, isDone: () => boolean): Promise<void> {
   const { cluster } = run

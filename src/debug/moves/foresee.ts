@@ -9,7 +9,7 @@ import type { Request } from '../../world/request'
 import type { World } from '../../world/world'
 
 /**
- * The events that a request would cause at this moment if time was stopped. The same hosts run it on simulated
+ * The events that a request would cause at this moment if time was paused. The same hosts run it on simulated
  * ports. Rejects if the request would be refused.
  */
 export async function foresee(world: World, request: Request): Promise<readonly RecordedStep[]> {
@@ -52,7 +52,7 @@ export function lengthOfSame(
   return place
 }
 
-/** Events about the run itself: that time is stopped at its beginning, and the hashes of its servers. */
+/** Events about the run itself: that time is paused at its beginning, and the hashes of its servers. */
 function isAside(step: RecordedStep | undefined): boolean {
   const type = step?.record.type
   return type === 'hash' || type === 'speed'

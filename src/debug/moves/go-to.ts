@@ -6,7 +6,7 @@ import type { DebuggerContext } from '../debugger-context'
 export interface Travel {
   goTo(event: number, branch?: string): Promise<void>
   backToPresent(): void
-  /** From here on, world time is stopped in the view. */
+  /** From here on, world time is paused in the view. */
   standStill(): Promise<void>
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
-import { queueOf } from '../../cluster/stopped'
+import { queueOf } from '../../cluster/paused'
 import { toldCluster } from '../../cluster/testing/told-cluster'
 import type { ToldCluster } from '../../cluster/testing/told-cluster'
 import { digest } from '../../lib/digest'

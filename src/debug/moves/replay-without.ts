@@ -128,7 +128,7 @@ async function again(request: Request, then: World, paused: PausedCluster): Prom
   }
 }
 
-/** A cluster whose time is stopped, and its world. */
+/** A cluster whose time is paused, and its world. */
 interface PausedCluster {
   world(): World
   give(request: Request): Promise<void>

@@ -79,13 +79,13 @@ export interface CodedBranches {
   readonly beside: BesideBranch | null
 }
 
-/** Codes the events at which time was stopped, and the description of the branch beside the run. */
+/** Codes the events at which time was paused, and the description of the branch beside the run. */
 export function codeBranches(
   coder: Coder,
   first: number,
   run: Pick<SharedRun, 'stood' | 'beside'> | null,
 ): CodedBranches {
-  const stood = codeStood(coder, first, run?.stood ?? null)
+  const stood = codePauses(coder, first, run?.stood ?? null)
   const given = run?.beside ?? null
   const flags = run === null ? null : given === null ? 0 : flagsOf(given)
   const read = coder.count(flags)
@@ -95,7 +95,7 @@ export function codeBranches(
   const isShown = (read & 2) !== 0
   const isFirst = (read & 4) !== 0
   const found = { name, parting, isShown, isFirst, records: [], hash: NaN }
-  return { stood, beside: { ...found, stood: codeStood(coder, parting, given?.stood ?? null) } }
+  return { stood, beside: { ...found, stood: codePauses(coder, parting, given?.stood ?? null) } }
 }
 
 function flagsOf({ isShown, isFirst }: BesideBranch): number {
@@ -103,7 +103,7 @@ function flagsOf({ isShown, isFirst }: BesideBranch): number {
 }
 
 /** Each event as its distance from the one before. */
-function codeStood(
+function codePauses(
   coder: Coder,
   first: number,
   given: readonly number[] | null,
@@ -117,5 +117,5 @@ function codeStood(
   })
 }
 
-/** The most events at which time was stopped, one for each fork that a branch descends from. */
+/** The most events at which time was paused, one for each fork that a branch descends from. */
 export const maxPauses = 1000

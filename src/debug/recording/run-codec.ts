@@ -3,7 +3,7 @@ import { apply } from '../../world/apply'
 import { worldHash } from '../../world/hash'
 import { newWorld } from '../../world/new-world'
 import type { RunHeader, WorldRecord } from '../../world/record'
-import { standing } from '../../world/recorded-step'
+import { pausedIfForked } from '../../world/recorded-step'
 import type { World } from '../../world/world'
 import {
   DecodeError,
@@ -115,7 +115,7 @@ function* writeRecords(
   let scene = begin
   let parted = begin
   for (const [i, record] of records.entries()) {
-    const before = stoodStill(scene, stood)
+    const before = withRecordedPause(scene, stood)
     for (const byte of recordBytes(writer, before, record, isLong)) bytes.push(byte)
     scene = sceneAfter(before, record, apply(before.world, record).world)
     if (isChecked(i)) bytes.push(checkOf(scene.world))
@@ -219,7 +219,7 @@ function* readRecords(
   while (records.length < length) {
     if (reader.isAtEnd()) return read('cutOff')
     try {
-      const before = stoodStill(scene, stood)
+      const before = withRecordedPause(scene, stood)
       const record = readRecord(packed(codeRecord(reader, before, null)))
       if (record === null) return read('damaged')
       const applied = apply(before.world, record)
@@ -236,8 +236,8 @@ function* readRecords(
   return read(null)
 }
 
-function stoodStill(scene: Scene, stood: readonly number[]): Scene {
-  const world = standing(scene.world, stood)
+function withRecordedPause(scene: Scene, stood: readonly number[]): Scene {
+  const world = pausedIfForked(scene.world, stood)
   return world === scene.world ? scene : { ...scene, world }
 }
 

@@ -17,7 +17,7 @@ import {
 } from './shared-run'
 import type { BesideBranch, SharedRun, Extents, Opened, Progress } from './shared-run'
 import { readHeader } from './state-schemas'
-import { readBeside, readBreakpoints, readSelection, readStage, readStood } from './view-schema'
+import { readBeside, readBreakpoints, readSelection, readStage, readPauses } from './view-schema'
 
 /**
  * The latest version of `.raftrun.json`: see docs/reference/run-format.md. Version 1 has a single branch, and is
@@ -209,7 +209,7 @@ function viewOf(
   return {
     ...(failure !== null && { failure }),
     ...placeOf(extents, head['moment'], typeof hash === 'string' ? readHash(hash) : NaN),
-    stood: readStood(head['stood']),
+    stood: readPauses(head['stood']),
     name: readName(head['name']),
     selection: readSelection(head['selection']),
     stage: readStage(head['stage']),

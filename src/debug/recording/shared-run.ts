@@ -11,7 +11,7 @@ export interface SharedRun {
   readonly header: RunHeader
   /** From the first input on. They may include hashes. */
   readonly records: readonly WorldRecord[]
-  /** The events after which time was stopped although no record says so, because a fork began there. */
+  /** The events after which time was paused although no record says so, because a fork began there. */
   readonly stood: readonly number[]
   /** The name that the user gave the branch; null if none. */
   readonly name: string | null

@@ -3,7 +3,7 @@ import { apply } from '../../world/apply'
 import { worldHash } from '../../world/hash'
 import { newWorld } from '../../world/new-world'
 import type { WorldRecord } from '../../world/record'
-import { standing } from '../../world/recorded-step'
+import { pausedIfForked } from '../../world/recorded-step'
 import type { World } from '../../world/world'
 import { firstEventOf } from './shared-run'
 import type { BesideBranch, SharedRun, Progress } from './shared-run'
@@ -122,7 +122,7 @@ function* fold(
   let done = 0
   for (const record of records) {
     try {
-      const applied = apply(standing(world, stood), record)
+      const applied = apply(pausedIfForked(world, stood), record)
       world = applied.world
       if (applied.divergence !== null) doubt ??= { event: world.count, why: applied.divergence }
       if (world.count === moment) atMoment = worldHash(world)

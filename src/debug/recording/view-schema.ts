@@ -51,8 +51,8 @@ const beside = v.object({
   name: v.optional(v.unknown()),
 })
 
-/** The events at which time was stopped; none if the value is invalid. */
-export function readStood(value: unknown): readonly number[] {
+/** The events at which time was paused; none if the value is invalid. */
+export function readPauses(value: unknown): readonly number[] {
   return v.is(stood, value) ? value : []
 }
 

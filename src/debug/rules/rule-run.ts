@@ -1,6 +1,6 @@
 import type { RecordedStep } from '../../cluster/cluster'
 import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
-import { queueOf } from '../../cluster/stopped'
+import { queueOf } from '../../cluster/paused'
 import type { Rules } from '../../raft/index'
 import { parseScenario } from '../../scenario/language/parse'
 import { ruleScenarios } from '../../scenario/rules/rule-scenarios'

@@ -1,7 +1,7 @@
 import { createCheckedFold } from '../../check/checked-fold'
 import { yieldToBrowser } from '../../cluster/task-queue'
 import { newWorld } from '../../world/new-world'
-import { standing } from '../../world/recorded-step'
+import { pausedIfForked } from '../../world/recorded-step'
 import type { World } from '../../world/world'
 import { freeName } from '../branches/branch-names'
 import type { BranchTree } from '../branches/branch-tree'
@@ -39,7 +39,7 @@ export async function openRun(
   const id = freeId(tree, `${branch}/beside`)
   const parent = { branch, event: parting }
   const other = { ...beside, id, name: nameOf(beside.name), header: { ...known, run: id }, parent }
-  const first = { ...standing(left, beside.stood), header: { ...left.header, run: id } }
+  const first = { ...pausedIfForked(left, beside.stood), header: { ...left.header, run: id } }
   await add(tree, first, other, (done) => report(run.records.length + done, whole))
   await compare(id, beside.isShown)
   return { branch, beside: id }

@@ -5,7 +5,7 @@ import { defaultRaftOptions, productionElections } from '../../raft/index'
 import { requestReader } from '../../scenario/from-run/requests-in'
 import { worldHash } from '../../world/hash'
 import { newWorld } from '../../world/new-world'
-import { recordedStep, standing } from '../../world/recorded-step'
+import { recordedStep, pausedIfForked } from '../../world/recorded-step'
 import type { RecordedStep } from '../../world/recorded-step'
 import { isSubmitted } from '../../world/request'
 import type { Request } from '../../world/request'
@@ -20,7 +20,7 @@ import { shareAsLink } from './share-run'
 /**
  * Writes a run as a Playwright test with the kit of `raft-playground/playwright`. While time ran, it repeats what the
  * person did, under the same leaders. What was done step by step begins from a link to the moment at which time was
- * stopped, so that every message is there again.
+ * paused, so that every message is there again.
  */
 export async function testOfRun(
   run: SharedRun,
@@ -46,7 +46,7 @@ export async function testOfRun(
     }
   }
   for (const record of records) {
-    const before = standing(world, stood)
+    const before = pausedIfForked(world, stood)
     await changeDisks(before)
     const step = recordedStep(before, record)
     ;({ world } = step.applied)
@@ -55,7 +55,7 @@ export async function testOfRun(
     )
     // A test's cluster runs already, unless it has opened a link.
     const isNeeded = requests.some(
-      ({ type }) => (type !== 'play' && type !== 'advance') || draft.mode === 'stopped',
+      ({ type }) => (type !== 'play' && type !== 'advance') || draft.mode === 'paused',
     )
     if (isNeeded) {
       await prepare(draft, before)
@@ -63,13 +63,13 @@ export async function testOfRun(
     }
     writeAnswers(draft, step)
   }
-  const last = standing(world, stood)
+  const last = pausedIfForked(world, stood)
   await changeDisks(last)
   // The last election may have ended after the last request.
   await prepare(
     draft,
     last,
-    draft.mode === 'stopped' || (draft.mode === 'new' && last.perMille === 0),
+    draft.mode === 'paused' || (draft.mode === 'new' && last.perMille === 0),
   )
   return written([...draft.lines, ...expectations(draft, world)])
 }
@@ -79,7 +79,7 @@ interface Draft {
   readonly run: SharedRun
   readonly lines: string[]
   leader: string | null
-  mode: 'new' | 'running' | 'stopped'
+  mode: 'new' | 'running' | 'paused'
   /** The commands without an answer, by client and serial number. */
   readonly pending: Map<string, PendingCommand>
   /** The keys that commands have named. */
@@ -97,23 +97,19 @@ interface PendingCommand {
 }
 
 /** Writes the lines that bring the test's cluster to where the recorded one is. */
-async function prepare(
-  draft: Draft,
-  world: World,
-  isStopped = world.perMille === 0,
-): Promise<void> {
+async function prepare(draft: Draft, world: World, isPaused = world.perMille === 0): Promise<void> {
   const { run, lines, mode } = draft
   const leader = leaderOf(world)
-  if (isStopped ? mode !== 'stopped' : mode === 'new' && !beginsEmpty(run)) {
+  if (isPaused ? mode !== 'paused' : mode === 'new' && !beginsEmpty(run)) {
     lines.push(`await cluster.open(${literal(await sourceOf(run, world))})`)
     lines.push(...[...draft.disks.values()].map((request) => lineFor(request, world)))
-    if (!isStopped) lines.push('await cluster.play()')
+    if (!isPaused) lines.push('await cluster.play()')
     draft.pending.clear()
   } else if (mode === 'new') lines.push(...setupLines(run.header))
-  if (!isStopped && leader !== null && leader !== draft.leader)
+  if (!isPaused && leader !== null && leader !== draft.leader)
     lines.push(`await cluster.elect('${leader}')`)
   draft.leader = leader ?? draft.leader
-  draft.mode = isStopped ? 'stopped' : 'running'
+  draft.mode = isPaused ? 'paused' : 'running'
 }
 
 function beginsEmpty({ header, records }: SharedRun): boolean {
@@ -224,15 +220,15 @@ function writeAnswers({ lines, pending }: Draft, { record, applied }: RecordedSt
 }
 
 /** Whether a person asked for this, not a clock or the network. */
-function isByPerson(request: Request, { record }: RecordedStep, isStopped: boolean): boolean {
-  if (isStopped) return request.type !== 'pause'
+function isByPerson(request: Request, { record }: RecordedStep, isPaused: boolean): boolean {
+  if (isPaused) return request.type !== 'pause'
   switch (request.type) {
     case 'deliver':
     case 'drop':
     case 'advance':
     case 'wake':
     case 'setSpeed':
-    // A link to the stopped moment comes next, or nothing.
+    // A link to the paused moment comes next, or nothing.
     case 'pause':
       return false
     case 'timeout':

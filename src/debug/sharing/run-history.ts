@@ -7,7 +7,7 @@ import type { ClientHistory } from '../../check/linearizability/client-history'
 import { flatHistory } from '../../check/linearizability/history'
 import type { HistoryOperation } from '../../check/linearizability/history'
 import { newWorld } from '../../world/new-world'
-import { recordedStep, standing } from '../../world/recorded-step'
+import { recordedStep, pausedIfForked } from '../../world/recorded-step'
 import type { Recorded } from '../debugger'
 
 /** What clients asked and saw in a run. The values that it began with come first, as puts. */
@@ -18,7 +18,7 @@ export function historyOfRun(
   let world = newWorld(header)
   let history = clientHistoryFrom(world, localReads)
   for (const record of records) {
-    const step = recordedStep(standing(world, stood), record)
+    const step = recordedStep(pausedIfForked(world, stood), record)
     ;({ world } = step.applied)
     history = foldClients(history, step)
   }

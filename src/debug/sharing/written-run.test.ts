@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import { RequestError } from '../../cluster/cluster'
 import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
-import { queueOf } from '../../cluster/stopped'
+import { queueOf } from '../../cluster/paused'
 import { drawLively } from '../../cluster/testing/lively-requests'
 import { toldCluster } from '../../cluster/testing/told-cluster'
 import { drawInteger, randomFrom } from '../../lib/random'

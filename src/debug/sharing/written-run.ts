@@ -3,7 +3,7 @@ import type { RecordedStep } from '../../cluster/cluster'
 import { scenarioOf } from '../../scenario/from-run/run-from'
 import type { WrittenScenario } from '../../scenario/from-run/run-from'
 import { newWorld } from '../../world/new-world'
-import { recordedStep, standing } from '../../world/recorded-step'
+import { recordedStep, pausedIfForked } from '../../world/recorded-step'
 import type { Debugger } from '../debugger'
 
 /** The number of records folded before the page gets the thread back. */
@@ -25,7 +25,7 @@ export async function writtenRun(
   let world = first
   for (const [i, record] of records.slice(0, maxRecords).entries()) {
     if (i % recordsPerYield === 0) await yieldToPage(0)
-    const step = recordedStep(standing(world, stood), record)
+    const step = recordedStep(pausedIfForked(world, stood), record)
     world = step.applied.world
     steps.push(step)
   }

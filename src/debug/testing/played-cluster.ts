@@ -7,7 +7,7 @@ import type { World } from '../../world/world'
 
 /**
  * Replays a recorded run as if it was live, either event by event or in jumps, as for a page that has fallen
- * behind. Time can be stopped.
+ * behind. Time can be paused.
  */
 export interface PlayedCluster extends Cluster {
   /** Replays the next `count` events. */

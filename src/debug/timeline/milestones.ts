@@ -65,7 +65,7 @@ export function atOf({ samples, first, last }: Timeline, event: number): number 
   return Math.round(before.at + part * (after.at - before.at))
 }
 
-/** The last event at or before a world time. While time is stopped, many events have the same time. */
+/** The last event at or before a world time. While time is paused, many events have the same time. */
 export function eventAt({ samples, first, last }: Timeline, time: number): number {
   if (time >= last.at) return last.event
   const next = countAt(samples, time)

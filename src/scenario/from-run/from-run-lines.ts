@@ -1,4 +1,4 @@
-import { queueOf, heldIn } from '../../cluster/stopped'
+import { queueOf, heldIn } from '../../cluster/paused'
 import { get } from '../../lib/persistent-map'
 import { micros } from '../../raft/index'
 import type { ServerId } from '../../raft/index'

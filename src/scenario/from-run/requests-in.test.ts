@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
-import { queueOf } from '../../cluster/stopped'
+import { queueOf } from '../../cluster/paused'
 import { drawLively } from '../../cluster/testing/lively-requests'
 import { toldCluster } from '../../cluster/testing/told-cluster'
 import { randomFrom } from '../../lib/random'

@@ -1,6 +1,6 @@
 import type { RecordedStep } from '../../cluster/cluster'
 import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
-import { queueOf } from '../../cluster/stopped'
+import { queueOf } from '../../cluster/paused'
 import { shortened } from '../../explain/words'
 import { emptyMap, get, set } from '../../lib/persistent-map'
 import { micros, serverId } from '../../raft/index'

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 
 import { expect, it } from 'vitest'
 
-import { heldIn, queueOf } from '../../cluster/stopped'
+import { heldIn, queueOf } from '../../cluster/paused'
 import { entries } from '../../lib/persistent-map'
 import { entriesBetween, firstIndex, lastIndex } from '../../raft/index'
 import type { ServerSlot, World } from '../../world/world'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
-import { queueOf } from '../../cluster/stopped'
+import { queueOf } from '../../cluster/paused'
 import { entriesBetween, firstIndex, lastIndex } from '../../raft/index'
 import type { RaftNode } from '../../raft/index'
 import type { World } from '../../world/world'

@@ -1,5 +1,5 @@
 import { RequestError } from '../../cluster/cluster'
-import { heldIn, queueOf } from '../../cluster/stopped'
+import { heldIn, queueOf } from '../../cluster/paused'
 import { unreachable } from '../../lib/assert'
 import type { Micros, ServerId } from '../../raft/index'
 import type { DiskFault, SingleDiskFault } from '../../server/disk-fault'

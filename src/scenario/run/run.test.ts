@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 
 import type { Cluster } from '../../cluster/cluster'
 import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
-import { queueOf } from '../../cluster/stopped'
+import { queueOf } from '../../cluster/paused'
 import { serverId } from '../../raft/index'
 import { newWorld } from '../../world/new-world'
 import type { World } from '../../world/world'

@@ -1,7 +1,7 @@
 import { RequestError } from '../../cluster/cluster'
 import type { Cluster, ClusterEvent, RecordedStep } from '../../cluster/cluster'
 import { optionsConflict } from '../../cluster/reload/settings'
-import { queueOf } from '../../cluster/stopped'
+import { queueOf } from '../../cluster/paused'
 import type { Request } from '../../world/request'
 import type { World } from '../../world/world'
 import { defaultScenarioOptions, withOptions } from '../language/options'

@@ -1,4 +1,4 @@
-import { queueOf } from '../../cluster/stopped'
+import { queueOf } from '../../cluster/paused'
 import { entriesBetween, firstIndex, lastIndex } from '../../raft/index'
 import { isLinked } from '../../world/partition'
 import { logOf } from '../../world/queries'

@@ -1,4 +1,4 @@
-import { isStoppedRequest } from '../../cluster/stopped'
+import { isPausedRequest } from '../../cluster/paused'
 import type { DiskChange, Debugger } from '../../debug/debugger'
 import type { Request } from '../../world/request'
 import { useStores } from '../parts/stores'
@@ -16,7 +16,7 @@ export async function endFault(
   requests: readonly Request[],
   isRunning: boolean,
 ): Promise<void> {
-  const pauses = isRunning && cluster.state().moment === null && requests.some(isStoppedRequest)
+  const pauses = isRunning && cluster.state().moment === null && requests.some(isPausedRequest)
   if (pauses) await cluster.request({ type: 'pause' })
   try {
     for (const request of requests) await cluster.request(request)

@@ -11,7 +11,7 @@ import { extendTimeline, newTimeline } from '../../debug/timeline/timeline'
 import { count } from '../../explain/words'
 import { emptyMap } from '../../lib/persistent-map'
 import { newWorld } from '../../world/new-world'
-import { recordedStep, standing } from '../../world/recorded-step'
+import { recordedStep, pausedIfForked } from '../../world/recorded-step'
 import { shape, xmlOf } from '../parts/svg-file'
 import { bandsOf } from './history-bands'
 import type { Band } from './history-bands'
@@ -57,7 +57,7 @@ export function runHistorySvg({ header, records, stood }: Recorded, isReplayExac
   let clients = clientHistoryFrom(world)
   let timeline = newTimeline(world)
   for (const record of records) {
-    const step = recordedStep(standing(world, stood), record)
+    const step = recordedStep(pausedIfForked(world, stood), record)
     ;({ world } = step.applied)
     clients = foldClients(clients, step)
     timeline = extendTimeline(timeline, step)

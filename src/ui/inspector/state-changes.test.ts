@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 
-import { queueOf } from '../../cluster/stopped'
+import { queueOf } from '../../cluster/paused'
 import { toldCluster } from '../../cluster/testing/told-cluster'
 import { stateChanges } from '../../explain/state-changes'
 import { s1 } from '../../server/testing/servers'

@@ -1,4 +1,4 @@
-import { heldIn, queueOf } from '../../cluster/stopped'
+import { heldIn, queueOf } from '../../cluster/paused'
 import type { Debugger } from '../../debug/debugger'
 import { messageSummary } from '../../explain/messages'
 import { count } from '../../explain/words'

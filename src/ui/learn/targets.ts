@@ -1,4 +1,4 @@
-import { heldIn, queueOf } from '../../cluster/stopped'
+import { heldIn, queueOf } from '../../cluster/paused'
 import { chosenBy } from '../../scenario/language/pattern'
 import type { Target } from '../../scenario/language/syntax'
 import type { Selection } from '../../store/selection-store'

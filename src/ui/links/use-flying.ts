@@ -48,17 +48,17 @@ export function useFlying(
     if (bodies.length === 0) return
     return loop.add((now, world) => {
       // Moving messages only avoid those on their own link: they would jump at every crossing.
-      const isStopped = world.perMille === 0
+      const isPaused = world.perMille === 0
       const least = isOnSlide ? slidePart : 0
-      for (const group of isStopped ? [bodies] : byLink) {
+      for (const group of isPaused ? [bodies] : byLink) {
         const boxes = group.map((body) => ({
           ...body,
           // Messages that were sent at the same time stand in the order of their queue.
           part: isCalm
             ? calmPart + body.lead
-            : Math.max(isStopped ? least + body.lead : 0, partGone(body.flight, now)),
+            : Math.max(isPaused ? least + body.lead : 0, partGone(body.flight, now)),
         }))
-        const points = placeFlights(boxes, isStopped ? discs : [])
+        const points = placeFlights(boxes, isPaused ? discs : [])
         group.forEach(({ flight, style }, i) => {
           const { x = 0, y = 0 } = points[i] ?? {}
           style.transform = `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`

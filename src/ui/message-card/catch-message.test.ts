@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 
 import type { Cluster } from '../../cluster/cluster'
 import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
-import { queueOf } from '../../cluster/stopped'
+import { queueOf } from '../../cluster/paused'
 import { s1 } from '../../server/testing/servers'
 import { plainHeader } from '../../world/testing/header'
 import { openStores } from '../parts/stores'

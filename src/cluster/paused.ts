@@ -15,8 +15,8 @@ import type { Asking, Request } from '../world/request'
 import type { InFlight, ServerSlot, World } from '../world/world'
 import { RequestError } from './cluster'
 
-/** Requests that are possible only while time is stopped. */
-export type StoppedRequest = Extract<
+/** Requests that are possible only while time is paused. */
+export type PausedRequest = Extract<
   Request,
   {
     readonly type:
@@ -33,11 +33,11 @@ export type StoppedRequest = Extract<
   }
 >
 
-export function isStoppedRequest(request: Request): request is StoppedRequest {
-  return stoppedTypes.includes(request.type)
+export function isPausedRequest(request: Request): request is PausedRequest {
+  return pausedTypes.includes(request.type)
 }
 
-const stoppedTypes: readonly Request['type'][] = [
+const pausedTypes: readonly Request['type'][] = [
   'deliver',
   'hold',
   'release',
@@ -50,8 +50,8 @@ const stoppedTypes: readonly Request['type'][] = [
   'wake',
 ]
 
-/** A cluster whose time is stopped. One thing happens to it at a time, and is folded before the next. */
-export interface StoppedPorts {
+/** A cluster whose time is paused. One thing happens to it at a time, and is folded before the next. */
+export interface PausedPorts {
   world(): World
   /** Sends an order to a server's host. Resolves when everything that follows from it is folded. */
   order(server: ServerId, order: HostOrder): Promise<void>
@@ -62,10 +62,10 @@ export interface StoppedPorts {
 }
 
 /**
- * Carries out one request while time is stopped. It reads what is in flight, waiting or due from the fold and
+ * Carries out one request while time is paused. It reads what is in flight, waiting or due from the fold and
  * never from a channel, so that a live cluster and a simulated one cannot differ.
  */
-export async function obeyStopped(request: StoppedRequest, ports: StoppedPorts): Promise<void> {
+export async function carryOutPaused(request: PausedRequest, ports: PausedPorts): Promise<void> {
   const world = ports.world()
   if (world.perMille !== 0) throw new RequestError('Pause first.')
   const { at } = world
@@ -118,7 +118,7 @@ export async function obeyStopped(request: StoppedRequest, ports: StoppedPorts):
 /**
  * Makes the earliest possible event happen, at the time at which it would have happened by itself.
  */
-async function stepOn(ports: StoppedPorts): Promise<void> {
+async function stepOn(ports: PausedPorts): Promise<void> {
   const world = ports.world()
   const choice = nextEvent(world)
   if (choice === null) throw new RequestError('Nothing can happen next.')
@@ -126,7 +126,7 @@ async function stepOn(ports: StoppedPorts): Promise<void> {
   if (at > world.at) await ports.record({ type: 'advance', at })
   if (request.type === 'timeout')
     return ports.order(request.server, { type: 'timeout', timer: request.timer })
-  if (isStoppedRequest(request)) return obeyStopped(request, ports)
+  if (isPausedRequest(request)) return carryOutPaused(request, ports)
 }
 
 /** The message for a client request that the user made by hand. */
@@ -153,7 +153,7 @@ export function registrationByHand({ client, server, limit }: Registering): Clie
 type Registering = Extract<Request, { readonly type: 'register' }>
 
 /** Delivers a message. It is lost if its link is cut or its receiver is down at that moment. */
-async function deliver(flying: InFlight, ports: StoppedPorts): Promise<void> {
+async function deliver(flying: InFlight, ports: PausedPorts): Promise<void> {
   const { id, due, to, message } = flying
   const world = ports.world()
   const sentence = whyNotDelivered(flying, world)
@@ -169,21 +169,21 @@ async function deliver(flying: InFlight, ports: StoppedPorts): Promise<void> {
 async function lose(
   { id, to }: InFlight,
   reason: DiscardReason,
-  ports: StoppedPorts,
+  ports: PausedPorts,
 ): Promise<void> {
   await forget(id, to, ports)
   return ports.record({ type: 'discard', message: id, at: ports.world().at, reason })
 }
 
 /** Removes a message from its receiver's inbox, so that it does not arrive when time goes on. */
-async function forget(id: MessageId, to: InFlight['to'], ports: StoppedPorts): Promise<void> {
+async function forget(id: MessageId, to: InFlight['to'], ports: PausedPorts): Promise<void> {
   const order = { type: 'forget', message: id } as const
   if (!isServer(to)) await ports.orderClient(to, order)
   else if (ports.world().servers[to]?.server !== null) await ports.order(to, order)
 }
 
 /** Puts a message into its receiver's inbox, so that it arrives when time goes on. */
-async function putInInbox(id: MessageId, ports: StoppedPorts): Promise<void> {
+async function putInInbox(id: MessageId, ports: PausedPorts): Promise<void> {
   const { due, to, message } = inFlightMessage(ports.world(), id)
   const order = { type: 'receive', envelope: { id, due, message } } as const
   if (!isServer(to)) await ports.orderClient(to, order)

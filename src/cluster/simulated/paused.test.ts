@@ -7,12 +7,12 @@ import type { Request } from '../../world/request'
 import { plainHeader } from '../../world/testing/header'
 import type { World } from '../../world/world'
 import type { Cluster } from '../cluster'
-import { heldIn, queueOf } from '../stopped'
+import { heldIn, queueOf } from '../paused'
 import { openSimulatedCluster } from './simulated-cluster'
 
 const [s1, s2, s3] = ['S1', 'S2', 'S3'].map(serverId) as [ServerId, ServerId, ServerId]
 
-/** Three servers whose time is stopped, with short functions to send requests and to read the state. */
+/** Three servers whose time is paused, with short functions to send requests and to read the state. */
 function setUp() {
   const cluster = openSimulatedCluster(plainHeader)
   const seen = watch(cluster)

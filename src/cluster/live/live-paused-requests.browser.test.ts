@@ -7,7 +7,7 @@ import type { Request } from '../../world/request'
 import type { World } from '../../world/world'
 import type { Cluster, RequestResult } from '../cluster'
 import { openSimulatedCluster } from '../simulated/simulated-cluster'
-import { queueOf } from '../stopped'
+import { queueOf } from '../paused'
 import { openRealCluster } from '../testing/real-cluster'
 
 const [s1, s2, s3] = [serverId('S1'), serverId('S2'), serverId('S3')]
@@ -29,7 +29,7 @@ function leadersIn({ servers }: World): readonly string[] {
   )
 }
 
-/** Real workers, channels and databases, while time is stopped. */
+/** Real workers, channels and databases, while time is paused. */
 describe('real workers while time stands', () => {
   let cluster: Cluster
   let world: World
