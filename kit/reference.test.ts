@@ -14,8 +14,8 @@ const kitParts = [
   ['Fixtures', 'kit/playwright/index.ts', 'interface ClusterFixtures {'],
   ['`cluster`: commands', 'src/api/requests-by-name.ts', 'interface Commands<Answer> {'],
   ['`cluster`: faults', 'kit/playwright/faults.ts', 'interface Faults {'],
-  ['`cluster`: servers', 'kit/playwright/servers.ts', 'interface Finding {'],
-  ['`cluster`: the whole', 'kit/playwright/cluster.ts', '    Finding {'],
+  ['`cluster`: servers', 'kit/playwright/servers.ts', 'interface ServerFinder {'],
+  ['`cluster`: the whole', 'kit/playwright/cluster.ts', '    ServerFinder {'],
   [
     '`cluster`: messages, while time is stopped',
     'kit/playwright/cluster.ts',

@@ -19,7 +19,7 @@ import { install, root, run } from './install.mjs'
  * IndexedDB in memory. To run only some parts, name them: `npm run bench -- commits start`.
  *
  * @typedef {import('../src/bench/report').Report} Report
- * @typedef {import('../src/bench/report').Finding} Finding
+ * @typedef {import('../src/bench/report').Measurement} Measurement
  * @typedef {import('playwright').BrowserContext} BrowserContext
  */
 const dist = join(root, 'node_modules', '.cache', 'bench')
@@ -86,7 +86,7 @@ async function measure(wanted) {
  * @param {readonly string[]} wanted
  */
 async function measureParts(context, address, wanted) {
-  /** @type {Finding[]} */
+  /** @type {Measurement[]} */
   const all = []
   for (const [name, part] of Object.entries(parts)) {
     if (wanted.length > 0 && !wanted.some((word) => name.startsWith(word))) continue
@@ -115,7 +115,7 @@ function load() {
     .join(', ')
 }
 
-/** @param {Finding} finding */
+/** @param {Measurement} finding */
 function findingLine({ what, measured, aim, isMet }) {
   return `${isMet ? '✓' : '✗'} ${what}: ${measured} (aim: ${aim})`
 }

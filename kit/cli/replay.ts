@@ -33,9 +33,9 @@ export const replay: Command<{ events?: true }> = {
 
 export async function replayReport(input: Input, events = false): Promise<Report> {
   const { run, complaints: damage, lacksHash } = await openRun(input)
-  const main = judgeRun(run, input)
+  const main = checkRun(run, input)
   const otherBranch = otherBranchOf(run)
-  const other = otherBranch && judgeRun(otherBranch, input)
+  const other = otherBranch && checkRun(otherBranch, input)
   const onlyThere = (other?.violations ?? [])
     .filter(({ event }) => event > (run.beside?.parting ?? 0))
     .map((each) => ({ ...each, detail: `In the other branch: ${each.detail}` }))
@@ -107,7 +107,7 @@ export function stepsOf(
 }
 
 /** Each broken invariant once, and why the answers to clients could not be judged, if so. */
-export function judgeRun(
+export function checkRun(
   { header, records, stood }: Recorded,
   { progress }: Input,
 ): { readonly violations: readonly ViolationAt[]; readonly unknown: string | null } {

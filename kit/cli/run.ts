@@ -8,14 +8,14 @@ import { scenarioHeader } from '../../src/scenario/run/first-world'
 import { runScenario } from '../../src/scenario/run/run'
 import type { ScenarioFailure, ScenarioRun } from '../../src/scenario/run/run'
 import { transcriptText } from '../../src/scenario/run/transcript'
-import { judgePredicate } from '../../src/world/predicate/predicate-holds'
+import { evaluatePredicate } from '../../src/world/predicate/predicate-holds'
 import type { RunHeader, WorldRecord } from '../../src/world/record'
 import type { RecordedStep } from '../../src/world/recorded-step'
 import type { World } from '../../src/world/world'
 import type { Command } from './command'
 import { reportEach } from './input'
 import type { Input } from './input'
-import { judgeRun, replayReport } from './replay'
+import { checkRun, replayReport } from './replay'
 
 export const run: Command = {
   name: 'run',
@@ -77,7 +77,7 @@ async function runText(input: Input): Promise<Outcome> {
   })
   const missed = result.isWhole ? missedGoal(scenario, solution) : []
   const violations = forks
-    .flatMap((fork) => judgeRun({ ...fork, stood: [] }, input).violations)
+    .flatMap((fork) => checkRun({ ...fork, stood: [] }, input).violations)
     .filter((each, i, all) => all.findIndex(({ invariant }) => invariant === each.invariant) === i)
   return { ...result, failures: [...result.failures, ...missed], violations }
 }
@@ -96,7 +96,7 @@ function missedGoal(scenario: Scenario, solution: Solution | null): readonly Sce
   if (solution === null) return failure('A puzzle needs a `say` line before its solution.')
   const { isReached, lost } = progressIn(goal, solution.start, solution.steps)
   const needsNoMove =
-    solution.steps.length === 0 && judgePredicate(goal.condition, solution.start).holds
+    solution.steps.length === 0 && evaluatePredicate(goal.condition, solution.start).holds
   if (isReached || needsNoMove) return []
   return failure(`The solution does not reach the goal "${goal.text}". ${lost ?? ''}`.trim())
 }

@@ -20,8 +20,8 @@ import type { Faults } from './faults'
 import { call, until } from './in-page'
 import type { Load, LoadOptions } from './load'
 import { checkOptions } from './names'
-import { findingIn, oneServer, resolveRoles } from './servers'
-import type { Finding, Servers, Who } from './servers'
+import { serverFinderIn, oneServer, resolveRoles } from './servers'
+import type { ServerFinder, Servers, Who } from './servers'
 import { untilReady } from './watched'
 import type { Watched } from './watched'
 
@@ -62,7 +62,7 @@ export interface Cluster
     Omit<Actions<void>, keyof Faults | keyof Messages | ListAction>,
     Faults,
     Messages,
-    Finding {
+    ServerFinder {
   /** Starts crashed servers again from their disks. */
   restart(who: Servers): Promise<void>
   /** Lets frozen servers go on. */
@@ -113,7 +113,7 @@ export function watchedOf(cluster: Cluster): Watched {
 /** The cluster of the page that is watched now. */
 export function clusterIn(watched: Watched): Cluster {
   const { page, timeoutMs } = watched
-  const find = findingIn(page, timeoutMs)
+  const find = serverFinderIn(page, timeoutMs)
   const cluster = {
     page,
     ...requestsOf(watched, find),
@@ -150,7 +150,7 @@ export function clusterIn(watched: Watched): Cluster {
 }
 
 /** The requests of `window.raft` as steps of the test, with roles in place of servers. */
-function requestsOf(watched: Watched, find: Finding) {
+function requestsOf(watched: Watched, find: ServerFinder) {
   const { page } = watched
   const resolve = async (name: string, values: readonly unknown[]) => {
     const fields = fieldsOfRequest(name as Asked['type'])

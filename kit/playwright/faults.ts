@@ -7,7 +7,7 @@ import type { LinkRule } from '../../src/server/links'
 import { call } from './in-page'
 import { checkOptions } from './names'
 import { resolveRoles } from './servers'
-import type { Finding, Servers, Who } from './servers'
+import type { ServerFinder, Servers, Who } from './servers'
 
 /** A fault that is there until it is undone. With `await using`, that is at the end of the block. */
 export interface Fault extends AsyncDisposable {
@@ -48,11 +48,11 @@ export interface Faults {
 
 type Pair = readonly [from: string, to: string]
 
-export function faultsOf(page: Page, find: Finding): Faults {
+export function faultsOf(page: Page, find: ServerFinder): Faults {
   return { ...serverFaults(page, find), ...linkFaults(page, find), without: withoutRule(page) }
 }
 
-function serverFaults(page: Page, find: Finding) {
+function serverFaults(page: Page, find: ServerFinder) {
   const each = (name: string, servers: readonly string[], ...values: readonly unknown[]) =>
     Promise.all(servers.map((server) => call(page, name, [server, ...values])))
   /** `end` gets the servers as they are then: the test may have ended the fault itself. */
@@ -111,7 +111,7 @@ function serverFaults(page: Page, find: Finding) {
   } satisfies Partial<Faults>
 }
 
-function linkFaults(page: Page, find: Finding) {
+function linkFaults(page: Page, find: ServerFinder) {
   /** The end of a link may also be a client. */
   const peers = async (servers: readonly Servers[]) =>
     (await resolveRoles(find, { servers: servers.flat() })).servers

@@ -21,12 +21,12 @@ export interface BranchCopy {
   recording: Recorded | string
   /** The number of events that it shares with its parent. */
   readonly base: number
-  readonly findings: Finding[]
+  readonly findings: RunProblem[]
   /** Whether the recorder was asked for its audit at the branch's end. */
   isVerified: boolean
 }
 
-export interface Finding {
+export interface RunProblem {
   /** Null for a recording that differs from the servers. */
   readonly invariant: string | null
   readonly sentence: string

@@ -13,7 +13,7 @@ export type Servers = Who | readonly Who[]
 const roles: readonly string[] = ['leader', 'follower', 'all']
 
 /** Finds servers in the page's cluster. */
-export interface Finding {
+export interface ServerFinder {
   /** The cluster as plain data, as from `raft.state()`. */
   state(): Promise<RaftState>
   /** Waits until a majority follows a leader, and returns it. With `after`, its term must be newer than that. */
@@ -22,7 +22,7 @@ export interface Finding {
   servers(who: Servers): Promise<readonly string[]>
 }
 
-export function findingIn(page: Page, timeoutMs: number): Finding {
+export function serverFinderIn(page: Page, timeoutMs: number): ServerFinder {
   /** The leader, and its followers at the same moment. */
   async function led(options: { readonly after?: number } = {}) {
     checkOptions(options, ['after'])
@@ -61,7 +61,7 @@ export function findingIn(page: Page, timeoutMs: number): Finding {
 }
 
 /** The name of exactly one server. */
-export async function oneServer(find: Finding, who: Who): Promise<string> {
+export async function oneServer(find: ServerFinder, who: Who): Promise<string> {
   const [id, ...others] = await find.servers(who)
   if (id === undefined || others.length > 0)
     throw new Error(`One server is needed here, not ${who}.`)
@@ -73,7 +73,7 @@ const serverFields = new Set(['server', 'servers', 'voters', 'groups', 'from', '
 
 /** Replaces `leader`, `follower` and `all` in the fields that name servers. The page checks all other names. */
 export async function resolveRoles<Fields extends object>(
-  find: Finding,
+  find: ServerFinder,
   fields: Fields,
 ): Promise<Fields> {
   const isRole = (value: unknown): value is Who => roles.includes(value as string)

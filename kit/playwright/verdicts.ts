@@ -9,7 +9,7 @@ import { emptyMap } from '../../src/lib/persistent-map'
 import { historySvg, runHistorySvg } from '../../src/ui/history/history-svg'
 import { newWorld } from '../../src/world/new-world'
 import { addFindings } from './ledger'
-import type { BranchCopy, Finding, Session } from './ledger'
+import type { BranchCopy, RunProblem, Session } from './ledger'
 
 /** `unknown` fails an assertion and its negation alike. */
 export interface Verdict {
@@ -18,7 +18,7 @@ export interface Verdict {
 }
 
 /** The broken invariants and divergences of all branches, oldest first. */
-export function findingsOf(sessions: readonly Session[]): readonly Finding[] {
+export function findingsOf(sessions: readonly Session[]): readonly RunProblem[] {
   const branches = sessions.flatMap((session) => [...session.branches.values()])
   for (const branch of branches) recheck(branch)
   return branches.flatMap(({ findings }) => findings)

@@ -3,7 +3,7 @@ import { moves } from '../debug/debugger'
 import type { DebugState, Debugger, Move } from '../debug/debugger'
 import { unknownName } from '../lib/near-word'
 import { hashText, worldHash } from '../world/hash'
-import { judgePredicate } from '../world/predicate/predicate-holds'
+import { evaluatePredicate } from '../world/predicate/predicate-holds'
 import { parsePredicate } from '../world/predicate/predicate-parse'
 import type { World } from '../world/world'
 import { upgradeRequest } from './legacy-requests'
@@ -95,7 +95,7 @@ async function stepUntil(
 ): Promise<void> {
   const parsed = parsePredicate(text)
   if (parsed.type === 'wrong') throw new RequestError(parsed.sentence)
-  const holds = () => judgePredicate(parsed.predicate, shown()).holds
+  const holds = () => evaluatePredicate(parsed.predicate, shown()).holds
   if (shown().perMille > 0) await cluster.request({ type: 'pause' })
   await cluster.caughtUp()
   if (holds()) return

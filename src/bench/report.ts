@@ -1,5 +1,5 @@
 /** A measured value with a goal, and whether it meets the goal. */
-export interface Finding {
+export interface Measurement {
   readonly what: string
   readonly measured: string
   readonly aim: string
@@ -9,7 +9,7 @@ export interface Finding {
 /** The results of one benchmark. */
 export interface Report {
   readonly lines: readonly string[]
-  readonly findings: readonly Finding[]
+  readonly findings: readonly Measurement[]
 }
 
 /** Formats a table as plain text, with the first column aligned to the left and the others to the right. */
@@ -26,7 +26,7 @@ export function table(rows: readonly (readonly string[])[]): readonly string[] {
   )
 }
 
-export function findingLine({ what, measured, aim, isMet }: Finding): string {
+export function findingLine({ what, measured, aim, isMet }: Measurement): string {
   return `${isMet ? '✓' : '✗'} ${what}: ${measured} (aim: ${aim})`
 }
 

@@ -37,12 +37,14 @@ export function durability(first: World): Checker {
     // A server that has led until this step can still answer in it.
     if (mayAnswer(server) || before?.raft.role.type === 'leader')
       remember(owed, server, judged.applied)
-    const judge = (what: string, copy: Copy): Violation | null => {
+    const findViolation = (what: string, copy: Copy): Violation | null => {
       const disks = disksWith(judged.applied.world, copy)
       if (isOnQuorum(before, server, disks)) return null
       return violation(`${id} ${what} ${copy.index}, which only ${named(disks)} on disk.`)
     }
-    const broken = judgeCommit(judged, server, judge) ?? judgeAnswers(judged.applied, owed, judge)
+    const broken =
+      checkCommit(judged, server, findViolation) ??
+      checkAnswers(judged.applied, owed, findViolation)
     if (!mayAnswer(server)) owed.clear()
     return broken
   })
@@ -58,19 +60,29 @@ function judgeDeclared(first: World, server: Server): Violation | null {
   )
 }
 
-type Judge = (what: string, copy: Copy) => Violation | null
+type FindViolation = (what: string, copy: Copy) => Violation | null
 
-function judgeCommit({ applied }: Judged, { raft }: Server, judge: Judge): Violation | null {
+function checkCommit(
+  { applied }: Judged,
+  { raft }: Server,
+  findViolation: FindViolation,
+): Violation | null {
   const commit = applied.decisions.findLast((decision) => decision.type === 'committed')
-  return commit === undefined ? null : judge('committed entry', copyAt(raft.log, commit.toIndex))
+  return commit === undefined
+    ? null
+    : findViolation('committed entry', copyAt(raft.log, commit.toIndex))
 }
 
-function judgeAnswers(applied: Applied, owed: Owed, judge: Judge): Violation | null {
+function checkAnswers(
+  applied: Applied,
+  owed: Owed,
+  findViolation: FindViolation,
+): Violation | null {
   if (owed.size === 0) return null
   for (const key of answered(applied)) {
     const copy = owed.get(key)?.shift()
     if (owed.get(key)?.length === 0) owed.delete(key)
-    const broken = copy === undefined ? null : judge(`answered ${key}, entry`, copy)
+    const broken = copy === undefined ? null : findViolation(`answered ${key}, entry`, copy)
     if (broken !== null) return broken
   }
   return null

@@ -15,7 +15,7 @@ export function electionSafety(first: World): Checker {
     Object.values(first.servers).map(({ id, disk }) => [id, disk.currentTerm]),
   )
 
-  function judge(id: ServerId, term: Term): Violation | null {
+  function findViolation(id: ServerId, term: Term): Violation | null {
     const known = leaderOf.get(term) ?? id
     leaderOf.set(term, known)
     if (known === id) return null
@@ -23,7 +23,7 @@ export function electionSafety(first: World): Checker {
   }
 
   const initial = runningServers(first).map(({ id, raft }) =>
-    raft.role.type === 'leader' ? judge(id, raft.currentTerm) : null,
+    raft.role.type === 'leader' ? findViolation(id, raft.currentTerm) : null,
   )
   return withInitial(initial, (judged) => {
     const server = movedServer(judged)
@@ -43,9 +43,9 @@ export function electionSafety(first: World): Checker {
       for (const [term, leader] of leaderOf)
         if (leader === id && term > exposed) leaderOf.delete(term)
     for (const decision of judged.applied.decisions) {
-      const broken = decision.type === 'becameLeader' ? judge(id, decision.term) : null
+      const broken = decision.type === 'becameLeader' ? findViolation(id, decision.term) : null
       if (broken !== null) return broken
     }
-    return raft.role.type === 'leader' ? judge(id, raft.currentTerm) : null
+    return raft.role.type === 'leader' ? findViolation(id, raft.currentTerm) : null
   })
 }

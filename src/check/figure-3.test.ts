@@ -6,7 +6,7 @@ import { leaderAppendOnly } from './leader-append-only'
 import { leaderCompleteness } from './leader-completeness'
 import { logMatching } from './log-matching'
 import { stateMachineSafety } from './state-machine-safety'
-import { became, boot, judge, lead, step } from './testing/moves'
+import { became, boot, violationsOf, lead, step } from './testing/moves'
 import type { Move } from './testing/moves'
 
 interface Row {
@@ -351,11 +351,13 @@ describe.each([
   { invariant: 'State Machine Safety', checker: stateMachineSafety, rows: safe },
 ])('$invariant (Figure 3)', ({ invariant, checker, rows }) => {
   it.each(rows)('$why', ({ moves, begins, isBroken }) => {
-    const broken = judge((first) => [checker(first)], moves, begins)
+    const broken = violationsOf((first) => [checker(first)], moves, begins)
     expect(broken).toEqual(isBroken ? [expect.objectContaining({ invariant })] : [])
   })
 
   it.each(rows.filter(({ isBroken }) => isBroken))('is among all: $why', ({ moves, begins }) => {
-    expect(judge(allCheckers, moves, begins)).toContainEqual(expect.objectContaining({ invariant }))
+    expect(violationsOf(allCheckers, moves, begins)).toContainEqual(
+      expect.objectContaining({ invariant }),
+    )
   })
 })

@@ -18,7 +18,7 @@ export function logMatching(first: World): Checker {
   /** By index and term: the digest of the entry and of the term before it, when it was first seen. */
   const known = createMemory<number, number>()
 
-  function judge(id: ServerId, log: Log): Violation | null {
+  function findViolation(id: ServerId, log: Log): Violation | null {
     const before = seen.get(id) ?? emptyLog
     if (before.entries === log.entries && before.baseIndex === log.baseIndex) return null
     seen.set(id, log)
@@ -45,15 +45,15 @@ export function logMatching(first: World): Checker {
   }
 
   const initial = Object.values(first.servers).flatMap(({ id, disk, server }) => [
-    judge(id, disk.log),
-    server === null || isUnseen(server.raft, disk) ? null : judge(id, server.raft.log),
+    findViolation(id, disk.log),
+    server === null || isUnseen(server.raft, disk) ? null : findViolation(id, server.raft.log),
   ])
   return withInitial(initial, (judged) => {
     const server = movedServer(judged)
     if (server === null) return null
     const { id, raft } = server
     const disk = judged.applied.world.servers[id]?.disk
-    return disk === undefined || isUnseen(raft, disk) ? null : judge(id, raft.log)
+    return disk === undefined || isUnseen(raft, disk) ? null : findViolation(id, raft.log)
   })
 }
 

@@ -18,7 +18,7 @@ import {
   committed,
   crash,
   deciding,
-  judge,
+  violationsOf,
   lead,
   settle,
   step,
@@ -521,12 +521,14 @@ describe.each([
   { invariant: 'Configuration Overlap', checker: configurationOverlap, rows: overlapping },
 ])('$invariant', ({ invariant, checker, rows }) => {
   it.each(rows)('$why', ({ moves, begins, isBroken }) => {
-    const broken = judge((first) => [checker(first)], moves, begins)
+    const broken = violationsOf((first) => [checker(first)], moves, begins)
     expect(broken).toEqual(isBroken ? [expect.objectContaining({ invariant })] : [])
   })
 
   it.each(rows.filter(({ isBroken }) => isBroken))('is among all: $why', ({ moves, begins }) => {
-    expect(judge(allCheckers, moves, begins)).toContainEqual(expect.objectContaining({ invariant }))
+    expect(violationsOf(allCheckers, moves, begins)).toContainEqual(
+      expect.objectContaining({ invariant }),
+    )
   })
 })
 

@@ -23,7 +23,7 @@ export function stateMachineSafety(first: World): Checker {
   const values = createMemory<number, Seen>()
   const seen = new Map<ServerId, Server>()
 
-  function judge(server: Server): Violation | null {
+  function findViolation(server: Server): Violation | null {
     const before = seen.get(server.id)
     seen.set(server.id, server)
     const isSameLife = before?.incarnation === server.incarnation
@@ -53,10 +53,10 @@ export function stateMachineSafety(first: World): Checker {
       : violation(`${id} and ${other} have applied all up to ${lastApplied} to different values.`)
   }
 
-  const initial = runningServers(first).map(judge)
+  const initial = runningServers(first).map(findViolation)
   return withInitial(initial, (judged) => {
     const server = movedServer(judged)
-    return server === null ? null : judge(server)
+    return server === null ? null : findViolation(server)
   })
 }
 

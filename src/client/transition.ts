@@ -37,7 +37,7 @@ export function begin(before: Client, now: Micros): Transition {
 /** The pending operation with this serial number, or null if it has ended. */
 export function pendingOf({ client }: Transition, serial: number): PendingOperation | null {
   const { pending } = client
-  const found = pending[placeOf(pending, serial)]
+  const found = pending[indexOfSerial(pending, serial)]
   return found?.serial === serial ? found : null
 }
 
@@ -46,7 +46,7 @@ export function keep(t: Transition, one: Pending): void {
   if (one.type === 'registration') t.client.registration = one
   else {
     const { pending } = t.client
-    pending[placeOf(pending, one.serial)] = one
+    pending[indexOfSerial(pending, one.serial)] = one
   }
 }
 
@@ -54,7 +54,7 @@ export function keep(t: Transition, one: Pending): void {
 export function settle(t: Transition, ended: PendingOperation, result: ClientResult): void {
   const { serial, operation, submittedAt } = ended
   const { pending } = t.client
-  pending.splice(placeOf(pending, serial), 1)
+  pending.splice(indexOfSerial(pending, serial), 1)
   t.effects.push({ type: 'settled', serial, operation, result, submittedAt })
 }
 
@@ -69,7 +69,7 @@ export function forget(t: Transition, isWrong: (hint: ServerId) => boolean): voi
 }
 
 /** The position of a serial number in the list, or where it belongs. */
-function placeOf(pending: readonly PendingOperation[], serial: number): number {
+function indexOfSerial(pending: readonly PendingOperation[], serial: number): number {
   let [from, to] = [0, pending.length]
   while (from < to) {
     const middle = (from + to) >> 1

@@ -36,14 +36,14 @@ export function makeSession(
  * The position of a serial number in the list, or where it belongs. The search starts at the end, since new
  * numbers are the highest.
  */
-export function placeOf(replies: readonly Remembered[], serial: number): number {
+export function indexOfSerial(replies: readonly Remembered[], serial: number): number {
   let place = replies.length
   while (place > 0 && (replies[place - 1]?.serial ?? -1) >= serial) place--
   return place
 }
 
 export function remember(session: Session, added: Remembered): Session {
-  const place = placeOf(session.replies, added.serial)
+  const place = indexOfSerial(session.replies, added.serial)
   return {
     digest: (session.digest + digest(added)) >>> 0,
     lowest: session.lowest,
@@ -58,7 +58,7 @@ export function remember(session: Session, added: Remembered): Session {
  */
 export function renew(session: Session, at: number, confirmed: number): Session {
   const lowest = Math.max(session.lowest, confirmed)
-  const place = placeOf(session.replies, lowest)
+  const place = indexOfSerial(session.replies, lowest)
   const replies = session.replies.slice(place)
   if (replies.length === 0) return makeSession(lowest, at, replies)
   let sum = session.digest - lowestShare(session.lowest) - lastUsedShare(session.lastUsed)

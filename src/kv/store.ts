@@ -2,7 +2,7 @@ import { emptyMap, entries, get, remove, set } from '../lib/persistent-map'
 import type { PersistentMap } from '../lib/persistent-map'
 import { execute } from './execute'
 import type { Command, OperationCommand, RegisterCommand, Reply } from './operation'
-import { makeSession, placeOf, remember, renew } from './session'
+import { makeSession, indexOfSerial, remember, renew } from './session'
 import type { Session } from './session'
 
 /** The replicated state machine as a value. The same commands in the same order give the same digest. */
@@ -77,7 +77,7 @@ function applyOnce(
 /** The remembered reply to a serial number; null if the number is new. */
 function answerOf(session: Session, serial: number): Reply | null {
   if (serial < session.lowest) return { type: 'forgotten' }
-  const remembered = session.replies[placeOf(session.replies, serial)]
+  const remembered = session.replies[indexOfSerial(session.replies, serial)]
   return remembered?.serial === serial ? remembered.reply : null
 }
 

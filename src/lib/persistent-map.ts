@@ -85,7 +85,7 @@ function find<V>(
   let node = map.root
   for (let shift = 0; node !== null && 'children' in node; shift += 5) {
     const bit = bitAt(hash, shift)
-    node = (node.bitmap & bit) === 0 ? null : (node.children[placeOf(node.bitmap, bit)] ?? null)
+    node = (node.bitmap & bit) === 0 ? null : (node.children[childIndex(node.bitmap, bit)] ?? null)
   }
   if (node === null || node.hash !== hash) return undefined
   for (const entry of node.entries) if (entry[0] === key) return entry
@@ -97,7 +97,7 @@ function insert<V>(node: MapNode<V>, shift: number, added: MapLeaf<V>): MapNode<
     return node.hash === added.hash ? merge(node, added) : split(node, shift, added)
   }
   const bit = bitAt(added.hash, shift)
-  const place = placeOf(node.bitmap, bit)
+  const place = childIndex(node.bitmap, bit)
   const child = node.children[place]
   if ((node.bitmap & bit) === 0 || child === undefined) {
     return { bitmap: node.bitmap | bit, children: node.children.toSpliced(place, 0, added) }
@@ -137,7 +137,7 @@ function without<V>(node: MapNode<V>, shift: number, hash: number, key: string):
     return left.length === 0 ? null : { hash, entries: left }
   }
   const bit = bitAt(hash, shift)
-  const place = placeOf(node.bitmap, bit)
+  const place = childIndex(node.bitmap, bit)
   const child = node.children[place]
   const after = child === undefined ? null : without(child, shift + 5, hash, key)
   const children =
@@ -152,7 +152,7 @@ function bitAt(hash: number, shift: number): number {
 }
 
 /** The position of a child in the array: the number of children with lower bits. */
-function placeOf(bitmap: number, bit: number): number {
+function childIndex(bitmap: number, bit: number): number {
   let below = bitmap & (bit - 1)
   below -= (below >>> 1) & 0x55555555
   below = (below & 0x33333333) + ((below >>> 2) & 0x33333333)

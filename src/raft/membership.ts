@@ -22,7 +22,7 @@ import type { AdminOutcome, AdminRefusal, AdminRequest } from './messages'
 import { beginRound } from './reads'
 import { newProgress, sendOnce } from './replication'
 import { giveUp } from './transfer'
-import { currentConfiguration, others, placeOf, takeConfigurations } from './transition'
+import { currentConfiguration, others, configurationIndex, takeConfigurations } from './transition'
 import type { DraftLeader, Transition } from './transition'
 
 /**
@@ -67,7 +67,7 @@ export function manageMembers(t: Transition): void {
   if (node.role.type !== 'leader') return
   leaveJointIfDue(t, node.role)
   promoteIfCaughtUp(t, node.role)
-  if (placeOf(t) > node.commitIndex) return
+  if (configurationIndex(t) > node.commitIndex) return
   notifyRemovedServers(t, node.role)
   const isRemoved = !isVoter(currentConfiguration(node), node.id)
   if (isRemoved && node.rules.stepDownWhenRemoved) becomeFollower(t, 'removed', node.id)
@@ -134,7 +134,7 @@ function addServer(
 
 function leaveJointIfDue(t: Transition, leader: DraftLeader): void {
   const current = currentConfiguration(t.node)
-  const isDue = isJoint(current) && current.autoLeave && placeOf(t) <= t.node.commitIndex
+  const isDue = isJoint(current) && current.autoLeave && configurationIndex(t) <= t.node.commitIndex
   if (isDue) propose(t, leader, leaveJoint(current))
 }
 
@@ -195,7 +195,7 @@ function setConfiguration(t: Transition, configuration: Configuration): AdminOut
   const { node } = t
   const [first, ...later] = node.configurations
   node.configurations = [{ index: first?.index ?? logIndex(0), configuration }, ...later]
-  const placed = { index: placeOf(t), configuration: currentConfiguration(node) }
+  const placed = { index: configurationIndex(t), configuration: currentConfiguration(node) }
   t.decisions.push({ type: 'configurationTaken', ...placed, because: 'byHand' })
   if (node.role.type === 'leader') followMembers(t, node.role, logIndex(lastIndex(node.log) + 1))
   return { type: 'ok' }

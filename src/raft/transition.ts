@@ -207,7 +207,7 @@ export function takeConfigurations(
 export function dropConfigurations(t: Transition, fromIndex: LogIndex): void {
   const { node } = t
   const [first, ...later] = node.configurations
-  if (first === undefined || placeOf(t) < fromIndex || later.length === 0) return
+  if (first === undefined || configurationIndex(t) < fromIndex || later.length === 0) return
   if (!node.rules.rollBackConfiguration) return
   node.configurations = [first, ...later.filter(({ index }) => index < fromIndex)]
   const placed = node.configurations.at(-1) ?? first
@@ -215,6 +215,6 @@ export function dropConfigurations(t: Transition, fromIndex: LogIndex): void {
 }
 
 /** The log index of the current configuration. */
-export function placeOf({ node }: Transition): LogIndex {
+export function configurationIndex({ node }: Transition): LogIndex {
   return node.configurations.at(-1)?.index ?? logIndex(0)
 }

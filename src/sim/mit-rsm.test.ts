@@ -69,7 +69,7 @@ tellPart('rsm', 'replicated state machine', {
       expect(cluster.increment()).toBe(3)
       cluster.expectAll(3)
       // A hundred operations with unknown results have too many possible orders to try.
-      cluster.judge()
+      cluster.verify()
     },
   ],
   TestRestartReplay: [

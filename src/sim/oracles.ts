@@ -5,9 +5,9 @@ import type { ClientHistory } from '../check/linearizability/client-history'
 import { checkLinearizability } from '../check/linearizability/linearizability'
 import { describeVerdict } from '../check/linearizability/linearizability-words'
 import { brokenLocalInvariant } from './local-invariants'
-import type { Finding } from './simulation'
+import type { RunFailure } from './simulation'
 
-export type Found = Omit<Finding, 'event'>
+export type Found = Omit<RunFailure, 'event'>
 
 /** A history that can't be decided is no pass. */
 export function checkHistory(clients: ClientHistory): Found | null {

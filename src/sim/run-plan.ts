@@ -15,7 +15,7 @@ import type { Found } from './oracles'
 import { perform } from './perform'
 import type { Plan } from './plan'
 import { createSimulation } from './simulation'
-import type { Finding, Simulation } from './simulation'
+import type { RunFailure, Simulation } from './simulation'
 import { runningServers } from './target'
 import { watchInto } from './watch'
 import { watchWorkload } from './workload'
@@ -24,7 +24,7 @@ import type { Workload } from './workload'
 /** The result of a plan. */
 export interface PlanRun {
   /** The first failure, or null. */
-  readonly finding: Finding | null
+  readonly finding: RunFailure | null
   /** The digest of the last world. The same plan always gives the same digest. */
   readonly digest: number
   /** How long the run was, in world time. */
@@ -81,7 +81,7 @@ export function runPlan(plan: Plan, coverage: Coverage): PlanRun {
   isOver = true
   for (let each = retired.size; each > 0; each--) count(coverage, 'serverRetired')
 
-  const judges: readonly (() => Found | null)[] = [
+  const checks: readonly (() => Found | null)[] = [
     () => checkLiveness(simulation, plan, retired, workload),
     () => checkAppendedWords(simulation, workload),
     () => checkHistory(history),
@@ -89,8 +89,8 @@ export function runPlan(plan: Plan, coverage: Coverage): PlanRun {
     () => latent,
   ]
   let finding = simulation.finding()
-  for (const judge of judges) {
-    const found = finding === null ? judge() : null
+  for (const verify of checks) {
+    const found = finding === null ? verify() : null
     // If the simulation stopped because of a failure of its own, that one counts.
     finding ??=
       simulation.finding() ?? (found === null ? null : { ...found, event: records.length })
@@ -176,7 +176,7 @@ function checkAppendedWords(simulation: Simulation, workload: Workload): Found |
     // Servers that wait to be added, or were removed, are behind.
     const isBehind =
       server.lastApplied < maxOverServers(simulation, ({ lastApplied }) => lastApplied)
-    const detail = isBehind ? null : workload.judge(server)
+    const detail = isBehind ? null : workload.verify(server)
     if (detail !== null) return { what: 'Lost or Doubled Write', detail }
   }
   return null

@@ -43,7 +43,7 @@ export interface SimulationOptions {
 }
 
 /** A failure: a broken invariant, an exception in a server, or a fold that differs from the run. */
-export interface Finding {
+export interface RunFailure {
   readonly what: string
   readonly detail: string
   /** The number of the record where it was found, from 1. */
@@ -54,7 +54,7 @@ export interface Simulation {
   /** The current world, folded from all records so far. */
   world(): World
   /** The first failure. The simulation stops there. */
-  finding(): Finding | null
+  finding(): RunFailure | null
   /** Kills a server when it reaches this point of a step. */
   crash(server: ServerId, point: CrashPoint): void
   /** Kills a server and applies a fault to its disk. */
@@ -137,7 +137,7 @@ export function createSimulation(options: SimulationOptions): Simulation {
 
 interface State extends InProcessCluster {
   readonly seeds: Dice
-  finding: Finding | null
+  finding: RunFailure | null
 }
 
 function newState(options: SimulationOptions): State {
@@ -154,7 +154,7 @@ function newState(options: SimulationOptions): State {
       time.schedule(micros(time.now() + delay + diskDice.integer(diskMin, diskMax)), complete)
     },
     onStep(step) {
-      state.finding ??= findingIn(state, step)
+      state.finding ??= failureIn(state, step)
       options.watch(step)
     },
     onCrash({ server, incarnation, lastN }, at) {
@@ -167,7 +167,7 @@ function newState(options: SimulationOptions): State {
   return state
 }
 
-function findingIn({ fold }: State, { record, applied, event }: RecordedStep): Finding | null {
+function failureIn({ fold }: State, { record, applied, event }: RecordedStep): RunFailure | null {
   if (record.type === 'crash' && record.failure !== null)
     return { what: 'Failure', detail: `${record.server}: ${record.failure}`, event: event - 1 }
   if (applied.divergence !== null) return { what: 'Divergence', detail: applied.divergence, event }

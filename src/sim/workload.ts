@@ -12,7 +12,7 @@ export interface Workload {
   /** How many commands were acknowledged that went through the log. */
   written(): number
   /** Compares the workload with the state of a server. Returns a sentence if they differ. */
-  judge(server: Server): string | null
+  verify(server: Server): string | null
 }
 
 /**
@@ -32,7 +32,7 @@ export function watchWorkload(): Workload {
       const isAcknowledged = result.type === 'done' && result.reply.type === 'ok'
       words.push({ key: keyOfWords(client), word: operation.value, isAcknowledged })
     },
-    judge({ id, store }) {
+    verify({ id, store }) {
       for (const { key, word, isAcknowledged } of words) {
         const times = (get(store.values, key) ?? '').split(word).length - 1
         if (times > 1) return `${id} holds ${word} ${times} times.`

@@ -27,7 +27,7 @@ export function followAddress(view: ViewStore, notices: ClusterStore, isFrame = 
     const isSame = !isFirst && fragment === formatRoute(before.route)
     // The dialog was closed by hand, so the entry below it shows nothing new.
     const isRepeat =
-      isDialogEntry && before.dialog === null && saved.place === placeOf(before.route)
+      isDialogEntry && before.dialog === null && saved.place === addressWithoutStep(before.route)
     isDialogEntry = saved.isDialogEntry
     if (isRepeat && !isDialogEntry) history.back()
     const page = isSame ? before.route : parseRoute(fragment)
@@ -57,7 +57,7 @@ export function followAddress(view: ViewStore, notices: ClusterStore, isFrame = 
   function save(state: ViewState, fragment: string): void {
     const { route, dialog } = state
     const { solved = [], moves = [] } = route.page === 'lesson' ? route : {}
-    const entry = { place: placeOf(route), solved, moves, dialog, isDialogEntry }
+    const entry = { place: addressWithoutStep(route), solved, moves, dialog, isDialogEntry }
     saveInEntry(entry, addressOf(fragment, state))
   }
 
@@ -86,17 +86,19 @@ function arrive(state: ViewState, page: Page): Partial<ViewState> {
 /** Gives a lesson the answers and moves that the history entry has saved for it. */
 export function withSavedAnswers(page: Page): Page {
   const { place, solved, moves } = savedInEntry()
-  return page.page === 'lesson' && place === placeOf(page) ? { ...page, solved, moves } : page
+  return page.page === 'lesson' && place === addressWithoutStep(page)
+    ? { ...page, solved, moves }
+    : page
 }
 
 /** The address of a page without its step. */
-function placeOf(page: Page): string {
+function addressWithoutStep(page: Page): string {
   return formatRoute('step' in page ? { ...page, step: 1 } : page)
 }
 
 /** A link's entry goes to the page that it opens. */
 function isAnotherPlace(from: Page, to: Page): boolean {
-  return from.page !== 'link' && placeOf(from) !== placeOf(to)
+  return from.page !== 'link' && addressWithoutStep(from) !== addressWithoutStep(to)
 }
 
 function addressOf(fragment: string, { route }: ViewState): string {

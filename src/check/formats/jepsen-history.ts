@@ -33,7 +33,7 @@ export function readJepsenHistory(
   let [count, lastLine] = [0, 0]
   for (const row of rows) {
     const { line } = row
-    const place = placeOf(row, line === lastLine ? count + 1 : null)
+    const place = rowLocation(row, line === lastLine ? count + 1 : null)
     ;[count, lastLine] = [count + 1, line]
     const client = nameIn(row, 'process')
     if (client === 'nemesis' && !isAnswerOfClient(row)) continue
@@ -81,7 +81,7 @@ export function readJepsenHistory(
 }
 
 /** `number` counts the rows. It is needed only if several are on one line. */
-function placeOf({ line, fields: { index } }: Row, number: number | null): string {
+function rowLocation({ line, fields: { index } }: Row, number: number | null): string {
   if (typeof index === 'number') return `line ${line}, :index ${index}`
   return number === null ? `line ${line}` : `line ${line}, row ${number}`
 }

@@ -72,7 +72,7 @@ interface Answered extends Call {
   readonly answeredAt: number
   /** Equal for interchangeable operations. Computed when it is first needed. */
   signature: string | null
-  /** The dead ends at which this operation was due: by value and by `placeOf`, the unanswered writes used. */
+  /** The dead ends at which this operation was due: by value and by `frontierKey`, the unanswered writes used. */
   failures: Map<KeyState, Map<string, (Use | null)[]>> | null
 }
 
@@ -253,7 +253,7 @@ function undo(search: Search, parent: Node): void {
 }
 
 /** Together with the operation that is due, this tells which answered operations are ordered. */
-function placeOf({ call }: Node, { due, open }: Frontier): string {
+function frontierKey({ call }: Node, { due, open }: Frontier): string {
   const distances = open.map(({ id }) => id - due.id)
   return (call?.seen === null ? ['unanswered', ...distances] : distances).join()
 }
@@ -261,7 +261,7 @@ function placeOf({ call }: Node, { due, open }: Frontier): string {
 function recordFailure({ node, cache }: Search, frontier: Frontier): void {
   const failures = (frontier.due.failures ??= new Map())
   const byPlace: Map<string, (Use | null)[]> = failures.get(node.state) ?? new Map()
-  const place = placeOf(node, frontier)
+  const place = frontierKey(node, frontier)
   failures.set(node.state, byPlace.set(place, [node.uses].concat(byPlace.get(place) ?? [])))
   cache.count(failures)
 }
@@ -269,7 +269,7 @@ function recordFailure({ node, cache }: Search, frontier: Frontier): void {
 /** Whether the search failed from here before, with at least the same unanswered writes left. */
 function hasFailed(search: Search, frontier: Frontier): boolean {
   const { node } = search
-  const failures = frontier.due.failures?.get(node.state)?.get(placeOf(node, frontier)) ?? []
+  const failures = frontier.due.failures?.get(node.state)?.get(frontierKey(node, frontier)) ?? []
   return failures.some((uses) => {
     for (let use = uses; use !== null && !use.isCurrent; use = use.before) {
       search.steps -= 1 / callsPerStep ** 2

@@ -54,7 +54,7 @@ export interface StepResult {
 export const client = clientId('C1.test')
 
 /** The violations that the checkers find, starting with the move at which the recording begins. */
-export function judge(
+export function violationsOf(
   checkersOf: (first: World) => readonly Checker[],
   moves: readonly Move[],
   begins = 0,

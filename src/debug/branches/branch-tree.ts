@@ -8,7 +8,7 @@ import {
   extendTimeline,
   jumpTo,
   newTimeline,
-  placeOf,
+  eventTimeOf,
   timelineUntil,
   withViolation,
 } from '../timeline/timeline'
@@ -160,7 +160,7 @@ function add(
     header: left?.header ?? header,
     base: first.count,
     length: first.count,
-    timeline: left === null ? newTimeline(first) : timelineUntil(left.timeline, placeOf(first)),
+    timeline: left === null ? newTimeline(first) : timelineUntil(left.timeline, eventTimeOf(first)),
     earliest: left?.earliest ?? first.count,
     violations: left?.violations.filter(({ event }) => event <= first.count) ?? [],
     divergence: null,
@@ -179,7 +179,7 @@ function rewind(branches: Branches, former: string, world: World, read: ReadReco
     ...branch,
     id,
     length,
-    timeline: timelineUntil(branch.timeline, placeOf(world)),
+    timeline: timelineUntil(branch.timeline, eventTimeOf(world)),
     violations: branch.violations.filter(({ event }) => event <= length),
     formerIds: [...(branch.formerIds ?? []), former],
   }

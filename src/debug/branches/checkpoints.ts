@@ -71,7 +71,7 @@ export function createCheckpoints(first: World, limits = usualLimits): Checkpoin
   }
 
   /** The position of the last world that is not after an event. */
-  function placeOf(event: number): number {
+  function indexOfEvent(event: number): number {
     let [low, high] = [0, kept.length - 1]
     while (low < high) {
       const middle = Math.ceil((low + high) / 2)
@@ -87,8 +87,8 @@ export function createCheckpoints(first: World, limits = usualLimits): Checkpoin
       if (world.count - last.count >= interval) add(world)
     },
     add,
-    notAfter: (event) => kept[placeOf(event)]?.world ?? first,
-    after: (event) => kept[placeOf(event) + 1]?.world ?? null,
+    notAfter: (event) => kept[indexOfEvent(event)]?.world ?? first,
+    after: (event) => kept[indexOfEvent(event) + 1]?.world ?? null,
     before(event) {
       const copy = createCheckpoints(first, { ...limits, interval })
       for (const { world } of kept) if (world.count < event) copy.add(world)

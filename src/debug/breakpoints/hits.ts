@@ -5,7 +5,7 @@ import type { RecordedStep } from '../../world/recorded-step'
 import type { ServerSlot, World } from '../../world/world'
 import type { Breakpoint, BreakpointOf, BreakpointType } from './breakpoint'
 import type { Predicate } from '../../world/predicate/predicate'
-import { judgePredicate } from '../../world/predicate/predicate-holds'
+import { evaluatePredicate } from '../../world/predicate/predicate-holds'
 import { parsePredicate } from '../../world/predicate/predicate-parse'
 import { roleName } from '../../explain/words'
 
@@ -173,8 +173,9 @@ const maxWatched = 64
 function beginsToHold(text: string, before: World, after: World): boolean {
   const watch = watched.get(text) ?? begin(text)
   if (watch.predicate === null) return false
-  const held = watch.world === before ? watch.holds : judgePredicate(watch.predicate, before).holds
-  watch.holds = judgePredicate(watch.predicate, after).holds
+  const held =
+    watch.world === before ? watch.holds : evaluatePredicate(watch.predicate, before).holds
+  watch.holds = evaluatePredicate(watch.predicate, after).holds
   watch.world = after
   return watch.holds && !held
 }

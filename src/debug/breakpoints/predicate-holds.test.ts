@@ -8,7 +8,7 @@ import { plainHeader } from '../../world/testing/header'
 import type { World } from '../../world/world'
 import { drawnRun } from '../testing/drawn-run'
 import { hitBy } from './hits'
-import { judgePredicate } from '../../world/predicate/predicate-holds'
+import { evaluatePredicate } from '../../world/predicate/predicate-holds'
 import { parsePredicate } from '../../world/predicate/predicate-parse'
 import { anyPredicate } from '../../world/predicate/testing/any-predicate'
 
@@ -18,7 +18,7 @@ const worlds = [newWorld(plainHeader), ...events.map(({ step }) => step.applied.
 function judge(text: string, world: World) {
   const parsed = parsePredicate(text)
   if (parsed.type === 'wrong') throw new Error(parsed.sentence)
-  return judgePredicate(parsed.predicate, world)
+  return evaluatePredicate(parsed.predicate, world)
 }
 
 const serversOf = (world: World) => Object.values(world.servers)
@@ -136,7 +136,7 @@ describe('any predicate, in any world', () => {
     const world = fc.constantFrom(odd, ...worlds)
     fc.assert(
       fc.property(anyPredicate, world, (predicate, at) => {
-        const { holds, unknown } = judgePredicate(predicate, at)
+        const { holds, unknown } = evaluatePredicate(predicate, at)
         expect(typeof holds).toBe('boolean')
         expect(holds && unknown !== null).toBe(false)
       }),
@@ -153,8 +153,8 @@ describe('any predicate, in any world', () => {
         const isHit = hitBy({ type: 'predicate', text }, before, step) !== null
         const begins =
           parsed.type === 'parsed' &&
-          !judgePredicate(parsed.predicate, before).holds &&
-          judgePredicate(parsed.predicate, step.applied.world).holds
+          !evaluatePredicate(parsed.predicate, before).holds &&
+          evaluatePredicate(parsed.predicate, step.applied.world).holds
         if (isHit !== begins) expect({ text, event: step.event, isHit }).toBe(begins)
         if (isHit) hits++
       }

@@ -88,7 +88,7 @@ export async function runChaos(
   try {
     await start(run, image)
     await injectFaults(run)
-    verdict = await judge(run, await heal(run))
+    verdict = await finalVerdict(run, await heal(run))
   } catch (error) {
     verdict = unknown(reasonOf(error))
     await restoreSpeed(run).catch(() => undefined)
@@ -211,14 +211,14 @@ function hasConverged({ servers, committed }: World): boolean {
   return Object.values(servers).every(({ server }) => server?.lastApplied === committed.index)
 }
 
-async function judge(run: Run, hasRecovered: boolean): Promise<ChaosVerdict> {
+async function finalVerdict(run: Run, hasRecovered: boolean): Promise<ChaosVerdict> {
   const {
     cluster,
     load: { workload },
     progress: { branch, faults },
   } = run
   const servers = hasRecovered ? runningServers(run.world) : []
-  const [wrongAppend = null] = servers.flatMap((server) => workload.judge(server) ?? [])
+  const [wrongAppend = null] = servers.flatMap((server) => workload.verify(server) ?? [])
   await restoreSpeed(run)
   checkLive(run)
   await cluster.request({ type: 'pause' })

@@ -7,7 +7,7 @@ import { packed, unknownFields } from './schema-parts'
 import {
   readName,
   lastOf,
-  placeOf,
+  openingMoment,
   finish,
   firstEventOf,
   isWithin,
@@ -208,7 +208,7 @@ function viewOf(
   const failure = readName(head['failure'], 1000)
   return {
     ...(failure !== null && { failure }),
-    ...placeOf(extents, head['moment'], typeof hash === 'string' ? readHash(hash) : NaN),
+    ...openingMoment(extents, head['moment'], typeof hash === 'string' ? readHash(hash) : NaN),
     stood: readPauses(head['stood']),
     name: readName(head['name']),
     selection: readSelection(head['selection']),

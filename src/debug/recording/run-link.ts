@@ -7,7 +7,7 @@ import {
   readName,
   lastOf,
   lastShown,
-  placeOf,
+  openingMoment,
   isWithin,
   firstEventOf,
   readHash,
@@ -93,7 +93,7 @@ export function openedLink(link: RunLink, found: ReadRun): Opened {
   const last = lastEventOf(recording)
   const extents = { first: firstEventOf(header), last, beside, lost }
   const isThere = isWithin(link.moment, extents.first, lastShown(extents))
-  const place = placeOf(extents, link.moment, link.hash)
+  const place = openingMoment(extents, link.moment, link.hash)
   const complaints = [...link.complaints]
   const { build } = header
   if (lost !== null) complaints.unshift('The other branch of this link could not be read.')

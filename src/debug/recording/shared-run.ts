@@ -87,7 +87,7 @@ export function lastShown({ last, beside }: Extents): number {
  * The moment at which to open a run. If the run's own moment is not valid, another one is used,
  * whose hash is unknown (NaN).
  */
-export function placeOf(
+export function openingMoment(
   extents: Extents,
   moment: unknown,
   hash: number,

@@ -84,12 +84,12 @@ async function recordScenario(text: string): Promise<Recording> {
       header = { ...event.world.header, image: event.world }
       steps.length = 0
     }
-    const judge = running.judge()
-    if (event.type !== 'records' || judge === null) return
+    const observer = running.observer()
+    if (event.type !== 'records' || observer === null) return
     for (const step of event.steps) {
       steps.push(step)
       const { world } = step.applied
-      const observed = { world, queue: queueOf(world), ...judge.observed() }
+      const observed = { world, queue: queueOf(world), ...observer.observed() }
       const holds = expectations.every((each) => complaintAbout(each, observed) === null)
       deciding = holds ? (deciding ?? step) : undefined
     }

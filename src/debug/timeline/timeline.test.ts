@@ -23,7 +23,7 @@ import {
   maxMarks,
   maxTicks,
   newTimeline,
-  placeOf,
+  eventTimeOf,
   timelineUntil,
   withViolation,
 } from './timeline'
@@ -256,7 +256,7 @@ describe.each([1, 2, 3])('the timeline of a run under faults, seed %i', (seed) =
     for (const { step } of run) {
       const { world } = step.applied
       if (step.event % 37 !== 0) continue
-      const then = timelineUntil(whole, placeOf(world))
+      const then = timelineUntil(whole, eventTimeOf(world))
       for (const slot of Object.values(world.servers)) {
         const lane = then.lanes[slot.id]
         const stretch = lane === undefined ? undefined : at(lane, lane.size - 1)

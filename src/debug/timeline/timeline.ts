@@ -18,7 +18,7 @@ export const maxTicks = 100_000
 const maxSamples = 8192
 
 export function newTimeline(world: World): Timeline {
-  const place = placeOf(world)
+  const place = eventTimeOf(world)
   const empty: Timeline = {
     first: place,
     last: place,
@@ -41,7 +41,7 @@ export function newTimeline(world: World): Timeline {
 export function extendTimeline(before: Timeline, { record, applied }: RecordedStep): Timeline {
   const { world, decisions, settled } = applied
   const { count: event } = world
-  let timeline = withLastEvent(before, placeOf(world))
+  let timeline = withLastEvent(before, eventTimeOf(world))
   if ('server' in record) timeline = addStretch(timeline, world, record.server, 'recorded')
   switch (record.type) {
     case 'step': {
@@ -71,7 +71,7 @@ export function extendTimeline(before: Timeline, { record, applied }: RecordedSt
 export function jumpTo(before: Timeline, world: World): Timeline {
   return Object.values(world.servers).reduce(
     (timeline, { id }) => addStretch(timeline, world, id, 'found'),
-    addCuts(withLastEvent(before, placeOf(world)), world, 'found'),
+    addCuts(withLastEvent(before, eventTimeOf(world)), world, 'found'),
   )
 }
 
@@ -106,7 +106,7 @@ export function withViolation(timeline: Timeline, event: number, invariant: stri
   return { ...timeline, violations: violations.toSorted((a, b) => a.event - b.event) }
 }
 
-export function placeOf({ count, at: time }: World): EventTime {
+export function eventTimeOf({ count, at: time }: World): EventTime {
   return { event: count, at: time }
 }
 

@@ -30,7 +30,7 @@ export function nothingSeen(): Seen {
 }
 
 /** A sentence about the first property of Figure 3 that doesn't hold, or null. */
-export function judge(cluster: TestCluster, seen: Seen): string | null {
+export function brokenInvariant(cluster: TestCluster, seen: Seen): string | null {
   for (const node of cluster.nodes()) {
     const found =
       stateMachineSafety(cluster, node, seen) ??

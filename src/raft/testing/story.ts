@@ -9,7 +9,7 @@ import type { Rules } from '../rules'
 import { currentConfiguration } from '../transition'
 import { createTestCluster } from './cluster'
 import type { TestCluster } from './cluster'
-import { judge, nothingSeen } from './invariants'
+import { brokenInvariant, nothingSeen } from './invariants'
 import type { Seen } from './invariants'
 import {
   addServer,
@@ -89,7 +89,7 @@ export function runStory({ seed, steps, rules = {}, hasChanges }: Story): StoryR
   try {
     for (let n = 1; n <= steps && violation === null; n++) {
       move(n)
-      violation = judge(cluster, seen) ?? judgeReads()
+      violation = brokenInvariant(cluster, seen) ?? staleRead()
     }
     violation ??= heal()
   } catch (error) {
@@ -159,7 +159,7 @@ export function runStory({ seed, steps, rules = {}, hasChanges }: Story): StoryR
   }
 
   /** The index that confirms a read is not lower than the commit index when the read arrived (thesis §6.4). */
-  function judgeReads(): string | null {
+  function staleRead(): string | null {
     for (const result of cluster.reads) {
       if (result.type !== 'ready') continue
       const before = asked.get(result.id) ?? 0
@@ -191,7 +191,7 @@ export function runStory({ seed, steps, rules = {}, hasChanges }: Story): StoryR
         cluster.give(id, heartbeatTimeout)
         cluster.settle()
       }
-      const found = judge(cluster, seen)
+      const found = brokenInvariant(cluster, seen)
       if (found !== null) return found
       if (isAtRest(id)) return null
     }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
 import type { RecordedStep } from '../../world/recorded-step'
-import { judgePredicate } from '../../world/predicate/predicate-holds'
+import { evaluatePredicate } from '../../world/predicate/predicate-holds'
 import type { World } from '../../world/world'
 import type { ScenarioLine } from '../language/syntax'
 import { scenarioHeader } from '../run/first-world'
@@ -44,7 +44,7 @@ describe('the solution in each puzzle', () => {
     expect(await play(lines.slice(0, -1))).toMatchObject({ isReached: false, lost: null })
     expect(await play(lines.slice(-1))).toMatchObject({ isReached: true, moves: goal.par })
     // Whoever watches the solution sees the goal, and not only a moment on the way.
-    expect(judgePredicate(goal.condition, now()).holds).toBe(true)
+    expect(evaluatePredicate(goal.condition, now()).holds).toBe(true)
     expect(goal.mostMoves).toBeGreaterThan(goal.par)
     expect(steps.at(-1)?.say.values).toEqual([])
   })

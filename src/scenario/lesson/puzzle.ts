@@ -1,6 +1,6 @@
 import type { RecordedStep } from '../../world/recorded-step'
 import type { Request } from '../../world/request'
-import { judgePredicate } from '../../world/predicate/predicate-holds'
+import { evaluatePredicate } from '../../world/predicate/predicate-holds'
 import type { Predicate } from '../../world/predicate/predicate'
 import type { World } from '../../world/world'
 import { requestReader } from '../from-run/requests-in'
@@ -38,7 +38,7 @@ export function progressIn(
       last = type
     }
     before = step.applied.world
-    const isTrue = (each: Predicate) => judgePredicate(each, before).holds
+    const isTrue = (each: Predicate) => evaluatePredicate(each, before).holds
     if (progress.moves <= mostMoves && isTrue(condition))
       return { ...progress, isReached: true, lost: null }
     const why = progress.lost ?? lost.find((each) => isTrue(each.condition))?.text ?? null

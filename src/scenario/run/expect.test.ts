@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
-import { judgePredicate } from '../../world/predicate/predicate-holds'
+import { evaluatePredicate } from '../../world/predicate/predicate-holds'
 import { parsePredicate } from '../../world/predicate/predicate-parse'
 import { parseScenario } from '../language/parse'
 import { scenarioHeader } from './first-world'
@@ -125,6 +125,6 @@ it.each([
 ])('after %j, the condition %s gives: %s', async (lines, text, result) => {
   const parsed = parsePredicate(text)
   if (parsed.type === 'wrong') throw new Error(parsed.sentence)
-  const { holds, unknown } = judgePredicate(parsed.predicate, (await run(head + lines)).world)
+  const { holds, unknown } = evaluatePredicate(parsed.predicate, (await run(head + lines)).world)
   expect(unknown ?? holds).toBe(result)
 })

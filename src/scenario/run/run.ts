@@ -10,8 +10,8 @@ import type { Expectation } from '../language/expectation'
 import { clientOf, expectationColumn } from '../language/syntax'
 import type { Read, Scenario, ScenarioLine, Statement, Write } from '../language/syntax'
 import { firstWorld } from './first-world'
-import { createJudge } from './judge'
-import type { AnswerKind, Judge } from './judge'
+import { createObserver } from './observer'
+import type { AnswerKind, Observer } from './observer'
 import { complaintAbout, seenFor } from './observe'
 import type { Observed } from './observe'
 import { act, membersRequest } from './run-action'
@@ -101,7 +101,7 @@ export interface RunningScenario {
   /** The latest world that the cluster reported; null before the first. */
   world(): World | null
   /** What the run has recorded besides the world; null before anything has happened. */
-  judge(): Judge | null
+  observer(): Observer | null
   /** Unsubscribes from the cluster, which stays as it is. */
   end(): void
 }
@@ -117,7 +117,7 @@ export function startScenario(scenario: Scenario, cluster: Cluster): RunningScen
     marks: new Map(),
     options: defaultScenarioOptions,
     world: null,
-    judge: null,
+    observer: null,
     steps: [],
     failures: [],
     isLoading: false,
@@ -132,7 +132,7 @@ export function startScenario(scenario: Scenario, cluster: Cluster): RunningScen
       return text.replace(/\{[^{}]*\}/g, () => seen.shift() ?? '')
     },
     world: () => run.world,
-    judge: () => run.judge,
+    observer: () => run.observer,
     end: cluster.subscribe((event) => hear(run, event)),
   }
 }
@@ -146,7 +146,7 @@ interface Run {
   /** Null until the cluster has reported its first one. */
   world: World | null
   /** Null until the declared world is loaded. */
-  judge: Judge | null
+  observer: Observer | null
   /** The effects of the current line. */
   steps: RecordedStep[]
   /** The failures of the current line. */
@@ -163,13 +163,13 @@ const otherRun = 'Another run has begun meanwhile.'
 function hear(run: Run, event: ClusterEvent): void {
   if (event.type === 'world') {
     run.world = event.world
-    run.isOver ||= event.isNewRun && run.judge !== null && !run.isLoading
+    run.isOver ||= event.isNewRun && run.observer !== null && !run.isLoading
     run.isLeaving &&= !event.isNewRun
   }
   if (event.type !== 'records' || run.isLeaving) return
   run.world = event.world
   for (const step of event.steps) {
-    run.judge?.see(step)
+    run.observer?.see(step)
     run.steps.push(step)
   }
 }
@@ -224,7 +224,7 @@ async function carryOut(run: Run, statement: Statement, line: ScenarioLine): Pro
       run.marks.set(statement.name, {
         world: now(run),
         options: run.options,
-        judge: judged(run).copy(),
+        observer: observerOf(run).copy(),
       })
       return
     case 'fork':
@@ -238,11 +238,11 @@ async function carryOut(run: Run, statement: Statement, line: ScenarioLine): Pro
 
 /** Loads the declared world before the first line that does something. */
 async function begin(run: Run): Promise<void> {
-  if (run.judge !== null) return
+  if (run.observer !== null) return
   const misfit = optionsConflict(run.options.options)
   if (misfit !== null) throw new RequestError(misfit)
   const first = firstWorld(run.scenario, run.options)
-  run.judge = createJudge(first)
+  run.observer = createObserver(first)
   await load(run, first)
 }
 
@@ -258,7 +258,7 @@ async function load(run: Run, image: World): Promise<void> {
 async function setOptions(run: Run, settings: readonly OptionSetting[]): Promise<void> {
   const before = run.options
   run.options = withOptions(run.options, settings)
-  if (run.judge !== null) await applyOptions(run, before, run.options)
+  if (run.observer !== null) await applyOptions(run, before, run.options)
 }
 
 async function applyOptions(
@@ -289,7 +289,7 @@ async function operate(run: Run, statement: Read | Write): Promise<void> {
   const stated = statement.type === 'write' ? statement.seq : null
   const client = clientOf(name)
   const isLost = now(run).servers[server]?.server == null
-  const serial = judged(run).invoke({ name, client, server, operation, isLost }, stated)
+  const serial = observerOf(run).invoke({ name, client, server, operation, isLost }, stated)
   if (isLost) return
   const { reads } = run.options.options
   const mode =
@@ -298,18 +298,18 @@ async function operate(run: Run, statement: Read | Write): Promise<void> {
     ...operation,
     server,
     mode,
-    as: { client: judged(run).sessionOf(client), serial },
+    as: { client: observerOf(run).sessionOf(client), serial },
   })
 }
 
 /** Makes a request whose answer `expect` can ask for. Returns the server's refusal as a sentence, or null. */
 async function refusalOf(run: Run, kind: AnswerKind, request: Request): Promise<string | null> {
-  judged(run).forgetAnswer(kind)
+  observerOf(run).forgetAnswer(kind)
   try {
     await ask(run, request)
     return null
   } catch (error) {
-    if (!(error instanceof RequestError) || judged(run).observed()[kind] === null) throw error
+    if (!(error instanceof RequestError) || observerOf(run).observed()[kind] === null) throw error
     return error.message
   }
 }
@@ -327,7 +327,7 @@ async function transfer(
     if (statement?.type === 'transfer') break
     if (statement?.type === 'expect' && statement.expectations.some(asksForTransfer)) return
   }
-  const answer = judged(run).observed().transfer
+  const answer = observerOf(run).observed().transfer
   throw new RequestError(`${refusal} If that is meant, add: expect transfer=${answer}`)
 }
 
@@ -336,9 +336,9 @@ const asksForTransfer = ({ key }: Expectation): boolean => key.type === 'transfe
 async function fork(run: Run, name: string): Promise<void> {
   const mark = run.marks.get(name)
   if (mark === undefined) throw new RequestError(`There is no mark ${name}.`)
-  run.judge = null
+  run.observer = null
   await load(run, mark.world)
-  run.judge = mark.judge.copy()
+  run.observer = mark.observer.copy()
   run.options = mark.options
 }
 
@@ -354,7 +354,7 @@ async function expect(
 }
 
 function observedIn(run: Run): Observed {
-  return { world: now(run), queue: queueOf(now(run)), ...judged(run).observed() }
+  return { world: now(run), queue: queueOf(now(run)), ...observerOf(run).observed() }
 }
 
 function now(run: Run): World {
@@ -362,15 +362,15 @@ function now(run: Run): World {
   return run.world
 }
 
-function judged(run: Run): Judge {
-  if (run.judge === null) throw new Error('the run has begun')
-  return run.judge
+function observerOf(run: Run): Observer {
+  if (run.observer === null) throw new Error('the run has begun')
+  return run.observer
 }
 
 interface MarkedRun {
   readonly world: World
   readonly options: ScenarioOptions
-  readonly judge: Judge
+  readonly observer: Observer
 }
 
 /** The language's names of the read modes, and the core's. */

@@ -40,7 +40,7 @@ export function playGeneric(test: GenericTest): void {
     cluster.separate()
     expect(cluster.until(() => writers.every((writer) => writer.isIdle()), 30_000)).toBe(true)
     if (test.crashes === true) cluster.restartAll()
-    for (const { judge } of writers) judge()
+    for (const { verify } of writers) verify()
     cluster.expectShortLogs()
   }
   expect(writers.every((writer) => writer.hasWritten())).toBe(true)
@@ -53,7 +53,7 @@ interface Writer {
   isIdle(): boolean
   hasWritten(): boolean
   /** Asserts that the client's words are there. Every server will apply them. */
-  judge(): void
+  verify(): void
 }
 
 function createWriter(cluster: KvCluster, test: GenericTest, client: ClientId): Writer {
@@ -92,7 +92,7 @@ function createWriter(cluster: KvCluster, test: GenericTest, client: ClientId): 
     start: next,
     isIdle: () => isIdle,
     hasWritten: () => count > 0,
-    judge() {
+    verify() {
       expect(wrong).toEqual([])
       if (sharesKeys) return
       expect(cluster.call(client, { type: 'get', key: ownKey })).toBe(words)

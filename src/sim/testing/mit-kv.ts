@@ -61,7 +61,7 @@ export interface KvCluster {
   /** Asserts that no log on disk is longer than eight times its limit, or that there are no snapshots. */
   expectShortLogs(): void
   /** Asserts that no failure was found. */
-  judge(): void
+  verify(): void
   /** Also asserts that the clients' history is linearizable. */
   end(): void
 }
@@ -99,7 +99,7 @@ export function createKvCluster(setUp: KvOptions): KvCluster {
     },
   })
 
-  function judge(): void {
+  function verify(): void {
     simulation.hashAll()
     expect(simulation.finding()).toBeNull()
   }
@@ -164,9 +164,9 @@ export function createKvCluster(setUp: KvOptions): KvCluster {
         else expect(logBytes(disk), id).toBeLessThanOrEqual(8 * maxLogBytes)
       }
     },
-    judge,
+    verify,
     end() {
-      judge()
+      verify()
       expect(checkLinearizability(historyOf(history))).toEqual({ type: 'linearizable' })
     },
   }

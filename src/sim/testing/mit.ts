@@ -148,16 +148,16 @@ export function createMitCluster(setUp: MitOptions): MitCluster {
 
   function run(ms: number): void {
     simulation.run(ms)
-    judge()
+    verify()
   }
 
   function until(isReached: () => boolean, withinMs: number): boolean {
     const isThere = simulation.runUntil(isReached, withinMs)
-    judge()
+    verify()
     return isThere
   }
 
-  function judge(): void {
+  function verify(): void {
     expect(simulation.finding()).toBeNull()
     expect(agreement.disagreement()).toBeNull()
   }
@@ -331,7 +331,7 @@ export function createMitCluster(setUp: MitOptions): MitCluster {
     agree: (word, expected, mayRetry = true) => agreeOn([word], expected, mayRetry),
     end() {
       simulation.hashAll()
-      judge()
+      verify()
     },
   }
 }

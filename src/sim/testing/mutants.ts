@@ -1,7 +1,7 @@
 import type { Rules } from '../../raft/index'
 import { newCoverage } from '../coverage'
 import { runSeed } from './run-seed'
-import type { Finding } from '../simulation'
+import type { RunFailure } from '../simulation'
 
 /** A version of Raft with one rule switched off, and how a random run detects it. */
 export interface Mutant {
@@ -49,7 +49,7 @@ const maxSeeds = 120
 
 export interface FoundMutant {
   readonly seed: number
-  readonly finding: Finding
+  readonly finding: RunFailure
 }
 
 /**

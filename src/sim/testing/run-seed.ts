@@ -2,13 +2,13 @@ import type { Micros, Rules } from '../../raft/index'
 import type { Coverage } from '../coverage'
 import { drawPlan } from '../draw-plan'
 import { runPlan } from '../run-plan'
-import type { Finding } from '../simulation'
+import type { RunFailure } from '../simulation'
 
 /** The result of a seed. */
 export interface SeedRun {
   readonly seed: number
   /** The first failure, or null. */
-  readonly finding: Finding | null
+  readonly finding: RunFailure | null
   /** The digest of the last world. The same seed always gives the same digest. */
   readonly digest: number
   readonly records: number

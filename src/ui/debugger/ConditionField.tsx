@@ -1,4 +1,4 @@
-import { judgePredicate } from '../../world/predicate/predicate-holds'
+import { evaluatePredicate } from '../../world/predicate/predicate-holds'
 import { parsePredicate } from '../../world/predicate/predicate-parse'
 import type { World } from '../../world/world'
 import controls from '../parts/Controls.module.css'
@@ -61,7 +61,7 @@ function hintOf(text: string, world: World | null): ConditionHint {
   const parsed = parsePredicate(text)
   if (parsed.type === 'wrong') return { isWrong: true, sentence: parsed.sentence }
   if (world === null) return { isWrong: false, sentence: '' }
-  const { holds, unknown } = judgePredicate(parsed.predicate, world)
+  const { holds, unknown } = evaluatePredicate(parsed.predicate, world)
   if (unknown !== null) return { isWrong: false, sentence: `False now: ${unknown}.` }
   return { isWrong: false, sentence: holds ? 'True now.' : 'False now.' }
 }

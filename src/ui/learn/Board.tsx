@@ -11,7 +11,7 @@ import { select } from '../../store/selection-store'
 import type { Selection } from '../../store/selection-store'
 import { nextEvents, whyNotDelivered } from '../../world/next-events'
 import type { NextEvent } from '../../world/next-events'
-import { judgePredicate } from '../../world/predicate/predicate-holds'
+import { evaluatePredicate } from '../../world/predicate/predicate-holds'
 import type { Request } from '../../world/request'
 import type { InFlight, ServerSlot, World } from '../../world/world'
 import { crashOrRestart, timeOut } from '../actions/actions'
@@ -201,7 +201,7 @@ async function deliverAll(
     // Going back in time leads to an earlier event. The first delivery may begin a branch.
     if (world === null || world.count <= last) return
     if (branch !== null && cluster.state().live !== branch) return
-    if (judgePredicate(goal.condition, world).holds) return
+    if (evaluatePredicate(goal.condition, world).holds) return
     const next = queueOf(world).find((flying) => whyNotDelivered(flying, world) === null)
     if (next === undefined) return
     last = world.count

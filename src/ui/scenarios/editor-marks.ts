@@ -21,7 +21,7 @@ export function markRun(
 ): void {
   const { doc } = view.state
   const diagnostics = mistakes.map(({ line, column, sentence }) => {
-    const from = placeOf(doc, line, column)
+    const from = offsetOf(doc, line, column)
     const word = /^[^\s#]*/.exec(doc.sliceString(from, doc.lineAt(from).to))?.[0] ?? ''
     return { from, to: from + word.length, severity: 'error' as const, message: sentence }
   })
@@ -29,11 +29,11 @@ export function markRun(
   view.dispatch(setDiagnostics(view.state, diagnostics), {
     effects: setLines.of(markedLines(doc, wrong, next)),
   })
-  if (next !== null) keepInSight(view, placeOf(doc, next, 1))
+  if (next !== null) keepInSight(view, offsetOf(doc, next, 1))
 }
 
 /** The position of a line and column. What is beyond the end of the line or the text means its end. */
-export function placeOf(doc: Text, line: number, column: number): number {
+export function offsetOf(doc: Text, line: number, column: number): number {
   const { from, to } = doc.line(Math.min(line, doc.lines))
   return Math.min(from + column - 1, to)
 }
@@ -73,9 +73,9 @@ export const lineMarks = StateField.define<MarkedLines>({
 function markedLines(doc: Text, wrong: ReadonlySet<number>, next: number | null): MarkedLines {
   const marked = new Set(next === null ? wrong : [...wrong, next])
   const markers = Array.from(marked, (line) =>
-    new NumberMarker(line, wrong.has(line), line === next).range(placeOf(doc, line, 1)),
+    new NumberMarker(line, wrong.has(line), line === next).range(offsetOf(doc, line, 1)),
   )
-  const lit = next === null ? [] : [nextLine.range(placeOf(doc, next, 1))]
+  const lit = next === null ? [] : [nextLine.range(offsetOf(doc, next, 1))]
   return {
     isWrong: wrong.size > 0,
     numbers: RangeSet.of(markers, true),

@@ -15,7 +15,7 @@ import { EditorView, keymap, lineNumbers } from '@codemirror/view'
 
 import { completionsOf } from '../../scenario/language/completion'
 import { isTooLong } from '../../scenario/language/words'
-import { colours, lineMarks, placeOf } from './editor-marks'
+import { colours, lineMarks, offsetOf } from './editor-marks'
 import { editorTheme } from './editor-theme'
 
 export interface EditorEvents {
@@ -64,7 +64,7 @@ const isOpened = Annotation.define<boolean>()
 
 /** Puts the caret at a place of the text, and scrolls there. */
 export function goToPlace(view: EditorView, line: number, column: number): void {
-  const place = placeOf(view.state.doc, line, column)
+  const place = offsetOf(view.state.doc, line, column)
   view.dispatch({
     selection: { anchor: place },
     effects: EditorView.scrollIntoView(place, { y: 'center' }),

@@ -9,7 +9,7 @@ import { useSize } from '../parts/use-size'
 import { ExtraLanes } from './ExtraLanes'
 import styles from './TermStrip.module.css'
 import { drawTimeline } from './timeline-picture'
-import { foldsOf, placeOf, viewOf, xOf } from './timeline-view'
+import { foldsOf, foldedPosition, viewOf, xOf } from './timeline-view'
 import type { View } from './timeline-view'
 import { useTimelineSlider, useScrub } from './use-timeline-slider'
 
@@ -51,8 +51,8 @@ interface StripProps {
 
 function wholeOf(timeline: Timeline): View {
   const folds = foldsOf(timeline)
-  const first = placeOf(folds, timeline.first.event)
-  const last = placeOf(folds, timeline.last.event)
+  const first = foldedPosition(folds, timeline.first.event)
+  const last = foldedPosition(folds, timeline.last.event)
   return { ...viewOf({ first, last }, 0, last, null), folds }
 }
 

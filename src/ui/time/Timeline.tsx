@@ -10,7 +10,7 @@ import { useSize } from '../parts/use-size'
 import { ExtraLanes } from './ExtraLanes'
 import styles from './Timeline.module.css'
 import { TimelinePicture, TimelineHover } from './TimelinePicture'
-import { foldsOf, maxZoom, placeOf, viewOf, xOf } from './timeline-view'
+import { foldsOf, maxZoom, foldedPosition, viewOf, xOf } from './timeline-view'
 import type { View } from './timeline-view'
 import { useTimelineSlider, useScrub } from './use-timeline-slider'
 
@@ -145,10 +145,15 @@ export function useTimelineView(
   const [zoom, setZoom] = useState(0)
   const [before, setBefore] = useState<View | null>(null)
   const folds = useMemo(() => foldsOf(timeline), [timeline])
-  const first = placeOf(folds, timeline.first.event)
-  const last = placeOf(folds, timeline.last.event)
+  const first = foldedPosition(folds, timeline.first.event)
+  const last = foldedPosition(folds, timeline.last.event)
   const nearest = maxZoom(last - first)
-  const part = viewOf({ first, last }, Math.min(zoom, nearest), placeOf(folds, event), before)
+  const part = viewOf(
+    { first, last },
+    Math.min(zoom, nearest),
+    foldedPosition(folds, event),
+    before,
+  )
   const wanted = isDrag && before !== null ? before : { ...part, folds }
   const isSame =
     before?.from === wanted.from && before.to === wanted.to && before.folds === wanted.folds

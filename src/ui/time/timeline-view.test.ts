@@ -10,7 +10,7 @@ import {
   eventOf,
   foldsOf,
   maxZoom,
-  placeOf,
+  foldedPosition,
   viewOf,
   xOf,
 } from './timeline-view'
@@ -95,7 +95,7 @@ describe('a run that was quiet from event 50 to 5,050, and is since 5,100', () =
     { event: 5100, place: 124 },
     { event: 9100, place: 148 },
   ])('event $event has place $place', ({ event, place }) => {
-    expect(placeOf(folds, event)).toBe(place)
+    expect(foldedPosition(folds, event)).toBe(place)
     expect(eventOf(folds, place)).toBe(event)
   })
 

@@ -42,7 +42,7 @@ export function foldsOf(timeline: Timeline): readonly Fold[] {
 }
 
 /** The place of an event. */
-export function placeOf(folds: readonly Fold[], event: number): number {
+export function foldedPosition(folds: readonly Fold[], event: number): number {
   const fold = lastWhere(folds, ({ from }) => from <= event)
   if (fold === undefined) return event
   const { from, to, place } = fold
@@ -102,7 +102,7 @@ export function maxZoom(length: number): number {
 
 /** The position of an event, in pixels from the left end. */
 export function xOf({ from, to, folds }: View, width: number, event: number): number {
-  return Math.round(((placeOf(folds, event) - from) / (to - from)) * width * 10) / 10
+  return Math.round(((foldedPosition(folds, event) - from) / (to - from)) * width * 10) / 10
 }
 
 /** The event at a position. */

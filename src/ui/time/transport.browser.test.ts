@@ -13,7 +13,7 @@ import '../page/base.css'
 import { DialogContext } from '../parts/Dialog'
 import type { Stores } from '../parts/stores'
 import { StoresContext, openStores } from '../parts/stores'
-import { foldsOf, placeOf } from './timeline-view'
+import { foldsOf, foldedPosition } from './timeline-view'
 import '../page/tokens.css'
 import styles from './Timeline.module.css'
 import { Transport } from './Transport'
@@ -63,7 +63,7 @@ const moment = () => stores.debugStore.getState().moment?.event ?? null
  */
 function partOf(event: number | null): number {
   const folds = foldsOf(shownBranch(stores.debugStore.getState()).timeline)
-  return placeOf(folds, event ?? Infinity) / placeOf(folds, length())
+  return foldedPosition(folds, event ?? Infinity) / foldedPosition(folds, length())
 }
 const shown = () => stores.clusterStore.getState().world?.count
 const said = () => slider()?.getAttribute('aria-valuetext')

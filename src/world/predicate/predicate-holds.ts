@@ -22,8 +22,8 @@ interface Verdict {
  * a server with an unknown result as one for which the condition is false, unless the reason
  * is a server that does not exist.
  */
-export function judgePredicate(predicate: Predicate, world: World): Verdict {
-  const judging: Judging = { world, places: {}, steps: 0, unknown: null, missingServers: 0 }
+export function evaluatePredicate(predicate: Predicate, world: World): Verdict {
+  const judging: Evaluation = { world, places: {}, steps: 0, unknown: null, missingServers: 0 }
   const value = evaluate(judging, predicate)
   const isLate = judging.steps > predicateLimits.steps
   if (value === undefined || isLate) {
@@ -33,7 +33,7 @@ export function judgePredicate(predicate: Predicate, world: World): Verdict {
   return { holds: value === true, unknown: null }
 }
 
-interface Judging {
+interface Evaluation {
   readonly world: World
   /** The servers that the variables stand for. */
   readonly places: Record<string, ServerId>
@@ -44,7 +44,7 @@ interface Judging {
   missingServers: number
 }
 
-function evaluate(judging: Judging, predicate: Predicate): Value {
+function evaluate(judging: Evaluation, predicate: Predicate): Value {
   judging.steps++
   if (judging.steps > predicateLimits.steps) return undefined
   switch (predicate.type) {
@@ -107,7 +107,7 @@ function compare(operator: Operator, left: Value, right: Value): boolean | undef
 }
 
 /** Joins conditions of which a single one can decide the result, even if others are unknown. */
-function join(judging: Judging, all: readonly Predicate[], decides: boolean): Value {
+function join(judging: Evaluation, all: readonly Predicate[], decides: boolean): Value {
   let isKnown = true
   for (const each of all) {
     const value = evaluate(judging, each)
@@ -119,7 +119,7 @@ function join(judging: Judging, all: readonly Predicate[], decides: boolean): Va
 
 type Quantified = Extract<Predicate, { readonly type: 'quantifier' }>
 
-function quantify(judging: Judging, { how, variable, of }: Quantified): Value {
+function quantify(judging: Evaluation, { how, variable, of }: Quantified): Value {
   const { unknown } = judging
   let holding = 0
   for (const id in judging.world.servers) {
@@ -136,7 +136,7 @@ function quantify(judging: Judging, { how, variable, of }: Quantified): Value {
   return how === 'count' ? holding : how === 'all'
 }
 
-function nameOf(judging: Judging, reference: Reference): ServerId | undefined {
+function nameOf(judging: Evaluation, reference: Reference): ServerId | undefined {
   if (reference.type === 'variable') return judging.places[reference.name]
   if (reference.server in judging.world.servers) return reference.server
   judging.unknown = `there is no ${reference.server}`
@@ -145,7 +145,7 @@ function nameOf(judging: Judging, reference: Reference): ServerId | undefined {
 }
 
 function readField(
-  judging: Judging,
+  judging: Evaluation,
   { of, field, argument = '' }: Extract<Predicate, { readonly type: 'field' }>,
 ): Value {
   const id = nameOf(judging, of)

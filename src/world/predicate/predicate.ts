@@ -3,7 +3,7 @@ import type { ClusterFieldName, FieldKind, ServerFieldName } from './state-field
 
 /**
  * A condition over the state of a cluster, as a syntax tree. `parsePredicate` creates it and checks
- * its types, and `judgePredicate` evaluates it. It is never run as code.
+ * its types, and `evaluatePredicate` evaluates it. It is never run as code.
  */
 export type Predicate =
   | Condition

@@ -17,7 +17,7 @@ import type { ScenarioOperation } from './operations'
 export type AnswerKind = 'conf' | 'transfer'
 
 /** Records what expectations need besides the world: requests, refusals and broken invariants. */
-export interface Judge {
+export interface Observer {
   see(step: RecordedStep): void
   /** Records a request, and returns its serial number. */
   invoke(
@@ -30,7 +30,7 @@ export interface Judge {
   forgetAnswer(kind: AnswerKind): void
   observed(): Omit<Observed, 'world' | 'queue'>
   /** An independent copy of the present state. */
-  copy(): Judge
+  copy(): Observer
 }
 
 interface Memory {
@@ -44,8 +44,8 @@ interface Memory {
 }
 
 /** `first` is the initial world of the run. What is committed there counts as committed. */
-export function createJudge(first: World): Judge {
-  return judgeWith({
+export function createObserver(first: World): Observer {
+  return observerWith({
     first,
     seen: [],
     operations: [],
@@ -55,7 +55,7 @@ export function createJudge(first: World): Judge {
   })
 }
 
-function judgeWith(start: Memory): Judge {
+function observerWith(start: Memory): Observer {
   const { first } = start
   let { operations, rejects } = start
   const answers = { ...start.answers }
@@ -116,7 +116,7 @@ function judgeWith(start: Memory): Judge {
         return type === 'unknown' ? type : type === 'linearizable'
       },
     }),
-    copy: () => judgeWith({ first, seen, operations, rejects, sessions, answers }),
+    copy: () => observerWith({ first, seen, operations, rejects, sessions, answers }),
   }
 }
 
