@@ -1,4 +1,4 @@
-import type { Judged } from '../check/checker'
+import type { FoldedRecord } from '../check/checker'
 import { drawWorld } from '../sim/clockless/draw-world'
 import { runClockless } from '../sim/clockless/run'
 import { createReadIndexCheck } from '../sim/oracles'
@@ -47,8 +47,8 @@ function searchFrom(start: number, cpuSeconds: () => number): Search {
   const search: Search = { start, anyCheck: Infinity, staleRead: Infinity, steps: 0 }
   for (let seed = start; search.staleRead === Infinity && elapsed() < giveUpSeconds; seed++) {
     const checkReadIndex = createReadIndexCheck()
-    const watch = (judged: Judged) => {
-      if (checkReadIndex(judged) !== null) search.staleRead = elapsed()
+    const watch = (folded: FoldedRecord) => {
+      if (checkReadIndex(folded) !== null) search.staleRead = elapsed()
     }
     const run = runClockless(drawWorld(seed, { echoOnlyWithinTerm: false }), { seed, watch })
     search.steps += run.steps

@@ -71,7 +71,7 @@ async function measureRun(run: string, perSecond: number, ports: SeekPorts) {
   tree.add({ id: run, name: run, header, first: newWorld(header), parent: null, read })
   const measured: Measured[] = []
   for (let seconds = 1; seconds <= (lengthsMin.at(-1) ?? 0) * 60; seconds++) {
-    tree.hear(run, second())
+    tree.addSteps(run, second())
     await ports.breathe()
     const minutes = lengthsMin.find((length) => length * 60 === seconds)
     if (minutes === undefined) continue

@@ -4,7 +4,7 @@ import type { WorldRecord } from '../world/record'
 import type { World } from '../world/world'
 
 /** One record of a run, with its result. */
-export interface Judged {
+export interface FoldedRecord {
   readonly record: WorldRecord
   readonly applied: Applied
 }
@@ -20,7 +20,7 @@ export type Invariant =
   | 'Terms and Votes'
   | 'Exactly Once'
   | 'Configuration Overlap'
-  /** Judged from a whole history of clients, not by a checker of records. */
+  /** Checked in a whole history of clients, not by a checker of records. */
   | 'Linearizability'
 
 /** A broken invariant: its name, and one sentence about what was observed. */
@@ -35,7 +35,7 @@ export interface Violation {
  * world that the run begins with. A record costs as much as it changed.
  */
 export interface Checker {
-  (judged: Judged): Violation | null
+  (folded: FoldedRecord): Violation | null
   /** How the first world breaks the invariant. Missing for invariants that only a change can break. */
   readonly initial?: Violation | null
 }
@@ -46,7 +46,7 @@ export function withInitial(results: readonly (Violation | null)[], checker: Che
 }
 
 /** The server whose step or start this record describes, after it; null for other records. */
-export function movedServer({ record, applied }: Judged): Server | null {
+export function movedServer({ record, applied }: FoldedRecord): Server | null {
   if (record.type !== 'step' && record.type !== 'boot') return null
   return applied.world.servers[record.server]?.server ?? null
 }

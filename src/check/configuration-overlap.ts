@@ -32,20 +32,20 @@ export function configurationOverlap(first: World): Checker {
     onCommit(seen, raft)
     if (raft.role.type === 'leader') onElected(seen, raft, raft.currentTerm)
   }
-  return (judged) => {
-    const server = movedServer(judged)
+  return (folded) => {
+    const server = movedServer(folded)
     if (server === null) return null
     const { raft } = server
     // The server's disk also holds what was committed before the recording began.
-    if (judged.record.type === 'boot') return judgeCommit(seen, raft)
-    for (const decision of judged.applied.decisions) {
+    if (folded.record.type === 'boot') return checkCommit(seen, raft)
+    for (const decision of folded.applied.decisions) {
       const broken =
         decision.type === 'becameLeader'
-          ? judgeElection(seen, raft, decision.term)
+          ? checkElection(seen, raft, decision.term)
           : decision.type === 'committed'
-            ? judgeCommit(seen, raft)
+            ? checkCommit(seen, raft)
             : decision.type === 'configurationTaken' && raft.role.type === 'leader'
-              ? judgeAppended(raft)
+              ? checkAppended(raft)
               : null
       if (broken !== null) return broken
     }
@@ -76,7 +76,7 @@ function onCommit(seen: Seen, raft: RaftNode): Committed | null {
   return latest
 }
 
-function judgeCommit(seen: Seen, raft: RaftNode): Violation | null {
+function checkCommit(seen: Seen, raft: RaftNode): Violation | null {
   const latest = onCommit(seen, raft)
   if (latest === null) return null
   const apart = seen.elected.find((leader) => {
@@ -100,14 +100,14 @@ function onElected(seen: Seen, raft: RaftNode, wonTerm: Term): Elected {
   return leader
 }
 
-function judgeElection(seen: Seen, raft: RaftNode, wonTerm: Term): Violation | null {
+function checkElection(seen: Seen, raft: RaftNode, wonTerm: Term): Violation | null {
   const leader = onElected(seen, raft, wonTerm)
   const last = seen.committed.findLast((each) => each.term < wonTerm)
   if (last === undefined || overlaps(last.configuration, inForce(leader), raft.rules)) return null
   return violation(raft.id, inForce(leader), last.configuration)
 }
 
-function judgeAppended({ id, configurations, commitIndex, rules }: RaftNode): Violation | null {
+function checkAppended({ id, configurations, commitIndex, rules }: RaftNode): Violation | null {
   const from = configurations.findLastIndex(({ index }) => index <= commitIndex)
   const pending = configurations.slice(Math.max(0, from)).map((each) => each.configuration)
   const newest = pending.at(-1)

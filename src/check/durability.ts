@@ -4,7 +4,7 @@ import type { Server } from '../server/server'
 import type { Applied } from '../world/apply'
 import type { World } from '../world/world'
 import { messagesOf, movedServer, runningServers, withInitial } from './checker'
-import type { Checker, Judged, Violation } from './checker'
+import type { Checker, FoldedRecord, Violation } from './checker'
 import { copyAt, isOnDisk } from './disk-copies'
 import type { Copy } from './disk-copies'
 
@@ -25,32 +25,32 @@ export function durability(first: World): Checker {
   const owedBy = new Map<ServerId, Owed>()
   // Later in a run, a disk fault may have taken a copy after the commit.
   const initial =
-    first.count > 0 ? [] : runningServers(first).map((server) => judgeDeclared(first, server))
-  return withInitial(initial, (judged) => {
-    const server = movedServer(judged)
+    first.count > 0 ? [] : runningServers(first).map((server) => checkDeclared(first, server))
+  return withInitial(initial, (folded) => {
+    const server = movedServer(folded)
     if (server === null) return null
     const { id } = server
     const before = seen.get(id)
     seen.set(id, server)
-    const owed: Owed = (judged.record.type === 'step' && owedBy.get(id)) || new Map()
+    const owed: Owed = (folded.record.type === 'step' && owedBy.get(id)) || new Map()
     owedBy.set(id, owed)
     // A server that has led until this step can still answer in it.
     if (mayAnswer(server) || before?.raft.role.type === 'leader')
-      remember(owed, server, judged.applied)
+      remember(owed, server, folded.applied)
     const findViolation = (what: string, copy: Copy): Violation | null => {
-      const disks = disksWith(judged.applied.world, copy)
+      const disks = disksWith(folded.applied.world, copy)
       if (isOnQuorum(before, server, disks)) return null
       return violation(`${id} ${what} ${copy.index}, which only ${named(disks)} on disk.`)
     }
     const broken =
-      checkCommit(judged, server, findViolation) ??
-      checkAnswers(judged.applied, owed, findViolation)
+      checkCommit(folded, server, findViolation) ??
+      checkAnswers(folded.applied, owed, findViolation)
     if (!mayAnswer(server)) owed.clear()
     return broken
   })
 }
 
-function judgeDeclared(first: World, server: Server): Violation | null {
+function checkDeclared(first: World, server: Server): Violation | null {
   const { log, commitIndex, configurations } = server.raft
   if (configurations.every(({ configuration }) => configuration.voters.length === 0)) return null
   const disks = disksWith(first, copyAt(log, commitIndex))
@@ -63,7 +63,7 @@ function judgeDeclared(first: World, server: Server): Violation | null {
 type FindViolation = (what: string, copy: Copy) => Violation | null
 
 function checkCommit(
-  { applied }: Judged,
+  { applied }: FoldedRecord,
   { raft }: Server,
   findViolation: FindViolation,
 ): Violation | null {

@@ -25,24 +25,24 @@ export function electionSafety(first: World): Checker {
   const initial = runningServers(first).map(({ id, raft }) =>
     raft.role.type === 'leader' ? findViolation(id, raft.currentTerm) : null,
   )
-  return withInitial(initial, (judged) => {
-    const server = movedServer(judged)
+  return withInitial(initial, (folded) => {
+    const server = movedServer(folded)
     if (server === null) return null
     const { id, raft } = server
     let exposed = Math.max(
       exposedTerms.get(id) ?? 0,
-      judged.applied.world.servers[id]?.disk.currentTerm ?? 0,
+      folded.applied.world.servers[id]?.disk.currentTerm ?? 0,
     )
-    for (const { message } of messagesOf(judged.applied))
+    for (const { message } of messagesOf(folded.applied))
       if (message.type === 'AppendEntries' || message.type === 'InstallSnapshot')
         exposed = Math.max(exposed, message.term)
     if (raft.role.type === 'leader' && votersOf(currentConfiguration(raft)).length > 1)
       exposed = Math.max(exposed, raft.currentTerm)
     exposedTerms.set(id, exposed)
-    if (judged.record.type === 'boot')
+    if (folded.record.type === 'boot')
       for (const [term, leader] of leaderOf)
         if (leader === id && term > exposed) leaderOf.delete(term)
-    for (const decision of judged.applied.decisions) {
+    for (const decision of folded.applied.decisions) {
       const broken = decision.type === 'becameLeader' ? findViolation(id, decision.term) : null
       if (broken !== null) return broken
     }

@@ -14,16 +14,16 @@ import type { Checker } from './checker'
 export function keptPromises(first: World): Checker {
   const logOf = new Map<ServerId, Log>()
   for (const { id, raft } of runningServers(first)) logOf.set(id, raft.log)
-  return (judged) => {
-    const server = movedServer(judged)
+  return (folded) => {
+    const server = movedServer(folded)
     if (server === null) return null
     const { id, raft } = server
-    const disk = judged.applied.world.servers[id]?.disk
+    const disk = folded.applied.world.servers[id]?.disk
     // A message that waited for a write refers to the log before this step.
     const logs = [logOf.get(id) ?? raft.log, raft.log]
     logOf.set(id, raft.log)
     if (disk === undefined) return null
-    for (const { message } of messagesOf(judged.applied)) {
+    for (const { message } of messagesOf(folded.applied)) {
       const lacks = whatLacks(message, disk, logs)
       if (lacks !== null) {
         const detail = `${id} sent ${message.type} to ${message.to} before ${lacks} was on its disk.`

@@ -13,14 +13,14 @@ import { entryDigest } from './entry-digest'
 export function leaderAppendOnly(first: World): Checker {
   const seen = new Map<ServerId, RaftNode>()
   for (const { id, raft } of runningServers(first)) seen.set(id, raft)
-  return (judged) => {
-    const server = movedServer(judged)
+  return (folded) => {
+    const server = movedServer(folded)
     if (server === null) return null
     const { id, raft } = server
     const before = seen.get(id)
     seen.set(id, raft)
     const hasLed =
-      judged.record.type === 'step' &&
+      folded.record.type === 'step' &&
       before?.role.type === 'leader' &&
       raft.role.type === 'leader' &&
       before.currentTerm === raft.currentTerm

@@ -74,8 +74,8 @@ export function leaderCompleteness(first: World): Checker {
       .reduce((a, b) => (a > b ? a : b), lastTerm)
     committed = [...committed, { term, index: lastCommitted, entryTerm: lastTerm, digest: null }]
   }
-  return withInitial(initial, (judged) => {
-    const server = movedServer(judged)
+  return withInitial(initial, (folded) => {
+    const server = movedServer(folded)
     if (server === null) return null
     const before = commitOf.get(server.id)
     commitOf.set(server.id, server)
@@ -84,7 +84,7 @@ export function leaderCompleteness(first: World): Checker {
       (before?.incarnation !== server.incarnation ||
         before.raft.commitIndex !== server.raft.commitIndex)
     const broken = hasCommitted ? onCommit(server) : null
-    const election = judged.applied.decisions.find((decision) => decision.type === 'becameLeader')
+    const election = folded.applied.decisions.find((decision) => decision.type === 'becameLeader')
     return broken ?? (election === undefined ? null : onElected(server, election.term))
   })
 }

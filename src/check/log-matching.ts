@@ -48,11 +48,11 @@ export function logMatching(first: World): Checker {
     findViolation(id, disk.log),
     server === null || isUnseen(server.raft, disk) ? null : findViolation(id, server.raft.log),
   ])
-  return withInitial(initial, (judged) => {
-    const server = movedServer(judged)
+  return withInitial(initial, (folded) => {
+    const server = movedServer(folded)
     if (server === null) return null
     const { id, raft } = server
-    const disk = judged.applied.world.servers[id]?.disk
+    const disk = folded.applied.world.servers[id]?.disk
     return disk === undefined || isUnseen(raft, disk) ? null : findViolation(id, raft.log)
   })
 }

@@ -27,13 +27,13 @@ export function stateMachineSafety(first: World): Checker {
     const before = seen.get(server.id)
     seen.set(server.id, server)
     const isSameLife = before?.incarnation === server.incarnation
-    const fell = isSameLife ? judgeFall(before, server) : null
+    const fell = isSameLife ? checkNoRegression(before, server) : null
     const from = isSameLife ? before.lastApplied : 0
     if (fell !== null || (isSameLife && from === server.lastApplied)) return fell
-    return judgeEntries(server, from) ?? judgeValues(server)
+    return checkEntries(server, from) ?? checkValues(server)
   }
 
-  function judgeEntries({ id, raft, lastApplied }: Server, after: number): Violation | null {
+  function checkEntries({ id, raft, lastApplied }: Server, after: number): Violation | null {
     let index = Math.max(after + 1, firstIndex(raft.log))
     for (const entry of entriesBetween(raft.log, logIndex(index), lastApplied)) {
       const other = otherAt(entries, index, { digest: entryDigest(entry), by: id })
@@ -45,7 +45,7 @@ export function stateMachineSafety(first: World): Checker {
     return null
   }
 
-  function judgeValues({ id, lastApplied, store, failure }: Server): Violation | null {
+  function checkValues({ id, lastApplied, store, failure }: Server): Violation | null {
     if (failure !== null) return null
     const other = otherAt(values, lastApplied, { digest: store.values.digest, by: id })
     return other === null
@@ -54,8 +54,8 @@ export function stateMachineSafety(first: World): Checker {
   }
 
   const initial = runningServers(first).map(findViolation)
-  return withInitial(initial, (judged) => {
-    const server = movedServer(judged)
+  return withInitial(initial, (folded) => {
+    const server = movedServer(folded)
     return server === null ? null : findViolation(server)
   })
 }
@@ -67,7 +67,7 @@ function otherAt(known: Memory<number, Seen>, index: number, mine: Seen): Server
   return before === undefined || before.digest === mine.digest ? null : before.by
 }
 
-function judgeFall(before: Server, after: Server): Violation | null {
+function checkNoRegression(before: Server, after: Server): Violation | null {
   const { id } = after
   if (after.lastApplied < before.lastApplied) {
     return violation(`${id} went back from entry ${before.lastApplied} to ${after.lastApplied}.`)

@@ -32,24 +32,24 @@ export function termsAndVotes(first: World): Checker {
     const { currentTerm: term, votedFor } = disk
     if (votedFor !== null) voteOf.set(id, { term, for: votedFor })
   }
-  return (judged) => {
-    const server = movedServer(judged)
+  return (folded) => {
+    const server = movedServer(folded)
     if (server === null) return null
     const { id, incarnation, raft } = server
-    const disk = judged.applied.world.servers[id]?.disk
+    const disk = folded.applied.world.servers[id]?.disk
     const before = seen.get(id)
     if (disk !== undefined) seen.set(id, { incarnation, raft, disk })
-    return judgeState(before, server.incarnation, raft) ?? judgeVotes(judged.applied, voteOf)
+    return checkState(before, server.incarnation, raft) ?? checkVotes(folded.applied, voteOf)
   }
 }
 
-function judgeState(before: Seen | undefined, incarnation: number, raft: RaftNode) {
+function checkState(before: Seen | undefined, incarnation: number, raft: RaftNode) {
   if (before === undefined) return null
   const lasting = before.incarnation === incarnation ? before.raft : before.disk
-  return judgeTerm(lasting ?? before.disk, raft)
+  return checkTerm(lasting ?? before.disk, raft)
 }
 
-function judgeTerm(
+function checkTerm(
   before: Pick<RaftNode, 'currentTerm' | 'votedFor'>,
   after: RaftNode,
 ): Violation | null {
@@ -64,7 +64,7 @@ function judgeTerm(
   )
 }
 
-function judgeVotes(applied: Applied, voteOf: Map<ServerId, Vote>): Violation | null {
+function checkVotes(applied: Applied, voteOf: Map<ServerId, Vote>): Violation | null {
   for (const { message } of messagesOf(applied)) {
     const isVote = message.type === 'RequestVoteResponse' && message.voteGranted
     if (!isVote && message.type !== 'RequestVote') continue

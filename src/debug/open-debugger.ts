@@ -36,7 +36,7 @@ export function openDebugger(cluster: Cluster): Debugger {
     isHeld: false,
     diskChanges: [],
   }
-  const stopHearing = cluster.subscribe((event) => hear(parts, event))
+  const unsubscribe = cluster.subscribe((event) => onClusterEvent(parts, event))
 
   return {
     request: (asked) =>
@@ -80,7 +80,7 @@ export function openDebugger(cluster: Cluster): Debugger {
     caughtUp: cluster.caughtUp,
     verify: cluster.verify,
     close() {
-      stopHearing()
+      unsubscribe()
       return cluster.close()
     },
   }
@@ -101,23 +101,23 @@ interface Parts {
   readonly diskChanges: DiskChange[]
 }
 
-function hear(parts: Parts, event: ClusterEvent): void {
+function onClusterEvent(parts: Parts, event: ClusterEvent): void {
   const { context, stopper, latest } = parts
   const { tree } = context
   switch (event.type) {
     case 'world':
-      return hearWorld(parts, event)
+      return onWorld(parts, event)
     case 'records': {
       const before = tree.last(context.live())
-      tree.hear(context.live(), event.steps)
+      tree.addSteps(context.live(), event.steps)
       context.setRunning(event.world.perMille > 0)
       context.emit(event)
       context.grow()
-      return stopper.hear(before, event.steps)
+      return stopper.onSteps(before, event.steps)
     }
     case 'audit':
       latest.set(event.type, event)
-      hearAudit(parts, event.audit)
+      onAudit(parts, event.audit)
       context.emit(event)
       return context.change({})
     case 'storage':
@@ -129,7 +129,7 @@ function hear(parts: Parts, event: ClusterEvent): void {
 }
 
 /** The cluster has begun another run, or the page fell behind and skipped events. */
-function hearWorld(
+function onWorld(
   { context, runs, stopper }: Parts,
   event: Extract<ClusterEvent, { readonly type: 'world' }>,
 ): void {
@@ -150,7 +150,7 @@ function hearWorld(
   context.change(isNewRun ? { ...begun, pausedAt: null } : {})
 }
 
-function hearAudit(
+function onAudit(
   { context, runs, stopper }: Parts,
   { earliest, violations }: Extract<ClusterEvent, { readonly type: 'audit' }>['audit'],
 ): void {

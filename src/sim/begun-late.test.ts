@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 
 import { allCheckers } from '../check/all-checkers'
-import type { Judged } from '../check/checker'
+import type { FoldedRecord } from '../check/checker'
 import { newWorld } from '../world/new-world'
 import type { World } from '../world/world'
 import { drawPlan } from './draw-plan'
@@ -30,12 +30,12 @@ it.each(seeds)('seed %i breaks no invariant, whenever the recording begins', (se
 })
 
 /** Everything that the checkers report for a recording that begins with this world. */
-function findings(first: World, records: readonly Judged[]): readonly string[] {
+function findings(first: World, records: readonly FoldedRecord[]): readonly string[] {
   const checkers = allCheckers(first)
-  return records.flatMap((judged) =>
+  return records.flatMap((folded) =>
     checkers.flatMap((checker) => {
-      const violation = checker(judged)
-      const { count } = judged.applied.world
+      const violation = checker(folded)
+      const { count } = folded.applied.world
       return violation === null ? [] : [`${count}: ${violation.invariant}. ${violation.detail}`]
     }),
   )
@@ -44,8 +44,8 @@ function findings(first: World, records: readonly Judged[]): readonly string[] {
 /** The run of a seed, in which all servers crash and restart at the same time halfway through. */
 function storyWithReload(seed: number) {
   const plan = drawPlan(seed)
-  const records: Judged[] = []
-  const simulation = createSimulation({ ...plan, watch: (judged) => records.push(judged) })
+  const records: FoldedRecord[] = []
+  const simulation = createSimulation({ ...plan, watch: (folded) => records.push(folded) })
   const context: ActionContext = {
     simulation,
     retired: new Set(),

@@ -1,4 +1,4 @@
-import type { Judged } from '../check/checker'
+import type { FoldedRecord } from '../check/checker'
 import { crashPoints } from './crash-point'
 import type { CrashPoint } from './crash-point'
 
@@ -94,7 +94,7 @@ export function newCoverage(): Coverage {
 /** Counts one occurrence. */
 export type Count = (point: CoveragePoint) => void
 
-export type Decided = Judged['applied']['decisions'][number]
+export type Decided = FoldedRecord['applied']['decisions'][number]
 
 export function count(coverage: Coverage, point: CoveragePoint, times = 1): void {
   coverage.set(point, (coverage.get(point) ?? 0) + times)

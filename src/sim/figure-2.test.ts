@@ -286,7 +286,7 @@ function answerTo<T extends RaftMessage['type']>(
   return all.find(isIt)
 }
 
-function judge(seed: number, change: Partial<Rules> = {}) {
+function compareSteps(seed: number, change: Partial<Rules> = {}) {
   const seen = new Map<string, number>()
   const wrong: string[] = []
   let steps = 0
@@ -311,7 +311,7 @@ describe('the boxes of Figure 2', () => {
     const seen = new Set<string>()
     let steps = 0
     for (const seed of seeds) {
-      const { wrong, seen: some, steps: taken } = judge(seed)
+      const { wrong, seen: some, steps: taken } = compareSteps(seed)
       steps += taken
       expect(wrong.slice(0, 5), `seed ${seed}`).toEqual([])
       for (const name of some.keys()) seen.add(name)
@@ -353,7 +353,7 @@ describe('the boxes of Figure 2', () => {
     'stepDownOnHigherTerm',
     'keepMatchingSuffix',
   ])('say so where %s is switched off, and claim nothing that was not', (rule) => {
-    const { wrong } = judge(3, { [rule]: false })
+    const { wrong } = compareSteps(3, { [rule]: false })
     expect(wrong.slice(0, 5)).toEqual([])
   })
 })

@@ -1,5 +1,5 @@
 import { movedServer } from '../check/checker'
-import type { Judged } from '../check/checker'
+import type { FoldedRecord } from '../check/checker'
 import { historyOf } from '../check/linearizability/client-history'
 import type { ClientHistory } from '../check/linearizability/client-history'
 import { checkLinearizability } from '../check/linearizability/linearizability'
@@ -18,8 +18,8 @@ export function checkHistory(clients: ClientHistory): Found | null {
   return { what, detail: describeVerdict(verdict, history) }
 }
 
-export function checkLocalInvariants(judged: Judged): Found | null {
-  const server = movedServer(judged)
+export function checkLocalInvariants(folded: FoldedRecord): Found | null {
+  const server = movedServer(folded)
   const detail = server === null ? null : brokenLocalInvariant(server)
   return detail === null ? null : { what: 'Local Invariant', detail }
 }
@@ -28,7 +28,7 @@ export function checkLocalInvariants(judged: Judged): Found | null {
  * A read's index is at least what any server had committed when the read began (thesis §6.4). This notices a
  * stale read by hand even if the value happens to be the same.
  */
-export function createReadIndexCheck(): (judged: Judged) => Found | null {
+export function createReadIndexCheck(): (folded: FoldedRecord) => Found | null {
   const committedAtStart = new Map<string, number>()
   let committed = 0
   return ({ record, applied }) => {

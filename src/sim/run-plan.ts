@@ -1,4 +1,4 @@
-import type { Judged } from '../check/checker'
+import type { FoldedRecord } from '../check/checker'
 import { foldClients, newClientHistory } from '../check/linearizability/client-history'
 import { digest } from '../lib/digest'
 import { emptyMap } from '../lib/persistent-map'
@@ -58,11 +58,11 @@ export function runPlan(plan: Plan, coverage: Coverage): PlanRun {
   let latent: Found | null = null
   const simulation = createSimulation({
     ...plan,
-    watch: (judged) => {
-      records.push(judged.record)
-      sees(judged)
-      history = foldClients(history, judged)
-      latent ??= checkLocalInvariants(judged) ?? falseLossReportIn(judged, plan)
+    watch: (folded) => {
+      records.push(folded.record)
+      sees(folded)
+      history = foldClients(history, folded)
+      latent ??= checkLocalInvariants(folded) ?? falseLossReportIn(folded, plan)
     },
     onDeath: (point) => count(coverage, `crash: ${point}`),
   })
@@ -187,7 +187,7 @@ function maxOverServers(simulation: Simulation, what: (server: Server) => number
 }
 
 /** A leader reports that a follower lost acknowledged entries, although no disk in this run loses any. */
-function falseLossReportIn({ applied }: Judged, { actions }: Plan): Found | null {
+function falseLossReportIn({ applied }: FoldedRecord, { actions }: Plan): Found | null {
   const said = applied.decisions.find(({ type }) => type === 'promiseBroken')
   if (said === undefined || actions.some(({ action }) => action.type === 'corrupt')) return null
   return { what: 'False Alarm', detail: JSON.stringify(said) }

@@ -1,5 +1,5 @@
 import { createCheckedFold } from '../check/checked-fold'
-import type { Judged } from '../check/checker'
+import type { FoldedRecord } from '../check/checker'
 import type { ClientOptions, ClientResult } from '../client/client'
 import type { Operation } from '../kv/operation'
 import { assert } from '../lib/assert'
@@ -37,7 +37,7 @@ export interface SimulationOptions {
   /** With false, no checkers run; only for measurements. */
   readonly isJudged?: boolean
   /** Called for every record, with its result. */
-  readonly watch: (judged: Judged) => void
+  readonly watch: (folded: FoldedRecord) => void
   /** Called when a server dies, with the point in its step. */
   readonly onDeath?: (at: CrashPoint) => void
 }

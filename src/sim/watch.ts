@@ -1,4 +1,4 @@
-import type { Judged } from '../check/checker'
+import type { FoldedRecord } from '../check/checker'
 import { isJoint, isLearner, isVoter, lastIndex, termAt } from '../raft/index'
 import type { Configuration, Micros, RaftNode, ServerId } from '../raft/index'
 import { linkKey } from '../server/links'
@@ -7,17 +7,17 @@ import { count as countIn } from './coverage'
 import type { Count, Coverage, Decided, CoveragePoint } from './coverage'
 
 /** Counts everything that the records of one run show. */
-export function watchInto(coverage: Coverage): (judged: Judged) => void {
+export function watchInto(coverage: Coverage): (folded: FoldedRecord) => void {
   const count = (point: CoveragePoint) => countIn(coverage, point)
   const before = new Map<ServerId, Server>()
   const disks = watchDisks(count)
   const messages = watchMessages(count)
   const elections = watchTransfers(count)
   const pieces = watchPieces(count)
-  return (judged) => {
-    const { record, applied } = judged
-    disks(judged)
-    messages(judged)
+  return (folded) => {
+    const { record, applied } = folded
+    disks(folded)
+    messages(folded)
     for (const { result } of applied.settled) if (result.type === 'unknown') count('unknown')
     switch (record.type) {
       case 'freeze':
@@ -197,7 +197,7 @@ function watchPieces(count: Count): (server: ServerId, decision: Decided) => voi
 }
 
 /** Counts what restarts found of the write that was in progress at the crash. */
-function watchDisks(count: Count): (judged: Judged) => void {
+function watchDisks(count: Count): (folded: FoldedRecord) => void {
   const out = new Map<ServerId, number | null>()
   const outAtCrash = new Map<ServerId, number>()
   return ({ record, applied }) => {
@@ -216,7 +216,7 @@ function watchDisks(count: Count): (judged: Judged) => void {
 }
 
 /** Counts messages that were lost, copied, or overtaken. */
-function watchMessages(count: Count): (judged: Judged) => void {
+function watchMessages(count: Count): (folded: FoldedRecord) => void {
   /** By link: when the latest message was sent that has arrived. */
   const latest = new Map<string, Micros>()
   return ({ applied }) => {

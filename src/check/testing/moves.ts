@@ -24,10 +24,10 @@ import { inFlightOf } from '../../world/flight'
 import { newWorld } from '../../world/new-world'
 import { plainHeader } from '../../world/testing/header'
 import type { World } from '../../world/world'
-import type { Checker, Judged, Violation } from '../checker'
+import type { Checker, FoldedRecord, Violation } from '../checker'
 
 /** Makes a record: takes the world before it, and returns the record with its result. */
-export type Move = (world: World) => Judged
+export type Move = (world: World) => FoldedRecord
 
 export interface State {
   readonly term?: number
@@ -64,9 +64,9 @@ export function violationsOf(
     .reduce((before, move) => move(before).applied.world, emptyWorld)
   const checkers = checkersOf(world)
   return moves.slice(begins).flatMap((move) => {
-    const judged = move(world)
-    world = judged.applied.world
-    return checkers.flatMap((checker) => checker(judged) ?? [])
+    const folded = move(world)
+    world = folded.applied.world
+    return checkers.flatMap((checker) => checker(folded) ?? [])
   })
 }
 
@@ -159,7 +159,7 @@ function moved(
   state: State,
   outcome: StepResult,
   how: 'step' | 'lead' | 'boot',
-): Judged {
+): FoldedRecord {
   const slot = world.servers[id]
   if (slot === undefined) throw new Error(`${id} is no server`)
   const incarnation = slot.incarnation + (how === 'boot' ? 1 : 0)

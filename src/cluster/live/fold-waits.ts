@@ -7,7 +7,7 @@ import type { ClusterEvent } from '../cluster'
 export interface FoldWaits {
   /** Throws if the run is over. */
   check(): void
-  hear(event: ClusterEvent): void
+  onEvent(event: ClusterEvent): void
   /** Resolves once the page's world contains everything that has happened by now. */
   caughtUp(): Promise<void>
   /** Resolves once the page's world fulfils a condition. */
@@ -47,7 +47,7 @@ export function createFoldWaits(world: () => World, lastEvent: () => Promise<num
 
   return {
     check,
-    hear(event) {
+    onEvent(event) {
       if (waits.length === 0) return
       const reached = waits.filter(({ isOver }) => isOver(event))
       waits = waits.filter((each) => !reached.includes(each))

@@ -55,7 +55,7 @@ export function startFoldedRun(
   const cluster = clusterStorage.living().disks
   const run = startLiveRun({ header, cluster, spill, storage, perMille, threads, onFailure })
   const waits = createFoldWaits(() => world, run.lastEvent)
-  const stopFolding = foldForPage(world, run.next, hear)
+  const stopFolding = foldForPage(world, run.next, onEvent)
   const stopWatching = watchSlowStarts(run, () => world, subscribers.tell)
 
   function onFailure(server: ServerId | null, reason: string): void {
@@ -73,10 +73,10 @@ export function startFoldedRun(
   }
 
   /** Updates the page's world, and ends servers that cannot go on. */
-  function hear(event: ClusterEvent): void {
+  function onEvent(event: ClusterEvent): void {
     if (event.type === 'world' || event.type === 'records') world = event.world
     subscribers.tell(event)
-    waits.hear(event)
+    waits.onEvent(event)
     if (event.type !== 'world' && event.type !== 'records') return
     for (const slot of Object.values(world.servers))
       if (slot.failure !== null && isLatest(slot, run)) end(slot, slot.failure)

@@ -15,10 +15,10 @@ function startLoop() {
 
 it('lastEvent waits for a post that it has overtaken', async () => {
   const loop = startLoop()
-  loop.hear('page', post)
+  loop.onPost('page', post)
   const last = loop.lastEvent([['page', 2]])
   await yieldToBrowser()
-  loop.hear('page', post)
+  loop.onPost('page', post)
   expect(await last).toBe(2)
 })
 
@@ -26,6 +26,6 @@ it('lastEvent stops waiting for the posts of an ended thread', async () => {
   const loop = startLoop()
   const last = loop.lastEvent([['S1.1', 5]])
   loop.endSource('S1.1')
-  loop.hear('page', post)
+  loop.onPost('page', post)
   expect(await last).toBe(1)
 })

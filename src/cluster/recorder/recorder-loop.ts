@@ -10,7 +10,7 @@ import type { Batch, Recorder } from './recorder'
  */
 export interface RecorderLoop {
   /** Takes a post with records of one source, as JSON. */
-  hear(source: string, post: string): void
+  onPost(source: string, post: string): void
   /** Resolves with the next batch for the page, soon after there is one. */
   next(): Promise<Batch>
   /** The number of the last event, once these posts and all that have arrived are recorded. */
@@ -63,7 +63,7 @@ export function startRecorderLoop(recorder: Recorder): RecorderLoop {
   }
 
   return {
-    hear(source, post) {
+    onPost(source, post) {
       if (isClosed) return
       push(source, post)
       if (hurried > 0) {

@@ -52,7 +52,7 @@ export function createRecorderService(ports: RecorderPorts): RecorderWorker {
     listen(source, port) {
       const { heard, loop } = now()
       heard.push(port)
-      port.onmessage = ({ data }: MessageEvent<string>) => loop.hear(source, data)
+      port.onmessage = ({ data }: MessageEvent<string>) => loop.onPost(source, data)
     },
     openDisk: (server, port) => ports.disks.serve(server, port),
     readDisk: (server) => ports.disks.dump(server),
@@ -68,7 +68,7 @@ export function createRecorderService(ports: RecorderPorts): RecorderWorker {
       const lastN = loop.lastStepOf(source)
       const crash: CrashRecord = { type: 'crash', server, incarnation, lastN, at, failure, fault }
       loop.endSource(source)
-      loop.hear(source, JSON.stringify([crash]))
+      loop.onPost(source, JSON.stringify([crash]))
       return lastN
     },
     async read(name, first, count) {

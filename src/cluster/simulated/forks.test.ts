@@ -13,7 +13,7 @@ const steps = 60
  * Steps on from a world. Returns where the run differs from its recording, and offered requests that were
  * refused.
  */
-async function goOn(image: World): Promise<readonly string[]> {
+async function resume(image: World): Promise<readonly string[]> {
   const cluster = openSimulatedCluster({ ...image.header, image })
   let world = image
   const wrong: string[] = []
@@ -49,7 +49,7 @@ describe('a run under faults', () => {
       for (let i = 1; i <= moments; i++) {
         const world = worlds[Math.floor((worlds.length * i) / (moments + 1))]
         if (world === undefined) throw new Error('a story is longer than that')
-        expect({ event: world.count, wrong: await goOn(world) }).toEqual({
+        expect({ event: world.count, wrong: await resume(world) }).toEqual({
           event: world.count,
           wrong: [],
         })

@@ -200,16 +200,16 @@ describe('a world that is loaded', () => {
     const { ask, cluster, world, deliverAll } = setUp()
     await ask(campaign(s1))
     const mark = world()
-    const goOn = async () => {
+    const resume = async () => {
       await deliverAll()
       await ask(put(s1))
       await deliverAll()
       await ask({ type: 'crash', server: s2, fault: null }, { type: 'restart', server: s2 })
       return Object.values(world().servers).map(({ server }) => digest(server))
     }
-    const once = await goOn()
+    const once = await resume()
     await cluster.load(mark)
-    expect(await goOn()).toEqual(once)
+    expect(await resume()).toEqual(once)
     expect((await cluster.verify()).divergence).toBeNull()
   })
 

@@ -74,7 +74,7 @@ function spillOf(maxChunks: number): Spill {
 
 const doings = fc.array(
   fc.oneof(
-    { weight: 6, arbitrary: fc.record({ hear: fc.integer({ min: 1, max: 200 }) }) },
+    { weight: 6, arbitrary: fc.record({ addSteps: fc.integer({ min: 1, max: 200 }) }) },
     { weight: 1, arbitrary: fc.record({ jump: fc.integer({ min: 1, max: 200 }) }) },
     { weight: 1, arbitrary: fc.constant({ flush: true }) },
     { weight: 4, arbitrary: fc.record({ look: fc.double({ min: 0, max: 1, noNaN: true }) }) },
@@ -102,11 +102,14 @@ describe('a branch of any length', () => {
           const looks: Promise<void>[] = []
           for (const doing of all) {
             const from = log.last().count
-            if ('hear' in doing || 'jump' in doing) {
-              const steps = run.slice(from, from + ('hear' in doing ? doing.hear : doing.jump))
+            if ('addSteps' in doing || 'jump' in doing) {
+              const steps = run.slice(
+                from,
+                from + ('addSteps' in doing ? doing.addSteps : doing.jump),
+              )
               for (const { record } of steps) tape.push(record)
               const end = steps.at(-1)?.applied.world
-              if ('hear' in doing) log.hear(steps)
+              if ('addSteps' in doing) log.addSteps(steps)
               else if (end !== undefined) log.jump(end)
             } else if ('flush' in doing) tape.flush()
             else {

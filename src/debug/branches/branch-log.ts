@@ -23,7 +23,7 @@ export interface BranchLog {
   readonly first: World
   last(): World
   /** Adds new events. */
-  hear(steps: readonly RecordedStep[]): void
+  addSteps(steps: readonly RecordedStep[]): void
   /** Continues at a later world, whose events were skipped. */
   jump(world: World): void
   /**
@@ -83,7 +83,7 @@ export function createBranchLog(
   return {
     first,
     last: () => last,
-    hear(steps) {
+    addSteps(steps) {
       for (const step of steps) {
         tail.steps.push(step)
         last = step.applied.world

@@ -35,7 +35,7 @@ export interface BranchTree {
   rewind(id: string, world: World, read: ReadRecords): void
   /** Removes all branches. */
   clear(): void
-  hear(id: string, steps: readonly RecordedStep[]): void
+  addSteps(id: string, steps: readonly RecordedStep[]): void
   jump(id: string, world: World): void
   /** Earlier events can no longer be read. */
   setEarliest(id: string, event: number): void
@@ -101,7 +101,7 @@ export function createBranchTree(): BranchTree {
     add: (added) => add(branches, added),
     rewind: (id, world, read) => rewind(branches, id, world, read),
     clear: () => branches.clear(),
-    hear: (id, steps) => hear(stored(branches, id), steps),
+    addSteps: (id, steps) => addSteps(stored(branches, id), steps),
     jump(id, world) {
       const jumped = stored(branches, id)
       jumped.log.jump(world)
@@ -196,17 +196,17 @@ function rewind(branches: Branches, former: string, world: World, read: ReadReco
   }
 }
 
-function hear(heard: StoredBranch, steps: readonly RecordedStep[]): void {
-  heard.log.hear(steps)
-  let { timeline, divergence, isCompared } = heard.branch
+function addSteps(target: StoredBranch, steps: readonly RecordedStep[]): void {
+  target.log.addSteps(steps)
+  let { timeline, divergence, isCompared } = target.branch
   for (const step of steps) {
     timeline = extendTimeline(timeline, step)
     isCompared ||= step.record.type === 'hash'
     const sentence = step.applied.divergence
     if (sentence !== null) divergence ??= { event: step.event, sentence }
   }
-  const length = heard.log.last().count
-  heard.branch = { ...heard.branch, length, timeline, divergence, isCompared }
+  const length = target.log.last().count
+  target.branch = { ...target.branch, length, timeline, divergence, isCompared }
 }
 
 function stored(branches: Branches, id: string): StoredBranch {

@@ -13,7 +13,7 @@ export interface BreakpointWatcher {
   /** Loads all the code it may need, since the user may be offline later. */
   load(): Promise<unknown>
   /** New events, and the world before them. */
-  hear(before: World, steps: readonly RecordedStep[]): void
+  onSteps(before: World, steps: readonly RecordedStep[]): void
   /** The page skipped the events between these two worlds. */
   jump(before: World, after: World): void
   /** Resolves when no events are waiting. */
@@ -41,7 +41,7 @@ export function createBreakpointWatcher(
   const { waiting } = backlog
   return {
     load: () => load(context),
-    hear(before, steps) {
+    onSteps(before, steps) {
       if (!breakpointState.isLooking()) return
       if (backlog.checking !== null || !breakpointState.isLoaded()) {
         const isTooMuch = heldOf(waiting) + steps.length > maxHeld

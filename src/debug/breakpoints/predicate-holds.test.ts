@@ -15,7 +15,7 @@ import { anyPredicate } from '../../world/predicate/testing/any-predicate'
 const events = [3, 24].flatMap(drawnRun)
 const worlds = [newWorld(plainHeader), ...events.map(({ step }) => step.applied.world)]
 
-function judge(text: string, world: World) {
+function evaluate(text: string, world: World) {
   const parsed = parsePredicate(text)
   if (parsed.type === 'wrong') throw new Error(parsed.sentence)
   return evaluatePredicate(parsed.predicate, world)
@@ -94,7 +94,7 @@ describe('a predicate says what is there, in every world of a run', () => {
   ])('$text', ({ text, really }) => {
     const seen = new Set<boolean>()
     for (const world of worlds) {
-      const { holds } = judge(text, world)
+      const { holds } = evaluate(text, world)
       if (holds !== really(world)) expect({ event: world.count, holds }).toBe(really(world))
       seen.add(holds)
     }
@@ -115,7 +115,7 @@ describe('what cannot be said', () => {
       'it takes more than 10000 steps to say',
     ],
   ])('%s', (text, unknown) => {
-    expect(judge(text, world)).toEqual({ holds: false, unknown })
+    expect(evaluate(text, world)).toEqual({ holds: false, unknown })
   })
 
   it.each([
@@ -126,7 +126,7 @@ describe('what cannot be said', () => {
     ['S1.vote == null', true],
     ['count(S.commit >= 0) == 0', true],
   ])('and what can: %s', (text, holds) => {
-    expect(judge(text, world)).toEqual({ holds, unknown: null })
+    expect(evaluate(text, world)).toEqual({ holds, unknown: null })
   })
 })
 

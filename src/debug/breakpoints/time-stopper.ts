@@ -12,7 +12,7 @@ export interface TimeStopper {
   /** Another run has begun with this world. */
   begin(world: World): void
   /** New events, which the subscribers have just received, and the world before them. */
-  hear(before: World, steps: readonly RecordedStep[]): void
+  onSteps(before: World, steps: readonly RecordedStep[]): void
   /** The page skipped the events between these two worlds. The breakpoints check them later. */
   jump(before: World, after: World): void
   /** An invariant was found broken. */
@@ -70,10 +70,10 @@ export function createTimeStopper(
       watcher.forget()
       breakpointState.begin()
     },
-    hear(before, steps) {
+    onSteps(before, steps) {
       rewindLimit =
         steps.findLast(({ applied }) => applied.world.perMille > 0)?.event ?? rewindLimit
-      watcher.hear(before, steps)
+      watcher.onSteps(before, steps)
     },
     jump(before, after) {
       rewindLimit = after.count

@@ -78,7 +78,7 @@ async function add(
   const fold = createCheckedFold(first, { stood: branch.stood })
   for (let done = 0; done < records.length; done += slice) {
     const steps = records.slice(done, done + slice).map((record) => fold.add(record))
-    tree.hear(id, steps)
+    tree.addSteps(id, steps)
     report(done + steps.length)
     await yieldToBrowser()
   }

@@ -106,8 +106,8 @@ export function windowsUntil(parent: HistoryWindows, event: number): HistoryWind
 /** The results of all windows. An answer that lies in two is judged by the earlier one, which knows more. */
 export function resultOf({ windows }: HistoryWindows): AnswerCheck {
   const wrong = windows.flatMap(({ result }, i) => {
-    const judgedUntil = i === 0 ? 0 : (windows[i - 1]?.until ?? Infinity)
-    return result.wrong.filter(({ event }) => event > judgedUntil)
+    const checkedUntil = i === 0 ? 0 : (windows[i - 1]?.until ?? Infinity)
+    return result.wrong.filter(({ event }) => event > checkedUntil)
   })
   const unknown = windows.find(({ result }) => result.unknown !== null)?.result.unknown ?? null
   return { wrong, unknown }

@@ -133,7 +133,7 @@ export function startScenario(scenario: Scenario, cluster: Cluster): RunningScen
     },
     world: () => run.world,
     observer: () => run.observer,
-    end: cluster.subscribe((event) => hear(run, event)),
+    end: cluster.subscribe((event) => onClusterEvent(run, event)),
   }
 }
 
@@ -160,7 +160,7 @@ interface Run {
 
 const otherRun = 'Another run has begun meanwhile.'
 
-function hear(run: Run, event: ClusterEvent): void {
+function onClusterEvent(run: Run, event: ClusterEvent): void {
   if (event.type === 'world') {
     run.world = event.world
     run.isOver ||= event.isNewRun && run.observer !== null && !run.isLoading

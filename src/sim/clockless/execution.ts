@@ -1,4 +1,4 @@
-import type { Judged } from '../../check/checker'
+import type { FoldedRecord } from '../../check/checker'
 import { encodeCommand } from '../../kv/command'
 import { unreachable } from '../../lib/assert'
 import { emptyMap, entries } from '../../lib/persistent-map'
@@ -37,7 +37,7 @@ export interface Execution {
   moveId: Move['id']
   /** How often `step` was called. */
   steps: number
-  readonly watch: (judged: Judged) => void
+  readonly watch: (folded: FoldedRecord) => void
 }
 
 /** Begins in any world. Its messages in flight count as sent, and its own clients take no more steps. */

@@ -1,5 +1,5 @@
 import { createCheckedFold } from '../../check/checked-fold'
-import type { Judged } from '../../check/checker'
+import type { FoldedRecord } from '../../check/checker'
 import { clientHistoryFrom, foldClients } from '../../check/linearizability/client-history'
 import { reasonOf } from '../../lib/reason-of'
 import type { WorldRecord } from '../../world/record'
@@ -19,7 +19,7 @@ export interface Schedule {
   /** How many moves are drawn. */
   readonly length?: number
   /** Sees every record. The messages in flight are not in its worlds. */
-  readonly watch?: (judged: Judged) => void
+  readonly watch?: (folded: FoldedRecord) => void
 }
 
 export interface ClocklessRun {
@@ -47,13 +47,13 @@ export function runClockless(first: World, schedule: Schedule): ClocklessRun {
   let history = clientHistoryFrom(first, 'leftOut')
   let latent: Found | null = null
   let latentAfter = 0
-  const execution = newExecution(first, (judged) => {
-    const { record, applied } = judged
+  const execution = newExecution(first, (folded) => {
+    const { record, applied } = folded
     checked.check({ record, applied, event: applied.world.count })
-    history = foldClients(history, judged)
+    history = foldClients(history, folded)
     if (latent === null) latentAfter = moves.length
-    latent ??= checkLocalInvariants(judged) ?? checkReadIndex(judged)
-    watch?.(judged)
+    latent ??= checkLocalInvariants(folded) ?? checkReadIndex(folded)
+    watch?.(folded)
   })
 
   function violation(): Found | null {

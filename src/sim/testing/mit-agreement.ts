@@ -1,5 +1,5 @@
 import { movedServer } from '../../check/checker'
-import type { Judged } from '../../check/checker'
+import type { FoldedRecord } from '../../check/checker'
 import { get } from '../../lib/persistent-map'
 import type { ServerId } from '../../raft/index'
 import type { ClientId } from '../../server/messages'
@@ -7,7 +7,7 @@ import type { Server } from '../../server/server'
 
 /** What the servers of a run have applied, from the tester's point of view. */
 export interface Agreement {
-  watch(judged: Judged): void
+  watch(folded: FoldedRecord): void
   /** The session for the tester's words; null before it is open. */
   session(): string | null
   /** The number of words that a running server has applied. */
@@ -44,7 +44,7 @@ export function createAgreement(tester: ClientId): Agreement {
     disagreement ??= detail
   }
 
-  function watchIndexes(server: Server, { record, applied }: Judged): void {
+  function watchIndexes(server: Server, { record, applied }: FoldedRecord): void {
     const { id } = server
     if (record.type === 'boot') lastIndexes.set(id, server.lastApplied)
     for (const decision of applied.decisions) {
@@ -86,15 +86,15 @@ export function createAgreement(tester: ClientId): Agreement {
   }
 
   return {
-    watch(judged) {
-      const { record } = judged
+    watch(folded) {
+      const { record } = folded
       if (record.type === 'crash') {
         counts.delete(record.server)
         texts.delete(record.server)
       }
-      const server = movedServer(judged)
+      const server = movedServer(folded)
       if (server === null) return
-      watchIndexes(server, judged)
+      watchIndexes(server, folded)
       watchText(server)
     },
     session: () => session,

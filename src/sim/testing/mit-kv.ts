@@ -93,9 +93,9 @@ export function createKvCluster(setUp: KvOptions): KvCluster {
     clientOptions: { ...defaultClientOptions, giveUpAfter: fromMs(setUp.giveUpMs ?? 1e6) },
     diskMinMs: diskMs ?? 0.3,
     diskMaxMs: diskMs ?? 2,
-    watch(judged) {
-      history = foldClients(history, judged)
-      snapshots.watch(judged)
+    watch(folded) {
+      history = foldClients(history, folded)
+      snapshots.watch(folded)
     },
   })
 

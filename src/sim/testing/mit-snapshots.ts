@@ -1,11 +1,11 @@
 import { encodeSegment } from '../../adapters/disk/segment-codec'
-import type { Judged } from '../../check/checker'
+import type { FoldedRecord } from '../../check/checker'
 import { entriesBetween, firstIndex, lastIndex } from '../../raft/index'
 import type { Disk } from '../../server/disk'
 
 /** How often servers compacted their logs, and installed a snapshot from a leader. */
 export interface SnapshotWatch {
-  watch(judged: Judged): void
+  watch(folded: FoldedRecord): void
   compacted(): number
   installed(): number
 }

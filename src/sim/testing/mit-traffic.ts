@@ -1,9 +1,9 @@
-import type { Judged } from '../../check/checker'
+import type { FoldedRecord } from '../../check/checker'
 import { isServer } from '../../server/links'
 
 /** The messages between servers, including lost ones. */
 export interface Traffic {
-  watch(judged: Judged): void
+  watch(folded: FoldedRecord): void
   /** The number of requests, without responses. */
   requests(): number
   /** The number of requests before the first leader was elected. */

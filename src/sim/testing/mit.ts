@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
 
-import type { Judged } from '../../check/checker'
+import type { FoldedRecord } from '../../check/checker'
 import { defaultClientOptions } from '../../client/client'
 import { encodeCommand } from '../../kv/command'
 import { createDice } from '../../lib/dice'
@@ -22,7 +22,7 @@ export interface MitOptions {
   readonly isUnreliable?: boolean
   readonly options?: Partial<RaftOptions>
   /** Called for every record. */
-  readonly watch?: (judged: Judged) => void
+  readonly watch?: (folded: FoldedRecord) => void
 }
 
 /** The result of giving a word to one server. */
@@ -119,10 +119,10 @@ export function createMitCluster(setUp: MitOptions): MitCluster {
     clientOptions: defaultClientOptions,
     diskMinMs: 0.3,
     diskMaxMs: 2,
-    watch(judged) {
-      agreement.watch(judged)
-      watchAsked(judged)
-      setUp.watch?.(judged)
+    watch(folded) {
+      agreement.watch(folded)
+      watchAsked(folded)
+      setUp.watch?.(folded)
     },
   })
   const serverOf = (id: ServerId) => simulation.world().servers[id]?.server ?? null
@@ -131,7 +131,7 @@ export function createMitCluster(setUp: MitOptions): MitCluster {
   const isConnected = (id: ServerId) => connected.has(id) && isUp(id)
 
   /** Finds out what a server did in this step with the words that it was given. */
-  function watchAsked({ record, applied: { world } }: Judged): void {
+  function watchAsked({ record, applied: { world } }: FoldedRecord): void {
     if (record.type !== 'step') return
     const server = world.servers[record.server]?.server ?? null
     for (const input of record.inputs) {
