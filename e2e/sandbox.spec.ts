@@ -2,7 +2,7 @@ import { expect, test } from './pages/test'
 
 test.use({ viewport: { width: 1280, height: 720 } })
 
-test('the four main actions are in view among at most 32 controls, and the rest stays unfolded', async ({
+test('the four main actions are in view among at most 35 controls, and the rest stays unfolded', async ({
   raft,
   view,
 }) => {
@@ -12,7 +12,7 @@ test('the four main actions are in view among at most 32 controls, and the rest 
     await expect(control).toBeInViewport({ ratio: 1 })
   const controls = await view.controls()
   expect(controls).toContain('Send')
-  expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(32)
+  expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(35)
 
   await view.button('Send').click()
   await expect(view.button(/^Client C1, put x=1, S\d: done$/)).toBeVisible()
@@ -58,22 +58,21 @@ test('the main actions are on the server, the link and the message', async ({ ra
   await expect(view.server('S2')).toHaveAttribute('data-role', 'follower')
 })
 
-test('by mouse: a put waits on one side of a partition, commits on the other, and is replaced', async ({
+test('by mouse: put on both sides of a partition, heal, go back to the replacement, reload and continue', async ({
   raft,
   view,
 }) => {
   const { commands, commandTarget: picker } = view
-  await raft.openWithLeader()
+  // Slow enough that the client waits a minute for its answer.
+  await raft.open({ speed: 0.1 })
+  await raft.untilLeader()
   await raft.setOptions({ checkQuorum: false })
   await view.button('Send').click()
   await expect(commands).toHaveText([/^put x = 1 to any server S\d: committed at index \d+/])
-  const old = await raft.pauseWithLeader()
+  const old = await raft.untilLeader()
   await view.button('Halves').click()
-  await raft.play()
-  await raft.untilLeader({ after: old.term })
+  const rival = await raft.untilLeader({ after: old.term })
 
-  // Paused, so that the client does not give up on a slow machine.
-  const rival = await raft.pauseWithLeader()
   await view.server(old.id).click()
   await view.button('Put').click()
   await expect(commands.first()).toHaveText(
@@ -81,16 +80,32 @@ test('by mouse: a put waits on one side of a partition, commits on the other, an
   )
   await picker.selectOption(rival.id)
   await view.button('Send').click()
-  await raft.play()
   await expect(commands.first()).toContainText(`put x = 3 to ${rival.id} ${rival.id}: committed`)
   await expect(commands.nth(1)).toHaveAttribute('data-state', /waiting|unknown/)
   await commands.first().click()
   await expect(view.entriesWith(rival.id, 'x=3').first()).toHaveAttribute('aria-selected', 'true')
+  const lost = view.entriesWith(old.id, 'x=2').first()
+  await expect(lost).toBeInViewport()
 
   await view.button(/^partition .*: heal$/).click()
   await expect(commands.nth(1)).toContainText(/replaced: S\d overwrote its entry at index/)
   await expect(view.button('Heal all')).toHaveCount(0)
+  await expect(lost).toHaveCount(0)
 
+  await view.clickBackground()
+  const replacement = view.eventRows(`${old.id} replaces index`)
+  await replacement.click()
+  await raft.until(({ mode }) => mode === 'review')
+  await view.button('Previous event').click()
+  await expect(lost).toBeInViewport()
+  await expect(replacement).toBeVisible()
+
+  await raft.reload()
+  await view.button('Continue where I was').click()
+  await expect(replacement).toBeVisible()
+  await expect(commands).toHaveCount(3)
+
+  await picker.selectOption(rival.id)
   await view.command('explode')
   await raft.page.evaluate(() => window.raft.newCluster(5))
   await expect(view.commandResult).toContainText('End with @S1')

@@ -106,6 +106,17 @@ export class Screen {
     return this.page.locator('summary').filter({ hasText: new RegExp(`^${title}`) })
   }
 
+  /** The rows of Events with these words. */
+  eventRows(words: string | RegExp): Locator {
+    return this.page.getByRole('region', { name: 'Events' }).getByRole('button', { name: words })
+  }
+
+  /** Clicks an empty corner of the picture. */
+  async clickBackground(): Promise<void> {
+    const box = await this.stage.boundingBox()
+    await this.stage.click({ position: { x: 8, y: (box?.height ?? 0) - 8 } })
+  }
+
   /** The words that are drawn on a link. */
   linkLabel(a: string, b: string): Locator {
     return this.page.locator(`[data-label="${a}-${b}"]`)
@@ -120,7 +131,7 @@ export class Screen {
   /** The controls that are not hidden, without those of the picture and the list of events. */
   controls(): Promise<readonly string[]> {
     const all = this.page.locator(
-      'button, a[href], input, select, textarea, summary, [role=slider]',
+      'button, a[href], input, select, textarea, summary, [role=slider], [role=separator][tabindex]',
     )
     return all
       .filter({ visible: true })

@@ -3,6 +3,8 @@ import '@xyflow/react/dist/base.css'
 import { useMemo } from 'react'
 import type { TouchEvent } from 'react'
 
+import { select } from '../../store/selection-store'
+import { useStores } from '../parts/stores'
 import { BusyLinks } from '../links/BusyLinks'
 import { ClientNode, RequestLines } from './ClientNode'
 import { Flights } from '../links/Flights'
@@ -25,6 +27,7 @@ const clickDistance = 4
 
 /** The stage in React Flow, which drags, zooms and pans it. Without zoom, all of it is in view. */
 export function Flow() {
+  const { viewStore } = useStores()
   const { layout } = useStage()
   const { sides, handlers } = useMoving()
   const nodes = useMemo(() => flowNodes(layout, sides), [layout, sides])
@@ -34,6 +37,7 @@ export function Flow() {
       nodes={nodes}
       nodeTypes={nodeTypes}
       {...handlers}
+      onPaneClick={() => select(viewStore, null)}
       onTouchStartCapture={leaveToPage}
       nodesDraggable={false}
       nodeDragThreshold={clickDistance}
