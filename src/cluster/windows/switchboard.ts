@@ -3,12 +3,7 @@ import address from '../../../workers/switchboard.worker.ts?worker&url'
 import type { ServerId } from '../../raft/index'
 import type { World } from '../../world/world'
 import type { Cluster } from '../cluster'
-
-/** How a tab introduces itself: as the window of a server, or with null as the page that runs the cluster. */
-export interface Introduction {
-  readonly cluster: string
-  readonly server: ServerId | null
-}
+import type { Introduction } from './introduction'
 
 /** What the page offers to the windows of its servers. */
 export interface ClusterPage extends Pick<Cluster, 'request'> {
