@@ -2,8 +2,7 @@ import { availableParallelism } from 'node:os'
 
 import react from '@vitejs/plugin-react'
 import { playwright } from '@vitest/browser-playwright'
-import { defineConfig } from 'vitest/config'
-import type { TestProjectConfiguration } from 'vitest/config'
+import { defineConfig, type TestProjectConfiguration } from 'vitest/config'
 
 import { launchOptions } from './scripts/chromium.mjs'
 import { createLicenses } from './scripts/licenses.mjs'

@@ -1,5 +1,4 @@
-import { expect, test } from '../kit/playwright/index'
-import type { Cluster } from '../kit/playwright/index'
+import { expect, test, type Cluster } from '../kit/playwright/index'
 import { expectFinalFailure, falsifyHashes, reloadFromInside } from './pages/kit'
 
 /*

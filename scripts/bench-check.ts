@@ -5,8 +5,7 @@ import type { HistoryOperation } from '../src/check/linearizability/history'
 import { checkLinearizability } from '../src/check/linearizability/linearizability'
 import { executeOn } from '../src/kv/execute'
 import type { Operation } from '../src/kv/operation'
-import { createDice } from '../src/lib/dice'
-import type { Dice } from '../src/lib/dice'
+import { createDice, type Dice } from '../src/lib/dice'
 import { emptyMap } from '../src/lib/persistent-map'
 
 /**

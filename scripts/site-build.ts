@@ -3,8 +3,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
-import { build, createServer } from 'vite'
-import type { HtmlTagDescriptor, Plugin, Rolldown } from 'vite'
+import { build, createServer, type HtmlTagDescriptor, type Plugin, type Rolldown } from 'vite'
 
 /** The Vite plugins that complete the built site: its first frame, its security policy and its service worker. */
 export function sitePlugins(): Plugin[] {

@@ -1,5 +1,10 @@
-import { createFloorFollower, createFloorLeader } from '../src/bench/floor-server'
-import type { FloorMessage, FloorPorts, FloorRequest } from '../src/bench/floor-server'
+import {
+  createFloorFollower,
+  createFloorLeader,
+  type FloorMessage,
+  type FloorPorts,
+  type FloorRequest,
+} from '../src/bench/floor-server'
 
 /**
  * One server of the benchmark's lower bound, directly on the browser's APIs, without this project's adapters.

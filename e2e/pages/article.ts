@@ -1,5 +1,4 @@
-import { expect } from '@playwright/test'
-import type { FrameLocator, Locator, Page } from '@playwright/test'
+import { expect, type FrameLocator, type Locator, type Page } from '@playwright/test'
 
 /** An element of the page around a frame. See `public/raft-playground.js`. */
 interface RaftRun extends HTMLElement {

@@ -1,9 +1,7 @@
-import { expect } from '@playwright/test'
-import type { Locator, Page } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
 
 import type { Whereabouts } from '../../src/api/debug-by-name'
-import { serverId } from '../../src/raft/index'
-import type { Timer } from '../../src/raft/index'
+import { serverId, type Timer } from '../../src/raft/index'
 
 /** Selects messages by type, sender and receivers. A field that is missing matches everything. */
 export interface MessageFilter {

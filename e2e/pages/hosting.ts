@@ -1,5 +1,4 @@
-import { expect } from '@playwright/test'
-import type { BrowserContext, Page } from '@playwright/test'
+import { expect, type BrowserContext, type Page } from '@playwright/test'
 
 /** Changes where the site is served and which of its files can be loaded. */
 export class Hosting {

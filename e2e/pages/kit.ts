@@ -1,8 +1,7 @@
 import type { Page } from '@playwright/test'
 
 import { watchedOf } from '../../kit/playwright/cluster'
-import { expect, test } from '../../kit/playwright/index'
-import type { Cluster } from '../../kit/playwright/index'
+import { expect, test, type Cluster } from '../../kit/playwright/index'
 import { finalCheck } from '../../kit/playwright/final-check'
 
 /** For the last line of a test: the kit's final check must fail it, for this reason. */

@@ -2,8 +2,7 @@ import { fileURLToPath } from 'node:url'
 
 import type { Locator, Page } from '@playwright/test'
 
-import { startHost } from '../../scripts/tour/host.mjs'
-import type { Host } from '../../scripts/tour/host.mjs'
+import { startHost, type Host } from '../../scripts/tour/host.mjs'
 import { test as base } from './test'
 
 /** With a real host of its own: Playwright's routes don't reach a service worker. */

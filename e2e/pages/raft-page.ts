@@ -1,5 +1,4 @@
-import { expect } from '@playwright/test'
-import type { Page } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 
 import type { Done } from '../../src/api/commands'
 import type { RaftState, ServerState } from '../../src/api/snapshot'

@@ -1,7 +1,6 @@
 import { readFile } from 'node:fs/promises'
 
-import { expect } from '@playwright/test'
-import type { Download, Locator, Page } from '@playwright/test'
+import { expect, type Download, type Locator, type Page } from '@playwright/test'
 
 /** A text file to drop on the page. */
 export interface Dropped {

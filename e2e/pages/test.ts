@@ -1,5 +1,4 @@
-import { test as base, chromium } from '@playwright/test'
-import type { BrowserContext } from '@playwright/test'
+import { test as base, chromium, type BrowserContext } from '@playwright/test'
 
 import type { ByHand } from './by-hand'
 import type { Debug } from './debug'

@@ -1,5 +1,4 @@
-import { expect } from '@playwright/test'
-import type { Locator, Page } from '@playwright/test'
+import { expect, type Locator, type Page } from '@playwright/test'
 
 /** The verdict on invariants and on what clients saw, in the header or above a lesson. */
 export class SafetyVerdict {

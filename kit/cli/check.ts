@@ -13,8 +13,7 @@ import { count } from '../../src/explain/words'
 import { emptyMap } from '../../src/lib/persistent-map'
 import { printable } from '../../src/lib/printable'
 import type { Command } from './command'
-import { missingHash, openRun, reportEach } from './input'
-import type { Input, Report } from './input'
+import { missingHash, openRun, reportEach, type Input, type Report } from './input'
 import { otherBranchOf } from './replay'
 
 export const initialOption = new Option(

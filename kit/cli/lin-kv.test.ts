@@ -6,8 +6,7 @@ import type { HistoryOperation } from '../../src/check/linearizability/history'
 import { checkLinearizability } from '../../src/check/linearizability/linearizability'
 import { emptyMap } from '../../src/lib/persistent-map'
 import { randomFrom, draw } from '../../src/lib/random'
-import { createLinKvNode, timingOf } from './lin-kv'
-import type { NodeMessage } from './lin-kv'
+import { createLinKvNode, timingOf, type NodeMessage } from './lin-kv'
 import { linesOf } from './lines'
 
 const names = ['n1', 'n2', 'n3']

@@ -4,25 +4,31 @@ import * as v from 'valibot'
 import { createWorldClock, realNow } from '../../src/adapters/clock-world'
 import { createMemoryStorage, newMemoryDisk } from '../../src/adapters/disk/storage-memory'
 import { takePost } from '../../src/adapters/network-broadcastchannel'
-import { defaultClientOptions } from '../../src/client/client'
-import type { ClientOptions, ClientResult } from '../../src/client/client'
+import {
+  defaultClientOptions,
+  type ClientOptions,
+  type ClientResult,
+} from '../../src/client/client'
 import { startClientHost } from '../../src/client/host'
-import { isKey, isValue, maxKeyBytes, maxValueBytes } from '../../src/kv/operation'
-import type { Operation } from '../../src/kv/operation'
+import { isKey, isValue, maxKeyBytes, maxValueBytes, type Operation } from '../../src/kv/operation'
 import { reasonOf } from '../../src/lib/reason-of'
 import { seedOf } from '../../src/lib/seed-of'
 import { RawJson, sortedJson } from '../../src/lib/sorted-json'
-import { allRules, defaultRaftOptions, fromMs, micros, serverId } from '../../src/raft/index'
-import type { RaftOptions, ServerId } from '../../src/raft/index'
-import { startHost } from '../../src/server/host'
-import type { Host } from '../../src/server/host'
+import {
+  allRules,
+  defaultRaftOptions,
+  fromMs,
+  micros,
+  serverId,
+  type RaftOptions,
+  type ServerId,
+} from '../../src/raft/index'
+import { startHost, type Host } from '../../src/server/host'
 import type { HostPorts } from '../../src/server/host-options'
 import { defaultLinks } from '../../src/server/links'
-import { clientId } from '../../src/server/messages'
-import type { Peer } from '../../src/server/messages'
+import { clientId, type Peer } from '../../src/server/messages'
 import type { Envelope, Network } from '../../src/server/ports'
-import { wholeNumber } from './command'
-import type { Command } from './command'
+import { wholeNumber, type Command } from './command'
 import { parseExact } from './lin-kv-json'
 import { linesOf } from './lines'
 import { print, printError } from './output'

@@ -1,7 +1,6 @@
 import { Option } from 'commander'
 
-import { createCheckedFold } from '../../src/check/checked-fold'
-import type { ViolationAt } from '../../src/check/checked-fold'
+import { createCheckedFold, type ViolationAt } from '../../src/check/checked-fold'
 import {
   clientHistoryFrom,
   foldClients,
@@ -10,17 +9,14 @@ import {
 import { flatHistory } from '../../src/check/linearizability/history'
 import { findWrongAnswers } from '../../src/check/linearizability/wrong-answers'
 import type { Recorded } from '../../src/debug/debugger'
-import { firstEventOf } from '../../src/debug/recording/shared-run'
-import type { SharedRun } from '../../src/debug/recording/shared-run'
+import { firstEventOf, type SharedRun } from '../../src/debug/recording/shared-run'
 import { describeStep } from '../../src/explain/sentences'
 import { printable } from '../../src/lib/printable'
 import { checkLocalInvariants, createReadIndexCheck } from '../../src/sim/oracles'
 import { newWorld } from '../../src/world/new-world'
-import { recordedStep, pausedIfForked } from '../../src/world/recorded-step'
-import type { RecordedStep } from '../../src/world/recorded-step'
+import { recordedStep, pausedIfForked, type RecordedStep } from '../../src/world/recorded-step'
 import type { Command } from './command'
-import { missingHash, openRun, reportEach } from './input'
-import type { Input, Report } from './input'
+import { missingHash, openRun, reportEach, type Input, type Report } from './input'
 
 export const replay: Command<{ events?: true }> = {
   name: 'replay',

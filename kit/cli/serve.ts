@@ -1,8 +1,7 @@
 import { Option } from 'commander'
 
 import { serveSite } from '../site'
-import { wholeNumber } from './command'
-import type { Command } from './command'
+import { wholeNumber, type Command } from './command'
 import { print, printJson } from './output'
 
 export const serve: Command<{ port: string; host: string }> = {

@@ -1,8 +1,6 @@
-import { test } from '@playwright/test'
-import type { Page } from '@playwright/test'
+import { test, type Page } from '@playwright/test'
 
-import { actionNames } from '../../src/api/requests-by-name'
-import type { Actions, Commands } from '../../src/api/requests-by-name'
+import { actionNames, type Actions, type Commands } from '../../src/api/requests-by-name'
 import type { Done } from '../../src/api/commands'
 import type { RaftState } from '../../src/api/snapshot'
 import type { ClientResult } from '../../src/client/client'
@@ -15,15 +13,19 @@ import type { RaftMessage } from '../../src/raft/index'
 import { fieldsOfRequest } from '../../src/world/request-fields'
 import type { Asked } from '../../src/world/request-schemas'
 import { chaos } from './chaos'
-import { faultsOf } from './faults'
-import type { Faults } from './faults'
+import { faultsOf, type Faults } from './faults'
 import { call, until } from './in-page'
 import type { Load, LoadOptions } from './load'
 import { checkOptions } from './names'
-import { serverFinderIn, oneServer, resolveRoles } from './servers'
-import type { ServerFinder, Servers, Who } from './servers'
-import { untilReady } from './watched'
-import type { Watched } from './watched'
+import {
+  serverFinderIn,
+  oneServer,
+  resolveRoles,
+  type ServerFinder,
+  type Servers,
+  type Who,
+} from './servers'
+import { untilReady, type Watched } from './watched'
 
 /** Messages in flight by type, such as `RequestVote`, or by id. All that match are meant. Time has to be stopped. */
 export interface Messages {

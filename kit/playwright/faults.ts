@@ -1,13 +1,11 @@
-import { test } from '@playwright/test'
-import type { Page } from '@playwright/test'
+import { test, type Page } from '@playwright/test'
 
 import type { ServerState } from '../../src/api/snapshot'
 import type { Actions } from '../../src/api/requests-by-name'
 import type { LinkRule } from '../../src/server/links'
 import { call } from './in-page'
 import { checkOptions } from './names'
-import { resolveRoles } from './servers'
-import type { ServerFinder, Servers, Who } from './servers'
+import { resolveRoles, type ServerFinder, type Servers, type Who } from './servers'
 
 /** A fault that is there until it is undone. With `await using`, that is at the end of the block. */
 export interface Fault extends AsyncDisposable {

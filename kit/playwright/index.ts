@@ -1,21 +1,20 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 
-import { test as base } from '@playwright/test'
-import type {
-  Fixtures,
-  Page,
-  PlaywrightTestArgs,
-  PlaywrightTestOptions,
-  PlaywrightWorkerArgs,
-  PlaywrightWorkerOptions,
-  TestInfo,
+import {
+  test as base,
+  type Fixtures,
+  type Page,
+  type PlaywrightTestArgs,
+  type PlaywrightTestOptions,
+  type PlaywrightWorkerArgs,
+  type PlaywrightWorkerOptions,
+  type TestInfo,
 } from '@playwright/test'
 
 import { decodeText } from '../../src/adapters/decode-text'
 import type { RaftOptions } from '../../src/raft/index'
-import { clusterIn, watchedOf } from './cluster'
-import type { Cluster } from './cluster'
+import { clusterIn, watchedOf, type Cluster } from './cluster'
 import { call } from './in-page'
 import { finalCheck } from './final-check'
 import { keepRun } from './keep-run'

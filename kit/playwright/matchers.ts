@@ -1,19 +1,15 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 
-import { expect as base } from '@playwright/test'
-import type { ExpectMatcherState, MatcherReturnType } from '@playwright/test'
+import { expect as base, type ExpectMatcherState, type MatcherReturnType } from '@playwright/test'
 
 import type { RaftState, ServerState } from '../../src/api/snapshot'
 import type { Invariant } from '../../src/check/checker'
 import { sortedJson } from '../../src/lib/sorted-json'
-import { watchedOf } from './cluster'
-import type { Cluster } from './cluster'
+import { watchedOf, type Cluster } from './cluster'
 import { NotCommitted, until } from './in-page'
 import { checkName, checkOptions } from './names'
-import { hasLeader, oneServer } from './servers'
-import type { LeaderWanted, Servers, Who } from './servers'
-import { findingsOf, linearizabilityOf } from './verdicts'
-import type { Verdict } from './verdicts'
+import { hasLeader, oneServer, type LeaderWanted, type Servers, type Who } from './servers'
+import { findingsOf, linearizabilityOf, type Verdict } from './verdicts'
 
 interface Waiting {
   /** How long to wait for the state, in milliseconds. */

@@ -1,15 +1,17 @@
 import { createCheckedFold } from '../../src/check/checked-fold'
 import { explainHistory } from '../../src/check/linearizability/explain-history'
-import { initialClient, joinHistories } from '../../src/check/linearizability/history'
-import type { HistoryOperation } from '../../src/check/linearizability/history'
+import {
+  initialClient,
+  joinHistories,
+  type HistoryOperation,
+} from '../../src/check/linearizability/history'
 import { checkLinearizability } from '../../src/check/linearizability/linearizability'
 import { describeVerdict } from '../../src/check/linearizability/linearizability-words'
 import { historyOfRun } from '../../src/debug/sharing/run-history'
 import { emptyMap } from '../../src/lib/persistent-map'
 import { historySvg, runHistorySvg } from '../../src/ui/history/history-svg'
 import { newWorld } from '../../src/world/new-world'
-import { addFindings } from './ledger'
-import type { BranchCopy, RunProblem, Session } from './ledger'
+import { addFindings, type BranchCopy, type RunProblem, type Session } from './ledger'
 
 /** `unknown` fails an assertion and its negation alike. */
 export interface Verdict {

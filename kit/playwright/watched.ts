@@ -3,8 +3,7 @@ import type { BrowserContext, Page } from '@playwright/test'
 import type { ServerState } from '../../src/api/snapshot'
 import { until } from './in-page'
 import { Ledger } from './ledger'
-import { Load } from './load'
-import type { LoadOptions } from './load'
+import { Load, type LoadOptions } from './load'
 
 /** One cluster of a test, through all the pages that run it: what the fixture checks at the end. */
 export class Watched {

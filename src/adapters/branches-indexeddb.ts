@@ -1,5 +1,4 @@
-import { openDB } from 'idb'
-import type { DBSchema, IDBPDatabase } from 'idb'
+import { openDB, type DBSchema, type IDBPDatabase } from 'idb'
 
 import { abortIfCached } from './abort-if-cached'
 import { databaseName } from './disk/database-indexeddb'

@@ -1,5 +1,4 @@
-import { realNow } from './clock-world'
-import type { ClockMapping } from './clock-world'
+import { realNow, type ClockMapping } from './clock-world'
 
 /** How far another thread's `realNow()` is ahead of this thread's. */
 export interface ClockOffset {

@@ -1,6 +1,5 @@
 import { micros } from '../raft/index'
-import { createWorldClock, realNow } from './clock-world'
-import type { WorldClock } from './clock-world'
+import { createWorldClock, realNow, type WorldClock } from './clock-world'
 import { describeClock } from './clock.contract'
 
 describeClock('world', () => {

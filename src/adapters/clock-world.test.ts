@@ -1,8 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 
 import { micros } from '../raft/index'
-import { createWorldClock, realNow } from './clock-world'
-import type { ClockMapping, WorldClock } from './clock-world'
+import { createWorldClock, realNow, type ClockMapping, type WorldClock } from './clock-world'
 import { describeClock } from './clock.contract'
 
 describeClock('world', () => {

@@ -1,5 +1,4 @@
-import { micros } from '../raft/index'
-import type { Micros } from '../raft/index'
+import { micros, type Micros } from '../raft/index'
 import type { Clock } from '../server/ports'
 
 /**

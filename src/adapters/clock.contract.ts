@@ -1,7 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest'
 
-import { micros } from '../raft/index'
-import type { Micros } from '../raft/index'
+import { micros, type Micros } from '../raft/index'
 import type { Clock } from '../server/ports'
 
 /** The world time that a test controls. */

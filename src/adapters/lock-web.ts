@@ -1,5 +1,4 @@
-import { holdDatabase, releaseTimeoutMs } from './lock-indexeddb'
-import type { Release } from './lock-indexeddb'
+import { holdDatabase, releaseTimeoutMs, type Release } from './lock-indexeddb'
 
 export type { Release }
 

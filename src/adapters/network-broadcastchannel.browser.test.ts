@@ -1,8 +1,10 @@
 import type { Network } from '../server/ports'
-import { createBroadcastChannelNetwork, createServersNetwork } from './network-broadcastchannel'
-import type { Joining } from './network-broadcastchannel'
-import { describeNetwork } from './network.contract'
-import type { NetworkHarness } from './network.contract'
+import {
+  createBroadcastChannelNetwork,
+  createServersNetwork,
+  type Joining,
+} from './network-broadcastchannel'
+import { describeNetwork, type NetworkHarness } from './network.contract'
 import type { WirePost } from './wire'
 
 describeNetwork('BroadcastChannel', () => open(createBroadcastChannelNetwork))

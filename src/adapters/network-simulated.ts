@@ -1,6 +1,5 @@
 import type { Envelope, Network } from '../server/ports'
-import { takePost } from './network-broadcastchannel'
-import type { Joining } from './network-broadcastchannel'
+import { takePost, type Joining } from './network-broadcastchannel'
 
 /** A channel in memory. Servers share one, clients another. */
 export interface SimulatedHub {

@@ -1,9 +1,14 @@
 import { afterEach, describe, expect, it } from 'vitest'
 
-import { configurationOf, logIndex, micros, serverId, term } from '../raft/index'
-import type { Configuration } from '../raft/index'
-import { clientId, messageId } from '../server/messages'
-import type { Message, Peer } from '../server/messages'
+import {
+  configurationOf,
+  logIndex,
+  micros,
+  serverId,
+  term,
+  type Configuration,
+} from '../raft/index'
+import { clientId, messageId, type Message, type Peer } from '../server/messages'
 import type { Envelope, Network } from '../server/ports'
 import type { Joining } from './network-broadcastchannel'
 

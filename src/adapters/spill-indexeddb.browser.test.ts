@@ -1,8 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest'
 
 import { spillName } from './disk/database-indexeddb'
-import { createIndexedDbSpill } from './spill-indexeddb'
-import type { SpillStore } from './spill-indexeddb'
+import { createIndexedDbSpill, type SpillStore } from './spill-indexeddb'
 
 const name = spillName('spill-test')
 let spill: SpillStore | null = null

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
-import { logIndex, micros, serverId, term } from '../raft/index'
-import type { Entry } from '../raft/index'
+import { logIndex, micros, serverId, term, type Entry } from '../raft/index'
 import { messageId } from '../server/messages'
 import type { Envelope } from '../server/ports'
 import { packPost, unpackPost } from './wire'

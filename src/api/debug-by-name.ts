@@ -1,6 +1,5 @@
 import { RequestError } from '../cluster/cluster'
-import { moves } from '../debug/debugger'
-import type { DebugState, Debugger, Move } from '../debug/debugger'
+import { moves, type DebugState, type Debugger, type Move } from '../debug/debugger'
 import { unknownName } from '../lib/near-word'
 import { hashText, worldHash } from '../world/hash'
 import { evaluatePredicate } from '../world/predicate/predicate-holds'

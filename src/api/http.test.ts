@@ -13,11 +13,9 @@ import { noLatencies, withLatency } from '../store/latencies'
 import { createStillCluster } from '../store/still-cluster'
 import { sampleWorld } from '../world/testing/sample-world'
 import { plainHeader } from '../world/testing/header'
-import { createHttp } from './http'
-import type { Http } from './http'
+import { createHttp, type Http } from './http'
 import { metricsText } from './metrics'
-import { createRaftApi } from './window-raft'
-import type { RaftApi } from './window-raft'
+import { createRaftApi, type RaftApi } from './window-raft'
 
 interface Page {
   readonly raft: RaftApi

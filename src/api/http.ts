@@ -3,8 +3,7 @@ import * as v from 'valibot'
 import type { ClientResult } from '../client/client'
 import { RequestError } from '../cluster/cluster'
 import type { Debugger } from '../debug/debugger'
-import { maxValueBytes } from '../kv/operation'
-import type { Reply } from '../kv/operation'
+import { maxValueBytes, type Reply } from '../kv/operation'
 import { brief, unknownName } from '../lib/near-word'
 import { reasonOf } from '../lib/reason-of'
 import type { ClusterStore } from '../store/cluster-store'
@@ -14,11 +13,16 @@ import { readMode } from '../world/option-schemas'
 import { halvesOf, leaderOf, membersOf, mostUpToDate, standingOf } from '../world/queries'
 import type { World } from '../world/world'
 import { CommandError } from './commands'
-import { openApi, parameterNames, parameters } from './endpoint'
-import type { Endpoint, ParameterName, Status } from './endpoint'
+import {
+  openApi,
+  parameterNames,
+  parameters,
+  type Endpoint,
+  type ParameterName,
+  type Status,
+} from './endpoint'
 import { metricsText } from './metrics'
-import { createRaftApi } from './window-raft'
-import type { RaftApi } from './window-raft'
+import { createRaftApi, type RaftApi } from './window-raft'
 
 /** Answers a request to `api/v1/…`. Never rejects. */
 export type Http = (request: Request) => Promise<Response>

@@ -1,7 +1,5 @@
-import { newHealth } from '../store/health'
-import type { Health, Healths, MessageCounts } from '../store/health'
-import { quantile } from '../store/latencies'
-import type { Latencies } from '../store/latencies'
+import { newHealth, type Health, type Healths, type MessageCounts } from '../store/health'
+import { quantile, type Latencies } from '../store/latencies'
 import type { ServerState } from './server-state'
 
 interface Metric {

@@ -5,8 +5,7 @@ import { messageId } from '../server/messages'
 import type { Request } from '../world/request'
 import { sampleChange } from '../world/testing/sample-change'
 import { checkRequest } from '../world/validate'
-import { actionsByName, commandsByName } from './requests-by-name'
-import type { Actions, Commands } from './requests-by-name'
+import { actionsByName, commandsByName, type Actions, type Commands } from './requests-by-name'
 
 type ByName = Actions & Commands<unknown>
 

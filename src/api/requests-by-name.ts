@@ -1,9 +1,7 @@
-import { operationTypes } from '../kv/operation'
-import type { Operation, OperationType } from '../kv/operation'
+import { operationTypes, type Operation, type OperationType } from '../kv/operation'
 import type { Rules } from '../raft/index'
 import type { Request } from '../world/request'
-import { fieldsOfRequest, requestFields } from '../world/request-fields'
-import type { ActionType } from '../world/request-fields'
+import { fieldsOfRequest, requestFields, type ActionType } from '../world/request-fields'
 import type { Asked } from '../world/request-schemas'
 
 /** The type of a request's field, as the caller of a function may write it. */

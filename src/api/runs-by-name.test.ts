@@ -6,8 +6,7 @@ import { openDebugger } from '../debug/open-debugger'
 import { createClusterStore } from '../store/cluster-store'
 import { emptyMap } from '../lib/persistent-map'
 import { plainHeader } from '../world/testing/header'
-import { createRaftApi } from './window-raft'
-import type { RaftApi } from './window-raft'
+import { createRaftApi, type RaftApi } from './window-raft'
 
 let raft: RaftApi
 

@@ -1,5 +1,4 @@
-import { deleteCluster, keptClusters } from '../adapters/kept-clusters'
-import type { KeptCluster } from '../adapters/kept-clusters'
+import { deleteCluster, keptClusters, type KeptCluster } from '../adapters/kept-clusters'
 import { nameSite } from '../adapters/site-indexeddb'
 import type { HistoryOperation } from '../check/linearizability/history'
 import { RequestError } from '../cluster/cluster'

@@ -9,15 +9,13 @@ import {
   isVoter,
   lastIndex,
   leaseEnd,
-} from '../raft/index'
-import type {
-  Configuration,
-  Leader,
-  Log,
-  Progress,
-  RaftNode,
-  ReadMode,
-  Snapshot,
+  type Configuration,
+  type Leader,
+  type Log,
+  type Progress,
+  type RaftNode,
+  type ReadMode,
+  type Snapshot,
 } from '../raft/index'
 import type { WaitingRead } from '../server/server'
 import { diskOf } from '../world/disk-of'

@@ -2,8 +2,7 @@ import { entries } from '../lib/persistent-map'
 import type { RaftOptions, Rules } from '../raft/index'
 import type { ClusterState } from '../store/cluster-store'
 import type { InFlight, World } from '../world/world'
-import { serverState } from './server-state'
-import type { ServerState } from './server-state'
+import { serverState, type ServerState } from './server-state'
 
 export type { ServerState } from './server-state'
 

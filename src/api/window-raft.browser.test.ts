@@ -5,8 +5,7 @@ import type { Debugger } from '../debug/debugger'
 import { openDebugger } from '../debug/open-debugger'
 import { createClusterStore } from '../store/cluster-store'
 import type { RaftState } from './snapshot'
-import { createRaftApi } from './window-raft'
-import type { RaftApi } from './window-raft'
+import { createRaftApi, type RaftApi } from './window-raft'
 
 let cluster: Debugger
 let raft: RaftApi

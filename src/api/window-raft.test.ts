@@ -9,8 +9,7 @@ import { createClusterStore } from '../store/cluster-store'
 import { createStillCluster } from '../store/still-cluster'
 import { sampleWorld } from '../world/testing/sample-world'
 import { plainHeader } from '../world/testing/header'
-import { createRaftApi } from './window-raft'
-import type { RaftApi } from './window-raft'
+import { createRaftApi, type RaftApi } from './window-raft'
 
 function openRaft(cluster: Cluster): RaftApi {
   const debug = openDebugger(cluster)

@@ -7,20 +7,19 @@ import type { ClusterStore } from '../store/cluster-store'
 import type { Request } from '../world/request'
 import type { Asked } from '../world/request-schemas'
 import type { World } from '../world/world'
-import { answerInTime, doneOrThrow } from './commands'
-import type { Done } from './commands'
-import { debugByName } from './debug-by-name'
-import type { DebugByName } from './debug-by-name'
-import { upgradeRequest } from './legacy-requests'
-import type { LegacyRequest } from './legacy-requests'
-import { actionsByName, commandsByName } from './requests-by-name'
-import type { Actions, CommandRequest, Commands } from './requests-by-name'
-import { runsByName } from './runs-by-name'
-import type { RunsByName } from './runs-by-name'
-import { snapshotOf } from './snapshot'
-import type { RaftState } from './snapshot'
-import { createUntil } from './until'
-import type { Until } from './until'
+import { answerInTime, doneOrThrow, type Done } from './commands'
+import { debugByName, type DebugByName } from './debug-by-name'
+import { upgradeRequest, type LegacyRequest } from './legacy-requests'
+import {
+  actionsByName,
+  commandsByName,
+  type Actions,
+  type CommandRequest,
+  type Commands,
+} from './requests-by-name'
+import { runsByName, type RunsByName } from './runs-by-name'
+import { snapshotOf, type RaftState } from './snapshot'
+import { createUntil, type Until } from './until'
 
 /**
  * The page's interface for tests and for the console: every request as a function, the state as plain data, and

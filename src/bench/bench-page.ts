@@ -2,8 +2,7 @@ import '../ui/page/tokens.css'
 import { tryTabLock } from '../adapters/lock-web'
 import { reasonOf } from '../lib/reason-of'
 import { measureCommits } from './commits'
-import { findingLine } from './report'
-import type { Report } from './report'
+import { findingLine, type Report } from './report'
 
 /** The benchmarks, for the browser's console and for `npm run bench`. */
 export interface Bench {

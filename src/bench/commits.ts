@@ -1,9 +1,7 @@
-import { measureLoop, median } from './closed-loop'
-import type { Measured } from './closed-loop'
+import { measureLoop, median, type Measured } from './closed-loop'
 import { openFloor } from './floor'
 import { openRaftWithoutDelay } from './raft-subject'
-import { inMs, table } from './report'
-import type { Report } from './report'
+import { inMs, table, type Report } from './report'
 import type { Subject } from './subject'
 
 /** Latency is measured with one command in flight, throughput with 64. */

@@ -1,10 +1,8 @@
 import { defaultRaftOptions } from '../raft/index'
 import { median } from './closed-loop'
-import { commandBytes, putsAfter } from './commands'
-import type { Asked } from './commands'
+import { commandBytes, putsAfter, type Asked } from './commands'
 import { createPump } from './pump'
-import { table } from './report'
-import type { Report } from './report'
+import { table, type Report } from './report'
 
 /** A replicated log whose servers all run in this process. */
 export interface Replicated {

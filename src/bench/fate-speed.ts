@@ -2,8 +2,7 @@ import { logIndex, term } from '../raft/index'
 import { parseScenario } from '../scenario/language/parse'
 import { lessonMoments } from '../scenario/run/lesson-moments'
 import { futuresPerMoment, sampleFutures } from '../sim/fate/futures'
-import { table } from './report'
-import type { Report } from './report'
+import { table, type Report } from './report'
 
 const moments = 20
 

@@ -2,8 +2,7 @@ import type { FoldedRecord } from '../check/checker'
 import { drawWorld } from '../sim/clockless/draw-world'
 import { runClockless } from '../sim/clockless/run'
 import { createReadIndexCheck } from '../sim/oracles'
-import { table } from './report'
-import type { Report } from './report'
+import { table, type Report } from './report'
 
 const startSeeds = Array.from({ length: 10 }, (_, i) => 1 + i * 400_000_000)
 const giveUpSeconds = 60

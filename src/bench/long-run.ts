@@ -5,8 +5,7 @@ import { createTape } from '../cluster/recorder/tape'
 import { allRules, defaultRaftOptions, serverId } from '../raft/index'
 import { defaultLinks } from '../server/links'
 import { clientId } from '../server/messages'
-import { createSimulation, headerOf } from '../sim/simulation'
-import type { SimulationOptions } from '../sim/simulation'
+import { createSimulation, headerOf, type SimulationOptions } from '../sim/simulation'
 import type { RunHeader, WorldRecord } from '../world/record'
 
 const servers = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)

@@ -1,16 +1,20 @@
 import { emptyStore, withSessions } from '../kv/store'
 import { assert } from '../lib/assert'
 import { digest } from '../lib/digest'
-import { allRules, emptyLog, micros, serverId, term } from '../raft/index'
-import type { RaftOptions, ServerId } from '../raft/index'
+import {
+  allRules,
+  emptyLog,
+  micros,
+  serverId,
+  term,
+  type RaftOptions,
+  type ServerId,
+} from '../raft/index'
 import { bootServer } from '../server/boot'
-import { clientId } from '../server/messages'
-import type { Message } from '../server/messages'
+import { clientId, type Message } from '../server/messages'
 import type { Server } from '../server/server'
-import { step } from '../server/step'
-import type { Input } from '../server/step'
-import { clientNames } from './commands'
-import type { Asked } from './commands'
+import { step, type Input } from '../server/step'
+import { clientNames, type Asked } from './commands'
 
 export interface Pump {
   /** Gives the leader these commands as one batch, and continues until all servers have applied them. */

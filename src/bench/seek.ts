@@ -1,12 +1,10 @@
 import type { SpillStore } from '../adapters/spill-indexeddb'
-import { createBranchTree } from '../debug/branches/branch-tree'
-import type { BranchTree } from '../debug/branches/branch-tree'
+import { createBranchTree, type BranchTree } from '../debug/branches/branch-tree'
 import { createDice } from '../lib/dice'
 import { newWorld } from '../world/new-world'
 import { quantile } from './closed-loop'
 import { openLongRun } from './long-run'
-import { inMs, table } from './report'
-import type { Report } from './report'
+import { inMs, table, type Report } from './report'
 
 /** Where to store a long recording, and how to measure memory. */
 export interface SeekPorts {

@@ -1,8 +1,15 @@
-import { asText, sameConfiguration, termAt } from '../raft/index'
-import type { Configuration, PlacedConfiguration, RaftNode, ServerId, Term } from '../raft/index'
+import {
+  asText,
+  sameConfiguration,
+  termAt,
+  type Configuration,
+  type PlacedConfiguration,
+  type RaftNode,
+  type ServerId,
+  type Term,
+} from '../raft/index'
 import type { World } from '../world/world'
-import { movedServer, runningServers } from './checker'
-import type { Checker, Violation } from './checker'
+import { movedServer, runningServers, type Checker, type Violation } from './checker'
 import { overlaps } from './overlap'
 
 /** A committed configuration, and the term of the server that first knew that it was committed. */

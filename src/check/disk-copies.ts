@@ -1,5 +1,4 @@
-import { entryAt, lastIndex, termAt } from '../raft/index'
-import type { Log, LogIndex, Term } from '../raft/index'
+import { entryAt, lastIndex, termAt, type Log, type LogIndex, type Term } from '../raft/index'
 import type { Disk } from '../server/disk'
 import { entryDigest } from './entry-digest'
 

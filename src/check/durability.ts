@@ -1,12 +1,17 @@
-import { hasQuorum } from '../raft/index'
-import type { ServerId } from '../raft/index'
+import { hasQuorum, type ServerId } from '../raft/index'
 import type { Server } from '../server/server'
 import type { Applied } from '../world/apply'
 import type { World } from '../world/world'
-import { messagesOf, movedServer, runningServers, withInitial } from './checker'
-import type { Checker, FoldedRecord, Violation } from './checker'
-import { copyAt, isOnDisk } from './disk-copies'
-import type { Copy } from './disk-copies'
+import {
+  messagesOf,
+  movedServer,
+  runningServers,
+  withInitial,
+  type Checker,
+  type FoldedRecord,
+  type Violation,
+} from './checker'
+import { copyAt, isOnDisk, type Copy } from './disk-copies'
 
 /**
  * The answers that a server still holds back, by client and serial number, with the entries that must be

@@ -1,8 +1,13 @@
-import { currentConfiguration, votersOf } from '../raft/index'
-import type { ServerId, Term } from '../raft/index'
+import { currentConfiguration, votersOf, type ServerId, type Term } from '../raft/index'
 import type { World } from '../world/world'
-import { messagesOf, movedServer, runningServers, withInitial } from './checker'
-import type { Checker, Violation } from './checker'
+import {
+  messagesOf,
+  movedServer,
+  runningServers,
+  withInitial,
+  type Checker,
+  type Violation,
+} from './checker'
 
 /**
  * At most one leader can be elected in a given term (§5.2). The only voter leads before its vote is durable. If a crash

@@ -2,8 +2,7 @@ import { digest } from '../lib/digest'
 import type { ClientId } from '../server/messages'
 import type { ServerDecision } from '../server/step'
 import type { Settled } from '../world/apply'
-import { createMemory } from './checker'
-import type { Checker, Memory, Violation } from './checker'
+import { createMemory, type Checker, type Memory, type Violation } from './checker'
 
 type AppliedDecision = Extract<ServerDecision, { readonly type: 'applied' }>
 

@@ -6,8 +6,7 @@ import { leaderAppendOnly } from './leader-append-only'
 import { leaderCompleteness } from './leader-completeness'
 import { logMatching } from './log-matching'
 import { stateMachineSafety } from './state-machine-safety'
-import { became, boot, violationsOf, lead, step } from './testing/moves'
-import type { Move } from './testing/moves'
+import { became, boot, violationsOf, lead, step, type Move } from './testing/moves'
 
 interface Row {
   readonly why: string

@@ -1,10 +1,15 @@
-import { lastIndex, termAt } from '../raft/index'
-import type { Log, LogIndex, RaftMessage, ServerId } from '../raft/index'
+import {
+  lastIndex,
+  termAt,
+  type Log,
+  type LogIndex,
+  type RaftMessage,
+  type ServerId,
+} from '../raft/index'
 import type { Disk } from '../server/disk'
 import type { Message } from '../server/messages'
 import type { World } from '../world/world'
-import { messagesOf, movedServer, runningServers } from './checker'
-import type { Checker } from './checker'
+import { messagesOf, movedServer, runningServers, type Checker } from './checker'
 
 /**
  * A server sends a promise only after its own disk holds it: a term, a vote, or the entries that it

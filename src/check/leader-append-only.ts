@@ -1,9 +1,16 @@
 import { commonPrefix } from '../lib/common-prefix'
-import { entriesBetween, entryAt, firstIndex, lastIndex, logIndex } from '../raft/index'
-import type { Log, RaftNode, ServerId } from '../raft/index'
+import {
+  entriesBetween,
+  entryAt,
+  firstIndex,
+  lastIndex,
+  logIndex,
+  type Log,
+  type RaftNode,
+  type ServerId,
+} from '../raft/index'
 import type { World } from '../world/world'
-import { movedServer, runningServers } from './checker'
-import type { Checker } from './checker'
+import { movedServer, runningServers, type Checker } from './checker'
 import { entryDigest } from './entry-digest'
 
 /**

@@ -1,9 +1,7 @@
-import { entryAt, termAt } from '../raft/index'
-import type { Log, LogIndex, ServerId, Term } from '../raft/index'
+import { entryAt, termAt, type Log, type LogIndex, type ServerId, type Term } from '../raft/index'
 import type { Server } from '../server/server'
 import type { World } from '../world/world'
-import { movedServer, runningServers, withInitial } from './checker'
-import type { Checker, Violation } from './checker'
+import { movedServer, runningServers, withInitial, type Checker, type Violation } from './checker'
 import { entryDigest } from './entry-digest'
 
 /** The last committed entry that a server of this term knew. */

@@ -1,11 +1,19 @@
 import { commonPrefix } from '../lib/common-prefix'
 import { combine } from '../lib/digest'
-import { emptyLog, entriesBetween, firstIndex, lastIndex, logIndex, termAt } from '../raft/index'
-import type { Log, RaftNode, ServerId } from '../raft/index'
+import {
+  emptyLog,
+  entriesBetween,
+  firstIndex,
+  lastIndex,
+  logIndex,
+  termAt,
+  type Log,
+  type RaftNode,
+  type ServerId,
+} from '../raft/index'
 import type { Disk } from '../server/disk'
 import type { World } from '../world/world'
-import { createMemory, movedServer, withInitial } from './checker'
-import type { Checker, Violation } from './checker'
+import { createMemory, movedServer, withInitial, type Checker, type Violation } from './checker'
 import { entryDigest } from './entry-digest'
 
 /**

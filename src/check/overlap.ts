@@ -1,5 +1,4 @@
-import { hasQuorum, votersOf } from '../raft/index'
-import type { Configuration, Rules, ServerId } from '../raft/index'
+import { hasQuorum, votersOf, type Configuration, type Rules, type ServerId } from '../raft/index'
 
 /**
  * Whether every quorum of one configuration has a server in common with every quorum of the other. Otherwise

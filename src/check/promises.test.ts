@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
-import { logIndex, serverId, term } from '../raft/index'
-import type { Configuration, RaftMessage } from '../raft/index'
+import { logIndex, serverId, term, type Configuration, type RaftMessage } from '../raft/index'
 import type { Message } from '../server/messages'
 import { allCheckers } from './all-checkers'
 import { configurationOverlap } from './configuration-overlap'
@@ -22,8 +21,8 @@ import {
   lead,
   settle,
   step,
+  type Move,
 } from './testing/moves'
-import type { Move } from './testing/moves'
 
 interface Row {
   readonly why: string

@@ -1,9 +1,15 @@
-import { entriesBetween, firstIndex, logIndex } from '../raft/index'
-import type { ServerId } from '../raft/index'
+import { entriesBetween, firstIndex, logIndex, type ServerId } from '../raft/index'
 import type { Server } from '../server/server'
 import type { World } from '../world/world'
-import { createMemory, movedServer, runningServers, withInitial } from './checker'
-import type { Checker, Memory, Violation } from './checker'
+import {
+  createMemory,
+  movedServer,
+  runningServers,
+  withInitial,
+  type Checker,
+  type Memory,
+  type Violation,
+} from './checker'
 import { entryDigest } from './entry-digest'
 
 /** What the first server applied at an index, and which server that was. */

@@ -2,8 +2,7 @@ import type { RaftNode, ServerId, Term } from '../raft/index'
 import type { Disk } from '../server/disk'
 import type { Applied } from '../world/apply'
 import type { World } from '../world/world'
-import { messagesOf, movedServer } from './checker'
-import type { Checker, Violation } from './checker'
+import { messagesOf, movedServer, type Checker, type Violation } from './checker'
 
 /** The state that may never go back: in memory while the server runs, on its disk across crashes. */
 interface Seen {

@@ -5,8 +5,7 @@ import { ask, backOff } from './attempt'
 import type { ClientResult } from './client'
 import type { Pending } from './pending'
 import { onExpired, onRegistered } from './session'
-import { setLeaderHint, forget, pendingOf, settle } from './transition'
-import type { Transition } from './transition'
+import { setLeaderHint, forget, pendingOf, settle, type Transition } from './transition'
 
 /**
  * Handles an answer. A reply counts at any time and from any server, because a command is executed only once.

@@ -1,14 +1,11 @@
 import { encodeCommand } from '../kv/command'
 import { assert } from '../lib/assert'
 import { draw } from '../lib/random'
-import { micros } from '../raft/index'
-import type { ServerId } from '../raft/index'
+import { micros, type ServerId } from '../raft/index'
 import type { ClientRead, ClientRequest } from '../server/messages'
 import type { Client } from './client'
-import { draftOf, newRegistration } from './pending'
-import type { Pending, PendingOperation } from './pending'
-import { forget, keep, settle } from './transition'
-import type { Transition } from './transition'
+import { draftOf, newRegistration, type Pending, type PendingOperation } from './pending'
+import { forget, keep, settle, type Transition } from './transition'
 
 /**
  * Retries operations that are due, asks another server if no answer came, and gives up operations that took

@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import { fromMs, micros } from '../raft/index'
-import { clientDeadline } from './client'
-import type { ClientOptions, ClientStep } from './client'
+import { clientDeadline, type ClientOptions, type ClientStep } from './client'
 import { stepClient } from './step'
 import {
   answer,

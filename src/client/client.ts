@@ -1,8 +1,6 @@
 import type { Operation, Reply } from '../kv/operation'
-import { randomFrom } from '../lib/random'
-import type { RandomState } from '../lib/random'
-import { fromMs, micros } from '../raft/index'
-import type { Micros, ReadMode, ServerId } from '../raft/index'
+import { randomFrom, type RandomState } from '../lib/random'
+import { fromMs, micros, type Micros, type ReadMode, type ServerId } from '../raft/index'
 import type { ClientId, ClientRead, ClientRequest, ClientResponse } from '../server/messages'
 import type { PendingOperation, Registration } from './pending'
 

@@ -4,13 +4,16 @@ import { expect, it } from 'vitest'
 import { get } from '../lib/persistent-map'
 import { draw, randomFrom } from '../lib/random'
 import { fromMs, micros } from '../raft/index'
-import { clientId } from '../server/messages'
-import type { ClientId, Message } from '../server/messages'
-import { step } from '../server/step'
-import type { Input } from '../server/step'
+import { clientId, type ClientId, type Message } from '../server/messages'
+import { step, type Input } from '../server/step'
 import { leaderOf, s1 } from '../server/testing/servers'
-import { defaultClientOptions, newClient } from './client'
-import type { Client, ClientInput, ClientResult } from './client'
+import {
+  defaultClientOptions,
+  newClient,
+  type Client,
+  type ClientInput,
+  type ClientResult,
+} from './client'
 import { stepClient } from './step'
 
 const names = ['C1.test', 'C2.test', 'C3.test'].map(clientId)

@@ -1,14 +1,11 @@
 import { describe, expect, it } from 'vitest'
 
 import type { Operation } from '../kv/operation'
-import { fromMs, micros, serverId } from '../raft/index'
-import type { Micros } from '../raft/index'
-import { defaultLinks } from '../server/links'
-import type { LinkRules } from '../server/links'
+import { fromMs, micros, serverId, type Micros } from '../raft/index'
+import { defaultLinks, type LinkRules } from '../server/links'
 import { clientId, messageId } from '../server/messages'
 import type { Envelope } from '../server/ports'
-import { defaultClientOptions } from './client'
-import type { ClientResult } from './client'
+import { defaultClientOptions, type ClientResult } from './client'
 import { startClientHost } from './host'
 import type { ClientReport } from './report'
 

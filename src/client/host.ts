@@ -1,18 +1,22 @@
 import type { Operation } from '../kv/operation'
 import type { Micros, ReadMode, ServerId } from '../raft/index'
 import { createDrainLoop } from '../server/drain-loop'
-import { createInbox } from '../server/inbox'
-import type { Inbox } from '../server/inbox'
-import { lossOnDelivery, post } from '../server/links'
-import type { LinkRules, Posted } from '../server/links'
+import { createInbox, type Inbox } from '../server/inbox'
+import { lossOnDelivery, post, type LinkRules, type Posted } from '../server/links'
 import type { ClientId, ClientResponse, Message, MessageId, Peer } from '../server/messages'
 import { earlier } from '../server/own-clock'
 import type { Clock, Envelope, Network } from '../server/ports'
 import type { DiscardReason } from '../server/report'
-import { createReportBuffer } from '../server/report-buffer'
-import type { ReportBuffer } from '../server/report-buffer'
-import { clientDeadline, newClient } from './client'
-import type { Client, ClientInput, ClientOptions, ClientResult, ClientStep } from './client'
+import { createReportBuffer, type ReportBuffer } from '../server/report-buffer'
+import {
+  clientDeadline,
+  newClient,
+  type Client,
+  type ClientInput,
+  type ClientOptions,
+  type ClientResult,
+  type ClientStep,
+} from './client'
 import type { ClientReport, RecordedClientInput } from './report'
 import { stepClient } from './step'
 

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
-import { clientDeadline } from './client'
-import type { ClientInput, ClientStep } from './client'
+import { clientDeadline, type ClientInput, type ClientStep } from './client'
 import {
   answer,
   askedOf,

@@ -2,10 +2,8 @@ import { encodeCommand } from '../kv/command'
 import type { Reply } from '../kv/operation'
 import { addressOf, openedAt } from '../server/messages'
 import { ask } from './attempt'
-import { draftOfOperation, newRegistration } from './pending'
-import type { PendingOperation } from './pending'
-import { keep, settle } from './transition'
-import type { Transition } from './transition'
+import { draftOfOperation, newRegistration, type PendingOperation } from './pending'
+import { keep, settle, type Transition } from './transition'
 
 /**
  * Sends a command in the client's session (thesis §6.3), and opens a session first if there is none. The

@@ -1,12 +1,16 @@
 import type { OperationType } from '../kv/operation'
 import { unreachable } from '../lib/assert'
-import { configurationOf } from '../raft/index'
-import type { AdminOutcome, AdminRefusal, AdminRequest, ServerId } from '../raft/index'
+import {
+  configurationOf,
+  type AdminOutcome,
+  type AdminRefusal,
+  type AdminRequest,
+  type ServerId,
+} from '../raft/index'
 import type { HostOrder } from '../server/host-order'
 import { nextServer } from '../world/new-world'
 import { whyBusy } from '../world/next-events'
-import { isOperation } from '../world/request'
-import type { Request } from '../world/request'
+import { isOperation, type Request } from '../world/request'
 import type { World } from '../world/world'
 import { RequestError } from './cluster'
 import { registrationByHand, requestByHand } from './paused'

@@ -1,12 +1,9 @@
 import { describe, expect, it } from 'vitest'
 
 import { serverId } from '../raft/index'
-import { defaultLinkRule, defaultLinks, isCut, ruleOf } from '../server/links'
-import type { LinkRules } from '../server/links'
-import { clientId } from '../server/messages'
-import type { Peer } from '../server/messages'
-import { changeLinks } from './links-change'
-import type { LinkRequest } from './links-change'
+import { defaultLinkRule, defaultLinks, isCut, ruleOf, type LinkRules } from '../server/links'
+import { clientId, type Peer } from '../server/messages'
+import { changeLinks, type LinkRequest } from './links-change'
 
 const [s1, s2, s3] = [serverId('S1'), serverId('S2'), serverId('S3')]
 const c1 = clientId('C1.test')

@@ -1,5 +1,4 @@
-import { defaultLinkRule, linkKey } from '../server/links'
-import type { LinkRules } from '../server/links'
+import { defaultLinkRule, linkKey, type LinkRules } from '../server/links'
 import type { Peer } from '../server/messages'
 import type { Request } from '../world/request'
 

@@ -2,12 +2,19 @@ import type { ClientOrder } from '../client/host-order'
 import { encodeCommand } from '../kv/command'
 import type { Operation } from '../kv/operation'
 import { entries, get } from '../lib/persistent-map'
-import { fromMs, micros } from '../raft/index'
-import type { ServerId } from '../raft/index'
+import { fromMs, micros, type ServerId } from '../raft/index'
 import type { HostOrder } from '../server/host-order'
 import { isServer, lossOnDelivery } from '../server/links'
-import { clientId, messageId, originOf, addressOf } from '../server/messages'
-import type { ClientId, ClientRead, ClientRequest, MessageId } from '../server/messages'
+import {
+  clientId,
+  messageId,
+  originOf,
+  addressOf,
+  type ClientId,
+  type ClientRead,
+  type ClientRequest,
+  type MessageId,
+} from '../server/messages'
 import type { DiscardReason } from '../server/report'
 import { nextEvent, whyNotDelivered } from '../world/next-events'
 import type { PageRecord } from '../world/record'

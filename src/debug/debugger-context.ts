@@ -1,9 +1,7 @@
 import type { Cluster, ClusterEvent } from '../cluster/cluster'
 import type { World } from '../world/world'
-import { createBranchTree } from './branches/branch-tree'
-import type { BranchTree } from './branches/branch-tree'
-import { createBreakpointState } from './breakpoints/breakpoint-state'
-import type { BreakpointState } from './breakpoints/breakpoint-state'
+import { createBranchTree, type BranchTree } from './branches/branch-tree'
+import { createBreakpointState, type BreakpointState } from './breakpoints/breakpoint-state'
 import type { DebugState, Moment } from './debugger'
 
 /**

@@ -1,8 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 
-import { anyActs } from './testing/any-act'
-import type { Act } from './testing/any-act'
+import { anyActs, type Act } from './testing/any-act'
 import { startWalk } from './testing/walk'
 import { startWalkCheck, twinOf } from './testing/walk-check'
 

@@ -8,8 +8,10 @@ import {
   micros,
   serverId,
   term,
+  type AdminRefusal,
+  type AdminRequest,
+  type Rules,
 } from '../raft/index'
-import type { AdminRefusal, AdminRequest, Rules } from '../raft/index'
 import { clientId } from '../server/messages'
 import type { ServerDecision } from '../server/step'
 import { describeDecision } from './decision-words'

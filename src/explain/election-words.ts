@@ -1,6 +1,5 @@
 import type { Decision, Position, Timer, VoteRefusal, Rules } from '../raft/index'
-import { phrase, roleName } from './words'
-import type { Phrase, SentenceContext } from './words'
+import { phrase, roleName, type Phrase, type SentenceContext } from './words'
 
 type DecisionOf<T extends Decision['type']> = Extract<Decision, { readonly type: T }>
 type ElectionDecision = DecisionOf<

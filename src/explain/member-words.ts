@@ -1,7 +1,11 @@
-import { isJoint } from '../raft/index'
-import type { AdminRefusal, Configuration, Decision, AdminRequest } from '../raft/index'
-import { phrase } from './words'
-import type { Phrase } from './words'
+import {
+  isJoint,
+  type AdminRefusal,
+  type Configuration,
+  type Decision,
+  type AdminRequest,
+} from '../raft/index'
+import { phrase, type Phrase } from './words'
 
 export type MemberDecision = Extract<
   Decision,

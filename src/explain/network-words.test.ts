@@ -1,8 +1,7 @@
 import { expect, it } from 'vitest'
 
 import { micros } from '../raft/index'
-import { defaultLinkRule, defaultLinks } from '../server/links'
-import type { LinkRules } from '../server/links'
+import { defaultLinkRule, defaultLinks, type LinkRules } from '../server/links'
 import { quietly } from '../world/applied'
 import { sampleWorld } from '../world/testing/sample-world'
 import { describeLinks } from './network-words'

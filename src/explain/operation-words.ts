@@ -1,10 +1,8 @@
 import type { ClientResult } from '../client/client'
 import { decodeCommand } from '../kv/command'
-import { definitionOf, withTexts } from '../kv/operation'
-import type { Command, Operation, Reply } from '../kv/operation'
+import { definitionOf, withTexts, type Command, type Operation, type Reply } from '../kv/operation'
 import { spellingOf } from '../kv/spelling'
-import { asText } from '../raft/index'
-import type { Entry } from '../raft/index'
+import { asText, type Entry } from '../raft/index'
 import { peerName, quoted } from './words'
 
 /** An operation in words, with long keys and values shortened: `append 1 to x`. */

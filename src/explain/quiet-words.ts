@@ -1,15 +1,18 @@
 import type { ClientStepReport } from '../client/report'
 import { decodeCommand } from '../kv/command'
-import { lastIndex } from '../raft/index'
-import type { AppendEntriesResponse, InstallSnapshotResponse, RaftNode } from '../raft/index'
+import {
+  lastIndex,
+  type AppendEntriesResponse,
+  type InstallSnapshotResponse,
+  type RaftNode,
+} from '../raft/index'
 import type { ClientRead, ClientRequest, ClientResponse, Message } from '../server/messages'
 import type { RecordedInput, StepReport } from '../server/report'
 import type { Applied } from '../world/apply'
 import type { About, Sentence, AppliedRecord } from '../world/recorded-step'
 import { messageName } from './messages'
 import { describeCommand } from './operation-words'
-import { count, peerName, quoted, phrase } from './words'
-import type { Phrase } from './words'
+import { count, peerName, quoted, phrase, type Phrase } from './words'
 
 /**
  * The sentence for a record without a decision: a heartbeat is sent, an answer has nothing new, a

@@ -1,7 +1,6 @@
 import type { AppendRefusal, Decision } from '../raft/index'
 import { neededWords } from './election-words'
-import { count, range, phrase } from './words'
-import type { Phrase, SentenceContext } from './words'
+import { count, range, phrase, type Phrase, type SentenceContext } from './words'
 
 export type ReplicationDecision = Extract<
   Decision,

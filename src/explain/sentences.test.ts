@@ -9,12 +9,11 @@ import {
   serverId,
   snapshotOf,
   term,
+  type VoteRefusal,
 } from '../raft/index'
-import type { VoteRefusal } from '../raft/index'
 import { bootServer } from '../server/boot'
 import { defaultLinks } from '../server/links'
-import { clientId, messageId } from '../server/messages'
-import type { Message } from '../server/messages'
+import { clientId, messageId, type Message } from '../server/messages'
 import type { ServerDecision } from '../server/step'
 import { withSlot } from '../world/applied'
 import type { Applied } from '../world/apply'

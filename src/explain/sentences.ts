@@ -1,5 +1,11 @@
-import { currentConfiguration, entryAt, isJoint } from '../raft/index'
-import type { Configuration, RaftNode, ServerId } from '../raft/index'
+import {
+  currentConfiguration,
+  entryAt,
+  isJoint,
+  type Configuration,
+  type RaftNode,
+  type ServerId,
+} from '../raft/index'
 import type { ServerDecision } from '../server/step'
 import type { About, Sentence, AppliedRecord } from '../world/recorded-step'
 import { describeDecision } from './decision-words'

@@ -1,8 +1,15 @@
 import type { Reply } from '../kv/operation'
 import type { ReadDecision, SnapshotDecision } from '../raft/index'
 import type { ClientRefusal, ServerDecision } from '../server/step'
-import { count, grouped, peerName, phrase, quoted } from './words'
-import type { Phrase, SentenceContext } from './words'
+import {
+  count,
+  grouped,
+  peerName,
+  phrase,
+  quoted,
+  type Phrase,
+  type SentenceContext,
+} from './words'
 
 type ServiceDecision = Extract<
   ServerDecision,

@@ -1,7 +1,13 @@
 import { commonPrefix } from '../lib/common-prefix'
-import { currentConfiguration, lastIndex, termAt } from '../raft/index'
-import { logIndex } from '../raft/index'
-import type { Log, RaftNode, ServerId } from '../raft/index'
+import {
+  currentConfiguration,
+  lastIndex,
+  termAt,
+  logIndex,
+  type Log,
+  type RaftNode,
+  type ServerId,
+} from '../raft/index'
 import type { Server } from '../server/server'
 import type { AppliedRecord } from '../world/recorded-step'
 import type { ServerSlot, World } from '../world/world'

@@ -1,5 +1,4 @@
-import { hasQuorum, votersOf } from '../raft/index'
-import type { Configuration, ServerId } from '../raft/index'
+import { hasQuorum, votersOf, type Configuration, type ServerId } from '../raft/index'
 import { ruleOf } from '../server/links'
 import type { Peer } from '../server/messages'
 import { isLinked } from '../world/partition'

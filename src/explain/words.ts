@@ -1,5 +1,4 @@
-import { definitionOf, withTexts } from '../kv/operation'
-import type { Command, Operation } from '../kv/operation'
+import { definitionOf, withTexts, type Command, type Operation } from '../kv/operation'
 import { ellipsize } from '../lib/printable'
 import type { Rules, ServerId } from '../raft/index'
 import type { Peer } from '../server/messages'

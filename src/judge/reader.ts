@@ -8,8 +8,14 @@ import { LineReader } from './line-reader'
 import { type Mapping, parseMapping } from './mapping'
 import { readMessage } from './read-message'
 import { normalize } from './spellings'
-import { checkLimit, type JsonObject, type Message, type Sent, type TraceEvent } from './trace'
-import type { Reading } from './trace'
+import {
+  checkLimit,
+  type JsonObject,
+  type Message,
+  type Sent,
+  type TraceEvent,
+  type Reading,
+} from './trace'
 
 type Id = string | number
 

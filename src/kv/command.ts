@@ -2,8 +2,13 @@ import { unreachable } from '../lib/assert'
 import { parseJson } from '../lib/json'
 import { sharedText } from '../lib/shared-text'
 import { isCount, isInteger, isKeyText, isList, isValueText } from './fields'
-import { fieldsOf, isOperationType } from './operation'
-import type { Command, FieldKind, Operation } from './operation'
+import {
+  fieldsOf,
+  isOperationType,
+  type Command,
+  type FieldKind,
+  type Operation,
+} from './operation'
 
 /**
  * Encodes a command as the text that is stored in the log: `["C1.k3f9",7,5,"put","x","3"]`, or

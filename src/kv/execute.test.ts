@@ -2,8 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import { emptyMap, get, set } from '../lib/persistent-map'
 import { execute } from './execute'
-import { maxValueBytes } from './operation'
-import type { Operation, OperationReply } from './operation'
+import { maxValueBytes, type Operation, type OperationReply } from './operation'
 import { describeCommand, describeOperation } from './spelling'
 
 const full = 'v'.repeat(maxValueBytes)

@@ -1,7 +1,10 @@
-import { get, remove, set } from '../lib/persistent-map'
-import type { PersistentMap } from '../lib/persistent-map'
-import { definitionOf } from './operation'
-import type { Operation, OperationReply, OperationEffect } from './operation'
+import { get, remove, set, type PersistentMap } from '../lib/persistent-map'
+import {
+  definitionOf,
+  type Operation,
+  type OperationReply,
+  type OperationEffect,
+} from './operation'
 
 export type Values = PersistentMap<string>
 

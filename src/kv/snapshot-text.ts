@@ -1,12 +1,10 @@
 import { unreachable } from '../lib/assert'
 import { parseJson } from '../lib/json'
-import { emptyMap, entries, set } from '../lib/persistent-map'
-import type { PersistentMap } from '../lib/persistent-map'
+import { emptyMap, entries, set, type PersistentMap } from '../lib/persistent-map'
 import { sharedText } from '../lib/shared-text'
 import { isCount, isKeyText, isList, isRecord, isValueText } from './fields'
 import type { OperationReply } from './operation'
-import { makeSession } from './session'
-import type { Remembered, Session } from './session'
+import { makeSession, type Remembered, type Session } from './session'
 import type { Store } from './store'
 
 const version = 1

@@ -5,8 +5,7 @@ import { digest } from '../lib/digest'
 import { maxValueBytes } from './operation'
 import { decodeStore, encodeStore } from './snapshot'
 import { parseStore, printStore } from './snapshot-text'
-import { applyCommand, emptyStore, withSessions } from './store'
-import type { Store } from './store'
+import { applyCommand, emptyStore, withSessions, type Store } from './store'
 import { anyCommand, anyStore } from './testing/commands'
 
 const decode = (json: string) => decodeStore([json])

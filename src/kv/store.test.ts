@@ -5,8 +5,7 @@ import { digest } from '../lib/digest'
 import { entries, get } from '../lib/persistent-map'
 import type { Command, Operation, Reply } from './operation'
 import { makeSession } from './session'
-import { applyCommand, emptyStore, withSessions, withoutSessions } from './store'
-import type { Store } from './store'
+import { applyCommand, emptyStore, withSessions, withoutSessions, type Store } from './store'
 import { anyCommand, anyStore } from './testing/commands'
 
 const add = (serial: number, lowest = 0, client = 'C1'): Command => ({

@@ -1,9 +1,7 @@
-import { emptyMap, entries, get, remove, set } from '../lib/persistent-map'
-import type { PersistentMap } from '../lib/persistent-map'
+import { emptyMap, entries, get, remove, set, type PersistentMap } from '../lib/persistent-map'
 import { execute } from './execute'
 import type { Command, OperationCommand, RegisterCommand, Reply } from './operation'
-import { makeSession, indexOfSerial, remember, renew } from './session'
-import type { Session } from './session'
+import { makeSession, indexOfSerial, remember, renew, type Session } from './session'
 
 /** The replicated state machine as a value. The same commands in the same order give the same digest. */
 export interface Store {

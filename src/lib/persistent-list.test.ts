@@ -2,8 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { digest } from './digest'
-import { append, at, emptyList, slice, truncate } from './persistent-list'
-import type { List } from './persistent-list'
+import { append, at, emptyList, slice, truncate, type List } from './persistent-list'
 
 const listOf = (items: readonly number[]): List<number> => append(emptyList<number>(), items)
 const range = (size: number): number[] => Array.from({ length: size }, (_, i) => i)

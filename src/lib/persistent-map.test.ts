@@ -2,8 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { digestText } from './digest'
-import { emptyMap, entries, get, remove, set } from './persistent-map'
-import type { PersistentMap } from './persistent-map'
+import { emptyMap, entries, get, remove, set, type PersistentMap } from './persistent-map'
 
 /** Two keys with the same hash, to test leaves with collisions. */
 const [twin, otherTwin] = collision()

@@ -5,8 +5,7 @@ import { asText, configurationOf } from './configuration'
 import { logIndex, micros, term } from './ids'
 import { lastIndex, lastPosition, termAt, entryBytes } from './log'
 import { snapshotOf } from './snapshot'
-import { bootRaft } from './step'
-import type { RaftStep } from './step'
+import { bootRaft, type RaftStep } from './step'
 import { createTestCluster } from './testing/cluster'
 import { changeTo } from './testing/entries'
 import {
@@ -34,8 +33,8 @@ import {
   electionTimeout,
   propose,
   s4,
+  type Situation,
 } from './testing/situation'
-import type { Situation } from './testing/situation'
 import { currentConfiguration } from './transition'
 
 const log = [1, 1, 2, 2, 3]

@@ -8,10 +8,12 @@ import {
   leaveJoint,
   members,
   simpleChange,
+  type Changed,
+  type ChangeRefusal,
+  type Configuration,
+  type ConfigurationChange,
 } from './configuration'
-import type { Changed, ChangeRefusal, Configuration, ConfigurationChange } from './configuration'
-import { serverId } from './ids'
-import type { ServerId } from './ids'
+import { serverId, type ServerId } from './ids'
 
 interface Vectors {
   readonly sequences: readonly { readonly id: string; readonly steps: readonly VectorStep[] }[]

@@ -16,10 +16,10 @@ import {
   sameConfiguration,
   simpleChange,
   votersOf,
+  type Changed,
+  type Configuration,
 } from './configuration'
-import type { Changed, Configuration } from './configuration'
-import { serverId } from './ids'
-import type { ServerId } from './ids'
+import { serverId, type ServerId } from './ids'
 import { hasQuorum } from './quorum'
 
 const servers = ['S1', 'S2', 'S3', 'S4', 'S5', 'S6'].map(serverId)

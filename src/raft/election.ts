@@ -2,14 +2,18 @@ import { isVoter, votersOf } from './configuration'
 import type { VoteRefusal } from './decisions'
 import { term } from './ids'
 import { becomeLeader } from './leader'
-import { lastPosition } from './log'
-import type { Position } from './log'
+import { lastPosition, type Position } from './log'
 import type { RequestVoteResponse, PreVote, PreVoteResponse, RequestVote } from './messages'
 import { voteResult, electionRules, countVotes } from './quorum'
 import type { Rules } from './rules'
 import { startElectionTimer, heardLeader } from './timers'
-import { currentConfiguration, mayCampaign } from './transition'
-import type { DraftCandidate, Transition, DraftPreCandidate } from './transition'
+import {
+  currentConfiguration,
+  mayCampaign,
+  type DraftCandidate,
+  type Transition,
+  type DraftPreCandidate,
+} from './transition'
 
 /**
  * Starts a new term and asks all voters for their votes (§5.2). With `isTransfer`, the leader has asked for

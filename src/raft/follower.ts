@@ -1,14 +1,12 @@
 import { assert } from '../lib/assert'
 import type { AppendRefusal, StepDown } from './decisions'
-import { logIndex, term } from './ids'
-import type { LogIndex, ServerId, Term } from './ids'
+import { logIndex, term, type LogIndex, type ServerId, type Term } from './ids'
 import { appendEntries, cutFrom, entryAt, firstIndexOfTermAt, lastIndex, termAt } from './log'
 import type { AppendEntries } from './messages'
 import { failReads } from './reads'
 import { obeysAll } from './rules'
 import { outwaitsLeases, startElectionTimer } from './timers'
-import { dropConfigurations, takeConfigurations } from './transition'
-import type { Transition } from './transition'
+import { dropConfigurations, takeConfigurations, type Transition } from './transition'
 
 /** AppendEntries, receiver implementation (Figure 2, steps 2 to 5; step 1 is in `receive.ts`). */
 export function onAppendEntries(t: Transition, request: AppendEntries): void {

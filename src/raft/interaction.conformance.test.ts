@@ -3,8 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { readVector } from '../lib/testing/vectors'
 import type { ServerId } from './ids'
 import type { TestCluster } from './testing/cluster'
-import { compare, createInteraction, nameOf } from './testing/interaction'
-import type { InteractionStep } from './testing/interaction'
+import { compare, createInteraction, nameOf, type InteractionStep } from './testing/interaction'
 import { entriesIn, ids, termsOf } from './testing/situation'
 
 interface Vectors {

@@ -27,8 +27,8 @@ import {
   read,
   s5,
   wake,
+  type Situation,
 } from './testing/situation'
-import type { Situation } from './testing/situation'
 import { nextDeadline } from './timers'
 
 /** A leader of term 2 with the log [1, 1, 2], which all followers match. */

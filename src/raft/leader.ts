@@ -1,9 +1,7 @@
 import { votersOf } from './configuration'
 import { becomeFollower } from './follower'
-import { logIndex, micros, term } from './ids'
-import type { LogIndex, ServerId } from './ids'
-import { appendEntries, lastIndex, entryBytes, entriesBetween, termAt } from './log'
-import type { Entry } from './log'
+import { logIndex, micros, term, type LogIndex, type ServerId } from './ids'
+import { appendEntries, lastIndex, entryBytes, entriesBetween, termAt, type Entry } from './log'
 import type {
   AppendEntriesRefused,
   AppendEntriesResponse,
@@ -23,8 +21,13 @@ import {
   detectLosses,
   sendSnapshot,
 } from './replication'
-import { others, currentConfiguration } from './transition'
-import type { DraftLeader, DraftProgress, Transition } from './transition'
+import {
+  others,
+  currentConfiguration,
+  type DraftLeader,
+  type DraftProgress,
+  type Transition,
+} from './transition'
 
 /**
  * The candidate won. It doesn't know the followers' logs yet, so it assumes that they equal its own and

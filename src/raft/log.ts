@@ -1,8 +1,6 @@
-import { append, at, emptyList, slice, truncate } from '../lib/persistent-list'
-import type { List } from '../lib/persistent-list'
+import { append, at, emptyList, slice, truncate, type List } from '../lib/persistent-list'
 import type { Configuration } from './configuration'
-import { logIndex, term } from './ids'
-import type { LogIndex, Term } from './ids'
+import { logIndex, term, type LogIndex, type Term } from './ids'
 
 /**
  * A log (§5.3) whose beginning may be compacted (§7). The first entry has index 1. Index 0 has term 0 on

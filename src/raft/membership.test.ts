@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import { asText, configurationOf } from './configuration'
-import { micros } from './ids'
-import type { ServerId } from './ids'
+import { micros, type ServerId } from './ids'
 import { lastIndex } from './log'
 import type { RaftStep } from './step'
 import { createTestCluster } from './testing/cluster'
@@ -32,8 +31,8 @@ import {
   shipped,
   step,
   stored,
+  type Situation,
 } from './testing/situation'
-import type { Situation } from './testing/situation'
 import { nextDeadline } from './timers'
 import { currentConfiguration, others } from './transition'
 

@@ -11,19 +11,25 @@ import {
   simpleChange,
   stagingOf,
   withStaging,
+  type Changed,
+  type Configuration,
+  type ConfigurationChange,
 } from './configuration'
-import type { Changed, Configuration, ConfigurationChange } from './configuration'
 import { becomeFollower } from './follower'
-import { logIndex, serverId } from './ids'
-import type { LogIndex, ServerId } from './ids'
-import { appendEntries, lastIndex, termAt, entryBytes } from './log'
-import type { Entry } from './log'
+import { logIndex, serverId, type LogIndex, type ServerId } from './ids'
+import { appendEntries, lastIndex, termAt, entryBytes, type Entry } from './log'
 import type { AdminOutcome, AdminRefusal, AdminRequest } from './messages'
 import { beginRound } from './reads'
 import { newProgress, sendOnce } from './replication'
 import { giveUp } from './transfer'
-import { currentConfiguration, others, configurationIndex, takeConfigurations } from './transition'
-import type { DraftLeader, Transition } from './transition'
+import {
+  currentConfiguration,
+  others,
+  configurationIndex,
+  takeConfigurations,
+  type DraftLeader,
+  type Transition,
+} from './transition'
 
 /**
  * A request to change the members. Each change is one log entry, in force as soon as it is appended (§6;

@@ -2,13 +2,11 @@ import { describe, expect, it } from 'vitest'
 
 import { compact } from './compaction'
 import { asText, configurationOf } from './configuration'
-import { logIndex, term } from './ids'
-import type { ServerId } from './ids'
+import { logIndex, term, type ServerId } from './ids'
 import { lastIndex } from './log'
 import type { RaftNode } from './node'
 import { snapshotOf } from './snapshot'
-import { createTestCluster } from './testing/cluster'
-import type { TestCluster } from './testing/cluster'
+import { createTestCluster, type TestCluster } from './testing/cluster'
 import { changeTo, entriesOf } from './testing/entries'
 import {
   accepted,

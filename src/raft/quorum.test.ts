@@ -1,10 +1,14 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
-import { configurationOf, emptyConfiguration, isJoint, votersOf } from './configuration'
-import type { Configuration } from './configuration'
-import { logIndex, serverId } from './ids'
-import type { ServerId } from './ids'
+import {
+  configurationOf,
+  emptyConfiguration,
+  isJoint,
+  votersOf,
+  type Configuration,
+} from './configuration'
+import { logIndex, serverId, type ServerId } from './ids'
 import {
   committedIndex,
   hasQuorum,

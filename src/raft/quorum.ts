@@ -1,7 +1,5 @@
-import { votersOf } from './configuration'
-import type { Configuration } from './configuration'
-import { logIndex } from './ids'
-import type { LogIndex, ServerId } from './ids'
+import { votersOf, type Configuration } from './configuration'
+import { logIndex, type LogIndex, type ServerId } from './ids'
 import type { Votes } from './node'
 import type { Rules } from './rules'
 

@@ -25,8 +25,8 @@ import {
   stored,
   transferTimeout,
   transferTo,
+  type Situation,
 } from './testing/situation'
-import type { Situation } from './testing/situation'
 
 /** A leader of term 2 in round 0, whose log [1, 2] is committed. */
 const led = (situation: Situation = {}) =>

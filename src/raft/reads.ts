@@ -1,11 +1,9 @@
-import { logIndex, micros } from './ids'
-import type { LogIndex, ServerId, Micros } from './ids'
+import { logIndex, micros, type LogIndex, type ServerId, type Micros } from './ids'
 import { termAt } from './log'
 import type { ReadIndex, ReadIndexResponse } from './messages'
 import type { PendingRead, Round, Leader, RaftNode } from './node'
 import { committedIndex, readRules } from './quorum'
-import { currentConfiguration } from './transition'
-import type { DraftLeader, Transition } from './transition'
+import { currentConfiguration, type DraftLeader, type Transition } from './transition'
 
 /**
  * Linearizable reads without a log entry (§8; thesis §6.4). The leader notes its commitIndex and then

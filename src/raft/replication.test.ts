@@ -4,8 +4,7 @@ import type { ServerId } from './ids'
 import { lastIndex } from './log'
 import type { RaftMessage } from './messages'
 import type { RaftOptions } from './options'
-import { createTestCluster } from './testing/cluster'
-import type { TestCluster } from './testing/cluster'
+import { createTestCluster, type TestCluster } from './testing/cluster'
 import {
   accepted,
   appendEntries,
@@ -33,8 +32,8 @@ import {
   step,
   stored,
   termsOf,
+  type Situation,
 } from './testing/situation'
-import type { Situation } from './testing/situation'
 
 const entry = 16 + 1
 /**

@@ -1,13 +1,26 @@
 import { assert } from '../lib/assert'
 import type { List } from '../lib/persistent-list'
-import { logIndex, micros, term } from './ids'
-import type { LogIndex, ServerId } from './ids'
-import { lastIndex, termAt, entryAt, entryBytes, firstIndex, lastIndexOfTerm } from './log'
-import type { Entry } from './log'
+import { logIndex, micros, term, type LogIndex, type ServerId } from './ids'
+import {
+  lastIndex,
+  termAt,
+  entryAt,
+  entryBytes,
+  firstIndex,
+  lastIndexOfTerm,
+  type Entry,
+} from './log'
 import type { AppendEntriesRefused } from './messages'
 import { beginRound } from './reads'
-import { others } from './transition'
-import type { Draft, DraftLeader, DraftProgress, Transition, Batch, Batches } from './transition'
+import {
+  others,
+  type Draft,
+  type DraftLeader,
+  type DraftProgress,
+  type Transition,
+  type Batch,
+  type Batches,
+} from './transition'
 import { sliceData } from './snapshot'
 
 /**

@@ -3,8 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { asText, configurationOf } from './configuration'
 import { logIndex, term } from './ids'
 import type { RaftMessage } from './messages'
-import { allRules, obeysAll } from './rules'
-import type { Rules } from './rules'
+import { allRules, obeysAll, type Rules } from './rules'
 import { snapshotOf } from './snapshot'
 import type { RaftStep } from './step'
 import { changeTo } from './testing/entries'
@@ -43,8 +42,8 @@ import {
   termsOf,
   transferTimeout,
   transferTo,
+  type Situation,
 } from './testing/situation'
-import type { Situation } from './testing/situation'
 import { currentConfiguration } from './transition'
 
 /** For each rule, the smallest situation in which it matters, and the result with and without it. */

@@ -13,8 +13,7 @@ import {
   refuseVote,
 } from './election'
 import { becomeFollower, onAppendEntries, refuseAppend } from './follower'
-import { logIndex } from './ids'
-import type { LogIndex, Micros, ServerId, Term } from './ids'
+import { logIndex, type LogIndex, type Micros, type ServerId, type Term } from './ids'
 import {
   advanceCommitIndex,
   onPropose,
@@ -24,8 +23,7 @@ import {
   onAppendEntriesResponse,
   onInstallSnapshotResponse,
 } from './leader'
-import { entriesBetween, lastIndex } from './log'
-import type { Log } from './log'
+import { entriesBetween, lastIndex, type Log } from './log'
 import { manageMembers, onMembershipRequest } from './membership'
 import type { AdminRequest, RaftMessage, RequestVote } from './messages'
 import type { Proposal, RaftNode, ReadResult, Timer } from './node'
@@ -41,8 +39,7 @@ import {
   sendTimeoutNowIfReady,
   onTimeoutNow,
 } from './transfer'
-import { begin } from './transition'
-import type { Transition } from './transition'
+import { begin, type Transition } from './transition'
 
 /** The inputs of a Raft server. The time is an argument of `stepRaft`. */
 export type RaftInput =

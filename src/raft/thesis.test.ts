@@ -1,11 +1,9 @@
 import { describe, expect, it } from 'vitest'
 
 import { asText, configurationOf } from './configuration'
-import { micros } from './ids'
-import type { ServerId } from './ids'
+import { micros, type ServerId } from './ids'
 import type { RaftOptions } from './options'
-import { createTestCluster } from './testing/cluster'
-import type { TestCluster } from './testing/cluster'
+import { createTestCluster, type TestCluster } from './testing/cluster'
 import { changeTo } from './testing/entries'
 import { accepted } from './testing/messages'
 import {

@@ -1,11 +1,8 @@
-import { drawInteger } from '../lib/random'
-import type { RandomState } from '../lib/random'
-import { micros } from './ids'
-import type { Micros, ServerId } from './ids'
+import { drawInteger, type RandomState } from '../lib/random'
+import { micros, type Micros, type ServerId } from './ids'
 import type { RaftNode, Timer } from './node'
 import type { RaftOptions } from './options'
-import { mayCampaign } from './transition'
-import type { Transition } from './transition'
+import { mayCampaign, type Transition } from './transition'
 
 /** A running timer, and its deadline on the server's own clock. */
 export interface RunningTimer {

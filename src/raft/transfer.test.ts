@@ -29,8 +29,8 @@ import {
   termsOf,
   transferTo,
   wake,
+  type Situation,
 } from './testing/situation'
-import type { Situation } from './testing/situation'
 import { nextDeadline } from './timers'
 import { currentConfiguration } from './transition'
 

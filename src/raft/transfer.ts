@@ -1,11 +1,9 @@
 import { isVoter } from './configuration'
 import { campaign } from './election'
-import { micros } from './ids'
-import type { ServerId } from './ids'
+import { micros, type ServerId } from './ids'
 import { lastIndex } from './log'
 import type { AdminOutcome, TimeoutNow } from './messages'
-import { currentConfiguration, mayCampaign } from './transition'
-import type { DraftLeader, Transition } from './transition'
+import { currentConfiguration, mayCampaign, type DraftLeader, type Transition } from './transition'
 
 /**
  * Transfers leadership (thesis §3.10). The leader accepts no more proposals, brings the successor's log up to

@@ -1,9 +1,7 @@
 import type { List } from '../lib/persistent-list'
-import { isVoter, members } from './configuration'
-import type { Configuration } from './configuration'
+import { isVoter, members, type Configuration } from './configuration'
 import type { Decision } from './decisions'
-import { serverId, logIndex } from './ids'
-import type { Micros, ServerId, LogIndex } from './ids'
+import { serverId, logIndex, type Micros, type ServerId, type LogIndex } from './ids'
 import type { Entry } from './log'
 import type { RaftMessage } from './messages'
 import type {

@@ -1,9 +1,18 @@
 import { decodeStore } from '../kv/snapshot'
-import { emptyStore, withoutSessions } from '../kv/store'
-import type { Store } from '../kv/store'
+import { emptyStore, withoutSessions, type Store } from '../kv/store'
 import { randomFrom } from '../lib/random'
-import { chunksOf, bootRaft, configurationOf, term } from '../raft/index'
-import type { HardState, Micros, RaftOptions, Rules, ServerId, Snapshot } from '../raft/index'
+import {
+  chunksOf,
+  bootRaft,
+  configurationOf,
+  term,
+  type HardState,
+  type Micros,
+  type RaftOptions,
+  type Rules,
+  type ServerId,
+  type Snapshot,
+} from '../raft/index'
 import type { Disk } from './disk'
 import { isCompactedByBytes } from './execute'
 import type { DraftServer, Server } from './server'

@@ -2,11 +2,18 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { append, truncate } from '../lib/persistent-list'
-import { compact, emptyConfiguration, logAfter, logIndex, serverId, term } from '../raft/index'
-import { snapshotOf } from '../raft/index'
-import type { Log, RaftNode } from '../raft/index'
-import { difference } from './difference'
-import type { Persistent } from './difference'
+import {
+  compact,
+  emptyConfiguration,
+  logAfter,
+  logIndex,
+  serverId,
+  term,
+  snapshotOf,
+  type Log,
+  type RaftNode,
+} from '../raft/index'
+import { difference, type Persistent } from './difference'
 import { diskAfter } from './testing/disk'
 import { bootOf, logOf, noops } from './testing/servers'
 

@@ -1,6 +1,5 @@
 import { commonPrefix } from '../lib/common-prefix'
-import { entriesBetween, firstIndex, lastIndex, logIndex } from '../raft/index'
-import type { RaftNode } from '../raft/index'
+import { entriesBetween, firstIndex, lastIndex, logIndex, type RaftNode } from '../raft/index'
 import type { Persist } from './disk'
 
 /** The part of a node that must survive a crash (Figure 2, persistent state; §7). */

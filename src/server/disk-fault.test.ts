@@ -13,8 +13,7 @@ import {
   term,
 } from '../raft/index'
 import type { Disk } from './disk'
-import { applyDiskFault, isLeftToRecovery } from './disk-fault'
-import type { DiskFault } from './disk-fault'
+import { applyDiskFault, isLeftToRecovery, type DiskFault } from './disk-fault'
 import { noops } from './testing/servers'
 
 const plain: Disk = {

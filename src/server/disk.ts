@@ -1,5 +1,14 @@
-import { entriesBetween, firstIndex, lastIndex } from '../raft/index'
-import type { Entry, Log, LogIndex, ServerId, Snapshot, Term } from '../raft/index'
+import {
+  entriesBetween,
+  firstIndex,
+  lastIndex,
+  type Entry,
+  type Log,
+  type LogIndex,
+  type ServerId,
+  type Snapshot,
+  type Term,
+} from '../raft/index'
 
 /**
  * The durable state of a server as a value. The browser stores it as records, with one segment for each

@@ -1,11 +1,16 @@
 import { decodeCommand } from '../kv/command'
 import type { Command } from '../kv/operation'
-import { applyCommand } from '../kv/store'
-import type { Store } from '../kv/store'
-import { logIndex, entriesBetween, entryBytes } from '../raft/index'
-import type { Entry, LogIndex, RaftNode, RaftOptions } from '../raft/index'
-import { addressOf, sessionName } from './messages'
-import type { ClientResponse } from './messages'
+import { applyCommand, type Store } from '../kv/store'
+import {
+  logIndex,
+  entriesBetween,
+  entryBytes,
+  type Entry,
+  type LogIndex,
+  type RaftNode,
+  type RaftOptions,
+} from '../raft/index'
+import { addressOf, sessionName, type ClientResponse } from './messages'
 import type { Waiting, ServerDecision } from './server'
 
 type AppliedDecision = Extract<ServerDecision, { readonly type: 'applied' }>

@@ -1,27 +1,28 @@
 import { digest } from '../lib/digest'
-import { fromMs, micros, nextDeadline } from '../raft/index'
-import type { Micros, RaftOptions, Rules, Timer } from '../raft/index'
+import {
+  fromMs,
+  micros,
+  nextDeadline,
+  type Micros,
+  type RaftOptions,
+  type Rules,
+  type Timer,
+} from '../raft/index'
 import { bootServer } from './boot'
 import { missedBy } from './catch-up'
-import { persistOf } from './disk'
-import type { Disk } from './disk'
+import { persistOf, type Disk } from './disk'
 import { createDrainLoop } from './drain-loop'
 import { bootReport, type HostImage, type HostOptions, type HostPorts } from './host-options'
-import { createIntake } from './intake'
-import type { Gathered, Intake, Order } from './intake'
-import { isServer, post } from './links'
-import type { LinkRules } from './links'
+import { createIntake, type Gathered, type Intake, type Order } from './intake'
+import { isServer, post, type LinkRules } from './links'
 import type { MessageId, Peer } from './messages'
-import { earlier, ownTime, worldTime } from './own-clock'
-import type { OwnClock } from './own-clock'
+import { earlier, ownTime, worldTime, type OwnClock } from './own-clock'
 import type { Envelope } from './ports'
 import type { ServerReport } from './report'
-import { createReportBuffer } from './report-buffer'
-import type { ReportBuffer } from './report-buffer'
+import { createReportBuffer, type ReportBuffer } from './report-buffer'
 import type { Server, ManualRequest } from './server'
 import { stepOrReport } from './step-or-report'
-import { createWriter } from './writer'
-import type { Writer } from './writer'
+import { createWriter, type Writer } from './writer'
 
 export interface Host {
   /** Handles envelopes from a network. */

@@ -2,8 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import { micros } from '../raft/index'
 import { createInbox } from './inbox'
-import { messageId } from './messages'
-import type { MessageId } from './messages'
+import { messageId, type MessageId } from './messages'
 import type { Envelope } from './ports'
 import { asked, c1, s1, s2, s3, voteAsked } from './testing/servers'
 

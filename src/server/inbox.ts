@@ -1,7 +1,5 @@
-import { entryBytes } from '../raft/index'
-import type { Micros } from '../raft/index'
-import { originOf } from './messages'
-import type { ClientResponse, MessageId, Peer } from './messages'
+import { entryBytes, type Micros } from '../raft/index'
+import { originOf, type ClientResponse, type MessageId, type Peer } from './messages'
 import type { Envelope } from './ports'
 import type { DiscardReason } from './report'
 

@@ -1,7 +1,6 @@
 import type { Micros } from '../raft/index'
 import { createInbox } from './inbox'
-import { lossOnDelivery } from './links'
-import type { LinkRules } from './links'
+import { lossOnDelivery, type LinkRules } from './links'
 import type { Message, MessageId, Peer } from './messages'
 import type { Envelope } from './ports'
 import type { DiscardReason, RecordedInput } from './report'

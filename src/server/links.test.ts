@@ -2,8 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { fromMs } from '../raft/index'
-import { defaultLinkRule, copyDelays } from './links'
-import type { LinkRule } from './links'
+import { defaultLinkRule, copyDelays, type LinkRule } from './links'
 
 const rule = (change: Partial<LinkRule>): LinkRule => ({ ...defaultLinkRule, ...change })
 

@@ -1,9 +1,7 @@
 import { digestText } from '../lib/digest'
 import { draw, randomFrom } from '../lib/random'
-import { fromMs, micros } from '../raft/index'
-import type { ServerId, Micros } from '../raft/index'
-import { messageId } from './messages'
-import type { Peer, Message } from './messages'
+import { fromMs, micros, type ServerId, type Micros } from '../raft/index'
+import { messageId, type Peer, type Message } from './messages'
 import type { Envelope } from './ports'
 
 /** The faults of one direction of a link. */

@@ -2,8 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { micros } from '../raft/index'
-import { ownTime, worldTime } from './own-clock'
-import type { OwnClock } from './own-clock'
+import { ownTime, worldTime, type OwnClock } from './own-clock'
 
 const clockOf = (since: number, own: number, ratePerMille: number): OwnClock => ({
   since: micros(since),

@@ -1,5 +1,4 @@
-import { micros } from '../raft/index'
-import type { Micros } from '../raft/index'
+import { micros, type Micros } from '../raft/index'
 
 /** A server's own clock, compared with world time. It may run fast, slow, or with an offset. */
 export interface OwnClock {

@@ -1,8 +1,13 @@
 import { decodeCommand } from '../kv/command'
 import { unreachable } from '../lib/assert'
 import type { Proposal } from '../raft/index'
-import { addressOf } from './messages'
-import type { ClientRead, ClientRequest, ClientResponse, Refusal } from './messages'
+import {
+  addressOf,
+  type ClientRead,
+  type ClientRequest,
+  type ClientResponse,
+  type Refusal,
+} from './messages'
 import type { Waiting, ClientRefusal, ServerDecision } from './server'
 
 /**

@@ -1,9 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
-import { lastIndex, logIndex, term } from '../raft/index'
-import type { ReadMode } from '../raft/index'
-import { clientId } from './messages'
-import type { Message } from './messages'
+import { lastIndex, logIndex, term, type ReadMode } from '../raft/index'
+import { clientId, type Message } from './messages'
 import { maxReads } from './reads'
 import type { Server } from './server'
 import {

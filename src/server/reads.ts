@@ -1,7 +1,13 @@
 import type { Store } from '../kv/store'
 import { get } from '../lib/persistent-map'
-import { fromMs } from '../raft/index'
-import type { LogIndex, Micros, ReadResult, Rules, ServerId } from '../raft/index'
+import {
+  fromMs,
+  type LogIndex,
+  type Micros,
+  type ReadResult,
+  type Rules,
+  type ServerId,
+} from '../raft/index'
 import type { ClientResponse, Refusal } from './messages'
 import type { WaitingRead, ServerDecision } from './server'
 

@@ -4,8 +4,7 @@ import { encodeCommand } from '../kv/command'
 import type { Operation } from '../kv/operation'
 import { get } from '../lib/persistent-map'
 import { logIndex } from '../raft/index'
-import { clientId, addressOf, openedAt, sessionName } from './messages'
-import type { ClientRequest } from './messages'
+import { clientId, addressOf, openedAt, sessionName, type ClientRequest } from './messages'
 import type { Server } from './server'
 import {
   answersOf,

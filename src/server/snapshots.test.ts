@@ -2,8 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import { encodeCommand } from '../kv/command'
 import { encodeStore } from '../kv/snapshot'
-import { applyCommand, emptyStore, withSessions } from '../kv/store'
-import type { Store } from '../kv/store'
+import { applyCommand, emptyStore, withSessions, type Store } from '../kv/store'
 import { get } from '../lib/persistent-map'
 import {
   allRules,
@@ -13,8 +12,8 @@ import {
   logIndex,
   snapshotOf,
   term,
+  type Snapshot,
 } from '../raft/index'
-import type { Snapshot } from '../raft/index'
 import { restore } from './boot'
 import type { Server } from './server'
 import {
@@ -35,8 +34,8 @@ import {
   s3,
   stored,
   wordsOf,
+  type Given,
 } from './testing/servers'
-import type { Given } from './testing/servers'
 
 const snapshotNow: Given = { type: 'ask', ask: { type: 'snapshot' } }
 

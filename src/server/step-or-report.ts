@@ -1,7 +1,6 @@
 import type { Micros } from '../raft/index'
 import type { Server, Input } from './server'
-import { step } from './step'
-import type { Step } from './step'
+import { step, type Step } from './step'
 
 /**
  * Runs a step. An exception is a bug, so the inputs that caused it are reported before it is thrown again.

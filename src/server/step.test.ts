@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import { allRules, defaultRaftOptions, logIndex, term } from '../raft/index'
-import { clientId } from './messages'
-import type { ClientOutcome, ClientRequest } from './messages'
+import { clientId, type ClientOutcome, type ClientRequest } from './messages'
 import type { Server } from './server'
 import {
   answersOf,
@@ -22,8 +21,8 @@ import {
   stored,
   voteAsked,
   wordsOf,
+  type Given,
 } from './testing/servers'
-import type { Given } from './testing/servers'
 
 const ok = (value: string | null) => done({ type: 'ok', value })
 

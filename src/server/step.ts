@@ -1,12 +1,20 @@
 import { encodeStore } from '../kv/snapshot'
 import { assert } from '../lib/assert'
-import { compact, isCompactionDue, lastIndex, stepRaft } from '../raft/index'
-import type { Micros, RaftMessage, RaftNode, Rules, Snapshot } from '../raft/index'
+import {
+  compact,
+  isCompactionDue,
+  lastIndex,
+  stepRaft,
+  type Micros,
+  type RaftMessage,
+  type RaftNode,
+  type Rules,
+  type Snapshot,
+} from '../raft/index'
 import { restore } from './boot'
 import { difference } from './difference'
 import type { Persist } from './disk'
-import { applyCommitted, isCompactedByBytes } from './execute'
-import type { Progressing } from './execute'
+import { applyCommitted, isCompactedByBytes, type Progressing } from './execute'
 import type { ClientResponse, Message } from './messages'
 import { outcomeOf, refuse, waitingFor } from './proposals'
 import { answerRead, settleReads } from './reads'

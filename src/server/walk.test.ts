@@ -16,8 +16,7 @@ import {
 import type { Disk } from './disk'
 import type { Message } from './messages'
 import type { Server } from './server'
-import { step } from './step'
-import type { Input } from './step'
+import { step, type Input } from './step'
 import { diskAfter } from './testing/disk'
 import {
   appended,

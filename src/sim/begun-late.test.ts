@@ -5,8 +5,7 @@ import type { FoldedRecord } from '../check/checker'
 import { newWorld } from '../world/new-world'
 import type { World } from '../world/world'
 import { drawPlan } from './draw-plan'
-import { perform } from './perform'
-import type { ActionContext } from './perform'
+import { perform, type ActionContext } from './perform'
 import { createSimulation, headerOf } from './simulation'
 
 /** In these runs, members change, votes are lost with their writes, or servers learn late what is committed. */

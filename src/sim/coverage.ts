@@ -1,6 +1,5 @@
 import type { FoldedRecord } from '../check/checker'
-import { crashPoints } from './crash-point'
-import type { CrashPoint } from './crash-point'
+import { crashPoints, type CrashPoint } from './crash-point'
 
 /**
  * What the fuzzer must have seen at least once, next to the invariant that it could break. A checker whose

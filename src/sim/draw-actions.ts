@@ -1,15 +1,12 @@
 import { unreachable } from '../lib/assert'
-import { createDice } from '../lib/dice'
-import type { Dice } from '../lib/dice'
-import { serverId } from '../raft/index'
-import type { RaftOptions, ServerId } from '../raft/index'
+import { createDice, type Dice } from '../lib/dice'
+import { serverId, type RaftOptions, type ServerId } from '../raft/index'
 import type { Action, Plan, TimedAction } from './plan'
 import { crashPoints } from './crash-point'
 import { drawOperations } from './draw-operations'
 import { drawShape } from './partition'
 import type { Target } from './target'
-import { drawLinkRule } from './fault-kinds'
-import type { FaultKind } from './fault-kinds'
+import { drawLinkRule, type FaultKind } from './fault-kinds'
 
 type Drawn = Omit<Plan, 'actions'>
 type Setup = Pick<Plan, 'servers' | 'spares' | 'clients' | 'links' | 'options'>

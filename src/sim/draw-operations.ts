@@ -1,7 +1,6 @@
 import type { Operation, OperationType } from '../kv/operation'
 import { unreachable } from '../lib/assert'
-import { createDice } from '../lib/dice'
-import type { Dice } from '../lib/dice'
+import { createDice, type Dice } from '../lib/dice'
 import type { ClientId } from '../server/messages'
 import type { Plan, TimedAction } from './plan'
 

@@ -1,8 +1,14 @@
 import { defaultClientOptions } from '../client/client'
-import { createDice } from '../lib/dice'
-import type { Dice } from '../lib/dice'
-import { allRules, defaultRaftOptions, fromMs, serverId } from '../raft/index'
-import type { RaftOptions, ReadMode, Rules } from '../raft/index'
+import { createDice, type Dice } from '../lib/dice'
+import {
+  allRules,
+  defaultRaftOptions,
+  fromMs,
+  serverId,
+  type RaftOptions,
+  type ReadMode,
+  type Rules,
+} from '../raft/index'
 import { defaultLinks } from '../server/links'
 import { clientId } from '../server/messages'
 import { drawActions } from './draw-actions'

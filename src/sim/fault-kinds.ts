@@ -1,6 +1,5 @@
 import type { Dice } from '../lib/dice'
-import { defaultLinkRule } from '../server/links'
-import type { LinkRule } from '../server/links'
+import { defaultLinkRule, type LinkRule } from '../server/links'
 
 /** The kinds of faults and changes that can happen during a run. */
 const faultKinds = [

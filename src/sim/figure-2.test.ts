@@ -3,13 +3,11 @@ import { describe, expect, it } from 'vitest'
 import { figure2, inputsOf, substepsIn } from '../explain/figure-2/figure-2'
 import type { LineState, RuleLine } from '../explain/figure-2/rule-box'
 import { digest } from '../lib/digest'
-import { lastIndex, termAt } from '../raft/index'
-import type { RaftMessage, RaftNode, Rules } from '../raft/index'
+import { lastIndex, termAt, type RaftMessage, type RaftNode, type Rules } from '../raft/index'
 import type { Message } from '../server/messages'
 import type { Server } from '../server/server'
 import type { Applied } from '../world/apply'
-import { toldRun } from './testing/told-run'
-import type { ToldStep } from './testing/told-run'
+import { toldRun, type ToldStep } from './testing/told-run'
 
 /** A step of a server, and what it is checked against. */
 interface Case {

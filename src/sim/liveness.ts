@@ -8,8 +8,9 @@ import {
   lastPosition,
   members,
   serverId,
+  type Position,
+  type ServerId,
 } from '../raft/index'
-import type { Position, ServerId } from '../raft/index'
 import type { Server } from '../server/server'
 import type { ServerSlot, World } from '../world/world'
 import { leaderOf, runningServers } from './target'

@@ -1,5 +1,4 @@
-import { lastIndex, lastPosition, serverId } from '../raft/index'
-import type { Leader, Progress } from '../raft/index'
+import { lastIndex, lastPosition, serverId, type Leader, type Progress } from '../raft/index'
 import type { Server } from '../server/server'
 
 /**

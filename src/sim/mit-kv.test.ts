@@ -1,11 +1,9 @@
 import { expect } from 'vitest'
 
 import { electionMs } from './testing/mit'
-import { playGeneric } from './testing/mit-generic'
-import type { GenericTest } from './testing/mit-generic'
+import { playGeneric, type GenericTest } from './testing/mit-generic'
 import { createKvCluster, valueOf } from './testing/mit-kv'
-import { tellPart } from './testing/mit-tell'
-import type { Retold } from './testing/mit-tell'
+import { tellPart, type Retold } from './testing/mit-tell'
 
 /** The settings that distinguish the course's tests. */
 function generic(asks: string, test: GenericTest): Retold {

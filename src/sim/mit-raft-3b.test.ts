@@ -1,8 +1,7 @@
 import { expect } from 'vitest'
 
 import { defaultRaftOptions } from '../raft/index'
-import { createMitCluster, electionMs } from './testing/mit'
-import type { MitCluster } from './testing/mit'
+import { createMitCluster, electionMs, type MitCluster } from './testing/mit'
 import { tellPart } from './testing/mit-tell'
 import { createTraffic } from './testing/mit-traffic'
 

@@ -2,8 +2,7 @@ import { expect } from 'vitest'
 
 import type { ServerId } from '../raft/index'
 import { leaderOf } from './target'
-import { createMitCluster, electionMs } from './testing/mit'
-import type { MitCluster } from './testing/mit'
+import { createMitCluster, electionMs, type MitCluster } from './testing/mit'
 import { tellPart } from './testing/mit-tell'
 
 tellPart('3C', 'persistence', {

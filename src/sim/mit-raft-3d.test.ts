@@ -1,7 +1,6 @@
 import { expect } from 'vitest'
 
-import { createMitCluster } from './testing/mit'
-import type { MitCluster } from './testing/mit'
+import { createMitCluster, type MitCluster } from './testing/mit'
 import { createSnapshotWatch, logBytes } from './testing/mit-snapshots'
 import { tellPart } from './testing/mit-tell'
 

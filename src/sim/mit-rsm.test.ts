@@ -1,8 +1,13 @@
 import { expect } from 'vitest'
 
 import type { ServerId } from '../raft/index'
-import { createKvCluster, valueOf } from './testing/mit-kv'
-import type { Asked, KvCluster, KvOptions } from './testing/mit-kv'
+import {
+  createKvCluster,
+  valueOf,
+  type Asked,
+  type KvCluster,
+  type KvOptions,
+} from './testing/mit-kv'
 import { tellPart } from './testing/mit-tell'
 
 tellPart('rsm', 'replicated state machine', {

@@ -1,7 +1,6 @@
 import { unreachable } from '../lib/assert'
 import type { Dice } from '../lib/dice'
-import { serverId } from '../raft/index'
-import type { ServerId } from '../raft/index'
+import { serverId, type ServerId } from '../raft/index'
 import { linkKey } from '../server/links'
 import type { ClientId, Peer } from '../server/messages'
 import type { Target } from './target'

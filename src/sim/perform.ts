@@ -1,7 +1,13 @@
 import type { ClientResult } from '../client/client'
 import { unreachable } from '../lib/assert'
-import { currentConfiguration, isJoint, isMember, termAt } from '../raft/index'
-import type { AdminRequest, ServerId } from '../raft/index'
+import {
+  currentConfiguration,
+  isJoint,
+  isMember,
+  termAt,
+  type AdminRequest,
+  type ServerId,
+} from '../raft/index'
 import type { Action } from './plan'
 import { cutsOf } from './partition'
 import type { Simulation } from './simulation'

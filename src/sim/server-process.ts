@@ -1,14 +1,12 @@
 import type { VirtualTime } from '../adapters/clock-virtual'
 import type { SimulatedHub } from '../adapters/network-simulated'
 import { fromMs, micros } from '../raft/index'
-import { startHost } from '../server/host'
-import type { Host } from '../server/host'
+import { startHost, type Host } from '../server/host'
 import type { DoneStep, HostOptions } from '../server/host-options'
 import type { Network, OnEnvelopes } from '../server/ports'
 import type { ServerReport } from '../server/report'
 import type { CrashPoint } from './crash-point'
-import { openDisk } from './simulated-disk'
-import type { SimulatedDisk } from './simulated-disk'
+import { openDisk, type SimulatedDisk } from './simulated-disk'
 
 /** The environment of a server's process, which outlives it. */
 export interface ProcessEnvironment {

@@ -1,11 +1,9 @@
-import { defaultRaftOptions } from '../raft/index'
-import type { ServerId } from '../raft/index'
+import { defaultRaftOptions, type ServerId } from '../raft/index'
 import { defaultLinks } from '../server/links'
 import type { Peer } from '../server/messages'
 import type { Action, Plan, TimedAction } from './plan'
 import { newCoverage } from './coverage'
-import { runPlan } from './run-plan'
-import type { PlanRun } from './run-plan'
+import { runPlan, type PlanRun } from './run-plan'
 
 /** A smaller plan that fails in the same way, and how many runs the search took. */
 export interface Shrunk {

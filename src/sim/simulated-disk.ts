@@ -5,10 +5,9 @@ import {
   newMemoryDisk,
   recordsOf,
   replaceRecords,
+  type MemoryDisk,
 } from '../adapters/disk/storage-memory'
-import type { MemoryDisk } from '../adapters/disk/storage-memory'
-import { fromMs } from '../raft/index'
-import type { Micros } from '../raft/index'
+import { fromMs, type Micros } from '../raft/index'
 import type { Persist } from '../server/disk'
 import type { DiskFault } from '../server/disk-fault'
 import type { Storage } from '../server/ports'

@@ -3,13 +3,17 @@ import type { FoldedRecord } from '../check/checker'
 import type { ClientOptions, ClientResult } from '../client/client'
 import type { Operation } from '../kv/operation'
 import { assert } from '../lib/assert'
-import { createDice } from '../lib/dice'
-import type { Dice } from '../lib/dice'
+import { createDice, type Dice } from '../lib/dice'
 import { version } from '../lib/version'
-import { fromMs, micros } from '../raft/index'
-import type { RaftOptions, ReadMode, Rules, ServerId } from '../raft/index'
-import { isLeftToRecovery } from '../server/disk-fault'
-import type { DiskFault } from '../server/disk-fault'
+import {
+  fromMs,
+  micros,
+  type RaftOptions,
+  type ReadMode,
+  type Rules,
+  type ServerId,
+} from '../raft/index'
+import { isLeftToRecovery, type DiskFault } from '../server/disk-fault'
 import type { Host } from '../server/host'
 import type { LinkRules } from '../server/links'
 import type { ClientId } from '../server/messages'
@@ -18,8 +22,14 @@ import type { RunHeader } from '../world/record'
 import type { RecordedStep } from '../world/recorded-step'
 import type { World } from '../world/world'
 import type { CrashPoint } from './crash-point'
-import { emit, newInProcessCluster, settle, startClient, startServer } from './in-process-cluster'
-import type { InProcessCluster } from './in-process-cluster'
+import {
+  emit,
+  newInProcessCluster,
+  settle,
+  startClient,
+  startServer,
+  type InProcessCluster,
+} from './in-process-cluster'
 
 export interface SimulationOptions {
   readonly seed: number

@@ -1,14 +1,17 @@
 import { describe, expect, it } from 'vitest'
 
-import { defaultClientOptions } from '../client/client'
-import type { ClientResult } from '../client/client'
+import { defaultClientOptions, type ClientResult } from '../client/client'
 import type { Operation } from '../kv/operation'
 import { get } from '../lib/persistent-map'
-import { allRules, defaultRaftOptions, serverId } from '../raft/index'
-import type { RaftOptions, ServerId } from '../raft/index'
+import {
+  allRules,
+  defaultRaftOptions,
+  serverId,
+  type RaftOptions,
+  type ServerId,
+} from '../raft/index'
 import { defaultLinkRule, defaultLinks, linkKey } from '../server/links'
-import { clientId } from '../server/messages'
-import type { Peer } from '../server/messages'
+import { clientId, type Peer } from '../server/messages'
 import { count, newCoverage } from './coverage'
 import { crashPoints } from './crash-point'
 import { hasAgreed } from './liveness'

@@ -1,10 +1,24 @@
 import type { FoldedRecord } from '../check/checker'
-import { isJoint, isLearner, isVoter, lastIndex, termAt } from '../raft/index'
-import type { Configuration, Micros, RaftNode, ServerId } from '../raft/index'
+import {
+  isJoint,
+  isLearner,
+  isVoter,
+  lastIndex,
+  termAt,
+  type Configuration,
+  type Micros,
+  type RaftNode,
+  type ServerId,
+} from '../raft/index'
 import { linkKey } from '../server/links'
 import type { Server } from '../server/server'
-import { count as countIn } from './coverage'
-import type { Count, Coverage, Decided, CoveragePoint } from './coverage'
+import {
+  count as countIn,
+  type Count,
+  type Coverage,
+  type Decided,
+  type CoveragePoint,
+} from './coverage'
 
 /** Counts everything that the records of one run show. */
 export function watchInto(coverage: Coverage): (folded: FoldedRecord) => void {

@@ -1,9 +1,7 @@
-import { createStore } from 'zustand/vanilla'
-import type { StoreApi } from 'zustand/vanilla'
+import { createStore, type StoreApi } from 'zustand/vanilla'
 
 import type { Cluster, ClusterEvent } from '../cluster/cluster'
-import { foldHealth } from './health'
-import type { Healths } from './health'
+import { foldHealth, type Healths } from './health'
 
 export type HealthStore = StoreApi<Healths>
 

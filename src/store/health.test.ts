@@ -1,9 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
-import { configurationOf, logIndex, micros, snapshotOf, term } from '../raft/index'
-import type { ServerId } from '../raft/index'
-import { messageId } from '../server/messages'
-import type { Message } from '../server/messages'
+import { configurationOf, logIndex, micros, snapshotOf, term, type ServerId } from '../raft/index'
+import { messageId, type Message } from '../server/messages'
 import type { Server } from '../server/server'
 import type { ServerDecision } from '../server/step'
 import { bootOf, c1, leaderOf, s1, s2, s3 } from '../server/testing/servers'
@@ -14,8 +12,7 @@ import type { WorldRecord } from '../world/record'
 import type { AppliedRecord } from '../world/recorded-step'
 import { plainHeader } from '../world/testing/header'
 import type { InFlight } from '../world/world'
-import { foldHealth, newHealth } from './health'
-import type { Health } from './health'
+import { foldHealth, newHealth, type Health } from './health'
 import { quantile } from './latencies'
 
 const world = newWorld(plainHeader)

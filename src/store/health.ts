@@ -1,12 +1,18 @@
-import { term, logIndex } from '../raft/index'
-import type { LogIndex, Micros, ReadMode, ServerId, Term } from '../raft/index'
+import {
+  term,
+  logIndex,
+  type LogIndex,
+  type Micros,
+  type ReadMode,
+  type ServerId,
+  type Term,
+} from '../raft/index'
 import type { Message } from '../server/messages'
 import type { Server } from '../server/server'
 import type { ServerDecision } from '../server/step'
 import type { Applied } from '../world/apply'
 import type { AppliedRecord } from '../world/recorded-step'
-import { noLatencies, withLatency } from './latencies'
-import type { Latencies } from './latencies'
+import { noLatencies, withLatency, type Latencies } from './latencies'
 
 /**
  * Counts and latencies of one server since the run began, over all its incarnations, as plain data

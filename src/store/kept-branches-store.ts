@@ -1,7 +1,6 @@
 import { createStore } from 'zustand/vanilla'
 
-import { openIndexedDbBranches } from '../adapters/branches-indexeddb'
-import type { KeptBranch } from '../adapters/branches-indexeddb'
+import { openIndexedDbBranches, type KeptBranch } from '../adapters/branches-indexeddb'
 import type { LeftRun } from '../debug/branches/before-reload'
 import { keepBranches, keepOwnName, putBranch } from '../debug/branches/kept-branches'
 import type { Debugger } from '../debug/debugger'

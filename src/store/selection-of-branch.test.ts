@@ -9,8 +9,7 @@ import { plainHeader } from '../world/testing/header'
 import { createClusterStore } from './cluster-store'
 import { createDebugStore } from './debug-store'
 import { dropForeignSelection } from './selection-of-branch'
-import { createViewStore, select } from './selection-store'
-import type { Selection, ViewStore } from './selection-store'
+import { createViewStore, select, type Selection, type ViewStore } from './selection-store'
 
 const [s1, s5] = [serverId('S1'), serverId('S5')]
 const server = (id: typeof s1): Selection => ({ type: 'server', server: id })

@@ -3,8 +3,7 @@ import type { DebugState } from '../debug/debugger'
 import type { World } from '../world/world'
 import type { ClusterStore } from './cluster-store'
 import type { DebugStore } from './debug-store'
-import { select } from './selection-store'
-import type { Selection, ViewStore } from './selection-store'
+import { select, type Selection, type ViewStore } from './selection-store'
 
 /** From now on, clears the selection whenever the branch that is shown does not contain it. */
 export function dropForeignSelection(

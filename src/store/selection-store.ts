@@ -1,5 +1,4 @@
-import { createStore } from 'zustand/vanilla'
-import type { StoreApi } from 'zustand/vanilla'
+import { createStore, type StoreApi } from 'zustand/vanilla'
 
 import type { StageView, Selection } from '../debug/recording/shared-run'
 import { debugPage, type Mode, type Page, type Route } from './route'

@@ -3,8 +3,7 @@ import { expect, it } from 'vitest'
 import { navigate } from './navigate'
 import { debugPage } from './route'
 import { createViewStore } from './selection-store'
-import { keepMoved, keepView, recallPage, recallView } from './view-memory'
-import type { Memory } from './view-memory'
+import { keepMoved, keepView, recallPage, recallView, type Memory } from './view-memory'
 
 function memoryOf(kept: unknown): Memory {
   let value = kept

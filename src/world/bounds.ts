@@ -1,5 +1,4 @@
-import { serverId } from '../raft/index'
-import type { ServerId } from '../raft/index'
+import { serverId, type ServerId } from '../raft/index'
 
 /**
  * Limits for numbers from outside: in links, files, requests, and the browser's storage. Larger numbers come

@@ -1,5 +1,13 @@
-import { emptyLog, lastIndex, lastPosition, logIndex, termAt } from '../raft/index'
-import type { Log, LogIndex, Position } from '../raft/index'
+import {
+  emptyLog,
+  lastIndex,
+  lastPosition,
+  logIndex,
+  termAt,
+  type Log,
+  type LogIndex,
+  type Position,
+} from '../raft/index'
 import type { Server } from '../server/server'
 import { diskOf } from './disk-of'
 import type { World } from './world'

@@ -1,6 +1,5 @@
 import type { ClientOptions } from '../client/client'
-import { fromMs } from '../raft/index'
-import type { RaftOptions, Rules } from '../raft/index'
+import { fromMs, type RaftOptions, type Rules } from '../raft/index'
 import type { LinkRule, LinkRules } from '../server/links'
 
 const linkRule: LinkRule = { lossPercent: 0, duplicatePercent: 0, delayMinMs: 10, delayMaxMs: 20 }

@@ -1,6 +1,5 @@
 import { emptyMap } from '../lib/persistent-map'
-import { emptyLog, micros, term, serverId } from '../raft/index'
-import type { ServerId } from '../raft/index'
+import { emptyLog, micros, term, serverId, type ServerId } from '../raft/index'
 import type { Disk } from '../server/disk'
 import { noteCommitted, nothingCommitted } from './committed'
 import { worldHash } from './hash'

@@ -1,7 +1,6 @@
 import * as v from 'valibot'
 
-import { optionList, raftOptions } from '../raft/index'
-import type { RaftOption } from '../raft/index'
+import { optionList, raftOptions, type RaftOption } from '../raft/index'
 import { maxCounted, maxServers } from './bounds'
 
 /*

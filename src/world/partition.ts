@@ -1,7 +1,6 @@
 import type { ServerId } from '../raft/index'
 import { isCut } from '../server/links'
-import { clientId } from '../server/messages'
-import type { Peer } from '../server/messages'
+import { clientId, type Peer } from '../server/messages'
 import { serversOf } from './queries'
 import type { Request } from './request'
 import type { World } from './world'

@@ -7,8 +7,11 @@ import {
   lastIndex,
   lastPosition,
   logIndex,
+  type Configuration,
+  type Log,
+  type PlacedConfiguration,
+  type ServerId,
 } from '../raft/index'
-import type { Configuration, Log, PlacedConfiguration, ServerId } from '../raft/index'
 import { committedThrough } from './committed'
 import { diskOf } from './disk-of'
 import type { ServerSlot, World } from './world'

@@ -1,7 +1,6 @@
 import type { LogIndex, ServerId } from '../raft/index'
 import type { ClientId, Peer } from '../server/messages'
-import { apply } from './apply'
-import type { Applied } from './apply'
+import { apply, type Applied } from './apply'
 import type { WorldRecord } from './record'
 import type { World } from './world'
 

@@ -1,5 +1,4 @@
-import { fieldsOf, isOperationType } from '../kv/operation'
-import type { OperationType } from '../kv/operation'
+import { fieldsOf, isOperationType, type OperationType } from '../kv/operation'
 import type { Request } from './request'
 
 /** The requests that are no operations of the key-value store. */

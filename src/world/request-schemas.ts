@@ -1,12 +1,18 @@
 import * as v from 'valibot'
 
 import { defaultClientOptions } from '../client/client'
-import { fieldsOf, maxKeyBytes, maxValueBytes, operationTypes } from '../kv/operation'
-import type { FieldKind, FieldsOf, OperationType } from '../kv/operation'
+import {
+  fieldsOf,
+  maxKeyBytes,
+  maxValueBytes,
+  operationTypes,
+  type FieldKind,
+  type FieldsOf,
+  type OperationType,
+} from '../kv/operation'
 import { unknownName } from '../lib/near-word'
 import { fitsUtf8 } from '../lib/utf8'
-import { allRules, optionList } from '../raft/index'
-import type { OptionName, RaftOptions, Rules } from '../raft/index'
+import { allRules, optionList, type OptionName, type RaftOptions, type Rules } from '../raft/index'
 import type { DiskFault } from '../server/disk-fault'
 import type { LinkRule } from '../server/links'
 import {

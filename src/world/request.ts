@@ -1,5 +1,4 @@
-import { isOperationType } from '../kv/operation'
-import type { Operation } from '../kv/operation'
+import { isOperationType, type Operation } from '../kv/operation'
 import type { RaftOptions, ReadMode, Rules, ServerId, Timer } from '../raft/index'
 import type { DiskFault } from '../server/disk-fault'
 import type { LinkRule } from '../server/links'

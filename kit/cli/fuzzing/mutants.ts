@@ -3,8 +3,7 @@ import { ruleScenarios } from '../../../src/scenario/rules/rule-scenarios'
 import { print, printJson } from '../output'
 import type { FuzzerName } from './fuzzers'
 import { failureOfLastLine } from './scenario-failures'
-import { search } from './search'
-import type { Seeds } from './search'
+import { search, type Seeds } from './search'
 
 interface MutantOptions {
   readonly fuzzers: readonly FuzzerName[]

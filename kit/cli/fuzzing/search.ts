@@ -1,12 +1,10 @@
 import { Worker, parentPort, workerData } from 'node:worker_threads'
 
 import type { Rules } from '../../../src/raft/index'
-import { addCoverage, newCoverage } from '../../../src/sim/coverage'
-import type { Coverage } from '../../../src/sim/coverage'
+import { addCoverage, newCoverage, type Coverage } from '../../../src/sim/coverage'
 import type { Found } from '../../../src/sim/oracles'
 import { startProgress } from '../output'
-import { fuzzers } from './fuzzers'
-import type { FuzzerName } from './fuzzers'
+import { fuzzers, type FuzzerName } from './fuzzers'
 
 /** Both ends are included. */
 export interface Seeds {

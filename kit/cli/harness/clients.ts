@@ -1,6 +1,5 @@
 import type { Dice } from '../../../src/lib/dice'
-import { checkReply, excerpt } from './protocol'
-import type { Body } from './protocol'
+import { checkReply, excerpt, type Body } from './protocol'
 
 type Request =
   | { readonly type: 'read'; readonly key: number }

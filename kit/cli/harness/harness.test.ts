@@ -13,8 +13,7 @@ import { Nemesis } from './nemesis'
 import { Network } from './network'
 import { checkReply, maelstromObjection, parseOutput, withId, type Body } from './protocol'
 import { createRecorder, createRunFolder } from './recorder'
-import { reportOf } from './report'
-import type { Run } from './report'
+import { reportOf, type Run } from './report'
 
 const { folder, file } = tempFolder()
 const test = (...args: readonly string[]) =>

@@ -1,8 +1,7 @@
 import { appendFileSync, statSync } from 'node:fs'
 
 import { reasonOf } from '../../../src/lib/reason-of'
-import { explainShebang, spawnGroup } from './process-group'
-import type { ProcessGroup } from './process-group'
+import { explainShebang, spawnGroup, type ProcessGroup } from './process-group'
 import { excerpt } from './protocol'
 
 /** The process of one node, with limits on everything that it prints or leaves unread. */

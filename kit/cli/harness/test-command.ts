@@ -5,8 +5,7 @@ import { join } from 'node:path'
 import { Option } from 'commander'
 
 import { searchKeys } from '../../../src/check/linearizability/explain-history'
-import { wholeNumber } from '../command'
-import type { Command } from '../command'
+import { wholeNumber, type Command } from '../command'
 import { readMapping } from '../judge'
 import { openTrace } from '../open-trace'
 import { print, printJson, startProgress } from '../output'
@@ -15,8 +14,7 @@ import type { Plan } from './nemesis'
 import { defaultFaults, faultNames, type Fault } from './network'
 import { runPhases } from './phases'
 import { createRecorder, createRunFolder, traceFile } from './recorder'
-import { reportOf } from './report'
-import type { Run } from './report'
+import { reportOf, type Run } from './report'
 
 interface Flags extends Readonly<Record<'nodes' | 'timeout' | 'faults' | 'out', string>> {
   readonly time?: string

@@ -1,6 +1,13 @@
 import type { StoredRecord, StoredRecords } from './recover'
-import { decodeHardState, decodeSegment, decodeSnapshot } from './segment-codec'
-import type { Decoded, HardState, Segment, SnapshotRecord } from './segment-codec'
+import {
+  decodeHardState,
+  decodeSegment,
+  decodeSnapshot,
+  type Decoded,
+  type HardState,
+  type Segment,
+  type SnapshotRecord,
+} from './segment-codec'
 import { hardStateKey } from './store-names'
 
 /** The content of a server's database, in a form that people can read. */

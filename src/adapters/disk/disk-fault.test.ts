@@ -1,16 +1,13 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
-import { applyDiskFault } from '../../server/disk-fault'
-import type { DiskFault, SingleDiskFault } from '../../server/disk-fault'
+import { applyDiskFault, type DiskFault, type SingleDiskFault } from '../../server/disk-fault'
 import { diskAfter } from '../../server/testing/disk'
 import { faultRecords } from './disk-fault'
-import { encodeWrite, recover } from './recover'
-import type { StoredRecords } from './recover'
+import { encodeWrite, recover, type StoredRecords } from './recover'
 import { land, newMemoryDisk, recordsOf } from './storage-memory'
 import { at, compaction, hardState } from './storage.contract'
-import { anyWrites, endOf, plain } from '../testing/any-writes'
-import type { Writes } from '../testing/any-writes'
+import { anyWrites, endOf, plain, type Writes } from '../testing/any-writes'
 
 const anyLoss: fc.Arbitrary<SingleDiskFault> = fc.oneof(
   fc.record({ type: fc.constant('loseEntries' as const), count: fc.nat(12) }),

@@ -1,12 +1,14 @@
 import { unreachable } from '../../lib/assert'
-import { lastIndex, logIndex } from '../../raft/index'
-import type { LogIndex } from '../../raft/index'
-import { applyDiskFault } from '../../server/disk-fault'
-import type { DiskFault } from '../../server/disk-fault'
-import { recover } from './recover'
-import type { StoredRecord, StoredRecords } from './recover'
-import { decodeHardState, decodeSegment, encodeHardState, encodeSegment } from './segment-codec'
-import type { HardState } from './segment-codec'
+import { lastIndex, logIndex, type LogIndex } from '../../raft/index'
+import { applyDiskFault, type DiskFault } from '../../server/disk-fault'
+import { recover, type StoredRecord, type StoredRecords } from './recover'
+import {
+  decodeHardState,
+  decodeSegment,
+  encodeHardState,
+  encodeSegment,
+  type HardState,
+} from './segment-codec'
 
 /**
  * Applies a fault to the bytes of a disk. If the fault loses something, recovery finds what `applyDiskFault`

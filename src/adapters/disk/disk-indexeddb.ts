@@ -1,5 +1,4 @@
-import { persistOf } from '../../server/disk'
-import type { Disk } from '../../server/disk'
+import { persistOf, type Disk } from '../../server/disk'
 import type { DiskFault } from '../../server/disk-fault'
 import {
   begin,
@@ -11,8 +10,7 @@ import {
   replaceAll,
   sentenceFor,
 } from './database-indexeddb'
-import { dump } from './disk-dump'
-import type { DiskDump } from './disk-dump'
+import { dump, type DiskDump } from './disk-dump'
 import { faultRecords } from './disk-fault'
 import { createIndexedDbStorage } from './storage-indexeddb'
 

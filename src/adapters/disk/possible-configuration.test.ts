@@ -1,8 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
-import { configurationOf, emptyConfiguration, serverId } from '../../raft/index'
-import type { Configuration } from '../../raft/index'
+import { configurationOf, emptyConfiguration, serverId, type Configuration } from '../../raft/index'
 import { isPossible } from './possible-configuration'
 import { anyConfiguration } from '../testing/any-entry'
 

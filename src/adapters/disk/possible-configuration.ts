@@ -1,5 +1,4 @@
-import { stagingOf } from '../../raft/index'
-import type { Configuration, ServerId } from '../../raft/index'
+import { stagingOf, type Configuration, type ServerId } from '../../raft/index'
 
 /** Whether a configuration from outside keeps the invariants of `Configuration`. */
 export function isPossible(configuration: Configuration): boolean {

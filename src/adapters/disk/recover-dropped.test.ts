@@ -3,8 +3,7 @@ import { expect, it } from 'vitest'
 import { configurationOf, logIndex, snapshotOf, term } from '../../raft/index'
 import { numberedWrite } from '../testing/numbered-writes'
 import { encodeWrite, recover } from './recover'
-import { land, newMemoryDisk, recordsOf } from './storage-memory'
-import type { MemoryDisk } from './storage-memory'
+import { land, newMemoryDisk, recordsOf, type MemoryDisk } from './storage-memory'
 
 /** Write 1 has a hard state, write 2 only entries 3 to 5. */
 function diskWithTwoWrites(): MemoryDisk {

@@ -1,13 +1,18 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
-import { entriesBetween, firstIndex, lastIndex, logIndex, serverId, term } from '../../raft/index'
-import type { Entry } from '../../raft/index'
+import {
+  entriesBetween,
+  firstIndex,
+  lastIndex,
+  logIndex,
+  serverId,
+  term,
+  type Entry,
+} from '../../raft/index'
 import type { Persist } from '../../server/disk'
-import { encodeWrite, recover } from './recover'
-import type { StoredRecord, StoredRecords } from './recover'
-import { land, newMemoryDisk, recordsOf } from './storage-memory'
-import type { MemoryDisk } from './storage-memory'
+import { encodeWrite, recover, type StoredRecord, type StoredRecords } from './recover'
+import { land, newMemoryDisk, recordsOf, type MemoryDisk } from './storage-memory'
 import { at, compaction, hardState } from './storage.contract'
 import { anyWrites, endOf, plain } from '../testing/any-writes'
 import { version2 } from '../testing/old-versions'

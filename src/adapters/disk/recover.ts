@@ -1,7 +1,6 @@
 import { assert } from '../../lib/assert'
 import { append, truncate } from '../../lib/persistent-list'
-import { emptyLog, lastIndex, logAfter, term } from '../../raft/index'
-import type { Log } from '../../raft/index'
+import { emptyLog, lastIndex, logAfter, term, type Log } from '../../raft/index'
 import type { Persist } from '../../server/disk'
 import type { Loaded } from '../../server/ports'
 import {
@@ -13,8 +12,10 @@ import {
   encodeSnapshot,
   isCutShort,
   isWithoutLength,
+  type HardState,
+  type Segment,
+  type SnapshotRecord,
 } from './segment-codec'
-import type { HardState, Segment, SnapshotRecord } from './segment-codec'
 
 /** The content of a disk as bytes. A crash doesn't change it. */
 export interface StoredRecords {

@@ -11,8 +11,10 @@ import {
   encodeSegment,
   encodeSnapshot,
   isCutShort,
+  type HardState,
+  type Segment,
+  type SnapshotRecord,
 } from './segment-codec'
-import type { HardState, Segment, SnapshotRecord } from './segment-codec'
 import { anyConfiguration, anyEntry, anyTerm, anyText } from '../testing/any-entry'
 import { version1 } from '../testing/old-versions'
 

@@ -1,10 +1,25 @@
 import { unreachable } from '../../lib/assert'
 import { crc32 } from '../../lib/crc32'
-import { chunksOf, logIndex, serverId, snapshotOf, stagingOf, term } from '../../raft/index'
-import type { Configuration, Entry, ServerId, Term } from '../../raft/index'
+import {
+  chunksOf,
+  logIndex,
+  serverId,
+  snapshotOf,
+  stagingOf,
+  term,
+  type Configuration,
+  type Entry,
+  type ServerId,
+  type Term,
+} from '../../raft/index'
 import type { Compaction, LogChange } from '../../server/disk'
-import { createByteReader, createByteWriter, Unreadable } from './bytes'
-import type { ByteReader, ByteWriter } from './bytes'
+import {
+  createByteReader,
+  createByteWriter,
+  Unreadable,
+  type ByteReader,
+  type ByteWriter,
+} from './bytes'
 import { isPossible } from './possible-configuration'
 
 /**

@@ -2,8 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import { createFaultyStorage } from './storage-faulty'
 import { createMemoryStorage, newMemoryDisk, recordsOf, replaceRecords } from './storage-memory'
-import { at, describeStorage, hardState, load } from './storage.contract'
-import type { StorageHarness } from './storage.contract'
+import { at, describeStorage, hardState, load, type StorageHarness } from './storage.contract'
 
 describeStorage('sound', () => harnessOver(0))
 describeStorage('slow', () => harnessOver(50))

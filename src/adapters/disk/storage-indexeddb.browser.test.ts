@@ -21,8 +21,8 @@ import {
   reload,
   write,
   writeAll,
+  type StorageHarness,
 } from './storage.contract'
-import type { StorageHarness } from './storage.contract'
 import { createVersion1, openByHand, tamper } from '../testing/database-by-hand'
 import { logAfter } from '../testing/numbered-writes'
 import type { Start, WriterMessage } from '../testing/writer.worker'

@@ -8,8 +8,7 @@ import {
   sentenceFor,
   snapshotsOf,
 } from './database-indexeddb'
-import { encodeWrite, recover, replacingSerial } from './recover'
-import type { StoredRecords } from './recover'
+import { encodeWrite, recover, replacingSerial, type StoredRecords } from './recover'
 import { hardStateKey, storeNames } from './store-names'
 
 /**

@@ -1,9 +1,13 @@
 import { describe, expect, it } from 'vitest'
 
-import { createMemoryStorage, newMemoryDisk, recordsOf, replaceRecords } from './storage-memory'
-import type { MemoryDisk } from './storage-memory'
-import { at, describeStorage, hardState, reload } from './storage.contract'
-import type { StorageHarness } from './storage.contract'
+import {
+  createMemoryStorage,
+  newMemoryDisk,
+  recordsOf,
+  replaceRecords,
+  type MemoryDisk,
+} from './storage-memory'
+import { at, describeStorage, hardState, reload, type StorageHarness } from './storage.contract'
 
 describeStorage('memory', () => harnessOver(newMemoryDisk(), (land) => land()))
 describeStorage('memory, written late,', () => harnessOver(newMemoryDisk(), queueMicrotask))

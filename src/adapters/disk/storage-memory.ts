@@ -1,7 +1,13 @@
 import type { Persist } from '../../server/disk'
 import type { Storage } from '../../server/ports'
-import { encodeWrite, recover, replacingSerial } from './recover'
-import type { EncodedWrite, StoredRecord, StoredRecords } from './recover'
+import {
+  encodeWrite,
+  recover,
+  replacingSerial,
+  type EncodedWrite,
+  type StoredRecord,
+  type StoredRecords,
+} from './recover'
 
 /** A disk in memory as plain data. A crash of its server doesn't change it. */
 export interface MemoryDisk {

@@ -1,9 +1,12 @@
 import { afterEach, describe, expect, it } from 'vitest'
 
-import { newMemoryDisk, recordsOf, replaceRecords } from './storage-memory'
-import type { MemoryDisk } from './storage-memory'
-import { createRemoteStorage, serveDisk, serveMemoryDisks } from './storage-remote'
-import type { MemoryDisks } from './storage-remote'
+import { newMemoryDisk, recordsOf, replaceRecords, type MemoryDisk } from './storage-memory'
+import {
+  createRemoteStorage,
+  serveDisk,
+  serveMemoryDisks,
+  type MemoryDisks,
+} from './storage-remote'
 import {
   at,
   commands,
@@ -12,8 +15,8 @@ import {
   hardState,
   load,
   write,
+  type StorageHarness,
 } from './storage.contract'
-import type { StorageHarness } from './storage.contract'
 
 describeStorage('remote', () => harnessOver(newMemoryDisk()))
 

@@ -1,13 +1,10 @@
 import type { Persist } from '../../server/disk'
 import type { DiskFault } from '../../server/disk-fault'
 import type { Loaded, Storage } from '../../server/ports'
-import { dump } from './disk-dump'
-import type { DiskDump } from './disk-dump'
+import { dump, type DiskDump } from './disk-dump'
 import { faultRecords } from './disk-fault'
-import { encodeWrite, recover } from './recover'
-import type { EncodedWrite, StoredRecords } from './recover'
-import { land, newMemoryDisk, recordsOf, replaceRecords } from './storage-memory'
-import type { MemoryDisk } from './storage-memory'
+import { encodeWrite, recover, type EncodedWrite, type StoredRecords } from './recover'
+import { land, newMemoryDisk, recordsOf, replaceRecords, type MemoryDisk } from './storage-memory'
 
 /** A request to the thread that keeps the disk. */
 type Asked = { readonly type: 'load' } | { readonly type: 'write'; readonly write: EncodedWrite }

@@ -9,8 +9,8 @@ import {
   serverId,
   snapshotOf,
   term,
+  type Entry,
 } from '../../raft/index'
-import type { Entry } from '../../raft/index'
 import type { Disk, Persist } from '../../server/disk'
 import type { Loaded, Storage } from '../../server/ports'
 import type { StoredRecords } from './recover'

@@ -1,7 +1,6 @@
 import fc from 'fast-check'
 
-import { serverId, term } from '../../raft/index'
-import type { Configuration, Entry, ServerId } from '../../raft/index'
+import { serverId, term, type Configuration, type Entry, type ServerId } from '../../raft/index'
 
 /** Arbitrary terms, texts, configurations and entries, for property tests. */
 export const anyTerm = fc.maxSafeNat().map(term)

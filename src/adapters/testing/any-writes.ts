@@ -9,8 +9,10 @@ import {
   snapshotOf,
   term,
   termAt,
+  type Entry,
+  type Log,
+  type LogIndex,
 } from '../../raft/index'
-import type { Entry, Log, LogIndex } from '../../raft/index'
 import type { Disk, Persist } from '../../server/disk'
 import { diskAfter } from '../../server/testing/disk'
 import { anyConfiguration, anyText } from './any-entry'

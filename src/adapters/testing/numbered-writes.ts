@@ -1,5 +1,4 @@
-import { logIndex, term } from '../../raft/index'
-import type { Entry } from '../../raft/index'
+import { logIndex, term, type Entry } from '../../raft/index'
 import type { Persist } from '../../server/disk'
 
 /**

@@ -1,7 +1,6 @@
 import * as v from 'valibot'
 
-import { fieldsOf, operationTypes } from '../../kv/operation'
-import type { Operation } from '../../kv/operation'
+import { fieldsOf, operationTypes, type Operation } from '../../kv/operation'
 import { describeOperation } from '../../kv/spelling'
 import { refuseNearMiss } from '../../lib/cannot-judge'
 import { brief } from '../../lib/near-word'

@@ -1,22 +1,24 @@
 import { describe, expect, it } from 'vitest'
 
-import { defaultClientOptions, newClient } from '../../client/client'
-import type { Client, ClientResult } from '../../client/client'
+import {
+  defaultClientOptions,
+  newClient,
+  type Client,
+  type ClientResult,
+} from '../../client/client'
 import { stepClient } from '../../client/step'
 import type { Operation } from '../../kv/operation'
 import { emptyMap, set } from '../../lib/persistent-map'
 import { micros, serverId } from '../../raft/index'
 import { post } from '../../server/links'
-import { clientId } from '../../server/messages'
-import type { ClientId } from '../../server/messages'
+import { clientId, type ClientId } from '../../server/messages'
 import { quietly } from '../../world/applied'
 import { sendAll } from '../../world/flight'
 import { newWorld } from '../../world/new-world'
 import type { AppliedRecord } from '../../world/recorded-step'
 import { plainHeader } from '../../world/testing/header'
 import { draftOf } from '../../world/world'
-import { foldClients, historyOf, newClientHistory } from './client-history'
-import type { ClientHistory } from './client-history'
+import { foldClients, historyOf, newClientHistory, type ClientHistory } from './client-history'
 
 const [c1, c2] = [clientId('C1.test'), clientId('C2.test')]
 const s1 = serverId('S1')

@@ -1,20 +1,20 @@
 import type { ClientResult } from '../../client/client'
 import { decodeCommand } from '../../kv/command'
 import type { Values } from '../../kv/execute'
-import { definitionOf } from '../../kv/operation'
-import type { Operation } from '../../kv/operation'
-import { emptyStore } from '../../kv/store'
-import type { Store } from '../../kv/store'
+import { definitionOf, type Operation } from '../../kv/operation'
+import { emptyStore, type Store } from '../../kv/store'
 import { get } from '../../lib/persistent-map'
-import { addressOf } from '../../server/messages'
-import type { ClientOutcome, ClientRead, ClientRequest } from '../../server/messages'
+import {
+  addressOf,
+  type ClientOutcome,
+  type ClientRead,
+  type ClientRequest,
+} from '../../server/messages'
 import type { Server } from '../../server/server'
 import type { AppliedRecord } from '../../world/recorded-step'
 import type { World } from '../../world/world'
-import { initialClient } from './history'
-import type { History, HistoryOperation } from './history'
-import { initialStateOf } from './initial-state'
-import type { InitialState } from './initial-state'
+import { initialClient, type History, type HistoryOperation } from './history'
+import { initialStateOf, type InitialState } from './initial-state'
 
 /**
  * Everything the clients of a run asked for, and the answers they got, folded from the records one by one. That

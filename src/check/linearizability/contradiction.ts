@@ -1,8 +1,7 @@
 import { definitionOf } from '../../kv/operation'
 import { type History, type HistoryOperation, initialValueOf } from './history'
 import { createKeySearch } from './key-search'
-import { answersWithValue, kindOf } from './kv-model'
-import type { KeyState } from './kv-model'
+import { answersWithValue, kindOf, type KeyState } from './kv-model'
 
 type Operations = readonly HistoryOperation[]
 

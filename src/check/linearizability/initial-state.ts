@@ -1,7 +1,6 @@
 import { decodeCommand } from '../../kv/command'
 import type { OperationCommand } from '../../kv/operation'
-import { emptyStore } from '../../kv/store'
-import type { Store } from '../../kv/store'
+import { emptyStore, type Store } from '../../kv/store'
 import { entries } from '../../lib/persistent-map'
 import {
   currentConfiguration,
@@ -13,8 +12,9 @@ import {
   lastPosition,
   logIndex,
   termAt,
+  type Log,
+  type Position,
 } from '../../raft/index'
-import type { Log, Position } from '../../raft/index'
 import { restore } from '../../server/boot'
 import { executeEntries } from '../../server/execute'
 import type { Server } from '../../server/server'

@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import { executeOn } from '../../kv/execute'
-import { operationTypes } from '../../kv/operation'
-import type { Operation } from '../../kv/operation'
+import { operationTypes, type Operation } from '../../kv/operation'
 import { emptyMap } from '../../lib/persistent-map'
 import { draw, randomFrom } from '../../lib/random'
 import type { HistoryOperation } from './history'

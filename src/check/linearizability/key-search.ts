@@ -1,11 +1,16 @@
-import { createEventList } from './event-list'
-import type { EventList } from './event-list'
+import { createEventList, type EventList } from './event-list'
 import { createFailureCache, type FailureCache } from './failure-cache'
 import type { HistoryOperation, Observation } from './history'
-import { createKeyModel, firstUnwritten, isBlind, overwrites } from './kv-model'
-import type { Call, KeyModel, KeyState } from './kv-model'
-import { groupUnanswered, returnMember, takeMember } from './unanswered-writes'
-import type { WriteGroup } from './unanswered-writes'
+import {
+  createKeyModel,
+  firstUnwritten,
+  isBlind,
+  overwrites,
+  type Call,
+  type KeyModel,
+  type KeyState,
+} from './kv-model'
+import { groupUnanswered, returnMember, takeMember, type WriteGroup } from './unanswered-writes'
 
 /** A search that can be interrupted. */
 export interface KeySearch {

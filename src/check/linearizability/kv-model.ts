@@ -1,6 +1,5 @@
 import { executeOn } from '../../kv/execute'
-import { definitionOf } from '../../kv/operation'
-import type { Operation, OperationReply } from '../../kv/operation'
+import { definitionOf, type Operation, type OperationReply } from '../../kv/operation'
 import { unreachable } from '../../lib/assert'
 import type { HistoryOperation, Observation } from './history'
 

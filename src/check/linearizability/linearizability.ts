@@ -1,8 +1,7 @@
 import { definitionOf } from '../../kv/operation'
 import { createFailureCache } from './failure-cache'
 import { type History, type HistoryOperation, initialValueOf } from './history'
-import { createKeySearch } from './key-search'
-import type { KeySearch, Longest } from './key-search'
+import { createKeySearch, type KeySearch, type Longest } from './key-search'
 
 export type Verdict =
   | { readonly type: 'linearizable' }

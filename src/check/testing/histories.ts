@@ -1,7 +1,6 @@
 import fc from 'fast-check'
 
-import { execute } from '../../kv/execute'
-import type { Values } from '../../kv/execute'
+import { execute, type Values } from '../../kv/execute'
 import type { Operation, OperationReply } from '../../kv/operation'
 import { anyOperation } from '../../kv/testing/commands'
 import { emptyMap, set } from '../../lib/persistent-map'

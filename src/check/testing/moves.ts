@@ -10,16 +10,20 @@ import {
   micros,
   serverId,
   term,
+  type Configuration,
+  type Entry,
+  type Leader,
+  type Log,
+  type RaftNode,
+  type Rules,
+  type ServerId,
 } from '../../raft/index'
-import type { Configuration, Entry, Leader, Log, RaftNode, Rules, ServerId } from '../../raft/index'
 import type { Disk } from '../../server/disk'
-import { clientId, messageId } from '../../server/messages'
-import type { Message } from '../../server/messages'
+import { clientId, messageId, type Message } from '../../server/messages'
 import type { Server } from '../../server/server'
 import type { ServerDecision } from '../../server/step'
 import { quietly } from '../../world/applied'
-import { apply } from '../../world/apply'
-import type { Applied } from '../../world/apply'
+import { apply, type Applied } from '../../world/apply'
 import { inFlightOf } from '../../world/flight'
 import { newWorld } from '../../world/new-world'
 import { plainHeader } from '../../world/testing/header'

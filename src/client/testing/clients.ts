@@ -1,11 +1,21 @@
 import { decodeCommand } from '../../kv/command'
 import type { Operation, Reply } from '../../kv/operation'
-import { fromMs, serverId } from '../../raft/index'
-import type { ReadMode } from '../../raft/index'
-import { clientId } from '../../server/messages'
-import type { ClientOutcome, ClientRead, ClientRequest } from '../../server/messages'
-import { defaultClientOptions, newClient } from '../client'
-import type { Client, ClientEffect, ClientInput, ClientOptions, ClientStep } from '../client'
+import { fromMs, serverId, type ReadMode } from '../../raft/index'
+import {
+  clientId,
+  type ClientOutcome,
+  type ClientRead,
+  type ClientRequest,
+} from '../../server/messages'
+import {
+  defaultClientOptions,
+  newClient,
+  type Client,
+  type ClientEffect,
+  type ClientInput,
+  type ClientOptions,
+  type ClientStep,
+} from '../client'
 import { stepClient } from '../step'
 
 export const [s1, s2, s3] = [serverId('S1'), serverId('S2'), serverId('S3')]

@@ -1,5 +1,4 @@
-import { proxy, wrap } from 'comlink'
-import type { Remote } from 'comlink'
+import { proxy, wrap, type Remote } from 'comlink'
 
 import type { ExplainedHistory } from '../../check/linearizability/explain-history'
 import type { HistoryOperation } from '../../check/linearizability/history'

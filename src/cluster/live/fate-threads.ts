@@ -1,6 +1,5 @@
 // oxlint-disable import/default -- Vite answers with the address of the built script.
-import { wrap } from 'comlink'
-import type { Remote } from 'comlink'
+import { wrap, type Remote } from 'comlink'
 
 import address from '../../../workers/fate.worker.ts?worker&url'
 import type { recordLoss, sampleFutures } from '../../sim/fate/futures'

@@ -1,7 +1,6 @@
 import type { AdminOutcome, AdminRequest, ServerId } from '../../raft/index'
 import type { World } from '../../world/world'
-import { RequestError } from '../cluster'
-import type { ClusterEvent } from '../cluster'
+import { RequestError, type ClusterEvent } from '../cluster'
 
 /** Lets a request wait until its effects have come back through the recording. */
 export interface FoldWaits {

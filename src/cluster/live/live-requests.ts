@@ -1,23 +1,23 @@
 import { get } from '../../lib/persistent-map'
-import { serverId } from '../../raft/index'
-import type { ServerId } from '../../raft/index'
+import { serverId, type ServerId } from '../../raft/index'
 import { isLeftToRecovery } from '../../server/disk-fault'
 import type { HostOrder } from '../../server/host-order'
 import type { LinkRules } from '../../server/links'
 import type { MessageId } from '../../server/messages'
-import { isSubmitted } from '../../world/request'
-import type { Request } from '../../world/request'
+import { isSubmitted, type Request } from '../../world/request'
 import type { ServerSlot, World } from '../../world/world'
-import { RequestError } from '../cluster'
-import type { RequestResult } from '../cluster'
-import { dispatch, orderInTurn, validRequest } from '../dispatch'
-import type { Configured, DispatchPorts } from '../dispatch'
-import { startFromInitialSnapshot } from '../host-start'
-import type { HostStart } from '../host-start'
+import { RequestError, type RequestResult } from '../cluster'
+import {
+  dispatch,
+  orderInTurn,
+  validRequest,
+  type Configured,
+  type DispatchPorts,
+} from '../dispatch'
+import { startFromInitialSnapshot, type HostStart } from '../host-start'
 import { inboxOf } from '../inbox-of'
 import { isPausedRequest } from '../paused'
-import { afterMs, frameMs } from '../task-queue'
-import type { TaskQueue } from '../task-queue'
+import { afterMs, frameMs, type TaskQueue } from '../task-queue'
 import { alignOnPause, notYetUp } from './align-on-pause'
 import type { FoldWaits } from './fold-waits'
 import type { LiveRun } from './live-run'

@@ -1,12 +1,10 @@
-import { proxy, transfer } from 'comlink'
-import type { Remote } from 'comlink'
+import { proxy, transfer, type Remote } from 'comlink'
 
 import { createClockOffset } from '../../adapters/clock-offset'
 import type { ClockMapping } from '../../adapters/clock-world'
 import { reasonOf } from '../../lib/reason-of'
 import type { Micros, ServerId } from '../../raft/index'
-import { endThread } from './live-threads'
-import type { Threads } from './live-threads'
+import { endThread, type Threads } from './live-threads'
 import { createOpenAnswers } from './open-answers'
 import type { ServerWorker, StartServer } from './worker-types'
 

@@ -1,8 +1,7 @@
 import { afterEach, expect, it } from 'vitest'
 
 import { decodeCommand } from '../../kv/command'
-import { entryAt, lastIndex } from '../../raft/index'
-import type { ServerId } from '../../raft/index'
+import { entryAt, lastIndex, type ServerId } from '../../raft/index'
 import type { World } from '../../world/world'
 import type { Cluster } from '../cluster'
 import { openRealCluster } from '../testing/real-cluster'

@@ -1,8 +1,11 @@
-import { createWorldClock, realNow } from '../../adapters/clock-world'
-import type { ClockMapping, WorldClock } from '../../adapters/clock-world'
+import {
+  createWorldClock,
+  realNow,
+  type ClockMapping,
+  type WorldClock,
+} from '../../adapters/clock-world'
 import { seedOf } from '../../lib/seed-of'
-import { micros } from '../../raft/index'
-import type { Micros, RaftOptions, Rules, ServerId } from '../../raft/index'
+import { micros, type Micros, type RaftOptions, type Rules, type ServerId } from '../../raft/index'
 import type { DiskFault } from '../../server/disk-fault'
 import type { HostOrder } from '../../server/host-order'
 import type { LinkRules } from '../../server/links'
@@ -10,13 +13,10 @@ import { newWorld } from '../../world/new-world'
 import type { World } from '../../world/world'
 import type { Audit } from '../cluster'
 import { afterMs } from '../task-queue'
-import { startLiveClients } from './live-clients'
-import type { LiveClients } from './live-clients'
+import { startLiveClients, type LiveClients } from './live-clients'
 import type { HowToBoot, LiveRun, LiveRunOptions } from './live-run'
-import { startLiveServer } from './live-server'
-import type { LiveServer } from './live-server'
-import { connectRecorder } from './recorder-link'
-import type { RecorderLink } from './recorder-link'
+import { startLiveServer, type LiveServer } from './live-server'
+import { connectRecorder, type RecorderLink } from './recorder-link'
 import { serverLock } from './worker-types'
 
 export function startLiveRun(started: LiveRunOptions): LiveRun {

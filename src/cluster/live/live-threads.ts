@@ -1,5 +1,4 @@
-import { releaseProxy, wrap } from 'comlink'
-import type { Remote } from 'comlink'
+import { releaseProxy, wrap, type Remote } from 'comlink'
 
 import type { ServerId } from '../../raft/index'
 import { startThread } from './thread-scripts'

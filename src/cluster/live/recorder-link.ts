@@ -1,5 +1,4 @@
-import { transfer } from 'comlink'
-import type { Remote } from 'comlink'
+import { transfer, type Remote } from 'comlink'
 
 import type { DiskDump } from '../../adapters/disk/disk-dump'
 import { createReporter } from '../../adapters/reporter-port'

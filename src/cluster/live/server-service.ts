@@ -1,26 +1,26 @@
-import { createWorldClock, realNow } from '../../adapters/clock-world'
-import type { WorldClock } from '../../adapters/clock-world'
+import { createWorldClock, realNow, type WorldClock } from '../../adapters/clock-world'
 import { databaseName } from '../../adapters/disk/database-indexeddb'
-import { acquireServerLock } from '../../adapters/lock-web'
-import type { Release } from '../../adapters/lock-web'
+import { acquireServerLock, type Release } from '../../adapters/lock-web'
 import {
   createBroadcastChannelNetwork,
   createServersNetwork,
 } from '../../adapters/network-broadcastchannel'
-import { createReporter } from '../../adapters/reporter-port'
-import type { Reporter } from '../../adapters/reporter-port'
-import { createFaultyStorage } from '../../adapters/disk/storage-faulty'
-import type { FaultyStorage } from '../../adapters/disk/storage-faulty'
+import { createReporter, type Reporter } from '../../adapters/reporter-port'
+import { createFaultyStorage, type FaultyStorage } from '../../adapters/disk/storage-faulty'
 import { createIndexedDbStorage } from '../../adapters/disk/storage-indexeddb'
 import { createRemoteStorage } from '../../adapters/disk/storage-remote'
 import type { Micros } from '../../raft/index'
-import { startHost } from '../../server/host'
-import type { Host } from '../../server/host'
+import { startHost, type Host } from '../../server/host'
 import { carryOut } from '../../server/host-order'
 import type { Envelope } from '../../server/ports'
 import type { ServerReport } from '../../server/report'
-import { clientsChannel, serverLock, serversChannel } from './worker-types'
-import type { ServerWorker, StartServer } from './worker-types'
+import {
+  clientsChannel,
+  serverLock,
+  serversChannel,
+  type ServerWorker,
+  type StartServer,
+} from './worker-types'
 
 /**
  * Runs one server on its thread: its host with the browser's adapters. The server starts once its

@@ -1,6 +1,5 @@
 import type { ServerId } from '../../raft/index'
-import { originOf } from '../../server/messages'
-import type { MessageId, Peer } from '../../server/messages'
+import { originOf, type MessageId, type Peer } from '../../server/messages'
 import type { WorldRecord } from '../../world/record'
 import type { World } from '../../world/world'
 

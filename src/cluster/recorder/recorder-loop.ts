@@ -1,7 +1,6 @@
 import type { Audit } from '../cluster'
 import { frameMs, yieldToBrowser } from '../task-queue'
-import { createPostBuffer } from './post-buffer'
-import type { PostCounts } from './post-buffer'
+import { createPostBuffer, type PostCounts } from './post-buffer'
 import type { Batch, Recorder } from './recorder'
 
 /**

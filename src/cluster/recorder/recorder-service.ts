@@ -4,10 +4,8 @@ import type { MemoryDisks } from '../../adapters/disk/storage-remote'
 import type { CrashRecord, WorldRecord } from '../../world/record'
 import type { RecorderWorker } from '../live/worker-types'
 import { yieldToBrowser } from '../task-queue'
-import { createRecorder } from './recorder'
-import type { Recorder } from './recorder'
-import { startRecorderLoop } from './recorder-loop'
-import type { RecorderLoop } from './recorder-loop'
+import { createRecorder, type Recorder } from './recorder'
+import { startRecorderLoop, type RecorderLoop } from './recorder-loop'
 import type { Spill, Tape } from './tape'
 
 export interface RecorderPorts {

@@ -10,8 +10,7 @@ import type { WorldRecord } from '../../world/record'
 import { plainHeader } from '../../world/testing/header'
 import type { World } from '../../world/world'
 import { openSimulatedCluster } from '../simulated/simulated-cluster'
-import { createRecorder } from './recorder'
-import type { Batch } from './recorder'
+import { createRecorder, type Batch } from './recorder'
 
 const boot: WorldRecord = {
   type: 'boot',

@@ -4,8 +4,7 @@ import type { RunHeader, WorldRecord } from '../../world/record'
 import type { World } from '../../world/world'
 import type { Audit } from '../cluster'
 import { createCausalMerge } from './causal-merge'
-import { createTape } from './tape'
-import type { Spill, Tape } from './tape'
+import { createTape, type Spill, type Tape } from './tape'
 
 /** The data that the page receives once a frame. */
 export type Batch =

@@ -3,8 +3,7 @@ import { describe, expect, it } from 'vitest'
 
 import { micros } from '../../raft/index'
 import type { WorldRecord } from '../../world/record'
-import { createTape } from './tape'
-import type { Spill } from './tape'
+import { createTape, type Spill } from './tape'
 
 /** A record that contains its event's number. */
 const recordOf = (event: number): WorldRecord => ({ type: 'advance', at: micros(event) })

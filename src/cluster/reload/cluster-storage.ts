@@ -2,14 +2,17 @@ import { reasonOf } from '../../lib/reason-of'
 import type { ServerId } from '../../raft/index'
 import { nextAfter } from '../../world/new-world'
 import type { ServerSlot, World } from '../../world/world'
-import { RequestError } from '../cluster'
-import type { StorageKind } from '../cluster'
-import { startOnExistingDisk, startFrom, isToStart } from '../host-start'
-import type { HostStart } from '../host-start'
-import { newLiveDisks } from './live-disks'
-import type { LiveDisks } from './live-disks'
-import { disksOf, clusterFromSettings, clusterFromImage, settingsOf } from './settings'
-import type { StoredCluster, ClusterSettings } from './settings'
+import { RequestError, type StorageKind } from '../cluster'
+import { startOnExistingDisk, startFrom, isToStart, type HostStart } from '../host-start'
+import { newLiveDisks, type LiveDisks } from './live-disks'
+import {
+  disksOf,
+  clusterFromSettings,
+  clusterFromImage,
+  settingsOf,
+  type StoredCluster,
+  type ClusterSettings,
+} from './settings'
 
 /**
  * Manages the databases of the user's own cluster, which a reload brings back, and those of what

@@ -6,10 +6,8 @@ import { createIndexedDbNote, noteName } from '../../adapters/note-indexeddb'
 import { createIndexedDbSpill } from '../../adapters/spill-indexeddb'
 import { term } from '../../raft/index'
 import { emptyDisk } from '../../world/new-world'
-import { openLiveDisks } from './live-disks'
-import type { LiveDisks } from './live-disks'
-import { clusterFromSettings, defaultSettings } from './settings'
-import type { LiveNote } from './settings'
+import { openLiveDisks, type LiveDisks } from './live-disks'
+import { clusterFromSettings, defaultSettings, type LiveNote } from './settings'
 
 let cluster = ''
 let opened: LiveDisks[] = []

@@ -5,11 +5,9 @@ import {
   deleteNamed,
   spillName,
 } from '../../adapters/disk/database-indexeddb'
-import { createIndexedDbNote } from '../../adapters/note-indexeddb'
-import type { NoteStore } from '../../adapters/note-indexeddb'
+import { createIndexedDbNote, type NoteStore } from '../../adapters/note-indexeddb'
 import { serverNames } from '../../world/bounds'
-import { readNote } from './settings'
-import type { StoredCluster, LiveNote } from './settings'
+import { readNote, type StoredCluster, type LiveNote } from './settings'
 
 /**
  * Keeps track of which databases of a cluster must stay: those of the user's own cluster, which a

@@ -1,7 +1,13 @@
 import * as v from 'valibot'
 
-import { allRules, defaultRaftOptions, serverId } from '../../raft/index'
-import type { RaftOptions, Rules, ServerId } from '../../raft/index'
+import {
+  allRules,
+  defaultRaftOptions,
+  serverId,
+  type RaftOptions,
+  type Rules,
+  type ServerId,
+} from '../../raft/index'
 import { defaultLinks } from '../../server/links'
 import { maxServers } from '../../world/bounds'
 import { parentOf } from '../../world/new-world'

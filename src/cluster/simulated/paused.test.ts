@@ -1,8 +1,14 @@
 import { describe, expect, it } from 'vitest'
 
 import { digest } from '../../lib/digest'
-import { allRules, entriesBetween, firstIndex, lastIndex, serverId } from '../../raft/index'
-import type { ServerId } from '../../raft/index'
+import {
+  allRules,
+  entriesBetween,
+  firstIndex,
+  lastIndex,
+  serverId,
+  type ServerId,
+} from '../../raft/index'
 import type { Request } from '../../world/request'
 import { plainHeader } from '../../world/testing/header'
 import type { World } from '../../world/world'

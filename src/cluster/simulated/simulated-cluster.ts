@@ -1,7 +1,6 @@
 import { parentOf } from '../../world/new-world'
 import type { RunHeader } from '../../world/record'
-import { isSubmitted } from '../../world/request'
-import type { Request } from '../../world/request'
+import { isSubmitted, type Request } from '../../world/request'
 import type { World } from '../../world/world'
 import type { Cluster, RequestResult } from '../cluster'
 import { dispatch, validRequest } from '../dispatch'

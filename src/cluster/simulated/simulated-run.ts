@@ -1,19 +1,22 @@
-import { dump } from '../../adapters/disk/disk-dump'
-import type { DiskDump } from '../../adapters/disk/disk-dump'
+import { dump, type DiskDump } from '../../adapters/disk/disk-dump'
 import { diskFull } from '../../adapters/disk/storage-faulty'
 import { newMemoryDisk, recordsOf } from '../../adapters/disk/storage-memory'
 import { createCheckedFold } from '../../check/checked-fold'
-import { pageClientOptions } from '../../client/client'
-import type { ClientResult } from '../../client/client'
+import { pageClientOptions, type ClientResult } from '../../client/client'
 import { carryOutAtClient } from '../../client/host-order'
 import type { Operation } from '../../kv/operation'
 import { assert } from '../../lib/assert'
 import { seedOf } from '../../lib/seed-of'
-import { serverId } from '../../raft/index'
-import type { AdminOutcome, Micros, AdminRequest, ReadMode, ServerId } from '../../raft/index'
+import {
+  serverId,
+  type AdminOutcome,
+  type Micros,
+  type AdminRequest,
+  type ReadMode,
+  type ServerId,
+} from '../../raft/index'
 import { isLeftToRecovery } from '../../server/disk-fault'
-import { carryOut } from '../../server/host-order'
-import type { HostOrder } from '../../server/host-order'
+import { carryOut, type HostOrder } from '../../server/host-order'
 import { clientId } from '../../server/messages'
 import {
   emit,
@@ -21,21 +24,23 @@ import {
   settle,
   startClient,
   startServer,
+  type InProcessCluster,
 } from '../../sim/in-process-cluster'
-import type { InProcessCluster } from '../../sim/in-process-cluster'
 import { newWorld } from '../../world/new-world'
 import type { RunHeader } from '../../world/record'
 import { whyNotRefolded } from '../../world/refold'
 import type { ServerSlot } from '../../world/world'
-import { RequestError } from '../cluster'
-import type { Audit, ClusterEvent, RecordedStep } from '../cluster'
-import { orderInTurn } from '../dispatch'
-import type { DispatchPorts } from '../dispatch'
-import { isToStart, ordinaryStart, startFrom, startFromInitialSnapshot } from '../host-start'
-import type { HostStart } from '../host-start'
+import { RequestError, type Audit, type ClusterEvent, type RecordedStep } from '../cluster'
+import { orderInTurn, type DispatchPorts } from '../dispatch'
+import {
+  isToStart,
+  ordinaryStart,
+  startFrom,
+  startFromInitialSnapshot,
+  type HostStart,
+} from '../host-start'
 import { inboxOf } from '../inbox-of'
-import { createTape } from '../recorder/tape'
-import type { Tape } from '../recorder/tape'
+import { createTape, type Tape } from '../recorder/tape'
 
 /** One run of hosts in one thread, whose time is paused. The effects of each call are folded before it ends. */
 export interface SimulatedRun extends DispatchPorts {

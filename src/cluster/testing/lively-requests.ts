@@ -1,5 +1,4 @@
-import { drawInteger } from '../../lib/random'
-import type { RandomState } from '../../lib/random'
+import { drawInteger, type RandomState } from '../../lib/random'
 import type { Request } from '../../world/request'
 import type { World } from '../../world/world'
 import { drawRequest } from './random-requests'

@@ -1,6 +1,5 @@
 import { entries } from '../../lib/persistent-map'
-import { drawInteger } from '../../lib/random'
-import type { RandomState } from '../../lib/random'
+import { drawInteger, type RandomState } from '../../lib/random'
 import { isServer } from '../../server/links'
 import type { Request } from '../../world/request'
 import type { World } from '../../world/world'

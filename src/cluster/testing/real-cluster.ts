@@ -1,7 +1,6 @@
 import type { Request } from '../../world/request'
 import type { Cluster, RequestResult } from '../cluster'
-import { openLiveCluster } from '../live/live-cluster'
-import type { LiveClusterOptions } from '../live/live-cluster'
+import { openLiveCluster, type LiveClusterOptions } from '../live/live-cluster'
 import { defaultSettings } from '../reload/settings'
 
 /** Three servers on real threads. By default, their disks are deleted with the page. */

@@ -1,14 +1,18 @@
-import { expose, proxy, transfer, wrap } from 'comlink'
-import type { Remote } from 'comlink'
+import { expose, proxy, transfer, wrap, type Remote } from 'comlink'
 
 import { acquireServerLock } from '../../adapters/lock-web'
 import type { ServerId } from '../../raft/index'
 import type { Cluster } from '../cluster'
-import { windowClosed } from '../live/live-threads'
-import type { Thread, ThreadWorker, Threads } from '../live/live-threads'
+import { windowClosed, type Thread, type ThreadWorker, type Threads } from '../live/live-threads'
 import type { ServerWorker } from '../live/worker-types'
-import { hasWindows, introduce, pageLock, windowLock } from './switchboard'
-import type { ClusterPage, ServerWindow } from './switchboard'
+import {
+  hasWindows,
+  introduce,
+  pageLock,
+  windowLock,
+  type ClusterPage,
+  type ServerWindow,
+} from './switchboard'
 
 export interface ServedCluster {
   /** The prefix of the names of its databases and locks. */

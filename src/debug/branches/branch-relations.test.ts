@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import { branch, branches } from '../testing/branches'
-import { lineOf, nearestTo, partingOf, treeOf } from './branch-relations'
-import type { BranchNode } from './branch-relations'
+import { lineOf, nearestTo, partingOf, treeOf, type BranchNode } from './branch-relations'
 
 describe('branches', () => {
   it.each([

@@ -1,5 +1,4 @@
-import { RequestError } from '../../cluster/cluster'
-import type { Audit, RecordedStep } from '../../cluster/cluster'
+import { RequestError, type Audit, type RecordedStep } from '../../cluster/cluster'
 import { worldHash } from '../../world/hash'
 import type { RunHeader, WorldRecord } from '../../world/record'
 import type { World } from '../../world/world'
@@ -12,8 +11,13 @@ import {
   timelineUntil,
   withViolation,
 } from '../timeline/timeline'
-import { createBranchLog, worldAfter } from './branch-log'
-import type { BranchLog, ReadRecords, Segment } from './branch-log'
+import {
+  createBranchLog,
+  worldAfter,
+  type BranchLog,
+  type ReadRecords,
+  type Segment,
+} from './branch-log'
 
 /**
  * All branches, each with its own events and those it shares with its parent. It does not run

@@ -1,5 +1,4 @@
-import { RequestError } from '../../cluster/cluster'
-import type { RecordedStep } from '../../cluster/cluster'
+import { RequestError, type RecordedStep } from '../../cluster/cluster'
 import { yieldToBrowser } from '../../cluster/task-queue'
 import type { WorldRecord } from '../../world/record'
 import { recordedStep } from '../../world/recorded-step'

@@ -2,8 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
 import { s1, s2, s3 } from '../../server/testing/servers'
-import { breakpointText } from './breakpoint'
-import type { Breakpoint } from './breakpoint'
+import { breakpointText, type Breakpoint } from './breakpoint'
 import { breakpointCode, parseBreakpointCode } from './breakpoint-code'
 import { anyBreakpoint } from './testing/any-breakpoint'
 

@@ -2,8 +2,7 @@ import * as v from 'valibot'
 
 import type { RaftMessage, Role } from '../../raft/index'
 import { count, server } from '../../world/option-schemas'
-import { breakpointTypes, fieldsOf } from './breakpoint'
-import type { Breakpoint, Field } from './breakpoint'
+import { breakpointTypes, fieldsOf, type Breakpoint, type Field } from './breakpoint'
 
 /**
  * A breakpoint as a short text, which links contain and the page compares: `role,S2,leader`,

@@ -13,8 +13,7 @@ import { openDebugger } from '../open-debugger'
 import '../moves/moves'
 import './breakpoint-catch-up'
 import { drawnRecords } from '../testing/drawn-run'
-import { playedCluster } from '../testing/played-cluster'
-import type { PlayedCluster } from '../testing/played-cluster'
+import { playedCluster, type PlayedCluster } from '../testing/played-cluster'
 import { yieldToBrowser } from '../../cluster/task-queue'
 
 const drawn = drawnRecords(15)

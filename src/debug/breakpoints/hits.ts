@@ -1,5 +1,4 @@
-import { serverId } from '../../raft/index'
-import type { Role, ServerId } from '../../raft/index'
+import { serverId, type Role, type ServerId } from '../../raft/index'
 import type { ServerDecision } from '../../server/step'
 import type { RecordedStep } from '../../world/recorded-step'
 import type { ServerSlot, World } from '../../world/world'

@@ -12,8 +12,7 @@ import { plainOptions } from '../../world/testing/header'
 import type { World } from '../../world/world'
 import type { DebugState, Debugger } from '../debugger'
 import { openDebugger } from '../open-debugger'
-import { jumpingCluster } from '../testing/jumping-cluster'
-import type { JumpingCluster } from '../testing/jumping-cluster'
+import { jumpingCluster, type JumpingCluster } from '../testing/jumping-cluster'
 import type { Breakpoint } from './breakpoint'
 
 let cluster: JumpingCluster

@@ -11,10 +11,8 @@ import type { Debugger } from '../debugger'
 import { openDebugger } from '../open-debugger'
 import type { ChaosProgress, ChaosState, ChaosStore } from './report'
 import { runChaos } from './run-chaos'
-import { chaosLink, chaosSettings, parseChaosLink } from './settings'
-import type { ChaosSettings } from './settings'
-import { verdictOf } from './verdict'
-import type { Evidence } from './verdict'
+import { chaosLink, chaosSettings, parseChaosLink, type ChaosSettings } from './settings'
+import { verdictOf, type Evidence } from './verdict'
 
 const empty = newWorld(plainHeader)
 const usual: ChaosSettings = { ...chaosSettings(empty, { seed: 1 }), servers: 5 }

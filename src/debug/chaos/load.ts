@@ -1,11 +1,9 @@
 import type { Cluster } from '../../cluster/cluster'
 import type { Operation } from '../../kv/operation'
 import { createDice } from '../../lib/dice'
-import { clientId } from '../../server/messages'
-import type { ClientId } from '../../server/messages'
+import { clientId, type ClientId } from '../../server/messages'
 import { drawOperation } from '../../sim/draw-operations'
-import { watchWorkload } from '../../sim/workload'
-import type { Workload } from '../../sim/workload'
+import { watchWorkload, type Workload } from '../../sim/workload'
 
 export const chaosClients: readonly ClientId[] = [1, 2, 3].map((n) => clientId(`C${n}.chaos`))
 

@@ -3,8 +3,13 @@ import * as v from 'valibot'
 import { RequestError } from '../../cluster/cluster'
 import { optionsConflict } from '../../cluster/reload/settings'
 import { unknownName } from '../../lib/near-word'
-import { allRules, defaultRaftOptions, votersOf } from '../../raft/index'
-import type { RaftOptions, Rules } from '../../raft/index'
+import {
+  allRules,
+  defaultRaftOptions,
+  votersOf,
+  type RaftOptions,
+  type Rules,
+} from '../../raft/index'
 import { flag, whole } from '../../world/option-schemas'
 import { configurationIn } from '../../world/queries'
 import { checkRequest } from '../../world/validate'

@@ -1,8 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest'
 
 import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
-import { serverId } from '../../raft/index'
-import type { ServerId } from '../../raft/index'
+import { serverId, type ServerId } from '../../raft/index'
 import { nextEvent } from '../../world/next-events'
 import type { Request } from '../../world/request'
 import { plainHeader } from '../../world/testing/header'

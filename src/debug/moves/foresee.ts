@@ -4,8 +4,7 @@ import { yieldToBrowser } from '../../cluster/task-queue'
 import { newWorld } from '../../world/new-world'
 import type { WorldRecord } from '../../world/record'
 import { recordedStep } from '../../world/recorded-step'
-import { isSubmitted } from '../../world/request'
-import type { Request } from '../../world/request'
+import { isSubmitted, type Request } from '../../world/request'
 import type { World } from '../../world/world'
 
 /**

@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import { queueOf } from '../../cluster/paused'
-import { toldCluster } from '../../cluster/testing/told-cluster'
-import type { ToldCluster } from '../../cluster/testing/told-cluster'
+import { toldCluster, type ToldCluster } from '../../cluster/testing/told-cluster'
 import { digest } from '../../lib/digest'
 import { s1, s2, s3 } from '../../server/testing/servers'
 import type { RecordedStep } from '../../world/recorded-step'

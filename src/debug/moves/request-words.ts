@@ -3,10 +3,8 @@ import { describeOperation } from '../../explain/operation-words'
 import { count, peerName } from '../../explain/words'
 import { unreachable } from '../../lib/assert'
 import { get } from '../../lib/persistent-map'
-import { addressOf } from '../../server/messages'
-import type { MessageId } from '../../server/messages'
-import { isOperation } from '../../world/request'
-import type { Request } from '../../world/request'
+import { addressOf, type MessageId } from '../../server/messages'
+import { isOperation, type Request } from '../../world/request'
 import type { World } from '../../world/world'
 
 /** A request in a few words: `deliver vote S2 → S1`. `world` is the one in which it was made. */

@@ -1,14 +1,10 @@
-import { serverId } from '../../raft/index'
-import type { Rules, ServerId } from '../../raft/index'
+import { serverId, type Rules, type ServerId } from '../../raft/index'
 import { maxServers } from '../../world/bounds'
 import { formatDefaults } from '../../world/format-defaults'
 import type { RunHeader } from '../../world/record'
-import { DecodeError, isSame, parsedObject } from './codec-bytes'
-import type { Coder } from './codec-bytes'
-import { briefImage, wholeImage } from './codec-image'
-import type { BriefImage } from './codec-image'
-import { readName } from './shared-run'
-import type { BesideBranch, SharedRun } from './shared-run'
+import { DecodeError, isSame, parsedObject, type Coder } from './codec-bytes'
+import { briefImage, wholeImage, type BriefImage } from './codec-image'
+import { readName, type BesideBranch, type SharedRun } from './shared-run'
 
 /** Codes the fields that differ from `formatDefaults`. `readHeader` checks what is read. */
 export function codeHeader(coder: Coder, header: RunHeader | null): RunHeader | object {

@@ -1,7 +1,6 @@
 import * as v from 'valibot'
 
-import { micros, serverId } from '../../raft/index'
-import type { ServerId } from '../../raft/index'
+import { micros, serverId, type ServerId } from '../../raft/index'
 import { bootServer } from '../../server/boot'
 import type { Disk } from '../../server/disk'
 import { emptyDisk, newSlot, newWorld } from '../../world/new-world'

@@ -1,19 +1,22 @@
 import type { ClientBootReport } from '../../client/report'
 import { unreachable } from '../../lib/assert'
 import { seedOf } from '../../lib/seed-of'
-import { micros, serverId } from '../../raft/index'
-import type { ServerId } from '../../raft/index'
-import { clientId } from '../../server/messages'
-import type { MessageId, Peer } from '../../server/messages'
+import { micros, serverId, type ServerId } from '../../raft/index'
+import { clientId, type MessageId, type Peer } from '../../server/messages'
 import type { BootReport, DiscardReason } from '../../server/report'
 import { formatDefaults } from '../../world/format-defaults'
 import { emptyDisk } from '../../world/new-world'
 import type { WorldRecord } from '../../world/record'
 import type { ServerSlot, World } from '../../world/world'
-import { asExpected, DecodeError, isSame, parsedObject, EncodeError } from './codec-bytes'
-import type { Coder } from './codec-bytes'
-import { nextDue, waitingFor } from './codec-scene'
-import type { Scene } from './codec-scene'
+import {
+  asExpected,
+  DecodeError,
+  isSame,
+  parsedObject,
+  EncodeError,
+  type Coder,
+} from './codec-bytes'
+import { nextDue, waitingFor, type Scene } from './codec-scene'
 import { codeClientStep, codeHash, codeStep, shapeOf, shapes } from './codec-steps'
 import { readRecord } from './record-schemas'
 import { packed } from './schema-parts'

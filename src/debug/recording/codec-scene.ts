@@ -1,7 +1,6 @@
 import { clientDeadline } from '../../client/client'
 import { entries, get } from '../../lib/persistent-map'
-import { micros, nextDeadline } from '../../raft/index'
-import type { Micros } from '../../raft/index'
+import { micros, nextDeadline, type Micros } from '../../raft/index'
 import { isServer } from '../../server/links'
 import type { Peer } from '../../server/messages'
 import { worldTime } from '../../server/own-clock'

@@ -1,19 +1,15 @@
 import type { Client } from '../../client/client'
 import type { ClientStepReport, RecordedClientInput } from '../../client/report'
-import { fieldsOf, operationTypes } from '../../kv/operation'
-import type { FieldKind, Operation } from '../../kv/operation'
+import { fieldsOf, operationTypes, type FieldKind, type Operation } from '../../kv/operation'
 import { digest } from '../../lib/digest'
-import { micros, serverId } from '../../raft/index'
-import type { ReadMode, ServerId, Timer } from '../../raft/index'
+import { micros, serverId, type ReadMode, type ServerId, type Timer } from '../../raft/index'
 import type { Peer } from '../../server/messages'
 import { ownTime } from '../../server/own-clock'
 import type { HashReport, StepReport, RecordedInput } from '../../server/report'
 import type { ManualRequest } from '../../server/server'
 import type { ServerSlot, InFlight, World } from '../../world/world'
-import { DecodeError, EncodeError } from './codec-bytes'
-import type { Coder } from './codec-bytes'
-import { expectedAt, waitingFor } from './codec-scene'
-import type { Scene } from './codec-scene'
+import { DecodeError, EncodeError, type Coder } from './codec-bytes'
+import { expectedAt, waitingFor, type Scene } from './codec-scene'
 
 /** The usual combinations of a step's inputs. The record's first byte contains the combination. */
 export const shapes = ['any', 'first', 'wake', 'stored', 'one', 'election', 'two', 'hash'] as const

@@ -12,17 +12,15 @@ import {
   EndOfBytes,
   isSame,
   EncodeError,
+  type Reader,
+  type Writer,
 } from './codec-bytes'
-import type { Reader, Writer } from './codec-bytes'
-import { codeHeader, codeBranches } from './codec-header'
-import type { CodedBranches } from './codec-header'
+import { codeHeader, codeBranches, type CodedBranches } from './codec-header'
 import { codeAsJson, codeRecord, writeByItself } from './codec-record'
-import { firstScene, sceneAfter } from './codec-scene'
-import type { Scene } from './codec-scene'
+import { firstScene, sceneAfter, type Scene } from './codec-scene'
 import { readRecord } from './record-schemas'
 import { packed } from './schema-parts'
-import { firstEventOf } from './shared-run'
-import type { BesideBranch, SharedRun, Progress } from './shared-run'
+import { firstEventOf, type BesideBranch, type SharedRun, type Progress } from './shared-run'
 import { readHeader } from './state-schemas'
 
 /**

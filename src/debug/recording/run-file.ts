@@ -14,8 +14,12 @@ import {
   readHash,
   refused,
   sizeText,
+  type BesideBranch,
+  type SharedRun,
+  type Extents,
+  type Opened,
+  type Progress,
 } from './shared-run'
-import type { BesideBranch, SharedRun, Extents, Opened, Progress } from './shared-run'
 import { readHeader } from './state-schemas'
 import { readBeside, readBreakpoints, readSelection, readStage, readPauses } from './view-schema'
 

@@ -1,8 +1,7 @@
 import { hashText } from '../../world/hash'
 import type { SetBreakpoint } from '../breakpoints/breakpoint'
 import { breakpointCode, parseBreakpointCode } from '../breakpoints/breakpoint-code'
-import { formatOf, lastEventOf } from './run-codec'
-import type { Ending, ReadRun } from './run-codec'
+import { formatOf, lastEventOf, type Ending, type ReadRun } from './run-codec'
 import {
   readName,
   lastOf,
@@ -12,8 +11,11 @@ import {
   firstEventOf,
   readHash,
   refused,
+  type SharedRun,
+  type StageView,
+  type Opened,
+  type Selection,
 } from './shared-run'
-import type { SharedRun, StageView, Opened, Selection } from './shared-run'
 import { readStage, readBreakpoints, readSelection } from './view-schema'
 
 /** Mail and chat programs keep links up to this many characters intact. */

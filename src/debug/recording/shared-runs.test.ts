@@ -5,8 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { drawnRun, halfRun, scenarioRun } from '../testing/shared-runs'
 import { readRun, writeRun } from './run-codec'
 import { decodeRunFile, encodeRunFile } from './run-file'
-import { finish } from './shared-run'
-import type { SharedRun } from './shared-run'
+import { finish, type SharedRun } from './shared-run'
 import { verifyRun } from './verify-run'
 
 const seeds = Array.from({ length: 16 }, (_, i) => i + 1)

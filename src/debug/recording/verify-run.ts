@@ -5,8 +5,7 @@ import { newWorld } from '../../world/new-world'
 import type { WorldRecord } from '../../world/record'
 import { pausedIfForked } from '../../world/recorded-step'
 import type { World } from '../../world/world'
-import { firstEventOf } from './shared-run'
-import type { BesideBranch, SharedRun, Progress } from './shared-run'
+import { firstEventOf, type BesideBranch, type SharedRun, type Progress } from './shared-run'
 
 /** The first place where the fold of a branch and its recording disagree. */
 interface Divergence {

@@ -4,8 +4,7 @@ import type { SetBreakpoint } from '../breakpoints/breakpoint'
 import { breakpointSchema } from '../breakpoints/breakpoint-code'
 import { maxPauses } from './codec-header'
 import * as part from './schema-parts'
-import { readName, readHash } from './shared-run'
-import type { BesideBranch, StageView, Selection } from './shared-run'
+import { readName, readHash, type BesideBranch, type StageView, type Selection } from './shared-run'
 
 const { client, count, messageId, peer, server } = part
 

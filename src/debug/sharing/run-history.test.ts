@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
-import { joinHistories } from '../../check/linearizability/history'
-import type { HistoryOperation } from '../../check/linearizability/history'
+import { joinHistories, type HistoryOperation } from '../../check/linearizability/history'
 import { checkLinearizability } from '../../check/linearizability/linearizability'
 import { emptyMap } from '../../lib/persistent-map'
 import { serverId } from '../../raft/index'

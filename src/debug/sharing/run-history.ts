@@ -2,10 +2,9 @@ import {
   clientHistoryFrom,
   foldClients,
   historyOf,
+  type ClientHistory,
 } from '../../check/linearizability/client-history'
-import type { ClientHistory } from '../../check/linearizability/client-history'
-import { flatHistory } from '../../check/linearizability/history'
-import type { HistoryOperation } from '../../check/linearizability/history'
+import { flatHistory, type HistoryOperation } from '../../check/linearizability/history'
 import { newWorld } from '../../world/new-world'
 import { recordedStep, pausedIfForked } from '../../world/recorded-step'
 import type { Recorded } from '../debugger'

@@ -14,8 +14,7 @@ import {
   linkTooLong,
 } from '../recording/run-link'
 import { takeFromPicture } from '../recording/run-picture'
-import { refused } from '../recording/shared-run'
-import type { SharedRun, Opened } from '../recording/shared-run'
+import { refused, type SharedRun, type Opened } from '../recording/shared-run'
 import { verifyRun } from '../recording/verify-run'
 import { inSlices } from './in-slices'
 import { parseScenarioLink } from './scenario-link'

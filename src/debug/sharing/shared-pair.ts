@@ -3,8 +3,7 @@ import { newWorld } from '../../world/new-world'
 import type { RunHeader } from '../../world/record'
 import { partingOf } from '../branches/branch-relations'
 import type { Branch, Debugger } from '../debugger'
-import { isGiven, firstEventOf } from '../recording/shared-run'
-import type { BesideBranch, SharedRun } from '../recording/shared-run'
+import { isGiven, firstEventOf, type BesideBranch, type SharedRun } from '../recording/shared-run'
 
 /** Two branches that are compared, and the event of one of them that is shown. */
 export interface Pair {

@@ -1,7 +1,6 @@
 import fc from 'fast-check'
 
-import { moves } from '../debugger'
-import type { Move } from '../debugger'
+import { moves, type Move } from '../debugger'
 
 /** An action of a user in the debugger. The numbers select among what exists at the time. */
 export type Act =

@@ -3,8 +3,7 @@ import { drawPlan } from '../../sim/draw-plan'
 import { runPlan } from '../../sim/run-plan'
 import { newWorld } from '../../world/new-world'
 import type { RunHeader, WorldRecord } from '../../world/record'
-import { recordedStep } from '../../world/recorded-step'
-import type { RecordedStep } from '../../world/recorded-step'
+import { recordedStep, type RecordedStep } from '../../world/recorded-step'
 import type { World } from '../../world/world'
 
 /**

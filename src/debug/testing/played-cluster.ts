@@ -1,5 +1,4 @@
-import { RequestError } from '../../cluster/cluster'
-import type { Audit, Cluster, ClusterEvent } from '../../cluster/cluster'
+import { RequestError, type Audit, type Cluster, type ClusterEvent } from '../../cluster/cluster'
 import { newWorld } from '../../world/new-world'
 import type { RunHeader, WorldRecord } from '../../world/record'
 import { recordedStep } from '../../world/recorded-step'

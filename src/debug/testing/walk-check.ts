@@ -3,8 +3,7 @@ import { hashText, worldHash } from '../../world/hash'
 import { newWorld } from '../../world/new-world'
 import type { RunHeader, WorldRecord } from '../../world/record'
 import type { Branch, Debugger } from '../debugger'
-import { expectSame } from './walk'
-import type { Walk } from './walk'
+import { expectSame, type Walk } from './walk'
 
 /** Checks a debugger during a series of actions, by comparing it with what it showed earlier. */
 export interface WalkCheck {

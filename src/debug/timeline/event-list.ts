@@ -1,5 +1,4 @@
-import { append, at, emptyList, slice, truncate } from '../../lib/persistent-list'
-import type { List } from '../../lib/persistent-list'
+import { append, at, emptyList, slice, truncate, type List } from '../../lib/persistent-list'
 
 /** An item that belongs to an event. A bare number is the event itself. */
 export type AtEvent = number | { readonly event: number }

@@ -1,8 +1,6 @@
-import { at } from '../../lib/persistent-list'
-import type { List } from '../../lib/persistent-list'
+import { at, type List } from '../../lib/persistent-list'
 import { between, countThrough, eventOf } from './event-list'
-import { isMilestone } from './mark'
-import type { TimelineMark } from './mark'
+import { isMilestone, type TimelineMark } from './mark'
 import type { Timeline, EventTime } from './timeline-data'
 
 /** The first milestone after an event, or null. */

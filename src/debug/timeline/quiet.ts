@@ -1,5 +1,4 @@
-import { at } from '../../lib/persistent-list'
-import type { List } from '../../lib/persistent-list'
+import { at, type List } from '../../lib/persistent-list'
 import { addBounded, countThrough, lastOf } from './event-list'
 import type { Quiet, Timeline } from './timeline-data'
 

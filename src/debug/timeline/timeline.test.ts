@@ -1,9 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
-import { at, slice } from '../../lib/persistent-list'
-import type { List } from '../../lib/persistent-list'
-import { allRules, logIndex, micros } from '../../raft/index'
-import type { ServerId } from '../../raft/index'
+import { at, slice, type List } from '../../lib/persistent-list'
+import { allRules, logIndex, micros, type ServerId } from '../../raft/index'
 import type { ServerDecision } from '../../server/step'
 import { s1, s2, s3 } from '../../server/testing/servers'
 import { quietly } from '../../world/applied'

@@ -1,7 +1,12 @@
 import type { Knowledge } from '../../judge/knowledge'
 import type { Message, SendEvent, Sent, TraceEvent } from '../../judge/trace'
-import { unobserved } from './trace-run'
-import type { Content, ObservedServer, TraceMessage, TraceStep } from './trace-run'
+import {
+  unobserved,
+  type Content,
+  type ObservedServer,
+  type TraceMessage,
+  type TraceStep,
+} from './trace-run'
 import { clip } from './trace-words'
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] }

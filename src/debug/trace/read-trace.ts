@@ -1,16 +1,13 @@
 import { grouped } from '../../explain/words'
 import { TraceJudge } from '../../judge/judge'
-import { parseMapping } from '../../judge/mapping'
-import type { Mapping } from '../../judge/mapping'
+import { parseMapping, type Mapping } from '../../judge/mapping'
 import type { Finding } from '../../judge/verdict'
 import { kindOfInput, wrongInput } from '../../lib/input-kind'
 import { reasonOf } from '../../lib/reason-of'
 import { RequestError } from '../../cluster/cluster'
-import { newObservation, observe } from './observe'
-import type { Observation } from './observe'
+import { newObservation, observe, type Observation } from './observe'
 import { TraceClients } from './trace-clients'
-import { lineOf } from './trace-run'
-import type { TraceRun } from './trace-run'
+import { lineOf, type TraceRun } from './trace-run'
 
 /** The page keeps every line in memory. The command line doesn't. */
 export const pageLimits = { megabytes: 50, lines: 500_000, servers: 15 }

@@ -1,8 +1,7 @@
 import { append, emptyList } from '../../lib/persistent-list'
 import type { Stretch, TimelineMark } from '../timeline/mark'
 import type { Timeline } from '../timeline/timeline-data'
-import { unobserved } from './trace-run'
-import type { TraceRun } from './trace-run'
+import { unobserved, type TraceRun } from './trace-run'
 
 const listOf = <T>(items: readonly T[]) => append(emptyList<T>(), items)
 

@@ -2,8 +2,8 @@ import {
   clientHistoryFrom,
   foldClients,
   historyUntil,
+  type ClientHistory,
 } from '../../check/linearizability/client-history'
-import type { ClientHistory } from '../../check/linearizability/client-history'
 import type { AnswerCheck } from '../../check/linearizability/wrong-answers'
 import type { RecordedStep } from '../../world/recorded-step'
 import type { World } from '../../world/world'

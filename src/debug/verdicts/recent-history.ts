@@ -1,5 +1,8 @@
-import { clientHistoryFrom, foldClients } from '../../check/linearizability/client-history'
-import type { ClientHistory } from '../../check/linearizability/client-history'
+import {
+  clientHistoryFrom,
+  foldClients,
+  type ClientHistory,
+} from '../../check/linearizability/client-history'
 import { afterMs } from '../../cluster/task-queue'
 import { at } from '../../lib/persistent-list'
 import { newWorld } from '../../world/new-world'

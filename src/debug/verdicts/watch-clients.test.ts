@@ -10,8 +10,7 @@ import type { Request } from '../../world/request'
 import type { Debugger } from '../debugger'
 import { openDebugger } from '../open-debugger'
 import { firstCommits } from '../testing/shared-runs'
-import { watchClients } from './watch-clients'
-import type { ClientVerdict } from './watch-clients'
+import { watchClients, type ClientVerdict } from './watch-clients'
 
 type Ports = Parameters<typeof watchClients>[0]
 

@@ -1,6 +1,5 @@
 import { requestsOf } from '../../check/linearizability/client-history'
-import { flatHistory } from '../../check/linearizability/history'
-import type { HistoryOperation } from '../../check/linearizability/history'
+import { flatHistory, type HistoryOperation } from '../../check/linearizability/history'
 import type { AnswerCheck } from '../../check/linearizability/wrong-answers'
 import { afterMs } from '../../cluster/task-queue'
 import { reasonOf } from '../../lib/reason-of'
@@ -8,8 +7,15 @@ import { newWorld } from '../../world/new-world'
 import type { World } from '../../world/world'
 import type { Branch, Debugger } from '../debugger'
 import { firstEventOf } from '../recording/shared-run'
-import { addStep, newWindow, nothingWrong, resultOf, windowsUntil } from './history-windows'
-import type { HistoryWindow, HistoryWindows } from './history-windows'
+import {
+  addStep,
+  newWindow,
+  nothingWrong,
+  resultOf,
+  windowsUntil,
+  type HistoryWindow,
+  type HistoryWindows,
+} from './history-windows'
 
 /** Whether the answers to clients in the branch that is shown are linearizable. */
 export interface ClientVerdict extends AnswerCheck {

@@ -1,5 +1,11 @@
-import { lastIndex, logIndex, termAt } from '../../raft/index'
-import type { AppendEntries, AppendRefusal, Substep } from '../../raft/index'
+import {
+  lastIndex,
+  logIndex,
+  termAt,
+  type AppendEntries,
+  type AppendRefusal,
+  type Substep,
+} from '../../raft/index'
 import { termInForce } from './figure-2-terms'
 import {
   compared,
@@ -11,8 +17,9 @@ import {
   switchedOff,
   decisionIn,
   indexes,
+  type RuleBox,
+  type RuleLine,
 } from './rule-box'
-import type { RuleBox, RuleLine } from './rule-box'
 
 const lines = [
   printed('AppendEntries 1', '1. A message whose term is below currentTerm is refused', '§5.1'),

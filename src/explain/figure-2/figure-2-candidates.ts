@@ -1,5 +1,11 @@
-import { currentConfiguration, isJoint, lastPosition } from '../../raft/index'
-import type { PreVoteResponse, RequestVoteResponse, Substep } from '../../raft/index'
+import {
+  currentConfiguration,
+  isJoint,
+  lastPosition,
+  type PreVoteResponse,
+  type RequestVoteResponse,
+  type Substep,
+} from '../../raft/index'
 import { neededWords } from '../election-words'
 import { elapsed } from './figure-2-terms'
 import {
@@ -15,8 +21,9 @@ import {
   ms,
   newTimer,
   place,
+  type RuleBox,
+  type RuleLine,
 } from './rule-box'
-import type { RuleBox, RuleLine } from './rule-box'
 import { roleName } from '../words'
 
 const increments = printed('Candidates 1a', 'A new candidate moves on to the next term', '§5.2')

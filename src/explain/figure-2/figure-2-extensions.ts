@@ -1,5 +1,10 @@
-import { currentConfiguration, isJoint, lastIndex } from '../../raft/index'
-import type { RaftMessage, Substep } from '../../raft/index'
+import {
+  currentConfiguration,
+  isJoint,
+  lastIndex,
+  type RaftMessage,
+  type Substep,
+} from '../../raft/index'
 import { describeAdminRequest, describeConfiguration, describeRefusal } from '../member-words'
 import {
   boxes,
@@ -12,8 +17,9 @@ import {
   decisionIn,
   decisionsIn,
   ms,
+  type RuleBox,
+  type RuleLine,
 } from './rule-box'
-import type { RuleBox, RuleLine } from './rule-box'
 
 const wakes = printed(
   'TimeoutNow',

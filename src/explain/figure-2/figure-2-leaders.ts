@@ -1,10 +1,13 @@
-import { currentConfiguration, isJoint, lastIndex, termAt } from '../../raft/index'
-import type {
-  AppendEntriesResponse,
-  InstallSnapshotResponse,
-  RaftNode,
-  ServerId,
-  Substep,
+import {
+  currentConfiguration,
+  isJoint,
+  lastIndex,
+  termAt,
+  type AppendEntriesResponse,
+  type InstallSnapshotResponse,
+  type RaftNode,
+  type ServerId,
+  type Substep,
 } from '../../raft/index'
 import { neededWords } from '../election-words'
 import {
@@ -19,8 +22,9 @@ import {
   indexes,
   listed,
   messagesIn,
+  type RuleBox,
+  type RuleLine,
 } from './rule-box'
-import type { RuleBox, RuleLine } from './rule-box'
 
 const heartbeats = printed(
   'Leaders 1',

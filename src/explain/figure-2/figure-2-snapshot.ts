@@ -1,5 +1,4 @@
-import { lastIndex, termAt } from '../../raft/index'
-import type { InstallSnapshot, Substep } from '../../raft/index'
+import { lastIndex, termAt, type InstallSnapshot, type Substep } from '../../raft/index'
 import { termInForce } from './figure-2-terms'
 import {
   compared,
@@ -10,8 +9,9 @@ import {
   printed,
   switchedOff,
   decisionIn,
+  type RuleBox,
+  type RuleLine,
 } from './rule-box'
-import type { RuleBox, RuleLine } from './rule-box'
 
 const lines = [
   printed('InstallSnapshot 1', '1. A snapshot sent in a term below currentTerm is refused', '§5.1'),

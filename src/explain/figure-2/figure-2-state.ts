@@ -1,11 +1,19 @@
-import { lastIndex } from '../../raft/index'
-import type { RaftNode } from '../../raft/index'
+import { lastIndex, type RaftNode } from '../../raft/index'
 import type { BootReport } from '../../server/report'
 import type { Server } from '../../server/server'
 import type { ServerDecision } from '../../server/step'
 import type { AppliedRecord } from '../../world/recorded-step'
-import { boxes, compared, done, fails, holds, printed, indexes } from './rule-box'
-import type { RuleBox, RuleLine } from './rule-box'
+import {
+  boxes,
+  compared,
+  done,
+  fails,
+  holds,
+  printed,
+  indexes,
+  type RuleBox,
+  type RuleLine,
+} from './rule-box'
 
 const stable = printed('State 1', 'Term, vote and log reach the disk before an answer leaves', null)
 const applies = printed(

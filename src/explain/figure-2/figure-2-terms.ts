@@ -9,8 +9,9 @@ import {
   decisionIn,
   ms,
   newTimer,
+  type RuleBox,
+  type RuleLine,
 } from './rule-box'
-import type { RuleBox, RuleLine } from './rule-box'
 import { roleName } from '../words'
 
 /** The rules that apply to every message first (Figure 2, Rules for Servers, All Servers). */

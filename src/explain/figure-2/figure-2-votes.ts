@@ -1,5 +1,10 @@
-import { lastPosition } from '../../raft/index'
-import type { RequestVote, Substep, PreVote, VoteRefusal } from '../../raft/index'
+import {
+  lastPosition,
+  type RequestVote,
+  type Substep,
+  type PreVote,
+  type VoteRefusal,
+} from '../../raft/index'
 import { termInForce } from './figure-2-terms'
 import {
   compared,
@@ -11,8 +16,9 @@ import {
   decisionIn,
   ms,
   place,
+  type RuleBox,
+  type RuleLine,
 } from './rule-box'
-import type { RuleBox, RuleLine } from './rule-box'
 
 const leaderHeard = printed(
   'RequestVote 0',

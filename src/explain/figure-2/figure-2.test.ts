@@ -1,10 +1,17 @@
 import { describe, expect, it } from 'vitest'
 
 import { set } from '../../lib/persistent-map'
-import { configurationOf, fromMs, logIndex, micros, snapshotOf, term } from '../../raft/index'
-import type { InstallSnapshot, PreVote } from '../../raft/index'
-import { messageId } from '../../server/messages'
-import type { Message } from '../../server/messages'
+import {
+  configurationOf,
+  fromMs,
+  logIndex,
+  micros,
+  snapshotOf,
+  term,
+  type InstallSnapshot,
+  type PreVote,
+} from '../../raft/index'
+import { messageId, type Message } from '../../server/messages'
 import type { RecordedInput } from '../../server/report'
 import type { Server } from '../../server/server'
 import {

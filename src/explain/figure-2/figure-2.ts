@@ -1,5 +1,4 @@
-import { substepsOf } from '../../raft/index'
-import type { RaftMessage, Substep } from '../../raft/index'
+import { substepsOf, type RaftMessage, type Substep } from '../../raft/index'
 import type { StepReport } from '../../server/report'
 import type { Server } from '../../server/server'
 import type { Input } from '../../server/step'
@@ -20,8 +19,7 @@ import { installSnapshot } from './figure-2-snapshot'
 import { aroundRaft, startsUp } from './figure-2-state'
 import { allServers, followerAnswers, followerTimesOut, timerForNothing } from './figure-2-terms'
 import { preVote, requestVote } from './figure-2-votes'
-import { boxes } from './rule-box'
-import type { RuleBox } from './rule-box'
+import { boxes, type RuleBox } from './rule-box'
 
 export type { RuleBox } from './rule-box'
 

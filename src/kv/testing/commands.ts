@@ -1,9 +1,14 @@
 import fc from 'fast-check'
 
-import { fieldsOf, operationTypes } from '../operation'
-import type { Command, Operation, OperationCommand, RegisterCommand } from '../operation'
-import { applyCommand, emptyStore, withSessions } from '../store'
-import type { Store } from '../store'
+import {
+  fieldsOf,
+  operationTypes,
+  type Command,
+  type Operation,
+  type OperationCommand,
+  type RegisterCommand,
+} from '../operation'
+import { applyCommand, emptyStore, withSessions, type Store } from '../store'
 
 /** Few keys, clients and serial numbers, so that commands often share them. */
 const key = fc.constantFrom('x', 'y', 'a key', '__proto__', 'ключ')

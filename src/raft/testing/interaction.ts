@@ -1,13 +1,10 @@
-import { configurationOf, emptyConfiguration, isVoter } from '../configuration'
-import type { Configuration } from '../configuration'
-import { fromMs, logIndex, micros, serverId, term } from '../ids'
-import type { ServerId } from '../ids'
+import { configurationOf, emptyConfiguration, isVoter, type Configuration } from '../configuration'
+import { fromMs, logIndex, micros, serverId, term, type ServerId } from '../ids'
 import type { RaftMessage } from '../messages'
 import type { Progress, RaftNode } from '../node'
 import type { RaftOptions } from '../options'
 import { currentConfiguration } from '../transition'
-import { createTestCluster } from './cluster'
-import type { TestCluster } from './cluster'
+import { createTestCluster, type TestCluster } from './cluster'
 import {
   addServer,
   changeVoters,

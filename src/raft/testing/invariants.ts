@@ -1,9 +1,7 @@
-import { logIndex } from '../ids'
-import type { LogIndex, ServerId, Term } from '../ids'
+import { logIndex, type LogIndex, type ServerId, type Term } from '../ids'
 import { entriesBetween, firstIndex, lastIndex, termAt } from '../log'
 import type { RaftNode } from '../node'
-import { wordOf } from './cluster'
-import type { TestCluster } from './cluster'
+import { wordOf, type TestCluster } from './cluster'
 
 /** Everything seen during a run so far. Some invariants compare the present with the past. */
 export interface Seen {

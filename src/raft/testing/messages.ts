@@ -1,5 +1,4 @@
-import { logIndex, serverId, term } from '../ids'
-import type { ServerId } from '../ids'
+import { logIndex, serverId, term, type ServerId } from '../ids'
 import type { Entry } from '../log'
 import type {
   AppendEntries,

@@ -1,19 +1,21 @@
 import { randomFrom } from '../../lib/random'
-import { configurationOf, votersOf } from '../configuration'
-import type { Configuration } from '../configuration'
-import { fromMs, logIndex, micros, serverId, term } from '../ids'
-import type { ServerId } from '../ids'
-import { emptyLog, entriesBetween, firstIndex, lastIndex, logAfter } from '../log'
-import type { Log, Entry } from '../log'
+import { configurationOf, votersOf, type Configuration } from '../configuration'
+import { fromMs, logIndex, micros, serverId, term, type ServerId } from '../ids'
+import {
+  emptyLog,
+  entriesBetween,
+  firstIndex,
+  lastIndex,
+  logAfter,
+  type Log,
+  type Entry,
+} from '../log'
 import type { RaftMessage } from '../messages'
 import type { Leader, Progress, RaftNode } from '../node'
-import { defaultRaftOptions } from '../options'
-import type { RaftOptions } from '../options'
-import { allRules } from '../rules'
-import type { Rules } from '../rules'
+import { defaultRaftOptions, type RaftOptions } from '../options'
+import { allRules, type Rules } from '../rules'
 import { snapshotOf } from '../snapshot'
-import { bootRaft, stepRaft } from '../step'
-import type { RaftInput, RaftStep } from '../step'
+import { bootRaft, stepRaft, type RaftInput, type RaftStep } from '../step'
 import { currentConfiguration } from '../transition'
 import { entriesOf } from './entries'
 import { voteFrom } from './messages'

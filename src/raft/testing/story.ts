@@ -1,16 +1,12 @@
-import { drawInteger } from '../../lib/random'
-import type { RandomState } from '../../lib/random'
+import { drawInteger, type RandomState } from '../../lib/random'
 import { emptyConfiguration, members } from '../configuration'
-import { fromMs, logIndex, micros } from '../ids'
-import type { ServerId } from '../ids'
+import { fromMs, logIndex, micros, type ServerId } from '../ids'
 import { lastIndex } from '../log'
 import type { RaftOptions } from '../options'
 import type { Rules } from '../rules'
 import { currentConfiguration } from '../transition'
-import { createTestCluster } from './cluster'
-import type { TestCluster } from './cluster'
-import { brokenInvariant, nothingSeen } from './invariants'
-import type { Seen } from './invariants'
+import { createTestCluster, type TestCluster } from './cluster'
+import { brokenInvariant, nothingSeen, type Seen } from './invariants'
 import {
   addServer,
   changeVoters,

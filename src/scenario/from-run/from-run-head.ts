@@ -10,8 +10,10 @@ import {
   logIndex,
   serverId,
   term,
+  type Entry,
+  type Log,
+  type ServerId,
 } from '../../raft/index'
-import type { Entry, Log, ServerId } from '../../raft/index'
 import { linkKey } from '../../server/links'
 import type { ServerSlot, World } from '../../world/world'
 import type { LogTerm, NodeSetting, Statement } from '../language/syntax'

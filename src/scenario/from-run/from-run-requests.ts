@@ -1,5 +1,4 @@
-import { withTexts } from '../../kv/operation'
-import type { Operation } from '../../kv/operation'
+import { withTexts, type Operation } from '../../kv/operation'
 import type { ReadMode, ServerId } from '../../raft/index'
 import { addressOf } from '../../server/messages'
 import type { RecordedStep } from '../../world/recorded-step'

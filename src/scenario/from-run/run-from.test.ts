@@ -7,8 +7,14 @@ import { defaultClientOptions } from '../../client/client'
 import type { RecordedStep } from '../../cluster/cluster'
 import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
 import { queueOf } from '../../cluster/paused'
-import { allRules, defaultRaftOptions, fromMs, optionList, serverId } from '../../raft/index'
-import type { ServerId } from '../../raft/index'
+import {
+  allRules,
+  defaultRaftOptions,
+  fromMs,
+  optionList,
+  serverId,
+  type ServerId,
+} from '../../raft/index'
 import { defaultLinks } from '../../server/links'
 import { clientId } from '../../server/messages'
 import { drawPlan } from '../../sim/draw-plan'

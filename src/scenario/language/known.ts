@@ -1,5 +1,4 @@
-import { emptyMap } from '../../lib/persistent-map'
-import type { PersistentMap } from '../../lib/persistent-map'
+import { emptyMap, type PersistentMap } from '../../lib/persistent-map'
 import type { ServerId } from '../../raft/index'
 
 /**

@@ -1,6 +1,10 @@
 import { allRules, optionList } from '../../raft/index'
-import { clusterFields, serverFieldNames, serverFields } from '../../world/predicate/state-fields'
-import type { FieldKind } from '../../world/predicate/state-fields'
+import {
+  clusterFields,
+  serverFieldNames,
+  serverFields,
+  type FieldKind,
+} from '../../world/predicate/state-fields'
 import {
   changeOutcomes,
   failureReasons,

@@ -1,8 +1,16 @@
 import { invisible } from '../../lib/find-name'
 import { optionAliases } from './options'
 import { messageAliases } from './pattern'
-import { columnAt, lineOfWords, part, split, textKeywords, textLine } from './words'
-import type { TextLine, Word } from './words'
+import {
+  columnAt,
+  lineOfWords,
+  part,
+  split,
+  textKeywords,
+  textLine,
+  type TextLine,
+  type Word,
+} from './words'
 
 /** Other words for keywords. */
 export const keywordAliases: Readonly<Record<string, string>> = {

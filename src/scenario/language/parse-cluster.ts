@@ -25,12 +25,11 @@ import {
   takeAs,
   takeSettings,
   unknownWord,
+  type Reader,
+  type Reading,
 } from './reading'
-import type { Reader, Reading } from './reading'
-import { wordFaults } from './syntax'
-import type { DiskFault, Statement } from './syntax'
-import { shown, split, splitOnce } from './words'
-import type { Word } from './words'
+import { wordFaults, type DiskFault, type Statement } from './syntax'
+import { shown, split, splitOnce, type Word } from './words'
 
 /** `cluster S1 S2 S3`, `spare S4 S5`: introduce the servers that other lines name. */
 export function parseServers(reading: Reading, type: 'cluster' | 'spare'): Statement | undefined {

@@ -16,10 +16,11 @@ import {
   otherCheckerNames,
   roleWords,
   transferOutcomes,
+  type Expectation,
+  type StateKey,
+  type ValueKind,
 } from './expectation'
-import type { Expectation, StateKey, ValueKind } from './expectation'
-import { isFirstReport, mayBeStored } from './known'
-import type { Known } from './known'
+import { isFirstReport, mayBeStored, type Known } from './known'
 import { readName } from './parse-request'
 import { printPattern } from './print'
 import {
@@ -48,11 +49,11 @@ import {
   skipRest,
   takeAllAs,
   unknownWord,
+  type Reader,
+  type Reading,
 } from './reading'
-import type { Reader, Reading } from './reading'
 import type { Statement } from './syntax'
-import { part, splitOnce } from './words'
-import type { Word } from './words'
+import { part, splitOnce, type Word } from './words'
 
 /** `expect S1.role=leader op.A=ok violation=none` */
 export function parseExpect(reading: Reading): Statement | undefined {

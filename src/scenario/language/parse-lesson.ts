@@ -6,11 +6,19 @@ import { clusterFieldNames, serverFieldSpellings } from '../../world/predicate/s
 import { readStateKey } from './parse-expect'
 import { messageAliases, messageCodes } from './pattern'
 import { arrow, readMessageCode, readPair, readServer, wholeFrom } from './readers'
-import { blame, expected, hasMore, offer, skipRest, take, takeAs } from './reading'
-import type { Reader, Reading } from './reading'
+import {
+  blame,
+  expected,
+  hasMore,
+  offer,
+  skipRest,
+  take,
+  takeAs,
+  type Reader,
+  type Reading,
+} from './reading'
 import type { Statement, Target } from './syntax'
-import { part } from './words'
-import type { Word } from './words'
+import { part, type Word } from './words'
 
 /** `title "Split vote"` */
 export function parseText(

@@ -1,14 +1,21 @@
 import { defaultClientOptions } from '../../client/client'
-import { fieldsOf, operationTypes } from '../../kv/operation'
-import type { FieldKind } from '../../kv/operation'
+import { fieldsOf, operationTypes, type FieldKind } from '../../kv/operation'
 import { spellings } from '../../kv/spelling'
 import { get, set } from '../../lib/persistent-map'
 import { isFreeName } from '../../world/bounds'
 import { oneOf, readAddress, readKey, readValue, wholeFrom, written } from './readers'
-import { blame, expected, offer, settingOf, take, takeAs, takeSettings } from './reading'
-import type { Reader, Reading } from './reading'
-import { clientOf, readModes } from './syntax'
-import type { Statement, WriteOperation } from './syntax'
+import {
+  blame,
+  expected,
+  offer,
+  settingOf,
+  take,
+  takeAs,
+  takeSettings,
+  type Reader,
+  type Reading,
+} from './reading'
+import { clientOf, readModes, type Statement, type WriteOperation } from './syntax'
 import { splitOnce } from './words'
 
 /** The words that begin a write, and what each writes. */

@@ -20,12 +20,12 @@ import {
   settingOf,
   take,
   takeSettings,
+  type Reader,
+  type Reading,
+  type SettingReaders,
 } from './reading'
-import type { Reader, Reading, SettingReaders } from './reading'
-import { initialServer } from './syntax'
-import type { LogTerm, NodeSetting, Statement } from './syntax'
-import { part, splitOnce } from './words'
-import type { Word } from './words'
+import { initialServer, type LogTerm, type NodeSetting, type Statement } from './syntax'
+import { part, splitOnce, type Word } from './words'
 
 /** `node S1 role=leader term=2 vote=S1 log=1,1:x~3 commit=1` */
 export function parseNode(reading: Reading): Statement | undefined {

@@ -1,7 +1,6 @@
 import { nearWord } from '../../lib/near-word'
 import { fitsUtf8 } from '../../lib/utf8'
-import { advance, isFirstReport, misplaced, nothingKnown } from './known'
-import type { Known } from './known'
+import { advance, isFirstReport, misplaced, nothingKnown, type Known } from './known'
 import { keywordAliases, keywordOf, normalizeLine } from './normalize'
 import {
   parseAdd,
@@ -27,12 +26,29 @@ import {
 } from './parse-request'
 import { parseNode, parseOptions } from './parse-settings'
 import { durationUpTo, readPair, readSeconds, readServer, takePattern, wholeFrom } from './readers'
-import { blame, expected, hasMore, offer, take, takeAllAs, takeAs, unknownWord } from './reading'
-import type { Reading, ScenarioError } from './reading'
-import { memberVerbs, messageVerbs, serverVerbs } from './syntax'
-import type { MemberVerb, Scenario, ScenarioLine, ServerVerb, Statement } from './syntax'
-import { limits, linesOf, textLine } from './words'
-import type { TextLine } from './words'
+import {
+  blame,
+  expected,
+  hasMore,
+  offer,
+  take,
+  takeAllAs,
+  takeAs,
+  unknownWord,
+  type Reading,
+  type ScenarioError,
+} from './reading'
+import {
+  memberVerbs,
+  messageVerbs,
+  serverVerbs,
+  type MemberVerb,
+  type Scenario,
+  type ScenarioLine,
+  type ServerVerb,
+  type Statement,
+} from './syntax'
+import { limits, linesOf, textLine, type TextLine } from './words'
 
 export type Parsed =
   | { readonly type: 'ok'; readonly scenario: Scenario }

@@ -1,10 +1,15 @@
 import { isKey, isValue } from '../../kv/operation'
 import { findName } from '../../lib/find-name'
-import { micros, serverId } from '../../raft/index'
-import type { Micros, ServerId } from '../../raft/index'
+import { micros, serverId, type Micros, type ServerId } from '../../raft/index'
 import { isFirstReport } from './known'
-import { messageAliases, messageCodes } from './pattern'
-import type { Link, MessageCode, Pattern, Servers } from './pattern'
+import {
+  messageAliases,
+  messageCodes,
+  type Link,
+  type MessageCode,
+  type Pattern,
+  type Servers,
+} from './pattern'
 import {
   blame,
   expected,
@@ -15,10 +20,10 @@ import {
   takeAs,
   takeSettings,
   unknownWord,
+  type Reader,
+  type Reading,
 } from './reading'
-import type { Reader, Reading } from './reading'
-import { part, split, splitOnce } from './words'
-import type { Word } from './words'
+import { part, split, splitOnce, type Word } from './words'
 
 /** Any valid server name, whether the scenario has that server or not. */
 export const readServerName: Reader<ServerId> = (reading, word) => {

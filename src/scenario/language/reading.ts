@@ -1,8 +1,7 @@
 import { findName } from '../../lib/find-name'
 import { nearWord } from '../../lib/near-word'
 import type { Known } from './known'
-import { columnAt, part, shown, splitOnce } from './words'
-import type { TextLine, Word } from './words'
+import { columnAt, part, shown, splitOnce, type TextLine, type Word } from './words'
 
 /** An error in a text: its place, and what was expected there. Lines and columns begin at 1. */
 export interface ScenarioError {

@@ -1,8 +1,13 @@
 import { describe, expect, it } from 'vitest'
 
 import { serverId } from '../../raft/index'
-import { clientOf, expectationColumn, initialServer } from './syntax'
-import type { ScenarioLine, Statement } from './syntax'
+import {
+  clientOf,
+  expectationColumn,
+  initialServer,
+  type ScenarioLine,
+  type Statement,
+} from './syntax'
 import { defaultScenarioOptions, withOptions } from './options'
 import { parseScenario } from './parse'
 import { isMatch, linksAmong } from './pattern'

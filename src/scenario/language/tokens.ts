@@ -2,8 +2,7 @@ import { keywordOf } from './normalize'
 import { statementParsers, typedLine } from './parse'
 import { messageAliases, messageCodes } from './pattern'
 import { messageVerbs } from './syntax'
-import { columnAt } from './words'
-import type { Word } from './words'
+import { columnAt, type Word } from './words'
 
 /** A part of a line that an editor shows in a colour of its own. `from` and `to` count from 0. */
 export interface Token {

@@ -10,8 +10,7 @@ import {
   progressName,
   readLesson,
 } from './course'
-import { answerWords } from './lesson'
-import type { Lesson, Question } from './lesson'
+import { answerWords, type Lesson, type Question } from './lesson'
 import { sourceLinks } from './source-links'
 
 const course = lessonFiles.map(readLesson)

@@ -1,7 +1,5 @@
-import { practiceName, practiceOf, practiceText } from '../practice/practice'
-import type { Practice } from '../practice/practice'
-import { parseLesson } from './lesson'
-import type { Lesson } from './lesson'
+import { practiceName, practiceOf, practiceText, type Practice } from '../practice/practice'
+import { parseLesson, type Lesson } from './lesson'
 
 /** A lesson or puzzle that comes with the page. */
 export interface LessonFile {

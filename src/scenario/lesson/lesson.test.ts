@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import { lessons } from '../testing/scenario-files'
-import { parseLesson } from './lesson'
-import type { Lesson } from './lesson'
+import { parseLesson, type Lesson } from './lesson'
 
 function lessonIn(text: string): Lesson {
   const lesson = parseLesson(text)

@@ -7,8 +7,15 @@ import { parsePredicate } from '../../world/predicate/predicate-parse'
 import { parseScenario } from '../language/parse'
 import { nameOfCode } from '../language/pattern'
 import type { ScenarioError } from '../language/reading'
-import { defaultInitialServer, initialServer } from '../language/syntax'
-import type { InitialServer, Scenario, ScenarioLine, Statement, Target } from '../language/syntax'
+import {
+  defaultInitialServer,
+  initialServer,
+  type InitialServer,
+  type Scenario,
+  type ScenarioLine,
+  type Statement,
+  type Target,
+} from '../language/syntax'
 
 /** A scenario with words in it: what the learner reads, is asked, and sees between the sentences. */
 export interface Lesson extends LessonHead {

@@ -1,6 +1,5 @@
 import type { RaftNode, ServerId } from '../../raft/index'
-import { listOf } from './exercise'
-import type { Choice, Exercise, Random } from './exercise'
+import { listOf, type Choice, type Exercise, type Random } from './exercise'
 import { fiveServers, randomHistory, redeclare } from './random-history'
 import {
   declareCluster,
@@ -11,8 +10,8 @@ import {
   route,
   timeout,
   write,
+  type ScriptedCluster,
 } from './scripted-cluster'
-import type { ScriptedCluster } from './scripted-cluster'
 
 /** How many servers grant a vote? Only terms and earlier votes matter. */
 export function voteExercise(random: Random, variant: number): Exercise | null {

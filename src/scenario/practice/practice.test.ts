@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import { queueOf } from '../../cluster/paused'
-import { entriesBetween, firstIndex, lastIndex } from '../../raft/index'
-import type { RaftNode } from '../../raft/index'
+import { entriesBetween, firstIndex, lastIndex, type RaftNode } from '../../raft/index'
 import type { World } from '../../world/world'
 import { readLesson } from '../lesson/course'
 import { answerWords } from '../lesson/lesson'

@@ -1,7 +1,6 @@
 import { seedOf } from '../../lib/seed-of'
 import { electionExercise, logsExercise, voteExercise } from './election-exercises'
-import { createRandom } from './exercise'
-import type { Exercise, ExerciseGenerator } from './exercise'
+import { createRandom, type Exercise, type ExerciseGenerator } from './exercise'
 import { appendExercise, commitExercise, majorityExercise } from './replication-exercises'
 
 /** One generated question. `mixed` goes through the other kinds in turn. */

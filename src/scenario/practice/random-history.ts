@@ -8,8 +8,8 @@ import {
   route,
   serverIds,
   write,
+  type ScriptedCluster,
 } from './scripted-cluster'
-import type { ScriptedCluster } from './scripted-cluster'
 
 export const fiveServers = serverIds(5)
 

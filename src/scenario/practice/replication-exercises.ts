@@ -1,7 +1,6 @@
 import type { AppendEntries } from '../../raft/index'
 import { majorityOf } from '../../world/queries'
-import { listOf } from './exercise'
-import type { Exercise, Random } from './exercise'
+import { listOf, type Exercise, type Random } from './exercise'
 import { fiveServers, randomHistory, redeclare } from './random-history'
 import {
   declareCluster,
@@ -12,8 +11,8 @@ import {
   route,
   serverIds,
   write,
+  type ScriptedCluster,
 } from './scripted-cluster'
-import type { ScriptedCluster } from './scripted-cluster'
 
 /** How many crashed servers must come back before a write is committed? */
 export function majorityExercise(random: Random, variant: number): Exercise | null {

@@ -1,5 +1,15 @@
-import { entriesBetween, firstIndex, lastIndex, micros, serverId, stepRaft } from '../../raft/index'
-import type { RaftInput, RaftMessage, RaftNode, ServerId } from '../../raft/index'
+import {
+  entriesBetween,
+  firstIndex,
+  lastIndex,
+  micros,
+  serverId,
+  stepRaft,
+  type RaftInput,
+  type RaftMessage,
+  type RaftNode,
+  type ServerId,
+} from '../../raft/index'
 import { defaultScenarioOptions } from '../language/options'
 import { parseScenario } from '../language/parse'
 import { firstWorld } from '../run/first-world'

@@ -1,7 +1,6 @@
 import { encodeCommand } from '../../kv/command'
 import { encodeStore } from '../../kv/snapshot'
-import { emptyStore, withSessions } from '../../kv/store'
-import type { Store } from '../../kv/store'
+import { emptyStore, withSessions, type Store } from '../../kv/store'
 import { seedOf } from '../../lib/seed-of'
 import { version } from '../../lib/version'
 import {
@@ -13,8 +12,13 @@ import {
   micros,
   snapshotOf,
   term,
+  type Entry,
+  type Leader,
+  type Progress,
+  type RaftNode,
+  type Role,
+  type ServerId,
 } from '../../raft/index'
-import type { Entry, Leader, Progress, RaftNode, Role, ServerId } from '../../raft/index'
 import { bootServer } from '../../server/boot'
 import type { Disk } from '../../server/disk'
 import { executeEntries } from '../../server/execute'
@@ -24,10 +28,16 @@ import { formatDefaults } from '../../world/format-defaults'
 import { newSlot, newWorld } from '../../world/new-world'
 import type { RunHeader } from '../../world/record'
 import type { ServerSlot, World } from '../../world/world'
-import { clientOf, defaultInitialServer, initialServer, learner } from '../language/syntax'
-import type { InitialServer, LogTerm, Scenario } from '../language/syntax'
-import { defaultScenarioOptions } from '../language/options'
-import type { ScenarioOptions } from '../language/options'
+import {
+  clientOf,
+  defaultInitialServer,
+  initialServer,
+  learner,
+  type InitialServer,
+  type LogTerm,
+  type Scenario,
+} from '../language/syntax'
+import { defaultScenarioOptions, type ScenarioOptions } from '../language/options'
 
 /**
  * The world that the lines before `ready` declare. Committed entries are applied. A declared leader

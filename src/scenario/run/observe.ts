@@ -7,14 +7,13 @@ import {
   orderings,
   serverFields,
   whyMissing,
+  type ServerFieldName,
 } from '../../world/predicate/state-fields'
-import type { ServerFieldName } from '../../world/predicate/state-fields'
 import type { InFlight, ServerSlot, World } from '../../world/world'
 import type { Expectation, OperationResult, StateKey, ValueKind } from '../language/expectation'
 import { mayBeMissing } from '../language/parse-expect'
 import { chosenBy } from '../language/pattern'
-import { outcomeOf } from './operations'
-import type { ScenarioOperation } from './operations'
+import { outcomeOf, type ScenarioOperation } from './operations'
 import { roleName } from '../../explain/words'
 
 /** What expectations are compared with, besides the world. */

@@ -11,8 +11,7 @@ import type { ClientResponse } from '../../server/messages'
 import type { ServerDecision } from '../../server/step'
 import type { World } from '../../world/world'
 import type { Observed } from './observe'
-import { forgottenBy, settled } from './operations'
-import type { ScenarioOperation } from './operations'
+import { forgottenBy, settled, type ScenarioOperation } from './operations'
 
 export type AnswerKind = 'conf' | 'transfer'
 

@@ -6,8 +6,7 @@ import type { DiskFault, SingleDiskFault } from '../../server/disk-fault'
 import { nextEvents, whyNotDelivered } from '../../world/next-events'
 import type { Request } from '../../world/request'
 import type { InFlight, World } from '../../world/world'
-import { chosenBy, codeOf, linksAmong } from '../language/pattern'
-import type { Pattern } from '../language/pattern'
+import { chosenBy, codeOf, linksAmong, type Pattern } from '../language/pattern'
 import type { LessonStatement, MembersStatement, Statement } from '../language/syntax'
 
 /** A line that changes the cluster, and needs to know nothing but the world. */

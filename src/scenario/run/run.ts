@@ -1,22 +1,34 @@
-import { RequestError } from '../../cluster/cluster'
-import type { Cluster, ClusterEvent, RecordedStep } from '../../cluster/cluster'
+import {
+  RequestError,
+  type Cluster,
+  type ClusterEvent,
+  type RecordedStep,
+} from '../../cluster/cluster'
 import { optionsConflict } from '../../cluster/reload/settings'
 import { queueOf } from '../../cluster/paused'
 import type { Request } from '../../world/request'
 import type { World } from '../../world/world'
-import { defaultScenarioOptions, withOptions } from '../language/options'
-import type { OptionSetting, ScenarioOptions } from '../language/options'
+import {
+  defaultScenarioOptions,
+  withOptions,
+  type OptionSetting,
+  type ScenarioOptions,
+} from '../language/options'
 import type { Expectation } from '../language/expectation'
-import { clientOf, expectationColumn } from '../language/syntax'
-import type { Read, Scenario, ScenarioLine, Statement, Write } from '../language/syntax'
+import {
+  clientOf,
+  expectationColumn,
+  type Read,
+  type Scenario,
+  type ScenarioLine,
+  type Statement,
+  type Write,
+} from '../language/syntax'
 import { firstWorld } from './first-world'
-import { createObserver } from './observer'
-import type { AnswerKind, Observer } from './observer'
-import { complaintAbout, seenFor } from './observe'
-import type { Observed } from './observe'
+import { createObserver, type AnswerKind, type Observer } from './observer'
+import { complaintAbout, seenFor, type Observed } from './observe'
 import { act, membersRequest } from './run-action'
-import { transcriptOf } from './transcript'
-import type { TranscriptLine } from './transcript'
+import { transcriptOf, type TranscriptLine } from './transcript'
 
 /** The result of a scenario. */
 export interface ScenarioRun {

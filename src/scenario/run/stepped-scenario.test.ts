@@ -4,8 +4,7 @@ import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
 import { patiently } from '../../lib/testing/patiently'
 import { parseScenario } from '../language/parse'
 import { scenarioHeader } from './first-world'
-import { startSteppedScenario } from './stepped-scenario'
-import type { SteppedState } from './stepped-scenario'
+import { startSteppedScenario, type SteppedState } from './stepped-scenario'
 
 const text = `# A comment
 cluster S1 S2 S3

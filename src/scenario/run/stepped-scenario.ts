@@ -1,7 +1,6 @@
 import type { Cluster } from '../../cluster/cluster'
 import type { ScenarioLine, Scenario } from '../language/syntax'
-import { runScenario } from './run'
-import type { ScenarioFailure } from './run'
+import { runScenario, type ScenarioFailure } from './run'
 
 /** The progress of a scenario. */
 export interface SteppedState {

@@ -9,8 +9,10 @@ import {
   otherCheckerNames,
   roleWords,
   transferOutcomes,
+  type Expectation,
+  type StateKey,
+  type ValueKind,
 } from '../language/expectation'
-import type { Expectation, StateKey, ValueKind } from '../language/expectation'
 import { messageCodes } from '../language/pattern'
 import { printPattern } from '../language/print'
 import { anyKey, anyLink, anyPlainValue } from './any-value'

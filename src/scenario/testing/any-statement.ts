@@ -1,22 +1,24 @@
 import fc from 'fast-check'
 
 import { anyOperationWith } from '../../kv/testing/commands'
-import { logIndex, micros } from '../../raft/index'
-import type { ServerId } from '../../raft/index'
-import { memberVerbs, messageVerbs, readModes, serverVerbs, wordFaults } from '../language/syntax'
-import type {
-  DiskFault,
-  NodeSetting,
-  Read,
-  Statement,
-  Target,
-  Write,
-  WriteOperation,
+import { logIndex, micros, type ServerId } from '../../raft/index'
+import {
+  memberVerbs,
+  messageVerbs,
+  readModes,
+  serverVerbs,
+  wordFaults,
+  type DiskFault,
+  type NodeSetting,
+  type Read,
+  type Statement,
+  type Target,
+  type Write,
+  type WriteOperation,
 } from '../language/syntax'
 import type { OptionSetting } from '../language/options'
 import { anyOptionSetting } from './any-option'
-import { messageCodes } from '../language/pattern'
-import type { Link, Pattern } from '../language/pattern'
+import { messageCodes, type Link, type Pattern } from '../language/pattern'
 import { anyClient, anyKey, anyLink, anyPair, anyPlainValue, anyValue } from './any-value'
 
 const is = <const T>(value: T) => fc.constant(value)

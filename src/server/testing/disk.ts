@@ -1,6 +1,5 @@
 import { append, truncate } from '../../lib/persistent-list'
-import { emptyLog, logAfter, term } from '../../raft/index'
-import type { Log } from '../../raft/index'
+import { emptyLog, logAfter, term, type Log } from '../../raft/index'
 import type { Disk, Persist } from '../disk'
 
 /** Applies a write to a disk, written independently of the real code. null is an empty disk, or no write. */

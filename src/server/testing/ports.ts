@@ -1,5 +1,4 @@
-import { fromMs, micros } from '../../raft/index'
-import type { Micros } from '../../raft/index'
+import { fromMs, micros, type Micros } from '../../raft/index'
 import type { Clock, Storage } from '../ports'
 import { diskOf } from './servers'
 

@@ -13,26 +13,28 @@ import {
   serverId,
   term,
   votersOf,
-} from '../../raft/index'
-import type {
-  AppendEntries,
-  Entry,
-  InstallSnapshot,
-  Log,
-  RaftOptions,
-  ReadMode,
-  RequestVote,
-  Rules,
-  ServerId,
-  Snapshot,
+  type AppendEntries,
+  type Entry,
+  type InstallSnapshot,
+  type Log,
+  type RaftOptions,
+  type ReadMode,
+  type RequestVote,
+  type Rules,
+  type ServerId,
+  type Snapshot,
 } from '../../raft/index'
 import { bootServer } from '../boot'
 import type { Disk, Persist } from '../disk'
-import { clientId } from '../messages'
-import type { ClientOutcome, ClientRead, ClientRequest, Message } from '../messages'
+import {
+  clientId,
+  type ClientOutcome,
+  type ClientRead,
+  type ClientRequest,
+  type Message,
+} from '../messages'
 import type { Server } from '../server'
-import { step } from '../step'
-import type { Input, Step } from '../step'
+import { step, type Input, type Step } from '../step'
 
 /** Servers in typical situations, for the tests of this folder. */
 export const s1 = serverId('S1')

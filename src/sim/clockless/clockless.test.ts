@@ -10,8 +10,7 @@ import { headerOf } from '../simulation'
 import { watchInto } from '../watch'
 import { drawWorld } from './draw-world'
 import { recordingOf } from './recording'
-import { runClockless } from './run'
-import type { ClocklessRun } from './run'
+import { runClockless, type ClocklessRun } from './run'
 import { shrinkClockless } from './shrink'
 
 const runSeed = (seed: number, change: Partial<Rules> = {}) =>

@@ -1,10 +1,14 @@
 import type { Operation } from '../../kv/operation'
-import { createDice } from '../../lib/dice'
-import type { Dice } from '../../lib/dice'
-import { currentConfiguration, runningTimers, serverId } from '../../raft/index'
-import type { AdminRequest, ReadMode, ServerId } from '../../raft/index'
-import { clientId } from '../../server/messages'
-import type { ClientId, Peer } from '../../server/messages'
+import { createDice, type Dice } from '../../lib/dice'
+import {
+  currentConfiguration,
+  runningTimers,
+  serverId,
+  type AdminRequest,
+  type ReadMode,
+  type ServerId,
+} from '../../raft/index'
+import { clientId, type ClientId, type Peer } from '../../server/messages'
 import type { World } from '../../world/world'
 import { leaderOf } from '../target'
 import { drawChangedOptions } from './draw-world'

@@ -1,7 +1,11 @@
-import { createDice } from '../../lib/dice'
-import type { Dice } from '../../lib/dice'
-import { allRules, defaultRaftOptions, serverId } from '../../raft/index'
-import type { RaftOptions, Rules } from '../../raft/index'
+import { createDice, type Dice } from '../../lib/dice'
+import {
+  allRules,
+  defaultRaftOptions,
+  serverId,
+  type RaftOptions,
+  type Rules,
+} from '../../raft/index'
 import { defaultLinks } from '../../server/links'
 import { newWorld } from '../../world/new-world'
 import type { World } from '../../world/world'

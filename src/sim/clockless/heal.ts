@@ -1,13 +1,11 @@
-import { runningTimers } from '../../raft/index'
-import type { ServerId, Timer } from '../../raft/index'
+import { runningTimers, type ServerId, type Timer } from '../../raft/index'
 import type { ClientId } from '../../server/messages'
 import { worldTime } from '../../server/own-clock'
 import type { World } from '../../world/world'
 import { whyNoProgress, whyNotAgreed } from '../liveness'
 import type { Found } from '../oracles'
 import { leaderOf } from '../target'
-import { execute } from './execution'
-import type { Execution } from './execution'
+import { execute, type Execution } from './execution'
 import type { MoveInput } from './moves'
 
 /** A healed cluster needs a few timeouts. These limits only end a run that would never settle. */

@@ -2,8 +2,7 @@ import { defaultRaftOptions } from '../../raft/index'
 import { newWorld } from '../../world/new-world'
 import type { RunHeader } from '../../world/world'
 import type { Move } from './moves'
-import { runClockless } from './run'
-import type { ClocklessRun } from './run'
+import { runClockless, type ClocklessRun } from './run'
 
 /**
  * If only the fields of a server show a failure, tries other futures from that moment until one breaks an

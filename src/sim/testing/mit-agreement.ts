@@ -1,5 +1,4 @@
-import { movedServer } from '../../check/checker'
-import type { FoldedRecord } from '../../check/checker'
+import { movedServer, type FoldedRecord } from '../../check/checker'
 import { get } from '../../lib/persistent-map'
 import type { ServerId } from '../../raft/index'
 import type { ClientId } from '../../server/messages'

@@ -5,8 +5,7 @@ import { get } from '../../lib/persistent-map'
 import type { ServerId } from '../../raft/index'
 import type { ClientId } from '../../server/messages'
 import { leaderOf } from '../target'
-import { createKvCluster } from './mit-kv'
-import type { KvCluster, KvOptions } from './mit-kv'
+import { createKvCluster, type KvCluster, type KvOptions } from './mit-kv'
 
 /** The settings of the test that most key-value tests of the course share. */
 export interface GenericTest extends KvOptions {

@@ -1,7 +1,6 @@
 import { describe, it } from 'vitest'
 
-import { mitNames } from './mit-names'
-import type { Part } from './mit-names'
+import { mitNames, type Part } from './mit-names'
 
 /** A test: its goal, and its code. */
 export type Retold = readonly [asks: string, tell: () => void]

@@ -3,18 +3,22 @@ import { expect } from 'vitest'
 import type { FoldedRecord } from '../../check/checker'
 import { defaultClientOptions } from '../../client/client'
 import { encodeCommand } from '../../kv/command'
-import { createDice } from '../../lib/dice'
-import type { Dice } from '../../lib/dice'
-import { allRules, defaultRaftOptions, entriesBetween, logIndex, serverId } from '../../raft/index'
-import type { LogIndex, RaftOptions, ServerId } from '../../raft/index'
-import { defaultLinkRule, defaultLinks, linkKey } from '../../server/links'
-import type { LinkRule } from '../../server/links'
+import { createDice, type Dice } from '../../lib/dice'
+import {
+  allRules,
+  defaultRaftOptions,
+  entriesBetween,
+  logIndex,
+  serverId,
+  type LogIndex,
+  type RaftOptions,
+  type ServerId,
+} from '../../raft/index'
+import { defaultLinkRule, defaultLinks, linkKey, type LinkRule } from '../../server/links'
 import { clientId } from '../../server/messages'
 import type { Server } from '../../server/server'
-import { createSimulation } from '../simulation'
-import type { Simulation } from '../simulation'
-import { createAgreement } from './mit-agreement'
-import type { Agreement } from './mit-agreement'
+import { createSimulation, type Simulation } from '../simulation'
+import { createAgreement, type Agreement } from './mit-agreement'
 
 export interface MitOptions {
   readonly servers: number

@@ -5,12 +5,26 @@ import { defaultClientOptions } from '../../client/client'
 import { encodeCommand } from '../../kv/command'
 import type { Operation } from '../../kv/operation'
 import { emptyMap } from '../../lib/persistent-map'
-import { allRules, defaultRaftOptions, fromMs, lastPosition, serverId } from '../../raft/index'
-import type { RaftOptions, ReadMode, Rules, ServerId, Timer } from '../../raft/index'
+import {
+  allRules,
+  defaultRaftOptions,
+  fromMs,
+  lastPosition,
+  serverId,
+  type RaftOptions,
+  type ReadMode,
+  type Rules,
+  type ServerId,
+  type Timer,
+} from '../../raft/index'
 import type { DiskFault } from '../../server/disk-fault'
 import { defaultLinks, linkKey } from '../../server/links'
-import { clientId } from '../../server/messages'
-import type { ClientRead, ClientRequest, ClientResponse } from '../../server/messages'
+import {
+  clientId,
+  type ClientRead,
+  type ClientRequest,
+  type ClientResponse,
+} from '../../server/messages'
 import type { ServerSlot, World } from '../../world/world'
 import type { CrashPoint } from '../crash-point'
 import { createSimulation } from '../simulation'

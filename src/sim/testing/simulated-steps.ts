@@ -1,8 +1,7 @@
 import type { Rules, ServerId } from '../../raft/index'
 import type { RecordedStep } from '../../world/recorded-step'
 import { drawPlan } from '../draw-plan'
-import { perform } from '../perform'
-import type { ActionContext } from '../perform'
+import { perform, type ActionContext } from '../perform'
 import { createSimulation } from '../simulation'
 
 /** The run of a seed, including its faults, as recorded steps. */

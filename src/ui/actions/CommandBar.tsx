@@ -1,5 +1,4 @@
-import { useRef, useState } from 'react'
-import type { FormEvent, KeyboardEvent } from 'react'
+import { useRef, useState, type FormEvent, type KeyboardEvent } from 'react'
 
 import { describeResult } from '../../explain/operation-words'
 import { serverId } from '../../raft/index'

@@ -1,10 +1,14 @@
-import { fieldsOf, operationTypes } from '../../kv/operation'
-import type { FieldKind, Operation, OperationType } from '../../kv/operation'
+import {
+  fieldsOf,
+  operationTypes,
+  type FieldKind,
+  type Operation,
+  type OperationType,
+} from '../../kv/operation'
 import { spellings } from '../../kv/spelling'
 import { findName, invisible } from '../../lib/find-name'
 import { nearWord } from '../../lib/near-word'
-import { serverId } from '../../raft/index'
-import type { ReadMode, ServerId } from '../../raft/index'
+import { serverId, type ReadMode, type ServerId } from '../../raft/index'
 
 /** The parsed command, or one sentence that says what is wrong with the line. */
 export type ParsedCommand =

@@ -1,7 +1,6 @@
 import { hasWindows } from '../../cluster/windows/switchboard'
 import type { ServerId } from '../../raft/index'
-import { addNotice, windowsStore } from '../../store/cluster-store'
-import type { ClusterStore } from '../../store/cluster-store'
+import { addNotice, windowsStore, type ClusterStore } from '../../store/cluster-store'
 
 /** How long new windows may take until the page says that there are none. */
 const patienceMs = 15_000

@@ -4,10 +4,8 @@ import { serverId } from '../../raft/index'
 import { messageId } from '../../server/messages'
 import type { Selection } from '../../store/selection-store'
 import { sampleWorld } from '../../world/testing/sample-world'
-import { actions } from './actions'
-import type { Action } from './actions'
-import { actionOf } from './shortcuts'
-import type { Press } from './shortcuts'
+import { actions, type Action } from './actions'
+import { actionOf, type Press } from './shortcuts'
 
 const nowhere: Press = {
   key: ' ',

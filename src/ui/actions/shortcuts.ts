@@ -1,5 +1,4 @@
-import { actions } from './actions'
-import type { Action } from './actions'
+import { actions, type Action } from './actions'
 
 /** A key press, and where the focus was. */
 export interface Press {

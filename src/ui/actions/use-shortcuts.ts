@@ -1,8 +1,7 @@
 import { useEffectEvent, useLayoutEffect } from 'react'
 
 import { isPossible, perform } from './actions'
-import { actionOf } from './shortcuts'
-import type { Press } from './shortcuts'
+import { actionOf, type Press } from './shortcuts'
 import { debugPart, useActionPage } from './use-action-page'
 
 /** What the keys through time do in a lesson. */

@@ -4,10 +4,15 @@ import { between, countThrough } from '../../debug/timeline/event-list'
 import type { Timeline } from '../../debug/timeline/timeline-data'
 import { decodeCommand } from '../../kv/command'
 import type { Operation } from '../../kv/operation'
-import { slice } from '../../lib/persistent-list'
-import type { List } from '../../lib/persistent-list'
-import { entriesBetween, lastIndex, logIndex } from '../../raft/index'
-import type { Log, LogIndex, ServerId } from '../../raft/index'
+import { slice, type List } from '../../lib/persistent-list'
+import {
+  entriesBetween,
+  lastIndex,
+  logIndex,
+  type Log,
+  type LogIndex,
+  type ServerId,
+} from '../../raft/index'
 import { addressOf } from '../../server/messages'
 import { committedLog } from '../../world/committed'
 import { logOf } from '../../world/queries'

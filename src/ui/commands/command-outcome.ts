@@ -2,13 +2,17 @@ import { readWords } from '../../explain/message-fields'
 import { describeOperation, describeResult } from '../../explain/operation-words'
 import { canTalk, whyNoCommit } from '../../explain/why-no-commit'
 import { peerName } from '../../explain/words'
-import { lastIndex } from '../../raft/index'
-import type { LogIndex, ServerId } from '../../raft/index'
+import { lastIndex, type LogIndex, type ServerId } from '../../raft/index'
 import type { Selection } from '../../store/selection-store'
 import { countText, logOf, placedOf } from '../../world/queries'
 import type { World } from '../../world/world'
-import { commandsIn, committedIndexOf } from './command-history'
-import type { CommandEnd, EntryPlace, SentCommand } from './command-history'
+import {
+  commandsIn,
+  committedIndexOf,
+  type CommandEnd,
+  type EntryPlace,
+  type SentCommand,
+} from './command-history'
 
 /** A command as the list shows it. */
 export interface CommandRow extends Outcome {

@@ -4,8 +4,7 @@ import { logRestMs } from '../logs/log-view'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { commandReader } from './command-history'
-import { commandRow } from './command-outcome'
-import type { CommandRow } from './command-outcome'
+import { commandRow, type CommandRow } from './command-outcome'
 
 /** The last commands up to the moment that is shown, newest first. */
 export function useCommandRows(most: number): readonly CommandRow[] {

@@ -10,8 +10,7 @@ import { useRequest } from '../parts/use-request'
 import { Diamond } from './CompareStates'
 import styles from './CompareView.module.css'
 import { countWords, sideOf } from './compare-words'
-import { maxCompared } from './differences'
-import type { ComparedRow } from './differences'
+import { maxCompared, type ComparedRow } from './differences'
 import type { Compared } from './use-comparison'
 
 interface CompareEventsProps {

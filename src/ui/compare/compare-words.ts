@@ -1,8 +1,14 @@
 import { describeEntry } from '../../explain/operation-words'
 import { count } from '../../explain/words'
 import { digest } from '../../lib/digest'
-import { entriesBetween, entryAt, firstIndex, lastIndex, logIndex } from '../../raft/index'
-import type { Log } from '../../raft/index'
+import {
+  entriesBetween,
+  entryAt,
+  firstIndex,
+  lastIndex,
+  logIndex,
+  type Log,
+} from '../../raft/index'
 import type { RecordedStep } from '../../world/recorded-step'
 import type { ComparedRow, Comparison } from './differences'
 import type { ServerDifference } from './differences-state'

@@ -1,6 +1,5 @@
 import { createElement } from 'react'
-import { createRoot } from 'react-dom/client'
-import type { Root } from 'react-dom/client'
+import { createRoot, type Root } from 'react-dom/client'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
 import { patiently } from '../../lib/testing/patiently'
@@ -13,8 +12,7 @@ import { BranchesSection } from '../debugger/BranchesSection'
 import { BranchStrip } from '../debugger/BranchStrip'
 import { CompareView } from './CompareView'
 import '../page/base.css'
-import type { Stores } from '../parts/stores'
-import { StoresContext, openStores } from '../parts/stores'
+import { StoresContext, openStores, type Stores } from '../parts/stores'
 import '../page/tokens.css'
 
 let root: Root

@@ -1,7 +1,6 @@
 import type { RecordedClientInput } from '../../client/report'
 import { get } from '../../lib/persistent-map'
-import { originOf } from '../../server/messages'
-import type { MessageId } from '../../server/messages'
+import { originOf, type MessageId } from '../../server/messages'
 import type { RecordedInput } from '../../server/report'
 import type { RecordedStep } from '../../world/recorded-step'
 import type { InFlight } from '../../world/world'

@@ -1,9 +1,16 @@
 import { commonPrefix } from '../../lib/common-prefix'
 import { digest } from '../../lib/digest'
-import { entries, get } from '../../lib/persistent-map'
-import type { PersistentMap } from '../../lib/persistent-map'
-import { entryAt, firstIndex, lastIndex, logIndex } from '../../raft/index'
-import type { Entry, Log, LogIndex, ServerId } from '../../raft/index'
+import { entries, get, type PersistentMap } from '../../lib/persistent-map'
+import {
+  entryAt,
+  firstIndex,
+  lastIndex,
+  logIndex,
+  type Entry,
+  type Log,
+  type LogIndex,
+  type ServerId,
+} from '../../raft/index'
 import { committedThrough } from '../../world/committed'
 import { diskOf } from '../../world/disk-of'
 import type { ServerSlot, World } from '../../world/world'

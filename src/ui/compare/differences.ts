@@ -1,7 +1,6 @@
 import { assert } from '../../lib/assert'
 import type { RecordedStep } from '../../world/recorded-step'
-import { contentOf } from './differences-content'
-import type { EventContent } from './differences-content'
+import { contentOf, type EventContent } from './differences-content'
 
 /** The comparison of two branches, event by event. */
 export interface Comparison {

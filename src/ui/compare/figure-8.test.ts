@@ -10,8 +10,7 @@ import { scenarioHeader } from '../../scenario/run/first-world'
 import { runScenario } from '../../scenario/run/run'
 import type { RecordedStep } from '../../world/recorded-step'
 import type { World } from '../../world/world'
-import { compare } from './differences'
-import type { ComparedRow } from './differences'
+import { compare, type ComparedRow } from './differences'
 import { stateDifferences } from './differences-state'
 
 /** A run of the file: its first world and all events after it. */

@@ -7,10 +7,8 @@ import type { DebugStore } from '../../store/debug-store'
 import type { ViewState } from '../../store/selection-store'
 import { useStores } from '../parts/stores'
 import { problemText } from '../parts/use-request'
-import { compare, maxCompared } from './differences'
-import type { Comparison } from './differences'
-import { stateDifferences } from './differences-state'
-import type { ServerDifference } from './differences-state'
+import { compare, maxCompared, type Comparison } from './differences'
+import { stateDifferences, type ServerDifference } from './differences-state'
 
 /** Two branches and their comparison up to now. */
 export interface Compared {

@@ -1,7 +1,6 @@
 import { entriesBetween, firstIndex, lastIndex } from '../../raft/index'
 import { courseText, readLesson } from '../../scenario/lesson/course'
-import { answerWords } from '../../scenario/lesson/lesson'
-import type { Question } from '../../scenario/lesson/lesson'
+import { answerWords, type Question } from '../../scenario/lesson/lesson'
 import { practiceName, practiceOf, practiceTitle } from '../../scenario/practice/practice'
 import { lessonMoments } from '../../scenario/run/lesson-moments'
 import { logOf } from '../../world/queries'

@@ -1,7 +1,6 @@
 import { useId, useState } from 'react'
 
-import { splitAtGlossaryWords } from '../../scenario/lesson/glossary'
-import type { GlossaryEntry } from '../../scenario/lesson/glossary'
+import { splitAtGlossaryWords, type GlossaryEntry } from '../../scenario/lesson/glossary'
 import styles from './Glossary.module.css'
 import { Source } from './Source'
 

@@ -1,9 +1,7 @@
-import { useRef, useState } from 'react'
-import type { KeyboardEvent } from 'react'
+import { useRef, useState, type KeyboardEvent } from 'react'
 import { flushSync } from 'react-dom'
 
-import { treeOf } from '../../debug/branches/branch-relations'
-import type { BranchNode } from '../../debug/branches/branch-relations'
+import { treeOf, type BranchNode } from '../../debug/branches/branch-relations'
 import { count } from '../../explain/words'
 import controls from '../parts/Controls.module.css'
 import { Section } from '../parts/Section'

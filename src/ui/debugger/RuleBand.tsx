@@ -1,5 +1,4 @@
-import { ruleRunStore } from '../../store/rule-run-store'
-import type { OpenedRuleRun } from '../../store/rule-run-store'
+import { ruleRunStore, type OpenedRuleRun } from '../../store/rule-run-store'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { useRequest } from '../parts/use-request'

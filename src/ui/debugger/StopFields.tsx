@@ -1,7 +1,12 @@
 import { useId } from 'react'
 
-import { breakpointTypes, fieldsOf, titleOf } from '../../debug/breakpoints/breakpoint'
-import type { Field, FieldName } from '../../debug/breakpoints/breakpoint'
+import {
+  breakpointTypes,
+  fieldsOf,
+  titleOf,
+  type Field,
+  type FieldName,
+} from '../../debug/breakpoints/breakpoint'
 import { messageTypes, roles } from '../../debug/breakpoints/breakpoint-code'
 import { serversOf } from '../../world/queries'
 import controls from '../parts/Controls.module.css'

@@ -1,15 +1,12 @@
-import { useRef, useState } from 'react'
-import type { SubmitEvent } from 'react'
+import { useRef, useState, type SubmitEvent } from 'react'
 
-import { breakpointText } from '../../debug/breakpoints/breakpoint'
-import type { Breakpoint } from '../../debug/breakpoints/breakpoint'
+import { breakpointText, type Breakpoint } from '../../debug/breakpoints/breakpoint'
 import { speak } from '../../store/spoken-store'
 import controls from '../parts/Controls.module.css'
 import { Problem } from '../parts/Section'
 import { StopFields } from './StopFields'
 import styles from './StopWhen.module.css'
-import { breakpointOf, firstDraft } from './stop-draft'
-import type { StopDraft } from './stop-draft'
+import { breakpointOf, firstDraft, type StopDraft } from './stop-draft'
 
 interface StopFormProps {
   readonly isRunning: (breakpoint: Breakpoint) => boolean

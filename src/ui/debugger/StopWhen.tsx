@@ -1,7 +1,10 @@
 import { useRef, useState, useSyncExternalStore } from 'react'
 
-import { breakpointText } from '../../debug/breakpoints/breakpoint'
-import type { Breakpoint, SetBreakpoint } from '../../debug/breakpoints/breakpoint'
+import {
+  breakpointText,
+  type Breakpoint,
+  type SetBreakpoint,
+} from '../../debug/breakpoints/breakpoint'
 import { breakpointCode } from '../../debug/breakpoints/breakpoint-code'
 import { grouped } from '../../explain/words'
 import { parsePredicate } from '../../world/predicate/predicate-parse'

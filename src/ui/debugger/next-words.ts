@@ -2,8 +2,13 @@ import { messageName } from '../../explain/messages'
 import { sentencesOf } from '../../explain/sentences'
 import { count, grouped, peerName, shortCommand, shortened } from '../../explain/words'
 import { decodeCommand } from '../../kv/command'
-import { currentConfiguration, votersOf } from '../../raft/index'
-import type { Micros, ServerId, Timer } from '../../raft/index'
+import {
+  currentConfiguration,
+  votersOf,
+  type Micros,
+  type ServerId,
+  type Timer,
+} from '../../raft/index'
 import type { Message } from '../../server/messages'
 import type { NextEvent } from '../../world/next-events'
 import type { RecordedStep } from '../../world/recorded-step'

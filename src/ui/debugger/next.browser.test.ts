@@ -1,6 +1,5 @@
 import { createElement } from 'react'
-import { createRoot } from 'react-dom/client'
-import type { Root } from 'react-dom/client'
+import { createRoot, type Root } from 'react-dom/client'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
 import { patiently } from '../../lib/testing/patiently'
@@ -8,8 +7,7 @@ import { serverId } from '../../raft/index'
 import { plainHeader } from '../../world/testing/header'
 import { NextSection } from './NextSection'
 import '../page/base.css'
-import { StoresContext, openStores } from '../parts/stores'
-import type { Stores } from '../parts/stores'
+import { StoresContext, openStores, type Stores } from '../parts/stores'
 import '../page/tokens.css'
 
 const s1 = serverId('S1')

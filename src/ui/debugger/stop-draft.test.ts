@@ -3,8 +3,7 @@ import { describe, expect, it } from 'vitest'
 import type { SetBreakpoint } from '../../debug/breakpoints/breakpoint'
 import { breakpointCode } from '../../debug/breakpoints/breakpoint-code'
 import { serverId } from '../../raft/index'
-import { breakpointOf, firstDraft, switched, withBreakpoint } from './stop-draft'
-import type { StopDraft } from './stop-draft'
+import { breakpointOf, firstDraft, switched, withBreakpoint, type StopDraft } from './stop-draft'
 
 const s2 = serverId('S2')
 

@@ -1,9 +1,9 @@
-import { fieldsOf } from '../../debug/breakpoints/breakpoint'
-import type {
-  Breakpoint,
-  BreakpointType,
-  FieldName,
-  SetBreakpoint,
+import {
+  fieldsOf,
+  type Breakpoint,
+  type BreakpointType,
+  type FieldName,
+  type SetBreakpoint,
 } from '../../debug/breakpoints/breakpoint'
 import { breakpointCode } from '../../debug/breakpoints/breakpoint-code'
 import { parsePredicate } from '../../world/predicate/predicate-parse'

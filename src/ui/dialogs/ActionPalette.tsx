@@ -1,18 +1,15 @@
-import { useEffect, useId, useRef, useState } from 'react'
-import type { KeyboardEvent } from 'react'
+import { useEffect, useId, useRef, useState, type KeyboardEvent } from 'react'
 import { flushSync } from 'react-dom'
 
 import { count } from '../../explain/words'
-import { perform } from '../actions/actions'
-import type { ActionState } from '../actions/actions'
+import { perform, type ActionState } from '../actions/actions'
 import { debugPart, useActionPage } from '../actions/use-action-page'
 import { Dialog } from '../parts/Dialog'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { useSpoken } from '../parts/use-spoken'
 import styles from './ActionPalette.module.css'
-import { filterActions, paletteActions } from './palette-actions'
-import type { NamedAction } from './palette-actions'
+import { filterActions, paletteActions, type NamedAction } from './palette-actions'
 import { typedAhead } from './typed-ahead'
 
 interface ActionPaletteProps {

@@ -1,7 +1,6 @@
 import { useEffect, useState } from 'react'
 
-import { deleteCluster, keptClusters } from '../../adapters/kept-clusters'
-import type { KeptCluster } from '../../adapters/kept-clusters'
+import { deleteCluster, keptClusters, type KeptCluster } from '../../adapters/kept-clusters'
 import { nameSite } from '../../adapters/site-indexeddb'
 import { sizeText } from '../../debug/recording/shared-run'
 import { reasonOf } from '../../lib/reason-of'

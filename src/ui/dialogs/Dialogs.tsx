@@ -1,8 +1,6 @@
-import { useState } from 'react'
-import type { ComponentType } from 'react'
+import { useState, type ComponentType } from 'react'
 
-import { Dialog } from '../parts/Dialog'
-import type { DialogName } from '../parts/Dialog'
+import { Dialog, type DialogName } from '../parts/Dialog'
 import { Region, lazy } from '../parts/Region'
 import { useTypedAhead } from './typed-ahead'
 

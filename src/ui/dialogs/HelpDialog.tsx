@@ -1,6 +1,5 @@
 import { navigate } from '../../store/navigate'
-import { actions } from '../actions/actions'
-import type { Action } from '../actions/actions'
+import { actions, type Action } from '../actions/actions'
 import { Dialog, useDialogs } from '../parts/Dialog'
 import styles from '../parts/Dialog.module.css'
 import { useStores } from '../parts/stores'

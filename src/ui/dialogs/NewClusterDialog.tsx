@@ -1,5 +1,4 @@
-import { useState } from 'react'
-import type { SubmitEvent } from 'react'
+import { useState, type SubmitEvent } from 'react'
 
 import { serversOf } from '../../world/queries'
 import { Dialog } from '../parts/Dialog'

@@ -1,7 +1,6 @@
 import { useId, useState } from 'react'
 
-import { defaultRaftOptions, paperOptions, raftOptions } from '../../raft/index'
-import type { RaftOptions } from '../../raft/index'
+import { defaultRaftOptions, paperOptions, raftOptions, type RaftOptions } from '../../raft/index'
 import { Dialog } from '../parts/Dialog'
 import styles from '../parts/Dialog.module.css'
 import { Problem } from '../parts/Section'
@@ -10,8 +9,13 @@ import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { useRequest } from '../parts/use-request'
 import { RuleList } from './RuleList'
-import { optionGroups, optionWords, shownOptions } from './option-words'
-import type { OptionWords, ShownOption } from './option-words'
+import {
+  optionGroups,
+  optionWords,
+  shownOptions,
+  type OptionWords,
+  type ShownOption,
+} from './option-words'
 
 interface OptionsDialogProps {
   readonly isOpen: boolean

@@ -1,9 +1,8 @@
 import { useId, type MouseEvent } from 'react'
 
 import { capital, count } from '../../explain/words'
-import { allRules } from '../../raft/index'
+import { allRules, type Rules } from '../../raft/index'
 import { ruleGroups, ruleNames, ruleWords, type RuleName } from '../../raft/rule-table'
-import type { Rules } from '../../raft/index'
 import { navigate } from '../../store/navigate'
 import { ruleLink } from '../../store/route'
 import type { Request } from '../../world/request'

@@ -1,12 +1,9 @@
 import { emptyConfiguration, logIndex, serverId, term } from '../../raft/index'
-import { clientId } from '../../server/messages'
-import type { Message } from '../../server/messages'
+import { clientId, type Message } from '../../server/messages'
 import styles from '../parts/Dialog.module.css'
-import { MarkGlyph } from '../parts/MarkGlyph'
-import type { MarkKind } from '../parts/MarkGlyph'
+import { MarkGlyph, type MarkKind } from '../parts/MarkGlyph'
 import { MessageGlyph } from '../parts/MessageGlyph'
-import { RoleGlyph } from '../parts/RoleGlyph'
-import type { GlyphRole } from '../parts/RoleGlyph'
+import { RoleGlyph, type GlyphRole } from '../parts/RoleGlyph'
 
 const roles: readonly (readonly [GlyphRole, string])[] = [
   ['leader', 'leader: filled, with a crown'],

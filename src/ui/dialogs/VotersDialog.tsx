@@ -1,11 +1,14 @@
-import { useState } from 'react'
-import type { SubmitEvent } from 'react'
+import { useState, type SubmitEvent } from 'react'
 
 import { count } from '../../explain/words'
-import { isJoint } from '../../raft/index'
-import type { Configuration, ServerId } from '../../raft/index'
-import { configurationIn, serversOf, standingOf, majorityOf } from '../../world/queries'
-import type { Standing } from '../../world/queries'
+import { isJoint, type Configuration, type ServerId } from '../../raft/index'
+import {
+  configurationIn,
+  serversOf,
+  standingOf,
+  majorityOf,
+  type Standing,
+} from '../../world/queries'
 import { Dialog } from '../parts/Dialog'
 import styles from '../parts/Dialog.module.css'
 import { useStores } from '../parts/stores'

@@ -3,8 +3,7 @@ import { describe, expect, it } from 'vitest'
 import type { SetBreakpoint } from '../../debug/breakpoints/breakpoint'
 import { serverId } from '../../raft/index'
 import { sampleWorld } from '../../world/testing/sample-world'
-import { actions } from '../actions/actions'
-import type { Action, ActionState } from '../actions/actions'
+import { actions, type Action, type ActionState } from '../actions/actions'
 import { filterActions, paletteActions } from './palette-actions'
 
 const breakpoints: readonly SetBreakpoint[] = [

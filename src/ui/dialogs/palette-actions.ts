@@ -1,5 +1,4 @@
-import { breakpointText } from '../../debug/breakpoints/breakpoint'
-import type { SetBreakpoint } from '../../debug/breakpoints/breakpoint'
+import { breakpointText, type SetBreakpoint } from '../../debug/breakpoints/breakpoint'
 import { lessonFiles, readLesson } from '../../scenario/lesson/course'
 import { navigate } from '../../store/navigate'
 import { lessonPage } from '../../store/route'
@@ -8,8 +7,15 @@ import { changeSide } from '../../world/partition'
 import { configurationIn, standingOf } from '../../world/queries'
 import type { Request } from '../../world/request'
 import type { ServerSlot, World } from '../../world/world'
-import { actions, crashOrRestart, cutOrHeal, isPossible, timeOut } from '../actions/actions'
-import type { Action, ActionState } from '../actions/actions'
+import {
+  actions,
+  crashOrRestart,
+  cutOrHeal,
+  isPossible,
+  timeOut,
+  type Action,
+  type ActionState,
+} from '../actions/actions'
 import { canPopOut, popOut } from '../actions/pop-out'
 import { healAll } from '../faults/active-faults'
 

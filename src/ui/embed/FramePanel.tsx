@@ -1,15 +1,12 @@
-import { useState } from 'react'
-import type { MouseEvent, ReactNode } from 'react'
+import { useState, type MouseEvent, type ReactNode } from 'react'
 
 import { Icon } from '../parts/Icon'
 import { useMedia } from '../parts/use-media'
-import { Slide } from '../present/Slide'
-import type { SlideContent } from '../present/Slide'
+import { Slide, type SlideContent } from '../present/Slide'
 import { SafetyVerdict } from '../verdicts/Verdicts'
 import styles from './Embed.module.css'
 import type { EmbedOptions } from './embed-options'
-import { useCommands, useRest } from './use-frame'
-import type { FramePlayer } from './use-frame'
+import { useCommands, useRest, type FramePlayer } from './use-frame'
 
 const smallFrame = '(max-height: 299px)'
 

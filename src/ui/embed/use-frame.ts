@@ -1,7 +1,6 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react'
 
-import { readCommand } from './frame-messages'
-import type { FrameCommand, FrameMessage } from './frame-messages'
+import { readCommand, type FrameCommand, type FrameMessage } from './frame-messages'
 
 /** What a frame shows: a lesson, a recorded run or a cluster that runs. Steps are counted from 1. */
 export interface FramePlayer {

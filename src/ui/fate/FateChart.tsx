@@ -8,12 +8,10 @@ import { useFrameStore } from '../parts/use-frame-store'
 import { useRequest } from '../parts/use-request'
 import { useShown } from '../time/use-shown'
 import styles from './Fate.module.css'
-import { lossName } from './fate-sampler'
-import type { Sample } from './fate-sampler'
+import { lossName, type Sample } from './fate-sampler'
 import { answerWords, caveatWords, futuresIn, sampleFor, tallyWords } from './fate-words'
 import type { TrackedEntry } from './moments'
-import { useFate } from './use-fate'
-import type { Fate } from './use-fate'
+import { useFate, type Fate } from './use-fate'
 
 interface FateChartProps {
   readonly tracked: TrackedEntry

@@ -4,14 +4,12 @@ import { shownBranch } from '../../store/debug-store'
 import { Icon } from '../parts/Icon'
 import { useStores } from '../parts/stores'
 import { useRequest } from '../parts/use-request'
-import { addLane } from '../time/ExtraLanes'
-import type { LaneProps } from '../time/ExtraLanes'
+import { addLane, type LaneProps } from '../time/ExtraLanes'
 import { xOf } from '../time/timeline-view'
 import { useShown } from '../time/use-shown'
 import styles from './Fate.module.css'
 import { FateChart } from './FateChart'
-import { trackEntry } from './moments'
-import type { TrackedEntry } from './moments'
+import { trackEntry, type TrackedEntry } from './moments'
 
 /** Opens the lane for an entry that a log holds at an event of the shown branch. */
 export async function showFate(cluster: Debugger, entry: Position, heldAt: number): Promise<void> {

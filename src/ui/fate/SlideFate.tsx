@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 
 import type { Debugger } from '../../debug/debugger'
-import { termAt } from '../../raft/index'
+import { termAt, type LogIndex, type ServerId } from '../../raft/index'
 import { logOf } from '../../world/queries'
 import { Problem } from '../parts/Section'
 import { useStores } from '../parts/stores'
@@ -11,9 +11,7 @@ import { useSize } from '../parts/use-size'
 import { useShown } from '../time/use-shown'
 import styles from './Fate.module.css'
 import { FateChart } from './FateChart'
-import { trackEntry } from './moments'
-import type { TrackedEntry } from './moments'
-import type { LogIndex, ServerId } from '../../raft/index'
+import { trackEntry, type TrackedEntry } from './moments'
 import { shownBranch } from '../../store/debug-store'
 
 interface SlideFateProps {

@@ -4,8 +4,7 @@ import type { Tally } from '../../sim/fate/futures'
 import { shownBranch } from '../../store/debug-store'
 import { worldHash } from '../../world/hash'
 import type { World } from '../../world/world'
-import { chooseMoments, findDecision, isCompacted } from './moments'
-import type { TrackedEntry } from './moments'
+import { chooseMoments, findDecision, isCompacted, type TrackedEntry } from './moments'
 
 export interface Sample {
   readonly event: number

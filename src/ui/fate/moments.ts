@@ -1,5 +1,4 @@
-import { entryAt } from '../../raft/index'
-import type { Position } from '../../raft/index'
+import { entryAt, type Position } from '../../raft/index'
 import { committedLog } from '../../world/committed'
 import { worldHash } from '../../world/hash'
 import { logOf } from '../../world/queries'

@@ -3,8 +3,7 @@ import { useEffect, useRef, useState } from 'react'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { problemText } from '../parts/use-request'
-import { openFateSampler } from './fate-sampler'
-import type { FateSampler, Sample, Samples } from './fate-sampler'
+import { openFateSampler, type FateSampler, type Sample, type Samples } from './fate-sampler'
 import type { TrackedEntry } from './moments'
 
 export interface Fate {

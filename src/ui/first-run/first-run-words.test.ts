@@ -10,8 +10,8 @@ import {
   lastIndex,
   logIndex,
   serverId,
+  type ServerId,
 } from '../../raft/index'
-import type { ServerId } from '../../raft/index'
 import type { Request } from '../../world/request'
 import { sampleWorld } from '../../world/testing/sample-world'
 import { plainHeader } from '../../world/testing/header'

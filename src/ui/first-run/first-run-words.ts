@@ -1,8 +1,15 @@
 import { decodeCommand } from '../../kv/command'
 import type { Operation } from '../../kv/operation'
 import { truncate } from '../../lib/persistent-list'
-import { serverId, entriesBetween, firstIndex, lastIndex, votersOf } from '../../raft/index'
-import type { Log, ServerId } from '../../raft/index'
+import {
+  serverId,
+  entriesBetween,
+  firstIndex,
+  lastIndex,
+  votersOf,
+  type Log,
+  type ServerId,
+} from '../../raft/index'
 import { worldTime } from '../../server/own-clock'
 import type { Server } from '../../server/server'
 import { leaderOf, logOf, quorumText, serversOf, configurationIn } from '../../world/queries'

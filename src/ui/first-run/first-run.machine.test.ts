@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { createActor } from 'xstate'
 
-import { firstRunMachine } from './first-run.machine'
-import type { Glance } from './first-run.machine'
+import { firstRunMachine, type Glance } from './first-run.machine'
 
 const committed = { size: 2, digest: 77 }
 

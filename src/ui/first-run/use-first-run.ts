@@ -11,8 +11,7 @@ import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { useRequest } from '../parts/use-request'
 import { committedIn, glanceAt, nextFirstWrite, rivalWrite, splitRequest } from './first-run-words'
-import { firstRunMachine } from './first-run.machine'
-import type { FirstRunEvent, Story } from './first-run.machine'
+import { firstRunMachine, type FirstRunEvent, type Story } from './first-run.machine'
 
 /** The progress of the visitor's first run. */
 export interface FirstRun {

@@ -1,5 +1,4 @@
-import { createElement, useEffect, useMemo } from 'react'
-import type { MouseEvent, ReactNode } from 'react'
+import { createElement, useEffect, useMemo, type MouseEvent, type ReactNode } from 'react'
 
 import type { ExplainedHistory } from '../../check/linearizability/explain-history'
 import { shorten } from '../../check/linearizability/linearizability-words'

@@ -1,7 +1,6 @@
 import { countThrough, between } from '../../debug/timeline/event-list'
 import type { Timeline } from '../../debug/timeline/timeline-data'
-import { slice } from '../../lib/persistent-list'
-import type { List } from '../../lib/persistent-list'
+import { slice, type List } from '../../lib/persistent-list'
 
 /** A leadership or a fault, from one event to another. Either may be infinite. */
 export interface Band {

@@ -1,7 +1,6 @@
 import { endOf } from '../../check/linearizability/contradiction'
 import type { ExplainedHistory } from '../../check/linearizability/explain-history'
-import { initialClient } from '../../check/linearizability/history'
-import type { HistoryOperation } from '../../check/linearizability/history'
+import { initialClient, type HistoryOperation } from '../../check/linearizability/history'
 import type { Band } from './history-bands'
 
 export type HistoryFilter = 'all' | 'contradiction' | `key:${string}`

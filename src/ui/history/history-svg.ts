@@ -3,8 +3,7 @@ import {
   foldClients,
   historyOf,
 } from '../../check/linearizability/client-history'
-import { explainHistory } from '../../check/linearizability/explain-history'
-import type { ExplainedHistory } from '../../check/linearizability/explain-history'
+import { explainHistory, type ExplainedHistory } from '../../check/linearizability/explain-history'
 import { flatHistory } from '../../check/linearizability/history'
 import type { Recorded } from '../../debug/debugger'
 import { extendTimeline, newTimeline } from '../../debug/timeline/timeline'
@@ -13,8 +12,7 @@ import { emptyMap } from '../../lib/persistent-map'
 import { newWorld } from '../../world/new-world'
 import { recordedStep, pausedIfForked } from '../../world/recorded-step'
 import { shape, xmlOf } from '../parts/svg-file'
-import { bandsOf } from './history-bands'
-import type { Band } from './history-bands'
+import { bandsOf, type Band } from './history-bands'
 import { chartOf, defaultFilter, firstColumn } from './history-chart'
 import { drawHistory, legendOf } from './history-drawing'
 

@@ -2,8 +2,13 @@ import { useMemo, useState } from 'react'
 
 import type { ExplainedHistory } from '../../check/linearizability/explain-history'
 import type { Band } from './history-bands'
-import { chartOf, defaultFilter, defaultZoom, firstColumn } from './history-chart'
-import type { HistoryFilter } from './history-chart'
+import {
+  chartOf,
+  defaultFilter,
+  defaultZoom,
+  firstColumn,
+  type HistoryFilter,
+} from './history-chart'
 import { columnWidth } from './history-drawing'
 
 /** The part of a history that is in sight. It follows the moment or the wrong answer until the user moves it. */

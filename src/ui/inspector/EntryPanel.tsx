@@ -1,8 +1,14 @@
 import { describeConfiguration } from '../../explain/member-words'
 import { peerName } from '../../explain/words'
 import { decodeCommand } from '../../kv/command'
-import { entryAt, lastIndex, termAt } from '../../raft/index'
-import type { Entry, LogIndex, ServerId } from '../../raft/index'
+import {
+  entryAt,
+  lastIndex,
+  termAt,
+  type Entry,
+  type LogIndex,
+  type ServerId,
+} from '../../raft/index'
 import { select } from '../../store/selection-store'
 import { committedThrough } from '../../world/committed'
 import { diskOf } from '../../world/disk-of'

@@ -11,8 +11,7 @@ import { useFrameStore } from '../parts/use-frame-store'
 import { useRequest } from '../parts/use-request'
 import styles from './EventPanel.module.css'
 import { findSend } from './find-message'
-import { useGoToEvent } from './use-event'
-import type { SeenEvent } from './use-event'
+import { useGoToEvent, type SeenEvent } from './use-event'
 
 /** The most messages with a button that goes to their sending. For the others, the user selects the message. */
 const mostSends = 3

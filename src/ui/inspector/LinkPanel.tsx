@@ -1,7 +1,6 @@
 import { count, peerName } from '../../explain/words'
 import { entries } from '../../lib/persistent-map'
-import { isCut, linkKey, ruleOf } from '../../server/links'
-import type { LinkRule, LinkRules } from '../../server/links'
+import { isCut, linkKey, ruleOf, type LinkRule, type LinkRules } from '../../server/links'
 import type { Peer } from '../../server/messages'
 import type { Request } from '../../world/request'
 import type { InFlight, World } from '../../world/world'

@@ -1,6 +1,5 @@
 import { hasWindows } from '../../cluster/windows/switchboard'
-import { isVoter } from '../../raft/index'
-import type { ServerId } from '../../raft/index'
+import { isVoter, type ServerId } from '../../raft/index'
 import { windowsStore } from '../../store/cluster-store'
 import { configurationIn, leaderOf, standingOf } from '../../world/queries'
 import type { Request } from '../../world/request'

@@ -1,6 +1,5 @@
 import { count } from '../../explain/words'
-import { lastPosition, micros } from '../../raft/index'
-import type { Log, ServerId, Snapshot } from '../../raft/index'
+import { lastPosition, micros, type Log, type ServerId, type Snapshot } from '../../raft/index'
 import { isLeftToRecovery } from '../../server/disk-fault'
 import { ownTime } from '../../server/own-clock'
 import type { Server } from '../../server/server'

@@ -1,10 +1,17 @@
 import { useMemo } from 'react'
 
 import { count, grouped, quoted } from '../../explain/words'
-import { entries } from '../../lib/persistent-map'
-import type { PersistentMap } from '../../lib/persistent-map'
-import { leaseEnd, isJoint, votersOf } from '../../raft/index'
-import type { Leader, Progress, RaftNode, Configuration, ServerId } from '../../raft/index'
+import { entries, type PersistentMap } from '../../lib/persistent-map'
+import {
+  leaseEnd,
+  isJoint,
+  votersOf,
+  type Leader,
+  type Progress,
+  type RaftNode,
+  type Configuration,
+  type ServerId,
+} from '../../raft/index'
 import { isCut } from '../../server/links'
 import type { Message } from '../../server/messages'
 import { committedThrough } from '../../world/committed'

@@ -1,6 +1,5 @@
 import { createElement } from 'react'
-import { createRoot } from 'react-dom/client'
-import type { Root } from 'react-dom/client'
+import { createRoot, type Root } from 'react-dom/client'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
 import { patiently } from '../../lib/testing/patiently'
@@ -12,8 +11,7 @@ import type { Request } from '../../world/request'
 import { plainHeader } from '../../world/testing/header'
 import { Inspector } from './Inspector'
 import '../page/base.css'
-import { StoresContext, openStores } from '../parts/stores'
-import type { Stores } from '../parts/stores'
+import { StoresContext, openStores, type Stores } from '../parts/stores'
 import '../page/tokens.css'
 
 let root: Root

@@ -1,6 +1,5 @@
 import type { Debugger } from '../../debug/debugger'
-import { originOf } from '../../server/messages'
-import type { MessageId } from '../../server/messages'
+import { originOf, type MessageId } from '../../server/messages'
 import type { RecordedStep } from '../../world/recorded-step'
 
 /** The search reads this many events at a time, and gives up after a number of reads. */

@@ -1,6 +1,15 @@
 import { count } from '../../explain/words'
-import { hasQuorum, isVoter, lastIndex, members, runningTimers, votersOf } from '../../raft/index'
-import type { Configuration, RaftNode, ServerId } from '../../raft/index'
+import {
+  hasQuorum,
+  isVoter,
+  lastIndex,
+  members,
+  runningTimers,
+  votersOf,
+  type Configuration,
+  type RaftNode,
+  type ServerId,
+} from '../../raft/index'
 import { isCut } from '../../server/links'
 import { membersOf, neededText, placedOf, standingOf } from '../../world/queries'
 import type { ServerSlot, World } from '../../world/world'

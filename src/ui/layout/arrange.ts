@@ -1,8 +1,7 @@
 import type { ServerId } from '../../raft/index'
 import type { Side } from '../../world/partition'
 import { gapBetween } from './outline'
-import { anglesOf, layoutRing, measureOf } from './ring'
-import type { Ring, Size, StageKind } from './ring'
+import { anglesOf, layoutRing, measureOf, type Ring, type Size, type StageKind } from './ring'
 import type { ClientBox } from './stage-layout'
 
 interface Peers {

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
-import { haloRoom, kindFor, layoutRing, measureOf } from './ring'
-import type { Ring } from './ring'
+import { haloRoom, kindFor, layoutRing, measureOf, type Ring } from './ring'
 
 const stage = { width: 704, height: 386 }
 const distance = (a: { x: number; y: number }, b: { x: number; y: number }) =>

@@ -1,10 +1,16 @@
 import type { ServerId } from '../../raft/index'
 import type { Peer } from '../../server/messages'
 import type { Spot } from '../../store/selection-store'
-import { laneAlong, linkLine, reversed } from './lane'
-import type { Disc, Lane, Point } from './lane'
-import { haloRoom, layoutRing, measureOf } from './ring'
-import type { Ring, ServerPosition, Size, StageKind } from './ring'
+import { laneAlong, linkLine, reversed, type Disc, type Lane, type Point } from './lane'
+import {
+  haloRoom,
+  layoutRing,
+  measureOf,
+  type Ring,
+  type ServerPosition,
+  type Size,
+  type StageKind,
+} from './ring'
 
 /**
  * The positions of everything on the stage, and the paths between them. A pure function of the peers, the

@@ -1,12 +1,10 @@
-import { answerWords } from '../../scenario/lesson/lesson'
-import type { Lesson, LessonStep } from '../../scenario/lesson/lesson'
+import { answerWords, type Lesson, type LessonStep } from '../../scenario/lesson/lesson'
 import { StoresContext } from '../parts/stores'
 import { SlidePicture } from '../present/SlidePicture'
 import { showAside } from '../present/still'
 import styles from './Handout.module.css'
 import { isRewind } from './lesson-run'
-import { rehearse } from './rehearsal'
-import type { RehearsedStep } from './rehearsal'
+import { rehearse, type RehearsedStep } from './rehearsal'
 import { mentionsProgress, rewindWords } from './use-lesson-slide'
 
 /** Prints a lesson: a picture for each step, its sentences and its question, and the answers at the end. */

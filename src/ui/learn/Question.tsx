@@ -1,12 +1,10 @@
 import { useEffect, useRef } from 'react'
 
-import { answerWords } from '../../scenario/lesson/lesson'
-import type { Question as LessonQuestion } from '../../scenario/lesson/lesson'
+import { answerWords, type Question as LessonQuestion } from '../../scenario/lesson/lesson'
 import { Icon } from '../parts/Icon'
 import { useStores } from '../parts/stores'
 import styles from './Lesson.module.css'
-import { isMoving } from './lesson-player'
-import type { LessonPlayer } from './lesson-player'
+import { isMoving, type LessonPlayer } from './lesson-player'
 import { isMeant } from './targets'
 import { usePlayerState } from './use-player'
 

@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react'
 
-import { isMoving } from './lesson-player'
-import type { LessonPlayer } from './lesson-player'
+import { isMoving, type LessonPlayer } from './lesson-player'
 import { usePlayerState } from './use-player'
 
 interface StepButtonsProps {

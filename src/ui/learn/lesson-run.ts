@@ -1,10 +1,8 @@
-import { RequestError } from '../../cluster/cluster'
-import type { Cluster } from '../../cluster/cluster'
+import { RequestError, type Cluster } from '../../cluster/cluster'
 import type { Debugger } from '../../debug/debugger'
 import type { ScenarioLine } from '../../scenario/language/syntax'
 import type { Lesson } from '../../scenario/lesson/lesson'
-import { startScenario } from '../../scenario/run/run'
-import type { RunningScenario } from '../../scenario/run/run'
+import { startScenario, type RunningScenario } from '../../scenario/run/run'
 import type { Request } from '../../world/request'
 import type { World } from '../../world/world'
 

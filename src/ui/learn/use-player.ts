@@ -6,8 +6,7 @@ import type { PositionStore } from '../../store/navigate'
 import { ending, type LessonPosition } from '../../store/route'
 import { select } from '../../store/selection-store'
 import { useStores } from '../parts/stores'
-import { LessonPlayer } from './lesson-player'
-import type { Playback } from './lesson-player'
+import { LessonPlayer, type Playback } from './lesson-player'
 import { selectionOf } from './targets'
 
 /** Plays a lesson on the cluster of the stores, and highlights what each step speaks of. */

@@ -1,5 +1,4 @@
-import { memo, useLayoutEffect, useRef } from 'react'
-import type { RefObject } from 'react'
+import { memo, useLayoutEffect, useRef, type RefObject } from 'react'
 
 import { spokenFlight } from '../../explain/messages'
 import { select } from '../../store/selection-store'
@@ -8,8 +7,7 @@ import { MessageGlyph, reachOf } from '../parts/MessageGlyph'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import styles from './Flights.module.css'
-import { labelOf } from './detail'
-import type { Detail } from './detail'
+import { labelOf, type Detail } from './detail'
 import { headingOf } from '../layout/lane'
 import { useStage } from '../layout/stage-context'
 

@@ -1,5 +1,4 @@
-import { useRef, useLayoutEffect, useState } from 'react'
-import type { KeyboardEvent } from 'react'
+import { useRef, useLayoutEffect, useState, type KeyboardEvent } from 'react'
 
 import { entries } from '../../lib/persistent-map'
 import type { ClusterState } from '../../store/cluster-store'

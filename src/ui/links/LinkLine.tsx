@@ -7,8 +7,7 @@ import type { World } from '../../world/world'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import styles from './LinkLine.module.css'
-import { headingOf, pathOf, pointAt } from '../layout/lane'
-import type { Lane } from '../layout/lane'
+import { headingOf, pathOf, pointAt, type Lane } from '../layout/lane'
 import { useStage } from '../layout/stage-context'
 
 interface LinkLineProps {

@@ -1,6 +1,5 @@
 import { serverId } from '../../raft/index'
-import { clientId } from '../../server/messages'
-import type { Peer } from '../../server/messages'
+import { clientId, type Peer } from '../../server/messages'
 import { LinkLine } from './LinkLine'
 import styles from './LinkLine.module.css'
 import { useStage } from '../layout/stage-context'

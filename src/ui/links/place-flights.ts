@@ -1,5 +1,4 @@
-import { pointAt } from '../layout/lane'
-import type { Lane, Point } from '../layout/lane'
+import { pointAt, type Lane, type Point } from '../layout/lane'
 import type { Size } from '../layout/ring'
 
 /** A message with the room that it needs, and the part of its lane that it has gone. */

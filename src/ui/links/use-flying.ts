@@ -1,5 +1,4 @@
-import { useLayoutEffect } from 'react'
-import type { RefObject } from 'react'
+import { useLayoutEffect, type RefObject } from 'react'
 
 import type { InFlight } from '../../world/world'
 import { useStage } from '../layout/stage-context'

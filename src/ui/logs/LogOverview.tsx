@@ -1,7 +1,6 @@
 import type { KeyboardEvent, PointerEvent } from 'react'
 
-import { firstIndex } from '../../raft/index'
-import type { Log } from '../../raft/index'
+import { firstIndex, type Log } from '../../raft/index'
 import { tintOf } from '../parts/server-view'
 import styles from './LogGrid.module.css'
 import { termRuns } from './log-view'

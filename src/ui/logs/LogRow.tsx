@@ -13,8 +13,15 @@ import { LogValues, LogVoters } from './LogState'
 import type { Column } from './log-columns'
 import { maxCommandLength } from './log-layout'
 import { cellText, commandText, fitText, isQuiet } from './log-texts'
-import { cellOf, storedOn } from './log-view'
-import type { Cell, Disks, LogsView, RowView, CellState } from './log-view'
+import {
+  cellOf,
+  storedOn,
+  type Cell,
+  type Disks,
+  type LogsView,
+  type RowView,
+  type CellState,
+} from './log-view'
 
 /** What all rows have in common. */
 export interface Columns {

@@ -1,10 +1,17 @@
 import { describeEntry } from '../../explain/operation-words'
-import { entryAt, lastIndex, logIndex, termAt } from '../../raft/index'
-import type { ServerId } from '../../raft/index'
+import { entryAt, lastIndex, logIndex, termAt, type ServerId } from '../../raft/index'
 import { countText, neededText } from '../../world/queries'
 import type { World } from '../../world/world'
-import { cellOf, disksOf, logsView, rowView, storedOn } from './log-view'
-import type { LogsView, RowView, Stored } from './log-view'
+import {
+  cellOf,
+  disksOf,
+  logsView,
+  rowView,
+  storedOn,
+  type LogsView,
+  type RowView,
+  type Stored,
+} from './log-view'
 
 /** One entry in words, for the line above the logs and for the inspector. */
 export interface EntryWords {

@@ -1,8 +1,15 @@
 import { quoted, shortOperation } from '../../explain/words'
 import { decodeCommand } from '../../kv/command'
 import { entries, get } from '../../lib/persistent-map'
-import { asText, entryAt, isJoint, lastIndex, logIndex } from '../../raft/index'
-import type { Entry, Log } from '../../raft/index'
+import {
+  asText,
+  entryAt,
+  isJoint,
+  lastIndex,
+  logIndex,
+  type Entry,
+  type Log,
+} from '../../raft/index'
 import type { Server } from '../../server/server'
 import { halvesOf, logOf, placedOf } from '../../world/queries'
 import type { ServerSlot, World } from '../../world/world'

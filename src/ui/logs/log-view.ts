@@ -7,14 +7,16 @@ import {
   lastIndex,
   logIndex,
   termAt,
+  type Configuration,
+  type Log,
+  type ServerId,
+  type Term,
 } from '../../raft/index'
-import type { Configuration, Log, ServerId, Term } from '../../raft/index'
 import { committedLog } from '../../world/committed'
 import { diskOf } from '../../world/disk-of'
 import { halvesOf, leaderOf, logOf, membersOf, mostUpToDate, serversOf } from '../../world/queries'
 import type { ServerSlot, World } from '../../world/world'
-import { drawnRole } from '../parts/server-view'
-import type { DrawnRole } from '../parts/server-view'
+import { drawnRole, type DrawnRole } from '../parts/server-view'
 
 /** What all rows of the log grid have in common. If no field changes, nothing is drawn again. */
 export interface LogsView {

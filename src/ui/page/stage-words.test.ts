@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
-import { micros, serverId, term } from '../../raft/index'
-import type { Role } from '../../raft/index'
+import { micros, serverId, term, type Role } from '../../raft/index'
 import { withSlot } from '../../world/applied'
 import { sidesOf } from '../../world/partition'
 import { leaderRole, sampleWorld } from '../../world/testing/sample-world'

@@ -1,6 +1,5 @@
 import { count, counts } from '../../explain/words'
-import { hasQuorum, isJoint, term, votersOf } from '../../raft/index'
-import type { ServerId, Term } from '../../raft/index'
+import { hasQuorum, isJoint, term, votersOf, type ServerId, type Term } from '../../raft/index'
 import { isCut } from '../../server/links'
 import { isLinked, isWhole, sidesOf } from '../../world/partition'
 import {

@@ -1,5 +1,12 @@
-import { createContext, useContext, useEffect, useRef, useState, useSyncExternalStore } from 'react'
-import type { ReactNode } from 'react'
+import {
+  createContext,
+  useContext,
+  useEffect,
+  useRef,
+  useState,
+  useSyncExternalStore,
+  type ReactNode,
+} from 'react'
 
 import type { DialogName } from '../../store/selection-store'
 import { spokenStore } from '../../store/spoken-store'

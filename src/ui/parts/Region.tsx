@@ -1,5 +1,4 @@
-import { Component, Suspense, use } from 'react'
-import type { ComponentType, ReactNode } from 'react'
+import { Component, Suspense, use, type ComponentType, type ReactNode } from 'react'
 
 import { reasonOf } from '../../lib/reason-of'
 import styles from './Region.module.css'

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
-import { serverId } from '../../raft/index'
-import type { ServerId } from '../../raft/index'
+import { serverId, type ServerId } from '../../raft/index'
 import { sampleWorld } from '../../world/testing/sample-world'
 import type { ServerSlot } from '../../world/world'
 import { isCampaign, serverView, spokenServer } from './server-view'

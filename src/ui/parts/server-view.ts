@@ -1,9 +1,15 @@
 import { count } from '../../explain/words'
 import { entries } from '../../lib/persistent-map'
-import { hasQuorum, lastPosition, termAt, votersOf } from '../../raft/index'
-import type { ServerId } from '../../raft/index'
-import { halvesOf, logOf, membersOf, placedOf, serversOf, standingOf } from '../../world/queries'
-import type { Standing } from '../../world/queries'
+import { hasQuorum, lastPosition, termAt, votersOf, type ServerId } from '../../raft/index'
+import {
+  halvesOf,
+  logOf,
+  membersOf,
+  placedOf,
+  serversOf,
+  standingOf,
+  type Standing,
+} from '../../world/queries'
 import type { ServerSlot, World } from '../../world/world'
 
 /**

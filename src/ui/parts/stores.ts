@@ -3,15 +3,12 @@ import { createContext, useContext } from 'react'
 import type { Cluster } from '../../cluster/cluster'
 import type { Debugger } from '../../debug/debugger'
 import { openDebugger } from '../../debug/open-debugger'
-import { createClusterStore } from '../../store/cluster-store'
-import type { ClusterStore } from '../../store/cluster-store'
-import { createDebugStore } from '../../store/debug-store'
-import type { DebugStore } from '../../store/debug-store'
+import { createClusterStore, type ClusterStore } from '../../store/cluster-store'
+import { createDebugStore, type DebugStore } from '../../store/debug-store'
 import { navigate } from '../../store/navigate'
 import { lessonPage, modeOf } from '../../store/route'
 import { dropForeignSelection } from '../../store/selection-of-branch'
-import { createViewStore } from '../../store/selection-store'
-import type { ViewStore, ViewState } from '../../store/selection-store'
+import { createViewStore, type ViewStore, type ViewState } from '../../store/selection-store'
 
 /** The stores that components read, and the cluster that takes their requests. */
 export interface Stores {

@@ -1,5 +1,4 @@
-import { createContext, useContext, useLayoutEffect, useRef, useState } from 'react'
-import type { RefObject } from 'react'
+import { createContext, useContext, useLayoutEffect, useRef, useState, type RefObject } from 'react'
 
 import type { Size } from '../layout/ring'
 

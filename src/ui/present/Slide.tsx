@@ -1,15 +1,12 @@
-import { useMemo } from 'react'
-import type { ReactNode } from 'react'
+import { useMemo, type ReactNode } from 'react'
 
 import { shownBranch } from '../../store/debug-store'
 import { Icon } from '../parts/Icon'
-import { StoresContext, useStores } from '../parts/stores'
-import type { Stores } from '../parts/stores'
+import { StoresContext, useStores, type Stores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { shownOf } from '../time/use-shown'
 import styles from './Slide.module.css'
-import { SlidePicture } from './SlidePicture'
-import type { PictureView } from './SlidePicture'
+import { SlidePicture, type PictureView } from './SlidePicture'
 
 /** What a slide says and shows. */
 export interface SlideContent {

@@ -1,17 +1,14 @@
-import { useState } from 'react'
-import type { ReactNode } from 'react'
+import { useState, type ReactNode } from 'react'
 
 import { setPresenting } from '../../store/navigate'
-import { useShortcuts } from '../actions/use-shortcuts'
-import type { StepKeys } from '../actions/use-shortcuts'
+import { useShortcuts, type StepKeys } from '../actions/use-shortcuts'
 import { Menu } from '../page/Header'
 import { Icon } from '../parts/Icon'
 import { Region, lazy } from '../parts/Region'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { SafetyVerdict } from '../verdicts/Verdicts'
-import { Slide } from './Slide'
-import type { SlideContent } from './Slide'
+import { Slide, type SlideContent } from './Slide'
 import styles from './SlidePage.module.css'
 
 const Inspect = lazy(async () => ({ default: (await import('../page/Inspect')).Inspect }))

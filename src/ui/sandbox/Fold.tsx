@@ -1,5 +1,4 @@
-import { useEffect, useEffectEvent } from 'react'
-import type { ReactNode } from 'react'
+import { useEffect, useEffectEvent, type ReactNode } from 'react'
 
 import styles from '../parts/Controls.module.css'
 import { useStores } from '../parts/stores'

@@ -1,8 +1,13 @@
 import { count } from '../../explain/words'
-import { isJoint } from '../../raft/index'
-import type { ServerId } from '../../raft/index'
-import { halvesOf, membersOf, serversOf, standingOf } from '../../world/queries'
-import type { Members, Standing } from '../../world/queries'
+import { isJoint, type ServerId } from '../../raft/index'
+import {
+  halvesOf,
+  membersOf,
+  serversOf,
+  standingOf,
+  type Members,
+  type Standing,
+} from '../../world/queries'
 import styles from '../parts/Controls.module.css'
 import { useDialogs } from '../parts/Dialog'
 import { Problem } from '../parts/Section'

@@ -1,7 +1,6 @@
 import { useState } from 'react'
 
-import { defaultLinkRule, defaultLinks } from '../../server/links'
-import type { LinkRule } from '../../server/links'
+import { defaultLinkRule, defaultLinks, type LinkRule } from '../../server/links'
 import styles from '../parts/Controls.module.css'
 import { Problem, Section } from '../parts/Section'
 import { useStores } from '../parts/stores'

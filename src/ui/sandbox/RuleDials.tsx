@@ -1,6 +1,5 @@
 import { capital } from '../../explain/words'
-import { faultsOf } from '../../server/links'
-import type { LinkRule } from '../../server/links'
+import { faultsOf, type LinkRule } from '../../server/links'
 import { Dial } from '../parts/Dial'
 
 export interface RuleDialsProps {

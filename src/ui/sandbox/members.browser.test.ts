@@ -1,6 +1,5 @@
 import { createElement } from 'react'
-import { createRoot } from 'react-dom/client'
-import type { Root } from 'react-dom/client'
+import { createRoot, type Root } from 'react-dom/client'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { patiently } from '../../lib/testing/patiently'
 import { sampleChange } from '../../world/testing/sample-change'

@@ -11,8 +11,8 @@ import {
   openScenario,
   openScenarioFile,
   scenarioStore,
+  type Draft,
 } from '../../store/scenario-store'
-import type { Draft } from '../../store/scenario-store'
 import controls from '../parts/Controls.module.css'
 import { CopyLink } from '../parts/CopyLink'
 import { Problem } from '../parts/Section'

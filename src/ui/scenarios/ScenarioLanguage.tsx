@@ -1,7 +1,6 @@
 import { Fragment } from 'react'
 
-import { language } from '../../scenario/language/language'
-import type { LanguageSection } from '../../scenario/language/language'
+import { language, type LanguageSection } from '../../scenario/language/language'
 
 /** Shows the description of the scenario language. */
 export function ScenarioLanguage() {

@@ -1,6 +1,5 @@
 import type { EditorView } from '@codemirror/view'
-import { useDeferredValue, useMemo, useState, useSyncExternalStore } from 'react'
-import type { ReactNode } from 'react'
+import { useDeferredValue, useMemo, useState, useSyncExternalStore, type ReactNode } from 'react'
 
 import { scenarioLink } from '../../debug/sharing/scenario-link'
 import { count } from '../../explain/words'

@@ -1,14 +1,13 @@
 import { setDiagnostics } from '@codemirror/lint'
-import { RangeSet, RangeSetBuilder, StateEffect, StateField } from '@codemirror/state'
-import type { Text } from '@codemirror/state'
+import { RangeSet, RangeSetBuilder, StateEffect, StateField, type Text } from '@codemirror/state'
 import {
   Decoration,
   EditorView,
   GutterMarker,
   ViewPlugin,
   lineNumberMarkers,
+  type DecorationSet,
 } from '@codemirror/view'
-import type { DecorationSet } from '@codemirror/view'
 
 import type { ScenarioError } from '../../scenario/language/reading'
 import { tokensOf } from '../../scenario/language/tokens'

@@ -1,5 +1,8 @@
-import { autocompletion } from '@codemirror/autocomplete'
-import type { CompletionContext, CompletionResult } from '@codemirror/autocomplete'
+import {
+  autocompletion,
+  type CompletionContext,
+  type CompletionResult,
+} from '@codemirror/autocomplete'
 import {
   defaultKeymap,
   history,
@@ -9,8 +12,7 @@ import {
 } from '@codemirror/commands'
 import { nextDiagnostic } from '@codemirror/lint'
 import { search, searchKeymap } from '@codemirror/search'
-import { Annotation, EditorState } from '@codemirror/state'
-import type { Extension } from '@codemirror/state'
+import { Annotation, EditorState, type Extension } from '@codemirror/state'
 import { EditorView, keymap, lineNumbers } from '@codemirror/view'
 
 import { completionsOf } from '../../scenario/language/completion'

@@ -13,8 +13,7 @@ import own from './ShareDialog.module.css'
 import { ShareExports } from './ShareExports'
 import { ShareExtent } from './ShareExtent'
 import { ShareLinkRow } from './ShareLinkRow'
-import { firstExtent, shownNow } from './shared-from'
-import type { Extent } from './shared-from'
+import { firstExtent, shownNow, type Extent } from './shared-from'
 
 interface ShareDialogProps {
   readonly isOpen: boolean

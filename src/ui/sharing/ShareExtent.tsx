@@ -1,8 +1,7 @@
 import { firstEventOf } from '../../debug/recording/shared-run'
 import { count } from '../../explain/words'
 import styles from '../parts/Dialog.module.css'
-import { lastPart, momentOf } from './shared-from'
-import type { Extent, Shown } from './shared-from'
+import { lastPart, momentOf, type Extent, type Shown } from './shared-from'
 
 interface ShareExtentProps {
   readonly shown: Shown

@@ -11,8 +11,7 @@ import { useStores } from '../parts/stores'
 import { problemText, useRequest } from '../parts/use-request'
 import { useSpoken } from '../parts/use-spoken'
 import styles from './ShareDialog.module.css'
-import { eventsIn, sharedFrom } from './shared-from'
-import type { Extent, Shown } from './shared-from'
+import { eventsIn, sharedFrom, type Extent, type Shown } from './shared-from'
 
 interface ShareLinkRowProps {
   readonly shown: Shown

@@ -1,5 +1,4 @@
-import { memo, useMemo } from 'react'
-import type { KeyboardEvent, MouseEvent } from 'react'
+import { memo, useMemo, type KeyboardEvent, type MouseEvent } from 'react'
 
 import type { MessageId } from '../../server/messages'
 import type { RecordedStep } from '../../world/recorded-step'
@@ -13,8 +12,7 @@ import {
 import type { Diagram } from './space-time'
 import type { Lit } from './space-time-cone'
 import { placeLabels } from './space-time-labels'
-import { columnsOf, layOut } from './space-time-layout'
-import type { View, At, Layout } from './space-time-layout'
+import { columnsOf, layOut, type View, type At, type Layout } from './space-time-layout'
 
 const Lanes = memo(SpaceTimeLanes)
 const Lines = memo(SpaceTimeLines)

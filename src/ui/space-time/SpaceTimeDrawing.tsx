@@ -4,8 +4,7 @@ import type { RecordedStep } from '../../world/recorded-step'
 import { tintOf } from '../parts/server-view'
 import type { Point } from './space-time'
 import type { Lit } from './space-time-cone'
-import { chipWidth } from './space-time-labels'
-import type { PlacedLabel } from './space-time-labels'
+import { chipWidth, type PlacedLabel } from './space-time-labels'
 import type { Bar, Layout, PointAt } from './space-time-layout'
 import {
   barBox,

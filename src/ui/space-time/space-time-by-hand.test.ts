@@ -9,8 +9,7 @@ import { plainHeader } from '../../world/testing/header'
 import { messagesIn } from '../../world/testing/messages-in'
 import type { World } from '../../world/world'
 import { causalityOf, causesOf } from './causality'
-import { spaceTimeOf } from './space-time'
-import type { SpaceTime } from './space-time'
+import { spaceTimeOf, type SpaceTime } from './space-time'
 import { countLit, litBy } from './space-time-cone'
 
 const s1 = serverId('S1')

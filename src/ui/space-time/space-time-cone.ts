@@ -1,6 +1,5 @@
 import type { MessageId } from '../../server/messages'
-import { causesOf, effectsOf } from './causality'
-import type { Causality } from './causality'
+import { causesOf, effectsOf, type Causality } from './causality'
 import type { Point, SpaceTime, Standing } from './space-time'
 
 /** The selection in the diagram, with the events that happened before and after it. All others are concurrent. */

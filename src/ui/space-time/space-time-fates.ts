@@ -1,7 +1,6 @@
 import { entries, get } from '../../lib/persistent-map'
 import { isServer } from '../../server/links'
-import { originOf } from '../../server/messages'
-import type { Message, MessageId, Peer } from '../../server/messages'
+import { originOf, type Message, type MessageId, type Peer } from '../../server/messages'
 import type { DiscardReason } from '../../server/report'
 import type { RecordedStep } from '../../world/recorded-step'
 import type { InFlight, World } from '../../world/world'

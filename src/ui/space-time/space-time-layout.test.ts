@@ -1,15 +1,11 @@
 import { describe, expect, it } from 'vitest'
 
 import { serverId, term } from '../../raft/index'
-import { messageId } from '../../server/messages'
-import type { Message } from '../../server/messages'
+import { messageId, type Message } from '../../server/messages'
 import type { Lane, MessageLine, Point, SpaceTime } from './space-time'
-import { standing } from './space-time-cone'
-import type { Lit } from './space-time-cone'
-import { chipWidth, letter, placeLabels } from './space-time-labels'
-import type { PlacedLabel } from './space-time-labels'
-import { columnsOf, layOut, leastBreadth } from './space-time-layout'
-import type { View } from './space-time-layout'
+import { standing, type Lit } from './space-time-cone'
+import { chipWidth, letter, placeLabels, type PlacedLabel } from './space-time-labels'
+import { columnsOf, layOut, leastBreadth, type View } from './space-time-layout'
 import { conePaths, messagePaths } from './space-time-shapes'
 
 const servers = ['S1', 'S2', 'S3'].map(serverId)

@@ -1,7 +1,6 @@
 import { minGapEvents } from '../../debug/timeline/quiet'
 import type { Diagram, DrawnLine, Lane, LaneStretch, Point, Standing } from './space-time'
-import { standing } from './space-time-cone'
-import type { Lit } from './space-time-cone'
+import { standing, type Lit } from './space-time-cone'
 
 /** The visible part of the diagram, and its size. */
 export interface View {

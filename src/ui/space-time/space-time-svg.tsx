@@ -1,5 +1,4 @@
-import { isValidElement } from 'react'
-import type { PropsWithChildren, ReactNode } from 'react'
+import { isValidElement, type PropsWithChildren, type ReactNode } from 'react'
 
 import { count } from '../../explain/words'
 import type { RecordedStep } from '../../world/recorded-step'
@@ -12,13 +11,10 @@ import {
   laneName,
 } from './SpaceTimeDrawing'
 import { causalityOf } from './causality'
-import { spaceTimeOf } from './space-time'
-import type { SpaceTime, SpaceTimeOptions } from './space-time'
-import { litBy } from './space-time-cone'
-import type { Picked } from './space-time-cone'
+import { spaceTimeOf, type SpaceTime, type SpaceTimeOptions } from './space-time'
+import { litBy, type Picked } from './space-time-cone'
 import { placeLabels } from './space-time-labels'
-import { layOut, margin } from './space-time-layout'
-import type { View } from './space-time-layout'
+import { layOut, margin, type View } from './space-time-layout'
 
 export interface SvgOptions {
   readonly filter: SpaceTimeOptions['filter']

@@ -1,6 +1,5 @@
 import { createElement } from 'react'
-import { createRoot } from 'react-dom/client'
-import type { Root } from 'react-dom/client'
+import { createRoot, type Root } from 'react-dom/client'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
 import { patiently } from '../../lib/testing/patiently'
@@ -14,8 +13,7 @@ import { spaceTimeOf } from './space-time'
 import { spaceTimeSvg } from './space-time-svg'
 import { SpaceTime } from './SpaceTime'
 import '../page/base.css'
-import type { Stores } from '../parts/stores'
-import { StoresContext, openStores } from '../parts/stores'
+import { StoresContext, openStores, type Stores } from '../parts/stores'
 import '../page/tokens.css'
 
 let root: Root

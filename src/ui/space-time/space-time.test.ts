@@ -2,8 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import { simulatedSteps } from '../../sim/testing/simulated-steps'
 import type { RecordedStep } from '../../world/recorded-step'
-import { spaceTimeOf } from './space-time'
-import type { SpaceTime } from './space-time'
+import { spaceTimeOf, type SpaceTime } from './space-time'
 
 const everything = { filter: 'all', expanded: new Set<number>() } as const
 const quiet = { filter: 'withoutHeartbeats', expanded: new Set<number>() } as const

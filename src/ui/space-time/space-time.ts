@@ -4,10 +4,8 @@ import type { Peer } from '../../server/messages'
 import type { RecordedStep } from '../../world/recorded-step'
 import type { World } from '../../world/world'
 import { processOf } from './causality'
-import { sendingsOf } from './space-time-fates'
-import type { Sending } from './space-time-fates'
-import { labelOf } from './space-time-words'
-import type { Label } from './space-time-words'
+import { sendingsOf, type Sending } from './space-time-fates'
+import { labelOf, type Label } from './space-time-words'
 
 /**
  * A part of a run as a space-time diagram: a lane for each client and server, a point for each event, a line

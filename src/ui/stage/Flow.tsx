@@ -1,7 +1,6 @@
 import { ReactFlow, ViewportPortal } from '@xyflow/react'
 import '@xyflow/react/dist/base.css'
-import { useMemo } from 'react'
-import type { TouchEvent } from 'react'
+import { useMemo, type TouchEvent } from 'react'
 
 import { select } from '../../store/selection-store'
 import { useStores } from '../parts/stores'

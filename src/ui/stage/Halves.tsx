@@ -1,6 +1,5 @@
 import { isJoint } from '../../raft/index'
-import { configurationIn, halvesOf } from '../../world/queries'
-import type { Half } from '../../world/queries'
+import { configurationIn, halvesOf, type Half } from '../../world/queries'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import styles from './Halves.module.css'

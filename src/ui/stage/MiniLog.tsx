@@ -1,7 +1,6 @@
 import { shortOperation } from '../../explain/words'
 import { decodeCommand } from '../../kv/command'
-import { entryAt, firstIndex, lastIndex, logIndex, serverId } from '../../raft/index'
-import type { Entry } from '../../raft/index'
+import { entryAt, firstIndex, lastIndex, logIndex, serverId, type Entry } from '../../raft/index'
 import type { World } from '../../world/world'
 import { fitText } from '../logs/log-texts'
 import { cellOf, logsView, rowView } from '../logs/log-view'

@@ -1,8 +1,6 @@
-import { useEffect, useRef } from 'react'
-import type { ReactNode } from 'react'
+import { useEffect, useRef, type ReactNode } from 'react'
 
-import { micros } from '../../raft/index'
-import type { ServerId } from '../../raft/index'
+import { micros, type ServerId } from '../../raft/index'
 import { ownTime } from '../../server/own-clock'
 import type { World } from '../../world/world'
 import type { ServerView } from '../parts/server-view'

@@ -4,8 +4,14 @@ import { memo } from 'react'
 import { serverId } from '../../raft/index'
 import { select } from '../../store/selection-store'
 import { windowsStore } from '../../store/cluster-store'
-import { isCampaign, roleWord, serverView, spokenServer, tintOf } from '../parts/server-view'
-import type { ServerView } from '../parts/server-view'
+import {
+  isCampaign,
+  roleWord,
+  serverView,
+  spokenServer,
+  tintOf,
+  type ServerView,
+} from '../parts/server-view'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { MiniLog } from './MiniLog'

@@ -1,9 +1,7 @@
 import type { Node, NodeChange } from '@xyflow/react'
-import { useState } from 'react'
-import type { KeyboardEvent } from 'react'
+import { useState, type KeyboardEvent } from 'react'
 
-import { serverId } from '../../raft/index'
-import type { ServerId } from '../../raft/index'
+import { serverId, type ServerId } from '../../raft/index'
 import { changeSide, withServerOn } from '../../world/partition'
 import { useStores } from '../parts/stores'
 import { useRequest } from '../parts/use-request'

@@ -9,8 +9,7 @@ import { useSize } from '../parts/use-size'
 import { ExtraLanes } from './ExtraLanes'
 import styles from './TermStrip.module.css'
 import { drawTimeline } from './timeline-picture'
-import { foldsOf, foldedPosition, viewOf, xOf } from './timeline-view'
-import type { View } from './timeline-view'
+import { foldsOf, foldedPosition, viewOf, xOf, type View } from './timeline-view'
 import { useTimelineSlider, useScrub } from './use-timeline-slider'
 
 /**

@@ -1,5 +1,4 @@
-import { useState } from 'react'
-import type { ReactNode } from 'react'
+import { useState, type ReactNode } from 'react'
 
 import { stepSpeed } from '../../cluster/speeds'
 import type { Move } from '../../debug/debugger'

@@ -10,8 +10,7 @@ import { useSize } from '../parts/use-size'
 import { ExtraLanes } from './ExtraLanes'
 import styles from './Timeline.module.css'
 import { TimelinePicture, TimelineHover } from './TimelinePicture'
-import { foldsOf, maxZoom, foldedPosition, viewOf, xOf } from './timeline-view'
-import type { View } from './timeline-view'
+import { foldsOf, maxZoom, foldedPosition, viewOf, xOf, type View } from './timeline-view'
 import { useTimelineSlider, useScrub } from './use-timeline-slider'
 
 /** How often the timeline is drawn again while the cluster runs, in milliseconds. */

@@ -6,10 +6,8 @@ import { quietAt } from '../../debug/timeline/quiet'
 import type { Timeline } from '../../debug/timeline/timeline-data'
 import { grouped } from '../../explain/words'
 import styles from './Timeline.module.css'
-import { drawTimeline, timeText, chipWidth } from './timeline-picture'
-import type { Row, Bar } from './timeline-picture'
-import { eventAtX, xOf } from './timeline-view'
-import type { View } from './timeline-view'
+import { drawTimeline, timeText, chipWidth, type Row, type Bar } from './timeline-picture'
+import { eventAtX, xOf, type View } from './timeline-view'
 import { markNear } from './use-timeline-slider'
 
 interface TimelinePictureProps {

@@ -2,8 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import type { TimelineMark, Stretch } from '../../debug/timeline/mark'
 import type { Timeline } from '../../debug/timeline/timeline-data'
-import { append, emptyList } from '../../lib/persistent-list'
-import type { List } from '../../lib/persistent-list'
+import { append, emptyList, type List } from '../../lib/persistent-list'
 import { drawTimeline, timeText } from './timeline-picture'
 
 const listOf = <T>(...items: readonly T[]): List<T> => append(emptyList<T>(), items)

@@ -4,11 +4,9 @@ import { atOf } from '../../debug/timeline/milestones'
 import { minGapEvents } from '../../debug/timeline/quiet'
 import type { Timeline } from '../../debug/timeline/timeline-data'
 import { grouped } from '../../explain/words'
-import { at, emptyList, slice } from '../../lib/persistent-list'
-import type { List } from '../../lib/persistent-list'
+import { at, emptyList, slice, type List } from '../../lib/persistent-list'
 import { tintOf } from '../parts/server-view'
-import { axisEvents, eventsIn, exactEventAtX, xOf, eventAtX } from './timeline-view'
-import type { View } from './timeline-view'
+import { axisEvents, eventsIn, exactEventAtX, xOf, eventAtX, type View } from './timeline-view'
 
 /** The timeline as rectangles: a row for each server, the role by height, the term by colour. */
 interface TimelinePicture {

@@ -1,20 +1,15 @@
 import { useSyncExternalStore } from 'react'
 import { createActor } from 'xstate'
-import { createStore } from 'zustand/vanilla'
-import type { StoreApi } from 'zustand/vanilla'
+import { createStore, type StoreApi } from 'zustand/vanilla'
 
 import { isAtPause } from '../../debug/debugger'
-import { addNotice } from '../../store/cluster-store'
-import type { ClusterState } from '../../store/cluster-store'
+import { addNotice, type ClusterState } from '../../store/cluster-store'
 import { moveScenario } from '../../store/scenario-run-store'
-import { inPerMille } from '../../world/request'
-import type { Request } from '../../world/request'
-import { useStores } from '../parts/stores'
-import type { Stores } from '../parts/stores'
+import { inPerMille, type Request } from '../../world/request'
+import { useStores, type Stores } from '../parts/stores'
 import { problemText } from '../parts/use-request'
 import { isPast } from './use-shown'
-import { playbackMachine } from './playback.machine'
-import type { PlaybackEvent } from './playback.machine'
+import { playbackMachine, type PlaybackEvent } from './playback.machine'
 
 /** The state of play, pause and speed, with the means to change it. */
 export interface Playback {

@@ -5,8 +5,7 @@ import type { Timeline, EventTime } from '../../debug/timeline/timeline-data'
 import { append, emptyList } from '../../lib/persistent-list'
 import { newWorld } from '../../world/new-world'
 import { plainHeader } from '../../world/testing/header'
-import { paceOn } from './use-replay'
-import type { Pace } from './use-replay'
+import { paceOn, type Pace } from './use-replay'
 
 /** A recording with an event at each of these times, in milliseconds. */
 function recorded(...ms: readonly number[]): Timeline {

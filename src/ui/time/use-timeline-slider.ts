@@ -1,5 +1,11 @@
-import { useRef, useState, useCallback } from 'react'
-import type { HTMLAttributes, KeyboardEvent, PointerEvent } from 'react'
+import {
+  useRef,
+  useState,
+  useCallback,
+  type HTMLAttributes,
+  type KeyboardEvent,
+  type PointerEvent,
+} from 'react'
 
 import { countThrough } from '../../debug/timeline/event-list'
 import type { TimelineMark } from '../../debug/timeline/mark'
@@ -10,11 +16,9 @@ import { addNotice } from '../../store/cluster-store'
 import { useStores } from '../parts/stores'
 import { problemText, useRequest } from '../parts/use-request'
 import { useShownSentence } from './shown-sentence'
-import { eventAtX, eventsIn, exactEventAtX, xOf } from './timeline-view'
-import type { View } from './timeline-view'
+import { eventAtX, eventsIn, exactEventAtX, xOf, type View } from './timeline-view'
 import { useMove } from './use-move'
-import { useShown } from './use-shown'
-import type { Shown } from './use-shown'
+import { useShown, type Shown } from './use-shown'
 
 /** The pointer goes to the end if it is at most this many pixels away from it. */
 const atEnd = 4

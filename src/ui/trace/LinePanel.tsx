@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react'
 
-import { lineOf } from '../../debug/trace/trace-run'
-import type { Mark } from '../../debug/trace/trace-run'
+import { lineOf, type Mark } from '../../debug/trace/trace-run'
 import { clip, describeStep } from '../../debug/trace/trace-words'
 import styles from './Trace.module.css'
 import type { CursorProps } from './use-cursor'

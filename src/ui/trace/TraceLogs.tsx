@@ -1,7 +1,6 @@
 import { useState } from 'react'
 
-import { observedEntry, unobserved } from '../../debug/trace/trace-run'
-import type { ObservedServer } from '../../debug/trace/trace-run'
+import { observedEntry, unobserved, type ObservedServer } from '../../debug/trace/trace-run'
 import { clip, commandText, shortNames } from '../../debug/trace/trace-words'
 import { variablesOf } from '../logs/LogGrid'
 import logStyles from '../logs/LogGrid.module.css'

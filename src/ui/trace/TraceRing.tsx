@@ -1,11 +1,14 @@
-import { lineOf, unobserved } from '../../debug/trace/trace-run'
-import type { ObservedServer, TraceMessage } from '../../debug/trace/trace-run'
+import {
+  lineOf,
+  unobserved,
+  type ObservedServer,
+  type TraceMessage,
+} from '../../debug/trace/trace-run'
 import { clip, labelOf, shortNames } from '../../debug/trace/trace-words'
 import { serverId } from '../../raft/index'
 import { headingOf, pathOf, pointAt } from '../layout/lane'
 import { kindFor } from '../layout/ring'
-import { layoutStage } from '../layout/stage-layout'
-import type { StageLayout } from '../layout/stage-layout'
+import { layoutStage, type StageLayout } from '../layout/stage-layout'
 import { Arrow } from '../links/FlightBody'
 import linkStyles from '../links/LinkLine.module.css'
 import { MessageGlyph, reachOf } from '../parts/MessageGlyph'

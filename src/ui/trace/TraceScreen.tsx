@@ -1,5 +1,4 @@
-import { useEffect, useState } from 'react'
-import type { ReactNode } from 'react'
+import { useEffect, useState, type ReactNode } from 'react'
 
 import type { ExplainedHistory } from '../../check/linearizability/explain-history'
 import { explainInWorker } from '../../cluster/live/checker-thread'
@@ -18,10 +17,8 @@ import { TraceLogs } from './TraceLogs'
 import { TraceRing } from './TraceRing'
 import { TraceSpaceTime } from './TraceSpaceTime'
 import { TraceTimeBar } from './TraceTimeBar'
-import { VerdictPanel } from './VerdictPanel'
-import type { MappingProps } from './VerdictPanel'
-import { saveTraceView, savedTraceView } from './trace-source'
-import type { TraceView } from './trace-source'
+import { VerdictPanel, type MappingProps } from './VerdictPanel'
+import { saveTraceView, savedTraceView, type TraceView } from './trace-source'
 import { useCursor, useCursorKeys } from './use-cursor'
 
 interface TraceScreenProps extends MappingProps {

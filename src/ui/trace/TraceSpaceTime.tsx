@@ -8,8 +8,7 @@ import { SpaceTimeDiagram } from '../space-time/SpaceTimeDiagram'
 import { SpaceTimeTools } from '../space-time/SpaceTimeTools'
 import { usePan, useSpaceView } from '../space-time/use-space-window'
 import styles from './Trace.module.css'
-import { traceDiagram } from './trace-diagram'
-import type { TraceFilter } from './trace-diagram'
+import { traceDiagram, type TraceFilter } from './trace-diagram'
 import type { CursorProps } from './use-cursor'
 
 /** A trace in the space-time diagram. It begins with the proof alone, whose lines may be thousands apart. */

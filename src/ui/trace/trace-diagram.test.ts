@@ -4,8 +4,7 @@ import { inSlices } from '../../debug/sharing/in-slices'
 import { readTrace } from '../../debug/trace/read-trace'
 import sample from '../../debug/trace/sample.jsonl?raw'
 import { traceTimeline } from '../../debug/trace/trace-timeline'
-import { traceDiagram } from './trace-diagram'
-import type { TraceFilter } from './trace-diagram'
+import { traceDiagram, type TraceFilter } from './trace-diagram'
 
 const run = await inSlices(readTrace(sample))
 

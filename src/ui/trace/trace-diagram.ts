@@ -1,6 +1,11 @@
 import { countThrough } from '../../debug/timeline/event-list'
-import { lineOf, stepIndexAt } from '../../debug/trace/trace-run'
-import type { TraceMessage, TraceRun, TraceStep } from '../../debug/trace/trace-run'
+import {
+  lineOf,
+  stepIndexAt,
+  type TraceMessage,
+  type TraceRun,
+  type TraceStep,
+} from '../../debug/trace/trace-run'
 import { clip, describeStep, labelOf, shortNames } from '../../debug/trace/trace-words'
 import { emptyList, slice } from '../../lib/persistent-list'
 import type { MessageId } from '../../server/messages'

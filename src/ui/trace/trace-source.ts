@@ -1,7 +1,10 @@
 import * as v from 'valibot'
 
-import { openIndexedDbBranches } from '../../adapters/branches-indexeddb'
-import type { BranchStore, KeptBranch } from '../../adapters/branches-indexeddb'
+import {
+  openIndexedDbBranches,
+  type BranchStore,
+  type KeptBranch,
+} from '../../adapters/branches-indexeddb'
 import { readText } from '../../adapters/decode-text'
 import { createLocalSettings } from '../../adapters/settings-localstorage'
 import { checkTraceSize, pageLimits } from '../../debug/trace/read-trace'

@@ -6,8 +6,7 @@ import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { useRequest } from '../parts/use-request'
 import { useClientVerdict } from './use-client-verdict'
-import { replayWords, safetyWords } from './verdict-words'
-import type { VerdictWords } from './verdict-words'
+import { replayWords, safetyWords, type VerdictWords } from './verdict-words'
 import styles from './Verdicts.module.css'
 
 /** The header's list: warnings, safety, and a replay that doesn't give the same states as the workers. */

@@ -1,12 +1,10 @@
 import { useEffect } from 'react'
-import { createStore } from 'zustand/vanilla'
-import type { StoreApi } from 'zustand/vanilla'
+import { createStore, type StoreApi } from 'zustand/vanilla'
 
 import type { WrongAnswer } from '../../check/linearizability/wrong-answers'
 import { loadOnce } from '../../cluster/task-queue'
 import type { ClientVerdict } from '../../debug/verdicts/watch-clients'
-import { useStores } from '../parts/stores'
-import type { Stores } from '../parts/stores'
+import { useStores, type Stores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 
 /** The answers in the shown branch that are not linearizable, earliest first. They are found a moment later. */

@@ -1,9 +1,7 @@
 import { useEffect } from 'react'
 
-import { entries } from '../../lib/persistent-map'
-import type { PersistentMap } from '../../lib/persistent-map'
-import { lastIndex } from '../../raft/index'
-import type { ServerId } from '../../raft/index'
+import { entries, type PersistentMap } from '../../lib/persistent-map'
+import { lastIndex, type ServerId } from '../../raft/index'
 import type { ClusterState, ClusterStore } from '../../store/cluster-store'
 import { logOf } from '../../world/queries'
 import type { ServerSlot, World } from '../../world/world'

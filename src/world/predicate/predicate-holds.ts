@@ -1,11 +1,15 @@
 import { unreachable } from '../../lib/assert'
-import { serverId } from '../../raft/index'
-import type { ServerId } from '../../raft/index'
+import { serverId, type ServerId } from '../../raft/index'
 import type { World } from '../world'
-import { predicateLimits } from './predicate'
-import type { Operator, Predicate, Reference } from './predicate'
-import { clusterFields, numberIn, orderings, serverFields, whyMissing } from './state-fields'
-import type { FieldValue as Value } from './state-fields'
+import { predicateLimits, type Operator, type Predicate, type Reference } from './predicate'
+import {
+  clusterFields,
+  numberIn,
+  orderings,
+  serverFields,
+  whyMissing,
+  type FieldValue as Value,
+} from './state-fields'
 
 interface Verdict {
   readonly holds: boolean

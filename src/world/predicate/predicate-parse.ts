@@ -1,6 +1,16 @@
 import { serverId } from '../../raft/index'
-import { defaultVariable, operators, predicateLimits, quantifiers, roleWords } from './predicate'
-import type { Addend, Kind, Predicate, Quantifier, Reference } from './predicate'
+import {
+  defaultVariable,
+  operators,
+  predicateLimits,
+  quantifiers,
+  roleWords,
+  type Addend,
+  type Kind,
+  type Predicate,
+  type Quantifier,
+  type Reference,
+} from './predicate'
 import {
   tokensOf,
   isNumeric,
@@ -9,8 +19,8 @@ import {
   whyNoField,
   whyNotCompared,
   whyUnknown,
+  type Token,
 } from './predicate-tokens'
-import type { Token } from './predicate-tokens'
 import { clusterFieldNames, findServerField, progressStates, serverFields } from './state-fields'
 
 export type ParsedPredicate =

@@ -1,8 +1,7 @@
 import { findName, invisible } from '../../lib/find-name'
 import { nearWord } from '../../lib/near-word'
 import { ellipsize } from '../../lib/printable'
-import { quantifiers, roleWords } from './predicate'
-import type { Kind } from './predicate'
+import { quantifiers, roleWords, type Kind } from './predicate'
 import {
   clusterFieldNames,
   progressStates,

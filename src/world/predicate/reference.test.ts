@@ -4,8 +4,7 @@ import { expect, it } from 'vitest'
 
 import { withSection } from '../../lib/testing/generated-section'
 import { parsePredicate } from './predicate-parse'
-import { clusterFields, serverFields } from './state-fields'
-import type { StateField } from './state-fields'
+import { clusterFields, serverFields, type StateField } from './state-fields'
 
 const path = 'docs/reference/conditions.md'
 const document = readFileSync(path, 'utf8')

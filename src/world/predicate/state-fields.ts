@@ -10,8 +10,9 @@ import {
   leaseEnd,
   logIndex,
   serverId,
+  type Leader,
+  type ServerId,
 } from '../../raft/index'
-import type { Leader, ServerId } from '../../raft/index'
 import type { Disk } from '../../server/disk'
 import { isLeftToRecovery } from '../../server/disk-fault'
 import { ownTime } from '../../server/own-clock'

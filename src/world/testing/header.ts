@@ -1,5 +1,4 @@
-import { allRules, defaultRaftOptions } from '../../raft/index'
-import type { RaftOptions } from '../../raft/index'
+import { allRules, defaultRaftOptions, type RaftOptions } from '../../raft/index'
 import { defaultLinks } from '../../server/links'
 import { s1, s2, s3 } from '../../server/testing/servers'
 import type { RunHeader } from '../record'

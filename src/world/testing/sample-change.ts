@@ -10,17 +10,18 @@ import {
   serverId,
   snapshotOf,
   term,
+  type Configuration,
+  type Log,
+  type PlacedConfiguration,
+  type Role,
 } from '../../raft/index'
-import type { Configuration, Log, PlacedConfiguration, Role } from '../../raft/index'
-import { messageId } from '../../server/messages'
-import type { Message, Peer } from '../../server/messages'
+import { messageId, type Message, type Peer } from '../../server/messages'
 import { noteCommitted } from '../committed'
 import { inFlightOf } from '../flight'
 import { newWorld } from '../new-world'
 import type { InFlight, ServerSlot, World } from '../world'
 import { client, extended, leaderLog, now, s1, s2, s3, s4, s5 } from './sample-log'
-import { slotOf } from './sample-slot'
-import type { SampleSlot } from './sample-slot'
+import { slotOf, type SampleSlot } from './sample-slot'
 import { followerRole, leaderRole, progressOf, sampleClient, sampleHeader } from './sample-world'
 
 const s6 = serverId('S6')

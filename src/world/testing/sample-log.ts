@@ -1,7 +1,6 @@
 import { encodeCommand } from '../../kv/command'
 import type { Operation } from '../../kv/operation'
-import { emptyStore } from '../../kv/store'
-import type { Store } from '../../kv/store'
+import { emptyStore, type Store } from '../../kv/store'
 import { set } from '../../lib/persistent-map'
 import {
   emptyLog,
@@ -13,8 +12,10 @@ import {
   logIndex,
   serverId,
   term,
+  type Entry,
+  type Log,
+  type Micros,
 } from '../../raft/index'
-import type { Entry, Log, Micros } from '../../raft/index'
 import { clientId } from '../../server/messages'
 
 /** Names and logs of the sample world: the leader has twelve entries, and S5 still has three of term 2. */

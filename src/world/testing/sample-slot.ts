@@ -6,8 +6,13 @@ import {
   logIndex,
   micros,
   term,
+  type Log,
+  type PlacedConfiguration,
+  type RaftNode,
+  type Role,
+  type ServerId,
+  type Snapshot,
 } from '../../raft/index'
-import type { Log, PlacedConfiguration, RaftNode, Role, ServerId, Snapshot } from '../../raft/index'
 import type { Server } from '../../server/server'
 import type { ServerSlot } from '../world'
 import { storeUpTo } from './sample-log'

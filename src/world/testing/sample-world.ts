@@ -1,8 +1,16 @@
-import { defaultClientOptions, newClient } from '../../client/client'
-import type { Client } from '../../client/client'
+import { defaultClientOptions, newClient, type Client } from '../../client/client'
 import { emptyMap, set } from '../../lib/persistent-map'
-import { allRules, defaultRaftOptions, fromMs, logIndex, micros } from '../../raft/index'
-import type { Leader, Progress, Role, ServerId } from '../../raft/index'
+import {
+  allRules,
+  defaultRaftOptions,
+  fromMs,
+  logIndex,
+  micros,
+  type Leader,
+  type Progress,
+  type Role,
+  type ServerId,
+} from '../../raft/index'
 import { defaultLinks } from '../../server/links'
 import { noteCommitted } from '../committed'
 import { newWorld } from '../new-world'

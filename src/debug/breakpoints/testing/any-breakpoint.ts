@@ -1,8 +1,7 @@
 import fc from 'fast-check'
 
 import { serverId } from '../../../raft/index'
-import { breakpointTypes, fieldsOf } from '../breakpoint'
-import type { Breakpoint, Field } from '../breakpoint'
+import { breakpointTypes, fieldsOf, type Breakpoint, type Field } from '../breakpoint'
 import { messageTypes, roles } from '../breakpoint-code'
 
 const values: Readonly<Record<Field['kind'], fc.Arbitrary<unknown>>> = {

@@ -1,10 +1,23 @@
 import fc from 'fast-check'
 
 import { serverId } from '../../../raft/index'
-import { defaultVariable, operators, predicateLimits, roleWords } from '../predicate'
-import type { Kind, Operator, Predicate, Quantifier, Reference } from '../predicate'
-import { clusterFieldNames, serverFieldNames, serverFields } from '../state-fields'
-import type { ServerFieldName } from '../state-fields'
+import {
+  defaultVariable,
+  operators,
+  predicateLimits,
+  roleWords,
+  type Kind,
+  type Operator,
+  type Predicate,
+  type Quantifier,
+  type Reference,
+} from '../predicate'
+import {
+  clusterFieldNames,
+  serverFieldNames,
+  serverFields,
+  type ServerFieldName,
+} from '../state-fields'
 import { printPredicate } from './predicate-print'
 
 /** Names of fields of a kind. */

@@ -1,6 +1,5 @@
 import { unreachable } from '../../../lib/assert'
-import { defaultVariable } from '../predicate'
-import type { Predicate, Reference } from '../predicate'
+import { defaultVariable, type Predicate, type Reference } from '../predicate'
 
 /**
  * Prints a predicate with as few brackets as possible. Parsing the text gives the same predicate
