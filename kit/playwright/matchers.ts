@@ -4,7 +4,6 @@ import { expect as base, type ExpectMatcherState, type MatcherReturnType } from 
 
 import type { RaftState, ServerState } from '../../src/api/snapshot'
 import type { Invariant } from '../../src/check/checker'
-import { sortedJson } from '../../src/lib/sorted-json'
 import { watchedOf, type Cluster } from './cluster'
 import { NotCommitted, until } from './in-page'
 import { checkName, checkOptions } from './names'
@@ -265,7 +264,9 @@ function isConverged({ servers }: RaftState, { isNot }: Negatable): boolean {
     running.some(({ id, leader }) => id === leader) &&
     agree(({ leader, lastIndex }) => `${leader} ${lastIndex}`) &&
     agree(({ log, snapshot }) => log.at(-1)?.term ?? snapshot?.lastIncludedTerm) &&
-    agree(({ values }) => sortedJson(values))
+    agree(({ values }) =>
+      JSON.stringify(Object.entries(values).toSorted(([a], [b]) => (a < b ? -1 : 1))),
+    )
   return isSo !== isNot
 }
 
