@@ -155,7 +155,7 @@ test('Inspect shows the events and the timeline beside the lesson', async ({
   await expect(view.playback).toBeHidden()
   await view.button('Inspect').click()
   await expect(view.playback).toBeVisible()
-  await expect(view.text(/^replay /)).toBeVisible()
+  await expect(view.eventRows(/Election/).first()).toBeVisible()
   await expect(learn.text).toBeInViewport({ ratio: 1 })
   expect(await view.axe()).toEqual([])
 })
@@ -312,7 +312,7 @@ test.describe('on a phone', () => {
     ] as const) {
       await raft.page.setViewportSize({ width, height })
       const seen = [learn.text, learn.next, view.server('S1'), view.server('S7')]
-      for (const part of [...seen, view.entry('S1', 1), view.entry('S7', 11)])
+      for (const part of [...seen, view.entry('S1', 1), view.entry('S5', 12), view.entry('S7', 11)])
         await expect(part).toBeInViewport({ ratio: 0.99 })
       await view.expectNoScroll()
     }

@@ -85,8 +85,16 @@ export function fitLogs(content: LogContent, box: Size, head: number): LogLayout
   const isLong = content.columns > maxColumns
   const columns = Math.max(minColumns, content.columns)
   const maxZoom = Math.max(1.8, box.height / 280)
+  // Cells get narrower before a short log scrolls.
+  const narrowed = (layout: LogLayout) => {
+    const room = (box.width - 16) / minZoom - widthOfLogs(layout, 0)
+    const least = Math.max(20, textWidth(Math.max(content.termLength, content.indexLength)) + 5)
+    const pitch = Math.min(layout.pitch, Math.max(least, Math.floor(room / columns)))
+    return { ...layout, pitch, narrow: pitch }
+  }
   const fit = (form: CellForm) => {
-    const layout = logLayout(content, form, head)
+    const natural = logLayout(content, form, head)
+    const layout = form === 'term' && !isLong ? narrowed(natural) : natural
     const byWidth = (box.width - 16) / widthOfLogs(layout, columns)
     const byHeight = box.height / (axisHeight + content.rows * layout.rowHeight)
     const least = isLong ? 1 : form === 'term' ? minZoom : 0
