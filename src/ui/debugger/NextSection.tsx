@@ -87,7 +87,7 @@ function NextList({ world, isPast, send }: NextListProps) {
         {next === null
           ? 'Nothing happens until you do something.'
           : isPast
-            ? 'Anything you do here starts a new branch.'
+            ? 'Acting here starts a new branch.'
             : 'Step runs the first event.'}
       </p>
       <ol ref={list} className={styles.list} aria-label="Next events">

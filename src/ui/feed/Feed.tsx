@@ -169,7 +169,7 @@ function useHeld<T>(value: T, isHeld: boolean): T {
 function Rows({ rows, cursor }: Pick<ListProps, 'cursor'> & { readonly rows: readonly FeedRow[] }) {
   const { cluster } = useStores()
   const { run } = useRequest('notice')
-  if (rows.length === 0) return <p className="kicker">No events yet.</p>
+  if (rows.length === 0) return <p className="kicker">No commands, faults or elections yet.</p>
   const goTo = (event: number) => run(() => cluster.goTo(event))
   return <FeedList rows={rows} isOfOne={false} cursor={cursor} onChoose={goTo} />
 }

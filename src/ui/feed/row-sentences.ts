@@ -11,7 +11,7 @@ import type { ElectionRow, RunRow } from './run-rows'
 const mostElectionEvents = 2000
 const mostElectionRows = 60
 /** Under load a client sends many commands in one step. */
-const mostCommandsOfStep = 3
+const maxCommandsOfStep = 3
 
 /** Identifies a row within its branch. An election or a fold keeps its key while it grows. */
 export function keyOf(row: RunRow): string {
@@ -90,10 +90,21 @@ function sentencesOfMark(mark: TimelineMark, step: RecordedStep): readonly Sente
     case 'commit':
       return sentencesWith((type) => type === 'committed')
     case 'asked':
-      return sentencesWith(() => true).slice(0, mostCommandsOfStep)
+      return firstCommands(
+        sentencesWith(() => true),
+        step,
+      )
     default:
       return sentencesWith((type) => type !== 'committed').slice(0, 1)
   }
+}
+
+function firstCommands(all: readonly Sentence[], { record }: RecordedStep): readonly Sentence[] {
+  const inputs = record.type === 'clientStep' ? record.inputs : []
+  const more = inputs.filter(({ type }) => type === 'submit').length - maxCommandsOfStep
+  const [first, next] = [all.slice(0, maxCommandsOfStep), all[maxCommandsOfStep]]
+  if (next === undefined || more <= 0) return first
+  return [...first, { ...next, text: `sends ${count(more, 'more command')} in this step` }]
 }
 
 function replacementSentence(

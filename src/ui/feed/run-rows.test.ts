@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 
+import { simulatedSteps } from '../../sim/testing/simulated-steps'
 import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
 import type { Debugger } from '../../debug/debugger'
 import { openDebugger } from '../../debug/open-debugger'
@@ -107,4 +108,19 @@ describe('the rows of a long run under load', () => {
     expect([rows.length, hasLater, hasOlder]).toEqual([240, true, true])
     expect(rows[200]).toMatchObject({ event: 500_001 })
   })
+})
+
+it('counts the commands of a step that it does not list', async () => {
+  const [step] = simulatedSteps(1, 400).flatMap(({ record, ...rest }) => {
+    const submit =
+      record.type === 'clientStep' && record.inputs.find(({ type }) => type === 'submit')
+    return submit
+      ? { ...rest, record: { ...record, inputs: Array.from({ length: 8 }, () => submit) } }
+      : []
+  })
+  const row = { type: 'mark', event: 1, mark: { type: 'asked', event: 1 } } as RunRow
+  const rows = await readDetails({ events: async () => (step ? [step] : []) }, 'main', row)
+  expect(rows.map(({ sentence }) => sentence.text).slice(3)).toEqual([
+    'sends 5 more commands in this step',
+  ])
 })

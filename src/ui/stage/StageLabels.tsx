@@ -10,6 +10,8 @@ import styles from './StageLabels.module.css'
 import { linkMarks } from './link-marks'
 
 const lineHeight = 14
+/** Near the client, where its line has not reached the servers. */
+const clientLabelPart = 0.3
 
 /** Draws faults where they act, on links and below servers, and shows where the client's commands go. */
 export function StageLabels() {
@@ -32,7 +34,10 @@ export function StageLabels() {
       ))}
       {marks.map(({ id, a, kind, line, lines }) => (
         <g key={id} data-kind={kind} data-label={id}>
-          <Label at={pointAt(line, layout.clients.has(a) ? 0.55 : middle)} lines={lines} />
+          <Label
+            at={pointAt(line, layout.clients.has(a) ? clientLabelPart : middle)}
+            lines={lines}
+          />
         </g>
       ))}
       {Object.values(world.servers).map((slot) => {
