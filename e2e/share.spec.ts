@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs'
+
 import { Figure8 } from './pages/figure-8'
 import type { RaftPage } from './pages/raft-page'
 import { expect, test } from './pages/test'
@@ -30,6 +32,22 @@ test('a link copied here and opened elsewhere shows the same moment, in review, 
   await expect(elsewhere.screen.notices).toHaveCount(0)
   await elsewhere.debug.backToOwn.click()
   await elsewhere.until(({ mode }) => mode === 'live')
+})
+
+test('a link to three servers never shows the five of the own cluster', async ({
+  raft,
+  view,
+  share,
+}) => {
+  const drawnServers = await view.watchServers()
+  const { hash } = new URL(
+    readFileSync('src/debug/testing/stale-read.link.txt', 'utf8').trim(),
+    'http://localhost',
+  )
+  await raft.page.goto(`./${hash}`)
+  await expect(share.review).toBeVisible()
+  await expect.poll(drawnServers).toContain('S3')
+  expect(await drawnServers()).toEqual(['S1', 'S2', 'S3'])
 })
 
 test('the whole branch goes along where that is wanted', async ({

@@ -198,6 +198,21 @@ export class Screen {
     }
   }
 
+  /** Notes every server that pages opened from now on draw in any frame. Returns a function that lists them. */
+  async watchServers(): Promise<() => Promise<readonly string[]>> {
+    await this.page.addInitScript(() => {
+      const drawn = new Set<string | null>()
+      const look = () => {
+        for (const server of document.querySelectorAll('button[data-server]'))
+          if (server.checkVisibility()) drawn.add(server.getAttribute('data-server'))
+        requestAnimationFrame(look)
+      }
+      requestAnimationFrame(look)
+      Object.assign(window, { drawn })
+    })
+    return () => this.page.evaluate<string[]>('[...drawn].sort()')
+  }
+
   /** The first page as it stands in the HTML, until the app draws it. */
   get firstFrame(): Locator {
     return this.page.locator('#first-frame')
