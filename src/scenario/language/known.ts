@@ -26,6 +26,10 @@ export interface Known {
   requests: PersistentMap<number>
   /** Whether the last line was a question or one of its answers. */
   isAsking: boolean
+  /** The lines of the latest step that it can have only once. Null before the first `say`. */
+  step: Partial<Record<'step' | 'skip', number>> | null
+  /** The names and the earlier numbers of the steps, with their line numbers. */
+  readonly stepLabels: Map<string | number, number>
 }
 
 interface MarkedNames {
@@ -48,11 +52,13 @@ export function nothingKnown(): Known {
     marks: new Map(),
     requests: emptyMap(),
     isAsking: false,
+    step: null,
+    stepLabels: new Map(),
   }
 }
 
-/** The keywords that say what a lesson is about. They can stand anywhere. */
-const lessonHeads = ['title', 'about', 'level', 'minutes', 'source', 'par', 'moves']
+/** The keywords that say what a lesson is about, and what it draws. They can stand anywhere. */
+const lessonHeads = ['title', 'about', 'level', 'minutes', 'source', 'par', 'moves', 'show', 'hide']
 
 /** The keywords that can stand anywhere behind `cluster`, and let nothing happen. */
 const anywhere = ['opt', 'setconf', 'goal', 'lost', 'hint']
@@ -71,6 +77,10 @@ export function misplaced(known: Known, keyword: string): string | null {
   }
   if ((keyword === 'right' || keyword === 'wrong') && !known.isAsking)
     return 'Expected `ask` with the question before its answers.'
+  if (keyword === 'step' && known.step === null)
+    return 'Expected `step` behind the `say` line of the step that it names.'
+  if (keyword === 'skip' && known.step === null)
+    return 'Expected `skip` behind a `say` line: nothing is played before the first one.'
   if (keyword === 'run' && !known.hasSeed) return 'Expected `seed 1` in the initial state.'
   const isUnready = known.phase === 'initial' && known.declared.size > 0
   return isUnready ? 'Expected `ready` behind the `node` lines, before anything happens.' : null
@@ -80,6 +90,7 @@ export function misplaced(known: Known, keyword: string): string | null {
 export function advance(known: Known, keyword: string): void {
   known.isAsking = ['ask', 'right', 'wrong'].includes(keyword)
   known.hasSeed ||= keyword === 'seed'
+  if (keyword === 'say') known.step = {}
   if (['cluster', 'spare', 'seed', 'node', ...anywhere, ...lessonHeads].includes(keyword)) return
   if (known.servers === null) return
   if (keyword !== 'ready') known.phase = 'running'

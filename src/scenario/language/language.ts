@@ -5,6 +5,7 @@ import {
   serverFields,
   type FieldKind,
 } from '../../world/predicate/state-fields'
+import { picturePartNames, pictureParts } from '../lesson/picture-parts'
 import {
   changeOutcomes,
   failureReasons,
@@ -242,6 +243,7 @@ const lessons: LanguageSection = {
   says: [
     'A scenario becomes a lesson by the words in it. The lines between two `say` lines are one step, which is played when the learner goes on. `{S1.term}` in a text stands for the value at that moment; it can be any key of `expect`.',
     'The answers of a question follow it, each with its reason. The page mixes their order. An answer is a text or something in the picture, which the learner can also click: a server, a link, an entry or a message in flight.',
+    '`step`, `look`, `show` and `hide` stand behind the `say` line of their step. A named step keeps its address when steps are added or moved; `was` keeps the numbers in links that you have given out. `show` and `hide` last until the other one, and before the first `say` they count from the start. The parts of the picture are listed below.',
   ],
   lines: [
     { line: 'title "After the crash"', does: 'the name of the lesson' },
@@ -253,12 +255,22 @@ const lessons: LanguageSection = {
     { line: 'level 1', does: '1 for beginners, to 5' },
     { line: 'minutes 3', does: 'how long it takes' },
     { line: 'say "S2 is in term {S2.term}."', does: 'one or two sentences for the learner' },
+    { line: 'step who-leads was=4,5', does: 'its name in addresses, and its earlier numbers' },
+    { line: 'show copies fields', does: 'draws these parts, from this step on' },
+    { line: 'hide terms roles', does: 'leaves these parts out' },
     { line: 'look S2', does: 'what they are about; or S1>S2, S1.log[2], or a message, RV S1>S2' },
     { line: 'ask "Which server leads?"', does: 'a question, before the answer is seen' },
     { line: 'right S2 "It has a majority."', does: 'the right answer, and why' },
     { line: 'wrong "None" "Two are enough."', does: 'a wrong one, and why' },
+    {
+      line: 'skip "S1 tries, and fails."',
+      does: 'the lines since the last say run unseen, and this text tells of them',
+    },
   ],
-  words: [],
+  words: picturePartNames.map((word) => {
+    const { means, isUsual } = pictureParts[word]
+    return { word, means: `${means} (${isUsual ? 'on unless hidden' : 'off unless shown'})` }
+  }),
 }
 
 const puzzles: LanguageSection = {

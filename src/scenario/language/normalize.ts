@@ -80,7 +80,7 @@ function argumentWords(keyword: string, words: readonly Word[]): readonly Word[]
   if (textKeywords.some((each) => each === keyword))
     return joinWhere(words, (a, b) => /^S\d\W*$/i.test(a) && isAroundOperator(a, b, ''))
   const joined = joinWhere(words, isAroundOperator)
-  if (['cluster', 'spare', 'timeout', 'crash', 'opt'].includes(keyword))
+  if (['cluster', 'spare', 'timeout', 'crash', 'opt', 'show', 'hide'].includes(keyword))
     return joined.flatMap((word) => split(word, /,(?!\d)/)).filter(isArgument)
   const lists = joinWhere(joined, continuesList).map((word, i, all) =>
     i < all.length - 1 ? trimEnd(word, /[,;]$/) : word,

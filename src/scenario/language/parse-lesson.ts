@@ -3,22 +3,26 @@ import { logIndex } from '../../raft/index'
 import { quantifiers, roleWords } from '../../world/predicate/predicate'
 import { parsePredicate } from '../../world/predicate/predicate-parse'
 import { clusterFieldNames, serverFieldSpellings } from '../../world/predicate/state-fields'
+import { picturePartNames } from '../lesson/picture-parts'
 import { readStateKey } from './parse-expect'
 import { messageAliases, messageCodes } from './pattern'
-import { arrow, readMessageCode, readPair, readServer, wholeFrom } from './readers'
+import { arrow, oneOf, readMessageCode, readPair, readServer, wholeFrom } from './readers'
 import {
   blame,
+  complete,
   expected,
   hasMore,
   offer,
   skipRest,
   take,
+  takeAllAs,
   takeAs,
+  takeSettings,
   type Reader,
   type Reading,
 } from './reading'
 import type { Statement, Target } from './syntax'
-import { part, type Word } from './words'
+import { part, split, type Word } from './words'
 
 /** `title "Split vote"` */
 export function parseText(
@@ -87,6 +91,74 @@ function readNames(reading: Reading, word: Word): void {
 export function parseLook(reading: Reading): Statement | undefined {
   const at = takeAs(reading, readTarget)
   return at && { type: 'look', at }
+}
+
+/** `step who-could-vote was=4,5` */
+export function parseStep(reading: Reading): Statement | undefined {
+  if (isRepeated(reading, 'step')) return undefined
+  const name = takeAs(reading, readStepName)
+  const was = takeSettings(reading, new Map([['was', readStepNumbers]]), {}, '`was=4`')
+  return name === undefined ? undefined : was && { type: 'step', name, was: was.flat() }
+}
+
+/** `show copies fields`, `hide terms` */
+export function parseParts(type: 'show' | 'hide', reading: Reading): Statement | undefined {
+  const parts = takeAllAs(reading, oneOf(picturePartNames))
+  return parts && { type, parts }
+}
+
+/** `skip "S5 tries in term 4, and is refused."` */
+export function parseSkip(reading: Reading): Statement | undefined {
+  if (isRepeated(reading, 'skip')) return undefined
+  const word = take(reading)
+  const text = readText(reading, word)
+  if (text === undefined) return undefined
+  return /\{[^{}]*\}/u.test(text)
+    ? blame(reading, word, 'Only `say` fills in values: write this one out, without braces.')
+    : { type: 'skip', text }
+}
+
+/** Reports a line that its step has already. */
+function isRepeated(reading: Reading, keyword: 'step' | 'skip'): boolean {
+  const { known, line } = reading
+  const before = known.step?.[keyword]
+  if (known.step !== null) known.step[keyword] ??= line.number
+  if (before === undefined) return false
+  const sentence = `Expected one \`${keyword}\` between two \`say\` lines, and line ${before} has it.`
+  blame(reading, line.words[0] ?? line.end, sentence)
+  skipRest(reading)
+  return true
+}
+
+/** An address tells a name from a number by its first character, and `end` is the lesson's last screen. */
+const readStepName: Reader<string> = (reading, word) => {
+  const name = word.text.toLowerCase()
+  if (!/^[a-z][a-z\d-]{0,39}$/u.test(name))
+    return expected(
+      reading,
+      word,
+      'a name of up to 40 letters a to z, digits and hyphens that begins with a letter, such as first-vote',
+    )
+  if (name === 'end') return blame(reading, word, '`end` is taken: use another name.')
+  return claim(reading, word, name)
+}
+
+const readStepNumbers: Reader<readonly number[]> = (reading, word) =>
+  complete(
+    split(word, /,/).map((each) => {
+      const number = wholeFrom(1, 999)(reading, each)
+      return number === undefined ? undefined : claim(reading, each, number)
+    }),
+  )
+
+/** A name or number leads to one step only. */
+function claim<T extends string | number>(reading: Reading, word: Word, label: T): T | undefined {
+  const { known, line } = reading
+  const before = known.stepLabels.get(label)
+  if (before !== undefined)
+    return blame(reading, word, `\`${label}\` leads to the step on line ${before} already.`)
+  known.stepLabels.set(label, line.number)
+  return label
 }
 
 /** `right S2 "It has the longer log."`, `wrong "Nobody" "Two of three are enough."` */

@@ -15,7 +15,17 @@ import {
   parseSetConfiguration,
 } from './parse-cluster'
 import { parseExpect } from './parse-expect'
-import { parseAnswer, parseCount, parseGoal, parseLook, parseSay, parseText } from './parse-lesson'
+import {
+  parseAnswer,
+  parseCount,
+  parseGoal,
+  parseLook,
+  parseParts,
+  parseSay,
+  parseSkip,
+  parseStep,
+  parseText,
+} from './parse-lesson'
 import {
   parseFork,
   parseMark,
@@ -158,7 +168,8 @@ export function readStatement(reading: Reading): Statement | undefined {
   const statement = parse(reading)
   if (hasMore(reading)) expected(reading, take(reading), 'the end of the line')
   // Where words count by their position, one that is missing makes all later ones wrong.
-  if (!['expect', 'opt', 'node', 'say', 'timeout'].includes(keyword)) errors.splice(before + 1)
+  if (!['expect', 'opt', 'node', 'say', 'timeout', 'show', 'hide'].includes(keyword))
+    errors.splice(before + 1)
   return errors.length > before ? undefined : statement
 }
 
@@ -217,6 +228,9 @@ export const statementParsers: ReadonlyMap<string, StatementParser> = new Map<
   ...table(['goal', 'lost'], parseGoal),
   ['say', parseSay],
   ['look', parseLook],
+  ['step', parseStep],
+  ...table(['show', 'hide'], parseParts),
+  ['skip', parseSkip],
   ...table(['right', 'wrong'], parseAnswer),
 ])
 

@@ -124,6 +124,7 @@ function printLesson(statement: LessonStatement): readonly string[] {
     case 'source':
     case 'say':
     case 'ask':
+    case 'skip':
       return [statement.type, `"${statement.text}"`]
     case 'level':
     case 'minutes':
@@ -137,6 +138,13 @@ function printLesson(statement: LessonStatement): readonly string[] {
         `"${statement.text}"`,
         ...(statement.condition.match(/(?:"[^"]*"|\S)+/g) ?? []),
       ]
+    case 'step': {
+      const { name, was } = statement
+      return ['step', name, ...(was.length > 0 ? [`was=${was.join(',')}`] : [])]
+    }
+    case 'show':
+    case 'hide':
+      return [statement.type, ...statement.parts]
     case 'look':
       return ['look', ...wordsOfTarget(statement.at)]
     case 'right':

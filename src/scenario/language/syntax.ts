@@ -1,6 +1,7 @@
 import type { Operation } from '../../kv/operation'
 import type { Micros, ServerId } from '../../raft/index'
 import type { About } from '../../world/recorded-step'
+import type { PicturePart } from '../lesson/picture-parts'
 import type { Expectation, StateKey } from './expectation'
 import type { OptionSetting } from './options'
 import type { Link, MessageCode, Pattern } from './pattern'
@@ -104,6 +105,12 @@ export type LessonStatement =
   | { readonly type: 'say'; readonly text: string; readonly values: readonly StateKey[] }
   /** What the sentences speak of. The page highlights it. */
   | { readonly type: 'look'; readonly at: Target }
+  /** The name of a step in addresses. `was` has the numbers under which it was published. */
+  | { readonly type: 'step'; readonly name: string; readonly was: readonly number[] }
+  /** Switches parts of the picture on or off, from this step on. */
+  | { readonly type: 'show' | 'hide'; readonly parts: readonly PicturePart[] }
+  /** The step's lines above this one run unseen. The text tells what they did. */
+  | { readonly type: 'skip'; readonly text: string }
   /** A question about what happens next. Its answers follow, each on a line of its own. */
   | { readonly type: 'ask'; readonly text: string }
   /** An answer, as a text or as something in the picture, and why it is right or wrong. */

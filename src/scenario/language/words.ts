@@ -57,6 +57,7 @@ export const textKeywords = [
   'lost',
   'right',
   'say',
+  'skip',
   'source',
   'title',
   'wrong',

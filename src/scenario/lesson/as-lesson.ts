@@ -19,6 +19,8 @@ const sceneTypes = new Set<Statement['type'] | undefined>([
   'par',
   'moves',
   'hint',
+  'show',
+  'hide',
 ])
 
 /**

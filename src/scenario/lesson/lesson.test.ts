@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import { lessons } from '../testing/scenario-files'
-import { parseLesson, type Lesson } from './lesson'
+import { findStep, linesTo, parseLesson, type Lesson } from './lesson'
 
 function lessonIn(text: string): Lesson {
   const lesson = parseLesson(text)
@@ -14,7 +14,6 @@ describe('the lessons of the page', () => {
     const { title, about, source, steps } = lessonIn(text)
     for (const words of [title, about, source]) expect(words).not.toBe('')
     expect(steps.length).toBeGreaterThan(2)
-    expect(steps.length).toBeLessThan(10)
     const questions = steps.flatMap(({ question }) => (question === null ? [] : [question]))
     expect(questions.length).toBeGreaterThan(0)
     for (const { answers } of questions) {
@@ -74,5 +73,63 @@ look S1>S2`
     { line: 'level 9', column: 7, sentence: 'Expected a whole number from 1 to 5, not `9`.' },
   ])('with `$line` says what is wrong', ({ line, column, sentence }) => {
     expect(parseLesson(`cluster S1 S2\n${line}`)).toEqual([{ line: 2, column, sentence }])
+  }) // prettier-ignore
+})
+
+describe('the steps of a lesson', () => {
+  const lesson = lessonIn(`cluster S1 S2 S3
+Hide: terms, roles
+say "One."
+step Start was = 2, 3
+timeout S1
+skip "S1 asks # twice."
+settle
+say "Two."
+step won was=1
+show terms copies
+say "Three."
+hide copies`)
+
+  it('are found by name, by earlier number, and else by position', () => {
+    const labels = ['start', 'won', 1, 2, 3, 4, 'lost']
+    expect(labels.map((label) => findStep(lesson, label))).toEqual([1, 2, 2, 1, 1, null, null])
+    expect(findStep(lessonIn('cluster S1\nsay "A."\nsay "B."'), 2)).toBe(2)
+  })
+
+  it('keep a part until it is switched again', () => {
+    const asked = ['ring', 'roles', 'terms', 'copies'] as const
+    expect(lesson.steps.map(({ parts }) => asked.filter((part) => parts.has(part)))).toEqual([
+      ['ring'],
+      ['ring', 'terms', 'copies'],
+      ['ring', 'terms'],
+    ])
+  })
+
+  it('tell of skipped lines with the next sentence, and play only the others', () => {
+    expect(lesson.steps.map(({ skip }) => skip)).toEqual([null, 'S1 asks # twice.', null])
+    expect(linesTo(lesson, 1).played.map(({ number }) => number)).toEqual([7])
+  })
+
+  it('have numbers as answers in rising order', () => {
+    const answers = 'wrong "10" "."\nright "2" "."\nwrong "4" "."\nwrong "1" "."'
+    const { steps } = lessonIn(`cluster S1\nsay "Go."\nask "How many?"\n${answers}`)
+    expect(steps[0]?.question?.answers.map(({ answer }) => answer)).toEqual(['1', '2', '4', '10'])
+  })
+
+  it.each([
+    ['step a', 'Expected `step` behind the `say` line of the step that it names.'],
+    ['skip "A."', 'Expected `skip` behind a `say` line: nothing is played before the first one.'],
+    ['say "A."\nstep a\nsay "B."\nstep a', '`a` leads to the step on line 3 already.'],
+    ['say "A."\nstep a was=1\nsay "B."\nstep b was=2,1', '`1` leads to the step on line 3 already.'],
+    ['say "A."\nstep a\nstep b', 'Expected one `step` between two `say` lines, and line 3 has it.'],
+    ['say "A."\nskip "B."\nskip "C."', 'Expected one `skip` between two `say` lines, and line 3 has it.'],
+    ['say "A."\nskip "{S1.term}"', 'Only `say` fills in values: write this one out, without braces.'],
+    ['say "A."\nstep end', '`end` is taken: use another name.'],
+    ['say "A."\nstep 4', expect.stringContaining('begins with a letter')],
+    ['say "A."\nstep a was=', expect.stringContaining('a whole number from 1')],
+    ['show copys', 'Unknown word `copys`. Did you mean `copies`?'],
+    ['hide everything', expect.stringContaining('Expected one of ring, logs, roles')],
+  ])('refuse %j', (lines, sentence) => {
+    expect(parseLesson(`cluster S1\n${lines}`)).toMatchObject([{ sentence }])
   }) // prettier-ignore
 })

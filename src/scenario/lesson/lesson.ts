@@ -16,6 +16,7 @@ import {
   type Statement,
   type Target,
 } from '../language/syntax'
+import { usualParts, type PicturePart } from './picture-parts'
 
 /** A scenario with words in it: what the learner reads, is asked, and sees between the sentences. */
 export interface Lesson extends LessonHead {
@@ -56,6 +57,14 @@ interface LessonHead {
 /** One picture with its sentences. */
 export interface LessonStep {
   readonly say: Extract<Statement, { readonly type: 'say' }>
+  /** Its name in addresses; null if it only has its position. */
+  readonly name: string | null
+  /** The numbers under which it was published. */
+  readonly was: readonly number[]
+  /** The parts of the picture that are drawn. */
+  readonly parts: ReadonlySet<PicturePart>
+  /** What happened unseen on the way to this picture. The `skip` line is among the lines of the step before. */
+  readonly skip: string | null
   readonly look: Target | null
   readonly question: Question | null
   /** The lines that lead to the next picture. */
@@ -144,22 +153,68 @@ export function goalOf({ lines }: Scenario): Goal | null {
 
 function stepsOf({ lines }: Scenario): readonly LessonStep[] {
   const steps: LessonStep[] = []
+  let parts = usualParts
+  let skip: string | null = null
   for (const line of lines) {
     const { statement } = line
     const last = steps.at(-1)
-    if (statement?.type === 'say')
-      steps.push({ say: statement, look: null, question: null, lines: [] })
-    else if (last !== undefined) steps[steps.length - 1] = withLine(last, line)
+    if (statement?.type === 'skip') skip = statement.text
+    if (statement?.type === 'show') parts = new Set([...parts, ...statement.parts])
+    if (statement?.type === 'hide')
+      parts = new Set([...parts].filter((part) => !statement.parts.includes(part)))
+    if (statement?.type === 'say') {
+      steps.push({
+        say: statement,
+        name: null,
+        was: [],
+        parts,
+        skip,
+        look: null,
+        question: null,
+        lines: [],
+      })
+      skip = null
+    } else if (last !== undefined) steps[steps.length - 1] = withLine({ ...last, parts }, line)
   }
   return steps.map(withMixedAnswers)
 }
 
-/** The order depends on the texts alone: not on the order in the file, nor on which answer is right. */
+/**
+ * The position of the step that an address names, counted from 1, or null. A number that no `was` claims is a
+ * position.
+ */
+export function findStep({ steps }: Lesson, label: string | number): number | null {
+  const index = steps.findIndex(({ name, was }) => name === label || was.some((n) => n === label))
+  if (index >= 0) return index + 1
+  return typeof label === 'number' && label <= steps.length ? label : null
+}
+
+/** The lines that lead to a step, counted from 0. Those up to the last `fork` or `skip` run unseen. */
+export function linesTo(
+  { opening, steps }: Lesson,
+  step: number,
+): Record<'unseen' | 'played', readonly ScenarioLine[]> {
+  const lines = steps[step - 1]?.lines
+  if (lines === undefined) return { unseen: opening, played: [] }
+  const first =
+    lines.findLastIndex(
+      ({ statement }) => statement?.type === 'fork' || statement?.type === 'skip',
+    ) + 1
+  return { unseen: lines.slice(0, first), played: lines.slice(first) }
+}
+
+/**
+ * The order depends on the texts alone: not on the order in the file, nor on which answer is right. Numbers are
+ * in rising order.
+ */
 function withMixedAnswers(step: LessonStep): LessonStep {
   const { question } = step
   if (question === null) return step
+  const areNumbers = question.answers.every((answer) => /^\d+$/u.test(answerWords(answer)))
   const rank = (answer: Answer) =>
-    draw(randomFrom(digestText(step.say.text + question.text + answerWords(answer)))).fraction
+    areNumbers
+      ? Number(answerWords(answer))
+      : draw(randomFrom(digestText(step.say.text + question.text + answerWords(answer)))).fraction
   const answers = question.answers.toSorted((a, b) => rank(a) - rank(b))
   return { ...step, question: { ...question, answers } }
 }
@@ -167,6 +222,11 @@ function withMixedAnswers(step: LessonStep): LessonStep {
 function withLine(step: LessonStep, line: ScenarioLine): LessonStep {
   const { statement } = line
   switch (statement?.type) {
+    case 'step':
+      return { ...step, name: statement.name, was: statement.was }
+    case 'show':
+    case 'hide':
+      return step
     case 'look':
       return { ...step, look: statement.at }
     case 'ask':

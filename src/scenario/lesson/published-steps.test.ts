@@ -8,6 +8,7 @@ import { entriesBetween, firstIndex, lastIndex } from '../../raft/index'
 import type { ServerSlot, World } from '../../world/world'
 import { lessonMoments } from '../run/lesson-moments'
 import { lessonFiles, readLesson } from './course'
+import { findStep } from './lesson'
 
 /** One line for each released address `#/learn/NAME/STEP`. Lines may be added, but never changed. */
 const published = readFileSync('src/scenario/testing/published-steps.txt', 'utf8')
@@ -15,12 +16,36 @@ const published = readFileSync('src/scenario/testing/published-steps.txt', 'utf8
   .split('\n')
 const names = [...new Set(published.map((line) => line.slice(0, line.indexOf('/'))))]
 
-// Stored progress is a list of these names, so it depends on them too.
-it.each(names)('every published address of %s opens the same moment', async (name) => {
+/** The name of the step that tells each address's moment in another world. */
+const retold = new Map(
+  Array.from(
+    readFileSync('src/scenario/testing/retold-steps.txt', 'utf8').matchAll(/^([^#\s]+) +(\S+)/gmu),
+    ([, address = '', step = '']) => [address, step],
+  ),
+)
+
+it.each(names)('every published address of %s opens its moment', async (name) => {
   const file = lessonFiles.find((each) => each.name === name) ?? expect.fail('the lesson is gone')
-  const expected = published.filter((line) => line.startsWith(`${name}/`))
-  const worlds = await lessonMoments(readLesson(file).scenario, expected.length)
-  expect(worlds.map((world, i) => `${name}/${i + 1} ${describeWorld(world)}`)).toEqual(expected)
+  const lesson = readLesson(file)
+  const worlds = await lessonMoments(lesson.scenario)
+  const lines = published.filter((line) => line.startsWith(`${name}/`))
+  const claimed = lesson.steps.flatMap(({ was }) => was).toSorted((a, b) => a - b)
+  if (claimed.length > 0)
+    expect(claimed, 'the numbers in `was=`').toEqual(lines.map((_, i) => i + 1))
+  for (const [i, line] of lines.entries()) {
+    const address = `${name}/${i + 1}`
+    const index = (findStep(lesson, i + 1) ?? 0) - 1
+    const world = worlds[index] ?? expect.fail(`${address} leads nowhere`)
+    if (retold.has(address))
+      expect.soft(lesson.steps[index]?.name, address).toBe(retold.get(address))
+    else expect.soft(`${address} ${describeWorld(world)}`).toBe(line)
+  }
+})
+
+it('retells only published addresses', () => {
+  const addresses = new Set(published.map((line) => line.slice(0, line.indexOf(' '))))
+  expect(addresses.size).toBeGreaterThanOrEqual(202)
+  expect([...retold.keys()].filter((address) => !addresses.has(address))).toEqual([])
 })
 
 function describeWorld(world: World): string {

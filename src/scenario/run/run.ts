@@ -215,6 +215,8 @@ async function carryOut(run: Run, statement: Statement, line: ScenarioLine): Pro
     case 'ready':
     case 'say':
     case 'look':
+    case 'step':
+    case 'skip':
     case 'ask':
     case 'right':
     case 'wrong':
@@ -395,7 +397,7 @@ function isDeclaration(
 }
 
 const declarations = [
-  ...(['cluster', 'spare', 'seed', 'node', 'opt', 'hint'] as const),
+  ...(['cluster', 'spare', 'seed', 'node', 'opt', 'hint', 'show', 'hide'] as const),
   ...(['title', 'about', 'source', 'level', 'minutes', 'goal', 'lost', 'par', 'moves'] as const),
 ] as const
 

@@ -128,6 +128,10 @@ function isSpoken({ statement }: ScenarioLine): boolean {
     case 'moves':
     case 'say':
     case 'look':
+    case 'step':
+    case 'show':
+    case 'hide':
+    case 'skip':
     case 'ask':
     case 'right':
     case 'wrong':

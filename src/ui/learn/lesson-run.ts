@@ -1,7 +1,7 @@
 import { RequestError, type Cluster } from '../../cluster/cluster'
 import type { Debugger } from '../../debug/debugger'
 import type { ScenarioLine } from '../../scenario/language/syntax'
-import type { Lesson } from '../../scenario/lesson/lesson'
+import { linesTo, type Lesson } from '../../scenario/lesson/lesson'
 import { startScenario, type RunningScenario } from '../../scenario/run/run'
 import type { Request } from '../../world/request'
 import type { World } from '../../world/world'
@@ -112,14 +112,13 @@ async function playNext(run: Run, pacer: Pacer | undefined): Promise<Picture> {
         throw new RequestError(`Line ${failure.line} of the lesson: ${failure.sentence}`)
     }
   }
-  const lines = lesson.steps[pictures.length - 1]?.lines ?? lesson.opening
-  const firstVisible = lines.findLastIndex(isFork) + 1
+  const { unseen, played } = linesTo(lesson, pictures.length)
   const keyframes: Keyframe[] = []
   run.motion = null
-  await take(lines.slice(0, firstVisible))
+  await take(unseen)
   await pacer?.begin()
   run.motion = { keyframes, pacer }
-  await take(lines.slice(firstVisible))
+  await take(played)
   const text = scenario.say(next.say)
   const picture = { ...present(cluster), world: scenario.world(), text, keyframes }
   pictures.push(picture)
