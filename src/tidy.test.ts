@@ -37,10 +37,20 @@ const preview = 'src/ui/page/preview.tsx'
 /** The files that may import each package. Packages that are not listed may not be imported at all. */
 const packages: Readonly<Record<string, RegExp>> = {
   ...Object.fromEntries(
-    ['autocomplete', 'commands', 'lint', 'search', 'state', 'view'].map((part) => {
-      return [`@codemirror/${part}`, /^src\/ui\/scenarios\//]
+    [
+      'autocomplete',
+      'commands',
+      'lang-javascript',
+      'language',
+      'lint',
+      'search',
+      'state',
+      'view',
+    ].map((part) => {
+      return [`@codemirror/${part}`, /^src\/ui\/(editor|scenarios|workshop)\//]
     }),
   ),
+  '@lezer/highlight': /^src\/ui\/workshop\//,
   '@fontsource-variable/ibm-plex-sans': /^src\/ui\/page\//,
   '@fontsource/ibm-plex-mono': /^src\/ui\/page\//,
   '@xstate/react': /^src\/ui\//,

@@ -1,7 +1,15 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 
-import { debugPage, ending, formatRoute, lessonPage, parseRoute, type Page } from './route'
+import {
+  debugPage,
+  ending,
+  formatRoute,
+  lessonPage,
+  parseRoute,
+  workshopPage,
+  type Page,
+} from './route'
 
 const trace = { page: 'trace', id: null, file: null, mapping: null } as const
 
@@ -21,6 +29,10 @@ it.each<[string, Page]>([
   ['#/learn/figure-8/end', lessonPage('figure-8', ending)],
   ['#/learn/figure-8/four', { page: 'lessons' }],
   ['#/learn/practice-commit-5', lessonPage('practice-commit-5')],
+  ['#/learn/workshop', workshopPage()],
+  ['#/learn/workshop/what-if/', workshopPage('what-if')],
+  ['#/learn/workshop/what-if/k3f9', workshopPage('what-if', 'k3f9')],
+  ['#/learn/workshop/what-if?code=a-b_c', workshopPage('what-if', null, 'a-b_c')],
   ['#/edit', { page: 'edit', name: null, step: 1 }],
   ['#/edit/figure-8', { page: 'edit', name: 'figure-8', step: 1 }],
   ['#/trace', trace],

@@ -17,6 +17,7 @@ export type Page =
   /** Without a name, the editor shows its last text. */
   | { readonly page: 'edit'; readonly name: string | null; readonly step: number }
   | TracePage
+  | WorkshopPage
   | LinkPage
 
 /** The debugger tab in the left panel. */
@@ -49,6 +50,16 @@ export interface TracePage {
   readonly mapping: string | null
 }
 
+/** The last chapter of Learn, in which the learner writes code. Without a task, its list of tasks. */
+export interface WorkshopPage {
+  readonly page: 'workshop'
+  readonly task: string | null
+  /** A draft other than the learner's own code for this task. */
+  readonly draft: string | null
+  /** The packed code of a shared link, which is being opened. */
+  readonly code: string | null
+}
+
 /** A link that is being opened. The page of its run then takes its place. */
 export interface LinkPage {
   readonly page: 'link'
@@ -67,6 +78,8 @@ export function parseRoute(fragment: string): Page | null {
   const link = /^#\/(?:run\?(rule|file)=|(run|scenario|chaos)\?)/u.exec(fragment)
   if (link !== null)
     return { page: 'link', kind: (link[1] ?? link[2]) as LinkPage['kind'], link: fragment }
+  const workshop = /^#\/learn\/workshop(?:\/([\w-]+)(?:\/(\w+))?)?\/?(?:\?|$)/u.exec(fragment)
+  if (workshop !== null) return workshopPage(workshop[1], workshop[2], fieldOf(fragment, 'code'))
   const trace = /^#\/trace\b(?:\/(\w+))?/u.exec(fragment)
   if (trace !== null) {
     const [file, mapping] = [fieldOf(fragment, 'file'), fieldOf(fragment, 'mapping')]
@@ -110,6 +123,10 @@ export function formatRoute(route: Page): string {
       const query = fields.toString()
       return `#/trace${route.id === null ? '' : `/${route.id}`}${query === '' ? '' : `?${query}`}`
     }
+    case 'workshop': {
+      const path = ['#/learn/workshop', route.task, route.draft].filter(Boolean).join('/')
+      return route.code === null ? path : `${path}?code=${route.code}`
+    }
     case 'link':
       return route.link
   }
@@ -132,6 +149,14 @@ export function debugPage(tab: DebugTab = 'next', link: string | null = null): P
 /** A lesson without answers, or the list of lessons. */
 export function lessonPage(name: string | null, step = 1): Page {
   return name === null ? { page: 'lessons' } : { ...firstPosition, page: 'lesson', name, step }
+}
+
+export function workshopPage(
+  task: string | null = null,
+  draft: string | null = null,
+  code: string | null = null,
+): WorkshopPage {
+  return { page: 'workshop', task, draft, code }
 }
 
 /** The link that shows what breaks without a rule. */
@@ -158,6 +183,7 @@ const modes: Readonly<Record<Page['page'], Mode>> = {
   lessons: 'learn',
   lesson: 'learn',
   edit: 'learn',
+  workshop: 'learn',
   debug: 'debug',
   trace: 'debug',
   link: 'debug',

@@ -31,6 +31,9 @@ const FirstRunProgress = lazy(async () => ({
   default: (await import('../first-run/use-first-run')).FirstRunProgress,
 }))
 const TracePage = lazy(async () => ({ default: (await import('../trace/TracePage')).TracePage }))
+const WorkshopPage = lazy(async () => ({
+  default: (await import('../workshop/WorkshopPage')).WorkshopPage,
+}))
 const LinkPage = lazy(async () => ({ default: (await import('../sharing/LinkPage')).LinkPage }))
 const OpenRun = lazy(async () => ({ default: (await import('../sharing/OpenRun')).OpenRun }))
 const Notices = lazy(async () => ({ default: (await import('./Notices')).Notices }))
@@ -42,6 +45,7 @@ const layouts = {
   panels: 'screen',
   trace: 'screen',
   lessons: 'list',
+  workshop: 'list',
   tour: 'slide',
   lesson: 'slide',
   edit: 'slide',
@@ -86,7 +90,7 @@ export function App() {
   return (
     <DialogContext value={open}>
       <div className={styles.app} data-page={layouts[page]}>
-        {!isSlide && page !== 'trace' && (
+        {!isSlide && page !== 'trace' && page !== 'workshop' && (
           <Region name="The header" area="head">
             <Header isPlain={page === 'intro' || (page === 'lessons' && isPhone)} />
           </Region>
@@ -110,6 +114,7 @@ export function App() {
           {page === 'present' && <Present />}
           {page === 'panels' && <Screen />}
           {route.page === 'trace' && <TracePage route={route} />}
+          {route.page === 'workshop' && <WorkshopPage route={route} />}
           {route.page === 'link' && <LinkPage key={route.link} link={route} />}
         </Region>
       </div>
@@ -119,7 +124,7 @@ export function App() {
         </Region>
       )}
       <Region name="Opening files">
-        {page !== 'trace' && page !== 'link' && <Announcer />}
+        {!['trace', 'workshop', 'link'].includes(page) && <Announcer />}
         <OpenRun />
       </Region>
       <Dialogs open={dialog} onClose={(name) => closeDialog(viewStore, name)} />

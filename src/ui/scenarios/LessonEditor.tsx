@@ -12,6 +12,7 @@ import { scenarioHeader } from '../../scenario/run/first-world'
 import { navigate, type PositionStore } from '../../store/navigate'
 import { firstPosition, isLinked, lessonPage } from '../../store/route'
 import { editScenario, openScenario, resumeDraft, scenarioStore } from '../../store/scenario-store'
+import { goToPlace } from '../editor/text-editor'
 import { PuzzleButtons } from '../learn/Puzzle'
 import { StepButtons } from '../learn/StepButtons'
 import { lessonText } from '../learn/lesson-text'
@@ -25,7 +26,6 @@ import { ScenarioEditor } from './ScenarioEditor'
 import { ScenarioFiles } from './ScenarioFiles'
 import { ScenarioHelp } from './ScenarioHelp'
 import { Complaints } from './ScenarioResults'
-import { goToPlace } from './text-editor'
 
 interface LessonEditorProps {
   readonly name: string | null

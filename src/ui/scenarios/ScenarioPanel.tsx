@@ -13,6 +13,7 @@ import { navigate } from '../../store/navigate'
 import { lessonPage } from '../../store/route'
 import { scenarioRunStore } from '../../store/scenario-run-store'
 import { editScenario, openScenario, scenarioStore } from '../../store/scenario-store'
+import { goToPlace } from '../editor/text-editor'
 import controls from '../parts/Controls.module.css'
 import { Problem } from '../parts/Section'
 import { useStores } from '../parts/stores'
@@ -24,7 +25,6 @@ import { ScenarioFiles } from './ScenarioFiles'
 import { ScenarioHelp } from './ScenarioHelp'
 import { Complaints, Transcript } from './ScenarioResults'
 import { runScenarioHere, stopScenarioHere } from './scenario-run'
-import { goToPlace } from './text-editor'
 
 /** The scenario editor. Scenarios run on the page's own servers, all at once or line by line. */
 export function ScenarioPanel() {

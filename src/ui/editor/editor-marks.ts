@@ -1,22 +1,24 @@
 import { setDiagnostics } from '@codemirror/lint'
-import { RangeSet, RangeSetBuilder, StateEffect, StateField, type Text } from '@codemirror/state'
+import { RangeSet, StateEffect, StateField, type Text } from '@codemirror/state'
 import {
   Decoration,
   EditorView,
   GutterMarker,
-  ViewPlugin,
   lineNumberMarkers,
   type DecorationSet,
 } from '@codemirror/view'
 
-import type { ScenarioError } from '../../scenario/language/reading'
-import { tokensOf } from '../../scenario/language/tokens'
+export interface Mistake {
+  readonly line: number
+  readonly column: number
+  readonly sentence: string
+}
 
-/** Underlines mistakes, and marks their lines and the line that the running scenario executes next. */
-export function markRun(
+/** Underlines mistakes, marks their lines, and highlights the lines that a run is at. */
+export function markLines(
   view: EditorView,
-  mistakes: readonly ScenarioError[],
-  next: number | null,
+  mistakes: readonly Mistake[],
+  current: readonly number[],
 ): void {
   const { doc } = view.state
   const diagnostics = mistakes.map(({ line, column, sentence }) => {
@@ -26,9 +28,8 @@ export function markRun(
   })
   const wrong = new Set(mistakes.map(({ line }) => line))
   view.dispatch(setDiagnostics(view.state, diagnostics), {
-    effects: setLines.of(markedLines(doc, wrong, next)),
+    effects: setLines.of(markedLines(doc, wrong, new Set(current))),
   })
-  if (next !== null) keepInSight(view, offsetOf(doc, next, 1))
 }
 
 /** The position of a line and column. What is beyond the end of the line or the text means its end. */
@@ -37,9 +38,9 @@ export function offsetOf(doc: Text, line: number, column: number): number {
   return Math.min(from + column - 1, to)
 }
 
-/** Scrolls only if the place is not visible, and only the editor, because the user may read below it. */
-function keepInSight(view: EditorView, place: number): void {
-  const { top, bottom } = view.lineBlockAt(place)
+/** Scrolls only if the line is not visible, and only the editor, because the user may read below it. */
+export function keepInSight(view: EditorView, line: number): void {
+  const { top, bottom } = view.lineBlockAt(offsetOf(view.state.doc, line, 1))
   const { scrollTop, clientHeight } = view.scrollDOM
   const isSeen = top >= scrollTop && bottom <= scrollTop + clientHeight
   if (!isSeen) view.scrollDOM.scrollTop = Math.max(0, top - clientHeight / 2)
@@ -69,16 +70,20 @@ export const lineMarks = StateField.define<MarkedLines>({
   ],
 })
 
-function markedLines(doc: Text, wrong: ReadonlySet<number>, next: number | null): MarkedLines {
-  const marked = new Set(next === null ? wrong : [...wrong, next])
+function markedLines(
+  doc: Text,
+  wrong: ReadonlySet<number>,
+  next: ReadonlySet<number>,
+): MarkedLines {
+  const marked = new Set([...wrong, ...next])
   const markers = Array.from(marked, (line) =>
-    new NumberMarker(line, wrong.has(line), line === next).range(offsetOf(doc, line, 1)),
+    new NumberMarker(line, wrong.has(line), next.has(line)).range(offsetOf(doc, line, 1)),
   )
-  const lit = next === null ? [] : [nextLine.range(offsetOf(doc, next, 1))]
+  const lit = Array.from(next, (line) => nextLine.range(offsetOf(doc, line, 1)))
   return {
     isWrong: wrong.size > 0,
     numbers: RangeSet.of(markers, true),
-    next: Decoration.set(lit),
+    next: Decoration.set(lit, true),
   }
 }
 
@@ -102,26 +107,4 @@ class NumberMarker extends GutterMarker {
   override toDOM(): Node {
     return document.createTextNode(this.words)
   }
-}
-
-/** Gives the visible words their colours. */
-export const colours = ViewPlugin.define(
-  (view) => ({
-    words: coloursOf(view),
-    update({ docChanged, viewportChanged, view: updated }) {
-      if (docChanged || viewportChanged) this.words = coloursOf(updated)
-    },
-  }),
-  { decorations: ({ words }) => words },
-)
-
-function coloursOf({ state: { doc }, viewport }: EditorView): DecorationSet {
-  const builder = new RangeSetBuilder<Decoration>()
-  const last = doc.lineAt(viewport.to).number
-  for (let n = doc.lineAt(viewport.from).number; n <= last; n++) {
-    const line = doc.line(n)
-    for (const { from, to, kind } of tokensOf(line.text))
-      builder.add(line.from + from, line.from + to, Decoration.mark({ class: kind }))
-  }
-  return builder.finish()
 }

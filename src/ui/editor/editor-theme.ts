@@ -25,8 +25,8 @@ export const editorTheme = EditorView.theme({
   '.cm-gutterElement.wrong': { color: 'var(--bad)', fontWeight: '600' },
 
   '.keyword': { fontWeight: '600' },
-  '.server': { color: 'var(--focus)' },
-  '.message': { color: 'var(--ok)' },
+  '.server, .definition': { color: 'var(--focus)' },
+  '.message, .string': { color: 'var(--ok)' },
   '.number': { color: 'var(--warn)' },
   '.key, .comment': { color: 'var(--muted)' },
   '.comment': { fontStyle: 'italic' },

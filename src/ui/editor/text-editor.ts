@@ -1,9 +1,4 @@
 import {
-  autocompletion,
-  type CompletionContext,
-  type CompletionResult,
-} from '@codemirror/autocomplete'
-import {
   defaultKeymap,
   history,
   historyField,
@@ -15,15 +10,20 @@ import { search, searchKeymap } from '@codemirror/search'
 import { Annotation, EditorState, type Extension } from '@codemirror/state'
 import { EditorView, keymap, lineNumbers } from '@codemirror/view'
 
-import { completionsOf } from '../../scenario/language/completion'
-import { isTooLong } from '../../scenario/language/words'
-import { colours, lineMarks, offsetOf } from './editor-marks'
+import { lineMarks, offsetOf } from './editor-marks'
 import { editorTheme } from './editor-theme'
+
+/** What an editor knows about its kind of text. */
+export interface EditorLanguage {
+  /** Colours, completion, keys, and the editor's accessible name. */
+  readonly extensions: Extension
+  readonly isTooLong: (text: string) => boolean
+}
 
 export interface EditorEvents {
   /** The user changed the text. */
   readonly onEdit: (text: string) => void
-  /** The user pasted a text that is longer than a scenario may be. It is not inserted. */
+  /** The user pasted a text that is longer than the language allows. It is not inserted. */
   readonly onTooLong: () => void
 }
 
@@ -32,13 +32,21 @@ let closed: { readonly doc?: unknown } = {}
 const keptFields = { history: historyField }
 
 /**
- * Opens a text editor for scenarios.
+ * Opens a text editor.
  *
  * It is in a shadow root because there CodeMirror adopts its style sheet. In the page itself it would
  * insert a style element, which the site's security policy forbids.
  */
-export function openEditor(host: HTMLElement, text: string, events: EditorEvents): EditorView {
-  const config = { doc: text, extensions: [extensions, reporting(events)] }
+export function openEditor(
+  host: HTMLElement,
+  text: string,
+  language: EditorLanguage,
+  events: EditorEvents,
+): EditorView {
+  const config = {
+    doc: text,
+    extensions: [language.extensions, extensions, reporting(language, events)],
+  }
   const isSame = closed.doc === text
   return new EditorView({
     state: isSame ? EditorState.fromJSON(closed, config, keptFields) : EditorState.create(config),
@@ -78,19 +86,9 @@ const extensions: Extension = [
   lineNumbers(),
   EditorView.lineWrapping,
   lineMarks,
-  colours,
   history(),
   search({ top: true }),
   EditorState.phrases.of({ next: 'Next', previous: 'Previous', close: 'Close' }),
-  autocompletion({
-    override: [complete],
-    icons: false,
-    filterStrict: true,
-    // Enter begins a new line unless the user has chosen a word.
-    selectOnOpen: false,
-    interactionDelay: 0,
-    activateOnCompletion: ({ label }) => /[=.>:]$/.test(label),
-  }),
   keymap.of([
     // Tab leaves the editor, and Ctrl K opens the commands of the page on every system.
     ...defaultKeymap.filter(({ mac }) => mac !== 'Ctrl-k'),
@@ -98,29 +96,11 @@ const extensions: Extension = [
     ...searchKeymap,
     { key: 'F8', run: nextDiagnostic },
   ]),
-  EditorState.languageData.of(() => [{ commentTokens: { line: '#' } }]),
-  EditorView.contentAttributes.of({ 'aria-label': 'Scenario', tabindex: '0' }),
+  EditorView.contentAttributes.of({ tabindex: '0' }),
   editorTheme,
 ]
 
-/** Words that can stand at the caret, as the parser says. */
-function complete({ state, pos, explicit }: CompletionContext): CompletionResult | null {
-  const line = state.doc.lineAt(pos)
-  const typed = state.doc.sliceString(line.from, pos)
-  // All keywords are listed only if the user asks for them (Ctrl Space).
-  if (typed.trim() === '' && !explicit) return null
-  const found = completionsOf(state.doc.sliceString(0, line.from), typed)
-  if (found.length === 0) return null
-  const start = Math.min(...found.map(({ column }) => column)) - 1
-  const options = found.flatMap(({ column, choices }) =>
-    choices.map(({ text, means }) => {
-      return { label: typed.slice(start, column - 1) + text, detail: means }
-    }),
-  )
-  return { from: line.from + start, options }
-}
-
-function reporting({ onEdit, onTooLong }: EditorEvents): Extension {
+function reporting({ isTooLong }: EditorLanguage, { onEdit, onTooLong }: EditorEvents): Extension {
   return [
     EditorView.updateListener.of(({ docChanged, state, transactions }) => {
       if (docChanged && !transactions.some((each) => each.annotation(isOpened)))
