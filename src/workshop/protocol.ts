@@ -1,0 +1,149 @@
+/** 1 election, 2 replication, 3 commit, 4 persistence. Each stage includes those before it. */
+export type Stage = 1 | 2 | 3 | 4
+
+export const limits = {
+  /** Of the learner's file. */
+  codeCharacters: 100_000,
+  /** Of one message or one `persist`, as JSON. */
+  messageCharacters: 100_000,
+  /** Of `send`, `persist`, `apply` and `setTimer` in one handler. */
+  callsPerHandler: 1000,
+  messagesPerRun: 20_000,
+  /** A longer timer never fires, so setting one cancels the timer. */
+  timerMs: 60_000,
+  /** Of `console.log` in one run. Further output is left out, and the trace says so. */
+  consoleLines: 500,
+  consoleLineCharacters: 300,
+  traceCharacters: 10_000_000,
+} as const
+
+/** The seeds that are searched unless the user names others. */
+export const defaultSeeds = { from: 1, to: 500 } as const
+
+export interface Job {
+  readonly stage: Stage
+  /** Both ends are included. */
+  readonly seeds: { readonly from: number; readonly to: number }
+  /** The last failure, which is tried before any seed. */
+  readonly replay?: Schedule | undefined
+  /** Report before each call of the learner's code too. This is slow, and meant for finding an endless loop. */
+  readonly reportsMoves?: boolean | undefined
+}
+
+/** All that is needed to repeat a run. */
+export interface Schedule {
+  readonly seed: number
+  readonly servers: number
+  readonly moves: readonly Move[]
+  /** Which servers hear each other in the calm after the moves. Null if the run ends with the moves. */
+  readonly calm: 'all' | 'majority' | null
+}
+
+/** One call of the learner's code. A loss or a partition is no move: it is a message that no move delivers. */
+export type Move = {
+  /** It stays the same when other moves are left out, and seeds `Math.random`. */
+  readonly id: number
+  /** Simulated milliseconds. */
+  readonly at: number
+  readonly server: string
+  /** The server crashes and restarts after this many of the handler's calls of `send`, `persist` and `apply`. */
+  readonly crashAfter?: number | undefined
+} & Action
+
+export type Action =
+  | {
+      readonly type: 'deliver'
+      readonly from: string
+      readonly message: string
+      /** The id of the move that sent it, and its place among that move's like messages. */
+      readonly cause: number
+      readonly nth: number
+    }
+  | { readonly type: 'timeout'; readonly timer: string }
+  | { readonly type: 'command'; readonly operation: 'read' | 'write' }
+  | { readonly type: 'restart' }
+
+/**
+ * Reported before each run. To find an endless loop, run the job again with `reportsMoves` and only this seed, and
+ * without `replay` unless `isReplay`.
+ */
+export interface Progress {
+  readonly phase: 'searching' | 'shrinking'
+  readonly seed: number
+  /** The run is the job's `replay`, or is shrunk from it. */
+  readonly isReplay: boolean
+  /** How many seeds have passed. */
+  readonly passed: number
+  /** With `reportsMoves`: the code that is about to run. */
+  readonly move?: {
+    readonly handler: 'onMessage' | 'onTimeout' | 'onCommand' | 'the top-level code'
+    /** Such as "S2 gets RequestVote from S1". */
+    readonly text: string
+  }
+}
+
+/** What happened in the runs of a pass, summed up. */
+export interface Coverage {
+  runs: number
+  moves: number
+  /** Terms with a leader. */
+  leaders: number
+  /** Messages that never arrived. */
+  lost: number
+  duplicated: number
+  /** Times that a follower replaced conflicting entries. */
+  conflicts: number
+  committed: number
+  crashes: number
+}
+
+/** Plain data. `verdictOf` in `verdict.ts` says what it means. */
+export type Outcome =
+  | { readonly type: 'passed'; readonly coverage: Coverage }
+  | {
+      readonly type: 'failed'
+      /** Shrunk. It has the seed and the moves, and is the next job's `replay`. */
+      readonly schedule: Schedule
+      /** JSON lines: docs/reference/traces.md. */
+      readonly trace: string
+      readonly isReplay: boolean
+      /** How many seeds passed before. */
+      readonly passed: number
+    }
+  /** The file can't be run: its top-level code throws at the first start, or a name is missing. */
+  | { readonly type: 'error'; readonly message: string; readonly line: number | null }
+
+/** The engine's one entry, `runJob` in `run-job.ts`. It is synchronous, and needs neither the DOM nor Node. */
+export type RunJob = (start: Program, job: Job, report: (progress: Progress) => void) => Outcome
+
+/** What the learner's file is given. The last five replace globals that would make runs differ. */
+export const givenNames = [
+  ...(['me', 'peers', 'saved', 'send', 'persist', 'apply', 'setTimer', 'console'] as const),
+  ...(['Math', 'Date', 'performance', 'setTimeout', 'setInterval'] as const),
+] as const
+
+/** What the learner's file defines. */
+export const definedNames = [
+  ...(['role', 'currentTerm', 'votedFor', 'log', 'commitIndex', 'matchIndex'] as const),
+  ...(['onTimeout', 'onMessage', 'onCommand'] as const),
+] as const
+
+export type Given = Readonly<Record<(typeof givenNames)[number], unknown>>
+export type Defined = Readonly<Record<(typeof definedNames)[number], unknown>>
+
+/** The value of the expression that `wrapSource` writes. */
+export interface Program {
+  /** Runs the file's top-level code for one life of one server. The result has a getter for each name, which throws if the file lacks it. */
+  readonly boot: (given: Given) => Defined
+  /** Made on the file's first line and on the line after its last, so their stacks tell which frames are the file's. */
+  readonly first: Error
+  readonly last: Error
+}
+
+/** The learner's file as one JavaScript expression. It adds no line before the file's first, and one after its last. */
+export function wrapSource(code: string): string {
+  const getters = definedNames.map((name) => `get ${name}() { return ${name} }`)
+  const before = `({ first: new Error(), boot: ({ ${givenNames.join(', ')} }) => (() => { 'use strict'; `
+  const after = `;return { ${getters.join(', ')} } })(), last: new Error() })`
+  return `${before}${code.replace(/^\uFEFF?#!/, '//')}\n${after}`
+}
