@@ -16,6 +16,8 @@ export type Page =
   | LessonPage
   /** Without a name, the editor shows its last text. */
   | { readonly page: 'edit'; readonly name: string | null; readonly step: number }
+  /** `line` is the id of the line to go to. */
+  | { readonly page: 'figure2'; readonly line: string | null }
   | TracePage
   | WorkshopPage
   | LinkPage
@@ -80,6 +82,8 @@ export function parseRoute(fragment: string): Page | null {
     return { page: 'link', kind: (link[1] ?? link[2]) as LinkPage['kind'], link: fragment }
   const workshop = /^#\/learn\/workshop(?:\/([\w-]+)(?:\/(\w+))?)?\/?(?:\?|$)/u.exec(fragment)
   if (workshop !== null) return workshopPage(workshop[1], workshop[2], fieldOf(fragment, 'code'))
+  const figure2 = /^#\/learn\/figure-2(?:\/([\w-]+))?\/?$/u.exec(fragment)
+  if (figure2 !== null) return { page: 'figure2', line: figure2[1] ?? null }
   const trace = /^#\/trace\b(?:\/(\w+))?/u.exec(fragment)
   if (trace !== null) {
     const [file, mapping] = [fieldOf(fragment, 'file'), fieldOf(fragment, 'mapping')]
@@ -106,6 +110,8 @@ export function formatRoute(route: Page): string {
       return '#/sandbox'
     case 'lessons':
       return '#/learn'
+    case 'figure2':
+      return `#/learn/figure-2${route.line === null ? '' : `/${route.line}`}`
     case 'debug':
       return route.link ?? (route.tab === 'next' ? '#/debug' : `#/debug/${route.tab}`)
     case 'lesson':
@@ -183,6 +189,7 @@ const modes: Readonly<Record<Page['page'], Mode>> = {
   lessons: 'learn',
   lesson: 'learn',
   edit: 'learn',
+  figure2: 'learn',
   workshop: 'learn',
   debug: 'debug',
   trace: 'debug',

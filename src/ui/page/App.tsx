@@ -20,6 +20,9 @@ import { guardDoubleClicks, keepFocus } from './used-controls'
 const Screen = lazy(async () => ({ default: (await import('./Screen')).Screen }))
 const LearnPage = lazy(async () => ({ default: (await import('../learn/LearnPage')).LearnPage }))
 const LessonPage = lazy(async () => ({ default: (await import('../learn/LessonPage')).LessonPage }))
+const Figure2Page = lazy(async () => ({
+  default: (await import('../course/Figure2Page')).Figure2Page,
+}))
 const LessonEditor = lazy(async () => ({
   default: (await import('../scenarios/LessonEditor')).LessonEditor,
 }))
@@ -45,6 +48,7 @@ const layouts = {
   panels: 'screen',
   trace: 'screen',
   lessons: 'list',
+  figure2: 'list',
   workshop: 'list',
   tour: 'slide',
   lesson: 'slide',
@@ -111,6 +115,7 @@ export function App() {
           {page === 'lessons' && <LearnPage />}
           {route.page === 'lesson' && <LessonPage name={route.name} />}
           {route.page === 'edit' && <LessonEditor name={route.name} step={route.step} />}
+          {route.page === 'figure2' && <Figure2Page line={route.line} />}
           {page === 'present' && <Present />}
           {page === 'panels' && <Screen />}
           {route.page === 'trace' && <TracePage route={route} />}
