@@ -1,6 +1,7 @@
 import { expose } from 'comlink'
 
+import { sampleElections } from '../src/sim/fate/elections'
 import { recordLoss, sampleFutures } from '../src/sim/fate/futures'
 
-/** Runs the random futures of a log entry. */
-expose({ recordLoss, sampleFutures })
+/** Runs the random futures of a log entry, and of a leader's crash. */
+expose({ recordLoss, sampleElections, sampleFutures })

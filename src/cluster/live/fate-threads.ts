@@ -2,11 +2,16 @@
 import { wrap, type Remote } from 'comlink'
 
 import address from '../../../workers/fate.worker.ts?worker&url'
+import type { sampleElections } from '../../sim/fate/elections'
 import type { recordLoss, sampleFutures } from '../../sim/fate/futures'
 import { createOpenAnswers } from './open-answers'
 import { copyScript } from './thread-scripts'
 
-type FateWorker = Remote<{ recordLoss: typeof recordLoss; sampleFutures: typeof sampleFutures }>
+type FateWorker = Remote<{
+  recordLoss: typeof recordLoss
+  sampleElections: typeof sampleElections
+  sampleFutures: typeof sampleFutures
+}>
 
 export interface FateThreads {
   /** Gives a task to the next worker in turn. Rejects once a worker has failed, and after `close`. */
@@ -14,9 +19,10 @@ export interface FateThreads {
   close(): void
 }
 
-/** A pool of two to four workers, each started by its first task. */
-export function openFateThreads(): FateThreads {
-  const size = Math.min(4, Math.max(2, navigator.hardwareConcurrency - 1))
+/** A pool of workers, usually two to four, each started by its first task. */
+export function openFateThreads(
+  size = Math.min(4, Math.max(2, navigator.hardwareConcurrency - 1)),
+): FateThreads {
   const answers = createOpenAnswers()
   const workers: Worker[] = []
   const remotes: FateWorker[] = []
