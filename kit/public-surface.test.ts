@@ -9,10 +9,11 @@ import { openRunningCluster } from '../src/cluster/testing/running-cluster'
 import { openDebugger } from '../src/debug/open-debugger'
 import { parseScenario } from '../src/scenario/language/parse'
 import { createClusterStore } from '../src/store/cluster-store'
-import { parseRoute } from '../src/store/route'
+import { parseRoute, replacedLessons } from '../src/store/route'
 import { embedOptions } from '../src/ui/embed/embed-options'
 import { readCommand } from '../src/ui/embed/frame-messages'
-import { lessonFiles } from '../src/scenario/lesson/course'
+import { lessonFiles, readLesson } from '../src/scenario/lesson/course'
+import { findStep } from '../src/scenario/lesson/lesson'
 import { fieldsOfRequest } from '../src/world/request-fields'
 import { plainHeader } from '../src/world/testing/header'
 import { cli, tempFolder } from './cli/testing/cli'
@@ -116,9 +117,20 @@ describe('scenarios', () => {
 describe('addresses and frames', () => {
   it('every lesson keeps its address', () => {
     expect(lessonFiles.map(({ name }) => name)).toEqual(
-      expect.arrayContaining([...released.lessons]),
+      expect.arrayContaining(released.lessons.map((name) => replacedLessons.get(name) ?? name)),
     )
     expect(parseRoute('#/learn/figure-8/4')).toMatchObject({ name: 'figure-8', step: 4 })
+  })
+
+  it('every published step opens a step of its lesson, or the beginning of its replacement', () => {
+    const published = readFileSync('src/scenario/testing/published-steps.txt', 'utf8')
+    for (const [address] of published.matchAll(/^\S+/gmu)) {
+      const page = parseRoute(`#/learn/${address}`)
+      if (page?.page !== 'lesson') expect.fail(`${address} opens no lesson`)
+      const file =
+        lessonFiles.find(({ name }) => name === page.name) ?? expect.fail(`${page.name} is gone`)
+      expect(findStep(readLesson(file), page.step ?? 1), address).not.toBeNull()
+    }
   })
 
   it('links to scenarios and runs open', async () => {

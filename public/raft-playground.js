@@ -45,7 +45,7 @@
     /** After `moveBefore`, the frame goes on as it was. */
     connectedMoveCallback() {}
 
-    /** @param {number} step */
+    /** @param {number | string} step a number, or the name of a lesson's step */
     goTo(step) {
       this.#send({ raft: 'goTo', step })
     }

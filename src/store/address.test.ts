@@ -2,19 +2,19 @@ import { afterEach, expect, it, vi } from 'vitest'
 
 import { openSimulatedCluster } from '../cluster/simulated/simulated-cluster'
 import { plainHeader } from '../world/testing/header'
-import { followAddress } from './address'
+import { followAddress, withSavedAnswers } from './address'
 import { createClusterStore } from './cluster-store'
-import { navigate, positionIn, setPresenting } from './navigate'
+import { navigate, setPresenting } from './navigate'
 import { debugPage, lessonPage } from './route'
 import { createViewStore } from './selection-store'
 
 afterEach(() => vi.unstubAllGlobals())
 
 /** A tab with a history in memory. `act` waits until the address is written. */
-function openTab(fragment: string) {
+function openTab(fragment: string, saved: unknown = null) {
   const events = new EventTarget()
   const location = new URL(`https://example.org/${fragment}`)
-  let entries = [{ href: location.href, state: null as unknown }]
+  let entries = [{ href: location.href, state: saved }]
   let index = 0
   function go(by: number): void {
     index += by
@@ -72,9 +72,22 @@ it('a link from a dialog and the page that it opens share one entry', async () =
 
 it('the steps of a lesson are one entry, which keeps the answers', async () => {
   const { view, act, back, addresses } = openTab('#/learn/figure-8')
-  await act(() => positionIn(view, 'figure-8').setState({ step: 3, solved: [2] }))
+  await act(() =>
+    navigate(view, { page: 'lesson', name: 'figure-8', step: 'three', solved: ['two'], moves: [] }),
+  )
   await act(() => setPresenting(view, true))
   await act(() => navigate(view, lessonPage('other')))
-  expect(addresses()).toEqual(['?present=#/learn/figure-8/3', '?present=#/learn/other'])
-  expect((await back()).route).toMatchObject({ name: 'figure-8', step: 3, solved: [2] })
+  expect(addresses()).toEqual(['?present=#/learn/figure-8/three', '?present=#/learn/other'])
+  expect((await back()).route).toMatchObject({ name: 'figure-8', step: 'three', solved: ['two'] })
+})
+
+it('reads the answers that an earlier version has saved', () => {
+  const saved = { place: '#/learn/figure-8', solved: [4], moves: [] }
+  expect(openTab('#/learn/figure-8/5', saved).view.getState().route).toMatchObject({
+    step: 5,
+    solved: [4],
+  })
+  const link = '#/scenario?text=x'
+  openTab(`${link}&step=2`, { ...saved, place: `${link}&step=1` })
+  expect(withSavedAnswers(lessonPage(link, 2))).toMatchObject({ solved: [4] })
 })

@@ -93,7 +93,7 @@ export function withSavedAnswers(page: Page): Page {
 
 /** The address of a page without its step. */
 function addressWithoutStep(page: Page): string {
-  return formatRoute('step' in page ? { ...page, step: 1 } : page)
+  return formatRoute('step' in page ? { ...page, step: null } : page)
 }
 
 /** A link's entry goes to the page that it opens. */
@@ -112,8 +112,15 @@ function addressOf(fragment: string, { route }: ViewState): string {
 
 /** What a history entry holds besides its address. It survives a reload, and belongs to one tab. */
 const entrySchema = v.object({
-  place: v.fallback(v.string(), ''),
-  solved: v.fallback(v.array(v.number()), []),
+  // Earlier versions named a linked lesson by its first step, and solved steps by their published numbers.
+  place: v.fallback(
+    v.pipe(
+      v.string(),
+      v.transform((place) => place.replace(/&step=1$/u, '')),
+    ),
+    '',
+  ),
+  solved: v.fallback(v.array(v.union([v.string(), v.number()])), []),
   // The cluster validates each request.
   moves: v.fallback(v.array(v.custom<Request>(() => true)), []),
   dialog: v.fallback(v.nullable(v.custom<DialogName>((name) => typeof name === 'string')), null),

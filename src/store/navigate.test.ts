@@ -1,25 +1,12 @@
 import { expect, it } from 'vitest'
 
-import { hasLesson, navigate, positionIn, setPresenting, showMode } from './navigate'
+import { hasLesson, navigate, setPresenting, showMode } from './navigate'
 import { debugPage, lessonPage } from './route'
 import { createViewStore } from './selection-store'
 
-it('keeps the position in a lesson apart from the lesson that is opened next', () => {
-  const view = createViewStore({})
-  navigate(view, lessonPage('short'))
-  const position = positionIn(view, 'short')
-  position.setState({ step: 2 })
-  expect(position.getState().step).toBe(2)
-  navigate(view, lessonPage('long', 7))
-  position.setState({ step: 3 })
-  expect(position.getState().step).toBe(2)
-  expect(view.getState().route).toMatchObject({ name: 'long', step: 7 })
-})
-
 it('returns to the last page of each mode, without its link', () => {
   const view = createViewStore({})
-  navigate(view, lessonPage('short'))
-  positionIn(view, 'short').setState({ step: 2, solved: [1] })
+  navigate(view, { page: 'lesson', name: 'short', step: 2, solved: [1], moves: [] })
   navigate(view, debugPage('branches', '#/run?v=3'))
   expect(hasLesson(view.getState())).toBe(true)
   showMode(view, 'learn')

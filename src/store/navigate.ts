@@ -1,11 +1,4 @@
-import {
-  debugPage,
-  firstPosition,
-  type DebugTab,
-  type LessonPosition,
-  type Mode,
-  type Page,
-} from './route'
+import { debugPage, type DebugTab, type Mode, type Page } from './route'
 import type { DialogName, ViewState, ViewStore } from './selection-store'
 
 /** Shows a page and closes the dialog. `followAddress` gives it an address and a history entry. */
@@ -61,31 +54,4 @@ export function hasLesson({ lastPages }: ViewState): boolean {
 /** Whether the page's address makes its run again after a reload. */
 export function bringsItsRun(page: Page): boolean {
   return page.page === 'lesson' || ('link' in page && page.link !== null)
-}
-
-/** A player's view of the step. The editor's preview has a store of its own. */
-export interface PositionStore {
-  readonly getState: () => LessonPosition
-  readonly setState: (change: Partial<LessonPosition>) => void
-  readonly subscribe: (listener: () => void) => () => void
-}
-
-/**
- * The position in one lesson. It stands still once another page is open, because the old lesson's player lives until
- * the next render and must not act on the new one's step.
- */
-export function positionIn(view: ViewStore, name: string): PositionStore {
-  let last = firstPosition
-  function openPage() {
-    const { route } = view.getState()
-    return route.page === 'lesson' && route.name === name ? route : null
-  }
-  return {
-    getState: () => (last = openPage() ?? last),
-    setState(change) {
-      const page = openPage()
-      if (page !== null) view.setState((state) => withPage(state, { ...page, ...change }))
-    },
-    subscribe: view.subscribe,
-  }
 }

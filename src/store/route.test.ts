@@ -23,18 +23,20 @@ it.each<[string, Page]>([
   ['#/debug/scenario', debugPage('scenario')],
   ['#/learn', { page: 'lessons' }],
   ['#/learn/', { page: 'lessons' }],
-  ['#/learn/figure-8', lessonPage('figure-8', 1)],
-  ['#/learn/figure-8/0', lessonPage('figure-8', 1)],
+  ['#/learn/figure-8', lessonPage('figure-8', null)],
+  ['#/learn/figure-8/1', lessonPage('figure-8', 1)],
+  ['#/learn/figure-8/0', lessonPage('figure-8', null)],
   ['#/learn/figure-8/4/', lessonPage('figure-8', 4)],
   ['#/learn/figure-8/end', lessonPage('figure-8', ending)],
-  ['#/learn/figure-8/four', { page: 'lessons' }],
+  ['#/learn/figure-8/Who-could-vote', lessonPage('figure-8', 'who-could-vote')],
+  ['#/learn/cap/3', lessonPage('minority-leader')],
   ['#/learn/practice-commit-5', lessonPage('practice-commit-5')],
   ['#/learn/workshop', workshopPage()],
   ['#/learn/workshop/what-if/', workshopPage('what-if')],
   ['#/learn/workshop/what-if/k3f9', workshopPage('what-if', 'k3f9')],
   ['#/learn/workshop/what-if?code=a-b_c', workshopPage('what-if', null, 'a-b_c')],
-  ['#/edit', { page: 'edit', name: null, step: 1 }],
-  ['#/edit/figure-8', { page: 'edit', name: 'figure-8', step: 1 }],
+  ['#/edit', { page: 'edit', name: null, step: null }],
+  ['#/edit/figure-8', { page: 'edit', name: 'figure-8', step: null }],
   ['#/trace', trace],
   ['#/trace/sample', { ...trace, id: 'sample' }],
   ['#/trace?file=a/b.jsonl&mapping=%7B%7D', { ...trace, file: 'a/b.jsonl', mapping: '{}' }],
@@ -60,7 +62,10 @@ it.each(['', '#', '#top', '#/lern', '#/debug/nothing', '#/run', '#/traces'])(
 )
 
 const lessonName = fc.stringMatching(/^[\w-]{1,12}$/)
-const anyStep = fc.oneof(fc.integer({ min: 1, max: 999 }), fc.constant(ending))
+const anyStep = fc.oneof(
+  fc.integer({ min: 1, max: 999 }),
+  fc.constantFrom(ending, null, 'first-vote', 'step_3'),
+)
 const anyPage = fc.oneof(
   fc.constantFrom<Page>({ page: 'intro' }, { page: 'sandbox' }, { page: 'lessons' }),
   fc.constantFrom('next', 'branches', 'scenario').map((tab) => debugPage(tab)),

@@ -15,7 +15,7 @@ export type Page =
   | { readonly page: 'debug'; readonly tab: DebugTab; readonly link: string | null }
   | LessonPage
   /** Without a name, the editor shows its last text. */
-  | { readonly page: 'edit'; readonly name: string | null; readonly step: number }
+  | { readonly page: 'edit'; readonly name: string | null; readonly step: StepLabel | null }
   /** `line` is the id of the line to go to. */
   | { readonly page: 'figure2'; readonly line: string | null }
   | TracePage
@@ -26,7 +26,7 @@ export type Page =
 export type DebugTab = (typeof debugTabs)[number]
 const debugTabs = ['next', 'branches', 'scenario'] as const
 
-/** Where the learner is in a lesson, and what they have done in it. Only the step is in the address. */
+/** Where the learner is in a lesson, and what they have done in it. */
 export interface LessonPosition {
   /** Counted from 1, or `ending`. */
   readonly step: number
@@ -36,10 +36,18 @@ export interface LessonPosition {
   readonly moves: readonly Request[]
 }
 
-export interface LessonPage extends LessonPosition {
+/** How an address names a step: by its name, by the number that it was published under, or as `ending`. */
+export type StepLabel = string | number
+
+/** A position by the labels of its steps, which outlast a change of their order. Only `step` is in the address. */
+export interface LessonPage {
   readonly page: 'lesson'
   /** The lesson's name in addresses, such as `figure-8`, or the link that contains it. */
   readonly name: string
+  /** Null is the first step, whichever that is. */
+  readonly step: StepLabel | null
+  readonly solved: readonly StepLabel[]
+  readonly moves: readonly Request[]
 }
 
 /** The trace of a foreign Raft. Without `id` and `file`, the page asks for one. */
@@ -75,6 +83,14 @@ export const ending = Infinity
 
 export const firstPosition: LessonPosition = { step: 1, solved: [], moves: [] }
 
+/** Lessons that have left the course, and the lesson that each one's address and progress lead to. */
+export const replacedLessons: ReadonlyMap<string, string> = new Map([
+  ['cap', 'minority-leader'],
+  ['stale-reads-2014', 'readindex'],
+  ['unsaved-vote-2019', 'lost-vote'],
+  ['longest-log', 'failover'],
+])
+
 /** The page that the fragment of an address names, or null. */
 export function parseRoute(fragment: string): Page | null {
   const link = /^#\/(?:run\?(rule|file)=|(run|scenario|chaos)\?)/u.exec(fragment)
@@ -89,9 +105,9 @@ export function parseRoute(fragment: string): Page | null {
     const [file, mapping] = [fieldOf(fragment, 'file'), fieldOf(fragment, 'mapping')]
     return { page: 'trace', id: trace[1] ?? null, file, mapping }
   }
-  const [, area, name = null, label = '1'] =
-    /^#\/(\w+)(?:\/([\w-]+)(?:\/(\d{1,3}|end))?)?\/?$/u.exec(fragment) ?? []
-  const step = label === 'end' ? ending : Math.max(1, Number(label))
+  const [, area, name = null, label] =
+    /^#\/(\w+)(?:\/([\w-]+)(?:\/([\w-]+))?)?\/?$/u.exec(fragment) ?? []
+  const step = parseStepLabel(label)
   const tab = debugTabs.find((each) => each === (name ?? 'next'))
   if (area === 'intro' || area === 'sandbox') return { page: area }
   if (area === 'debug' && tab !== undefined) return debugPage(tab)
@@ -118,9 +134,9 @@ export function formatRoute(route: Page): string {
     case 'edit': {
       const { page, name, step } = route
       const label = step === ending ? 'end' : step
-      if (name === null || isLinked(name))
-        return page === 'edit' ? '#/edit' : `${name}&step=${label}`
-      return `#/${page === 'edit' ? page : 'learn'}/${name}${step === 1 ? '' : `/${label}`}`
+      if (name === null || (page === 'edit' && isLinked(name))) return '#/edit'
+      if (isLinked(name)) return label === null ? name : `${name}&step=${label}`
+      return `#/${page === 'edit' ? page : 'learn'}/${name}${label === null ? '' : `/${label}`}`
     }
     case 'trace': {
       const fields = new URLSearchParams()
@@ -138,6 +154,14 @@ export function formatRoute(route: Page): string {
   }
 }
 
+/** The step in an address. Null if it names none. */
+export function parseStepLabel(text: string | null | undefined): StepLabel | null {
+  const label = text?.toLowerCase() ?? ''
+  if (label === 'end') return ending
+  if (/^\d{1,9}$/u.test(label)) return Number(label) || null
+  return /^\w[\w-]{0,39}$/u.test(label) ? label : null
+}
+
 /** Whether a fragment is meant to name a page, rightly or not. Any other one is ignored. */
 export function isRouteLike(fragment: string): boolean {
   return fragment.startsWith('#/')
@@ -153,8 +177,12 @@ export function debugPage(tab: DebugTab = 'next', link: string | null = null): P
 }
 
 /** A lesson without answers, or the list of lessons. */
-export function lessonPage(name: string | null, step = 1): Page {
-  return name === null ? { page: 'lessons' } : { ...firstPosition, page: 'lesson', name, step }
+export function lessonPage(name: string | null, step: StepLabel | null = null): Page {
+  if (name === null) return { page: 'lessons' }
+  const replacement = replacedLessons.get(name)
+  return replacement === undefined
+    ? { ...firstPosition, page: 'lesson', name, step }
+    : lessonPage(replacement)
 }
 
 export function workshopPage(

@@ -33,6 +33,11 @@ it('what was kept comes back', () => {
   expect(recallPage(memory, true)).toEqual(debugPage())
 })
 
+it('progress in a lesson that was replaced counts for its replacement', () => {
+  const memory = memoryOf({ lessonsDone: ['cap', 'terms', 'longest-log', 'failover'] })
+  expect(recallView(memory).lessonsDone).toEqual(['minority-leader', 'terms', 'failover'])
+})
+
 it.each([
   { kept: null, isGreeted: true, page: 'intro' },
   { kept: null, isGreeted: false, page: 'sandbox' },

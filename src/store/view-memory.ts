@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 
-import { debugPage, modeOf, type Page } from './route'
+import { debugPage, modeOf, replacedLessons, type Page } from './route'
 import type { ViewState, ViewStore } from './selection-store'
 
 /** The parts of the view that outlive the page. Values that cannot be read are ignored. */
@@ -12,7 +12,10 @@ const schema = v.partial(
     speech: v.picklist(['off', 'milestones', 'all']),
     hasStarted: v.boolean(),
     mode: v.picklist(['learn', 'sandbox', 'debug']),
-    lessonsDone: v.array(v.string()),
+    lessonsDone: v.pipe(
+      v.array(v.string()),
+      v.transform((names) => [...new Set(names.map((each) => replacedLessons.get(each) ?? each))]),
+    ),
   }),
 )
 

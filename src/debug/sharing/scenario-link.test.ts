@@ -6,23 +6,23 @@ const text = 'cluster S1 S2 S3 # three\nexpect S1.voters=S1S2+S2S3\nsay "50 % & 
 
 describe('a link to a scenario', () => {
   it('has the text that was put into it', () => {
-    expect(parseScenarioLink(scenarioLink(text))).toMatchObject({ text, step: 1 })
+    expect(parseScenarioLink(scenarioLink(text))).toMatchObject({ text, step: null })
   })
 
   it.each([
     { by: 'JavaScript', fragment: `#/scenario?text=${encodeURIComponent(text)}` },
     {
       by: 'a form',
-      fragment: `#/scenario?step=1&text=${encodeURIComponent(text).replaceAll('%20', '+')}`,
+      fragment: `#/scenario?text=${encodeURIComponent(text).replaceAll('%20', '+')}`,
     },
   ])('may be written by $by', ({ fragment }) => {
     expect(parseScenarioLink(fragment)).toEqual(parseScenarioLink(scenarioLink(text)))
   })
 
   it.each([
-    { fragment: '#/scenario?', found: { text: '', step: 1 }, why: 'nothing in it' },
-    { fragment: '#/scenario?text=%E0%A4%A&step=-1', found: { step: 1 }, why: 'damaged text' },
-    { fragment: '#/scenario?text=a&step=7', found: { text: 'a', step: 7 }, why: 'a step' },
+    { fragment: '#/scenario?', found: { text: '', step: null }, why: 'nothing in it' },
+    { fragment: '#/scenario?text=%E0%A4%A&step=-1', found: { step: '-1' }, why: 'damaged text' },
+    { fragment: '#/scenario?text=a&step=7', found: { text: 'a', step: '7' }, why: 'a step' },
     { fragment: '#/run?text=a', found: null, why: 'another name' },
   ])('is read with $why', ({ fragment, found }) => {
     if (found === null) expect(parseScenarioLink(fragment)).toBeNull()

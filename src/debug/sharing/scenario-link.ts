@@ -12,8 +12,8 @@ export const longest = { title: 80, note: 300 } as const
 /** A scenario in the fragment of an address, as URI-encoded text: `#/scenario?text=…`. */
 export interface ScenarioLink {
   readonly text: string
-  /** The step to begin with if the scenario is a lesson, counted from 1. Infinity is its closing slide. */
-  readonly step: number
+  /** The step to begin with if the scenario is a lesson, as the link has it. */
+  readonly step: string | null
   /** The same link without the step. */
   readonly whole: string
 }
@@ -28,11 +28,10 @@ export function scenarioLink(text: string): string {
 export function parseScenarioLink(fragment: string): ScenarioLink | null {
   if (!fragment.startsWith(prefix)) return null
   const fields = fieldsOf(fragment)
-  const label = fields.get('step') ?? ''
-  const step = label === 'end' ? Infinity : /^\d{1,3}$/.test(label) ? Number(label) : 1
+  const step = fields.get('step')
   fields.delete('step')
   const whole = `${prefix}${fields.toString()}`
-  return { text: fields.get('text') ?? '', step: Math.max(1, step), whole }
+  return { text: fields.get('text') ?? '', step, whole }
 }
 
 /** The title and the note of a link to a scenario or a run. */

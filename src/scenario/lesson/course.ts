@@ -123,21 +123,19 @@ export const chapters: readonly Chapter[] = [
     ...optional,
     title: 'Raft in production',
     about: 'What real systems add for bad networks, clocks and disks.',
-    files: filesOf('cap pre-vote check-quorum transfer lease flow-control torn-write'),
+    files: filesOf('pre-vote check-quorum transfer lease flow-control torn-write'),
   },
   {
     ...optional,
     title: 'Challenges',
     about: 'Short and tricky. Look at the servers, decide, then see whether you were right.',
-    files: filesOf('longest-log deposed-leader late-message bad-mesh safe-to-run'),
+    files: filesOf('deposed-leader late-message bad-mesh safe-to-run'),
   },
   {
     ...optional,
     title: 'Famous failures',
     about: 'What went wrong in real systems, and which rule or option would have prevented it.',
-    files: filesOf(
-      'cloudflare-2020 stale-reads-2014 membership-2015 unsaved-vote-2019 late-heartbeat',
-    ),
+    files: filesOf('cloudflare-2020 membership-2015 late-heartbeat'),
   },
 ]
 

@@ -181,12 +181,19 @@ function stepsOf({ lines }: Scenario): readonly LessonStep[] {
 
 /**
  * The position of the step that an address names, counted from 1, or null. A number that no `was` claims is a
- * position.
+ * position, and `step_3` is always the third step.
  */
 export function findStep({ steps }: Lesson, label: string | number): number | null {
   const index = steps.findIndex(({ name, was }) => name === label || was.some((n) => n === label))
   if (index >= 0) return index + 1
-  return typeof label === 'number' && label <= steps.length ? label : null
+  const position = typeof label === 'number' ? label : Number(/^step_(\d+)$/u.exec(label)?.[1])
+  return position >= 1 && position <= steps.length ? position : null
+}
+
+/** What an address calls the step at a position. `findStep` is the way back. */
+export function stepLabel(lesson: Lesson, position: number): string | number {
+  const isClaimed = (findStep(lesson, position) ?? position) !== position
+  return lesson.steps[position - 1]?.name ?? (isClaimed ? `step_${position}` : position)
 }
 
 /** The lines that lead to a step, counted from 0. Those up to the last `fork` or `skip` run unseen. */

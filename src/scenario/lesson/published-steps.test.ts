@@ -24,14 +24,19 @@ const retold = new Map(
   ),
 )
 
-it.each(names)('every published address of %s opens its moment', async (name) => {
+const isKept = (name: string) => lessonFiles.some((file) => file.name === name)
+
+// `kit/public-surface.test.ts` follows the addresses of the other lessons to their replacements.
+it.each(names.filter(isKept))('every published address of %s opens its moment', async (name) => {
   const file = lessonFiles.find((each) => each.name === name) ?? expect.fail('the lesson is gone')
   const lesson = readLesson(file)
   const worlds = await lessonMoments(lesson.scenario)
   const lines = published.filter((line) => line.startsWith(`${name}/`))
   const claimed = lesson.steps.flatMap(({ was }) => was).toSorted((a, b) => a - b)
   if (claimed.length > 0)
-    expect(claimed, 'the numbers in `was=`').toEqual(lines.map((_, i) => i + 1))
+    expect(claimed, 'the numbers in `was=`').toEqual(
+      Array.from({ length: Math.max(claimed.length, lines.length) }, (_, i) => i + 1),
+    )
   for (const [i, line] of lines.entries()) {
     const address = `${name}/${i + 1}`
     const index = (findStep(lesson, i + 1) ?? 0) - 1

@@ -1,12 +1,11 @@
-import { useEffect, useMemo, useState } from 'react'
+import { useEffect, useState } from 'react'
 
-import type { Lesson } from '../../scenario/lesson/lesson'
-import { positionIn } from '../../store/navigate'
+import { findStep, type Lesson } from '../../scenario/lesson/lesson'
 import { PuzzleButtons } from '../learn/Puzzle'
 import { StepButtons } from '../learn/StepButtons'
+import { usePosition } from '../learn/position'
 import { useLessonSlide } from '../learn/use-lesson-slide'
 import { usePlayer, usePlayerState } from '../learn/use-player'
-import { useStores } from '../parts/stores'
 import { FramePanel } from './FramePanel'
 import type { EmbedOptions } from './embed-options'
 import type { FramePlayer } from './use-frame'
@@ -19,8 +18,7 @@ interface FramedLessonProps {
 
 /** A lesson or a puzzle in a frame. It can play by itself, up to the next question. */
 export function FramedLesson({ name, lesson, options }: FramedLessonProps) {
-  const { viewStore } = useStores()
-  const position = useMemo(() => positionIn(viewStore, name), [viewStore, name])
+  const position = usePosition(name, lesson)
   const player = usePlayer(lesson, position)
   const { step: wanted, index, text, phase, isAsking } = usePlayerState(player)
   const { content, puzzle } = useLessonSlide(player)
@@ -31,8 +29,10 @@ export function FramedLesson({ name, lesson, options }: FramedLessonProps) {
   const frame: FramePlayer = {
     step,
     steps,
+    name: lesson.steps[step - 1]?.name ?? null,
     text,
     isPlaying: isAuto && step < steps,
+    findStep: (label) => findStep(lesson, label),
     goTo: (to) => player.goTo(to),
     next: () => player.goTo(position.getState().step + 1),
     previous: () => player.previous(),

@@ -6,6 +6,7 @@ import { readCommand } from './frame-messages'
 it.each([
   { data: { raft: 'next' }, command: { raft: 'next' } },
   { data: { raft: 'goTo', step: 3, more: 1 }, command: { raft: 'goTo', step: 3 } },
+  { data: { raft: 'goTo', step: 'split' }, command: { raft: 'goTo', step: 'split' } },
 ])('$data.raft is a command', ({ data, command }) => {
   expect(readCommand(data)).toEqual(command)
 })

@@ -1,12 +1,18 @@
 import * as v from 'valibot'
 
-/** What the page around a frame can ask of it, by `postMessage`. Steps are counted from 1. */
+/** What the page around a frame can ask of it, by `postMessage`. A step is named as in an address. */
 const commandSchema = v.variant('raft', [
-  v.object({ raft: v.literal('goTo'), step: v.pipe(v.number(), v.integer(), v.minValue(1)) }),
+  v.object({
+    raft: v.literal('goTo'),
+    step: v.union([
+      v.pipe(v.number(), v.integer(), v.minValue(1)),
+      v.pipe(v.string(), v.regex(/^[a-z][\w-]{0,39}$/u)),
+    ]),
+  }),
   v.object({ raft: v.picklist(['ping', 'state', 'next', 'previous', 'play', 'pause']) }),
 ])
 
-export type FrameCommand = v.InferOutput<typeof commandSchema>
+type FrameCommand = v.InferOutput<typeof commandSchema>
 
 /** What a frame tells the page around it. */
 interface FrameState {
@@ -14,6 +20,8 @@ interface FrameState {
   /** The step or event that is shown, and how many there are. */
   readonly step: number
   readonly steps: number
+  /** The name of a lesson's step, if it has one. */
+  readonly name?: string
   /** The sentences that are shown. */
   readonly text: string
   readonly isPlaying: boolean
@@ -37,4 +45,4 @@ export function readCommand(
 }
 
 const unknownCommand =
-  'Expected {raft: "goTo", step: 3}, or raft: "ping", "state", "next", "previous", "play" or "pause".'
+  'Expected {raft: "goTo", step: 3} or with the name of a step, or raft: "ping", "state", "next", "previous", "play" or "pause".'

@@ -1,13 +1,17 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react'
 
-import { readCommand, type FrameCommand, type FrameMessage } from './frame-messages'
+import { readCommand, type FrameMessage } from './frame-messages'
 
 /** What a frame shows: a lesson, a recorded run or a cluster that runs. Steps are counted from 1. */
 export interface FramePlayer {
   readonly step: number
   readonly steps: number
+  /** The name of a lesson's step. */
+  readonly name?: string | null
   readonly text: string
   readonly isPlaying: boolean
+  /** The step that a lesson's address with this name or number opens, or null. */
+  readonly findStep?: (label: string | number) => number | null
   goTo(step: number): void
   next(): void
   previous(): void
@@ -17,11 +21,19 @@ export interface FramePlayer {
 
 /** Lets the page around the frame control it, and tells that page what is shown. */
 export function useCommands(player: FramePlayer): void {
-  const { step, steps, text, isPlaying } = player
+  const { step, steps, name, text, isPlaying } = player
   const height = useRef(0)
   const width = useRef(0)
   const state = useEffectEvent((): FrameMessage => {
-    return { raft: 'state', step, steps, text, isPlaying, height: height.current }
+    return {
+      raft: 'state',
+      step,
+      steps,
+      ...(name != null && { name }),
+      text,
+      isPlaying,
+      height: height.current,
+    }
   })
   const onMessage = useEffectEvent(({ source, data }: MessageEvent<unknown>) => {
     // Other frames and windows must not control this one.
@@ -29,9 +41,14 @@ export function useCommands(player: FramePlayer): void {
     const command = readCommand(data)
     if (command === null) return
     if (command.raft === 'problem') return tell(command)
-    if (command.raft === 'goTo' && command.step > steps)
-      return tell({ raft: 'problem', text: `There is no step ${command.step}, only ${steps}.` })
-    obey(command, player)
+    if (command.raft === 'goTo') {
+      const found = player.findStep?.(command.step) ?? command.step
+      if (typeof found === 'string')
+        return tell({ raft: 'problem', text: `There is no step “${found}”.` })
+      if (found > steps)
+        return tell({ raft: 'problem', text: `There is no step ${found}, only ${steps}.` })
+      player.goTo(found)
+    } else if (command.raft !== 'ping' && command.raft !== 'state') player[command.raft]()
     tell(state())
   })
   useEffect(() => {
@@ -63,18 +80,6 @@ function neededHeight(): number {
   const { height } = main.getBoundingClientRect()
   main.style.minHeight = ''
   return Math.ceil(height)
-}
-
-function obey(command: FrameCommand, player: FramePlayer): void {
-  switch (command.raft) {
-    case 'goTo':
-      return player.goTo(command.step)
-    case 'ping':
-    case 'state':
-      return
-    default:
-      return player[command.raft]()
-  }
 }
 
 /** Any page may embed this one and hear this: it is only what the frame shows, and a frame stores nothing. */

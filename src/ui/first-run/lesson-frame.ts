@@ -1,7 +1,15 @@
-import type { LessonPage } from '../../store/route'
+import type { LessonPage, StepLabel } from '../../store/route'
 
-/** By the name of a lesson: its title, then the sentence of each step. The build writes it (`lesson-texts.ts`). */
-export type LessonTexts = Readonly<Record<string, readonly string[]>>
+/** The words of each lesson, by its name. The build writes them (`lesson-texts.ts`). */
+export type LessonTexts = Readonly<
+  Record<string, { readonly title: string; readonly steps: readonly StepText[] }>
+>
+
+interface StepText {
+  readonly text: string
+  /** All that an address may call the step. */
+  readonly labels: readonly StepLabel[]
+}
 
 /**
  * Shows a lesson's title and sentence about where the app will draw them, until it has. The middle of the page stays
@@ -9,8 +17,8 @@ export type LessonTexts = Readonly<Record<string, readonly string[]>>
  */
 export function showLessonFrame(texts: LessonTexts, { name, step }: LessonPage): void {
   const root = document.getElementById('root')
-  const [title, ...sentences] = Array.isArray(texts[name]) ? texts[name] : []
-  const sentence = sentences[step - 1]
+  const { title, steps = [] } = texts[name] ?? {}
+  const sentence = steps.find(({ labels }) => step === null || labels.includes(step))?.text
   const isDrawn = () => root?.querySelector('[data-sentence]:not(:empty), [role=alert]') != null
   if (root === null || title === undefined || sentence === undefined || isDrawn()) return
   const frame = element('div', '', frameStyle)

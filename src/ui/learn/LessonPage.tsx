@@ -3,7 +3,6 @@ import { useEffect, useMemo } from 'react'
 import { chapterAfter, lessonAfter, progressName, readLesson } from '../../scenario/lesson/course'
 import type { Lesson } from '../../scenario/lesson/lesson'
 import { practiceOf } from '../../scenario/practice/practice'
-import { positionIn } from '../../store/navigate'
 import { ending, isLinked } from '../../store/route'
 import { GlossaryButton } from '../course/Glossary'
 import { useOpenLesson, useStores } from '../parts/stores'
@@ -15,6 +14,7 @@ import { StepButtons } from './StepButtons'
 import { TeachMenu } from './TeachMenu'
 import type { LessonPlayer } from './lesson-player'
 import { lessonText } from './lesson-text'
+import { usePosition } from './position'
 import { returnToOwnAfterLessons } from './return-to-own'
 import { useLessonSlide } from './use-lesson-slide'
 import { usePlayer, usePlayerState } from './use-player'
@@ -48,7 +48,7 @@ function PlayedLesson({ name, lesson }: { readonly name: string; readonly lesson
   const stores = useStores()
   const openLesson = useOpenLesson()
   const isPresenting = useFrameStore(stores.viewStore, (state) => state.route.isPresenting)
-  const position = useMemo(() => positionIn(stores.viewStore, name), [stores, name])
+  const position = usePosition(name, lesson)
   const player = usePlayer(lesson, position)
   const { step, solved, phase } = usePlayerState(player)
   const after = wayOn(name, player, openLesson)

@@ -1,19 +1,23 @@
 import { useRef, useState } from 'react'
 
-import type { Lesson } from '../../scenario/lesson/lesson'
+import { stepLabel, type Lesson } from '../../scenario/lesson/lesson'
 import { practiceOf } from '../../scenario/practice/practice'
-import { navigate, positionIn, setPresenting } from '../../store/navigate'
-import { ending, formatRoute, lessonPage } from '../../store/route'
+import { navigate, setPresenting } from '../../store/navigate'
+import { ending, formatRoute, lessonPage, type StepLabel } from '../../store/route'
 import menuStyles from '../page/Menu.module.css'
 import { Dialog } from '../parts/Dialog'
 import { useStores } from '../parts/stores'
 import { useRequest } from '../parts/use-request'
 import { EmbedCode } from './EmbedCode'
+import { positionIn } from './position'
 
 /** What a teacher does with a lesson: present, print, edit and embed it. */
 export function TeachMenu({ name, lesson }: { readonly name: string; readonly lesson: Lesson }) {
   const { viewStore } = useStores()
-  const stepNow = () => positionIn(viewStore, name).getState().step
+  function stepNow(): StepLabel | null {
+    const { step } = positionIn(viewStore, name, lesson).getState()
+    return step === 1 ? null : stepLabel(lesson, step)
+  }
   const { run } = useRequest('notice')
   const menu = useRef<HTMLDivElement>(null)
   const [embedded, setEmbedded] = useState<string | null>(null)
@@ -23,7 +27,7 @@ export function TeachMenu({ name, lesson }: { readonly name: string; readonly le
     Edit: () => navigate(viewStore, { page: 'edit', name, step: stepNow() }),
     'Embed…': () => {
       const step = stepNow()
-      setEmbedded(formatRoute(lessonPage(name, step === ending ? 1 : step)))
+      setEmbedded(formatRoute(lessonPage(name, step === ending ? null : step)))
     },
   }
   return (

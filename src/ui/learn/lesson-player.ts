@@ -4,11 +4,11 @@ import { createTaskQueue, type TaskQueue } from '../../cluster/task-queue'
 import type { Debugger } from '../../debug/debugger'
 import type { Answer, Lesson, Question } from '../../scenario/lesson/lesson'
 import { ending } from '../../store/route'
-import type { PositionStore } from '../../store/navigate'
 import type { Stores } from '../parts/stores'
 import { problemText } from '../parts/use-request'
 import { isRewind, startLessonRun, type LessonRun, type Pacer } from './lesson-run'
 import { rest, restBefore, restMs } from './pace'
+import type { PositionStore } from './position'
 import { rehearse } from './rehearsal'
 
 /** What is on the screen. It follows the position. */

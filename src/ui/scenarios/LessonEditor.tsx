@@ -1,5 +1,5 @@
 import type { EditorView } from '@codemirror/view'
-import { useEffect, useLayoutEffect, useMemo, useState, useSyncExternalStore } from 'react'
+import { useEffect, useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react'
 import { createStore } from 'zustand/vanilla'
 
 import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
@@ -9,13 +9,14 @@ import { digest } from '../../lib/digest'
 import type { ScenarioError } from '../../scenario/language/reading'
 import { parseLesson, type Lesson } from '../../scenario/lesson/lesson'
 import { scenarioHeader } from '../../scenario/run/first-world'
-import { navigate, type PositionStore } from '../../store/navigate'
-import { firstPosition, isLinked, lessonPage } from '../../store/route'
+import { navigate } from '../../store/navigate'
+import { firstPosition, isLinked, lessonPage, type StepLabel } from '../../store/route'
 import { editScenario, openScenario, resumeDraft, scenarioStore } from '../../store/scenario-store'
 import { goToPlace } from '../editor/text-editor'
 import { PuzzleButtons } from '../learn/Puzzle'
 import { StepButtons } from '../learn/StepButtons'
 import { lessonText } from '../learn/lesson-text'
+import { positionOf, type PositionStore } from '../learn/position'
 import { useLessonSlide } from '../learn/use-lesson-slide'
 import { usePlayer } from '../learn/use-player'
 import { Region } from '../parts/Region'
@@ -29,7 +30,7 @@ import { Complaints } from './ScenarioResults'
 
 interface LessonEditorProps {
   readonly name: string | null
-  readonly step: number
+  readonly step: StepLabel | null
 }
 
 /** The text of a lesson beside a preview of the step that is being written. Without a name, the editor's last text. */
@@ -38,8 +39,8 @@ export function LessonEditor({ name, step }: LessonEditorProps) {
   const [editor, setEditor] = useState<EditorView | null>(null)
   const { text } = useSyncExternalStore(scenarioStore.subscribe, scenarioStore.getState)
   const original = useOriginal(name)
-  const [position] = useState(() => createStore(() => ({ ...firstPosition, step })))
-  const { valid, errors } = useParsed(text, editor, position)
+  const [position] = useState(() => createStore(() => firstPosition))
+  const { valid, errors } = useParsed(text, editor, position, step)
   function close(): void {
     const { learn } = viewStore.getState().lastPages
     // The lesson that was open has the teacher's answers.
@@ -123,20 +124,27 @@ interface Parsed {
 
 const debounceMs = 250
 
-/** Parses the text when the typing pauses, and moves the preview to the step at the caret. */
-function useParsed(text: string, editor: EditorView | null, position: PositionStore): Parsed {
+/** Parses the text when the typing pauses, and moves the preview from the step `first` to the one at the caret. */
+function useParsed(
+  text: string,
+  editor: EditorView | null,
+  position: PositionStore,
+  first: StepLabel | null,
+): Parsed {
+  const hasBegun = useRef(false)
   const [parsed, setParsed] = useState<Parsed>({ valid: null, errors: [] })
   useEffect(() => {
     const timer = setTimeout(() => {
       const lesson = parseLesson(text)
       if (!('steps' in lesson)) return setParsed(({ valid }) => ({ valid, errors: lesson }))
-      const step =
-        editor?.hasFocus === true ? stepAtCaret(lesson, editor) : position.getState().step
+      const shown = hasBegun.current ? position.getState().step : positionOf(lesson, first)
+      const step = editor?.hasFocus === true ? stepAtCaret(lesson, editor) : shown
+      hasBegun.current = true
       position.setState({ ...firstPosition, step: Math.min(step, lesson.steps.length) })
       setParsed({ valid: { text, lesson }, errors: [] })
     }, debounceMs)
     return () => clearTimeout(timer)
-  }, [text, editor, position])
+  }, [text, editor, position, first])
   return parsed
 }
 

@@ -5,7 +5,7 @@ import { isTooLong } from '../../scenario/language/words'
 import { isLesson } from '../../scenario/lesson/lesson'
 import { withSavedAnswers } from '../../store/address'
 import { addNotice } from '../../store/cluster-store'
-import { debugPage, lessonPage, type Page } from '../../store/route'
+import { debugPage, lessonPage, parseStepLabel, type Page } from '../../store/route'
 import { scenarioRunStore } from '../../store/scenario-run-store'
 import { openScenario, tooLong } from '../../store/scenario-store'
 import { until } from '../../store/until'
@@ -23,7 +23,7 @@ export async function openScenarioLink(fragment: string, stores: Stores): Promis
   if (isTooLong(text)) throw new RequestError(tooLong)
   const parsed = parseScenario(text)
   if (parsed.type === 'ok' && isLesson(parsed.scenario))
-    return withSavedAnswers(lessonPage(whole, step))
+    return withSavedAnswers(lessonPage(whole, parseStepLabel(step)))
   openScenario(text, 'linked')
   const page = debugPage('scenario', fragment)
   if (parsed.type === 'bad') {
