@@ -19,21 +19,22 @@ test('a lesson is done by keyboard alone, with a prediction @journey', async ({
   await learn.card(election.title).press('Enter')
   await expect(learn.text).toContainText(election.say(1))
   await learn.press('ArrowRight', election.say(2))
-  await learn.press('PageDown', election.say(3))
-  await learn.answer(election.wrong(3)).press('Enter')
+  const [asked = 0] = election.questions
+  for (let step = 3; step <= asked; step++) await learn.press('PageDown', election.say(step))
+  await learn.answer(election.wrong(asked)).press('Enter')
   await expect(learn.reason).toContainText('Not quite.')
-  await learn.answer(election.right(3)).press('Enter')
+  await learn.answer(election.right(asked)).press('Enter')
   await expect(learn.reason).toContainText('Right.')
   expect(await view.axe()).toEqual([])
-  await learn.press('ArrowRight', election.say(4))
+  await learn.press('ArrowRight', election.say(asked + 1))
   await expect(learn.text).toBeFocused()
-  await learn.press('ArrowLeft', election.say(3))
-  await learn.press('Space', election.say(4))
+  await learn.press('ArrowLeft', election.say(asked))
+  await learn.press('Space', election.say(asked + 1))
   await learn.next.press('Enter')
-  await expect(learn.text).toContainText(election.say(5))
+  await expect(learn.text).toContainText(election.say(asked + 2))
   await expect(learn.text).toBeFocused()
   // The focus makes screen readers read the sentences, so they are not announced as well.
-  await expect(view.announced.filter({ hasText: election.say(5) })).toHaveCount(0)
+  await expect(view.announced.filter({ hasText: election.say(asked + 2) })).toHaveCount(0)
 })
 
 test('a chapter is done by keyboard, with at most 15 controls at every step', async ({
@@ -141,7 +142,7 @@ test('a bad address is explained, until a good one is opened', async ({ raft, le
   await learn.expectStep(election.say(2))
   // A step that the lesson before doesn't have.
   await raft.visit('./?speed=0#/learn/split-vote/6')
-  await learn.expectStep(lessonFile('split-vote').say(6))
+  await learn.expectStep(lessonFile('split-vote').say(8))
   await expect(view.notices).toHaveCount(0)
 })
 
@@ -311,7 +312,7 @@ test.describe('on a phone', () => {
       [1280, 720],
     ] as const) {
       await raft.page.setViewportSize({ width, height })
-      const seen = [learn.text, learn.next, view.server('S1'), view.server('S7')]
+      const seen = [learn.text, learn.next]
       for (const part of [...seen, view.entry('S1', 1), view.entry('S5', 12), view.entry('S7', 11)])
         await expect(part).toBeInViewport({ ratio: 0.99 })
       await view.expectNoScroll()

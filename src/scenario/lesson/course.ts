@@ -62,7 +62,7 @@ export const chapters: readonly Chapter[] = [
     title: 'Copying the log',
     about: 'How does a write get from the leader to every server?',
     isCore: true,
-    files: filesOf('commit stored-everywhere two-crashed consistency-check next-index'),
+    files: filesOf('commit stored-everywhere two-crashed consistency-check next-index reordered'),
     practice: 'append',
     summary: [
       'The leader appends, sends AppendEntries, hears from a majority, raises commitIndex, applies and answers. Followers learn commitIndex from its next message.',

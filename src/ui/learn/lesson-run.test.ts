@@ -31,7 +31,7 @@ describe('a lesson on the servers of the page', () => {
   })
 
   it('paces the last step, and plays what leads to it at once', async () => {
-    const [skipping, stepping] = [start('first-leader'), start('first-leader')]
+    const [skipping, stepping] = [start('one-server'), start('one-server')]
     await skipping.run.show(2, skipping.pacer)
     await stepping.run.show(1)
     await stepping.run.show(2, stepping.pacer)
