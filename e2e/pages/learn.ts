@@ -88,7 +88,7 @@ export class Learn {
     for (let step = 1; step <= lesson.steps; step++) {
       await this.expectStep(lesson.say(step))
       if (lesson.questions.includes(step)) {
-        await activate(this.answer(lesson.right(step)))
+        for (const button of lesson.solution(step)) await activate(this.answer(button))
         await expect(this.reason).toContainText('Right.')
         await expect(this.reason).toBeInViewport({ ratio: 0.99 })
       }

@@ -12,6 +12,8 @@ export interface LessonFile {
   say(step: number): string
   right(step: number): string
   wrong(step: number): string
+  /** The buttons that answer a question rightly, one after the other. */
+  solution(step: number): readonly string[]
 }
 
 const folder = new URL('../../src/scenario/', import.meta.url)
@@ -39,5 +41,10 @@ export function lessonFile(name: string): LessonFile {
     },
     right: (step) => answer(step, true),
     wrong: (step) => answer(step, false),
+    solution(step) {
+      const question = steps[step - 1]?.question
+      if (question?.isBuilt !== true) return [answer(step, true)]
+      return [...question.answers.filter(({ isRight }) => isRight).map(answerWords), 'Check']
+    },
   }
 }

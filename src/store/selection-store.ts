@@ -31,6 +31,8 @@ export interface Spot {
 
 export interface ViewState {
   readonly selection: Selection | null
+  /** What the learner has marked for an answer. It is drawn like the selection. */
+  readonly marked: readonly Selection[]
   /** The page that is shown. `navigate` changes it. */
   readonly route: Route
   /** The page that each mode returns to. */
@@ -57,6 +59,7 @@ export type ViewStore = StoreApi<ViewState>
 export function createViewStore(initial: Partial<ViewState>): ViewStore {
   return createStore<ViewState>(() => ({
     selection: null,
+    marked: [],
     route: { page: 'sandbox', isPresenting: false },
     lastPages: { learn: { page: 'lessons' }, sandbox: { page: 'sandbox' }, debug: debugPage() },
     dialog: null,

@@ -242,7 +242,7 @@ const lessons: LanguageSection = {
   title: 'Lessons',
   says: [
     'A scenario becomes a lesson by the words in it. The lines between two `say` lines are one step, which is played when the learner goes on. `{S1.term}` in a text stands for the value at that moment; it can be any key of `expect`.',
-    'The answers of a question follow it, each with its reason. The page mixes their order. An answer is a text or something in the picture, which the learner can also click: a server, a link, an entry or a message in flight.',
+    'The answers of a question follow it, each with its reason. The page mixes their order, unless they differ only in a number. A step has one question. An answer is a text, a log or something in the picture, which the learner can also click: a server, a link, an entry or a message in flight.',
     '`step`, `look`, `show` and `hide` stand behind the `say` line of their step. A named step keeps its address when steps are added or moved; `was` keeps the numbers in links that you have given out. `show` and `hide` last until the other one, and before the first `say` they count from the start. The parts of the picture are listed below.',
   ],
   lines: [
@@ -262,6 +262,10 @@ const lessons: LanguageSection = {
     { line: 'ask "Which server leads?"', does: 'a question, before the answer is seen' },
     { line: 'right S2 "It has a majority."', does: 'the right answer, and why' },
     { line: 'wrong "None" "Two are enough."', does: 'a wrong one, and why' },
+    { line: 'wrong log=1,1,2 "It is too short."', does: 'a log, drawn as cells' },
+    { line: 'pick "Who has voted?"', does: 'in place of ask: the learner marks all right answers' },
+    { line: 'right S1 "It is in this term."', does: 'one that belongs to the answer, and why' },
+    { line: 'wrong S4 "It is no voter."', does: 'one that doesn’t' },
     {
       line: 'skip "S1 tries, and fails."',
       does: 'the lines since the last say run unseen, and this text tells of them',

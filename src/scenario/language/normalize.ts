@@ -78,7 +78,10 @@ function requestWords(words: readonly Word[]): readonly Word[] {
 function argumentWords(keyword: string, words: readonly Word[]): readonly Word[] {
   if (keyword === 'goal' || keyword === 'lost') return words
   if (textKeywords.some((each) => each === keyword))
-    return joinWhere(words, (a, b) => /^S\d\W*$/i.test(a) && isAroundOperator(a, b, ''))
+    return joinWhere(
+      words,
+      (a, b) => (/^S\d\W*$/i.test(a) && isAroundOperator(a, b, '')) || continuesLogAnswer(a, b),
+    )
   const joined = joinWhere(words, isAroundOperator)
   if (['cluster', 'spare', 'timeout', 'crash', 'opt', 'show', 'hide'].includes(keyword))
     return joined.flatMap((word) => split(word, /,(?!\d)/)).filter(isArgument)
@@ -96,6 +99,11 @@ function isAroundOperator(a: string, b: string, next: string): boolean {
   // An empty log has nothing behind its `=`.
   if (a.endsWith('=')) return !operator.test(b) && !/^[=!<>≠≤≥]/.test(next)
   return /[<>≠≤≥→↔|]$/.test(a) || (/[~+:[{]$/.test(a) && !operator.test(b))
+}
+
+/** `log = [1, 2]` */
+function continuesLogAnswer(a: string, b: string): boolean {
+  return /^log(=(.*[[,])?)?$/i.test(a) && /^[=[\]\d]/.test(b)
 }
 
 /** Whether a comma stands inside a list, as in `log=1, 2`, and not between two arguments. */

@@ -21,12 +21,12 @@ import {
   type Reader,
   type Reading,
 } from './reading'
-import type { Statement, Target } from './syntax'
+import type { LogAnswer, Statement, Target } from './syntax'
 import { part, split, type Word } from './words'
 
 /** `title "Split vote"` */
 export function parseText(
-  type: 'title' | 'about' | 'source' | 'ask' | 'hint',
+  type: 'title' | 'about' | 'source' | 'ask' | 'pick' | 'hint',
   reading: Reading,
 ): Statement | undefined {
   const text = takeAs(reading, readText)
@@ -164,9 +164,21 @@ function claim<T extends string | number>(reading: Reading, word: Word, label: T
 /** `right S2 "It has the longer log."`, `wrong "Nobody" "Two of three are enough."` */
 export function parseAnswer(type: 'right' | 'wrong', reading: Reading): Statement | undefined {
   const word = take(reading)
-  const answer = /^["“„”«'‘]/.test(word.text) ? readText(reading, word) : readTarget(reading, word)
+  const readOther = /^log=/iu.test(word.text) ? readLogAnswer : readTarget
+  const answer = /^["“„”«'‘]/.test(word.text) ? readText(reading, word) : readOther(reading, word)
   const why = takeAs(reading, readText)
   return answer === undefined || why === undefined ? undefined : { type, answer, why }
+}
+
+const longestLogAnswer = 12
+
+/** `log=1,1,2` or `log=[1, 1, 2]`. `log=` is an empty log. */
+const readLogAnswer: Reader<LogAnswer> = (reading, word) => {
+  const list = word.text.slice('log='.length).replace(/^\[(.*)\]$/u, '$1')
+  const terms = list === '' ? [] : list.split(',')
+  return terms.length <= longestLogAnswer && terms.every((term) => /^[1-9]\d?$/u.test(term))
+    ? { type: 'log', terms: terms.map(Number) }
+    : expected(reading, word, `up to ${longestLogAnswer} terms from 1 to 99, such as log=1,1,2`)
 }
 
 const readText: Reader<string> = (reading, word) => {

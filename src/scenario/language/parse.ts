@@ -223,7 +223,7 @@ export const statementParsers: ReadonlyMap<string, StatementParser> = new Map<
   ['mark', parseMark],
   ['fork', parseFork],
   ['expect', parseExpect],
-  ...table(['title', 'about', 'source', 'ask', 'hint'], parseText),
+  ...table(['title', 'about', 'source', 'ask', 'pick', 'hint'], parseText),
   ...table(['level', 'minutes', 'par', 'moves'], parseCount),
   ...table(['goal', 'lost'], parseGoal),
   ['say', parseSay],

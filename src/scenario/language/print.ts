@@ -124,6 +124,7 @@ function printLesson(statement: LessonStatement): readonly string[] {
     case 'source':
     case 'say':
     case 'ask':
+    case 'pick':
     case 'skip':
       return [statement.type, `"${statement.text}"`]
     case 'level':
@@ -150,7 +151,8 @@ function printLesson(statement: LessonStatement): readonly string[] {
     case 'right':
     case 'wrong': {
       const { type, answer, why } = statement
-      const said = typeof answer === 'string' ? [`"${answer}"`] : wordsOfTarget(answer)
+      if (typeof answer === 'string') return [type, `"${answer}"`, `"${why}"`]
+      const said = answer.type === 'log' ? [`log=${answer.terms.join(',')}`] : wordsOfTarget(answer)
       return [type, ...said, `"${why}"`]
     }
     default:

@@ -113,12 +113,20 @@ export type LessonStatement =
   | { readonly type: 'skip'; readonly text: string }
   /** A question about what happens next. Its answers follow, each on a line of its own. */
   | { readonly type: 'ask'; readonly text: string }
-  /** An answer, as a text or as something in the picture, and why it is right or wrong. */
+  /** A question whose answer is built: the learner marks all that are right, and no others. */
+  | { readonly type: 'pick'; readonly text: string }
+  /** An answer, as a text, a log or something in the picture, and why it is right or wrong. */
   | {
       readonly type: 'right' | 'wrong'
-      readonly answer: string | Target
+      readonly answer: string | LogAnswer | Target
       readonly why: string
     }
+
+/** `log=1,1,2`: the terms of its entries. It need not be a log that can occur. */
+export interface LogAnswer {
+  readonly type: 'log'
+  readonly terms: readonly number[]
+}
 
 /** Something in the picture: `S1`, `S1>S2`, `S1.log[2]`, or a message in flight, `RV S1>S2`. */
 export type Target = Extract<About, { readonly type: 'server' | 'link' | 'entry' }> | MessageTarget

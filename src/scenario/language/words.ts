@@ -55,6 +55,7 @@ export const textKeywords = [
   'goal',
   'hint',
   'lost',
+  'pick',
   'right',
   'say',
   'skip',

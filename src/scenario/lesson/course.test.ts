@@ -15,7 +15,8 @@ import { sourceLinks } from './source-links'
 
 const course = lessonFiles.map(readLesson)
 const core = chapters.filter(({ isCore }) => isCore)
-const questionsOf = ({ steps }: Lesson) => steps.flatMap(({ question }) => question ?? [])
+const questionsOf = ({ steps }: Lesson) =>
+  steps.flatMap(({ question }) => (question?.isBuilt === false ? question : []))
 
 describe('the course', () => {
   it('has every lesson and puzzle once', () => {

@@ -16,8 +16,9 @@ describe('the lessons of the page', () => {
     expect(steps.length).toBeGreaterThan(2)
     const questions = steps.flatMap(({ question }) => (question === null ? [] : [question]))
     expect(questions.length).toBeGreaterThan(0)
-    for (const { answers } of questions) {
-      expect(answers.filter(({ isRight }) => isRight)).toHaveLength(1)
+    for (const { answers, isBuilt } of questions) {
+      const right = answers.filter(({ isRight }) => isRight).length
+      expect(isBuilt ? right > 0 : right === 1).toBe(true)
       expect(answers.length).toBeGreaterThan(1)
     }
     // What leads to the last sentences is played, and nothing is left behind them.
@@ -44,6 +45,7 @@ look S1>S2`
     expect(steps[0]?.question?.answers).toHaveLength(2)
     expect(steps[0]?.question).toEqual({
       text: 'Who wins?',
+      isBuilt: false,
       answers: expect.arrayContaining([
         { answer: { type: 'server', server: 'S1' }, why: 'It asks first.', isRight: true },
         { answer: 'Nobody', why: 'Two are enough.', isRight: false },

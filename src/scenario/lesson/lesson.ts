@@ -11,6 +11,7 @@ import {
   defaultInitialServer,
   initialServer,
   type InitialServer,
+  type LogAnswer,
   type Scenario,
   type ScenarioLine,
   type Statement,
@@ -74,20 +75,26 @@ export interface LessonStep {
 /** What happens next? */
 export interface Question {
   readonly text: string
-  /** In mixed order, which is the same on every screen and on paper. */
+  /** Whether the learner marks all right answers, instead of choosing one. */
+  readonly isBuilt: boolean
+  /** In an order that is the same on every screen and on paper. */
   readonly answers: readonly Answer[]
 }
 
 export interface Answer {
-  readonly answer: string | Target
+  readonly answer: string | LogAnswer | Target
   readonly why: string
   readonly isRight: boolean
+  /** What the learner has marked, if this answer is built from others. */
+  readonly marked?: readonly Answer[]
 }
 
 /** An answer as text. It may also be something in the picture. */
 export function answerWords({ answer }: Answer): string {
   if (typeof answer === 'string') return answer
   switch (answer.type) {
+    case 'log':
+      return answer.terms.join(' ') || 'An empty log'
     case 'server':
       return answer.server
     case 'link':
@@ -211,16 +218,19 @@ export function linesTo(
 }
 
 /**
- * The order depends on the texts alone: not on the order in the file, nor on which answer is right. Numbers are
- * in rising order.
+ * The order depends on the texts alone: not on the order in the file, nor on which answer is right. Answers that
+ * differ only in a number are in rising order.
  */
 function withMixedAnswers(step: LessonStep): LessonStep {
   const { question } = step
   if (question === null) return step
-  const areNumbers = question.answers.every((answer) => /^\d+$/u.test(answerWords(answer)))
+  const number = /\d+(?:,\d{3})*(?:\.\d+)?/u
+  const words = question.answers.map(answerWords)
+  const forms = new Set(words.map((each) => each.replace(number, '#').replaceAll(/s\b/gu, '')))
+  const areNumbers = forms.size === 1 && words.every((each) => number.test(each))
   const rank = (answer: Answer) =>
     areNumbers
-      ? Number(answerWords(answer))
+      ? Number(number.exec(answerWords(answer))?.[0].replaceAll(',', ''))
       : draw(randomFrom(digestText(step.say.text + question.text + answerWords(answer)))).fraction
   const answers = question.answers.toSorted((a, b) => rank(a) - rank(b))
   return { ...step, question: { ...question, answers } }
@@ -237,13 +247,16 @@ function withLine(step: LessonStep, line: ScenarioLine): LessonStep {
     case 'look':
       return { ...step, look: statement.at }
     case 'ask':
-      return { ...step, question: { text: statement.text, answers: [] } }
+    case 'pick': {
+      const isBuilt = statement.type === 'pick'
+      return { ...step, question: { text: statement.text, isBuilt, answers: [] } }
+    }
     case 'right':
     case 'wrong': {
       const { answer, why, type } = statement
-      const { text = '', answers = [] } = step.question ?? {}
+      const { text = '', isBuilt = false, answers = [] } = step.question ?? {}
       const all = [...answers, { answer, why, isRight: type === 'right' }]
-      return { ...step, question: { text, answers: all } }
+      return { ...step, question: { text, isBuilt, answers: all } }
     }
     default:
       return { ...step, lines: [...step.lines, line] }

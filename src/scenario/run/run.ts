@@ -218,6 +218,7 @@ async function carryOut(run: Run, statement: Statement, line: ScenarioLine): Pro
     case 'step':
     case 'skip':
     case 'ask':
+    case 'pick':
     case 'right':
     case 'wrong':
       return

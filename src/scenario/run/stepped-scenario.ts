@@ -133,6 +133,7 @@ function isSpoken({ statement }: ScenarioLine): boolean {
     case 'hide':
     case 'skip':
     case 'ask':
+    case 'pick':
     case 'right':
     case 'wrong':
       return false

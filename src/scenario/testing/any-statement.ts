@@ -97,10 +97,20 @@ export function anyPlainStatement(servers: readonly ServerId[]): fc.Arbitrary<St
 
 /** A question with its answers. */
 export function anyQuestion(servers: readonly ServerId[]): fc.Arbitrary<readonly Statement[]> {
-  const ask: fc.Arbitrary<Statement> = fc.record({ type: is('ask'), text: anyText })
+  const ask: fc.Arbitrary<Statement> = fc.record({
+    type: one(['ask', 'pick'] as const),
+    text: anyText,
+  })
   const answer: fc.Arbitrary<Statement> = fc.record({
     type: one(['right', 'wrong'] as const),
-    answer: fc.oneof(anyText, anyTarget(servers)),
+    answer: fc.oneof(
+      anyText,
+      anyTarget(servers),
+      fc.record({
+        type: is('log'),
+        terms: fc.array(fc.integer({ min: 1, max: 99 }), { maxLength: 4 }),
+      }),
+    ),
     why: anyText,
   })
   return fc.tuple(ask, fc.array(answer, { maxLength: 3 })).map(([first, rest]) => [first, ...rest])

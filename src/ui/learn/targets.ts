@@ -1,8 +1,12 @@
+import { useEffect, useEffectEvent } from 'react'
+
 import { heldIn, queueOf } from '../../cluster/paused'
 import { chosenBy } from '../../scenario/language/pattern'
 import type { Target } from '../../scenario/language/syntax'
-import type { Selection } from '../../store/selection-store'
+import type { Answer, Question } from '../../scenario/lesson/lesson'
+import { select, type Selection } from '../../store/selection-store'
 import type { World } from '../../world/world'
+import { useStores, type Stores } from '../parts/stores'
 
 /**
  * What can be selected in the picture for something that a lesson speaks of: nothing for a message that isn't in
@@ -28,8 +32,45 @@ export function selectionOf(look: Target | null, world: World | null): Selection
   return look === null || world === null ? null : (selectionsOf(look, world)[0] ?? null)
 }
 
-/** Whether a lesson speaks of what is selected. */
-export function isMeant(target: Target, selection: Selection, world: World): boolean {
-  const wanted = JSON.stringify(selection)
-  return selectionsOf(target, world).some((each) => JSON.stringify(each) === wanted)
+/** Reports each answer of the question that the learner clicks in the picture. */
+export function usePictureAnswers(
+  question: Question | null,
+  still: Stores | null,
+  onChoose: (answer: Answer) => void,
+): void {
+  const { viewStore, clusterStore } = useStores()
+  const choose = useEffectEvent(onChoose)
+  useEffect(() => {
+    if (question === null) return
+    return viewStore.subscribe(({ selection }, before) => {
+      const { world } = (still?.clusterStore ?? clusterStore).getState()
+      // Arrow keys select each entry that they pass.
+      const isBrowsing = document.activeElement?.matches('[role=grid]:focus-visible') === true
+      if (selection === null || selection === before.selection || isBrowsing) return
+      const wanted = JSON.stringify(selection)
+      const meant = question.answers.find((answer) =>
+        selectionsFor(answer, world).some((each) => JSON.stringify(each) === wanted),
+      )
+      if (meant !== undefined) choose(meant)
+      // A selection would look like a mark.
+      const isCard = meant === undefined && selection.type === 'message'
+      if (question.isBuilt && !isCard) select(viewStore, null)
+    })
+  }, [viewStore, clusterStore, still, question])
+}
+
+/** Draws these answers as marked in the picture. */
+export function useMarks(answers: readonly Answer[] | null, still: Stores | null): void {
+  const { viewStore, clusterStore } = useStores()
+  useEffect(() => {
+    if (answers === null || answers.length === 0) return
+    const { world } = (still?.clusterStore ?? clusterStore).getState()
+    viewStore.setState({ marked: answers.flatMap((answer) => selectionsFor(answer, world)) })
+    return () => viewStore.setState({ marked: [] })
+  }, [viewStore, clusterStore, still, answers])
+}
+
+function selectionsFor({ answer }: Answer, world: World | null): readonly Selection[] {
+  const isPictured = typeof answer !== 'string' && answer.type !== 'log'
+  return isPictured && world !== null ? selectionsOf(answer, world) : []
 }

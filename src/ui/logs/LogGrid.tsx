@@ -97,6 +97,7 @@ interface PartProps {
 function LogTable({ world, view, grid }: PartProps) {
   const { viewStore } = useStores()
   const selection = useFrameStore(viewStore, (state) => state.selection)
+  const marked = useFrameStore(viewStore, (state) => state.marked)
   const onKeyDown = useGridKeys(view, grid)
   const show = useEffectEvent(grid.show)
   useEffect(() => {
@@ -137,7 +138,7 @@ function LogTable({ world, view, grid }: PartProps) {
             row={row}
             slot={world?.servers[row.id]}
             retries={retries}
-            selected={selectedIn(selection, row.id)}
+            selected={[selection, ...marked].map((each) => selectedIn(each, row.id))}
           />
         ))}
       </tbody>

@@ -38,8 +38,8 @@ interface LogRowProps extends Columns {
   readonly slot: ServerSlot | undefined
   /** For the index of each retry, that of an earlier attempt. */
   readonly retries: ReadonlyMap<number, number>
-  /** `row` if the server is selected, or the index of its selected entry. */
-  readonly selected: 'row' | number | null
+  /** Has `row` if the server is selected or marked, and the indexes of such entries. */
+  readonly selected: readonly ('row' | number | null)[]
 }
 
 /**
@@ -57,7 +57,7 @@ export function LogRow(props: LogRowProps) {
         className={styles.head}
         // The leader's mark overlaps the row below.
         style={{ zIndex: 2 + view.servers.length - place }}
-        data-selected={selected === 'row'}
+        data-selected={selected.includes('row')}
         data-head={id}
       >
         <button
@@ -123,7 +123,7 @@ function cellProps(
     isRetry: retryOf !== undefined,
     note: endsOutOfView ? `← ${count(length, 'entry', 'entries')}` : '',
     isSnapshotEnd: index === row.log.baseIndex,
-    isSelected: selected === index,
+    isSelected: selected.includes(index),
     matchOf: row.matchIndex === index ? view.marked : null,
     nextOf: row.nextIndex === index ? view.marked : null,
     label: labelOf(row, index, entry, cell, view.isLocal) + retry,

@@ -154,9 +154,17 @@ function stepAtCaret({ scenario }: Lesson, { state }: EditorView): number {
   const types = scenario.lines.flatMap(({ number, statement }) =>
     number <= caret && statement !== null ? [statement.type] : [],
   )
-  const isInWords = ['say', 'step', 'show', 'hide', 'look', 'ask', 'right', 'wrong'].includes(
-    types.at(-1) ?? '',
-  )
+  const isInWords = [
+    'say',
+    'step',
+    'show',
+    'hide',
+    'look',
+    'ask',
+    'pick',
+    'right',
+    'wrong',
+  ].includes(types.at(-1) ?? '')
   return Math.max(1, types.filter((type) => type === 'say').length + (isInWords ? 0 : 1))
 }
 

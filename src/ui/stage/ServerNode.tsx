@@ -31,6 +31,9 @@ export const ServerNode = memo(function ServerNode({
   const isSelected = useFrameStore(viewStore, ({ selection }) => {
     return selection?.type === 'server' && selection.server === id
   })
+  const isMarked = useFrameStore(viewStore, ({ marked }) =>
+    marked.some((each) => each.type === 'server' && each.server === id),
+  )
   if (view === null) return null
   const onSelect = () => select(viewStore, isSelected ? null : { type: 'server', server: id })
   return (
@@ -39,14 +42,14 @@ export const ServerNode = memo(function ServerNode({
         type="button"
         className={styles.button}
         aria-label={spokenServer(id, view)}
-        aria-pressed={isSelected}
+        aria-pressed={isSelected || isMarked}
         data-server={id}
         data-role={view.role}
         data-status={view.status}
         data-term={view.term}
         onClick={onSelect}
       >
-        <ServerDisc id={id} view={view} isSelected={isSelected} />
+        <ServerDisc id={id} view={view} isSelected={isSelected || isMarked} />
       </button>
       <Label id={id} view={view} side={data.side} onSelect={onSelect} />
     </div>
