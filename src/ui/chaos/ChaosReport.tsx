@@ -10,11 +10,11 @@ import controls from '../parts/Controls.module.css'
 import { CopyLink } from '../parts/CopyLink'
 import { Icon } from '../parts/Icon'
 import { Problem } from '../parts/Section'
+import { saveFile } from '../parts/save-file'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { useRequest } from '../parts/use-request'
 import { useSpoken } from '../parts/use-spoken'
-import { save } from '../sharing/ShareExports'
 import { sharedFrom, shownNow } from '../sharing/shared-from'
 import { addLane } from '../time/ExtraLanes'
 import styles from './Chaos.module.css'
@@ -82,7 +82,7 @@ function Result({ result }: { readonly result: ChaosResult }) {
     const shown = shownNow(stores)
     if (shown === null) return
     const parts = await inSlices(writeRunFile(await sharedFrom(stores, shown, 'branch')))
-    save(new Blob(parts, { type: 'application/json' }), fileNameOf(shown.header))
+    saveFile(new Blob(parts, { type: 'application/json' }), fileNameOf(shown.header))
   }
   return (
     <>

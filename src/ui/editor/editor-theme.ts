@@ -25,7 +25,7 @@ export const editorTheme = EditorView.theme({
   '.cm-gutterElement.wrong': { color: 'var(--bad)', fontWeight: '600' },
 
   '.keyword': { fontWeight: '600' },
-  '.server, .definition': { color: 'var(--focus)' },
+  '.server, .function': { color: 'var(--focus)' },
   '.message, .string': { color: 'var(--ok)' },
   '.number': { color: 'var(--warn)' },
   '.key, .comment': { color: 'var(--muted)' },

@@ -16,6 +16,7 @@ import {
 import controls from '../parts/Controls.module.css'
 import { CopyLink } from '../parts/CopyLink'
 import { Problem } from '../parts/Section'
+import { saveFile } from '../parts/save-file'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { useRequest } from '../parts/use-request'
@@ -34,7 +35,11 @@ export function ScenarioFiles() {
       <div className={controls.row}>
         <Examples drafts={drafts} />
         <OpenFile attempt={attempt} />
-        <button type="button" className={controls.small} onClick={() => save(`${name}.raft`, text)}>
+        <button
+          type="button"
+          className={controls.small}
+          onClick={() => saveFile(new Blob([text], { type: 'text/plain' }), `${name}.raft`)}
+        >
           Save
         </button>
         <CopyLink
@@ -148,14 +153,4 @@ function WriteRun({ attempt }: Attempting) {
       {done === null ? 'From this run' : `Writing ${Math.round(done * 100)} %`}
     </button>
   )
-}
-
-/** Downloads a text as a file. */
-function save(name: string, text: string): void {
-  const url = URL.createObjectURL(new Blob([text], { type: 'text/plain' }))
-  const link = document.createElement('a')
-  link.href = url
-  link.download = name
-  link.click()
-  URL.revokeObjectURL(url)
 }

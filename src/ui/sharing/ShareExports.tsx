@@ -7,6 +7,7 @@ import { sizeText, type SharedRun } from '../../debug/recording/shared-run'
 import { inSlices } from '../../debug/sharing/in-slices'
 import type { RecordedStep } from '../../world/recorded-step'
 import { Problem } from '../parts/Section'
+import { saveFile } from '../parts/save-file'
 import { useStores } from '../parts/stores'
 import { problemText } from '../parts/use-request'
 import { useSpoken } from '../parts/use-spoken'
@@ -122,7 +123,7 @@ export function ShareExports({ shown, extent }: ShareExportsProps) {
   }
   const saveAs = async ({ ending, write }: ExportFormat) => {
     const [file, said] = await write(source)
-    save(file, name.replace('raftrun.json', ending))
+    saveFile(file, name.replace('raftrun.json', ending))
     return said
   }
   const choose = (format: ExportFormat) => {
@@ -150,14 +151,4 @@ export function ShareExports({ shown, extent }: ShareExportsProps) {
       <Problem text={problem} />
     </div>
   )
-}
-
-export function save(file: Blob, name: string): void {
-  const address = URL.createObjectURL(file)
-  const link = document.createElement('a')
-  link.href = address
-  link.download = name
-  link.click()
-  // Frees the memory once the browser has certainly started the download.
-  setTimeout(() => URL.revokeObjectURL(address), 10_000)
 }

@@ -66,17 +66,20 @@ interface LineButtonProps extends CursorProps {
   readonly children: ReactNode
 }
 
-/** Goes to a line of the trace. */
+/** Goes to a place in the trace. */
 export function LineButton({ cursor, event, mark, children }: LineButtonProps) {
   return (
     <button
       type="button"
       className={styles.line}
       data-mark={mark}
-      aria-current={cursor.step.event === event}
+      aria-current={cursor.current.some((step) => step.event === event)}
       onClick={() => cursor.goTo(event)}
     >
-      <b>line {lineOf(event)}:</b> <span>{children}</span>
+      <b>
+        {cursor.scale.unit} {cursor.scale.numberOf(event)}:
+      </b>{' '}
+      <span>{children}</span>
     </button>
   )
 }

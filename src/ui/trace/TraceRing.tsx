@@ -1,9 +1,4 @@
-import {
-  lineOf,
-  unobserved,
-  type ObservedServer,
-  type TraceMessage,
-} from '../../debug/trace/trace-run'
+import { unobserved, type ObservedServer, type TraceMessage } from '../../debug/trace/trace-run'
 import { clip, labelOf, shortNames } from '../../debug/trace/trace-words'
 import { serverId } from '../../raft/index'
 import { headingOf, pathOf, pointAt } from '../layout/lane'
@@ -18,7 +13,7 @@ import { Disc } from '../stage/ServerDisc'
 import nodeStyles from '../stage/ServerNode.module.css'
 import stageStyles from '../stage/Stage.module.css'
 import styles from './Trace.module.css'
-import type { Cursor, CursorProps } from './use-cursor'
+import { placeName, type Cursor, type CursorProps } from './use-cursor'
 
 /** Puts the servers of a trace and their messages on the stage. */
 export function TraceRing({ cursor }: CursorProps) {
@@ -108,16 +103,16 @@ function Server({ name, short, layout, server: { role, term } }: ServerProps) {
 /** The most messages that are drawn in one direction of a link. */
 const maxOnLane = 3
 
-/** At the verdict its evidence. Elsewhere the messages on their way, and last that of this step. */
-function messagesAt({ run, step }: Cursor): readonly TraceMessage[] {
+/** At the verdict its evidence. Elsewhere the messages on their way, and last those of the current steps. */
+function messagesAt({ run, step, current }: Cursor): readonly TraceMessage[] {
   const isShown = ({ mark, sent, received: [first = 0] }: TraceMessage) =>
     step.mark === 'forbidden' ? mark !== null : sent < step.event && first > step.event
-  const others = run.messages.filter((each) => each !== step.message && isShown(each)).slice(-100)
-  return step.message === null ? others : [...others, step.message]
+  const own = new Set(current.flatMap(({ message }) => message ?? []))
+  return [...run.messages.filter((each) => !own.has(each) && isShown(each)).slice(-100), ...own]
 }
 
 function Messages({ cursor, layout }: CursorProps & { readonly layout: StageLayout }) {
-  const { step, goTo } = cursor
+  const { current, goTo } = cursor
   const [scale, aside] = layout.isTerse ? [0.7, 5] : [1, 10]
   const all = messagesAt(cursor)
   return all.map((message) => {
@@ -126,7 +121,8 @@ function Messages({ cursor, layout }: CursorProps & { readonly layout: StageLayo
     const neighbours = all.filter((each) => each.from === from && each.to === to).slice(-maxOnLane)
     const place = neighbours.indexOf(message)
     if (lane === null || place < 0) return null
-    const isCurrent = message === step.message
+    const step = current.findLast((each) => each.message === message)
+    const isCurrent = step !== undefined
     const part =
       isCurrent && step.type === 'recv' ? 0.95 : 0.5 + ((neighbours.length - 1) / 2 - place) * 0.4
     const { x, y } = pointAt(lane, part)
@@ -143,7 +139,7 @@ function Messages({ cursor, layout }: CursorProps & { readonly layout: StageLayo
         transform={`translate(${x + dx * aside} ${y + dy * aside}) scale(${scale})`}
         onClick={() => goTo(sent)}
       >
-        <title>{`Line ${lineOf(sent)}: ${message.name}, ${labelOf(message)}`}</title>
+        <title>{`${placeName(cursor.scale, sent)}: ${message.name}, ${labelOf(message)}`}</title>
         {mark !== null && <circle r="18" />}
         <Arrow heading={heading} reach={reachOf(drawn)} />
         <MessageGlyph message={drawn} />
@@ -154,8 +150,8 @@ function Messages({ cursor, layout }: CursorProps & { readonly layout: StageLayo
             fontSize={13 / scale}
             textAnchor={dx > 0.4 ? 'start' : dx < -0.4 ? 'end' : 'middle'}
           >
-            {lineOf(sent)}
-            {isCurrent && !layout.isTerse && `: ${labelOf(message)}`}
+            {cursor.scale.numberOf(sent)}
+            {isCurrent && current.length < 3 && !layout.isTerse && `: ${labelOf(message)}`}
           </text>
         )}
       </g>

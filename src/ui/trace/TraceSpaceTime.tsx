@@ -1,6 +1,5 @@
 import { useState } from 'react'
 
-import { lineOf } from '../../debug/trace/trace-run'
 import { useIsPhone } from '../parts/use-media'
 import { useSize } from '../parts/use-size'
 import spaceStyles from '../space-time/SpaceTime.module.css'
@@ -11,15 +10,18 @@ import styles from './Trace.module.css'
 import { traceDiagram, type TraceFilter } from './trace-diagram'
 import type { CursorProps } from './use-cursor'
 
-/** A trace in the space-time diagram. It begins with the proof alone, whose lines may be thousands apart. */
+/** A trace in the space-time diagram. That of a file begins with the proof alone, whose lines may be thousands apart. */
 export function TraceSpaceTime({ cursor }: CursorProps) {
   const {
     run,
     step: { event },
+    scale,
     goTo,
   } = cursor
   const hasProof = run.steps.some(({ mark }) => mark !== null)
-  const [filter, setFilter] = useState<TraceFilter>(hasProof ? 'proof' : 'withoutHeartbeats')
+  const [filter, setFilter] = useState<TraceFilter>(
+    scale.unit === 'move' ? 'all' : hasProof ? 'proof' : 'withoutHeartbeats',
+  )
   const isDown = useIsPhone()
   const [element, size] = useSize<HTMLDivElement>()
   const { width = 0, height = 0 } = size ?? {}
@@ -29,13 +31,17 @@ export function TraceSpaceTime({ cursor }: CursorProps) {
   const { points } = model
   const from = space.from(model)
   const columns = Math.min(space.columns, Math.max(4, points.length + 1))
-  const lines = points.slice(from, from + columns).map((point) => lineOf(point.event))
+  const shown = points.slice(from, from + columns).map((point) => scale.numberOf(point.event))
   const scroll = (way: number) => space.move(model, way * space.half)
   usePan(element, isDown, (events) => space.move(model, events))
   return (
     <section className={`${spaceStyles.space} ${styles.space}`} aria-label="Space-time diagram">
       <SpaceTimeTools
-        summary={lines.length === 0 ? '' : `Lines ${lines[0]} to ${lines.at(-1)}`}
+        summary={
+          shown.length === 0
+            ? ''
+            : `${scale.unit === 'line' ? 'Lines' : 'Moves'} ${shown[0]} to ${shown.at(-1)}`
+        }
         onEarlier={from === 0 ? null : () => scroll(-1)}
         onLater={from + columns >= points.length ? null : () => scroll(1)}
         onIn={space.canZoom(-1) ? () => space.zoom(-1) : null}
@@ -69,14 +75,20 @@ export function TraceSpaceTime({ cursor }: CursorProps) {
           />
         )}
       </div>
-      <p className={styles.legend}>
-        {hasProof && (
-          <>
-            <b data-mark="forbidden">✕ forbidden</b> · <b data-mark="proof">proof</b> ·{' '}
-          </>
-        )}
-        ○ no delivery in the trace · wide bar: leader, dashed: candidate · colour: term
-      </p>
+      <Legend hasProof={hasProof} />
     </section>
+  )
+}
+
+function Legend({ hasProof }: { readonly hasProof: boolean }) {
+  return (
+    <p className={styles.legend}>
+      {hasProof && (
+        <>
+          <b data-mark="forbidden">✕ forbidden</b> · <b data-mark="proof">proof</b> ·{' '}
+        </>
+      )}
+      ○ no delivery in the trace · wide bar: leader, dashed: candidate · colour: term
+    </p>
   )
 }

@@ -1,6 +1,5 @@
 import { useState } from 'react'
 
-import { lineOf } from '../../debug/trace/trace-run'
 import { describeStep, shortNames } from '../../debug/trace/trace-words'
 import { grouped } from '../../explain/words'
 import { Icon } from '../parts/Icon'
@@ -14,50 +13,57 @@ import barStyles from '../time/Transport.module.css'
 import { xOf } from '../time/timeline-view'
 import { useDrag } from '../time/use-timeline-slider'
 import styles from './Trace.module.css'
-import type { Cursor, CursorProps } from './use-cursor'
+import { placeName, type Cursor, type CursorProps } from './use-cursor'
 
 const buttons = [
-  ['previousMilestone', 'Previous milestone', 'Shift ←'],
-  ['previous', 'Previous event', '←'],
-  ['next', 'Next event', '→'],
-  ['nextMilestone', 'Next milestone', 'Shift →'],
+  ['previousMilestone', 'Previous', 'Shift ←'],
+  ['previous', 'Previous', '←'],
+  ['next', 'Next', '→'],
+  ['nextMilestone', 'Next', 'Shift →'],
 ] as const
 
 /** The buttons and the timeline that move through a trace. */
 export function TraceTimeBar({ cursor }: CursorProps) {
-  const { run, timeline, step, index, goTo, move } = cursor
+  const { run, timeline, step, current, scale, goTo, move } = cursor
+  const { unit, numberOf } = scale
+  const nounOf = (to: string) =>
+    to.endsWith('Milestone') ? 'milestone' : unit === 'line' ? 'event' : unit
   const [forbidden] = timeline.violations
   return (
     <footer className={`${barStyles.footer} ${styles.footer}`}>
       <div className={styles.transport}>
         <div className={barStyles.moves}>
-          {buttons.map(([to, label, key]) => (
+          {buttons.map(([to, way, key]) => (
             <button
               key={to}
               type="button"
               className={barStyles.move}
-              aria-label={label}
-              title={`${label} (${key})`}
-              disabled={index === (to.startsWith('next') ? run.steps.length - 1 : 0)}
+              aria-label={`${way} ${nounOf(to)}`}
+              title={`${way} ${nounOf(to)} (${key})`}
+              disabled={current.some((each) => each === run.steps.at(way === 'Next' ? -1 : 0))}
               onClick={() => move(to)}
             >
               <TransportIcon name={to} />
             </button>
           ))}
         </div>
-        <span className="muted">line</span>
-        <NumberField label="Go to line" value={lineOf(step.event)} onSubmit={goTo}>
-          <span className={barStyles.of}>of {grouped(run.lines.length)}</span>
+        <span className="muted">{unit}</span>
+        <NumberField
+          label={`Go to ${unit}`}
+          value={numberOf(step.event)}
+          onSubmit={(number) => goTo(scale.eventOf(number))}
+        >
+          <span className={barStyles.of}>of {grouped(scale.last)}</span>
         </NumberField>
-        <p role="status">{describeStep(step)}</p>
+        <p role="status">{describeStep(current[0] ?? step)}</p>
         {forbidden !== undefined && forbidden.event !== step.event && (
           <button
             type="button"
             className={barStyles.error}
-            title="Go to the forbidden line"
+            title={unit === 'line' ? 'Go to the forbidden line' : 'Go to the failure'}
             onClick={() => goTo(forbidden.event)}
           >
-            <Icon name="bad" /> Go to {lineOf(forbidden.event)}
+            <Icon name="bad" /> Go to {numberOf(forbidden.event)}
           </button>
         )}
       </div>
@@ -67,13 +73,14 @@ export function TraceTimeBar({ cursor }: CursorProps) {
 }
 
 function Track({ cursor }: CursorProps) {
-  const { run, timeline, step } = cursor
+  const { run, timeline, step, scale } = cursor
   const { servers } = run
   const { event } = step
   const [track, size] = useSize<HTMLDivElement>()
   const width = size?.width ?? 0
   const { view, zoom, nearest, setZoom, props, hover } = useSlider(cursor, width)
-  const isTight = useMedia('(max-width: 599px), (max-height: 499px)')
+  const isByLine = scale.unit === 'line'
+  const isTight = useMedia('(max-width: 599px), (max-height: 499px)') || !isByLine
   const pitch = pitchOf(servers.length, isTight)
   const bottom = 13 + servers.length * pitch
   const at = (place: number) => {
@@ -97,10 +104,10 @@ function Track({ cursor }: CursorProps) {
         role="slider"
         tabIndex={0}
         aria-label="Timeline"
-        aria-valuemin={timeline.first.event}
-        aria-valuemax={lineOf(timeline.last.event)}
-        aria-valuenow={lineOf(event)}
-        aria-valuetext={`Line ${lineOf(event)}`}
+        aria-valuemin={scale.numberOf(timeline.first.event)}
+        aria-valuemax={scale.numberOf(timeline.last.event)}
+        aria-valuenow={scale.numberOf(event)}
+        aria-valuetext={placeName(scale, event)}
         {...props}
       >
         {width > 0 && (
@@ -122,7 +129,7 @@ function Track({ cursor }: CursorProps) {
           data-mark={step.mark ?? 'current'}
           {...at(event)}
         />
-        {hover !== null && (
+        {hover !== null && isByLine && (
           <TimelineHover timeline={timeline} view={view} width={width} x={hover} />
         )}
       </div>

@@ -93,7 +93,6 @@ export function VerdictPanel({ cursor, history, wrongAt, ...mapping }: VerdictPa
 }
 
 function Forbidden({ cursor, finding }: CursorProps & { readonly finding: Finding }) {
-  const { statement, section, cause, lesson } = rules[finding.rule]
   return (
     <>
       <LineButton
@@ -103,6 +102,21 @@ function Forbidden({ cursor, finding }: CursorProps & { readonly finding: Findin
       >
         {finding.text}
       </LineButton>
+      <Reasons cursor={cursor} finding={finding} showsCause />
+    </>
+  )
+}
+
+interface ReasonsProps extends CursorProps {
+  readonly finding: Finding
+  readonly showsCause: boolean
+}
+
+/** The rule that a finding breaks, its proof, and its lesson. */
+export function Reasons({ cursor, finding, showsCause }: ReasonsProps) {
+  const { statement, section, cause, lesson } = rules[finding.rule]
+  return (
+    <>
       <p>
         {statement}{' '}
         <span className="muted">
@@ -123,8 +137,12 @@ function Forbidden({ cursor, finding }: CursorProps & { readonly finding: Findin
           </ol>
         </>
       )}
-      <h3>Usual cause</h3>
-      <p>{cause}</p>
+      {showsCause && (
+        <>
+          <h3>Usual cause</h3>
+          <p>{cause}</p>
+        </>
+      )}
       <a href={`#/learn/${lesson}`}>See the lesson on this rule</a>
     </>
   )

@@ -5,14 +5,21 @@ import { readTrace } from '../../debug/trace/read-trace'
 import sample from '../../debug/trace/sample.jsonl?raw'
 import { traceTimeline } from '../../debug/trace/trace-timeline'
 import { traceDiagram, type TraceFilter } from './trace-diagram'
+import { lineScale } from './use-cursor'
 
 const run = await inSlices(readTrace(sample))
 
-function linesAt(line: number, filter: TraceFilter) {
+function diagramAt(line: number, filter: TraceFilter) {
   const step = run.steps[line - 1]
   assert(step)
-  return traceDiagram({ run, step, timeline: traceTimeline(run) }, filter, line).lines
+  return traceDiagram(
+    { run, current: [step], scale: lineScale(run), timeline: traceTimeline(run) },
+    filter,
+    line,
+  )
 }
+
+const linesAt = (line: number, filter: TraceFilter) => diagramAt(line, filter).lines
 
 it('draws the proof with its requests, and the current message', () => {
   expect(linesAt(2, 'proof').map(({ sent, standing }) => `${sent} ${standing}`)).toEqual([
@@ -25,9 +32,7 @@ it('draws the proof with its requests, and the current message', () => {
 })
 
 it('draws the restart between the two votes', () => {
-  const step = run.steps[43]
-  assert(step)
-  const { points } = traceDiagram({ run, step, timeline: traceTimeline(run) }, 'proof', 44)
+  const { points } = diagramAt(44, 'proof')
   expect(points.map(({ kind }) => kind).filter((kind) => kind !== 'step')).toEqual([
     'crash',
     'boot',

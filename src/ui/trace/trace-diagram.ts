@@ -1,6 +1,5 @@
 import { countThrough } from '../../debug/timeline/event-list'
 import {
-  lineOf,
   stepIndexAt,
   type TraceMessage,
   type TraceRun,
@@ -10,29 +9,29 @@ import { clip, describeStep, labelOf, shortNames } from '../../debug/trace/trace
 import { emptyList, slice } from '../../lib/persistent-list'
 import type { MessageId } from '../../server/messages'
 import type { Diagram, DrawnLine, Lane, Point } from '../space-time/space-time'
-import type { Cursor } from './use-cursor'
+import { placeName, type Cursor } from './use-cursor'
 
 export type TraceFilter = 'proof' | 'withoutHeartbeats' | 'all'
 
 /** How many steps to each side of the centre get a point. */
 const reach = 200
 
-/** The part of a trace around an event, for the space-time diagram. The current step is shown with every filter. */
-export function traceDiagram(
-  { run, timeline, step }: Pick<Cursor, 'run' | 'timeline' | 'step'>,
-  filter: TraceFilter,
-  centre: number,
-): Diagram {
+type Place = Pick<Cursor, 'run' | 'timeline' | 'current' | 'scale'>
+
+/** The part of a trace around an event, for the space-time diagram. The current steps are shown with every filter. */
+export function traceDiagram(place: Place, filter: TraceFilter, centre: number): Diagram {
+  const { run, timeline, current } = place
+  const picked = current.map(({ message }) => message)
   const servers = new Set<string | null>(run.servers)
   const isWanted = filterOf(run, filter)
   const restarts = restartInProof(run)
   const all = run.steps.filter((each) => {
     const { message, node, mark } = each
     if (!servers.has(node)) return false
-    if (each === step || mark !== null) return true
+    if (current.includes(each) || mark !== null) return true
     return message === null
       ? filter !== 'proof' || restarts.includes(each)
-      : message === step.message || isWanted(message)
+      : picked.includes(message) || isWanted(message)
   })
   const middle = stepIndexAt(all, centre)
   const steps = all.slice(Math.max(0, middle - reach), middle + reach)
@@ -49,8 +48,8 @@ export function traceDiagram(
   })
   const lines = [...new Set(steps.flatMap(({ message }) => message ?? []))]
     .filter(({ from, to }) => servers.has(from) && servers.has(to))
-    .flatMap((message) => linesOf(message, step))
-  return { lanes, points: steps.map((each) => pointOf(each, step, servers)), lines, first, last }
+    .flatMap((message) => linesOf(message, picked.includes(message)))
+  return { lanes, points: steps.map((each) => pointOf(each, place, servers)), lines, first, last }
 }
 
 function filterOf({ messages }: TraceRun, filter: TraceFilter): (message: TraceMessage) => boolean {
@@ -82,14 +81,18 @@ function isHeartbeat({ content, request }: TraceMessage): boolean {
   return !isRefusal && request?.content.type === 'AppendEntries' && isHeartbeat(request)
 }
 
-function pointOf(step: TraceStep, current: TraceStep, servers: ReadonlySet<string | null>): Point {
+function pointOf(
+  step: TraceStep,
+  { current, scale }: Place,
+  servers: ReadonlySet<string | null>,
+): Point {
   const { event, type, message, mark, note } = step
   const isPlainArrival = type === 'recv' && servers.has(message?.from ?? null)
   // The line of a message without a delivery doesn't reach its receiver.
   const to = message?.received.length === 0 ? ` to ${clip(message.to, 8)}` : ''
   const text =
     message === null ? clip(note, 18) : isPlainArrival ? 'arrives' : labelOf(message) + to
-  const isLabelled = !isPlainArrival || mark !== null || step === current
+  const isLabelled = !isPlainArrival || mark !== null || current.includes(step)
   return {
     event,
     events: [event],
@@ -98,19 +101,21 @@ function pointOf(step: TraceStep, current: TraceStep, servers: ReadonlySet<strin
     label: isLabelled
       ? {
           text:
-            mark === null ? text : `${mark === 'forbidden' ? '✕ ' : ''}${lineOf(event)}: ${text}`,
+            mark === null
+              ? text
+              : `${mark === 'forbidden' ? '✕ ' : ''}${scale.numberOf(event)}: ${text}`,
           weight: mark === 'forbidden' ? 3 : message === null || message.mark !== null ? 2 : 1,
         }
       : null,
-    name: `Line ${lineOf(event)}${mark === null ? '' : `, ${mark}`}: ${describeStep(step)}`,
-    standing: mark ?? (step === current ? 'picked' : 'plain'),
+    name: `${placeName(scale, event)}${mark === null ? '' : `, ${mark}`}: ${describeStep(step)}`,
+    standing: mark ?? (current.includes(step) ? 'picked' : 'plain'),
   }
 }
 
 /** One for each delivery. Without one, the trace doesn't say whether the message was lost or is still on its way. */
-function linesOf(message: TraceMessage, current: TraceStep): readonly DrawnLine[] {
+function linesOf(message: TraceMessage, isPicked: boolean): readonly DrawnLine[] {
   const { from, to, sent, received, mark } = message
-  const standing = mark ?? (message === current.message ? 'picked' : 'far')
+  const standing = mark ?? (isPicked ? 'picked' : 'far')
   const line = {
     id: String(sent) as MessageId,
     fromLane: from,

@@ -3,7 +3,7 @@ import { useEffect, useEffectEvent, useMemo, useState } from 'react'
 import type { Move } from '../../debug/debugger'
 import { milestoneAfter, milestoneBefore } from '../../debug/timeline/milestones'
 import type { Timeline } from '../../debug/timeline/timeline-data'
-import { stepIndexAt, type TraceRun, type TraceStep } from '../../debug/trace/trace-run'
+import { lineOf, stepIndexAt, type TraceRun, type TraceStep } from '../../debug/trace/trace-run'
 import { traceTimeline } from '../../debug/trace/trace-timeline'
 import { saveTraceView, savedTraceView } from './trace-source'
 
@@ -13,8 +13,28 @@ export interface Cursor {
   readonly timeline: Timeline
   readonly index: number
   readonly step: TraceStep
+  /** The steps that the cursor covers: `step` alone, or all steps of its move. */
+  readonly current: readonly TraceStep[]
+  readonly scale: Scale
   readonly goTo: (event: number) => void
   readonly move: (to: Move) => void
+}
+
+/** How the user counts places: by the lines of a file, or by the moves of the workshop, where a line is one of code. */
+export interface Scale {
+  readonly unit: 'line' | 'move'
+  readonly last: number
+  readonly numberOf: (event: number) => number
+  readonly eventOf: (number: number) => number
+}
+
+export function lineScale({ lines }: TraceRun): Scale {
+  return { unit: 'line', last: lines.length, numberOf: lineOf, eventOf: (line) => line }
+}
+
+/** Such as "Line 12". */
+export function placeName({ unit, numberOf }: Scale, event: number): string {
+  return `${unit === 'line' ? 'Line' : 'Move'} ${numberOf(event)}`
 }
 
 export interface CursorProps {
@@ -47,13 +67,20 @@ export function useCursor(run: TraceRun, first: TraceStep): Cursor {
     timeline,
     index,
     step,
+    current: [step],
+    scale: lineScale(run),
     goTo,
     move: (to) => goTo(targetOf(to, steps, timeline, index)),
   }
 }
 
 /** The lines of the proof count as milestones. */
-function targetOf(to: Move, steps: TraceRun['steps'], timeline: Timeline, index: number): number {
+export function targetOf(
+  to: Move,
+  steps: TraceRun['steps'],
+  timeline: Timeline,
+  index: number,
+): number {
   const [start, end] = [timeline.first.event, timeline.last.event]
   const event = steps[index]?.event ?? start
   const marked = steps.filter(({ mark }) => mark !== null).map((step) => step.event)
@@ -76,11 +103,17 @@ function targetOf(to: Move, steps: TraceRun['steps'], timeline: Timeline, index:
 /** The keys that move through a run. With single-key shortcuts off, they work only on the timeline. */
 export function useCursorKeys({ move }: Cursor, hasKeys: boolean): void {
   const onKey = useEffectEvent((event: KeyboardEvent) => {
-    const { key, target, shiftKey } = event
+    const { key, shiftKey } = event
+    // The editor is in a shadow root.
+    const [target] = event.composedPath()
     if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return
     const isIn = (selector: string) =>
       target instanceof Element && target.closest(selector) !== null
-    if (isIn('input, textarea, select, dialog, pre') || !(hasKeys || isIn('[role=slider]'))) return
+    if (
+      isIn('input, textarea, select, dialog, pre, [contenteditable]') ||
+      !(hasKeys || isIn('[role=slider]'))
+    )
+      return
     const moves: Readonly<Record<string, Move>> = {
       ArrowLeft: shiftKey ? 'previousMilestone' : 'previous',
       ArrowRight: shiftKey ? 'nextMilestone' : 'next',
