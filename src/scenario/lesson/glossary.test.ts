@@ -64,7 +64,6 @@ const explanations: Record<string, string> = {
   learner: 'a learner: it gets the log',
   snapshot: 'a copy of its state machine, a snapshot',
   InstallSnapshot: 'a message called InstallSnapshot',
-  CAP: 'CAP stands for',
   'pre-vote': 'pre-vote: S3 first asks',
   'check quorum': 'With check quorum, a leader counts',
   lease: 'a lease: a time in which',

@@ -67,7 +67,6 @@ export const glossary: readonly GlossaryEntry[] = [
   { word: 'learner', forms: 'learners?', source: 'thesis §4.2.1', meaning: 'A server that gets the log but counts in no majority. The paper calls it a non-voting member.' },
   { word: 'snapshot', forms: 'snapshots?', source: '§7', meaning: 'A saved copy of the state machine, which replaces the entries applied so far.' },
   { word: 'InstallSnapshot', forms: 'InstallSnapshot', source: 'Figure 13', meaning: 'The message in which a leader sends its snapshot to a follower that needs discarded entries.' },
-  { word: 'CAP', forms: 'CAP', source: '', meaning: 'Consistency, availability, partition tolerance: during a partition, a service can’t be linearizable and also answer on every side.' },
   { word: 'pre-vote', forms: 'pre-votes?', source: 'thesis §9.6', meaning: 'A server asks whether it could win before it raises its term.' },
   { word: 'check quorum', forms: 'check quorum', source: 'thesis §6.2', meaning: 'A leader steps down if no majority has replied for an election timeout.' },
   { word: 'lease', forms: 'leases?', source: 'thesis §6.4.1', meaning: 'A short time in which no other leader can be elected, so that the leader may answer reads alone. It relies on clocks.' },
