@@ -269,3 +269,6 @@ export function initialServer(settings: readonly NodeSetting[]): InitialServer {
     defaultInitialServer,
   )
 }
+
+/** The client of the commands in declared logs. */
+export const declaredClient = 'declared'

@@ -30,6 +30,7 @@ import type { RunHeader } from '../../world/record'
 import type { ServerSlot, World } from '../../world/world'
 import {
   clientOf,
+  declaredClient,
   defaultInitialServer,
   initialServer,
   learner,
@@ -92,9 +93,6 @@ export const scenarioHeader: RunHeader = {
   links: formatDefaults.links,
   image: null,
 }
-
-/** The client of the commands in declared logs. */
-const declaredClient = 'declared'
 
 function named(scenario: Scenario, type: 'cluster' | 'spare'): readonly ServerId[] {
   return scenario.lines.flatMap(({ statement }) =>

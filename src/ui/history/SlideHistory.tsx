@@ -1,3 +1,4 @@
+import { useStores } from '../parts/stores'
 import { useSize } from '../parts/use-size'
 import styles from './History.module.css'
 import { elementOf } from './HistoryPanel'
@@ -10,14 +11,15 @@ const columns = 12
 const minHeightForBands = 260
 
 /** The history up to the moment that a lesson shows. It has no controls, and fills its box. */
-export function SlideHistory() {
+export function SlideHistory({ isLive }: { readonly isLive: boolean }) {
+  const { clusterStore } = useStores()
   const [box, size] = useSize<HTMLDivElement>()
-  const shown = useHistory('upToMoment')
+  const shown = useHistory('upToMoment', isLive ? null : clusterStore.getState().world)
   const chart =
     shown &&
     chartOf(shown.history, (size?.height ?? 0) < minHeightForBands ? [] : shown.bands, 'all')
   if (shown === null || chart === null || size === null || chart.bars.length === 0)
-    return <div ref={box} className={styles.slide} />
+    return <div ref={box} className={styles.slide} data-ready={shown === null ? undefined : true} />
   const { verdict, sentence } = shown.history
   const from = firstColumn(chart, columns, chart.focus)
   const natural = drawHistory(chart, { width: size.width, from, columns }).height
@@ -25,7 +27,7 @@ export function SlideHistory() {
   const width = size.width / scale
   const { shapes, height } = drawHistory(chart, { width, from, columns })
   return (
-    <div ref={box} className={styles.slide} role="group" aria-label="History">
+    <div ref={box} className={styles.slide} role="group" aria-label="History" data-ready>
       <p data-verdict={verdict} data-testid="history-verdict">
         {verdict === 'illegal'
           ? sentence

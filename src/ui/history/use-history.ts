@@ -9,6 +9,7 @@ import type { Debugger } from '../../debug/debugger'
 import { firstEventOf } from '../../debug/recording/shared-run'
 import { readRecentHistory, startOf, type RecentHistory } from '../../debug/verdicts/recent-history'
 import { reasonOf } from '../../lib/reason-of'
+import type { World } from '../../world/world'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { bandsOf, type Band } from './history-bands'
@@ -26,13 +27,13 @@ type Extent = 'branch' | 'upToMoment'
 
 const restMs = 200
 
-/** The judged history of the branch that is shown; null until it is read. */
-export function useHistory(extent: Extent): BranchHistory | null {
+/** The judged history of the branch that is shown, or of the one that led to `until`; null until it is read. */
+export function useHistory(extent: Extent, until: World | null = null): BranchHistory | null {
   const { cluster, debugStore } = useStores()
-  const shown = useFrameStore(debugStore, (state) => state.shown)
+  const shown = useFrameStore(debugStore, (state) => until?.header.run ?? state.shown)
   const [result, setResult] = useState<BranchHistory | null>(null)
   useEffect(() => {
-    const read = createReader(cluster, extent)
+    const read = createReader(cluster, extent, until)
     const loop = { isDirty: false, isRunning: false, isStopped: false }
     async function refresh(): Promise<void> {
       loop.isRunning = true
@@ -51,20 +52,25 @@ export function useHistory(extent: Extent): BranchHistory | null {
       loop.isStopped = true
       unsubscribe()
     }
-  }, [cluster, extent])
+  }, [cluster, extent, until])
   return result?.branch === shown ? result : null
 }
 
 /** Each call reads only new events, and searches again only if they concern a client. */
-function createReader(cluster: Debugger, extent: Extent): () => Promise<BranchHistory | null> {
+function createReader(
+  cluster: Debugger,
+  extent: Extent,
+  still: World | null,
+): () => Promise<BranchHistory | null> {
   let recent: RecentHistory | null = null
   let cache: { readonly key: unknown; readonly history: ExplainedHistory } | null = null
   return async () => {
-    const { branches, shown, moment } = cluster.state()
+    const { branches, moment, ...state } = cluster.state()
+    const shown = still?.header.run ?? state.shown
     const branch = branches.find(({ id }) => id === shown)
     if (branch === undefined) return null
     try {
-      const focus = moment?.event ?? branch.length
+      const focus = still?.count ?? moment?.event ?? branch.length
       recent = await readRecentHistory(cluster, branch, focus, recent)
       const [from, until] = [startOf(recent), extent === 'branch' ? recent.cursor : focus]
       const clients = historyUntil(recent.history, until)

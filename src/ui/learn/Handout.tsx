@@ -1,11 +1,12 @@
 import { answerWords, type Lesson, type LessonStep } from '../../scenario/lesson/lesson'
 import { StoresContext } from '../parts/stores'
 import { SlidePicture } from '../present/SlidePicture'
+import { specOf } from '../present/picture-spec'
 import { showAside } from '../present/still'
 import styles from './Handout.module.css'
 import { isRewind } from './lesson-run'
 import { rehearse, type RehearsedStep } from './rehearsal'
-import { mentionsProgress, rewindWords } from './use-lesson-slide'
+import { rewindWords } from './use-lesson-slide'
 
 /** Prints a lesson: a picture for each step, its sentences and its question, and the answers at the end. */
 export async function printLesson(lesson: Lesson): Promise<void> {
@@ -35,7 +36,7 @@ function Handout({ lesson, stills }: HandoutProps) {
         {stills.map(({ text, step: { question }, stores }, i) => (
           <li key={i} data-asks={question !== null || (i === 0 && lesson.goal !== null)}>
             <StoresContext value={stores}>
-              <SlidePicture showsProgress={mentionsProgress(lesson)} />
+              <SlidePicture spec={specOf(lesson, i)} />
             </StoresContext>
             <p>
               {isRewind(lesson, i) && <b>{rewindWords}. </b>}

@@ -6,11 +6,13 @@ import { speak } from '../../store/spoken-store'
 import { logOf } from '../../world/queries'
 import type { World } from '../../world/world'
 import { Sentence } from '../course/Sentence'
-import { Region, lazy } from '../parts/Region'
+import { lazy } from '../parts/Region'
 import { Problem } from '../parts/Section'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import type { SlideContent } from '../present/Slide'
+import { viewOf } from '../present/SlidePicture'
+import { specOf } from '../present/picture-spec'
 import { Board } from './Board'
 import styles from './Lesson.module.css'
 import { GoalStatus, usePuzzle, type PuzzleState } from './Puzzle'
@@ -18,10 +20,6 @@ import { Question } from './Question'
 import type { LessonPlayer } from './lesson-player'
 import { isRewind } from './lesson-run'
 import { usePlayerState } from './use-player'
-
-const SlideHistory = lazy(async () => ({
-  default: (await import('../history/SlideHistory')).SlideHistory,
-}))
 
 const SlideFate = lazy(async () => ({ default: (await import('../fate/SlideFate')).SlideFate }))
 
@@ -45,6 +43,8 @@ export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): Less
     [lesson],
   )
   const hasLogs = useFrameStore((still ?? stores).clusterStore, ({ world }) => hasEntries(world))
+  const spec = useMemo(() => specOf(lesson, index, isAsking), [lesson, index, isAsking])
+  const view = viewOf(spec.parts)
   const words = (
     <>
       <StepText text={text} isBusy={phase !== 'ready'} isSmall={puzzle !== null} onEnter={onEnter}>
@@ -63,15 +63,11 @@ export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): Less
       ) : (
         question && <Question key={index} player={player} question={question} />
       ),
-    view: text === '' ? 'none' : hasWrites || hasLogs ? 'both' : 'ring',
-    showsProgress: mentionsProgress(lesson),
-    inset: showsHistory(lesson) ? (
-      <Region name="The history" isSmall>
-        {still == null && <SlideHistory />}
-      </Region>
-    ) : (
-      fateInset(lesson, still == null && !isAsking)
-    ),
+    view: text === '' ? 'none' : view !== 'both' || hasWrites || hasLogs ? view : 'ring',
+    spec,
+    isMoving: phase !== 'ready',
+    // The chart would give an answer away.
+    futures: still == null && !isAsking && futuresOf(lesson),
     still,
     banner: phase === 'rewinding' ? `↺ ${rewindWords}, for another ending` : null,
     progress: puzzle === null ? (index + 1) / lesson.steps.length : 0,
@@ -79,38 +75,12 @@ export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): Less
   return { content, puzzle }
 }
 
-/** Whether a lesson speaks of the leader's nextIndex or matchIndex. */
-export function mentionsProgress({ steps }: Lesson): boolean {
-  return steps.some(({ say, question }) =>
-    /nextIndex|matchIndex/u.test(`${say.text} ${question?.text}`),
-  )
-}
-
-/** Whether clients read or retry in a lesson, and its few servers leave room for their history. */
-function showsHistory({ scenario, goal }: Lesson): boolean {
-  const statements = scenario.lines.flatMap(({ statement }) => statement ?? [])
-  return (
-    goal === null &&
-    statements.some((each) => each.type === 'cluster' && each.servers.length <= 3) &&
-    statements.some((each) => each.type === 'read' || (each.type === 'write' && each.seq !== null))
-  )
-}
-
-/**
- * A lesson that speaks of random futures shows those of the entry that its first step looks at. Their place stays
- * empty while they would give an answer away.
- */
-function fateInset({ steps }: Lesson, isShown: boolean): ReactNode {
-  const look = steps[0]?.look
-  if (look?.type !== 'entry' || !steps.some(({ say }) => say.text.includes('random futures')))
-    return null
-  return (
-    <div data-compact>
-      <Region name="The fate of the entry" isSmall>
-        {isShown && <SlideFate server={look.server} index={look.index} />}
-      </Region>
-    </div>
-  )
+/** The random futures of the first entry that a lesson looks at while it shows them. */
+function futuresOf({ steps }: Lesson): ReactNode {
+  const look = steps.find(
+    ({ look: at, parts }) => at?.type === 'entry' && parts.has('futures'),
+  )?.look
+  return look?.type === 'entry' && <SlideFate server={look.server} index={look.index} />
 }
 
 export function hasEntries(world: World | null): boolean {

@@ -1,13 +1,17 @@
 import { memo, useLayoutEffect, useRef, type RefObject } from 'react'
 
-import { spokenFlight } from '../../explain/messages'
+import { spokenFlight, termOf } from '../../explain/messages'
 import { select } from '../../store/selection-store'
 import type { InFlight } from '../../world/world'
 import { MessageGlyph, reachOf } from '../parts/MessageGlyph'
+import { usePicture } from '../parts/picture-context'
+import { tintOf } from '../parts/server-view'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
+import { FlightTag } from './FlightTag'
 import styles from './Flights.module.css'
 import { labelOf, type Detail } from './detail'
+import { tagOf } from './tag'
 import { headingOf } from '../layout/lane'
 import { useStage } from '../layout/stage-context'
 
@@ -27,7 +31,8 @@ export const FlightBody = memo(function FlightBody({
   isNamed,
 }: FlightBodyProps) {
   const { viewStore } = useStores()
-  const { layout } = useStage()
+  const { layout, isOnSlide } = useStage()
+  const { parts } = usePicture()
   const element = useRef<HTMLLIElement>(null)
   useKeptFocus(element)
   const isSelected = useFrameStore(viewStore, ({ selection }) => {
@@ -37,6 +42,10 @@ export const FlightBody = memo(function FlightBody({
   const lane = layout.lane(flight.from, flight.to)
   if (lane === null) return null
   const heading = headingOf(lane)
+  const term = isOnSlide && parts.has('terms') ? termOf(message) : null
+  const spoken = parts.has('terms')
+    ? spokenFlight(flight)
+    : `${tagOf(message, parts).title}, ${flight.from} to ${flight.to}`
   return (
     <li
       ref={element}
@@ -50,21 +59,25 @@ export const FlightBody = memo(function FlightBody({
         type="button"
         className={styles.body}
         tabIndex={isFirst ? 0 : -1}
-        aria-label={spokenFlight(flight)}
+        aria-label={spoken}
         aria-pressed={isSelected}
         onClick={() => select(viewStore, isSelected ? null : { type: 'message', id: flight.id })}
       >
-        <svg viewBox="-20 -20 40 40" aria-hidden="true">
-          {isSelected && <circle className={styles.halo} r="19" />}
-          {detail === 'full' && <Arrow heading={heading} reach={reachOf(message)} />}
-          <MessageGlyph message={message} />
-        </svg>
+        {isNamed ? (
+          <FlightTag message={message} heading={heading} />
+        ) : (
+          <svg viewBox="-20 -20 40 40" aria-hidden="true">
+            {isSelected && <circle className={styles.halo} r="19" />}
+            {detail === 'full' && <Arrow heading={heading} reach={reachOf(message)} />}
+            <MessageGlyph message={message} />
+          </svg>
+        )}
+        {!isNamed && term !== null && (
+          <span className={styles.term} data-tint={tintOf(term)}>
+            {term}
+          </span>
+        )}
       </button>
-      {isNamed && (
-        <span className={styles.name} data-above={heading > 20 && heading < 160} aria-hidden="true">
-          {labelOf(message)}
-        </span>
-      )}
     </li>
   )
 })

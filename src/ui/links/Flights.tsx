@@ -14,6 +14,7 @@ import { detailOf, partGone, chooseFlights, isDead, shownPerMille } from './deta
 import { pointAt } from '../layout/lane'
 import { useStage } from '../layout/stage-context'
 import type { StageLayout } from '../layout/stage-layout'
+import { maxTags } from './tag'
 import { flightIntervalMs, useFlying } from './use-flying'
 
 const MessageCard = lazy(async () => ({
@@ -35,7 +36,7 @@ export function Flights() {
   const perMille = useFrameStore(clusterStore, shownPerMille)
   const list = useRef<HTMLUListElement>(null)
   const isPaused = useFrameStore(clusterStore, ({ world }) => world?.perMille === 0)
-  const areNamed = isOnSlide && isPaused && flights.length <= (layout.kind === 'phone' ? 2 : 4)
+  const areNamed = isOnSlide && isPaused && flights.length <= maxTags
   useFlying(list, flights, areNamed)
   const onKeyDown = (event: KeyboardEvent) => rove(event, list.current)
   return (

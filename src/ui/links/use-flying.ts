@@ -3,14 +3,16 @@ import { useLayoutEffect, type RefObject } from 'react'
 import type { InFlight } from '../../world/world'
 import { useStage } from '../layout/stage-context'
 import { reachOf } from '../parts/MessageGlyph'
+import { usePicture } from '../parts/picture-context'
 import { useMedia } from '../parts/use-media'
-import { isSwallowed, labelOf, partGone } from './detail'
+import { isSwallowed, partGone } from './detail'
 import { placeFlights } from './place-flights'
+import { tagOf } from './tag'
 
 /** With reduced motion a message doesn't move. It is drawn here, before the middle. */
 const calmPart = 0.38
 /** While time is stopped on a slide, a new message is drawn this far, where it is clear which link it is on. */
-const slidePart = 0.3
+const slidePart = 0.4
 
 /** Messages are moved 30 times a second. */
 export const flightIntervalMs = 100 / 3
@@ -24,22 +26,23 @@ export function useFlying(
   areNamed: boolean,
 ): void {
   const { layout, loop, isOnSlide } = useStage()
+  const { parts } = usePicture()
   const isCalm = useMedia('(prefers-reduced-motion: reduce)')
   useLayoutEffect(() => {
     const bodies = flights.flatMap((flight, i) => {
       const [lane, element] = [layout.lane(flight.from, flight.to), list.current?.children[i]]
       if (lane === null || !(element instanceof HTMLElement)) return []
-      const name = areNamed ? 6 * labelOf(flight.message).length : 0
-      const width = Math.max(name, 2 * reachOf(flight.message) + 8)
+      const tag = areNamed ? tagOf(flight.message, parts) : null
+      const width = (tag?.width ?? 2 * reachOf(flight.message)) + 8
       const behind = flights.filter(
         (other) => linkOf(other) === linkOf(flight) && other.place > flight.place,
       )
       const lead =
         (behind.length * (areNamed ? 48 : 36)) /
         (Math.hypot(lane.to.x - lane.from.x, lane.to.y - lane.from.y) || 1)
-      return [{ flight, lane, lead, style: element.style, width, height: areNamed ? 40 : 24 }]
+      return [{ flight, lane, lead, style: element.style, width, height: (tag?.height ?? 16) + 8 }]
     })
-    const side = 0.8 * layout.disc
+    const side = (areNamed ? 1 : 0.8) * layout.disc
     const discs = [...layout.servers.values()].map((at) => ({ ...at, width: side, height: side }))
     const byLink = [...new Set(flights.map(linkOf))].map((link) =>
       bodies.filter(({ flight }) => linkOf(flight) === link),
@@ -67,5 +70,5 @@ export function useFlying(
         })
       }
     }, flightIntervalMs)
-  }, [list, flights, areNamed, layout, loop, isCalm, isOnSlide])
+  }, [list, flights, areNamed, layout, loop, isCalm, isOnSlide, parts])
 }

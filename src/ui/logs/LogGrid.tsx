@@ -5,23 +5,26 @@ import { lastIndex, logIndex, serverId, type ServerId } from '../../raft/index'
 import { select, type Selection } from '../../store/selection-store'
 import type { World } from '../../world/world'
 import { RetryGlyph } from '../parts/MarkGlyph'
+import { usePicture } from '../parts/picture-context'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import styles from './LogGrid.module.css'
 import { LogOverview } from './LogOverview'
-import { LogRow, LogAxis, LogStored, type Columns } from './LogRow'
+import { LogRow, LogAxis, LogCopies, LogStored, type Columns } from './LogRow'
+import { copiesOf } from './copies'
 import { entryWords } from './entry-words'
 import { moveInGrid } from './grid-keys'
 import type { LogLayout } from './log-layout'
 import { disksOf, logsView, type LogsView } from './log-view'
+import { notesColumn } from './slide-texts'
 import { useGrid, type Grid } from './use-grid'
 import { useLogsWorld, useSelectedLeader } from './use-logs'
 
 interface LogGridProps {
   /** On a slide the logs fill their box, and each row shows only what its own server knows to be committed. */
   readonly size?: 'slide'
-  /** Whether the leader's matchIndex and nextIndex are marked. In a pane they are while a leader is selected. */
-  readonly showsProgress?: boolean
+  /** Whether each server's term stands below its name, on a slide without the ring. */
+  readonly showsTerms?: boolean
   /** Shows the log of this server only, and not its name. */
   readonly only?: ServerId
 }
@@ -30,14 +33,16 @@ interface LogGridProps {
  * All logs, aligned by index. Only the visible columns are drawn, so the length of a log doesn't matter. The
  * table is one tab stop, and the arrow keys move the selected entry.
  */
-export function LogGrid({ size, only, showsProgress = false }: LogGridProps) {
+export function LogGrid({ size, only, showsTerms = false }: LogGridProps) {
   const isSlide = size !== undefined
   const { world, isBusy } = useLogsWorld()
+  const { parts } = usePicture()
   const leader = useSelectedLeader()
   const view = logsView(world, {
     only,
-    showsProgress: isSlide ? showsProgress : (leader ?? false),
+    showsProgress: isSlide ? parts.has('indexes') : (leader ?? false),
     isLocal: isSlide,
+    keepsCompacted: parts.has('snapshot'),
   })
   const { box, scroller, grid } = useGrid(world, view, isSlide, only === undefined)
   const { layout, scroll, span } = grid
@@ -48,7 +53,13 @@ export function LogGrid({ size, only, showsProgress = false }: LogGridProps) {
       style={variablesOf(layout)}
       data-size={size}
       data-form={layout.form}
-      data-names={layout.head === 0 ? 'none' : isSlide ? 'short' : 'long'}
+      data-names={
+        layout.head === 0
+          ? 'none'
+          : isSlide && !(showsTerms && parts.has('terms'))
+            ? 'short'
+            : 'long'
+      }
       data-busy={isBusy}
       aria-label="Logs"
     >
@@ -105,7 +116,20 @@ function LogTable({ world, view, grid }: PartProps) {
   }, [selection])
   const { layout, columns, valuesLength } = grid
   const hasVoters = layout.voters > 0
-  const shared: Columns = { view, disks: disksOf(world), columns, valuesLength, hasVoters }
+  const spec = usePicture()
+  const copies = world !== null && spec.parts.has('copies') ? copiesOf(world, spec.look) : null
+  const slots = Object.values(world?.servers ?? {})
+  const shared: Columns = {
+    view,
+    disks: disksOf(world),
+    columns,
+    valuesLength,
+    hasVoters,
+    spec,
+    slots,
+    notes: notesColumn(world, spec.parts),
+    copies,
+  }
   const isSelectionInView = selection?.type === 'entry' && grid.isInView(selection.index)
   const lastDrawn = Math.max(view.end, grid.span.end)
   return (
@@ -143,6 +167,7 @@ function LogTable({ world, view, grid }: PartProps) {
         ))}
       </tbody>
       {!view.isLocal && <LogStored {...shared} />}
+      {spec.parts.has('copies') && <LogCopies {...shared} />}
     </table>
   )
 }

@@ -7,12 +7,14 @@ import { halvesOf } from '../../world/queries'
 import type { ServerSlot } from '../../world/world'
 import { RetryGlyph } from '../parts/MarkGlyph'
 import { RoleGlyph } from '../parts/RoleGlyph'
+import type { Parts, PictureSpec } from '../parts/picture-context'
 import { roleWords, tintOf } from '../parts/server-view'
 import styles from './LogGrid.module.css'
-import { LogValues, LogVoters } from './LogState'
+import { LogNotes, LogValues } from './LogState'
+import type { Copies } from './copies'
 import type { Column } from './log-columns'
 import { maxCommandLength } from './log-layout'
-import { cellText, commandText, fitText, isQuiet } from './log-texts'
+import { cellText, fitText, isQuiet } from './log-texts'
 import {
   cellOf,
   storedOn,
@@ -22,6 +24,7 @@ import {
   type RowView,
   type CellState,
 } from './log-view'
+import { serialText, slideText, snapshotTexts, type NotesColumn } from './slide-texts'
 
 /** What all rows have in common. */
 export interface Columns {
@@ -30,7 +33,12 @@ export interface Columns {
   readonly columns: readonly Column[]
   /** The room for values in characters; 0 without that column. */
   readonly valuesLength: number
+  /** Whether there is room for `notes`. */
   readonly hasVoters: boolean
+  readonly notes: NotesColumn
+  readonly spec: PictureSpec
+  readonly slots: readonly ServerSlot[]
+  readonly copies: Copies | null
 }
 
 interface LogRowProps extends Columns {
@@ -60,17 +68,7 @@ export function LogRow(props: LogRowProps) {
         data-selected={selected.includes('row')}
         data-head={id}
       >
-        <button
-          type="button"
-          tabIndex={-1}
-          data-row={id}
-          aria-label={`${id}, ${roleWords[row.role]}, ${progressOf(row)}`}
-          title={progressOf(row)}
-        >
-          <RoleGlyph role={row.status === 'down' ? 'down' : row.role} />
-          {id}
-          <small>{row.status === 'up' ? `commit ${row.commitIndex}` : progressOf(row)}</small>
-        </button>
+        <RowName {...props} />
         {view.marked !== null && row.matchIndex === 0 && (
           <i
             className={styles.matchNone}
@@ -88,17 +86,45 @@ export function LogRow(props: LogRowProps) {
           </td>
         ),
       )}
-      {hasVoters && slot && <LogVoters slot={slot} />}
+      {hasVoters && slot && <LogNotes lines={props.notes.linesOf(slot)} />}
       {valuesLength > 0 && slot && <LogValues slot={slot} room={valuesLength} />}
     </tr>
   )
 }
 
+function RowName({ row, slot, view, spec: { parts } }: LogRowProps) {
+  const isDown = row.status === 'down'
+  const hasRole = parts.has('roles') || isDown
+  const progress = parts.has('commit') ? progressOf(row) : ''
+  const term = `term ${(slot?.server?.raft ?? slot?.disk)?.currentTerm}`
+  const note = view.isLocal ? term : row.status === 'up' ? `commit ${row.commitIndex}` : progress
+  const words = [
+    row.id,
+    hasRole && roleWords[row.role],
+    !parts.has('ring') && parts.has('terms') && term,
+    progress,
+  ]
+  return (
+    <button
+      type="button"
+      tabIndex={-1}
+      data-row={row.id}
+      aria-label={words.filter(Boolean).join(', ')}
+      title={progress}
+    >
+      <RoleGlyph role={isDown ? 'down' : hasRole ? row.role : 'follower'} />
+      {row.id}
+      <small>{note}</small>
+    </button>
+  )
+}
+
 function cellProps(
-  { row, view, disks, retries, selected }: LogRowProps,
+  props: LogRowProps,
   { index, showsCommands }: Extract<Column, { type: 'entries' }>,
   before: Column | undefined,
 ): LogCellProps {
+  const { row, view, disks, retries, selected } = props
   const entry = entryAt(row.log, logIndex(index))
   const isOnQuorum =
     entry !== undefined &&
@@ -106,27 +132,59 @@ function cellProps(
     storedOn(disks, view, index, entry.term).isQuorum
   const cell = cellOf(row, view, index, isOnQuorum)
   const retryOf = retries.get(index)
-  // A slide has the room to repeat a command, and some lessons are about that.
-  const hasText = entry !== undefined && showsCommands && (view.isLocal || retryOf === undefined)
+  const hasText = entry !== undefined && showsCommands && retryOf === undefined
   const length = lastIndex(row.log)
   const endsOutOfView = before?.type !== 'entries' && length > 0 && length < index
   const retry = retryOf === undefined ? '' : `, a retry of index ${retryOf}`
-  return {
+  const usual: LogCellProps = {
     id: row.id,
     column: index,
     term: cell?.term ?? null,
     state: cell?.state ?? 'stored',
     seal: sealOf(row, cell, index),
-    command: hasText
-      ? fitText((view.isLocal ? commandText : cellText)(entry), maxCommandLength)
-      : '',
+    command: hasText ? fitText(cellText(entry), maxCommandLength) : '',
     isRetry: retryOf !== undefined,
     note: endsOutOfView ? `← ${count(length, 'entry', 'entries')}` : '',
     isSnapshotEnd: index === row.log.baseIndex,
     isSelected: selected.includes(index),
     matchOf: row.matchIndex === index ? view.marked : null,
     nextOf: row.nextIndex === index ? view.marked : null,
-    label: labelOf(row, index, entry, cell, view.isLocal) + retry,
+    label: labelOf(row, index, entry, cell, view.isLocal, props.spec.parts) + retry,
+  }
+  return view.isLocal ? onSlide(usual, props, showsCommands, before?.type !== 'entries') : usual
+}
+
+/** A cell with the parts that a slide draws. It has the room to repeat the command of a retry. */
+function onSlide(
+  cell: LogCellProps,
+  { row, slot, slots, columns, copies, spec: { parts, bareTerm } }: LogRowProps,
+  showsCommand: boolean,
+  isFirst: boolean,
+): LogCellProps {
+  if (slot === undefined) return cell
+  const { column, state, term } = cell
+  const hasCommit = parts.has('commit')
+  const serial = parts.has('sessions') ? serialText(entryAt(row.log, logIndex(column))) : ''
+  const isInBlock = state === 'snapshot' && parts.has('snapshot')
+  const [title, values] = (isInBlock && isFirst && snapshotTexts(slot, parts.has('terms'))) || []
+  const text = showsCommand ? slideText(slots, slot, column, bareTerm) : ''
+  return {
+    ...cell,
+    state: hasCommit || state === 'snapshot' ? state : 'applied',
+    seal: hasCommit ? cell.seal : 'none',
+    command: values ?? fitText(text, maxCommandLength + 1),
+    // Without sessions, a retry counts like any other command.
+    isRetry: cell.isRetry === true && slot.server?.raft.rules.executeOnce !== false,
+    hidesTerm: !parts.has('terms'),
+    subtitle: title ?? serial,
+    span: !isInBlock
+      ? undefined
+      : isFirst
+        ? columns.filter((each) => each.type === 'entries' && each.index <= row.log.baseIndex)
+            .length
+        : 0,
+    isCounted: copies?.index === column && copies.term === term,
+    label: [cell.label, serial, values].filter(Boolean).join(', '),
   }
 }
 
@@ -166,6 +224,7 @@ function labelOf(
   entry: Entry | undefined,
   cell: Cell | null,
   isLocal: boolean,
+  parts: Parts,
 ): string {
   const { id, snapshotIndex, snapshotTerm } = row
   if (cell?.state === 'snapshot') {
@@ -176,7 +235,9 @@ function labelOf(
   const state =
     isLocal && cell.state === 'stored' ? 'not known to be committed' : spoken[cell.state]
   const differs = cell.differs ? ', differs from the leader' : ''
-  return `${id}, index ${column}, term ${entry.term}, ${describeEntry(entry)}, ${state}${unknown}${differs}`
+  const term = parts.has('terms') ? `, term ${entry.term}` : ''
+  const commit = parts.has('commit') ? `, ${state}${unknown}` : ''
+  return `${id}, index ${column}${term}, ${describeEntry(entry)}${commit}${differs}`
 }
 
 /** The header: each column's index and width. `conflict` is the first index at which logs differ. */
@@ -213,7 +274,7 @@ export function LogAxis(props: Columns & { readonly conflict: number | null }) {
         {indexes}
         {hasVoters && (
           <th scope="col" className={styles.voters}>
-            voters
+            {props.notes.title}
           </th>
         )}
         {valuesLength > 0 && (
@@ -235,6 +296,13 @@ interface LogCellProps {
   readonly seal: 'none' | 'known' | 'unknown' | 'last'
   readonly command: string
   readonly isRetry?: boolean
+  readonly hidesTerm?: boolean
+  /** A small line: a command's client and serial number, or where a snapshot ends. */
+  readonly subtitle?: string
+  /** Over how many columns the block of a snapshot reaches from here: 0 in all but its first. */
+  readonly span?: number | undefined
+  /** Whether it is one of the copies that are counted. */
+  readonly isCounted?: boolean
   /** Stands in an empty cell, and may reach over the next ones. */
   readonly note?: string
   /** Whether this is the last entry that the snapshot replaces. */
@@ -266,18 +334,26 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
       data-entry={term === null ? undefined : `${id}:${column}`}
       data-state={term === null ? undefined : state}
       data-seal={seal}
+      data-counted={props.isCounted}
       className={styles.cell}
     >
-      {term !== null && isCut && (
+      {props.span !== undefined && props.span > 0 && (
+        <span className={styles.block} style={{ width: `calc(${props.span}00% - 2px)` }}>
+          <small>{props.subtitle}</small>
+          {command}
+        </span>
+      )}
+      {term !== null && isCut && props.span === undefined && (
         <span className={styles.cut} data-tint={tintOf(term)} data-end={props.isSnapshotEnd}>
           {props.isSnapshotEnd && term}
         </span>
       )}
       {term !== null && !isCut && (
         <span className={styles.entry} data-tint={tintOf(term)} data-retry={props.isRetry}>
-          <b>{term}</b>
+          {props.hidesTerm !== true && <b>{term}</b>}
           {props.isRetry && <RetryGlyph />}
           {command !== '' && <span data-quiet={isQuiet(command)}>{command}</span>}
+          {props.subtitle && <small>{props.subtitle}</small>}
         </span>
       )}
       {props.note && <small className={styles.note}>{props.note}</small>}
@@ -330,6 +406,31 @@ export function LogStored({ view, disks, columns, valuesLength, hasVoters }: Col
         {cells}
         {hasVoters && <td role="gridcell" className={styles.voters} />}
         {valuesLength > 0 && <td role="gridcell" className={styles.values} />}
+      </tr>
+    </tfoot>
+  )
+}
+
+/** The number of copies, below the column of their entry. The line is there even if nothing is counted. */
+export function LogCopies({ view, columns, copies }: Columns) {
+  return (
+    <tfoot>
+      <tr aria-rowindex={view.servers.length + 2} className={styles.copies}>
+        <th scope="row" aria-colindex={1}>
+          <span className="vh">copies</span>
+        </th>
+        {columns.map((column, i) => (
+          <td key={i} role="gridcell">
+            {column.type === 'entries' && column.index === copies?.index && (
+              <b
+                data-majority={copies.isMajority}
+                data-edge={i === 0 ? 'start' : i === columns.length - 1 ? 'end' : undefined}
+              >
+                {copies.text}
+              </b>
+            )}
+          </td>
+        ))}
       </tr>
     </tfoot>
   )

@@ -1,6 +1,6 @@
 import type { ServerSlot } from '../../world/world'
 import styles from './LogGrid.module.css'
-import { valueTexts, voterTexts } from './log-texts'
+import { valueTexts } from './log-texts'
 
 /** The state machine at the end of a server's log. A value's key is its text, so that a new one lights up. */
 export function LogValues({ slot, room }: { readonly slot: ServerSlot; readonly room: number }) {
@@ -26,12 +26,12 @@ export function LogValues({ slot, room }: { readonly slot: ServerSlot; readonly 
   )
 }
 
-/** The voters of the last configuration in a server's own log. */
-export function LogVoters({ slot }: { readonly slot: ServerSlot }) {
+/** Lines beside a log: the voters of its last configuration, or the server's sessions. */
+export function LogNotes({ lines }: { readonly lines: readonly string[] }) {
   return (
     <td role="gridcell" className={styles.voters}>
       <div>
-        {voterTexts(slot).map((line) => (
+        {lines.map((line) => (
           <span key={line}>{line}</span>
         ))}
       </div>

@@ -12,6 +12,10 @@ export interface LogContent {
   readonly votersLength: number
   readonly indexLength: number
   readonly termLength: number
+  /** Whether cells have a third line, for a client's serial number. */
+  readonly hasSerials?: boolean
+  /** Whether a line below the logs counts copies. */
+  readonly hasCopies?: boolean
 }
 
 /** The measures of the log grid in pixels, before `zoom`. */
@@ -34,6 +38,7 @@ export const maxCommandLength = 9
 
 const characterWidth = 7.3
 const axisHeight = 24
+const copiesHeight = 24
 /** Text that is scaled below this can't be read. */
 const minZoom = 0.8
 /** Short logs have room for this many entries, so that the first ones don't change the scale. */
@@ -49,7 +54,7 @@ export function logLayout(content: LogContent, form: CellForm, head: number): Lo
   const term = textWidth(content.termLength) + 6
   const cell = { stacked: command, inline: command + term, term: Math.max(26, term + 2) }[form]
   const pitch = Math.max(cell, widthOf(content.indexLength, 8))
-  const cellHeight = form === 'stacked' ? 30 : 20
+  const cellHeight = form === 'stacked' ? (content.hasSerials === true ? 42 : 30) : 20
   return {
     form,
     head,
@@ -96,12 +101,17 @@ export function fitLogs(content: LogContent, box: Size, head: number): LogLayout
     const natural = logLayout(content, form, head)
     const layout = form === 'term' && !isLong ? narrowed(natural) : natural
     const byWidth = (box.width - 16) / widthOfLogs(layout, columns)
-    const byHeight = box.height / (axisHeight + content.rows * layout.rowHeight)
+    const byHeight =
+      box.height /
+      (axisHeight +
+        (content.hasCopies === true ? copiesHeight : 0) +
+        content.rows * layout.rowHeight)
     const least = isLong ? 1 : form === 'term' ? minZoom : 0
     return { ...layout, zoom: Math.min(maxZoom, byHeight, Math.max(least, byWidth)) }
   }
   const term = fit('term')
   const stacked = fit('stacked')
+  if (content.hasSerials === true) return stacked
   if (content.commandLength === 0) return stacked.zoom >= 1.3 ? stacked : term
   return [stacked, fit('inline')].find(({ zoom }) => zoom >= Math.min(minZoom, term.zoom)) ?? term
 }

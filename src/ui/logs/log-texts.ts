@@ -119,7 +119,7 @@ export function textLengths(
   }
 }
 
-function longest(texts: readonly string[]): number {
+export function longest(texts: readonly string[]): number {
   return Math.max(0, ...texts.map(lengthOf))
 }
 

@@ -81,6 +81,9 @@ export interface Cell {
 /** The shortest time between two drawings of the logs, in milliseconds. Faster changes can't be read. */
 export const logRestMs = 100
 
+/** The most columns that are kept for the contents of a snapshot. */
+const snapshotColumns = 6
+
 const noLogs: LogsView = {
   servers: [],
   configuration: configurationOf([]),
@@ -101,11 +104,13 @@ interface LogsOptions extends Partial<Pick<LogsView, 'isLocal'>> {
   readonly showsProgress?: boolean | ServerId
   /** The only server that has a row. */
   readonly only?: ServerId | undefined
+  /** Whether some of the indexes that all logs have compacted keep their columns. */
+  readonly keepsCompacted?: boolean
 }
 
 export function logsView(
   world: World | null,
-  { only, showsProgress = true, isLocal = false }: LogsOptions = {},
+  { only, showsProgress = true, isLocal = false, keepsCompacted = false }: LogsOptions = {},
 ): LogsView {
   if (world === null) return noLogs
   const leader = leaderOf(world)
@@ -132,7 +137,7 @@ export function logsView(
     isEmpty: base === Infinity,
     marked,
     isLocal,
-    start: Math.max(1, base === Infinity ? 1 : base),
+    start: base === Infinity ? 1 : Math.max(1, keepsCompacted ? base - snapshotColumns + 1 : base),
     end,
   }
 }
@@ -183,13 +188,15 @@ export function cellOf(
   const entry = entryAt(row.log, logIndex(index))
   if (entry === undefined) return null
   const isKnown = index <= row.commitIndex
+  // A crashed server knows nothing, but its disk has lost nothing.
+  const isSeenFromOutside = !view.isLocal || row.status === 'down'
   const isCommitted =
     isKnown ||
-    (!view.isLocal && index <= view.commitIndex && holds(view.committed, index, entry.term))
+    (isSeenFromOutside && index <= view.commitIndex && holds(view.committed, index, entry.term))
   return {
     term: entry.term,
     state: stateOf(index <= row.lastApplied, isCommitted, isOnQuorum && !view.isLocal),
-    seal: isKnown ? 'known' : isCommitted ? 'unknown' : 'none',
+    seal: isKnown ? 'known' : isCommitted && !view.isLocal ? 'unknown' : 'none',
     differs: !view.isLocal && view.leader !== null && !holds(view.reference, index, entry.term),
   }
 }

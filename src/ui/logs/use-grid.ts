@@ -3,6 +3,7 @@ import type { RefObject } from 'react'
 import { lastIndex } from '../../raft/index'
 import type { World } from '../../world/world'
 import type { Size } from '../layout/ring'
+import { usePicture } from '../parts/picture-context'
 import { useMedia } from '../parts/use-media'
 import { useSize } from '../parts/use-size'
 import {
@@ -20,6 +21,7 @@ import { fitLogs, minColumns, paneLogs, widthOfLogs, type LogLayout } from './lo
 import { firstConflict, retriesIn } from './log-story'
 import { textLengths } from './log-texts'
 import { rowView, type LogsView, type RowView } from './log-view'
+import { slideContent } from './slide-texts'
 import { useColumnScroll, type ColumnScroll } from './use-column-scroll'
 
 /** The part of the logs that is in view, and its measures. */
@@ -58,12 +60,14 @@ export function useGrid(
   const { start } = view
   const end = Math.max(view.end, isSlide ? start + minColumns - 1 : 0)
   const lengths = textLengths(world, (boxSize?.width ?? 0) < (isSlide ? 480 : 600) ? 11 : 16)
-  const content = {
+  const spec = usePicture()
+  const usual = {
     ...lengths,
     rows: view.servers.length,
     columns: end - start + 1,
     indexLength: String(view.end).length,
   }
+  const content = isSlide ? slideContent(usual, world, spec) : usual
   const layout = isSlide
     ? fitLogs(content, slideRoom(boxSize, hasNames), hasNames ? nameWidth : 0)
     : paneLogs(content, isLow)
@@ -89,7 +93,7 @@ export function useGrid(
   const show = (index: number) => {
     if (!isInView(index)) scroll.scrollTo(index < scroll.first ? index : index - span.seen + 2)
   }
-  const { valuesLength } = lengths
+  const { valuesLength } = content
   const grid = { layout, width, valuesLength, span, scroll, columns, rows, conflict }
   return { box, scroller, grid: { ...grid, isInView, show } }
 }

@@ -1,9 +1,11 @@
 import { messageFields, messagePurpose } from '../../explain/message-fields'
 import { describeEntry } from '../../explain/operation-words'
 import { grouped } from '../../explain/words'
+import type { Entry } from '../../raft/index'
 import type { Message } from '../../server/messages'
-import { commandText } from '../logs/log-texts'
+import { cellText } from '../logs/log-texts'
 import { Icon } from '../parts/Icon'
+import { usePicture, usualSpec } from '../parts/picture-context'
 import { tintOf } from '../parts/server-view'
 import styles from './MessageBody.module.css'
 import { compareLogs, outcomeOf, type Cell, type Comparison, type Receiver } from './comparison'
@@ -12,18 +14,25 @@ interface MessageBodyProps {
   readonly message: Message
   /** Null for a message that is no longer in flight, or goes to a client. */
   readonly receiver: Receiver | null
+  /** A lesson leaves out what Figure 2 doesn't have, and conclusions while it asks. */
+  readonly inLesson?: { readonly isAsking: boolean; readonly isPast: boolean }
 }
 
 /** A message's fields as Figure 2 names them, and how they compare with its receiver. It reads no store. */
-export function MessageBody({ message, receiver }: MessageBodyProps) {
-  const comparison = compareLogs(message, receiver?.log ?? null)
+export function MessageBody({ message, receiver, inLesson }: MessageBodyProps) {
+  const { isAsking = false, isPast = false } = inLesson ?? {}
+  const compared = compareLogs(message, receiver?.log ?? null, isPast)
+  const comparison = compared && isAsking ? { ...compared, result: null } : compared
   const result = comparison?.result
-  const outcome = receiver && outcomeOf(message, receiver)
+  const outcome = isAsking || isPast ? null : receiver && outcomeOf(message, receiver)
+  const fields = messageFields(message).filter(
+    ([name]) => inLesson === undefined || isTaught(name, receiver),
+  )
   return (
-    <div className={styles.body}>
-      {result == null && <p>{messagePurpose(message)}</p>}
+    <div className={styles.body} data-lesson={inLesson !== undefined}>
+      {compared?.result == null && !isAsking && <p>{messagePurpose(message)}</p>}
       <dl className={styles.fields}>
-        {messageFields(message).map(([name, value]) => (
+        {fields.map(([name, value]) => (
           <div key={name} data-wide={name.length + value.length > 20}>
             <dt>{name}</dt>
             <dd>{value}</dd>
@@ -31,7 +40,7 @@ export function MessageBody({ message, receiver }: MessageBodyProps) {
         ))}
       </dl>
       {comparison !== null && comparison.columns.length > 0 && (
-        <Cells message={message} receiver={receiver} comparison={comparison} />
+        <Cells message={message} receiver={receiver} comparison={comparison} isPast={isPast} />
       )}
       {result != null && (
         <p className={styles.result} data-good={result.isGood}>
@@ -44,7 +53,18 @@ export function MessageBody({ message, receiver }: MessageBodyProps) {
   )
 }
 
-function Cells(props: MessageBodyProps & { readonly comparison: Comparison }) {
+function isTaught(field: string, receiver: Receiver | null): boolean {
+  const isHint = field === 'conflictTerm' || field === 'conflictIndex'
+  if (isHint) return receiver?.node?.options.backtrack === 'fast'
+  return !['round', 'checksum', 'configuration'].includes(field)
+}
+
+interface CellsProps extends MessageBodyProps {
+  readonly comparison: Comparison
+  readonly isPast: boolean
+}
+
+function Cells(props: CellsProps) {
   const { message, receiver } = props
   const { columns, omitted, result } = props.comparison
   const isAppend = message.type === 'AppendEntries'
@@ -75,7 +95,8 @@ function Cells(props: MessageBodyProps & { readonly comparison: Comparison }) {
           {receiver !== null && (
             <tr>
               <th scope="row">
-                {message.to}’s {stored}
+                {message.to}
+                {props.isPast && isAppend ? ' before' : `’s ${stored}`}
               </th>
               {row('stored')}
             </tr>
@@ -93,13 +114,18 @@ interface EntryCellProps {
 }
 
 function EntryCell({ cell, isPrevious }: EntryCellProps) {
+  const spec = usePicture()
+  const textOf = (entry: Entry) => {
+    if (entry.type === 'noop' && entry.term <= spec.bareTerm) return ''
+    return entry.type === 'configuration' && spec !== usualSpec ? 'members' : cellText(entry)
+  }
   if (cell === null) return null
   if (typeof cell === 'string') return <span className={styles.cell}>{cell}</span>
   const { term, entry } = cell
   return (
     <span className={styles.cell} data-tint={tintOf(term)} title={entry && describeEntry(entry)}>
       <span>term {term}</span>
-      {entry === undefined ? isPrevious && <i>prev</i> : <b>{commandText(entry) || 'no-op'}</b>}
+      {entry === undefined ? isPrevious && <i>prev</i> : <b>{textOf(entry)}</b>}
     </span>
   )
 }

@@ -9,6 +9,7 @@ import { select } from '../../store/selection-store'
 import type { InFlight } from '../../world/world'
 import { useStage } from '../layout/stage-context'
 import { Icon } from '../parts/Icon'
+import { usePicture } from '../parts/picture-context'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { useRequest } from '../parts/use-request'
@@ -17,6 +18,7 @@ import styles from './MessageCard.module.css'
 import { cardStore } from './card-store'
 import { dropMessage } from './catch-message'
 import { receiverOf, type Receiver } from './comparison'
+import { flightAt } from './looked-at'
 import { placeCard, type Obstacle } from './place-card'
 import { useCatching } from './use-catching'
 
@@ -28,7 +30,8 @@ interface MessageCardProps {
 
 /** Lets the user catch a message on the stage, and shows the card of the selected one. */
 export function MessageCard({ layer, flights }: MessageCardProps) {
-  const { viewStore } = useStores()
+  const { viewStore, clusterStore } = useStores()
+  const { look, parts } = usePicture()
   const { isOnSlide } = useStage()
   // Lessons and the introduction follow a script, puzzles have their own moves, and a framed recording is only read.
   const canDrop = useFrameStore(viewStore, ({ route: { page, isPresenting } }) => {
@@ -37,9 +40,12 @@ export function MessageCard({ layer, flights }: MessageCardProps) {
   const id = useFrameStore(viewStore, ({ selection }) =>
     selection?.type === 'message' ? selection.id : null,
   )
+  // The message that a lesson looks at has the card of the part `fields`, or none.
+  const lookedAt = useFrameStore(clusterStore, ({ world }) => world && flightAt(look, world)?.id)
   useCatching(canDrop ? layer : null, flights)
   // A picture that is drawn for paper or a file has no card.
   if (id === null || layer.closest('[inert]') !== null) return null
+  if (id === lookedAt || !parts.has('terms')) return null
   return <Selected key={id} id={id} layer={layer} canDrop={canDrop} />
 }
 

@@ -68,16 +68,20 @@ export interface Comparison {
   readonly result: { readonly isGood: boolean; readonly text: string } | null
 }
 
-/** Null for messages that say nothing about the sender's log. */
-export function compareLogs(message: Message, log: Log | null): Comparison | null {
-  if (message.type === 'AppendEntries') return compareEntries(message, log)
+/** Null for messages that say nothing about the sender's log. With `isPast`, `log` is an earlier one. */
+export function compareLogs(message: Message, log: Log | null, isPast = false): Comparison | null {
+  if (message.type === 'AppendEntries') return compareEntries(message, log, isPast)
   const isVote = message.type === 'RequestVote' || message.type === 'PreVote'
   return isVote && log !== null ? compareLastEntries(message, log) : null
 }
 
 const maxEntries = 8
 
-function compareEntries(message: AppendEntries, log: Log | null): Comparison | null {
+function compareEntries(
+  message: AppendEntries,
+  log: Log | null,
+  isPast: boolean,
+): Comparison | null {
   const { prevLogIndex, prevLogTerm, entries } = message
   if (log === null && entries.length === 0) return null
   const sent = new Map<number, Cell>()
@@ -100,7 +104,7 @@ function compareEntries(message: AppendEntries, log: Log | null): Comparison | n
       isCompared: log !== null && index === prevLogIndex,
     })),
     omitted: Math.max(0, entries.length - maxEntries),
-    result: log && consistencyCheck(message, log),
+    result: log && consistencyCheck(message, log, isPast ? 'had' : 'has'),
   }
 }
 
@@ -112,7 +116,7 @@ function cellAt(log: Log, index: number): Cell {
 }
 
 /** §5.3. */
-function consistencyCheck(message: AppendEntries, log: Log): Comparison['result'] {
+function consistencyCheck(message: AppendEntries, log: Log, has: string): Comparison['result'] {
   const { to, prevLogIndex: index, prevLogTerm } = message
   const term = termAt(log, index)
   const good = (text: string) => ({ isGood: true, text })
@@ -120,10 +124,10 @@ function consistencyCheck(message: AppendEntries, log: Log): Comparison['result'
   if (index === 0) return good('Match: every log matches at index 0.')
   if (index < log.baseIndex)
     return good(`Index ${index} is inside ${to}’s snapshot: committed, so it counts as a match.`)
-  if (term === null) return bad(`Too short: ${to} has no entry at index ${index}.`)
+  if (term === null) return bad(`Too short: ${to} ${has} no entry at index ${index}.`)
   return term === prevLogTerm
-    ? good(`Match: ${to} has term ${term} at index ${index} too.`)
-    : bad(`Conflict: ${to} has term ${term} at index ${index}, not ${prevLogTerm}.`)
+    ? good(`Match: ${to} ${has} term ${term} at index ${index} too.`)
+    : bad(`Conflict: ${to} ${has} term ${term} at index ${index}, not ${prevLogTerm}.`)
 }
 
 function compareLastEntries(message: VoteRequest, log: Log): Comparison {

@@ -165,6 +165,17 @@ export function roleWord({ status, role }: Pick<ServerView, 'status' | 'role'>):
   return roleWords[role]
 }
 
+/** A candidate's votes, or a voter's vote. A leader's votes are of an election that is over, and need `hasTally`. */
+export function voteText(
+  { tally, votedFor, role }: ServerView,
+  id: ServerId,
+  hasTally: boolean,
+): string {
+  if (role === 'leader' && (!hasTally || tally === '')) return ''
+  if (tally !== '') return `${tally} votes`
+  return votedFor === null ? '' : `voted for ${votedFor === id ? 'itself' : votedFor}`
+}
+
 /** The accessible name of a server's button. */
 export function spokenServer(id: string, view: ServerView): string {
   const word = roleWord(view)

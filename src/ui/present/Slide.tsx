@@ -1,10 +1,8 @@
 import { useMemo, type ReactNode } from 'react'
 
-import { shownBranch } from '../../store/debug-store'
-import { Icon } from '../parts/Icon'
+import { PictureContext, usualSpec, type PictureSpec } from '../parts/picture-context'
 import { StoresContext, useStores, type Stores } from '../parts/stores'
-import { useFrameStore } from '../parts/use-frame-store'
-import { shownOf } from '../time/use-shown'
+import { BrokenRules } from '../verdicts/Verdicts'
 import styles from './Slide.module.css'
 import { SlidePicture, type PictureView } from './SlidePicture'
 
@@ -14,9 +12,11 @@ export interface SlideContent {
   /** What the reader is to do: a question, or the moves of a puzzle. */
   readonly task?: ReactNode
   readonly view?: PictureView
-  readonly showsProgress?: boolean
-  /** A drawing below the logs. */
-  readonly inset?: ReactNode
+  /** What a lesson's step wants of the picture. */
+  readonly spec?: PictureSpec
+  readonly isMoving?: boolean
+  /** The chart of the part `futures`. */
+  readonly futures?: ReactNode
   /** A picture to show instead of the cluster's. */
   readonly still?: Stores | null
   /** Words that cover the picture. */
@@ -38,6 +38,7 @@ interface SlideProps extends SlideContent {
 /** The layout of lessons, puzzles, the introduction, Present and frames: a large picture, one text, and a way on. */
 export function Slide(props: SlideProps) {
   const { size, bar, page, text, task, view, still, banner, progress = 0, children } = props
+  const { spec = usualSpec, isMoving, futures } = props
   const stores = useStores()
   const pictured = useMemo(
     () => (still == null ? stores : { ...still, viewStore: stores.viewStore }),
@@ -46,11 +47,11 @@ export function Slide(props: SlideProps) {
   return (
     <div className={styles.box} data-size={size} data-page={page}>
       <div className={styles.slide} data-task={task != null}>
-        {bar}
+        <PictureContext value={spec}>{bar}</PictureContext>
         <div className={styles.picture} data-covered={banner != null}>
           {/* A picture's animation is bound to the stores that it began with. */}
           <StoresContext key={keyOf(still)} value={pictured}>
-            <SlidePicture view={view} showsProgress={props.showsProgress} inset={props.inset} />
+            <SlidePicture {...{ spec, view, isMoving, futures }} isLive={still == null} />
           </StoresContext>
           {banner != null && <p className={styles.banner}>{banner}</p>}
         </div>
@@ -59,7 +60,7 @@ export function Slide(props: SlideProps) {
           <div className={styles.words}>
             <div className={styles.text}>
               {text}
-              {still == null && view !== 'none' && <BrokenRules />}
+              {still == null && view !== 'none' && spec.parts.has('verdict') && <BrokenRules />}
             </div>
             {task != null && <div className={styles.task}>{task}</div>}
           </div>
@@ -77,20 +78,4 @@ export function Slide(props: SlideProps) {
 function keyOf(still: Stores | null | undefined): string {
   const world = still?.clusterStore.getState().world
   return world == null ? 'live' : `${world.header.run} ${world.count}`
-}
-
-/** The invariants that were broken up to the moment that is shown. */
-function BrokenRules() {
-  const { debugStore } = useStores()
-  const broken = useFrameStore(debugStore, (state) => {
-    const { event } = shownOf(state)
-    const found = shownBranch(state).violations.filter((violation) => violation.event <= event)
-    return [...new Set(found.map(({ invariant }) => invariant))].join(', ')
-  })
-  if (broken === '') return null
-  return (
-    <p className={styles.broken} role="alert">
-      <Icon name="bad" /> Broken: {broken}
-    </p>
-  )
 }

@@ -37,9 +37,11 @@ export async function showAside(
   const root = createRoot(element)
   flushSync(() => root.render(pictures))
   // They measure themselves first.
-  const isDrawn = ':has([data-server][data-role], [role=alert])'
+  const isDrawn =
+    ':has([data-server][data-role], [data-view=logs] [data-head], [data-timing] [aria-busy=false], [role=alert])'
+  const lacksInset = '[data-inset]:not([data-inset=futures], :has([data-ready], [role=alert]))'
   do await new Promise(requestAnimationFrame)
-  while (element.querySelector(`[data-slide]:not(${isDrawn})`) !== null)
+  while (element.querySelector(`[data-slide]:not(${isDrawn}), ${lacksInset}`) !== null)
   const remove = () => {
     root.unmount()
     element.remove()

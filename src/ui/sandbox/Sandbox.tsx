@@ -42,7 +42,7 @@ export function Controls() {
         <LoadSection key={own} />
       </SettingsSection>
       <div className={styles.legend}>
-        <PictureKey isOnSlide={false} />
+        <PictureKey />
       </div>
     </div>
   )

@@ -102,7 +102,7 @@ function wantedTerms({ lanes, points }: Layout): readonly Wanted[] {
       .filter(
         ({ term, role }, i) => i > 0 && term > 0 && role !== 'down' && term !== bars[i - 1]?.term,
       )
-      .filter(({ event }) => said.get(event)?.point.label?.text.includes('term') !== true)
+      .filter(({ event }) => said.get(event)?.point.label?.namesTerm !== true)
       .map(({ t, event, term }) => {
         const standing = said.get(event)?.standing ?? 'plain'
         return { at: { t, u }, event, text: String(term), term, standing, weight: 1.5 }

@@ -10,6 +10,8 @@ export interface Label {
   readonly text: string
   /** 3: new leaders and crashes; 2: important decisions; 1: the rest. */
   readonly weight: 1 | 2 | 3
+  /** Whether the text says in which term the server is. */
+  readonly namesTerm?: true
 }
 
 /** The label of an event, or null if nothing notable happened. */
@@ -78,9 +80,9 @@ const handled = { hold: 'holds', release: 'releases', duplicate: 'doubles' }
 function decided(decision: ServerDecision): Label | null {
   switch (decision.type) {
     case 'becameLeader':
-      return { text: `leads term ${decision.term}`, weight: 3 }
+      return { text: `leads term ${decision.term}`, weight: 3, namesTerm: true }
     case 'becameCandidate':
-      return { text: `candidate, term ${decision.term}`, weight: 3 }
+      return { text: `candidate, term ${decision.term}`, weight: 3, namesTerm: true }
     case 'becamePreCandidate':
       return { text: 'pre-candidate', weight: 2 }
     case 'becameFollower':

@@ -7,6 +7,7 @@ import { select } from '../../store/selection-store'
 import { pathOf } from '../layout/lane'
 import { useStage } from '../layout/stage-context'
 import { logRestMs } from '../logs/log-view'
+import { usePicture } from '../parts/picture-context'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { useWrongAnswers } from '../verdicts/use-client-verdict'
@@ -31,7 +32,7 @@ export const ClientNode = memo(function ClientNode({
     return selection?.type === 'client' && selection.client === id
   })
   const name = peerName(id)
-  const { request, answer, state } = clientTexts(last)
+  const { request, answer, state } = clientTexts(last, usePicture().parts.has('sessions'))
   const wrongAnswers = useWrongAnswers()
   // A put or delete returns the value before it, which the card doesn't show.
   const showsValue = last?.operation?.type !== 'put' && last?.operation?.type !== 'delete'

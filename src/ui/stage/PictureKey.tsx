@@ -1,21 +1,23 @@
 import { messageName } from '../../explain/messages'
 import { entries } from '../../lib/persistent-map'
+import type { PicturePart } from '../../scenario/lesson/picture-parts'
 import type { Message } from '../../server/messages'
 import { partitionOf } from '../../world/partition'
 import type { World } from '../../world/world'
+import { maxTags, slideName } from '../links/tag'
 import { retriesIn } from '../logs/log-story'
 import { cellOf, logsView, rowView, type LogsView } from '../logs/log-view'
 import { useSelectedLeader } from '../logs/use-logs'
 import { MarkGlyph, type MarkKind } from '../parts/MarkGlyph'
 import { MessageGlyph } from '../parts/MessageGlyph'
+import { usePicture, type Parts } from '../parts/picture-context'
 import { useStores } from '../parts/stores'
 import { usePolled } from '../parts/use-frame-store'
 import styles from './PictureKey.module.css'
 
 interface PictureKeyProps {
-  readonly isOnSlide?: boolean
-  /** As given to `LogGrid`. */
-  readonly showsProgress?: boolean
+  /** What a slide has room for. Absent outside slides. */
+  readonly view?: 'ring' | 'logs' | 'both'
 }
 
 interface Shown {
@@ -27,21 +29,35 @@ interface Shown {
 /** How long a kind of message stays in the legend after the last one has arrived, while time runs. */
 const lingerMs = 6000
 
-const markWords: readonly (readonly [MarkKind, string])[] = [
-  ['timer', 'election timer'],
-  ['term', 'entry of term 1'],
-  ['snapshot', 'in a snapshot'],
-  ['committed', 'committed'],
-  ['unknown', 'committed, not known here'],
-  ['stored', 'not known committed'],
-  ['retry', 'retry'],
-  ['matchIndex', 'matchIndex'],
-  ['nextIndex', 'nextIndex'],
-  ['cut', 'cut link'],
+/** Each mark with its words, and the parts of the picture without which it is not drawn. */
+const markWords: readonly (readonly [MarkKind, string, ...PicturePart[]])[] = [
+  ['timer', 'election timer', 'ring', 'timers'],
+  ['lease', 'lease', 'ring', 'lease'],
+  ['term', 'entry of term 1', 'logs', 'terms'],
+  ['snapshot', 'in a snapshot', 'logs'],
+  ['committed', 'committed', 'logs', 'commit'],
+  ['unknown', 'committed, not known here', 'logs', 'commit'],
+  ['stored', 'not known committed', 'logs', 'commit'],
+  ['retry', 'retry', 'logs'],
+  ['matchIndex', 'matchIndex', 'logs'],
+  ['nextIndex', 'nextIndex', 'logs'],
+  ['cut', 'cut link', 'ring', 'links'],
 ]
 
+/** The marks that are drawn, with their words. */
+export function legendOf(marks: ReadonlySet<MarkKind>, parts: Parts) {
+  return markWords
+    .filter(([kind, , ...needed]) => marks.has(kind) && needed.every((part) => parts.has(part)))
+    .filter(([kind]) => kind !== 'snapshot' || !parts.has('snapshot'))
+    .map(([kind, words]) => ({ kind, words }))
+}
+
 /** The legend: explains the shapes that are in the picture now and have no words beside them. */
-export function PictureKey({ isOnSlide = true, showsProgress = false }: PictureKeyProps) {
+export function PictureKey({ view: room }: PictureKeyProps) {
+  const isOnSlide = room !== undefined
+  const parts = new Set(usePicture().parts).add('ring').add('logs')
+  if (room === 'ring') parts.delete('logs')
+  if (room === 'logs') parts.delete('ring')
   const leader = useSelectedLeader()
   const { clusterStore } = useStores()
   const { marks, messages } = usePolled<Shown>((before) => {
@@ -50,24 +66,24 @@ export function PictureKey({ isOnSlide = true, showsProgress = false }: PictureK
     const now = performance.now()
     const earlier = world.perMille === 0 ? [] : [...(before?.messages ?? [])]
     const seen = new Map(earlier.filter(([, { at }]) => now - at < lingerMs))
-    for (const [, { message, isStray }] of entries(world.inFlight))
-      if (!isStray) seen.set(messageName(message), { message, at: now })
+    const flights = [...entries(world.inFlight)].filter(([, { isStray }]) => !isStray)
+    const areNamed = isOnSlide && world.perMille === 0 && flights.length <= maxTags
+    for (const [, { message }] of areNamed || room === 'logs' ? [] : flights)
+      seen.set((isOnSlide ? slideName : messageName)(message), { message, at: now })
     const view = logsView(world, {
-      showsProgress: isOnSlide ? showsProgress : (leader ?? false),
+      showsProgress: isOnSlide ? parts.has('indexes') : (leader ?? false),
       isLocal: isOnSlide,
     })
     return { marks: marksIn(world, view), messages: seen }
   }, 300)
   return (
     <ul className={styles.key} aria-label="Legend">
-      {markWords
-        .filter(([kind]) => marks.has(kind))
-        .map(([kind, words]) => (
-          <li key={kind}>
-            <MarkGlyph kind={kind} />
-            {words}
-          </li>
-        ))}
+      {legendOf(marks, parts).map(({ kind, words }) => (
+        <li key={kind}>
+          <MarkGlyph kind={kind} />
+          {words}
+        </li>
+      ))}
       {[...messages].map(([name, { message }]) => (
         <li key={name}>
           <svg width="22" height="18" viewBox="-16 -13 32 26" aria-hidden="true">
@@ -89,11 +105,14 @@ export function marksIn(world: World, view: LogsView): ReadonlySet<MarkKind> {
     const row = rowView(world, id, view.marked)
     if (retriesIn(row.log, [view.end]).size > 0) marks.add('retry')
     if (row.role === 'follower' || row.role === 'candidate') marks.add('timer')
+    if (row.role === 'leader') marks.add('lease')
     if (row.matchIndex !== null) marks.add('matchIndex').add('nextIndex')
     for (let index = Math.max(view.start, view.end - lastColumns); index <= view.end; index++) {
       const cell = cellOf(row, view, index, false)
       if (cell?.state === 'snapshot') marks.add('snapshot')
-      else if (cell !== null) marks.add('term').add(sealMarks[cell.seal])
+      else if (cell !== null) marks.add('term')
+      if (cell?.state === 'stored' || (cell?.state !== 'snapshot' && cell && cell.seal !== 'none'))
+        marks.add(sealMarks[cell.seal])
     }
   }
   if (world.links.cuts.length > 0 && partitionOf(world).length === 0) marks.add('cut')

@@ -4,8 +4,10 @@ import { micros, type ServerId } from '../../raft/index'
 import { ownTime } from '../../server/own-clock'
 import type { World } from '../../world/world'
 import type { ServerView } from '../parts/server-view'
+import { usePicture } from '../parts/picture-context'
 import { useMedia } from '../parts/use-media'
 import styles from './ServerDisc.module.css'
+import { leaseLeft } from './slide-labels'
 import { haloRoom } from '../layout/ring'
 import { useStage } from '../layout/stage-context'
 
@@ -22,12 +24,18 @@ interface ServerDiscProps {
  */
 export function ServerDisc({ id, view, isSelected }: ServerDiscProps) {
   const { disc } = useStage().layout
+  const { parts } = usePicture()
+  const hasLease = parts.has('lease') && view.role === 'leader'
   const hasTimer =
-    view.status === 'up' && ['follower', 'candidate', 'preCandidate'].includes(view.role)
+    parts.has('timers') &&
+    view.status === 'up' &&
+    ['follower', 'candidate', 'preCandidate'].includes(view.role)
   return (
     <Disc name={id} disc={disc} view={view}>
       {isSelected && <circle className={styles.halo} r={disc / 2 + haloRoom} />}
-      {hasTimer && <TimerArc id={id} radius={disc / 2 + 6} width={disc > 90 ? 4.5 : 3.5} />}
+      {(hasTimer || hasLease) && (
+        <TimerArc id={id} isLease={hasLease} radius={disc / 2 + 6} width={disc > 90 ? 4.5 : 3.5} />
+      )}
     </Disc>
   )
 }
@@ -117,33 +125,34 @@ function Square({ half }: { readonly half: number }) {
 /** An arc moves slowly, and repainting it is the most expensive part of a frame. */
 const arcIntervalMs = 100
 
-/** Drawn by the frame loop, because it changes between events. */
-function TimerArc({
-  id,
-  radius,
-  width,
-}: {
+interface TimerArcProps {
   readonly id: ServerId
+  /** Whether it shows a leader's lease, and not an election timer. */
+  readonly isLease: boolean
   readonly radius: number
   readonly width: number
-}) {
-  const { loop } = useStage()
+}
+
+/** Drawn by the frame loop, because it changes between events. */
+function TimerArc({ id, isLease, radius, width }: TimerArcProps) {
+  const { loop, isOnSlide } = useStage()
   const isCalm = useMedia('(prefers-reduced-motion: reduce)')
   const arc = useRef<SVGCircleElement>(null)
   useEffect(() => {
     let drawn = ''
     return loop.add((now, world) => {
-      const left = timeLeft(world, id, now)
+      const left = timeLeft(world, id, now, isOnSlide)
       const dash = `${isCalm ? Math.ceil(left * 8) / 8 : left.toFixed(3)} 1`
       if (dash === drawn) return
       drawn = dash
       arc.current?.setAttribute('stroke-dasharray', dash)
     }, arcIntervalMs)
-  }, [loop, id, isCalm])
+  }, [loop, id, isCalm, isOnSlide])
   return (
     <circle
       ref={arc}
-      data-timer={id}
+      data-timer={isLease ? undefined : id}
+      data-lease={isLease ? id : undefined}
       className={styles.arc}
       r={radius}
       strokeWidth={width}
@@ -154,13 +163,18 @@ function TimerArc({
   )
 }
 
-/** The part of the election timeout that is left, by the server's own clock. */
-function timeLeft(world: World, id: ServerId, now: number): number {
+/**
+ * The part of the election timeout or of a leader's lease that is left, by the server's own clock. With
+ * `isAbsolute`, a full circle is the longest timeout, so that the arcs of all servers can be compared.
+ */
+function timeLeft(world: World, id: ServerId, now: number, isAbsolute: boolean): number {
   const slot = world.servers[id]
-  const role = slot?.server?.raft.role
-  if (slot === undefined || role === undefined || role.type === 'leader') return 0
+  if (slot?.server == null) return 0
+  const { role, options } = slot.server.raft
+  if (role.type === 'leader') return (leaseLeft(slot, now) ?? 0) / options.electionTimeoutMin
   const left = role.electionDeadline - ownTime(slot.clock, micros(Math.round(now)))
-  return Math.min(1, Math.max(0, left / role.electionTimeout))
+  const full = isAbsolute ? options.electionTimeoutMax : role.electionTimeout
+  return Math.min(1, Math.max(0, left / full))
 }
 
 function Ballots({ votes, disc }: { readonly votes: string; readonly disc: number }) {

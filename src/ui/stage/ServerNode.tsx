@@ -12,11 +12,14 @@ import {
   tintOf,
   type ServerView,
 } from '../parts/server-view'
+import { usePicture } from '../parts/picture-context'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { MiniLog } from './MiniLog'
 import { ServerDisc } from './ServerDisc'
 import styles from './ServerNode.module.css'
+import { SlideLabel } from './SlideLabel'
+import { spokenOnSlide, viewWith } from './slide-labels'
 import type { ServerFlowNode } from './flow-nodes'
 import type { ServerPosition } from '../layout/ring'
 import { useStage } from '../layout/stage-context'
@@ -27,21 +30,28 @@ export const ServerNode = memo(function ServerNode({
 }: Pick<NodeProps<ServerFlowNode>, 'data'>) {
   const id = serverId(data.server)
   const { clusterStore, viewStore } = useStores()
-  const view = useFrameStore(clusterStore, (state) => serverView(state.world, id))
+  const { layout, isOnSlide } = useStage()
+  const spec = usePicture()
+  const whole = useFrameStore(clusterStore, (state) => serverView(state.world, id))
+  const spoken = useFrameStore(clusterStore, ({ world }) =>
+    isOnSlide && world !== null ? spokenOnSlide(world, id, spec) : null,
+  )
   const isSelected = useFrameStore(viewStore, ({ selection }) => {
     return selection?.type === 'server' && selection.server === id
   })
   const isMarked = useFrameStore(viewStore, ({ marked }) =>
     marked.some((each) => each.type === 'server' && each.server === id),
   )
-  if (view === null) return null
+  if (whole === null) return null
+  const view = viewWith(whole, spec.parts)
+  const isTop = view.role !== 'down' && layout.servers.size > 2 && isTopmost(layout.servers, id)
   const onSelect = () => select(viewStore, isSelected ? null : { type: 'server', server: id })
   return (
     <div className={styles.server}>
       <button
         type="button"
         className={styles.button}
-        aria-label={spokenServer(id, view)}
+        aria-label={spoken ?? spokenServer(id, view)}
         aria-pressed={isSelected || isMarked}
         data-server={id}
         data-role={view.role}
@@ -51,7 +61,11 @@ export const ServerNode = memo(function ServerNode({
       >
         <ServerDisc id={id} view={view} isSelected={isSelected || isMarked} />
       </button>
-      <Label id={id} view={view} side={data.side} onSelect={onSelect} />
+      {isOnSlide ? (
+        <SlideLabel id={id} view={view} isTop={isTop} onSelect={onSelect} />
+      ) : (
+        <Label id={id} view={view} side={data.side} isTop={isTop} onSelect={onSelect} />
+      )}
     </div>
   )
 })
@@ -63,6 +77,7 @@ interface LabelProps {
   readonly id: string
   readonly view: ServerView
   readonly side: ServerPosition['side']
+  readonly isTop: boolean
   readonly onSelect: () => void
 }
 
@@ -83,21 +98,13 @@ function isWide(word: string | null): boolean {
   return word !== null && word.length > 'leader'.length
 }
 
-function voteText({ tally, votedFor, role }: ServerView, id: string, isTerse: boolean): string {
-  if (tally !== '' && tally !== '1 of 1')
-    return isTerse || tally.includes(',') ? tally : `${tally} votes`
-  if (votedFor === null || role === 'leader') return ''
-  return isTerse ? `vote ${votedFor}` : `voted for ${votedFor === id ? 'itself' : votedFor}`
-}
-
 /** Hidden from screen readers, because the button's name says the same. */
-function Label({ id, view, side, onSelect }: LabelProps) {
+function Label({ id, view, side, isTop, onSelect }: LabelProps) {
   const { clusterStore } = useStores()
-  const { layout, isOnSlide } = useStage()
+  const { layout } = useStage()
   const isVoting = useFrameStore(clusterStore, (state) => isCampaign(state.world))
   const { kind, isTerse } = layout
   const isDown = view.role === 'down'
-  const isTop = view.role !== 'down' && layout.servers.size > 2 && isTopmost(layout.servers, id)
   const isHero = kind === 'hero' || kind === 'smallHero'
   const hasWord =
     !isTerse ||
@@ -109,8 +116,7 @@ function Label({ id, view, side, onSelect }: LabelProps) {
   const isOut = useFrameStore(windowsStore, ({ servers }) => servers.includes(serverId(id)))
   const note = view.note === '' && isOut ? 'own window' : view.note
   const isVoter = isVoting && view.role !== 'leader' && !isDown
-  const showsEnd = isVoter && !isOnSlide && !isTerse && note === '' && kind === 'desktop'
-  const vote = isOnSlide && layout.servers.size > 1 ? voteText(view, id, isTerse) : ''
+  const showsEnd = isVoter && !isTerse && note === '' && kind === 'desktop'
   const role =
     word === null ? null : (
       <span className={styles.role} data-long={isTerse || word.length > 10}>
@@ -137,7 +143,6 @@ function Label({ id, view, side, onSelect }: LabelProps) {
         )
       )}
       {note !== '' && !isTerse && !isHero && <span className={styles.note}>{note}</span>}
-      {vote !== '' && <span className={styles.note}>{vote}</span>}
       {isDown && isTerse && <span className={styles.note}>t{view.term}</span>}
       {showsEnd && (
         <span className={styles.note}>

@@ -1,4 +1,5 @@
 import { useStage } from '../layout/stage-context'
+import { usePicture } from '../parts/picture-context'
 import { ClientNode, RequestLines } from './ClientNode'
 import { Halves } from './Halves'
 import { SideNode } from './SideNode'
@@ -9,10 +10,11 @@ import { flowNodes } from './flow-nodes'
 
 /** The stage of lessons, slides and frames. It grows with its box, and does without React Flow. */
 export function SlideStage() {
+  const { parts } = usePicture()
   return (
     <StageFrame isOnSlide>
       <StillFlow>
-        <Halves />
+        {parts.has('members') && <Halves />}
         <RequestLines />
         <ClientsAndSides />
       </StillFlow>

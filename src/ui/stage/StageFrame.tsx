@@ -9,6 +9,7 @@ import { arrange } from '../layout/arrange'
 import { kindFor, type Size } from '../layout/ring'
 import { StageContext } from '../layout/stage-context'
 import { layoutStage } from '../layout/stage-layout'
+import { usePicture } from '../parts/picture-context'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { LinkList } from './LinkList'
@@ -25,6 +26,7 @@ interface StageFrameProps {
 /** Lays out the cluster in its box, for the children that draw it. */
 export function StageFrame({ isOnSlide, children }: StageFrameProps) {
   const { clusterStore, viewStore } = useStores()
+  const hasLinks = usePicture().parts.has('links')
   const { element, size: box, servers, loop } = useStageBox()
   // A lesson has other servers than those that the user has placed.
   const moved = useFrameStore(viewStore, (state) =>
@@ -62,7 +64,7 @@ export function StageFrame({ isOnSlide, children }: StageFrameProps) {
         <div className={styles.scaled} style={{ zoom }}>
           <StageContext value={shared}>
             {children}
-            <LinkList links={shared.layout.links} onFocus={setFocusedLink} />
+            {hasLinks && <LinkList links={shared.layout.links} onFocus={setFocusedLink} />}
           </StageContext>
         </div>
       )}

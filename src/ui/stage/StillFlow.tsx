@@ -3,14 +3,16 @@ import type { ReactNode } from 'react'
 import { BusyLinks } from '../links/BusyLinks'
 import { Flights } from '../links/Flights'
 import { Links } from '../links/Links'
+import { usePicture } from '../parts/picture-context'
 import { StillServers } from './StillServers'
 
 /** Links, servers and messages without React Flow, where nothing is dragged. Children are drawn below the servers. */
 export function StillFlow({ children }: { readonly children?: ReactNode }) {
+  const hasLinks = usePicture().parts.has('links')
   return (
     <>
-      <BusyLinks />
-      <Links />
+      {hasLinks && <BusyLinks />}
+      {hasLinks && <Links />}
       {children}
       <StillServers />
       <Flights />

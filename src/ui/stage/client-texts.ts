@@ -10,10 +10,13 @@ interface ClientTexts {
   readonly state: 'idle' | 'waiting' | 'done' | 'failed'
 }
 
-export function clientTexts(last: LastRequest | null): ClientTexts {
+export function clientTexts(last: LastRequest | null, hasSerial = false): ClientTexts {
   if (last === null) return { request: 'client', answer: 'idle', state: 'idle' }
   const { operation, server, result } = last
-  const request = requestText(operation)
+  const request =
+    hasSerial && operation !== null
+      ? `#${last.serial} ${shortOperation(operation)}`
+      : requestText(operation)
   if (result === null)
     return { request, answer: server === null ? 'waits' : `waits for ${server}`, state: 'waiting' }
   const answer = `${server === null ? '' : `${server}: `}${answerText(operation, result)}`

@@ -2,11 +2,18 @@ import { count } from '../../explain/words'
 import { addNotice } from '../../store/cluster-store'
 import { shownBranch } from '../../store/debug-store'
 import { Icon } from '../parts/Icon'
+import { usePicture } from '../parts/picture-context'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { useRequest } from '../parts/use-request'
 import { useClientVerdict } from './use-client-verdict'
-import { replayWords, safetyWords, type VerdictWords } from './verdict-words'
+import {
+  brokenWords,
+  replayWords,
+  safetyWords,
+  slideWords,
+  type VerdictWords,
+} from './verdict-words'
 import styles from './Verdicts.module.css'
 
 /** The header's list: warnings, safety, and a replay that doesn't give the same states as the workers. */
@@ -50,10 +57,25 @@ export function Verdicts() {
  * shown, so it gives nothing away, and it is no control.
  */
 export function SafetyVerdict() {
+  if (!usePicture().parts.has('verdict')) return null
   return (
     <ul className={styles.verdicts} aria-label="Verdicts">
       <Safety isUpToMoment />
     </ul>
+  )
+}
+
+/** Names what was broken up to the moment that is shown. */
+export function BrokenRules() {
+  const broken = useFrameStore(useStores().debugStore, (state) => {
+    const until = state.moment?.event ?? Infinity
+    return brokenWords(shownBranch(state).violations.filter(({ event }) => event <= until))
+  })
+  if (broken === '') return null
+  return (
+    <p className={styles.broken} role="alert">
+      <Icon name="bad" /> {broken}
+    </p>
   )
 }
 
@@ -67,7 +89,7 @@ function Safety({ isUpToMoment }: { readonly isUpToMoment: boolean }) {
   const isDiverged = useReplayWords().state === 'bad'
   const isShown = ({ event }: { readonly event: number }) => event <= until
   const { state, text, detail, event, isBusy } = useClientVerdict((clients) => ({
-    ...safetyWords(
+    ...(isUpToMoment ? slideWords : safetyWords)(
       violations.filter(isShown),
       { ...clients, wrong: clients.wrong.filter(isShown) },
       isDiverged,

@@ -1,3 +1,4 @@
+import type { Invariant } from '../../check/checker'
 import type { Audit } from '../../cluster/cluster'
 import type { Branch } from '../../debug/debugger'
 import type { ClientVerdict } from '../../debug/verdicts/watch-clients'
@@ -30,7 +31,7 @@ export function safetyWords(
     }
   }
   if (violation !== undefined) {
-    const text = `${count(violations.length + (answer === undefined ? 0 : 1), 'invariant')} broken`
+    const text = `${count(invariantsOf(violations).length, 'invariant')} broken`
     if (answer !== undefined && answer.event < violation.event)
       return { state: 'bad', text, detail: answer.sentence, event: answer.event }
     const { invariant, detail, event } = violation
@@ -48,6 +49,64 @@ export function safetyWords(
   }
   const detail = 'The servers kept every invariant, and the answers to clients are linearizable.'
   return { state: 'ok', text: 'invariants hold', detail, event: null }
+}
+
+/** The same verdict in the words of the course, where only the five of Figure 3 are safety properties. */
+export function slideWords(
+  violations: Audit['violations'],
+  clients: ClientVerdict,
+  isDiverged: boolean,
+): VerdictWords {
+  const words = safetyWords(violations, clients, isDiverged)
+  if (words.state === 'ok') {
+    const detail = 'All five safety properties hold, and every answer to a client is right.'
+    return { ...words, text: 'safety properties hold', detail }
+  }
+  if (words.state !== 'bad') return words
+  const { properties, faults } = sortOut(violations)
+  if (properties.length > 0)
+    return {
+      ...words,
+      text: `${count(properties.length, 'safety property', 'safety properties')} broken`,
+    }
+  const [answer] = clients.wrong
+  if (answer === undefined) return { ...words, text: faults[0] ?? words.text }
+  const text = answer.operation.type === 'get' ? 'a read was stale' : 'an answer was wrong'
+  return { ...words, text, detail: answer.sentence }
+}
+
+/** The safety properties that `slideWords` counts, by name. Without one, the other faults. Empty if there is none. */
+export function brokenWords(violations: Audit['violations']): string {
+  const { properties, faults } = sortOut(violations)
+  if (properties.length > 0) return `Broken: ${properties.join(', ')}`
+  return faults.length === 0 ? '' : `Went wrong: ${faults.join('; ')}`
+}
+
+/** What has happened if an invariant is broken. Null for the safety properties, which are known by name. */
+const faultWords = new Map(
+  Object.entries({
+    'Election Safety': null,
+    'Leader Append-Only': null,
+    'Log Matching': null,
+    'Leader Completeness': null,
+    'State Machine Safety': null,
+    Durability: 'a promise was not on disk',
+    'Terms and Votes': 'a term or vote was forgotten',
+    'Exactly Once': 'a command ran twice',
+    'Configuration Overlap': 'majorities need not overlap',
+    Linearizability: 'an answer was wrong',
+  } satisfies Record<Invariant, string | null>),
+)
+
+function sortOut(violations: Audit['violations']) {
+  const names = invariantsOf(violations)
+  const properties = names.filter((name) => faultWords.get(name) === null)
+  const others = names.filter((name) => !properties.includes(name))
+  return { properties, faults: others.map((name) => faultWords.get(name) ?? name) }
+}
+
+function invariantsOf(violations: Audit['violations']): readonly string[] {
+  return [...new Set(violations.map(({ invariant }) => invariant))]
 }
 
 /** What the checks find in a replay that differs may never have happened in the run. */

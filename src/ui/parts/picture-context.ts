@@ -1,0 +1,30 @@
+import { createContext, useContext } from 'react'
+
+import type { Target } from '../../scenario/language/syntax'
+import { usualParts, type PicturePart } from '../../scenario/lesson/picture-parts'
+
+export type Parts = ReadonlySet<PicturePart>
+
+/** What a lesson's step wants of its picture. Every drawing reads it from the context. */
+export interface PictureSpec {
+  readonly parts: Parts
+  readonly look: Target | null
+  /** While a question is open, the picture draws no conclusions. */
+  readonly isAsking: boolean
+  /** Up to this term, an entry without a command only stands for its term, as in Figure 7. Later ones are no-ops. */
+  readonly bareTerm: number
+}
+
+/** The picture outside lessons. */
+export const usualSpec: PictureSpec = {
+  parts: usualParts,
+  look: null,
+  isAsking: false,
+  bareTerm: 0,
+}
+
+export const PictureContext = createContext(usualSpec)
+
+export function usePicture(): PictureSpec {
+  return useContext(PictureContext)
+}
