@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 
-import { lessonFiles, readLesson } from './course'
+import { chapters, lessonFiles, readLesson } from './course'
 import { glossary, splitAtGlossaryWords } from './glossary'
 import { answerWords } from './lesson'
 
@@ -92,10 +92,23 @@ it.each(glossary)('“$word” is explained where it is first used', ({ word, fo
 
 it('marks the most advanced words of a sentence, once each, and keeps its text', () => {
   const sentence = 'Terms determine Log Matching: a server logs its term.'
-  const parts = splitAtGlossaryWords(sentence, 2)
+  const parts = splitAtGlossaryWords(sentence, 2, 1)
   expect(parts.map(({ text }) => text).join('')).toBe(sentence)
   expect(parts.flatMap(({ text, entry }) => (entry === null ? [] : [[text, entry.word]]))).toEqual([
     ['Terms', 'term'],
     ['Log Matching', 'Log Matching'],
   ])
+})
+
+it('marks “server” and “term” in no lesson after chapter 2', () => {
+  const marked = chapters
+    .slice(2)
+    .flatMap(({ files }) => files.map(readLesson))
+    .filter(({ goal }) => goal === null)
+    .flatMap(({ steps, level }) =>
+      steps.flatMap(({ say }) => splitAtGlossaryWords(say.text, 3, level)),
+    )
+    .map(({ entry }) => entry?.word)
+  expect(marked).toContain('commitIndex')
+  expect(marked.filter((word) => word === 'server' || word === 'term')).toHaveLength(0)
 })

@@ -87,11 +87,21 @@ const anyWord = new RegExp(
   'giu',
 )
 
-/** Splits a text at the first use of each of its `limit` most advanced glossary words. */
-export function splitAtGlossaryWords(text: string, limit = Infinity): readonly TextPart[] {
+/** These are in nearly every sentence, so only lessons for beginners mark them. */
+const basicWords = new Set(
+  'server client command log entry index leader follower cluster term candidate'.split(' '),
+)
+
+/** Splits a text of a lesson of this `level` at the first use of each of its `limit` most advanced glossary words. */
+export function splitAtGlossaryWords(
+  text: string,
+  limit: number,
+  level: number,
+): readonly TextPart[] {
   const found = [...text.matchAll(anyWord)]
   const marked = advancedFirst
     .flatMap((entry, i) => {
+      if (level > 1 && basicWords.has(entry.word)) return []
       const match = found.find((groups) => groups[i + 1] !== undefined)
       return match === undefined ? [] : [{ entry, start: match.index, word: match[0] }]
     })

@@ -8,8 +8,8 @@ import { Source } from './Source'
 const maxMarkedWords = 3
 
 /** A lesson's text, inline. Its most advanced glossary words show their meaning when pressed. */
-export function Sentence({ text }: { readonly text: string }) {
-  return splitAtGlossaryWords(text, maxMarkedWords).map((part) =>
+export function Sentence({ text, level = 1 }: { readonly text: string; readonly level?: number }) {
+  return splitAtGlossaryWords(text, maxMarkedWords, level).map((part) =>
     part.entry === null ? (
       part.text
     ) : (
