@@ -4,6 +4,7 @@ import { draw, randomFrom } from '../../lib/random'
 import type { ServerId } from '../../raft/index'
 import type { Predicate } from '../../world/predicate/predicate'
 import { parsePredicate } from '../../world/predicate/predicate-parse'
+import type { Request } from '../../world/request'
 import { parseScenario } from '../language/parse'
 import { nameOfCode } from '../language/pattern'
 import type { ScenarioError } from '../language/reading'
@@ -215,6 +216,11 @@ export function linesTo(
       ({ statement }) => statement?.type === 'fork' || statement?.type === 'skip',
     ) + 1
   return { unseen: lines.slice(0, first), played: lines.slice(first) }
+}
+
+/** Whether a request of a step's lines is an event that the learner sees. */
+export function movesPicture({ type }: Request): boolean {
+  return type !== 'setOptions' && type !== 'setRule' && type !== 'setDisk'
 }
 
 /**

@@ -44,6 +44,7 @@ type Draft =
   | { readonly type: 'request'; readonly statement: Read | Write }
   | { readonly type: 'question'; readonly lines: readonly Statement[] }
   | { readonly type: 'mark' }
+  | { readonly type: 'step'; readonly numbers: number }
   | { readonly type: 'add'; readonly as: 'voter' | 'learner' }
   | { readonly type: 'fork'; readonly which: number }
   | { readonly type: 'expect'; readonly expectations: readonly Expectation[] }
@@ -55,6 +56,7 @@ function anyDraft(servers: readonly ServerId[]): fc.Arbitrary<Draft> {
     fc.record({ type: fc.constant('request'), statement: anyRequest('?', servers) }),
     fc.record({ type: fc.constant('question'), lines: anyQuestion(servers) }),
     fc.record({ type: fc.constant('mark') }),
+    fc.record({ type: fc.constant('step'), numbers: fc.nat({ max: 2 }) }),
     fc.record({ type: fc.constant('add'), as: fc.constantFrom('voter', 'learner') }),
     fc.record({ type: fc.constant('fork'), which: fc.nat({ max: 20 }) }),
     fc.record({
@@ -87,6 +89,12 @@ function named(
       case 'request':
         requests = [...requests, name]
         return { ...draft.statement, name }
+      case 'step':
+        return [
+          { type: 'say', text: name, values: [] },
+          { type: 'step', name: `s-${i}`, was: [2 * i + 1, 2 * i + 2].slice(0, draft.numbers) },
+          { type: 'skip', text: name },
+        ]
       case 'mark':
         marks.push({ name, requests, servers })
         return { type: 'mark', name }

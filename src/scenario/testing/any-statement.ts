@@ -17,6 +17,7 @@ import {
   type WriteOperation,
 } from '../language/syntax'
 import type { OptionSetting } from '../language/options'
+import { picturePartNames } from '../lesson/picture-parts'
 import { anyOptionSetting } from './any-option'
 import { messageCodes, type Link, type Pattern } from '../language/pattern'
 import { anyClient, anyKey, anyLink, anyPair, anyPlainValue, anyValue } from './any-value'
@@ -82,6 +83,7 @@ export function anyPlainStatement(servers: readonly ServerId[]): fc.Arbitrary<St
         },
       ],
     })),
+    fc.record({ type: one(['show', 'hide'] as const), parts: some(picturePartNames) }),
     anyTarget(servers).map((at): Statement => ({ type: 'look', at })),
   ]
   const amongPeers: fc.Arbitrary<Statement>[] =

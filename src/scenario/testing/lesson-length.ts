@@ -1,7 +1,6 @@
 import type { Cluster } from '../../cluster/cluster'
 import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
-import type { Request } from '../../world/request'
-import { linesTo, type Lesson, type LessonStep } from '../lesson/lesson'
+import { linesTo, movesPicture, type Lesson, type LessonStep } from '../lesson/lesson'
 import { scenarioHeader } from '../run/first-world'
 import { startScenario } from '../run/run'
 
@@ -14,9 +13,6 @@ export interface StepLength {
   readonly seconds: number
 }
 
-/** Requests that move nothing in the picture. */
-const settings = new Set<Request['type']>(['setOptions', 'setRule', 'setDisk'])
-
 /**
  * Plays a lesson and estimates how long each step takes: 130 words a minute for its sentence and its skip text,
  * half a second for each played event, and 30 seconds for a question with its reasons.
@@ -25,7 +21,7 @@ export async function measureLesson(lesson: Lesson): Promise<readonly StepLength
   const cluster = openSimulatedCluster(scenarioHeader)
   let events = 0
   const request: Cluster['request'] = (asked) => {
-    if (!settings.has(asked.type)) events++
+    if (movesPicture(asked)) events++
     return cluster.request(asked)
   }
   const run = startScenario(lesson.scenario, { ...cluster, request })

@@ -22,8 +22,8 @@ interface Described {
   /** Its name in the menu and in the palette. An action without one has only a key. */
   readonly label?: string
   readonly key?: ActionKey
-  /** The step that its key goes to instead, while a lesson is shown. */
-  readonly inLesson?: 'next' | 'previous'
+  /** What its key does instead, while a lesson is shown. */
+  readonly inLesson?: 'next' | 'previous' | 'toggleMotion'
 }
 
 interface ActionKey {
@@ -253,6 +253,12 @@ export const actions = {
     isPossible: ({ isPresenting }) => isPresenting,
     inLesson: 'previous',
     run: ({ move }) => move('previous'),
+  },
+  toggleMotion: {
+    key: key('K', 'pause or replay the step of a lesson'),
+    isPossible: () => false,
+    inLesson: 'toggleMotion',
+    run: () => {},
   },
   learn: goes('Learn: all lessons', (view) => navigate(view, { page: 'lessons' })),
   sandbox: goes('Sandbox', (view) => navigate(view, { page: 'sandbox' })),

@@ -8,6 +8,7 @@ import { debugPart, useActionPage } from './use-action-page'
 export interface StepKeys {
   readonly next: () => void
   readonly previous: () => void
+  readonly toggleMotion?: () => void
 }
 
 /** Lets single keys act on the whole page, and Ctrl K open the palette. */

@@ -19,12 +19,14 @@ interface FramePanelProps {
   readonly content: SlideContent
   /** The pages of a small frame, besides the logs. */
   readonly pages: readonly Page[]
+  /** The state and effect of the play button, where they differ from the player's. */
+  readonly button?: { readonly isPlaying: boolean; readonly toggle: () => void } | undefined
   /** The buttons that lead on. */
   readonly children: ReactNode
 }
 
 /** A slide that obeys the page around the frame. */
-export function FramePanel({ options, player, content, pages, children }: FramePanelProps) {
+export function FramePanel({ options, player, content, pages, button, children }: FramePanelProps) {
   const stayPaused = useRest(player)
   const pause = () => {
     stayPaused()
@@ -46,7 +48,11 @@ export function FramePanel({ options, player, content, pages, children }: FrameP
     return wanted === 'both' && fitsBoth ? 'both' : 'ring'
   }
   const verdict = <div className={styles.verdict}>{content.still == null && <SafetyVerdict />}</div>
-  const playLabel = player.isPlaying ? 'Pause' : 'Play'
+  const { isPlaying, toggle } = button ?? {
+    isPlaying: player.isPlaying,
+    toggle: () => (player.isPlaying ? player.pause() : player.play()),
+  }
+  const playLabel = isPlaying ? 'Pause' : 'Play'
   return (
     <Slide {...content} size="frame" view={view()} page={shown} bar={verdict}>
       {options.hasControls ? (
@@ -63,9 +69,10 @@ export function FramePanel({ options, player, content, pages, children }: FrameP
               className={`btn ${styles.play}`}
               aria-label={playLabel}
               title={playLabel}
-              onClick={() => (player.isPlaying ? player.pause() : player.play())}
+              data-pauses={button !== undefined}
+              onClick={toggle}
             >
-              <Icon name={player.isPlaying ? 'pause' : 'play'} />
+              <Icon name={isPlaying ? 'pause' : 'play'} />
             </button>
           )}
           <a className={styles.open} href="./" target="_blank" rel="noopener" onClick={leave}>

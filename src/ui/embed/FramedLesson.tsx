@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react'
 import { findStep, type Lesson } from '../../scenario/lesson/lesson'
 import { PuzzleButtons } from '../learn/Puzzle'
 import { StepButtons } from '../learn/StepButtons'
+import { isMoving } from '../learn/lesson-player'
 import { usePosition } from '../learn/position'
 import { useLessonSlide } from '../learn/use-lesson-slide'
 import { usePlayer, usePlayerState } from '../learn/use-player'
@@ -20,7 +21,7 @@ interface FramedLessonProps {
 export function FramedLesson({ name, lesson, options }: FramedLessonProps) {
   const position = usePosition(name, lesson)
   const player = usePlayer(lesson, position)
-  const { step: wanted, index, text, phase, isAsking } = usePlayerState(player)
+  const { step: wanted, index, text, phase, isAsking, isPaused, hasMotion } = usePlayerState(player)
   const { content, puzzle } = useLessonSlide(player)
   const steps = lesson.steps.length
   const step = text === '' ? Math.min(wanted, steps) : index + 1
@@ -36,18 +37,32 @@ export function FramedLesson({ name, lesson, options }: FramedLessonProps) {
     goTo: (to) => player.goTo(to),
     next: () => player.goTo(position.getState().step + 1),
     previous: () => player.previous(),
-    play: () => setAuto(true),
-    pause: () => setAuto(false),
+    play() {
+      setAuto(true)
+      player.setPaused(false)
+    },
+    pause() {
+      setAuto(false)
+      // A page that sends `goTo` and then `pause` expects to see that step's picture.
+      if (isAuto) player.setPaused(true)
+    },
   }
+  // During a step that the reader has asked for, the button is for that step alone.
+  const isOwnStep = !isAuto && hasMotion && isMoving({ phase })
+  const button = isOwnStep
+    ? { isPlaying: !isPaused, toggle: () => player.toggleMotion() }
+    : isAuto
+      ? { isPlaying: frame.isPlaying || isMoving({ phase }), toggle: () => frame.pause() }
+      : undefined
   useEffect(() => {
     if (!isWaiting) return
     const timer = setTimeout(() => setAuto(player.next()), timeToRead(text))
     return () => clearTimeout(timer)
   }, [isWaiting, index, text, player])
-  const common = { options, player: frame, content }
+  const common = { options, player: frame, content, button }
   return puzzle === null ? (
     <FramePanel {...common} pages={content.task == null ? ['Picture'] : ['Picture', 'Question']}>
-      <StepButtons player={player} onNext={() => player.next() || player.reveal()} />
+      <StepButtons player={player} hasOwnPause onNext={() => player.next() || player.reveal()} />
     </FramePanel>
   ) : (
     <FramePanel {...common} pages={['Goal', 'Moves']}>

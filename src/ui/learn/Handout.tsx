@@ -4,9 +4,8 @@ import { SlidePicture } from '../present/SlidePicture'
 import { specOf } from '../present/picture-spec'
 import { showAside } from '../present/still'
 import styles from './Handout.module.css'
-import { isRewind } from './lesson-run'
+import { Interlude } from './Interlude'
 import { rehearse, type RehearsedStep } from './rehearsal'
-import { rewindWords } from './use-lesson-slide'
 
 /** Prints a lesson: a picture for each step, its sentences and its question, and the answers at the end. */
 export async function printLesson(lesson: Lesson): Promise<void> {
@@ -39,7 +38,7 @@ function Handout({ lesson, stills }: HandoutProps) {
               <SlidePicture spec={specOf(lesson, i)} />
             </StoresContext>
             <p>
-              {isRewind(lesson, i) && <b>{rewindWords}. </b>}
+              <Interlude lesson={lesson} index={i} />
               {text}
             </p>
             {i === 0 && lesson.goal !== null && (

@@ -70,6 +70,7 @@ function PlayedLesson({ name, lesson }: { readonly name: string; readonly lesson
     text: <EndingText player={player} isBusy={phase !== 'ready'} onEnter={next} />,
     task: chapterSummary(name),
   }
+  const toggleMotion = () => player.toggleMotion()
   const skipLabel = practiceOf(name) === null ? 'Just show me' : 'Show me'
   return (
     <SlidePage
@@ -83,7 +84,7 @@ function PlayedLesson({ name, lesson }: { readonly name: string; readonly lesson
           <TeachMenu name={name} lesson={lesson} />
         </>
       }
-      keys={{ next, previous: puzzle?.undo ?? (() => player.previous()) }}
+      keys={{ next, previous: puzzle?.undo ?? (() => player.previous()), toggleMotion }}
     >
       {step === ending ? (
         <EndingButtons player={player} label={lessonAfter(name)?.label} onNext={next} />

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 
+import { Icon } from '../parts/Icon'
 import { isMoving, type LessonPlayer } from './lesson-player'
 import { usePlayerState } from './use-player'
 
@@ -10,10 +11,12 @@ interface StepButtonsProps {
   readonly skipLabel?: string
   /** The label of Next at the last step, if it leads anywhere. */
   readonly lastLabel?: string
+  /** Whether another button pauses, so that the motion's button only replays. */
+  readonly hasOwnPause?: boolean
   readonly children?: ReactNode
 }
 
-/** Back, Next, and the number of the step. */
+/** Back, Next, pause or replay, and the number of the step. */
 export function StepButtons(props: StepButtonsProps) {
   const { player, onNext, skipLabel = 'Just show me', lastLabel } = props
   const { index, phase, problem, isAsking } = usePlayerState(player)
@@ -43,6 +46,7 @@ export function StepButtons(props: StepButtonsProps) {
       >
         {label() ?? 'Next'}
       </button>
+      <MotionButton player={player} onlyReplays={props.hasOwnPause === true} />
       {props.children}
       <span>
         {goal === null
@@ -50,5 +54,33 @@ export function StepButtons(props: StepButtonsProps) {
           : `Solution, ${index} of ${steps.length - 1}`}
       </span>
     </>
+  )
+}
+
+const motionLabels = { pause: 'Pause', play: 'Continue', replay: 'Replay' } as const
+
+/** Pauses a step while it moves, and replays it afterwards. */
+function MotionButton({
+  player,
+  onlyReplays,
+}: {
+  readonly player: LessonPlayer
+  readonly onlyReplays: boolean
+}) {
+  const { phase, hasMotion, isPaused } = usePlayerState(player)
+  const action =
+    onlyReplays || !hasMotion || !isMoving({ phase }) ? 'replay' : isPaused ? 'play' : 'pause'
+  const label = motionLabels[action]
+  return (
+    <button
+      type="button"
+      className="btn"
+      aria-label={label}
+      title={onlyReplays ? label : `${label} (K)`}
+      disabled={!hasMotion}
+      onClick={() => (onlyReplays ? player.replay() : player.toggleMotion())}
+    >
+      <Icon name={action} />
+    </button>
   )
 }

@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { createStore } from 'zustand/vanilla'
 
 import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
@@ -44,7 +44,8 @@ function play(position: Partial<LessonPosition> = {}, lesson = text) {
   player.attach(cluster)
   const until = (screen: string) =>
     expect.poll(() => screens.at(-1), { interval: 1 }).toContain(screen)
-  return { player, screens, until }
+  const events = () => clusterStore.getState().world?.count
+  return { player, screens, until, events }
 }
 
 it('loses no Next that comes before the servers have started', async () => {
@@ -72,7 +73,7 @@ it('announces a rewind, then shows the state that it goes back to', async () => 
   await until('ready 111')
   player.next()
   await until('ready 010')
-  expect(screens.slice(-3, -1)).toEqual(['rewinding 111 S2 is first.', 'moving 000 S2 is first.'])
+  expect(screens.slice(-3, -1)).toEqual(['covered 111 S2 is first.', 'moving 000 S2 is first.'])
 })
 
 it('counts a right answer, but not a wrong or a revealed one', async () => {
@@ -100,4 +101,83 @@ it('names the line of an expectation that fails, and can go back from it', async
   await until('Line 6 of the lesson')
   player.previous()
   await until('ready 100 S1 is in term 1.')
+})
+
+const skipping = text.replace('settle', 'deliver RV\nskip "Both vote."\nsettle')
+
+it('runs skipped lines behind a banner, also the second time', async () => {
+  const { player, screens, until } = play({ step: 2 }, skipping)
+  const banners = new Set<string | null>()
+  player.playback.subscribe(({ banner }) => banners.add(banner))
+  for (let round = 0; round < 2; round++) {
+    await until('ready 100')
+    player.next()
+    await until('ready 111')
+    expect(screens.slice(-3, -1)).toEqual(['covered 100 S1 leads.', 'moving 111 S1 leads.'])
+    player.previous()
+  }
+  expect([...banners]).toEqual([null, 'Skipped: Both vote.'])
+})
+
+describe('in real time', () => {
+  beforeEach(() => {
+    vi.stubGlobal('matchMedia', () => ({ matches: false }))
+    vi.useFakeTimers()
+  })
+  afterEach(() => void vi.useRealTimers())
+  const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms)
+
+  it.each([100, 1500, 2300])('nothing happens in a pause that begins after %d ms', async (ms) => {
+    const { player, screens, events } = play({ step: 2 }, skipping)
+    await pass(100)
+    player.next()
+    await pass(ms)
+    player.toggleMotion()
+    const paused = [events(), screens.at(-1)]
+    await pass(60_000)
+    expect([events(), screens.at(-1)]).toEqual(paused)
+    expect(player.playback.getState().isPaused).toBe(true)
+    player.toggleMotion()
+    await pass(60_000)
+    expect(screens.at(-1)).toBe('ready 111 S1 leads.')
+  })
+
+  it('goes on from a pause to another step', async () => {
+    const { player, screens } = play({ step: 2 })
+    await pass(100)
+    player.next()
+    await pass(100)
+    player.setPaused(true)
+    player.previous()
+    await pass(100)
+    expect(screens.at(-1)).toBe('ready 100 S1 is in term 1.')
+    expect(player.playback.getState().isPaused).toBe(false)
+  })
+
+  it('replays a step that a link has opened, also with reduced motion, and keeps its answer', async () => {
+    vi.stubGlobal('matchMedia', () => ({ matches: true }))
+    const { player, screens, events } = play({ step: 3 })
+    await pass(100)
+    const end = events() ?? 0
+    player.reveal()
+    player.toggleMotion()
+    await pass(100)
+    expect(player.playback.getState()).toMatchObject({ phase: 'moving', still: null })
+    expect(events()).toBeLessThan(end)
+    await pass(60_000)
+    expect([screens.at(-1), events()]).toEqual(['ready 111 S1 leads.', end])
+    expect(player.openQuestion()).toBeNull()
+  })
+
+  it('does not wait in a step without events', async () => {
+    const { player } = play({}, 'cluster S1\nsay "A."\nopt prevote=true\nsay "B."')
+    await pass(100)
+    player.next()
+    await pass(100)
+    expect(player.playback.getState()).toMatchObject({
+      text: 'B.',
+      phase: 'ready',
+      hasMotion: false,
+    })
+  })
 })

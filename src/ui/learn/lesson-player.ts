@@ -6,8 +6,8 @@ import type { Answer, Lesson, Question } from '../../scenario/lesson/lesson'
 import { ending } from '../../store/route'
 import type { Stores } from '../parts/stores'
 import { problemText } from '../parts/use-request'
-import { isRewind, startLessonRun, type LessonRun, type Pacer } from './lesson-run'
-import { rest, restBefore, restMs } from './pace'
+import { bannerOf, startLessonRun, type LessonRun, type Pacer } from './lesson-run'
+import { MotionClock, bannerMs, restBefore, restMs } from './pace'
 import type { PositionStore } from './position'
 import { rehearse } from './rehearsal'
 
@@ -16,8 +16,12 @@ export interface Playback {
   /** The step that `text` belongs to, counted from 0. */
   readonly index: number
   readonly text: string
-  /** loading: the servers catch up with the step, unseen. */
-  readonly phase: 'loading' | 'rewinding' | 'moving' | 'ready'
+  /** loading: the servers catch up with the step, unseen. covered: they rewind or skip, behind `banner`. */
+  readonly phase: 'loading' | 'covered' | 'moving' | 'ready'
+  readonly banner: string | null
+  /** Whether the step has anything to play, and whether that is paused. */
+  readonly hasMotion: boolean
+  readonly isPaused: boolean
   /** A rehearsed picture that is shown while the servers are elsewhere. */
   readonly still: Stores | null
   /** The answer whose reason is shown. */
@@ -33,8 +37,8 @@ export class LessonPlayer {
   private readonly rehearsed: ReturnType<typeof rehearse>
   /** Null while the player is not attached. */
   private live: { readonly cluster: Debugger; readonly run: LessonRun } | null = null
-  /** Identifies the latest call of `show`. Aborting it skips the rests. */
-  private latest = new AbortController()
+  /** The clock of the latest call of `show`. Those of earlier calls are hurried. */
+  private clock: MotionClock | null = null
 
   constructor(lesson: Lesson, position: PositionStore) {
     this.lesson = lesson
@@ -57,7 +61,7 @@ export class LessonPlayer {
       unsubscribe()
       run.close()
       this.live = null
-      this.supersede()
+      this.supersede(null)
     }
   }
 
@@ -79,6 +83,26 @@ export class LessonPlayer {
 
   previous(): void {
     this.goTo(this.index() + (this.position.getState().step === ending ? 1 : 0))
+  }
+
+  /** Does nothing unless the picture moves. Any other step, and a replay, end the pause. */
+  setPaused(isPaused: boolean): void {
+    if (!isMoving(this.playback.getState())) return
+    this.clock?.setPaused(isPaused)
+    this.playback.setState({ isPaused })
+  }
+
+  /** Plays the motion of the step from its beginning. */
+  replay(): void {
+    const { hasMotion, index } = this.playback.getState()
+    if (hasMotion && index === this.index()) void this.show(true)
+  }
+
+  /** Pauses, goes on after a pause, or replays a motion that has ended. */
+  toggleMotion(): void {
+    const playback = this.playback.getState()
+    if (isMoving(playback)) this.setPaused(!playback.isPaused)
+    else this.replay()
   }
 
   answer(chosen: Answer): void {
@@ -119,79 +143,94 @@ export class LessonPlayer {
     return Math.min(this.position.getState().step, this.lesson.steps.length) - 1
   }
 
-  private supersede(): AbortSignal {
-    this.latest.abort()
-    this.latest = new AbortController()
-    return this.latest.signal
+  private supersede(clock: MotionClock | null): void {
+    this.clock?.hurry()
+    this.clock = clock
   }
 
   /** Shows the sentences of the position at once, then brings the servers there. */
-  private async show(): Promise<void> {
-    const signal = this.supersede()
+  private async show(isReplay = false): Promise<void> {
+    const clock = new MotionClock(isReplay)
+    this.supersede(clock)
     const index = this.index()
+    const isLatest = () => this.clock === clock
     const set = (change: Partial<Playback>) => {
-      if (!signal.aborted) this.playback.setState(change)
+      if (isLatest()) this.playback.setState(change)
     }
     try {
-      const start = await this.startOf(index)
+      const start = await this.startOf(index, isReplay)
+      // A pause may have come meanwhile, for the motion before.
+      clock.setPaused(false)
       set(start)
       if (this.live === null) return
       const { cluster, run } = this.live
-      const rewound = rest(start.phase === 'rewinding' ? restMs.rewind : 0, signal)
-      let requests = 0
+      const uncovered = clock.rest(start.banner === null ? 0 : bannerMs(start.banner))
+      let events = 0
       const pacer: Pacer = {
         async begin() {
-          await rewound
-          set({ phase: 'moving', still: null })
-          await rest(restMs.sentence, signal)
+          await uncovered
+          set({ phase: 'moving', banner: null, still: null })
         },
-        before: (request) => restBefore(request, requests++, signal),
+        async before(request) {
+          if (events === 0) await clock.rest(restMs.sentence)
+          await restBefore(request, events++, clock)
+        },
       }
       await lessonQueue(cluster).run(async () => {
         // The page's cluster may still be opening.
         if (run.picture(0) === null) await cluster.caughtUp()
-        if (signal.aborted) return
+        if (!isLatest()) return
         const text = await run.show(index, isMoving(start) ? pacer : undefined)
         for (const move of this.position.getState().moves)
-          if (!signal.aborted) await cluster.request(move)
-        set({ text, phase: 'ready', still: null })
+          if (isLatest()) await cluster.request(move)
+        // The last event has happened, so there is nothing left to pause.
+        clock.setPaused(false)
+        set({ ...atRest, text, still: null })
       })
     } catch (error) {
-      set({ index, phase: 'ready', problem: problemText(error) })
+      set({ ...atRest, index, problem: problemText(error) })
     }
   }
 
-  /** What is shown of a step before the servers move. Only the step after the shown one has a motion. */
-  private async startOf(index: number): Promise<Playback> {
-    const { text, stores } = await this.rehearsed(index)
+  /** What is shown of a step before the servers move. Only the step after the shown one, and a replay, are played. */
+  private async startOf(index: number, isReplay: boolean): Promise<Playback> {
+    const { text, stores, hasMotion } = await this.rehearsed(index)
     const before = this.playback.getState()
     const isSolved = this.position.getState().solved.includes(index + 1)
     const { answers = [] } = this.lesson.steps[index]?.question ?? {}
-    const chosen = answers.find(({ isRight }) => isRight && isSolved) ?? null
-    const start = { index, text, chosen, problem: null }
+    const chosen = isReplay
+      ? before.chosen
+      : (answers.find(({ isRight }) => isRight && isSolved) ?? null)
+    const start = { ...atRest, index, text, chosen, hasMotion, problem: null }
     const isReady = before.phase === 'ready'
-    if (before.text === '' || index !== before.index + 1) {
+    if (!isReplay && (before.text === '' || index !== before.index + 1)) {
       const isRecorded = isReady && this.live?.run.picture(index) != null
       return { ...start, phase: 'loading', still: isRecorded ? null : stores }
     }
     const { stores: still } = await this.rehearsed(index - 1)
-    return isRewind(this.lesson, index)
-      ? { ...start, phase: 'rewinding', still }
-      : { ...start, phase: 'moving', still: isReady ? null : still }
+    const banner = bannerOf(this.lesson, index)
+    return banner === null
+      ? { ...start, phase: 'moving', still: isReady && !isReplay ? null : still }
+      : { ...start, phase: 'covered', banner, still }
   }
 }
+
+const atRest = { phase: 'ready', banner: null, isPaused: false } as const
 
 const nothingShown: Playback = {
   index: 0,
   text: '',
   phase: 'loading',
+  banner: null,
+  hasMotion: false,
+  isPaused: false,
   still: null,
   chosen: null,
   problem: null,
 }
 
 export function isMoving({ phase }: Pick<Playback, 'phase'>): boolean {
-  return phase === 'moving' || phase === 'rewinding'
+  return phase === 'moving' || phase === 'covered'
 }
 
 const queues = new WeakMap<Debugger, TaskQueue>()

@@ -1,7 +1,7 @@
 import { RequestError, type Cluster } from '../../cluster/cluster'
 import type { Debugger } from '../../debug/debugger'
 import type { ScenarioLine } from '../../scenario/language/syntax'
-import { linesTo, type Lesson } from '../../scenario/lesson/lesson'
+import { linesTo, movesPicture, type Lesson } from '../../scenario/lesson/lesson'
 import { startScenario, type RunningScenario } from '../../scenario/run/run'
 import type { Request } from '../../world/request'
 import type { World } from '../../world/world'
@@ -21,7 +21,7 @@ export interface LessonRun {
 
 /** Slows the motion of a step down. */
 export interface Pacer {
-  /** Awaited when the cluster shows the state that the motion starts from: after the step's last `fork`. */
+  /** Awaited when the cluster shows the state that the motion starts from: after the step's last `fork` or `skip`. */
   begin(): Promise<void>
   before(request: Request): Promise<void>
 }
@@ -73,6 +73,13 @@ export function startLessonRun(lesson: Lesson, cluster: Debugger): LessonRun {
 /** Whether the way to a step goes back in time, to try another ending. */
 export function isRewind({ steps }: Lesson, step: number): boolean {
   return steps[step - 1]?.lines.some(isFork) === true
+}
+
+/** The words that cover the picture while the way to a step is taken unseen; null if all of it is played. */
+export function bannerOf(lesson: Lesson, step: number): string | null {
+  const skip = lesson.steps[step]?.skip ?? null
+  if (!isRewind(lesson, step)) return skip && `Skipped: ${skip}`
+  return `↺ Back in time${skip === null ? ', for another ending' : `. ${skip}`}`
 }
 
 function isFork({ statement }: ScenarioLine): boolean {
@@ -127,6 +134,7 @@ async function playNext(run: Run, pacer: Pacer | undefined): Promise<Picture> {
 
 /** Shows the motion of a step again, from its recording. */
 async function replay(run: Run, { keyframes }: Picture, pacer: Pacer): Promise<void> {
+  if (keyframes.length === 0) await pacer.begin()
   for (const [i, { event, branch, request }] of keyframes.entries()) {
     await run.cluster.goTo(event, branch)
     if (i === 0) await pacer.begin()
@@ -140,8 +148,9 @@ function pacedCluster(run: Run): Cluster {
   return {
     ...cluster,
     async request(request) {
-      run.motion?.keyframes.push({ ...present(cluster), request })
-      await run.motion?.pacer?.before(request)
+      const motion = movesPicture(request) ? run.motion : null
+      motion?.keyframes.push({ ...present(cluster), request })
+      await motion?.pacer?.before(request)
       throwIfClosed(run)
       await showPresent(cluster)
       return cluster.request(request)

@@ -10,6 +10,8 @@ import { selectionOf } from './targets'
 export interface RehearsedStep {
   readonly text: string
   readonly stores: Stores
+  /** Whether any event is played on the way to it. */
+  readonly hasMotion: boolean
 }
 
 /**
@@ -26,7 +28,12 @@ export function rehearse(lesson: Lesson): (step: number) => Promise<RehearsedSte
     const text = await run.show(step)
     const { question = null, look = null } = lesson.steps[step] ?? {}
     const { world } = stores.clusterStore.getState()
-    return { text, stores: stillOf(stores, selectionOf(question === null ? look : null, world)) }
+    const hasMotion = (run.picture(step)?.keyframes.length ?? 0) > 0
+    return {
+      text,
+      hasMotion,
+      stores: stillOf(stores, selectionOf(question === null ? look : null, world)),
+    }
   }
   return stepAt
 }

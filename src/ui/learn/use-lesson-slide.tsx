@@ -14,11 +14,11 @@ import type { SlideContent } from '../present/Slide'
 import { viewOf } from '../present/SlidePicture'
 import { specOf } from '../present/picture-spec'
 import { Board } from './Board'
+import { Interlude } from './Interlude'
 import styles from './Lesson.module.css'
 import { GoalStatus, usePuzzle, type PuzzleState } from './Puzzle'
 import { Question } from './Question'
 import type { LessonPlayer } from './lesson-player'
-import { isRewind } from './lesson-run'
 import { usePlayerState } from './use-player'
 
 const SlideFate = lazy(async () => ({ default: (await import('../fate/SlideFate')).SlideFate }))
@@ -29,13 +29,11 @@ interface LessonSlide {
   readonly puzzle: PuzzleState | null
 }
 
-export const rewindWords = 'Back in time'
-
 /** The slide of a lesson's step, wherever it is shown. With `onEnter`, each new sentence takes the focus. */
 export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): LessonSlide {
   const stores = useStores()
   const { lesson } = player
-  const { index, text, phase, still, problem, isAsking } = usePlayerState(player)
+  const { index, text, phase, banner, still, problem, isAsking } = usePlayerState(player)
   const puzzle = usePuzzle(player)
   const question = text === '' ? null : (lesson.steps[index]?.question ?? null)
   const hasWrites = useMemo(
@@ -48,7 +46,7 @@ export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): Less
   const words = (
     <>
       <StepText text={text} isBusy={phase !== 'ready'} isSmall={puzzle !== null} onEnter={onEnter}>
-        {isRewind(lesson, index) && <b className={styles.rewind}>{rewindWords}. </b>}
+        <Interlude lesson={lesson} index={index} />
         {puzzle === null ? <Sentence text={text} /> : text}
       </StepText>
       {puzzle !== null && <GoalStatus puzzle={puzzle} />}
@@ -69,7 +67,7 @@ export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): Less
     // The chart would give an answer away.
     futures: still == null && !isAsking && futuresOf(lesson),
     still,
-    banner: phase === 'rewinding' ? `↺ ${rewindWords}, for another ending` : null,
+    banner,
     progress: puzzle === null ? (index + 1) / lesson.steps.length : 0,
   }
   return { content, puzzle }

@@ -1,6 +1,7 @@
 const paths = {
   play: <path d="M5 3.2v9.6L12.8 8z" fill="currentColor" />,
   pause: <path d="M5.5 3.5v9M10.5 3.5v9" strokeWidth="2.5" />,
+  replay: <path d="M3 8.5a5 5 0 1 0 1.6-3.7L2.8 6.4M2.6 3v3.6h3.6" />,
   slower: <path d="M3.5 8h9" />,
   faster: <path d="M3.5 8h9M8 3.5v9" />,
   help: <path d="M5.6 6a2.4 2.4 0 1 1 3.3 2.2c-.6.3-.9.7-.9 1.4M8 12.4v.1" />,

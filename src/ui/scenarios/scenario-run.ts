@@ -22,7 +22,7 @@ export function runScenarioHere(
       const next = scenarioRunStore.getState().run?.next
       const statement = scenario.parsed.lines.find(({ number }) => number === next)?.statement
       if (how === 'step' && statement?.type === 'timeout')
-        await Promise.all(statement.servers.map(runOutTimer))
+        await Promise.all(statement.servers.map((server) => runOutTimer(server)))
     },
     told: (state) => scenarioRunStore.setState({ run: state, branch: cluster.state().live }),
     onError: (error) => scenarioRunStore.setState({ run: null, problem: problemText(error) }),
