@@ -3,6 +3,7 @@ import { expect, test } from './pages/test'
 
 const election = lessonFile('first-leader')
 const figure8 = lessonFile('figure-8')
+const tempting = figure8.position('tempting-rule')
 const firstChapter = ['one-server', 'copies', 'one-order', 'majority'].map(lessonFile)
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -152,7 +153,7 @@ test('Inspect shows the events and the timeline beside the lesson', async ({
   view,
 }) => {
   await raft.visit('./?speed=0#/learn/figure-8/4')
-  await learn.expectStep(figure8.say(4))
+  await learn.expectStep(figure8.say(tempting))
   await expect(view.playback).toBeHidden()
   await view.button('Inspect').click()
   await expect(view.playback).toBeVisible()
@@ -162,24 +163,24 @@ test('Inspect shows the events and the timeline beside the lesson', async ({
 })
 
 test('a lecture is given with a clicker, to its end', async ({ raft, learn, view }) => {
-  await raft.visit('./?speed=0#/learn/figure-8/3')
-  await learn.expectStep(figure8.say(3))
+  await raft.visit('./?speed=0#/learn/figure-8/on-a-majority')
+  await learn.expectStep(figure8.say(tempting - 1))
   await learn.teach('Present')
   await expect(learn.all).toBeHidden()
   await expect(view.text(figure8.title).first()).toBeVisible()
-  await expect(view.caption).toContainText(`3 of ${figure8.steps}`)
+  await expect(view.caption).toContainText(`${tempting - 1} of ${figure8.steps}`)
   await expect(view.server('S5')).toBeInViewport({ ratio: 1 })
   expect(await view.axe()).toEqual([])
 
-  await learn.press('PageDown', figure8.say(4))
-  await learn.press('.', figure8.say(4))
+  await learn.press('PageDown', figure8.say(tempting))
+  await learn.press('.', figure8.say(tempting))
   await expect(learn.reason).toContainText('Right.')
-  await learn.press('PageDown', figure8.say(5))
-  await learn.press('PageUp', figure8.say(4))
+  await learn.press('PageDown', figure8.say(tempting + 1))
+  await learn.press('PageUp', figure8.say(tempting))
   await raft.page.reload()
-  await learn.expectStep(figure8.say(4))
+  await learn.expectStep(figure8.say(tempting))
   await expect(learn.all).toBeHidden()
-  await learn.press('Escape', figure8.say(4))
+  await learn.press('Escape', figure8.say(tempting))
   await expect(learn.all).toBeVisible()
 })
 
@@ -188,14 +189,15 @@ test('a slide announces another ending, and names the rules that it breaks', asy
   learn,
   view,
 }) => {
-  await raft.visit('./?speed=0&present#/learn/figure-8/6')
-  await learn.expectStep(figure8.say(6))
+  const lesson = lessonFile('five-properties')
+  await raft.visit('./?speed=0&present#/learn/five-properties/state-machine-safety')
+  await learn.expectStep(lesson.say(lesson.steps - 1))
   await expect(view.text('Broken:')).toBeHidden()
-  await learn.press('PageDown', figure8.say(7))
+  await learn.pressUntil('PageDown', lesson.say(lesson.steps))
   await expect(learn.text).toContainText('Back in time')
-  await expect(view.text('Broken: Leader Completeness, State Machine Safety')).toBeInViewport()
+  await expect(view.text('Broken: Leader Completeness')).toBeInViewport()
   await learn.pressUntil('PageDown', 'The end.')
-  await learn.press('PageDown', lessonFile('majority-undone').say(1))
+  await learn.press('PageDown', lessonFile('safety-argument').say(1))
 })
 
 test('a puzzle is solved in the picture, over a reload, and remembered @journey', async ({
@@ -254,8 +256,8 @@ test('a lesson is printed with a picture for each step', async ({ raft, learn })
   await learn.expectStep(figure8.say(1))
   const { steps, text } = await learn.print()
   expect(steps).toBe(figure8.steps)
-  expect(text).toContain(figure8.say(4))
-  const choice = text.split('\n').find((line) => line.slice(1) === `) ${figure8.right(4)}`)
+  expect(text).toContain(figure8.say(tempting))
+  const choice = text.split('\n').find((line) => line.slice(1) === `) ${figure8.right(tempting)}`)
   expect(text).toContain(`4. ${choice}.`)
 })
 

@@ -43,10 +43,11 @@ test('a released recording of a stale read opens red, as a file and as a link', 
 test('a lesson is red at its stale read, and green a step before', async ({ raft, learn }) => {
   const verdict = new SafetyVerdict(raft.page)
   const lesson = lessonFile('minority-leader')
-  await raft.visit(`./?speed=0#/learn/minority-leader/${lesson.steps}`)
-  await learn.expectStep(lesson.say(lesson.steps))
+  const stale = lesson.position('stale-read')
+  await raft.visit('./?speed=0#/learn/minority-leader/stale-read')
+  await learn.expectStep(lesson.say(stale))
   await verdict.expect('a read was wrong')
-  await learn.press('ArrowLeft', lesson.say(lesson.steps - 1))
+  await learn.press('ArrowLeft', lesson.say(stale - 1))
   await verdict.expect('invariants hold')
 })
 

@@ -1,6 +1,6 @@
 import { readFileSync, readdirSync } from 'node:fs'
 
-import { answerWords, parseLesson } from '../../src/scenario/lesson/lesson'
+import { answerWords, findStep, parseLesson } from '../../src/scenario/lesson/lesson'
 
 /** The words of a lesson or puzzle, so that tests needn't quote them. Steps are counted from 1. */
 export interface LessonFile {
@@ -8,6 +8,8 @@ export interface LessonFile {
   readonly steps: number
   /** The steps that have a question. */
   readonly questions: readonly number[]
+  /** The number of the step with this name. */
+  position(step: string): number
   /** The longest part of a step's text that has no value such as `{S1.term}`. */
   say(step: number): string
   right(step: number): string
@@ -34,6 +36,11 @@ export function lessonFile(name: string): LessonFile {
     title,
     steps: steps.length,
     questions: steps.flatMap(({ question }, i) => (question === null ? [] : [i + 1])),
+    position(step) {
+      const position = findStep(lesson, step)
+      if (position === null) throw new Error(`${name} has no step ${step}.`)
+      return position
+    },
     say(step) {
       const parts = steps[step - 1]?.say.text.split(/\{.*?\}/)
       if (parts === undefined) throw new Error(`${name} has no step ${step}.`)

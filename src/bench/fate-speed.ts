@@ -6,10 +6,10 @@ import { table, type Report } from './report'
 
 const moments = 20
 
-/** Samples the futures of entry 2 of term 2 in one thread, taking the steps of the Figure 8 lesson in turn. */
+/** Samples the futures of entry 2 of term 2 in one thread, taking the steps of Figure 8 in turn. */
 export async function measureFate(lesson: string, cpuSeconds: () => number): Promise<Report> {
   const parsed = parseScenario(lesson)
-  if (parsed.type === 'bad') throw new Error('The Figure 8 lesson could not be read.')
+  if (parsed.type === 'bad') throw new Error('The scenario of Figure 8 could not be read.')
   const steps = await lessonMoments(parsed.scenario)
   const worlds = Array.from({ length: moments }, () => steps)
     .flat()

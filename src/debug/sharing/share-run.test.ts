@@ -45,7 +45,7 @@ describe('a link', () => {
   })
 
   it('to Figure 8, played by hand from its scenario, is still one', async () => {
-    const figure8 = await scenarioRun('src/scenario/lessons/08-figure-8.raft')
+    const figure8 = await scenarioRun('src/scenario/testing/stories/figure-8.raft')
     const link = await linkTo(figure8)
     expect(link.length).toBeLessThan(maxLinkLength)
     expect(await openLink(link)).toEqual(opened(figure8))

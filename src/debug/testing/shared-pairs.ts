@@ -18,7 +18,7 @@ import { drawnRun, sharedRun } from './shared-runs'
 /** A debugger with Figure 8 up to (d) as `run 1`, and up to (e) as `fork 1`. */
 export async function figure8(): Promise<Debugger> {
   const debug = openDebugger(openSimulatedCluster({ ...scenarioHeader, run: 'empty' }))
-  const parsed = parseScenario(readFileSync('src/scenario/lessons/08-figure-8.raft', 'utf8'))
+  const parsed = parseScenario(readFileSync('src/scenario/testing/stories/figure-8.raft', 'utf8'))
   if (parsed.type === 'bad') throw new Error(JSON.stringify(parsed.errors))
   await runScenario(parsed.scenario, debug)
   return debug

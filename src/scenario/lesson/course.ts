@@ -96,7 +96,9 @@ export const chapters: readonly Chapter[] = [
     title: 'What Raft guarantees',
     about: 'What can never happen, and what does that depend on?',
     isCore: true,
-    files: filesOf('five-properties possible-logs three-histories lost-vote same-term'),
+    files: filesOf(
+      'five-properties safety-argument possible-logs three-histories lost-vote same-term',
+    ),
     practice: 'logs',
     summary: [
       'Election Safety, Leader Append-Only, Log Matching, Leader Completeness and State Machine Safety hold at every moment, whatever the timing.',
@@ -109,7 +111,7 @@ export const chapters: readonly Chapter[] = [
     about: 'Clients that read and retry, servers that join, and logs that grow.',
     isCore: true,
     files: filesOf(
-      'minority-leader stale-leader sessions readindex members one-at-a-time snapshot',
+      'minority-leader stale-leader sessions readindex one-at-a-time remove-server snapshot',
     ),
     practice: 'mixed',
     summary: [
@@ -123,7 +125,7 @@ export const chapters: readonly Chapter[] = [
     ...optional,
     title: 'Raft in production',
     about: 'What real systems add for bad networks, clocks and disks.',
-    files: filesOf('pre-vote check-quorum transfer lease flow-control torn-write'),
+    files: filesOf('pre-vote check-quorum transfer lease members flow-control torn-write'),
   },
   {
     ...optional,

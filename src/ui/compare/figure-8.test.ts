@@ -21,7 +21,7 @@ interface Run {
 
 /** The runs of Figure 8: up to (d), then (e) from mark c, then the variant with the wrong rule from mark a. */
 async function runsOf(file: string): Promise<readonly Run[]> {
-  const parsed = parseScenario(readFileSync(`src/scenario/lessons/${file}`, 'utf8'))
+  const parsed = parseScenario(readFileSync(`src/scenario/testing/stories/${file}`, 'utf8'))
   if (parsed.type === 'bad') throw new Error(JSON.stringify(parsed.errors))
   const cluster = openSimulatedCluster(scenarioHeader)
   const runs: Run[] = []
@@ -68,7 +68,7 @@ describe('Figure 8, (d) and (e) from one mark', () => {
   let mark = 0
 
   beforeAll(async () => {
-    const [first, second] = await runsOf('08-figure-8.raft')
+    const [first, second] = await runsOf('figure-8.raft')
     if (first === undefined || second === undefined) throw new Error('two runs')
     mark = second.first.count
     d = first.steps

@@ -15,7 +15,7 @@ import { logOf } from '../../world/queries'
 import { answerWords } from './fate-words'
 import { chooseMoments, findDecision, isCompacted, trackEntry } from './moments'
 
-const figure8 = readFileSync('src/scenario/lessons/08-figure-8.raft', 'utf8')
+const figure8 = readFileSync('src/scenario/testing/stories/figure-8.raft', 'utf8')
 const until = (line: string) => figure8.slice(0, figure8.indexOf(line))
 const entry = { index: logIndex(2), term: term(2) }
 

@@ -196,7 +196,7 @@ describe('the scenario in the page', () => {
     const setter = Object.getOwnPropertyDescriptor(HTMLSelectElement.prototype, 'value')?.set
     setter?.call(select, 'figure-8')
     select.dispatchEvent(new Event('change', { bubbles: true }))
-    await patiently(() => expect(written()).toContain('Figure 8: an inherited entry'))
+    await patiently(() => expect(written()).toContain('Figure 8: when is a write done?'))
     press('Run')
     await until('Done: all expectations are met.')
   })
