@@ -68,12 +68,12 @@ test('a small frame has room for a question, and for a puzzle that the reader pl
   const article = new Article(page)
   const frame = (link: string) =>
     `<figure><iframe src="./?embed${link}" width="320" height="240"></iframe></figure>`
-  await article.openOwn(frame('#/learn/snapshot/1') + frame('#/learn/elect-s2'))
+  await article.openOwn(frame('#/learn/readindex/3') + frame('#/learn/elect-s2'))
   const lesson = article.figure(1)
-  await lesson.expectText('A log can’t grow for ever.')
+  await lesson.expectText('S2 wins term 2.')
   await lesson.expectNoScroll()
   await lesson.press('Question')
-  await lesson.press('Entries 1 to 5')
+  await lesson.press('It commits an entry of term 2')
   await lesson.expectText('Right.')
   await lesson.expectNoScroll()
   await lesson.press('Logs')
