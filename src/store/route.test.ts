@@ -29,6 +29,7 @@ it.each<[string, Page]>([
   ['#/learn/figure-8/4/', lessonPage('figure-8', 4)],
   ['#/learn/figure-8/end', lessonPage('figure-8', ending)],
   ['#/learn/figure-8/Who-could-vote', lessonPage('figure-8', 'who-could-vote')],
+  ['#/learn/all', { page: 'wholeCourse' }],
   ['#/learn/cap/3', lessonPage('minority-leader')],
   ['#/learn/practice-commit-5', lessonPage('practice-commit-5')],
   ['#/learn/workshop', workshopPage()],

@@ -10,7 +10,7 @@ export type Route = Page & { readonly isPresenting: boolean }
 
 export type Page =
   /** `tour` explains what follows the visitor's first crash. It has the address of `intro`. */
-  | { readonly page: 'intro' | 'tour' | 'sandbox' | 'lessons' }
+  | { readonly page: 'intro' | 'tour' | 'sandbox' | 'lessons' | 'wholeCourse' }
   /** `link` stays in the address while its run is shown. */
   | { readonly page: 'debug'; readonly tab: DebugTab; readonly link: string | null }
   | LessonPage
@@ -100,6 +100,7 @@ export function parseRoute(fragment: string): Page | null {
   if (workshop !== null) return workshopPage(workshop[1], workshop[2], fieldOf(fragment, 'code'))
   const figure2 = /^#\/learn\/figure-2(?:\/([\w-]+))?\/?$/u.exec(fragment)
   if (figure2 !== null) return { page: 'figure2', line: figure2[1] ?? null }
+  if (/^#\/learn\/all\/?$/u.test(fragment)) return { page: 'wholeCourse' }
   const trace = /^#\/trace\b(?:\/(\w+))?/u.exec(fragment)
   if (trace !== null) {
     const [file, mapping] = [fieldOf(fragment, 'file'), fieldOf(fragment, 'mapping')]
@@ -126,6 +127,8 @@ export function formatRoute(route: Page): string {
       return '#/sandbox'
     case 'lessons':
       return '#/learn'
+    case 'wholeCourse':
+      return '#/learn/all'
     case 'figure2':
       return `#/learn/figure-2${route.line === null ? '' : `/${route.line}`}`
     case 'debug':
@@ -218,6 +221,7 @@ const modes: Readonly<Record<Page['page'], Mode>> = {
   lesson: 'learn',
   edit: 'learn',
   figure2: 'learn',
+  wholeCourse: 'learn',
   workshop: 'learn',
   debug: 'debug',
   trace: 'debug',

@@ -1,30 +1,29 @@
-import { answerWords, type Lesson, type LessonStep } from '../../scenario/lesson/lesson'
-import { StoresContext } from '../parts/stores'
+import type { Lesson, Question } from '../../scenario/lesson/lesson'
+import { StoresContext, type Stores } from '../parts/stores'
 import { SlidePicture } from '../present/SlidePicture'
 import { specOf } from '../present/picture-spec'
 import { showAside } from '../present/still'
 import styles from './Handout.module.css'
 import { Interlude } from './Interlude'
+import { AnswerText, Reasons } from './QuestionReasons'
 import { rehearse, type RehearsedStep } from './rehearsal'
 
-/** Prints a lesson: a picture for each step, its sentences and its question, and the answers at the end. */
+/** Prints a lesson: a picture for each step, its sentences and its question, and all reasons at the end. */
 export async function printLesson(lesson: Lesson): Promise<void> {
   const rehearsed = rehearse(lesson)
-  const stills = await Promise.all(
-    lesson.steps.map(async (step, i) => ({ ...(await rehearsed(i)), step })),
-  )
-  const handout = <Handout lesson={lesson} stills={stills} />
-  const { remove } = await showAside(styles.handout, handout)
+  const stills = await Promise.all(lesson.steps.map((_, i) => rehearsed(i)))
+  const { remove } = await showAside(styles.handout, <Handout lesson={lesson} stills={stills} />)
   addEventListener('afterprint', remove, { once: true })
   print()
 }
 
-interface HandoutProps {
+function Handout({
+  lesson,
+  stills,
+}: {
   readonly lesson: Lesson
-  readonly stills: readonly Still[]
-}
-
-function Handout({ lesson, stills }: HandoutProps) {
+  readonly stills: readonly RehearsedStep[]
+}) {
   return (
     <>
       <h1>{lesson.title}</h1>
@@ -32,64 +31,92 @@ function Handout({ lesson, stills }: HandoutProps) {
         {lesson.about} {lesson.source !== '' && `(${lesson.source})`}
       </p>
       <ol>
-        {stills.map(({ text, step: { question }, stores }, i) => (
-          <li key={i} data-asks={question !== null || (i === 0 && lesson.goal !== null)}>
-            <StoresContext value={stores}>
-              <SlidePicture spec={specOf(lesson, i)} />
-            </StoresContext>
-            <p>
-              <Interlude lesson={lesson} index={i} />
-              {text}
-            </p>
-            {i === 0 && lesson.goal !== null && (
-              <p>
-                <b>Your goal: {lesson.goal.text}</b>
-              </p>
-            )}
-            {question !== null && (
-              <div className={styles.question}>
-                <b>{question.text}</b>
-                {question.answers.map((answer, nth) => (
-                  <p key={nth}>
-                    {letterOf(nth)}) {answerWords(answer)}
-                  </p>
-                ))}
-              </div>
-            )}
+        {stills.map(({ text, stores }, i) => (
+          <li
+            key={i}
+            data-asks={lesson.steps[i]?.question != null || (i === 0 && lesson.goal !== null)}
+          >
+            <StepPicture lesson={lesson} index={i} stores={stores} />
+            <div className={styles.step}>
+              <b>{i + 1}.</b>
+              <StepWords lesson={lesson} index={i} text={text} />
+            </div>
           </li>
         ))}
       </ol>
-      <Answers stills={stills} />
+      {lesson.steps.some(({ question }) => question !== null) && (
+        <section>
+          <h2>Answers</h2>
+          {lesson.steps.map(
+            ({ question }, i) =>
+              question && <AnswerKey key={i} number={i + 1} question={question} />,
+          )}
+        </section>
+      )}
     </>
   )
 }
 
-function Answers({ stills }: { readonly stills: readonly Still[] }) {
-  const answers = stills.flatMap(({ step: { question } }, i) => {
-    const right = question?.answers.find(({ isRight }) => isRight)
-    if (question === null || right === undefined) return []
-    return [{ number: i + 1, letter: letterOf(question.answers.indexOf(right)), right }]
-  })
-  if (answers.length === 0) return null
+interface StepProps {
+  readonly lesson: Lesson
+  /** Counted from 0. */
+  readonly index: number
+}
+
+/** The picture of a rehearsed step, with the parts that the step shows. */
+export function StepPicture({ lesson, index, stores }: StepProps & { readonly stores: Stores }) {
   return (
-    <section>
-      <h2>Answers</h2>
-      {answers.map(({ number, letter, right }) => (
-        <p key={number}>
-          {number}.{' '}
-          <b>
-            {letter}) {answerWords(right)}.
-          </b>{' '}
-          {right.why}
-        </p>
-      ))}
-    </section>
+    <StoresContext value={stores}>
+      <SlidePicture spec={specOf(lesson, index)} />
+    </StoresContext>
   )
 }
 
-/** A step with its sentences and everything that draws its picture. */
-interface Still extends RehearsedStep {
-  readonly step: LessonStep
+/** All that a step says and asks. With `isAnswered`, the reasons take the place of the choices. */
+export function StepWords({
+  lesson,
+  index,
+  text,
+  isAnswered = false,
+}: StepProps & { readonly text: string; readonly isAnswered?: boolean }) {
+  const question = lesson.steps[index]?.question ?? null
+  return (
+    <div className={styles.words}>
+      <p>
+        <Interlude lesson={lesson} index={index} />
+        {text}
+      </p>
+      {index === 0 && lesson.goal !== null && <b>Your goal: {lesson.goal.text}</b>}
+      {question !== null && (
+        <b>
+          {question.text} {question.isBuilt && !isAnswered && 'Mark all that apply.'}
+        </b>
+      )}
+      {question !== null && isAnswered && <Reasons answers={question.answers} />}
+      {!isAnswered &&
+        question?.answers.map((answer, nth) => (
+          <p key={nth} className={styles.choice}>
+            {letterOf(nth)}) <AnswerText answer={answer} among={question.answers} />
+          </p>
+        ))}
+    </div>
+  )
+}
+
+function AnswerKey({ number, question }: { readonly number: number; readonly question: Question }) {
+  const { text, answers } = question
+  const letters = answers.flatMap(({ isRight }, nth) => (isRight ? [letterOf(nth)] : []))
+  return (
+    <div className={styles.key}>
+      <p>
+        <b>
+          {number}. {letters.join(', ')}.
+        </b>{' '}
+        {text}
+      </p>
+      <Reasons answers={answers} />
+    </div>
+  )
 }
 
 function letterOf(answer: number): string {

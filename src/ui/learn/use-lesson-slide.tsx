@@ -47,7 +47,7 @@ export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): Less
     <>
       <StepText text={text} isBusy={phase !== 'ready'} isSmall={puzzle !== null} onEnter={onEnter}>
         <Interlude lesson={lesson} index={index} />
-        {puzzle === null ? <Sentence text={text} /> : text}
+        {puzzle === null ? <Sentence text={text} level={lesson.level} /> : text}
       </StepText>
       {puzzle !== null && <GoalStatus puzzle={puzzle} />}
       <Problem text={problem} />

@@ -23,6 +23,9 @@ const LessonPage = lazy(async () => ({ default: (await import('../learn/LessonPa
 const Figure2Page = lazy(async () => ({
   default: (await import('../course/Figure2Page')).Figure2Page,
 }))
+const WholeCourse = lazy(async () => ({
+  default: (await import('../learn/WholeCourse')).WholeCourse,
+}))
 const LessonEditor = lazy(async () => ({
   default: (await import('../scenarios/LessonEditor')).LessonEditor,
 }))
@@ -49,6 +52,7 @@ const layouts = {
   trace: 'screen',
   lessons: 'list',
   figure2: 'list',
+  wholeCourse: 'list',
   workshop: 'list',
   tour: 'slide',
   lesson: 'slide',
@@ -116,6 +120,7 @@ export function App() {
           {route.page === 'lesson' && <LessonPage name={route.name} />}
           {route.page === 'edit' && <LessonEditor name={route.name} step={route.step} />}
           {route.page === 'figure2' && <Figure2Page line={route.line} />}
+          {page === 'wholeCourse' && <WholeCourse />}
           {page === 'present' && <Present />}
           {page === 'panels' && <Screen />}
           {route.page === 'trace' && <TracePage route={route} />}
