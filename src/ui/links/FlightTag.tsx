@@ -15,14 +15,15 @@ export function FlightTag({
 }) {
   const { title, detail, isYes, width, height } = tagOf(message, usePicture().parts)
   const angle = (heading * Math.PI) / 180
-  const edge = Math.min(width / Math.abs(Math.cos(angle)), height / Math.abs(Math.sin(angle))) / 2
+  const edge =
+    Math.min((width + 7) / Math.abs(Math.cos(angle)), (height + 7) / Math.abs(Math.sin(angle))) / 2
   return (
     <>
       <svg viewBox="-20 -20 40 40" aria-hidden="true">
         <path
           className={styles.point}
           transform={`rotate(${heading.toFixed(1)})`}
-          d={`M${(edge + 11).toFixed(1)} 0l-13-5.5v11z`}
+          d={`M${(edge + 8).toFixed(1)} 0l-8-3.6v7.2z`}
         />
       </svg>
       <span

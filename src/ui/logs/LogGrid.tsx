@@ -23,7 +23,7 @@ import { useLogsWorld, useSelectedLeader } from './use-logs'
 interface LogGridProps {
   /** On a slide the logs fill their box, and each row shows only what its own server knows to be committed. */
   readonly size?: 'slide'
-  /** Whether each server's term stands below its name, on a slide without the ring. */
+  /** Whether each server's term stands below its name, on a slide that may have no ring. */
   readonly showsTerms?: boolean
   /** Shows the log of this server only, and not its name. */
   readonly only?: ServerId

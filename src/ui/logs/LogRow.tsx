@@ -24,7 +24,7 @@ import {
   type RowView,
   type CellState,
 } from './log-view'
-import { serialText, slideText, snapshotTexts, type NotesColumn } from './slide-texts'
+import { isCommand, serialText, slideText, snapshotTexts, type NotesColumn } from './slide-texts'
 
 /** What all rows have in common. */
 export interface Columns {
@@ -172,7 +172,8 @@ function onSlide(
     ...cell,
     state: hasCommit || state === 'snapshot' ? state : 'applied',
     seal: hasCommit ? cell.seal : 'none',
-    command: values ?? fitText(text, maxCommandLength + 1),
+    command: values ?? text,
+    isQuiet: !isCommand(entryAt(row.log, logIndex(column))),
     // Without sessions, a retry counts like any other command.
     isRetry: cell.isRetry === true && slot.server?.raft.rules.executeOnce !== false,
     hidesTerm: !parts.has('terms'),
@@ -296,6 +297,8 @@ interface LogCellProps {
   readonly seal: 'none' | 'known' | 'unknown' | 'last'
   readonly command: string
   readonly isRetry?: boolean
+  /** Whether the text is drawn smaller, because it is no command. */
+  readonly isQuiet?: boolean
   readonly hidesTerm?: boolean
   /** A small line: a command's client and serial number, or where a snapshot ends. */
   readonly subtitle?: string
@@ -352,7 +355,7 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
         <span className={styles.entry} data-tint={tintOf(term)} data-retry={props.isRetry}>
           {props.hidesTerm !== true && <b>{term}</b>}
           {props.isRetry && <RetryGlyph />}
-          {command !== '' && <span data-quiet={isQuiet(command)}>{command}</span>}
+          {command !== '' && <span data-quiet={props.isQuiet ?? isQuiet(command)}>{command}</span>}
           {props.subtitle && <small>{props.subtitle}</small>}
         </span>
       )}

@@ -107,7 +107,16 @@ export function fitLogs(content: LogContent, box: Size, head: number): LogLayout
         (content.hasCopies === true ? copiesHeight : 0) +
         content.rows * layout.rowHeight)
     const least = isLong ? 1 : form === 'term' ? minZoom : 0
-    return { ...layout, zoom: Math.min(maxZoom, byHeight, Math.max(least, byWidth)) }
+    const zoom = Math.min(maxZoom, byHeight, Math.max(least, byWidth))
+    // Low rows take some of the height that is left.
+    const spare =
+      form === 'stacked' ? 0 : Math.min(10, Math.floor(layout.rowHeight * (byHeight / zoom - 1)))
+    return {
+      ...layout,
+      zoom,
+      cellHeight: layout.cellHeight + spare,
+      rowHeight: layout.rowHeight + spare,
+    }
   }
   const term = fit('term')
   const stacked = fit('stacked')

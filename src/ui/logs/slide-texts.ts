@@ -21,9 +21,10 @@ import { diskOf } from '../../world/disk-of'
 import { logOf } from '../../world/queries'
 import type { ServerSlot, World } from '../../world/world'
 import type { Parts, PictureSpec } from '../parts/picture-context'
-import { isCampaign, serverView, voteText } from '../parts/server-view'
+import { isCampaign } from '../parts/server-view'
+import { voteText } from '../parts/vote-text'
 import { maxCommandLength, type LogContent } from './log-layout'
-import { cellText, isQuiet, lengthOf, longest, voterTexts } from './log-texts'
+import { cellText, fitText, lengthOf, longest, voterTexts } from './log-texts'
 
 /** What the logs of a slide have to show. `usual` is what they would show in a pane. */
 export function slideContent(
@@ -33,15 +34,16 @@ export function slideContent(
 ): LogContent {
   const slots = Object.values(world?.servers ?? {})
   const notes = notesColumn(world, parts)
-  const texts = slots.flatMap((slot) =>
-    Array.from({ length: 16 }, (_, i) =>
-      slideText(slots, slot, Math.max(0, lastIndex(logOf(slot)) - i), bareTerm),
-    ),
+  const lengths = slots.flatMap((slot) =>
+    Array.from({ length: 16 }, (_, i) => {
+      const index = Math.max(0, lastIndex(logOf(slot)) - i)
+      const length = lengthOf(slideText(slots, slot, index, bareTerm))
+      return isCommand(entryAt(logOf(slot), logIndex(index))) ? length : Math.ceil(0.6 * length)
+    }),
   )
-  const lengths = texts.map((text) => (isQuiet(text) ? 1 : lengthOf(text)))
   return {
     ...usual,
-    commandLength: Math.min(maxCommandLength + 1, Math.max(0, ...lengths)),
+    commandLength: Math.min(maxCommandLength, Math.max(0, ...lengths)),
     valuesLength: parts.has('values') ? usual.valuesLength : 0,
     votersLength:
       notes.title !== 'voters'
@@ -65,11 +67,7 @@ export function notesColumn(world: World | null, parts: Parts): NotesColumn {
   const hasTally = parts.has('tally')
   if (parts.has('ring') || !parts.has('roles') || !(hasTally || isCampaign(world)))
     return { title: 'voters', linesOf: voterTexts }
-  const linesOf = ({ id }: ServerSlot) => {
-    const view = serverView(world, id)
-    return view === null ? [] : [voteText(view, id, hasTally)]
-  }
-  return { title: 'votes', linesOf }
+  return { title: 'votes', linesOf: ({ id }) => [voteText(world, id, hasTally)] }
 }
 
 /** The text of a cell on a slide, in plain words. `bareTerm` is that of the picture's spec. */
@@ -81,13 +79,18 @@ export function slideText(
 ): string {
   const entry = entryAt(logOf(slot), logIndex(index))
   if (entry === undefined || (entry.type === 'noop' && entry.term <= bareTerm)) return ''
-  if (entry.type !== 'configuration') return cellText(entry)
+  if (entry.type !== 'configuration') return fitText(cellText(entry), maxCommandLength)
   // A server that joins doesn't know the first members, but the others that have the entry do.
   const before = [slot, ...slots]
     .filter((each) => termAt(logOf(each), logIndex(index)) === entry.term)
     .map((each) => configurationBefore(each, index))
     .find((each) => each !== null && each.voters.length > 0)
   return changeText(before ?? null, entry.configuration)
+}
+
+/** Whether an entry has a client's operation. The text of the others is drawn smaller. */
+export function isCommand(entry: Entry | undefined): boolean {
+  return entry?.type === 'command' && decodeCommand(entry.command)?.type === 'operation'
 }
 
 /** How many entries are read for the configuration before an entry, so that a log's length doesn't matter. */

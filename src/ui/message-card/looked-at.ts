@@ -28,7 +28,10 @@ export function lookedAt(
     if (flight === undefined) continue
     const isDelivered = newestFirst
       .slice(0, i)
-      .some((later) => later.applied.taken.some(({ id }) => id === flight.id))
+      .some(
+        (later) =>
+          later.record.type === 'step' && later.applied.taken.some(({ id }) => id === flight.id),
+      )
     const state = isDelivered ? 'delivered' : 'no longer in flight'
     return { flight, receiver: isDelivered ? receiverOf(flight, applied.world) : null, state }
   }

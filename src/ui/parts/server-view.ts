@@ -1,6 +1,15 @@
 import { count } from '../../explain/words'
 import { entries } from '../../lib/persistent-map'
-import { hasQuorum, lastPosition, termAt, votersOf, type ServerId } from '../../raft/index'
+import {
+  hasQuorum,
+  lastPosition,
+  leaseEnd,
+  micros,
+  termAt,
+  votersOf,
+  type ServerId,
+} from '../../raft/index'
+import { ownTime } from '../../server/own-clock'
 import {
   halvesOf,
   logOf,
@@ -165,17 +174,6 @@ export function roleWord({ status, role }: Pick<ServerView, 'status' | 'role'>):
   return roleWords[role]
 }
 
-/** A candidate's votes, or a voter's vote. A leader's votes are of an election that is over, and need `hasTally`. */
-export function voteText(
-  { tally, votedFor, role }: ServerView,
-  id: ServerId,
-  hasTally: boolean,
-): string {
-  if (role === 'leader' && (!hasTally || tally === '')) return ''
-  if (tally !== '') return `${tally} votes`
-  return votedFor === null ? '' : `voted for ${votedFor === id ? 'itself' : votedFor}`
-}
-
 /** The accessible name of a server's button. */
 export function spokenServer(id: string, view: ServerView): string {
   const word = roleWord(view)
@@ -191,4 +189,12 @@ export function spokenServer(id: string, view: ServerView): string {
 /** The number of a term's colour, 1 to 8, or 0 before the first term. The term's number is always shown too. */
 export function tintOf(term: number): number {
   return term === 0 ? 0 : ((term - 1) % 8) + 1
+}
+
+/** What is left of a leader's lease by its own clock, in microseconds. Null if it has had none. */
+export function leaseLeft({ server, clock }: ServerSlot, now: number): number | null {
+  const raft = server?.raft
+  if (raft?.role.type !== 'leader') return null
+  const end = leaseEnd(raft, raft.role)
+  return end === null ? null : Math.max(0, end - ownTime(clock, micros(Math.round(now))))
 }

@@ -60,7 +60,7 @@ export function SlidePicture(props: SlidePictureProps) {
           {view !== 'ring' && (
             <div className={styles.logs}>
               <Region name="The logs">
-                <LogGrid size="slide" showsTerms={view === 'logs'} />
+                <LogGrid size="slide" showsTerms={view === 'logs' || inset === 'fields'} />
               </Region>
             </div>
           )}

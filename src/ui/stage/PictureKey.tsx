@@ -11,8 +11,10 @@ import { useSelectedLeader } from '../logs/use-logs'
 import { MarkGlyph, type MarkKind } from '../parts/MarkGlyph'
 import { MessageGlyph } from '../parts/MessageGlyph'
 import { usePicture, type Parts } from '../parts/picture-context'
+import { leaseLeft } from '../parts/server-view'
 import { useStores } from '../parts/stores'
 import { usePolled } from '../parts/use-frame-store'
+import { HalvesLegend } from './Halves'
 import styles from './PictureKey.module.css'
 
 interface PictureKeyProps {
@@ -84,6 +86,7 @@ export function PictureKey({ view: room }: PictureKeyProps) {
           {words}
         </li>
       ))}
+      {isOnSlide && parts.has('ring') && parts.has('members') && <HalvesLegend />}
       {[...messages].map(([name, { message }]) => (
         <li key={name}>
           <svg width="22" height="18" viewBox="-16 -13 32 26" aria-hidden="true">
@@ -105,7 +108,8 @@ export function marksIn(world: World, view: LogsView): ReadonlySet<MarkKind> {
     const row = rowView(world, id, view.marked)
     if (retriesIn(row.log, [view.end]).size > 0) marks.add('retry')
     if (row.role === 'follower' || row.role === 'candidate') marks.add('timer')
-    if (row.role === 'leader') marks.add('lease')
+    const slot = world.servers[id]
+    if (view.isLocal && slot && (leaseLeft(slot, world.at) ?? 0) > 0) marks.add('lease')
     if (row.matchIndex !== null) marks.add('matchIndex').add('nextIndex')
     for (let index = Math.max(view.start, view.end - lastColumns); index <= view.end; index++) {
       const cell = cellOf(row, view, index, false)

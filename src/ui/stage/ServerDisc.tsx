@@ -3,15 +3,20 @@ import { useEffect, useRef, type ReactNode } from 'react'
 import { micros, type ServerId } from '../../raft/index'
 import { ownTime } from '../../server/own-clock'
 import type { World } from '../../world/world'
-import type { ServerView } from '../parts/server-view'
-import { usePicture } from '../parts/picture-context'
+import { leaseLeft, type ServerView } from '../parts/server-view'
 import { useMedia } from '../parts/use-media'
 import styles from './ServerDisc.module.css'
-import { leaseLeft } from './slide-labels'
 import { haloRoom } from '../layout/ring'
 import { useStage } from '../layout/stage-context'
 
+/**
+ * What the arc around a disc shows. timeout: the part of the server's election timeout that is left. time: the same
+ * as a part of the longest timeout, so that arcs can be compared. lease: what is left of a leader's lease.
+ */
+export type Arc = 'timeout' | 'time' | 'lease'
+
 interface ServerDiscProps {
+  readonly arc: Arc | null
   readonly id: ServerId
   readonly view: ServerView
   readonly isSelected: boolean
@@ -22,19 +27,15 @@ interface ServerDiscProps {
  * election), a plain ring for a follower, a dashed square for a learner, faded if it is not a member, hatched
  * if it is down. The arc around it shows the time left on its election timer.
  */
-export function ServerDisc({ id, view, isSelected }: ServerDiscProps) {
+export function ServerDisc({ id, view, arc, isSelected }: ServerDiscProps) {
   const { disc } = useStage().layout
-  const { parts } = usePicture()
-  const hasLease = parts.has('lease') && view.role === 'leader'
   const hasTimer =
-    parts.has('timers') &&
-    view.status === 'up' &&
-    ['follower', 'candidate', 'preCandidate'].includes(view.role)
+    view.status === 'up' && ['follower', 'candidate', 'preCandidate'].includes(view.role)
   return (
     <Disc name={id} disc={disc} view={view}>
       {isSelected && <circle className={styles.halo} r={disc / 2 + haloRoom} />}
-      {(hasTimer || hasLease) && (
-        <TimerArc id={id} isLease={hasLease} radius={disc / 2 + 6} width={disc > 90 ? 4.5 : 3.5} />
+      {arc !== null && (hasTimer || arc === 'lease') && (
+        <TimerArc id={id} kind={arc} radius={disc / 2 + 6} width={disc > 90 ? 4.5 : 3.5} />
       )}
     </Disc>
   )
@@ -127,32 +128,31 @@ const arcIntervalMs = 100
 
 interface TimerArcProps {
   readonly id: ServerId
-  /** Whether it shows a leader's lease, and not an election timer. */
-  readonly isLease: boolean
+  readonly kind: Arc
   readonly radius: number
   readonly width: number
 }
 
 /** Drawn by the frame loop, because it changes between events. */
-function TimerArc({ id, isLease, radius, width }: TimerArcProps) {
-  const { loop, isOnSlide } = useStage()
+function TimerArc({ id, kind, radius, width }: TimerArcProps) {
+  const { loop } = useStage()
   const isCalm = useMedia('(prefers-reduced-motion: reduce)')
   const arc = useRef<SVGCircleElement>(null)
   useEffect(() => {
     let drawn = ''
     return loop.add((now, world) => {
-      const left = timeLeft(world, id, now, isOnSlide)
+      const left = timeLeft(world, id, now, kind)
       const dash = `${isCalm ? Math.ceil(left * 8) / 8 : left.toFixed(3)} 1`
       if (dash === drawn) return
       drawn = dash
       arc.current?.setAttribute('stroke-dasharray', dash)
     }, arcIntervalMs)
-  }, [loop, id, isCalm, isOnSlide])
+  }, [loop, id, isCalm, kind])
   return (
     <circle
       ref={arc}
-      data-timer={isLease ? undefined : id}
-      data-lease={isLease ? id : undefined}
+      data-timer={kind === 'lease' ? undefined : id}
+      data-arc={kind}
       className={styles.arc}
       r={radius}
       strokeWidth={width}
@@ -163,17 +163,15 @@ function TimerArc({ id, isLease, radius, width }: TimerArcProps) {
   )
 }
 
-/**
- * The part of the election timeout or of a leader's lease that is left, by the server's own clock. With
- * `isAbsolute`, a full circle is the longest timeout, so that the arcs of all servers can be compared.
- */
-function timeLeft(world: World, id: ServerId, now: number, isAbsolute: boolean): number {
+/** The part of the circle that is left, by the server's own clock. */
+function timeLeft(world: World, id: ServerId, now: number, kind: Arc): number {
   const slot = world.servers[id]
   if (slot?.server == null) return 0
   const { role, options } = slot.server.raft
-  if (role.type === 'leader') return (leaseLeft(slot, now) ?? 0) / options.electionTimeoutMin
+  if (role.type === 'leader')
+    return ((kind === 'lease' && leaseLeft(slot, now)) || 0) / options.electionTimeoutMin
   const left = role.electionDeadline - ownTime(slot.clock, micros(Math.round(now)))
-  const full = isAbsolute ? options.electionTimeoutMax : role.electionTimeout
+  const full = kind === 'time' ? options.electionTimeoutMax : role.electionTimeout
   return Math.min(1, Math.max(0, left / full))
 }
 

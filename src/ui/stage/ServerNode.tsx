@@ -1,7 +1,7 @@
 import type { NodeProps } from '@xyflow/react'
-import { memo } from 'react'
+import { memo, type ReactNode } from 'react'
 
-import { serverId } from '../../raft/index'
+import { serverId, type ServerId } from '../../raft/index'
 import { select } from '../../store/selection-store'
 import { windowsStore } from '../../store/cluster-store'
 import {
@@ -12,14 +12,11 @@ import {
   tintOf,
   type ServerView,
 } from '../parts/server-view'
-import { usePicture } from '../parts/picture-context'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import { MiniLog } from './MiniLog'
-import { ServerDisc } from './ServerDisc'
+import { ServerDisc, type Arc } from './ServerDisc'
 import styles from './ServerNode.module.css'
-import { SlideLabel } from './SlideLabel'
-import { spokenOnSlide, viewWith } from './slide-labels'
 import type { ServerFlowNode } from './flow-nodes'
 import type { ServerPosition } from '../layout/ring'
 import { useStage } from '../layout/stage-context'
@@ -29,29 +26,40 @@ export const ServerNode = memo(function ServerNode({
   data,
 }: Pick<NodeProps<ServerFlowNode>, 'data'>) {
   const id = serverId(data.server)
-  const { clusterStore, viewStore } = useStores()
-  const { layout, isOnSlide } = useStage()
-  const spec = usePicture()
-  const whole = useFrameStore(clusterStore, (state) => serverView(state.world, id))
-  const spoken = useFrameStore(clusterStore, ({ world }) =>
-    isOnSlide && world !== null ? spokenOnSlide(world, id, spec) : null,
+  const view = useFrameStore(useStores().clusterStore, (state) => serverView(state.world, id))
+  if (view === null) return null
+  return (
+    <ServerButton id={id} view={view} name={spokenServer(id, view)} arc="timeout">
+      {(onSelect) => <Label id={id} view={view} side={data.side} onSelect={onSelect} />}
+    </ServerButton>
   )
+})
+
+interface ServerButtonProps {
+  readonly id: ServerId
+  readonly view: ServerView
+  /** The accessible name. */
+  readonly name: string
+  readonly arc: Arc | null
+  /** The label, which selects the server too. */
+  readonly children: (onSelect: () => void) => ReactNode
+}
+
+export function ServerButton({ id, view, name, arc, children }: ServerButtonProps) {
+  const { viewStore } = useStores()
   const isSelected = useFrameStore(viewStore, ({ selection }) => {
     return selection?.type === 'server' && selection.server === id
   })
   const isMarked = useFrameStore(viewStore, ({ marked }) =>
     marked.some((each) => each.type === 'server' && each.server === id),
   )
-  if (whole === null) return null
-  const view = viewWith(whole, spec.parts)
-  const isTop = view.role !== 'down' && layout.servers.size > 2 && isTopmost(layout.servers, id)
   const onSelect = () => select(viewStore, isSelected ? null : { type: 'server', server: id })
   return (
     <div className={styles.server}>
       <button
         type="button"
         className={styles.button}
-        aria-label={spoken ?? spokenServer(id, view)}
+        aria-label={name}
         aria-pressed={isSelected || isMarked}
         data-server={id}
         data-role={view.role}
@@ -59,16 +67,12 @@ export const ServerNode = memo(function ServerNode({
         data-term={view.term}
         onClick={onSelect}
       >
-        <ServerDisc id={id} view={view} isSelected={isSelected || isMarked} />
+        <ServerDisc id={id} view={view} arc={arc} isSelected={isSelected || isMarked} />
       </button>
-      {isOnSlide ? (
-        <SlideLabel id={id} view={view} isTop={isTop} onSelect={onSelect} />
-      ) : (
-        <Label id={id} view={view} side={data.side} isTop={isTop} onSelect={onSelect} />
-      )}
+      {children(onSelect)}
     </div>
   )
-})
+}
 
 /** The space beside a disc that the longest line of a label needs, in pixels. */
 const roomForSentence = 160
@@ -77,14 +81,13 @@ interface LabelProps {
   readonly id: string
   readonly view: ServerView
   readonly side: ServerPosition['side']
-  readonly isTop: boolean
   readonly onSelect: () => void
 }
 
 /** The topmost server's label is a little higher, because links leave the server downwards on both sides. */
-function isTopmost(places: ReadonlyMap<string, ServerPosition>, id: string): boolean {
+export function isTopmost(places: ReadonlyMap<string, ServerPosition>, id: string): boolean {
   const y = places.get(id)?.y ?? 0
-  return [...places].every(([other, place]) => other === id || place.y > y + 1)
+  return places.size > 2 && [...places].every(([other, place]) => other === id || place.y > y + 1)
 }
 
 /** Between the leftmost and rightmost servers and the edge of a phone there is only room for a short word. */
@@ -99,12 +102,13 @@ function isWide(word: string | null): boolean {
 }
 
 /** Hidden from screen readers, because the button's name says the same. */
-function Label({ id, view, side, isTop, onSelect }: LabelProps) {
+function Label({ id, view, side, onSelect }: LabelProps) {
   const { clusterStore } = useStores()
   const { layout } = useStage()
   const isVoting = useFrameStore(clusterStore, (state) => isCampaign(state.world))
   const { kind, isTerse } = layout
   const isDown = view.role === 'down'
+  const isTop = !isDown && isTopmost(layout.servers, id)
   const isHero = kind === 'hero' || kind === 'smallHero'
   const hasWord =
     !isTerse ||

@@ -1,15 +1,16 @@
-import { isJoint, leaseEnd, micros, type ServerId } from '../../raft/index'
+import { isJoint, micros, type ServerId } from '../../raft/index'
 import { ownTime } from '../../server/own-clock'
 import { configurationIn, halvesOf } from '../../world/queries'
 import type { ServerSlot, World } from '../../world/world'
 import { copiesOf } from '../logs/copies'
 import type { Parts, PictureSpec } from '../parts/picture-context'
-import { roleWord, serverView, voteText, type ServerView } from '../parts/server-view'
+import { leaseLeft, roleWord, serverView, type ServerView } from '../parts/server-view'
+import { voteText } from '../parts/vote-text'
 
 /** Without roles, every running server is drawn as a follower is. */
 export function viewWith(view: ServerView, parts: Parts): ServerView {
   if (parts.has('roles') || view.role === 'down') return view
-  return { ...view, role: 'follower', standing: 'voter', votes: '', votedFor: null, tally: '' }
+  return { ...view, role: 'follower', standing: 'voter' }
 }
 
 /** The word beside the disc; empty for a role that is hidden. */
@@ -19,14 +20,13 @@ export function slideWord(view: ServerView, parts: Parts): string {
 
 /** The small lines of a server's label. */
 export function slideNotes(world: World, id: ServerId, { parts, look }: PictureSpec): string[] {
-  const [slot, whole] = [world.servers[id], serverView(world, id)]
-  if (slot === undefined || whole === null) return []
-  const view = viewWith(whole, parts)
+  const [slot, view] = [world.servers[id], serverView(world, id)]
+  if (slot === undefined || view === null) return []
   const lease = parts.has('lease') ? leaseText(slot, world.at) : ''
   const copies = parts.has('copies') && !parts.has('logs') ? copiesOf(world, look) : null
   return [
     view.status === 'down' && !parts.has('terms') ? '' : view.note,
-    lease || voteText(view, id, parts.has('tally')),
+    lease || (parts.has('roles') ? voteText(world, id, parts.has('tally')) : ''),
     parts.has('members') ? halvesText(world, id) : '',
     copies?.server === id ? `entry ${copies.index}: ${copies.text}` : '',
   ].filter(Boolean)
@@ -47,14 +47,6 @@ function halvesText(world: World, id: ServerId): string {
   return halvesOf(configuration)
     .flatMap(({ name, voters }) => (voters.includes(id) ? name : []))
     .join(' and ')
-}
-
-/** What is left of a leader's lease by its own clock, in microseconds. Null if it has had none. */
-export function leaseLeft({ server, clock }: ServerSlot, now: number): number | null {
-  const raft = server?.raft
-  if (raft?.role.type !== 'leader') return null
-  const end = leaseEnd(raft, raft.role)
-  return end === null ? null : Math.max(0, end - ownTime(clock, micros(Math.round(now))))
 }
 
 /** A leader's lease, or the promise of a follower on which it rests (thesis §4.2.3). */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import type { ClientVerdict } from '../../debug/verdicts/watch-clients'
-import { replayWords, safetyWords } from './verdict-words'
+import { brokenWords, replayWords, safetyWords, slideWords } from './verdict-words'
 
 const fine: ClientVerdict = { wrong: [], unknown: null, progress: 'current' }
 const operation = { type: 'get', key: 'x' } as const
@@ -25,6 +25,32 @@ describe('the safety verdict', () => {
   ])('if %s', (_, words, state, event) => {
     expect(words).toMatchObject({ state, event })
   })
+})
+
+it('does not count a wrong answer as an invariant', () => {
+  expect(safetyWords(broken, stale, false).text).toBe('1 invariant broken')
+})
+
+it.each([
+  [[], fine, 'safety properties hold', ''],
+  [[], stale, 'a read was stale', ''],
+  [['Exactly Once'], fine, 'a command ran twice', 'Went wrong: a command ran twice'],
+  [
+    ['Terms and Votes', 'Election Safety'],
+    stale,
+    '1 safety property broken',
+    'Broken: Election Safety',
+  ],
+  [
+    ['Leader Completeness', 'State Machine Safety', 'Leader Completeness'],
+    stale,
+    '2 safety properties broken',
+    'Broken: Leader Completeness, State Machine Safety',
+  ],
+])('a slide counts what it lists: %j', (names, clients, header, list) => {
+  const violations = names.map((invariant) => ({ invariant, detail: '', event: 9 }))
+  expect(slideWords(violations, clients, false).text).toBe(header)
+  expect(brokenWords(violations)).toBe(list)
 })
 
 describe('the replay verdict', () => {
