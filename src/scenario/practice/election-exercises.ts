@@ -1,5 +1,5 @@
 import type { RaftNode, ServerId } from '../../raft/index'
-import { listOf, type Choice, type Exercise, type Random } from './exercise'
+import { askLines, listOf, pickLines, type Choice, type Exercise, type Random } from './exercise'
 import { fiveServers, randomHistory, redeclare } from './random-history'
 import {
   declareCluster,
@@ -25,25 +25,37 @@ export function voteExercise(random: Random, variant: number): Exercise | null {
     reply.type === 'RequestVoteResponse' && reply.voteGranted ? [reply.from] : [],
   )
   if (granted.length !== variant + 1) return null
-  const why = fiveServers
+  const marks = fiveServers
     .filter((id) => id !== candidate)
-    .map(
-      (id) =>
-        `${id} ${granted.includes(id) ? 'grants' : 'refuses'}: ${voteReason(nodeOf(cluster, id), term)}.`,
-    )
-    .join(' ')
+    .map((id) => ({
+      answer: id,
+      isRight: granted.includes(id),
+      why: voteReason(nodeOf(cluster, id), term),
+    }))
+  const verdicts = marks.map(
+    ({ answer, isRight, why }) => `${answer} ${isRight ? 'grants' : 'refuses'}. ${why}`,
+  )
+  const rule = `${candidate} asks in term ${term}. A server refuses if it is in a later term, or has already voted in term ${term}.`
   return {
     opening: cluster.lines,
-    situation: `Many messages were lost in the last elections. Look at each server’s term and vote. Now ${candidate}’s timer runs out, and its RequestVote reaches all the others.`,
-    question: 'How many of the other four grant their vote?',
-    right: { text: String(granted.length), why },
-    wrong: [1, 2, 3, 4]
-      .filter((count) => count !== granted.length)
-      .map((count) => ({
-        text: String(count),
-        why: `${candidate} asks in term ${term}. A server refuses if it is in a later term, or has already voted in term ${term}.`,
-      })),
-    solution: [...run.lines, `say "${candidate} asked in term ${term}. ${why}"`],
+    situation: `Look at each server’s term and vote. ${candidate}’s timer is about to run out, and its RequestVote will reach all the others.`,
+    ask: askLines(
+      'How many of the other four grant their vote?',
+      { text: String(granted.length), why: verdicts.join(' ') },
+      [1, 2, 3, 4]
+        .filter((count) => count !== granted.length)
+        .map((count) => ({ text: String(count), why: rule })),
+    ),
+    pick: pickLines(`Which servers grant ${candidate} their vote?`, marks),
+    solution: [
+      `timeout ${candidate}`,
+      `say "${candidate} raises its term to ${term}, and asks the others for their votes."`,
+      ...marks.flatMap(({ answer }, i) => [
+        `deliver RV *>${answer}`,
+        `say "${verdicts[i]}"`,
+        `look ${answer}`,
+      ]),
+    ],
   }
 }
 
@@ -60,9 +72,11 @@ function randomElections(random: Random): ScriptedCluster {
 }
 
 function voteReason({ currentTerm, votedFor }: RaftNode, term: number): string {
-  if (currentTerm < term) return `term ${term} is new to it`
-  if (currentTerm > term) return `it is in term ${currentTerm}`
-  return votedFor === null ? 'its vote was still free' : `it has voted in term ${term}`
+  if (currentTerm < term) return `Term ${term} is new to it.`
+  if (currentTerm > term) return `It is in term ${currentTerm} already.`
+  return votedFor === null
+    ? `It has not voted in term ${term} before.`
+    : `It has voted in term ${term} already.`
 }
 
 /** Who can win this election? In one variant of four, a server is down. */
@@ -88,20 +102,28 @@ export function electionExercise(random: Random, variant: number): Exercise | nu
     const loser = elections.find(({ id, hasWon }) => !hasWon && set.includes(id))
     if (loser !== undefined) wrong.set(listOf(set), { text: listOf(set), why: loser.result })
   }
+  const question = 'Which servers would win if they were the first?'
   const votes = elections.map(({ id, voters }) => `${id} gets ${voters.length}`)
   return {
     opening: cluster.lines,
-    situation: `Five servers have no leader${down === null ? '' : `, and ${down} stays down`}. One of them will time out first, and no message is lost. Each entry shows its term.`,
-    question: 'Which servers would win if they were the first?',
-    right: {
-      text: listOf(winners),
-      why: `Voters compare the last term first, then the length. It takes 3 votes: ${listOf(votes)}.`,
-    },
-    wrong: [...wrong.values()],
+    situation: `No server leads${down === null ? '' : `, and ${down} stays down`}. One of them will time out first, and no message will be lost.`,
+    ask: askLines(
+      question,
+      {
+        text: listOf(winners),
+        why: `Voters compare the last term first, then the length. It takes 3 votes: ${listOf(votes)}.`,
+      },
+      [...wrong.values()],
+    ),
+    pick: pickLines(
+      question,
+      elections.map(({ id, hasWon, result }) => ({ answer: id, isRight: hasWon, why: result })),
+    ),
     solution: elections.flatMap(({ id, run, result }, i) => [
       i === 0 ? 'mark start' : 'fork start',
       ...run.lines,
       `say "${result}"`,
+      ...(i === 0 ? ['show ring'] : []),
       `look ${id}`,
     ]),
   }
@@ -111,8 +133,8 @@ function tryElection(cluster: ScriptedCluster, id: ServerId) {
   const run = forkCluster(cluster)
   const { hasWon, voters } = elect(run, id)
   const log = logTerms(cluster, id)
-  const votes = voters.length === 1 ? 'only its own vote' : `the votes of ${listOf(voters)}`
-  const result = `${id}’s log ends with entry ${log.length} of term ${log.at(-1)}. It gets ${votes}, so it ${hasWon ? 'wins' : 'can’t win'}.`
+  const votes = voters.length === 1 ? 'only its own vote' : `votes from ${listOf(voters)}`
+  const result = `With entry ${log.length} of term ${log.at(-1)} as its last, ${id} gets ${votes}, and ${hasWon ? 'wins' : 'loses'}.`
   return { id, run, log, hasWon, voters, result }
 }
 
@@ -132,37 +154,39 @@ export function logsExercise(random: Random): Exercise | null {
   const term = nodeOf(run, id).currentTerm
   const length = Math.max(log.length, loser.log.length, spliced.log.length, swapped.length) + 1
   if (length - log.length > 3) return null
-  const padded = (terms: readonly number[]) =>
-    Array.from({ length }, (_, i) => terms[i] ?? term).join(' ')
-  run.lines.push(`say "${result}"`)
-  while (logTerms(run, id).length < length) write(run, id)
-  route(run, 'drop', 'AE')
-  const text = logTerms(run, id).join(' ')
+  const padded = (terms: readonly number[]) => Array.from({ length }, (_, i) => terms[i] ?? term)
+  run.lines.push(`say "${result}"`, `look ${id}`)
+  while (logTerms(run, id).length < length) {
+    write(run, id)
+    route(run, 'drop', 'AE')
+  }
   return {
     opening: cluster.lines,
-    situation: `All five servers are followers in term ${term - 1}, and no message is on its way. Each answer is a log, written as the terms of its entries.`,
-    question: `Which log can occur in term ${term}?`,
-    right: {
-      text,
-      why: `${id} can win term ${term} and append entries of that term to its own log.`,
-    },
-    wrong: [
+    situation: `All five servers are followers in term ${term - 1}, and no message is on its way.`,
+    ask: askLines(
+      `Which log can occur in term ${term}?`,
       {
-        text: padded(loser.log),
-        why: `The leader of term ${term} would have begun with ${loser.id}’s log. ${loser.result}`,
+        text: logTerms(run, id),
+        why: `${id} can win term ${term} and append entries of that term to its own log.`,
       },
-      {
-        text: padded(spliced.log.with(splice, spliced.log[splice - 1] ?? 1)),
-        why: `It shares entry ${splice + 2} with ${spliced.id}’s log, but differs in entry ${splice + 1}. Log Matching rules that out.`,
-      },
-      {
-        text: padded(swapped.with(swap + 1, swapped[swap - 1] ?? 1)),
-        why: `Entry ${swap + 2} has a lower term than entry ${swap + 1}. Terms never go down along a log.`,
-      },
-    ],
+      [
+        {
+          text: padded(loser.log),
+          why: `The leader of term ${term} would have begun with ${loser.id}’s log, but ${loser.id} gets only ${loser.voters.length} of 5 votes.`,
+        },
+        {
+          text: padded(spliced.log.with(splice, spliced.log[splice - 1] ?? 1)),
+          why: `It shares entry ${splice + 2} with ${spliced.id}’s log, but differs in entry ${splice + 1}. Log Matching rules that out.`,
+        },
+        {
+          text: padded(swapped.with(swap + 1, swapped[swap - 1] ?? 1)),
+          why: `Entry ${swap + 2} has a lower term than entry ${swap + 1}. Terms never go down along a log.`,
+        },
+      ],
+    ),
     solution: [
       ...run.lines,
-      `say "${id} appended what a client sent. The terms in its log are ${text}."`,
+      `say "${id} appends what a client sends, in term ${term}. That makes the log of the right answer."`,
       `look ${id}`,
     ],
   }

@@ -1,20 +1,53 @@
 import { createDice } from '../../lib/dice'
 
-/** A generated question. */
+/** A generated question, as scenario lines. It can be asked in at least one of the two forms. */
 export interface Exercise {
-  /** Scenario lines that make the picture. */
+  /** The lines that make the picture. */
   readonly opening: readonly string[]
   readonly situation: string
-  readonly question: string
-  readonly right: Choice
-  readonly wrong: readonly Choice[]
-  /** Scenario lines that show the answer. */
+  /** The form in which one answer is chosen. */
+  readonly ask?: readonly string[]
+  /** The form in which the answer is built. */
+  readonly pick?: readonly string[] | undefined
+  /** The steps that show the answer. Their number doesn't depend on it. */
   readonly solution: readonly string[]
 }
 
 export interface Choice {
-  readonly text: string
+  /** A text, or a log as the terms of its entries. */
+  readonly text: string | readonly number[]
   readonly why: string
+}
+
+export function askLines(
+  question: string,
+  right: Choice,
+  wrong: readonly Choice[],
+): readonly string[] {
+  const words = ({ text, why }: Choice) =>
+    `${typeof text === 'string' ? `"${text}"` : `log=${text.join(',')}`} "${why}"`
+  return [
+    `ask "${question}"`,
+    `right ${words(right)}`,
+    ...wrong.map((each) => `wrong ${words(each)}`),
+  ]
+}
+
+/** Something that the learner can mark. */
+interface Mark {
+  /** As the language writes it: `S1`, `S1.log[2]`, or a text in quotation marks. */
+  readonly answer: string
+  readonly isRight: boolean
+  readonly why: string
+}
+
+/** Undefined if marking everything, or nothing, would be right. */
+export function pickLines(question: string, marks: readonly Mark[]): readonly string[] | undefined {
+  if (new Set(marks.map(({ isRight }) => isRight)).size < 2) return undefined
+  return [
+    `pick "${question}"`,
+    ...marks.map(({ answer, isRight, why }) => `${isRight ? 'right' : 'wrong'} ${answer} "${why}"`),
+  ]
 }
 
 /**

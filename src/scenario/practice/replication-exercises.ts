@@ -1,6 +1,6 @@
 import type { AppendEntries } from '../../raft/index'
 import { majorityOf } from '../../world/queries'
-import { listOf, type Exercise, type Random } from './exercise'
+import { askLines, listOf, pickLines, type Exercise, type Random } from './exercise'
 import { fiveServers, randomHistory, redeclare } from './random-history'
 import {
   declareCluster,
@@ -41,27 +41,31 @@ export function majorityExercise(random: Random, variant: number): Exercise | nu
   const restarted = down.slice(0, needed)
   return {
     opening: withRestarted(0).lines,
-    situation: `${leader} leads a cluster of ${ids.length} servers. ${listOf(down)} ${down.length === 1 ? 'has' : 'have'} crashed, and a client is about to write x=1.`,
-    question: 'How many servers must come back, at least, before the write is committed?',
-    right: {
-      text: String(needed),
-      why: `A majority of ${ids.length} is ${majorityOf(ids.length)}. Counting the leader, ${running} ${running === 1 ? 'runs' : 'run'} now.`,
-    },
-    wrong: [0, 1, 2, 3]
-      .filter((count) => count !== needed)
-      .map((count) => ({
-        text: String(count),
-        why:
-          count < needed
-            ? `That makes ${running + count} of ${ids.length}, which is not more than half.`
-            : 'Fewer will do. It takes more than half of all servers, and the leader counts too.',
-      })),
-    // Always one step, or the number of steps would give the answer away.
+    situation: `${leader} leads a cluster of ${ids.length} servers. ${listOf(down)} ${down.length === 1 ? 'has' : 'have'} crashed. A client wants to write x=1.`,
+    ask: askLines(
+      'How many servers must come back, at least, before the write is committed?',
+      {
+        text: String(needed),
+        why: `A majority of ${ids.length} is ${majorityOf(ids.length)}. Counting the leader, ${running} ${running === 1 ? 'runs' : 'run'} now.`,
+      },
+      [0, 1, 2, 3]
+        .filter((count) => count !== needed)
+        .map((count) => ({
+          text: String(count),
+          why:
+            count < needed
+              ? `That makes ${running + count} of ${ids.length}, which is not more than half.`
+              : 'Fewer will do. It takes more than half of all servers, and the leader counts too.',
+        })),
+    ),
     solution: [
+      ...restarted.map((id) => `restart ${id}`),
       `put A x=1 @${leader}`,
-      'settle',
-      ...restarted.flatMap((id) => [`restart ${id}`, `hb ${leader}`, 'settle']),
-      `say "With ${listOf(restarted) || 'no server'} back, x=1 is on ${running + needed} of ${ids.length} servers. That is a majority: it is committed, and the client has its answer."`,
+      'deliver AE',
+      `say "With ${listOf(restarted) || 'no server'} back, x=1 reaches ${running + needed} of ${ids.length} servers."`,
+      'show copies',
+      'deliver AER',
+      'say "That is a majority, so the write is committed, and the client gets its answer."',
     ],
   }
 }
@@ -100,12 +104,20 @@ export function appendExercise(random: Random, variant: number): Exercise | null
       return {
         opening: cluster.lines,
         situation: `${leader} leads term ${term}. Its AppendEntries to ${follower} has prevLogIndex ${prevLogIndex} and prevLogTerm ${prevLogTerm}, and carries ${entryRange(prevLogIndex + 1, prevLogIndex + entries.length)}.`,
-        question: `What does ${follower} do?`,
-        right: { text, why },
-        wrong: appendOutcomes
-          .filter((each) => each !== text)
-          .map((each) => ({ text: each, why: hint })),
-        solution: [...run.lines, `say "${why}"`, `look ${follower}`],
+        ask: askLines(
+          `What does ${follower} do?`,
+          { text, why },
+          appendOutcomes.filter((each) => each !== text).map((each) => ({ text: each, why: hint })),
+        ),
+        solution: [
+          `say "${follower} looks in its own log for an entry ${prevLogIndex} of term ${prevLogTerm}."`,
+          'show fields',
+          `look AE ${leader}>${follower}`,
+          ...run.lines,
+          `say "${why}"`,
+          'hide fields',
+          `look ${follower}`,
+        ],
       }
     }
     route(cluster, 'deliver', 'AE')
@@ -134,11 +146,11 @@ function deliverAppend(run: ScriptedCluster, { to, prevLogIndex, prevLogTerm }: 
   return conflict < 0
     ? {
         text: appendOutcomes[2],
-        why: `${accepts} None of its entries is in conflict, so it only appends.`,
+        why: `${accepts} Nothing is in conflict: it only appends.`,
       }
     : {
         text: appendOutcomes[3],
-        why: `${accepts} The leader’s entry ${conflict + 1} has another term, so it deletes its old ${entryRange(conflict + 1, before.length)} and appends.`,
+        why: `${accepts} Entry ${conflict + 1} conflicts: it deletes its ${entryRange(conflict + 1, before.length)}, then appends.`,
       }
 }
 
@@ -175,32 +187,50 @@ export function commitExercise(random: Random, variant: number): Exercise | null
   if (old < 2 || run.lines.length === 0 || commitIndex !== [1, ...own][variant]) return null
   const why =
     commitIndex === 1
-      ? `No entry of term ${currentTerm} is on a majority. Entry ${old} is, but a leader never counts the copies of an entry from an earlier term.`
-      : `Entry ${commitIndex} is the last entry of term ${currentTerm} that is on a majority. It commits all entries before it, too.`
-  const objection = (index: number) => {
-    if (index < commitIndex)
-      return `A later entry of term ${currentTerm} is on a majority. The leader’s own copy counts too.`
-    return copies(index) < 3
-      ? `Entry ${index} is on only ${copies(index)} of 5 servers.`
-      : `Entry ${index} is on a majority, but it is not of the leader’s own term.`
-  }
+      ? `No entry of term ${currentTerm} is on a majority. Entry ${old} is, but copies of an older entry don’t count.`
+      : `Entry ${commitIndex} is the last of term ${currentTerm} on a majority. It commits all entries before it, too.`
+  const objection = (index: number) =>
+    index < commitIndex
+      ? `A later entry of term ${currentTerm} is on a majority. The leader’s own copy counts too.`
+      : `Entry ${index} is on ${copies(index) < 3 ? `only ${copies(index)} of 5 servers` : 'a majority, but it is not of the leader’s own term'}.`
   const others = random.sample(
     [1, ...own].filter((index) => index !== commitIndex),
     2,
   )
+  const question = `Which entries does ${leader} then know to be committed?`
   return {
     opening: cluster.lines,
-    situation: `${leader} leads term ${currentTerm}, and its commitIndex is 1. When the replies on their way have arrived, it knows which of its entries each follower has.`,
-    question: `Which entries does ${leader} then mark as committed?`,
-    right: { text: `Up to entry ${commitIndex}`, why },
-    wrong: [old, ...others].map((index) => ({
-      text: `Up to entry ${index}`,
-      why: objection(index),
-    })),
+    situation: `${leader} leads term ${currentTerm}, and its commitIndex is 1. Each follower with an entry of term ${currentTerm} has replied, and these replies now arrive.`,
+    ask: askLines(
+      question,
+      { text: `Up to entry ${commitIndex}`, why },
+      [old, ...others].map((index) => ({ text: `Up to entry ${index}`, why: objection(index) })),
+    ),
+    pick: pickLines(
+      question,
+      log.map((_, i) => ({
+        answer: `${leader}.log[${i + 1}]`,
+        isRight: i < commitIndex,
+        why: commitReason(i + 1, commitIndex, copies(i + 1)),
+      })),
+    ),
     solution: [
       ...run.lines,
-      `say "${leader}’s commitIndex is {${leader}.commit}. ${why}"`,
-      `look ${leader}.log[${commitIndex}]`,
+      `say "${why}"`,
+      'show copies',
+      `look ${leader}.log[${commitIndex === 1 ? old : commitIndex}]`,
     ],
   }
+}
+
+/** Why an entry is committed or not, once the leader's commitIndex has risen from 1 as far as it can. */
+function commitReason(index: number, commitIndex: number, copies: number): string {
+  if (index > commitIndex)
+    return copies < 3
+      ? 'Fewer than 3 of the 5 servers have it.'
+      : 'A majority has it, but it is not of the leader’s own term.'
+  if (index === 1) return 'It was committed before.'
+  return index === commitIndex
+    ? 'It is of the leader’s own term, and a majority has it.'
+    : `Entry ${commitIndex} commits all entries before it.`
 }

@@ -8,6 +8,7 @@ import {
   type RaftInput,
   type RaftMessage,
   type RaftNode,
+  type ReadResult,
   type ServerId,
 } from '../../raft/index'
 import { defaultScenarioOptions } from '../language/options'
@@ -22,6 +23,8 @@ export interface ScriptedCluster {
   /** The servers that run. */
   readonly nodes: Map<ServerId, RaftNode>
   queue: RaftMessage[]
+  /** The reads that have ended. */
+  readonly reads: ReadResult[]
   readonly lines: string[]
 }
 
@@ -36,11 +39,12 @@ export function serverIds(count: number): readonly ServerId[] {
   return Array.from({ length: count }, (_, i) => serverId(`S${i + 1}`))
 }
 
-/** Starts the servers S1, S2, … with the settings of one `node` line each. */
-export function declareCluster(settings: readonly string[]): ScriptedCluster {
+/** Starts the servers S1, S2, … with the settings of one `node` line each, and an empty spare after them if asked. */
+export function declareCluster(settings: readonly string[], hasSpare = false): ScriptedCluster {
   const ids = serverIds(settings.length)
   const lines = [
     `cluster ${ids.join(' ')}`,
+    ...(hasSpare ? [`spare S${ids.length + 1}`] : []),
     ...ids.map((id, i) => `node ${id} ${settings[i]}`),
     'ready',
   ]
@@ -50,12 +54,12 @@ export function declareCluster(settings: readonly string[]): ScriptedCluster {
   const nodes = slots.flatMap(({ id, server }) =>
     server === null ? [] : [[id, server.raft] as const],
   )
-  return { nodes: new Map(nodes), queue: [], lines }
+  return { nodes: new Map(nodes), queue: [], reads: [], lines }
 }
 
 /** A copy on which something can be tried. Its lines begin empty. */
 export function forkCluster({ nodes, queue }: ScriptedCluster): ScriptedCluster {
-  return { nodes: new Map(nodes), queue: [...queue], lines: [] }
+  return { nodes: new Map(nodes), queue: [...queue], reads: [], lines: [] }
 }
 
 export function nodeOf({ nodes }: ScriptedCluster, id: ServerId): RaftNode {
@@ -80,6 +84,26 @@ export function write(cluster: ScriptedCluster, leader: ServerId): void {
   const index = lastIndex(nodeOf(cluster, leader).log) + 1
   cluster.lines.push(`put A.w${index} x=${index} @${leader}`)
   step(cluster, leader, { type: 'propose', command: '' })
+}
+
+export function heartbeat(cluster: ScriptedCluster, leader: ServerId): void {
+  cluster.lines.push(`hb ${leader}`)
+  step(cluster, leader, { type: 'timeout', timer: 'heartbeat' })
+}
+
+/** Client B reads x by ReadIndex. */
+export function read(cluster: ScriptedCluster, id: ServerId): void {
+  cluster.lines.push(`get B x @${id} mode=readindex`)
+  step(cluster, id, { type: 'read', id: 1, isLease: false })
+}
+
+export function changeVoters(
+  cluster: ScriptedCluster,
+  leader: ServerId,
+  voters: readonly ServerId[],
+): void {
+  cluster.lines.push(`conf ${leader} ${voters.join(',')}`)
+  step(cluster, leader, { type: 'ask', ask: { type: 'changeVoters', how: 'single', voters } })
 }
 
 /** Delivers or drops the waiting messages of one type: all of them, or those to some servers. */
@@ -120,9 +144,10 @@ export function elect(
 function step(cluster: ScriptedCluster, id: ServerId, input: RaftInput): void {
   const before = cluster.nodes.get(id)
   if (before === undefined) return
-  const { node, messages } = stepRaft(before, micros(0), [input])
+  const { node, messages, reads } = stepRaft(before, micros(0), [input])
   cluster.nodes.set(id, node)
   cluster.queue.push(...messages)
+  cluster.reads.push(...reads)
   if (input.type !== 'stored' && node.log !== before.log)
     step(cluster, id, { type: 'stored', lastIndex: lastIndex(node.log) })
 }
