@@ -34,7 +34,7 @@ const lingerMs = 6000
 /** Each mark with its words, and the parts of the picture without which it is not drawn. */
 const markWords: readonly (readonly [MarkKind, string, ...PicturePart[]])[] = [
   ['timer', 'election timer', 'ring', 'timers'],
-  ['lease', 'lease', 'ring', 'lease'],
+  ['lease', 'lease', 'ring'],
   ['term', 'entry of term 1', 'logs', 'terms'],
   ['snapshot', 'in a snapshot', 'logs'],
   ['committed', 'committed', 'logs', 'commit'],
@@ -76,7 +76,7 @@ export function PictureKey({ view: room }: PictureKeyProps) {
       showsProgress: isOnSlide ? parts.has('indexes') : (leader ?? false),
       isLocal: isOnSlide,
     })
-    return { marks: marksIn(world, view), messages: seen }
+    return { marks: marksIn(world, view, parts.has('lease')), messages: seen }
   }, 300)
   return (
     <ul className={styles.key} aria-label="Legend">
@@ -102,14 +102,14 @@ export function PictureKey({ view: room }: PictureKeyProps) {
 const sealMarks = { none: 'stored', known: 'committed', unknown: 'unknown' } as const
 const lastColumns = 16
 
-export function marksIn(world: World, view: LogsView): ReadonlySet<MarkKind> {
+export function marksIn(world: World, view: LogsView, hasLease = false): ReadonlySet<MarkKind> {
   const marks = new Set<MarkKind>()
   for (const id of view.servers) {
     const row = rowView(world, id, view.marked)
     if (retriesIn(row.log, [view.end]).size > 0) marks.add('retry')
     if (row.role === 'follower' || row.role === 'candidate') marks.add('timer')
     const slot = world.servers[id]
-    if (view.isLocal && slot && (leaseLeft(slot, world.at) ?? 0) > 0) marks.add('lease')
+    if (hasLease && slot && (leaseLeft(slot, world.at) ?? 0) > 0) marks.add('lease')
     if (row.matchIndex !== null) marks.add('matchIndex').add('nextIndex')
     for (let index = Math.max(view.start, view.end - lastColumns); index <= view.end; index++) {
       const cell = cellOf(row, view, index, false)
