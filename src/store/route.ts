@@ -18,6 +18,8 @@ export type Page =
   | { readonly page: 'edit'; readonly name: string | null; readonly step: StepLabel | null }
   /** `line` is the id of the line to go to. */
   | { readonly page: 'figure2'; readonly line: string | null }
+  /** The moves that solve a puzzle. */
+  | { readonly page: 'solution'; readonly fragment: string }
   | TracePage
   | WorkshopPage
   | LinkPage
@@ -101,6 +103,7 @@ export function parseRoute(fragment: string): Page | null {
   const figure2 = /^#\/learn\/figure-2(?:\/([\w-]+))?\/?$/u.exec(fragment)
   if (figure2 !== null) return { page: 'figure2', line: figure2[1] ?? null }
   if (/^#\/learn\/all\/?$/u.test(fragment)) return { page: 'wholeCourse' }
+  if (/^#\/learn\/solution(\?|$)/u.test(fragment)) return { page: 'solution', fragment }
   const trace = /^#\/trace\b(?:\/(\w+))?/u.exec(fragment)
   if (trace !== null) {
     const [file, mapping] = [fieldOf(fragment, 'file'), fieldOf(fragment, 'mapping')]
@@ -152,6 +155,8 @@ export function formatRoute(route: Page): string {
       const path = ['#/learn/workshop', route.task, route.draft].filter(Boolean).join('/')
       return route.code === null ? path : `${path}?code=${route.code}`
     }
+    case 'solution':
+      return route.fragment
     case 'link':
       return route.link
   }
@@ -221,6 +226,7 @@ const modes: Readonly<Record<Page['page'], Mode>> = {
   lesson: 'learn',
   edit: 'learn',
   figure2: 'learn',
+  solution: 'learn',
   wholeCourse: 'learn',
   workshop: 'learn',
   debug: 'debug',

@@ -9,6 +9,7 @@ import {
   lessonFiles,
   progressName,
   readLesson,
+  type Chapter,
 } from './course'
 import { answerWords, type Lesson, type Question } from './lesson'
 import { sourceLinks } from './source-links'
@@ -24,18 +25,25 @@ describe('the course', () => {
     expect(lessonFiles.map(({ text }) => text).toSorted()).toEqual(texts.toSorted())
   })
 
-  it('leads through all of them, with practice after each core chapter', () => {
-    const visited: string[] = []
-    for (let name: string | undefined = 'one-server'; name !== undefined;) {
-      visited.push(progressName(name))
-      name = (name.startsWith('practice') ? chapterAfter(name) : lessonAfter(name))?.name
+  it('leads through the core to the test, with practice after each chapter', () => {
+    const pathFrom = (name: string | undefined): string[] => {
+      if (name === undefined) return []
+      const next = name.startsWith('practice') ? chapterAfter(name) : lessonAfter(name)
+      return [progressName(name), ...pathFrom(next?.name)]
     }
-    expect(visited).toEqual(
-      chapters.flatMap(({ files, isCore, practice }) => [
-        ...files.map(({ name }) => name),
-        ...(isCore ? [`practice-${practice}`] : []),
-      ]),
-    )
+    const namesOf = ({ files }: Chapter) => files.map(({ name }) => name)
+    expect(pathFrom('one-server')).toEqual([
+      ...core.flatMap((chapter) => [...namesOf(chapter), `practice-${chapter.practice}`]),
+      'test',
+    ])
+    const optional = chapters.filter(({ isCore }) => !isCore).flatMap(namesOf)
+    expect(pathFrom(optional[0])).toEqual(optional)
+    expect(pathFrom('depose').slice(0, 4)).toEqual([
+      'depose',
+      'no-winner',
+      'old-votes',
+      'practice-vote',
+    ])
     expect(lessonAfter('practice-vote-7')?.name).toBe('practice-vote-8')
   })
 

@@ -75,18 +75,20 @@ const explanations: Record<string, string> = {
 }
 
 /** All that a learner reads, in order. A card may name what its lesson explains, so it comes after the steps. */
-const texts = lessonFiles
-  .map(readLesson)
-  .flatMap(({ title, about, goal, steps }) => [
-    ...(goal === null ? [] : [goal.text, ...goal.hints, ...goal.lost.map(({ text }) => text)]),
-    ...steps.flatMap(({ say, question }) => [
-      say.text,
-      question?.text ?? '',
-      ...(question?.answers ?? []).flatMap((answer) => [answerWords(answer), answer.why]),
+const texts = lessonFiles.map(readLesson).flatMap(({ title, about, goal, steps }) => [
+  ...(goal === null ? [] : [goal.text, ...goal.hints, ...goal.lost.map(({ text }) => text)]),
+  ...steps.flatMap(({ say, question }) => [
+    say.text,
+    question?.text ?? '',
+    ...(question?.answers ?? []).flatMap((answer) => [
+      // A puzzle's answers give a property in plain words, and its name in brackets.
+      goal === null ? answerWords(answer) : answerWords(answer).replace(/ \(.+\)$/u, ''),
+      answer.why,
     ]),
-    title,
-    about,
-  ])
+  ]),
+  title,
+  about,
+])
 
 it.each(glossary)('“$word” is explained where it is first used', ({ word, forms }) => {
   const pattern = new RegExp(`\\b(${forms})\\b`, 'iu')

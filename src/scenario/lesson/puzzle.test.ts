@@ -1,43 +1,37 @@
 import { describe, expect, it } from 'vitest'
 
-import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
-import type { RecordedStep } from '../../world/recorded-step'
 import { evaluatePredicate } from '../../world/predicate/predicate-holds'
-import type { World } from '../../world/world'
 import type { ScenarioLine } from '../language/syntax'
-import { scenarioHeader } from '../run/first-world'
-import { startScenario } from '../run/run'
 import { puzzles } from '../testing/scenario-files'
+import { chapters, readLesson } from './course'
 import { parseLesson } from './lesson'
-import { progressIn } from './puzzle'
+import { startAttempt } from './puzzle-solution'
 
 /** Begins a puzzle. `play` carries out lines and returns how far they lead. */
 async function begin(text: string) {
   const lesson = parseLesson(text)
   if (!('steps' in lesson) || lesson.goal === null) throw new Error(JSON.stringify(lesson))
-  const { goal, opening, steps, scenario } = lesson
-  const cluster = openSimulatedCluster(scenarioHeader)
-  const run = startScenario(scenario, cluster)
-  const now = (): World => run.world() ?? expect.fail('the cluster has a world')
-  const take = async (lines: readonly ScenarioLine[]) => {
-    for (const line of lines) expect((await run.take(line)).failures).toEqual([])
-  }
-  await take(opening)
-  await run.begin()
-  const start = now()
-  const recorded: RecordedStep[] = []
-  cluster.subscribe((event) => {
-    if (event.type === 'records') recorded.push(...event.steps)
-  })
+  const { goal, steps } = lesson
+  const { run, world, progress } = await startAttempt(lesson, goal)
   const play = async (lines: readonly ScenarioLine[]) => {
-    await take(lines)
-    return progressIn(goal, start, recorded)
+    for (const line of lines) expect((await run.take(line)).failures).toEqual([])
+    return progress()
   }
-  return { goal, steps, now, play, lines: steps.flatMap((step) => step.lines) }
+  const lines = steps.flatMap((step) => step.lines).filter(({ statement }) => statement !== null)
+  return { goal, steps, now: world, play, lines }
 }
 
 describe('the solution in each puzzle', () => {
   it('there are at least ten', () => expect(puzzles.length).toBeGreaterThanOrEqual(10))
+
+  it('those on the path take 35 minutes at most', () => {
+    const onPath = chapters.flatMap(({ files }) => files.map(readLesson))
+    const minutes = onPath.reduce(
+      (sum, { goal, minutes }) => sum + (goal === null ? 0 : minutes),
+      0,
+    )
+    expect(minutes).toBeLessThanOrEqual(35)
+  })
 
   it.each(puzzles)('$name reaches the goal at its end, with the moves of par', async ({ text }) => {
     const { goal, steps, now, play, lines } = await begin(text)

@@ -4,7 +4,7 @@ import { evaluatePredicate } from '../../world/predicate/predicate-holds'
 import type { Predicate } from '../../world/predicate/predicate'
 import type { World } from '../../world/world'
 import { requestReader } from '../from-run/requests-in'
-import type { Goal } from './lesson'
+import type { Goal, Lesson } from './lesson'
 
 /** How far a run has brought the learner. */
 export interface Progress {
@@ -31,8 +31,7 @@ export function progressIn(
   let last: Request['type'] | null = null
   let before = start
   for (const step of steps) {
-    for (const { type } of requestsIn(step, before)) {
-      if (free.has(type)) continue
+    for (const { type } of requestsIn(step, before).filter(isMove)) {
       if (type !== last || !together.has(type))
         progress = { ...progress, moves: progress.moves + 1, before: step.event - 1 }
       last = type
@@ -50,6 +49,15 @@ export function progressIn(
   return isSpent
     ? { ...progress, lost: progress.lost ?? `All ${mostMoves} moves are used.` }
     : progress
+}
+
+export function isMove({ type }: Request): boolean {
+  return !free.has(type)
+}
+
+/** A puzzle that changes a rule and first asks what can go wrong. */
+export function isBreakIt({ goal, steps }: Lesson): boolean {
+  return goal !== null && steps[0]?.question != null
 }
 
 /** What follows by itself, or only changes how the page runs. */

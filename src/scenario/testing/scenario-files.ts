@@ -5,7 +5,7 @@ export interface ScenarioFile {
 }
 
 const texts = import.meta.glob<string>(
-  ['../{lessons,challenges,failures,puzzles}/*.raft', './stories/*.raft'],
+  ['../{lessons,challenges,failures,puzzles,break-it}/*.raft', './stories/*.raft'],
   { query: '?raw', import: 'default', eager: true },
 )
 
@@ -13,12 +13,12 @@ const texts = import.meta.glob<string>(
 export const lessons = [...filesIn('lessons'), ...filesIn('challenges'), ...filesIn('failures')]
 
 /** The puzzles under Learn, each with a solution. */
-export const puzzles = filesIn('puzzles')
+export const puzzles = [...filesIn('puzzles'), ...filesIn('break-it')]
 
 /** All scenarios by their kind. Only tests run the stories. `npm test` counts them by these names. */
 export const kinds = ['lessons', 'challenges', 'failures', 'puzzles', 'stories'].map((kind) => ({
   kind,
-  files: filesIn(kind),
+  files: kind === 'puzzles' ? puzzles : filesIn(kind),
 }))
 
 function filesIn(folder: string): readonly ScenarioFile[] {

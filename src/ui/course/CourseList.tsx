@@ -1,16 +1,28 @@
 import { useMemo, type ReactNode } from 'react'
 
-import { chapters, progressName, readLesson, type Chapter } from '../../scenario/lesson/course'
+import {
+  chapters,
+  kindOf,
+  progressName,
+  readLesson,
+  type Chapter,
+  type LessonFile,
+} from '../../scenario/lesson/course'
 import type { Lesson } from '../../scenario/lesson/lesson'
 import { practiceName, practiceTitle, type Practice } from '../../scenario/practice/practice'
 import { useOpenLesson, useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import styles from './CourseList.module.css'
 import { GlossaryButton } from './Glossary'
-import { LessonCard } from './LessonCard'
+import { DoneMark, LessonCard } from './LessonCard'
+
+interface NamedLesson extends Lesson {
+  readonly name: string
+}
 
 interface ParsedChapter extends Chapter {
-  readonly lessons: readonly (Lesson & { readonly name: string })[]
+  readonly lessons: readonly NamedLesson[]
+  readonly extraLessons: readonly NamedLesson[]
 }
 
 /** The course in chapters. `children` stand beside the button that starts it. */
@@ -22,20 +34,26 @@ export function CourseList({ children }: { readonly children?: ReactNode }) {
   const core = parsed
     .flatMap(({ isCore, lessons }) => (isCore ? lessons : []))
     .filter(({ goal }) => goal === null)
-  const remaining = core.filter(({ name }) => !done.includes(name))
-  const finished = core.length - remaining.length
-  const [next] = remaining
+  const finished = core.filter(({ name }) => done.includes(name)).length
+  const next = [...core.map(({ name }) => name), 'test'].find((name) => !done.includes(name))
+  const sections = (isCore: boolean) =>
+    parsed.map(
+      (chapter, i) =>
+        chapter.isCore === isCore && (
+          <ChapterSection key={i} chapter={chapter} number={i + 1} done={done} next={next} />
+        ),
+    )
   return (
     <div className={styles.course}>
       <h1>Learn how Raft works</h1>
       <p className={styles.intro}>
         Raft lets several computers act as one that doesn’t fail when one of them does. The numbered
-        chapters start from nothing, and their lessons take about 90 minutes. You predict what
-        happens, then watch real servers do it.
+        chapters start from nothing, and take about two hours with their puzzles and the test. You
+        predict what happens, then watch real servers do it.
       </p>
       <div className={styles.actions}>
         {next !== undefined && (
-          <button type="button" className="btn ink" onClick={() => openLesson(next.name)}>
+          <button type="button" className="btn ink" onClick={() => openLesson(next)}>
             {finished === 0 ? 'Start the course' : 'Continue the course'}
           </button>
         )}
@@ -47,24 +65,21 @@ export function CourseList({ children }: { readonly children?: ReactNode }) {
           </span>
         )}
       </div>
-      {parsed.map((chapter, i) => (
-        <ChapterSection
-          key={chapter.title}
-          chapter={chapter}
-          number={i + 1}
-          done={done}
-          next={next?.name}
-        />
-      ))}
+      <p className={styles.links}>
+        To look things up: <a href="#/learn/figure-2">Figure 2: all the rules</a>
+        <a href="#/learn/all">The whole course as one page</a>
+      </p>
+      {sections(true)}
+      <PageSection {...finalPages} done={done} />
+      {sections(false)}
+      <PageSection {...workshopPages} done={done} />
     </div>
   )
 }
 
 function parseChapter(chapter: Chapter): ParsedChapter {
-  return {
-    ...chapter,
-    lessons: chapter.files.map((file) => ({ ...readLesson(file), name: file.name })),
-  }
+  const parse = (file: LessonFile) => ({ ...readLesson(file), name: file.name })
+  return { ...chapter, lessons: chapter.files.map(parse), extraLessons: chapter.extras.map(parse) }
 }
 
 interface ChapterSectionProps {
@@ -76,7 +91,7 @@ interface ChapterSectionProps {
 
 function ChapterSection({ chapter, number, done, next }: ChapterSectionProps) {
   const openLesson = useOpenLesson()
-  const { title, about, isCore, lessons, practice, summary } = chapter
+  const { title, about, isCore, lessons, extraLessons, practice, summary } = chapter
   return (
     <section className={styles.chapter} aria-label={title}>
       <h2>
@@ -90,7 +105,7 @@ function ChapterSection({ chapter, number, done, next }: ChapterSectionProps) {
             name={lesson.name}
             title={lesson.title}
             about={lesson.about}
-            note={`${lesson.goal === null ? 'Lesson' : 'Puzzle'} · ${lesson.minutes} min`}
+            note={`${kindOf(lesson)} · ${lesson.minutes} min`}
             isDone={done.includes(lesson.name)}
             isNext={lesson.name === next}
             onOpen={() => openLesson(lesson.name)}
@@ -98,6 +113,19 @@ function ChapterSection({ chapter, number, done, next }: ChapterSectionProps) {
         ))}
         {practice !== null && <PracticeCard kind={practice} done={done} />}
       </ol>
+      {extraLessons.length > 0 && (
+        <p className={styles.links}>
+          If you want more:
+          {extraLessons.map((lesson) => (
+            <span key={lesson.name}>
+              <a href={`#/learn/${lesson.name}`}>
+                {kindOf(lesson)}: {lesson.title}
+              </a>{' '}
+              {done.includes(lesson.name) && <DoneMark />}
+            </span>
+          ))}
+        </p>
+      )}
       {summary.length > 0 && (
         <details className={styles.summary}>
           <summary>What to remember from chapter {number}</summary>
@@ -108,6 +136,91 @@ function ChapterSection({ chapter, number, done, next }: ChapterSectionProps) {
           </ul>
         </details>
       )}
+    </section>
+  )
+}
+
+/** Parts of the course that are pages of their own. `name` is in the address, and in stored progress. */
+interface Pages {
+  readonly prefix: string
+  readonly title: string
+  readonly about: string
+  readonly pages: readonly Record<'name' | 'note' | 'title' | 'about', string>[]
+}
+
+const finalPages: Pages = {
+  prefix: 'The end of the core:',
+  title: 'Test yourself',
+  about: 'Can you say what each rule is for?',
+  pages: [
+    {
+      name: 'test',
+      note: 'Test · 10 min',
+      title: 'The test',
+      about: 'Questions from all chapters, with a score and what to repeat.',
+    },
+    {
+      name: 'figure-2',
+      note: 'To look up',
+      title: 'Figure 2',
+      about: 'All of Raft on one page, and what goes wrong without each line.',
+    },
+  ],
+}
+
+const workshopPages: Pages = {
+  prefix: 'For programmers:',
+  title: 'The workshop',
+  about: 'Write Raft in JavaScript, and have it tested in this page.',
+  pages: [
+    {
+      name: 'workshop/fix',
+      note: 'Code',
+      title: 'Fix this Raft',
+      about: 'A short Raft with one wrong line, beside the run that breaks it.',
+    },
+    {
+      name: 'workshop/write',
+      note: 'Code',
+      title: 'Write your own',
+      about: 'Four stages, from an empty file.',
+    },
+    {
+      name: 'workshop/what-if',
+      note: 'Code',
+      title: 'What if?',
+      about: 'Change any line of a correct Raft, and see what breaks.',
+    },
+  ],
+}
+
+function PageSection({
+  prefix,
+  title,
+  about,
+  pages,
+  done,
+}: Pages & { readonly done: readonly string[] }) {
+  return (
+    <section className={styles.chapter} aria-label={title}>
+      <h2>
+        <span>{prefix}</span> {title}
+      </h2>
+      <p>{about}</p>
+      <ol className={styles.cards}>
+        {pages.map((page) => (
+          <li key={page.name}>
+            <a className={styles.card} href={`#/learn/${page.name}`}>
+              <span className={styles.note}>
+                {page.note}
+                {done.includes(page.name) && <DoneMark />}
+              </span>
+              <strong>{page.title}</strong>
+              <span>{page.about}</span>
+            </a>
+          </li>
+        ))}
+      </ol>
     </section>
   )
 }

@@ -46,7 +46,7 @@ export function Figure2Page({ line }: { readonly line: string | null }) {
 
 function Line({ line, isTarget }: { readonly line: Figure2Line; readonly isTarget: boolean }) {
   const { field, text, lesson, damage } = line
-  const { rules = [], omission, note } = damage
+  const { rules = [], omission, caveat, note } = damage
   const item = useRef<HTMLLIElement>(null)
   useEffect(() => {
     if (!isTarget) return
@@ -66,6 +66,7 @@ function Line({ line, isTarget }: { readonly line: Figure2Line; readonly isTarge
             {runLabel(rule)}
           </a>
         ))}
+        {caveat !== undefined && <span>{caveat}</span>}
         {omitted !== undefined && <a href={scenarioLink(omitted)}>{titleOf(omitted)}</a>}
         {note !== undefined && (
           <span>{note} No run shows this: the line has no switch of its own.</span>

@@ -45,16 +45,20 @@ export function LessonCard({
         <MomentPicture world={world} />
         <span className={styles.note}>
           {note}
-          {isDone && (
-            <span className={styles.done}>
-              <Icon name="ok" /> done
-            </span>
-          )}
+          {isDone && <DoneMark />}
         </span>
         <strong>{title}</strong>
         <span>{about}</span>
       </button>
     </li>
+  )
+}
+
+export function DoneMark() {
+  return (
+    <span className={styles.done}>
+      <Icon name="ok" /> done
+    </span>
   )
 }
 

@@ -1,19 +1,24 @@
-import { heldIn, queueOf } from '../../cluster/paused'
+import { queueOf } from '../../cluster/paused'
 import type { Debugger } from '../../debug/debugger'
-import { messageSummary } from '../../explain/messages'
 import { count } from '../../explain/words'
-import { lastIndex } from '../../raft/index'
-import { learner } from '../../scenario/language/syntax'
 import type { Goal, Lesson } from '../../scenario/lesson/lesson'
-import { faultOf } from '../../scenario/run/run-action'
+import {
+  boardMessages,
+  messageLabel,
+  messageMoves,
+  serverMoves,
+  type BoardMove,
+} from '../../scenario/lesson/puzzle-moves'
+import { solutionLink } from '../../scenario/lesson/puzzle-solution'
 import type { ClusterStore } from '../../store/cluster-store'
+import { isLinked } from '../../store/route'
 import { select, type Selection } from '../../store/selection-store'
 import { nextEvents, whyNotDelivered, type NextEvent } from '../../world/next-events'
 import { evaluatePredicate } from '../../world/predicate/predicate-holds'
 import type { Request } from '../../world/request'
-import type { InFlight, ServerSlot, World } from '../../world/world'
-import { crashOrRestart, timeOut } from '../actions/actions'
+import type { World } from '../../world/world'
 import { useForeseen } from '../debugger/use-foreseen'
+import { CopyLink } from '../parts/CopyLink'
 import { Problem } from '../parts/Section'
 import { drawnRole, roleWord } from '../parts/server-view'
 import { useStores } from '../parts/stores'
@@ -22,6 +27,7 @@ import { useRequest } from '../parts/use-request'
 import { useSpoken } from '../parts/use-spoken'
 import type { PuzzleState } from './Puzzle'
 import styles from './Puzzle.module.css'
+import { Question } from './Question'
 import { rest, restBefore, restMs } from './pace'
 
 interface BoardProps {
@@ -33,26 +39,53 @@ interface BoardProps {
 export function Board({ lesson, puzzle }: BoardProps) {
   const { clusterStore } = useStores()
   const world = useFrameStore(clusterStore, (state) => state.world)
-  const { goal, state, moves, obstacle } = puzzle
+  const { goal, state, moves, obstacle, codes, player } = puzzle
+  const question = lesson.steps[0]?.question ?? null
   const enough = moves > goal.par ? `; ${goal.par} are enough` : ''
   const title = state === 'solved' ? `Solved in ${count(moves, 'move')}${enough}. ` : ''
   const why = state === 'solved' ? (lesson.steps.at(-1)?.say.text ?? '') : (obstacle ?? '')
   useSpoken(title + why)
+  if (state === 'predicting') return question && <Question player={player} question={question} />
   if (state === 'loading' || world === null) return null
   if (state === 'open') return <Moves lesson={lesson} goal={goal} world={world} />
   return (
-    <p className={styles.outcome} data-solved={state === 'solved'}>
-      <b>{title}</b>
-      {why}
+    <>
+      <p className={styles.outcome} data-solved={state === 'solved'}>
+        <b>{title}</b>
+        {why}
+      </p>
+      {codes !== null && <SolutionLink codes={codes} />}
+    </>
+  )
+}
+
+/** Only the course's own puzzles have such a link: its reader must know what was asked. */
+function SolutionLink({ codes }: { readonly codes: readonly string[] }) {
+  const { viewStore } = useStores()
+  const { run } = useRequest('notice')
+  const name = useFrameStore(viewStore, ({ route }) =>
+    route.page === 'lesson' ? route.name : null,
+  )
+  if (name === null || isLinked(name)) return null
+  const link = new URL(solutionLink(name, codes), location.origin + location.pathname).href
+  return (
+    <p className={styles.share}>
+      <CopyLink link={link} className="btn" attempt={run} />
+      <span>
+        <a href={link} target="_blank" rel="noreferrer">
+          Your solution
+        </a>{' '}
+        is a link that checks itself.
+      </span>
     </p>
   )
 }
 
-/** A server or a message, and the requests behind each thing that can be done to it. */
+/** A server or a message, and what can be done to it. */
 interface Piece {
   readonly selection: Selection
   readonly label: string
-  readonly actions: Readonly<Record<string, Request | undefined>>
+  readonly moves: readonly BoardMove[]
 }
 
 interface MovesProps {
@@ -66,11 +99,8 @@ function Moves({ lesson, goal, world }: MovesProps) {
   const { cluster, clusterStore, viewStore } = useStores()
   const selected = useFrameStore(viewStore, ({ selection }) => JSON.stringify(selection))
   const { run, isBusy, problem } = useRequest()
-  const messages = [...queueOf(world), ...heldIn(world)].filter(({ isStray }) => !isStray)
-  const pieces = [
-    ...Object.values(world.servers).map((slot) => serverPiece(slot, world, lesson)),
-    ...messages.map((flying) => messagePiece(flying, world)),
-  ]
+  const messages = boardMessages(world)
+  const pieces = piecesIn(world, lesson)
   const piece = pieces.find(({ selection }) => JSON.stringify(selection) === selected)
   async function move(request: Request): Promise<void> {
     const { live } = cluster.state()
@@ -104,14 +134,14 @@ function Moves({ lesson, goal, world }: MovesProps) {
         Deliver everything{messages.length > 0 && ` (${messages.length})`}
       </button>
       <div className={styles.selected}>
-        {Object.entries(piece?.actions ?? {}).map(([label, request], i) => (
+        {piece?.moves.map(({ label, request }, i) => (
           <button
             key={i}
             type="button"
             className="btn"
-            disabled={request === undefined}
+            disabled={request === null}
             aria-disabled={isBusy}
-            onClick={() => isBusy || request === undefined || run(() => move(request))}
+            onClick={() => isBusy || request === null || run(() => move(request))}
           >
             {label}
           </button>
@@ -130,39 +160,18 @@ function Moves({ lesson, goal, world }: MovesProps) {
 const howToPlay =
   'Time stands still. Select a server or a message in the picture, then choose what happens to it. Several messages in a row are one move.'
 
-function serverPiece(slot: ServerSlot, world: World, { scenario }: Lesson): Piece {
-  const { id, server, status } = slot
-  const role = drawnRole(world, slot)
-  const [timeout] = timeOut(world, id)
-  // A disk fails only as it does in the puzzle's solution.
-  const [fault] = scenario.lines.flatMap(({ statement }) =>
-    statement?.type === 'crash' ? (faultOf(statement.faults) ?? []) : [],
-  )
-  const lost = fault?.type === 'loseVote' ? 'lose its vote' : 'damage its disk'
-  return {
-    selection: { type: 'server', server: id },
-    label: `${id}, ${roleWord({ status, role })}`,
-    actions: {
-      [role === 'leader' ? 'Heartbeat' : `Time out ${id}`]: timeout,
-      [`${server === null ? 'Restart' : 'Crash'} ${id}`]: crashOrRestart(world, id),
-      ...(role === 'leader' && { [`Put to ${id}`]: writeTo(slot, world) }),
-      ...(fault !== undefined &&
-        server !== null && { [`Crash and ${lost}`]: { type: 'crash', server: id, fault } }),
-    },
-  }
-}
-
-function messagePiece(flying: InFlight, world: World): Piece {
-  const { id: message, from, to } = flying
-  const isBlocked = whyNotDelivered(flying, world) !== null
-  return {
-    selection: { type: 'message', id: message },
-    label: `${from}→${to} ${messageSummary(flying.message)}`,
-    actions: {
-      [`Deliver ${from}→${to}`]: isBlocked ? undefined : { type: 'deliver', message },
-      [`Drop ${from}→${to}`]: { type: 'drop', message },
-    },
-  }
+function piecesIn(world: World, lesson: Lesson): readonly Piece[] {
+  const servers = Object.values(world.servers).map((slot): Piece => ({
+    selection: { type: 'server', server: slot.id },
+    label: `${slot.id}, ${roleWord({ status: slot.status, role: drawnRole(world, slot) })}`,
+    moves: serverMoves(slot, world, lesson),
+  }))
+  const messages = boardMessages(world).map((flying): Piece => ({
+    selection: { type: 'message', id: flying.id },
+    label: messageLabel(flying),
+    moves: messageMoves(flying, world),
+  }))
+  return [...servers, ...messages]
 }
 
 /** What would happen next to the thing that is selected. */
@@ -177,13 +186,6 @@ function Foreseen({ selection, world }: { readonly selection: Selection; readonl
 
 function ForeseenOf({ choice, world }: { readonly choice: NextEvent; readonly world: World }) {
   return <p>{useForeseen(choice, world)?.replace('If it runs', 'If its timer runs') ?? ' '}</p>
-}
-
-/** A client writes to x. The value tells this entry from others in the logs. */
-function writeTo({ id, server }: ServerSlot, { count }: World): Request {
-  const value = String(server === null ? 0 : lastIndex(server.raft.log) + 1)
-  const as = { client: learner, serial: count }
-  return { type: 'put', key: 'x', value, server: id, mode: null, as }
 }
 
 /** Delivers the oldest message until none is left, the goal is reached, or the learner goes elsewhere. */

@@ -3,13 +3,19 @@ import { useEffect, useState } from 'react'
 import { partingOf } from '../../debug/branches/branch-relations'
 import type { Debugger } from '../../debug/debugger'
 import { requestReader } from '../../scenario/from-run/requests-in'
-import type { Goal } from '../../scenario/lesson/lesson'
+import type { Goal, Lesson } from '../../scenario/lesson/lesson'
 import { progressIn, type Progress } from '../../scenario/lesson/puzzle'
+import { codesIn } from '../../scenario/lesson/puzzle-solution'
 import type { Request } from '../../world/request'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
 import type { LessonPlayer } from './lesson-player'
 import type { Picture } from './lesson-run'
+
+interface BoardProgress extends Progress {
+  /** The moves of a solution, for its link. Null before the goal, and if a move wasn't one of the board's. */
+  readonly codes: readonly string[] | null
+}
 
 /**
  * How far the learner has come at the moment that is shown. Saves their moves in the player's position. `elsewhere`
@@ -18,17 +24,17 @@ import type { Picture } from './lesson-run'
 export function useProgress(
   player: LessonPlayer,
   goal: Goal | null,
-): Progress | 'elsewhere' | null {
+): BoardProgress | 'elsewhere' | null {
   const { cluster, debugStore } = useStores()
   const branch = useFrameStore(debugStore, ({ shown }) => shown)
   const event = useFrameStore(debugStore, () => eventShown(cluster))
-  const [progress, setProgress] = useState<Progress | 'elsewhere' | null>(null)
+  const [progress, setProgress] = useState<BoardProgress | 'elsewhere' | null>(null)
   if (goal === null && progress !== null) setProgress(null)
   useEffect(() => {
     const start = player.firstPicture()
     if (goal === null || start === null) return
     let isStale = false
-    void readAttempt(goal, start, cluster)
+    void readAttempt(player.lesson, goal, start, cluster)
       // If the events are no longer kept, this can’t be the puzzle any more.
       .catch(() => null)
       .then((attempt) => {
@@ -53,10 +59,11 @@ const maxSavedRequests = 1000
 
 /** Null if the run that is shown doesn't continue the puzzle's first picture. */
 async function readAttempt(
+  lesson: Lesson,
   goal: Goal,
   start: Picture,
   cluster: Debugger,
-): Promise<{ readonly progress: Progress; readonly moves: readonly Request[] } | null> {
+): Promise<{ readonly progress: BoardProgress; readonly moves: readonly Request[] } | null> {
   const { world } = start
   const { branches, shown } = cluster.state()
   const event = eventShown(cluster)
@@ -67,5 +74,7 @@ async function readAttempt(
   const moves = steps
     .flatMap((step, i) => requestsIn(step, steps[i - 1]?.applied.world ?? world))
     .filter(({ type }) => type !== 'play' && type !== 'pause' && type !== 'setSpeed')
-  return { progress: progressIn(goal, world, steps), moves: moves.slice(0, maxSavedRequests) }
+  const progress = progressIn(goal, world, steps)
+  const codes = progress.isReached ? codesIn(lesson, world, steps) : null
+  return { progress: { ...progress, codes }, moves: moves.slice(0, maxSavedRequests) }
 }

@@ -26,6 +26,9 @@ const Figure2Page = lazy(async () => ({
 const WholeCourse = lazy(async () => ({
   default: (await import('../learn/WholeCourse')).WholeCourse,
 }))
+const SolutionPage = lazy(async () => ({
+  default: (await import('../course/SolutionPage')).SolutionPage,
+}))
 const LessonEditor = lazy(async () => ({
   default: (await import('../scenarios/LessonEditor')).LessonEditor,
 }))
@@ -52,6 +55,7 @@ const layouts = {
   trace: 'screen',
   lessons: 'list',
   figure2: 'list',
+  solution: 'list',
   wholeCourse: 'list',
   workshop: 'list',
   tour: 'slide',
@@ -100,7 +104,7 @@ export function App() {
       <div className={styles.app} data-page={layouts[page]}>
         {!isSlide && page !== 'trace' && page !== 'workshop' && (
           <Region name="The header" area="head">
-            <Header isPlain={page === 'intro' || (page === 'lessons' && isPhone)} />
+            <Header isPlain={page === 'intro' || (layouts[page] === 'list' && isPhone)} />
           </Region>
         )}
         {!isPresenting && page !== 'link' && (
@@ -121,6 +125,7 @@ export function App() {
           {route.page === 'edit' && <LessonEditor name={route.name} step={route.step} />}
           {route.page === 'figure2' && <Figure2Page line={route.line} />}
           {page === 'wholeCourse' && <WholeCourse />}
+          {route.page === 'solution' && <SolutionPage key={route.fragment} link={route.fragment} />}
           {page === 'present' && <Present />}
           {page === 'panels' && <Screen />}
           {route.page === 'trace' && <TracePage route={route} />}

@@ -300,9 +300,9 @@ function ofServer(reading: Reading, of: Reference, column: number): Part | null 
   const field = findServerField(name.text, 'logLength')
   if (field === undefined) return fail(reading, name.column, whyNoField(name.text))
   const { kind: fieldKind, argument: takes } = serverFields[field]
-  if (fieldKind === 'terms' || fieldKind === 'servers')
+  if (fieldKind === 'servers')
     return fail(reading, name.column, `“${field}” is a list, which only “expect” lines can compare`)
-  const kind = fieldKind === 'millis' ? 'number' : fieldKind
+  const kind = fieldKind === 'millis' ? 'number' : fieldKind === 'terms' ? 'text' : fieldKind
   if (takes === undefined) return { predicate: { type: 'field', of, field }, kind, column }
   const argument = fieldArgument(reading, field, takes)
   return argument === null

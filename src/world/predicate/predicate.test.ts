@@ -28,6 +28,7 @@ describe('a predicate that is read', () => {
     ['1 - (2 - 3) == 2'],
     ['any(S.role == leader and any(T: T.term > S.term and T != S))'],
     ['any(S.vote == S)'],
+    ['S1.logTerms != S2.logTerms'],
     ['(S1.up == S2.up) == false'],
     ['-1 < -(2 + 3)'],
     ['S1.role == preCandidate'],

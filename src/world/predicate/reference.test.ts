@@ -11,7 +11,7 @@ const document = readFileSync(path, 'utf8')
 
 const fields: readonly (readonly [string, StateField])[] = [
   ...Object.entries(serverFields)
-    .filter(([, { kind }]) => kind !== 'terms' && kind !== 'servers')
+    .filter(([, { kind }]) => kind !== 'servers')
     .map(
       ([name, field]) =>
         [
