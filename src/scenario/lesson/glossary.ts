@@ -41,7 +41,7 @@ export const glossary: readonly GlossaryEntry[] = [
   { word: 'AppendEntries', forms: 'AppendEntries', source: 'Figure 2', meaning: 'The leader’s request to store entries. It also carries the leader’s term, leaderId, prevLogIndex, prevLogTerm and leaderCommit. The reply has the follower’s term and success.' },
   { word: 'commitIndex', forms: 'commitIndex', source: 'Figure 2', meaning: 'The highest index that a server knows to be committed. Entries after it have a dashed border.' },
   { word: 'lastApplied', forms: 'lastApplied', source: 'Figure 2', meaning: 'The highest index that a server has applied. It follows commitIndex, one entry at a time.' },
-  { word: 'leaderCommit', forms: 'leaderCommit', source: 'Figure 2', meaning: 'The leader’s commitIndex, in every AppendEntries. A follower raises its own to it, but no further than the message’s last entry.' },
+  { word: 'leaderCommit', forms: 'leaderCommit', source: 'Figure 2', meaning: 'The leader’s commitIndex, in every AppendEntries. A follower raises its own to it, but no further than that message has checked its log.' },
   { word: 'prevLogIndex, prevLogTerm', forms: 'prevLog(?:Index|Term)', source: 'Figure 2', meaning: 'The index and term of the entry just before those that an AppendEntries carries.' },
   { word: 'consistency check', forms: 'consistency check', source: '§5.3', meaning: 'A follower accepts AppendEntries only if its own entry at prevLogIndex has the term prevLogTerm.' },
   { word: 'conflict', forms: 'conflict(?:s|ing)?', source: '§5.3', meaning: 'Two entries with the same index but different terms. The follower deletes its own, and all entries after it.' },
