@@ -24,6 +24,12 @@ export function deliver(run: Knowledge, transit: Transit, line: number): void {
   }
   if (wasAssumed) return
   transit.unanswered++
+  server.lastDelivered = sent
+  if (message.kind === 'AppendEntriesReply')
+    server.repliesInTerm.set(
+      sent.src,
+      Math.max(server.repliesInTerm.get(sent.src) ?? 0, message.term ?? 0),
+    )
   server.highestDelivered = Math.max(server.highestDelivered, termOf(message) ?? 0)
   if (transit.commitIndex !== null)
     server.commitBound = Math.max(server.commitBound, transit.commitIndex - run.commitOffset)

@@ -1,5 +1,5 @@
 import type { JsonObject } from './trace'
-import type { Finding, RuleName } from './verdict'
+import { type Finding, type RuleName, stateRules } from './verdict'
 
 /**
  * Something that was not read or understood and could change the verdict. A trace with a doubt doesn't pass, and a
@@ -21,7 +21,9 @@ export interface Doubt {
 }
 
 export function undermines({ undermines: rules, from = 0 }: Doubt, finding: Finding): boolean {
-  return finding.line >= from && (rules === 'all' || rules.includes(finding.rule))
+  // States are compared with the messages and with each other, so they rest on all that other rules do.
+  const isStateRule = rules.length > 0 && stateRules.some((rule) => rule === finding.rule)
+  return finding.line >= from && (rules === 'all' || isStateRule || rules.includes(finding.rule))
 }
 
 /** These count votes and acknowledgements. */

@@ -16,7 +16,10 @@ const startKeys: FieldNames = {
 }
 
 const knownKeys = new Map(
-  [...eventKeys, ...Object.keys(startKeys)].map((key) => [normalize(key), key]),
+  [...eventKeys, ...Object.keys(startKeys), 'states', 'complete', 'codeLine'].map((key) => [
+    normalize(key),
+    key,
+  ]),
 )
 const knownKeyOf = memoize((key) => knownKeys.get(normalize(key)) ?? key)
 
@@ -59,6 +62,8 @@ export function readStart(json: JsonObject, line: number): RunSettings & { mappi
     late: flag('late', false),
     membersChange,
     compacts: flag('compacts', true),
+    states: json.states === true,
+    complete: json.states === true && json.complete === true,
     mapping: json.mapping ?? {},
   }
 }

@@ -96,12 +96,17 @@ export class TraceJudge {
     this.reader.write(text)
   }
 
+  /** For a recorder in the same process, this is faster than `write`. The keys must be spelt as the format does. */
+  writeEvent(json: JsonObject): void {
+    this.reader.writeEvent(json)
+  }
+
   end(): Verdict {
     this.reader.end()
     this.endRun()
     this.endMapping()
     const { finding, problems, read, reader, whileDown } = this
-    if (read.messages === 0 && problems.length === 0)
+    if (read.messages === 0 && problems.length === 0 && finding === null)
       problems.push(
         this.line === 0
           ? 'No line is an event of a trace, such as {"ev":"send","id":1,"src":"a","dest":"b","body":{…}}. Each event must be on one line.'
@@ -146,7 +151,7 @@ export class TraceJudge {
   private take(event: TraceEvent): void {
     this.line = event.line
     this.t = event.t
-    this.actor = event.ev === 'send' ? event.sent.src : event.ev === 'apply' ? event.node : null
+    this.actor = event.ev === 'send' ? event.sent.src : 'node' in event ? event.node : null
     if (event.ev === 'start') {
       this.endRun()
       this.run = new Knowledge(event, this.reporter)
@@ -246,10 +251,11 @@ export class TraceJudge {
     this.whileDown += counts.whileDown
     read.applies += counts.applies
     const stood = (run.servers.get(finding?.node ?? '')?.candidacies.size ?? 0) > 0
-    const disorder = order.doubts(Math.max(run.members.size, run.servers.size), stood)
+    const servers = Math.max(run.members.size, run.servers.size)
+    const disorder = run.isSimulated ? [] : order.doubts(servers, stood)
     this.isOrdered &&= disorder.every(({ allowsPass }) => allowsPass)
     // A gap has been reported already, and explains why messages are missing.
-    const missing = missingTraffic(run, order, runLine).map((doubt) =>
+    const missing = (run.isSimulated ? [] : missingTraffic(run, order, runLine)).map((doubt) =>
       run.hasGap ? { ...doubt, allowsPass: true } : doubt,
     )
     this.weigh([...unknown.doubts(run), ...missing, ...disorder], runLine)
@@ -259,7 +265,7 @@ export class TraceJudge {
     }
     if (counts.messages === 0) return
     read.runs++
-    read.servers = Math.max(read.servers, run.members.size, run.servers.size)
+    read.servers = Math.max(read.servers, servers)
     read.messages += counts.messages
     read.leaders += run.leaders.size
     const committed = run.announcements.at(-1)?.index

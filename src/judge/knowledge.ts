@@ -1,10 +1,15 @@
-import { checkLimit, type Message, type RunSettings, type Sent } from './trace'
+import type { StatedLog } from './stated-log'
+import {
+  checkLimit,
+  type Message,
+  type Position,
+  type RunSettings,
+  type Sent,
+  type StateChange,
+} from './trace'
 import type { Citation, RuleName } from './verdict'
 
-export interface Position {
-  readonly index: number
-  readonly term: number
-}
+export type { Position }
 
 /** A position, and the line that shows it. */
 export interface Sighting extends Position {
@@ -77,7 +82,15 @@ export interface Channel {
   isCountable: boolean
 }
 
-/** What the traffic shows about one server. */
+/** What the `state` lines up to `line` say of a server's variables, or of its disk. */
+export interface ServerState extends Readonly<
+  Omit<StateChange, 'isSaved' | 'lastIncluded' | 'log'>
+> {
+  readonly line: number
+  readonly log: StatedLog | undefined
+}
+
+/** What the trace shows about one server. */
 export class ServerFacts {
   readonly name: string
   status: 'unknown' | 'up' | 'down' = 'unknown'
@@ -92,6 +105,12 @@ export class ServerFacts {
   mayHaveUpTo = -1
   lastApplied: { readonly index: number; readonly line: number } | null = null
   refusals = 0
+  /** Null after a crash. */
+  state: ServerState | null = null
+  saved: ServerState | null = null
+  lastDelivered: Sent | null = null
+  /** By sender, the highest term of an AppendEntriesReply that has arrived. */
+  readonly repliesInTerm = new Map<string, number>()
   /** By the entries' term, the highest index that it may have stored. */
   readonly mayHave = new Map<number, number>()
   /** Delivered requests with entries, which it may still refuse. */
@@ -131,6 +150,8 @@ export class Knowledge {
   readonly report: Reporter
   readonly members: Set<string>
   readonly hasListedMembers: boolean
+  /** The recorder has left nothing out. */
+  readonly isSimulated: boolean
   base: number
   compacts: boolean
   membersChange: boolean
@@ -147,6 +168,7 @@ export class Knowledge {
   /** 1 if indexes begin at 0 and leaderCommit may be the number of committed entries. */
   commitOffset = 0
   sightings = 0
+  statedEntries = 0
   /** How many spans messages keep beyond their first. */
   extraSpans = 0
   private commandCharacters = 0
@@ -179,6 +201,9 @@ export class Knowledge {
   readonly announcements: (Sighting & { readonly leader: Leader })[] = []
   readonly applied = new Map<number, { node: string; line: number; command: string | null }>()
 
+  /** By index: the first state that has it as committed. */
+  readonly committed = new Map<number, Sighting & { readonly node: string }>()
+
   /** By index: a server that went past it without applying it. */
   readonly notApplied = new Map<number, Citation & { readonly node: string }>()
 
@@ -186,6 +211,8 @@ export class Knowledge {
     this.report = report
     this.members = new Set(settings.nodes)
     this.hasListedMembers = this.members.size > 0
+    this.isSimulated = settings.complete ?? false
+    this.hasRecv = this.isSimulated
     this.base = settings.base ?? -1
     this.compacts = settings.compacts ?? true
     this.membersChange = settings.membersChange ?? false

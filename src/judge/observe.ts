@@ -5,6 +5,7 @@ import { checkCandidacy } from './election-rules'
 import type { Knowledge, ServerFacts, Span, Transit } from './knowledge'
 import { checkLeader } from './leader-rules'
 import { checkReply, checkTermKept } from './reply-rules'
+import { checkSaved, forgetUnsaved, observeState } from './state-rules'
 import { checkLimit, type Message, type SendEvent, type TraceEntry, type TraceEvent } from './trace'
 
 /** Checks one event against what is known, and adds what it proves. */
@@ -23,10 +24,21 @@ export function observe(run: Knowledge, event: TraceEvent): void {
       if (run.server(event.node).status === 'down') run.counts.whileDown++
       else checkApply(run, event)
       return
+    case 'state':
+      if (run.server(event.node).status === 'down') run.counts.whileDown++
+      else observeState(run, event)
+      return
+    case 'finding':
+      return run.report.accuse(event.rule, event.text, [])
     case 'gap':
       return run.report.gap(event.reason)
     case 'other':
       if (event.json.ev === 'recv') run.hasRecv = run.hasUnknownDelivery = true
+      if (event.json.ev === 'state' && 'currentTerm' in event.json)
+        run.report.remark(
+          'states',
+          'state lines are only checked with "states":true in the start line.',
+        )
   }
 }
 
@@ -71,6 +83,7 @@ function observeSend(run: Knowledge, event: SendEvent): void {
     if (!isZombie) counts[request === null ? 'unmatchedReplies' : 'matchedReplies']++
     checkReply(run, transit, request)
   }
+  if (!isZombie) checkSaved(run, event)
   const term = termOf(message) ?? -1
   checkLimit('terms', run.terms.add(term).size, line)
   if (!isZombie && term > (server.highestSent?.term ?? -1)) server.highestSent = { term, line }
@@ -124,6 +137,7 @@ function crash(server: ServerFacts, line: number): void {
   if (server.status === 'down') return
   server.status = 'down'
   server.crashLine = line
+  forgetUnsaved(server)
   server.highestBeforeCrash = server.highestSent
   server.lastApplied = null
   for (const channel of [...server.channels.vote.values(), ...server.channels.log.values()])

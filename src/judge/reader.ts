@@ -7,11 +7,14 @@ import { canonicalCommand } from './json-lines'
 import { LineReader } from './line-reader'
 import { type Mapping, parseMapping } from './mapping'
 import { readMessage } from './read-message'
+import { readState } from './read-state'
 import { normalize } from './spellings'
 import {
   checkLimit,
   type JsonObject,
   type Message,
+  type ReportedRule,
+  reportedRules,
   type Sent,
   type TraceEvent,
   type Reading,
@@ -58,6 +61,11 @@ export class TraceReader {
     this.text.write(text)
     if (this.waiting.length > 0) this.waitingCharacters += text.length
     if (this.waitingCharacters > maxWaiting.characters) this.stopWaiting()
+  }
+
+  /** Takes the next line as the object that it would be parsed to. */
+  writeEvent(json: JsonObject): void {
+    this.takeEvent(json, ++this.text.lines)
   }
 
   end(): void {
@@ -113,6 +121,11 @@ export class TraceReader {
       this.skip('deliveries of messages from before the beginning')
       return { ev: 'other', line, t, json: { ...json, ev } }
     }
+    const isState = ev === 'state' && this.run.hasStates
+    const rule = ev === 'finding' ? reportedRules.find((each) => each === json.rule) : undefined
+    if (isState || rule !== undefined) return this.readReport(json, t, rule)
+    if (this.run.hasStates && (ev === 'move' || ev === 'console'))
+      return { ev: 'other', line, t, json }
     if (ev !== 'crash' && ev !== 'boot' && ev !== 'apply') {
       const isKnown = this.run.byId.has(idOf(json.id) ?? '')
       const meant = meantEvent(ev, isKnown ? { id: json.id } : json)
@@ -133,13 +146,32 @@ export class TraceReader {
     return { ev, line, t, node, index, command, isSnapshot: eventFlag(json, 'snapshot', line) }
   }
 
+  /** A `state` line, or a `finding` of this rule. */
+  private readReport(json: JsonObject, t: number | null, rule?: ReportedRule): TraceEvent {
+    const { line, run } = this
+    const node = nameOf(json.node)
+    if (node === null) return this.gap(`${rule === undefined ? 'state' : 'finding'} has no node`)
+    if (run.hasFixedMembers && !run.servers.has(node))
+      return this.gap(`${node} is not among the start line's nodes`)
+    this.addServer(node)
+    if (rule === undefined)
+      return { ev: 'state', line, t, node, change: readState(json, line, run.servers) }
+    const text = nameOf(json.text) ?? `${node} fails`
+    return { ev: 'finding', line, t, node, rule, text, codeLine: integer(json.codeLine) }
+  }
+
   private readStart(json: JsonObject, t: number | null): TraceEvent {
     const { mapping, ...settings } = readStart(json, this.line)
     const { nodes, late, membersChange } = settings
     const merged = { ...parseMapping(mapping).json, ...this.givenMapping.json }
     if (JSON.stringify(merged) !== JSON.stringify(this.mapping.json))
       this.mapping = parseMapping(merged)
-    this.run = { ...newRun(), late, hasFixedMembers: nodes.length > 0 && !membersChange }
+    this.run = {
+      ...newRun(),
+      late,
+      hasStates: settings.states,
+      hasFixedMembers: nodes.length > 0 && !membersChange,
+    }
     for (const node of nodes) this.addServer(node)
     return { ev: 'start', line: this.line, t, ...settings }
   }
@@ -179,7 +211,7 @@ export class TraceReader {
     if (isRaft && json.re && request === null && !run.late)
       this.onEvent(this.gap(`re names no earlier message from ${dest} to ${src}`))
     this.remember(sent, idOf(json.id), idOf(body.msg_id))
-    return { ev: 'send', line, t, sent, request, body, reading }
+    return { ev: 'send', line, t, sent, request, body, reading, codeLine: integer(json.codeLine) }
   }
 
   /** One copy of each name, however many messages have it. */
@@ -305,6 +337,7 @@ const skippedKinds: Partial<Record<Message['kind'], string>> = {
 
 const newRun = () => ({
   late: false,
+  hasStates: false,
   hasFixedMembers: false,
   messages: 0,
   characters: 0,

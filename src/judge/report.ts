@@ -1,5 +1,5 @@
 import { printable } from '../lib/printable'
-import { rules } from './rules'
+import { headlineOfRule, rules } from './rules'
 import type { Finding, Verdict } from './verdict'
 
 /** A verdict in words, for a terminal. */
@@ -61,7 +61,7 @@ function findingLines({ rule, line, text, proof }: Finding): string[] {
     (each) => `line ${String(each.line).padStart(String(line).length)}: ${each.text}.`,
   )
   return [
-    `Forbidden at line ${line}: ${text}.`,
+    `${headlineOfRule(rule)} at line ${line}: ${text}.`,
     '',
     `Rule ${rule} (${source}): ${statement}`,
     ...section('Proof:', cited),

@@ -1,6 +1,8 @@
 import type { RuleName } from './verdict'
 
 interface Rule {
+  /** In place of "Forbidden". */
+  readonly headline?: string
   readonly statement: string
   /** Of the Raft paper. */
   readonly section: string
@@ -131,4 +133,80 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
       'A follower raises commitIndex beyond the last entry that the request has matched, or applies entries before they are committed.',
     lesson: 'five-properties',
   },
+  'vote-changes': {
+    statement: 'A server keeps its vote until its term changes.',
+    section: '§5.2',
+    cause:
+      'votedFor is cleared whenever the server becomes a follower, instead of only when its term rises. Or it is overwritten without being checked.',
+    lesson: 'lost-vote',
+  },
+  'deletes-without-conflict': {
+    statement: "A server deletes an entry only if it conflicts with the leader's.",
+    section: '§5.3',
+    cause:
+      'The log is cut after prevLogIndex even without a conflict, so a late or repeated request deletes entries.',
+    lesson: 'late-message',
+  },
+  'match-unproven': {
+    statement: 'matchIndex covers only entries that the follower is known to have.',
+    section: '§5.3',
+    cause:
+      "matchIndex is set from the leader's log or nextIndex, instead of prevLogIndex plus the number of entries sent. Or a reply of an earlier term counts, or it is not reset after an election.",
+    lesson: 'next-index',
+  },
+  'commits-unmatched': {
+    statement: "A follower commits only entries that are known to match the leader's.",
+    section: '§5.3',
+    cause:
+      'commitIndex is set to leaderCommit, or limited by the end of the log, instead of by the last entry of the request.',
+    lesson: 'consistency-check',
+  },
+  'commits-too-early': {
+    statement: 'An entry is committed only when no server that lacks it can be elected.',
+    section: '§5.4',
+    cause:
+      'The majority is one too small, or copies of an entry of an earlier term are counted. Or the leader counts itself without saving the entry, or a follower acknowledges entries that it does not store.',
+    lesson: 'figure-8',
+  },
+  'commits-differently': {
+    statement: 'No two servers commit different entries at one index.',
+    section: '§5.4.3',
+    cause:
+      'A follower keeps an entry that conflicts with the leader’s, or accepts a request that does not fit its log. Or the entry was committed too early.',
+    lesson: 'five-properties',
+  },
+  unsaved: {
+    statement:
+      'A server saves its term, vote and entries before it says yes, and its term and vote before it leads.',
+    section: '§5.2, Figure 2',
+    cause:
+      'A change of currentTerm, votedFor or the log is not saved, or is saved after the message is sent.',
+    lesson: 'lost-vote',
+  },
+  'no-progress': {
+    headline: 'Stuck',
+    statement:
+      'While a majority can hear each other, they elect a leader and get commands through.',
+    section: '§5.6',
+    cause:
+      'A step of Figure 2 is left out, its condition is too strict, or a timer is not set again.',
+    lesson: 'timing',
+  },
+  'too-many-messages': {
+    headline: 'Too many messages',
+    statement: 'Servers fall silent between heartbeats when there is nothing to do.',
+    section: '§5.6',
+    cause: 'Every reply causes a new request, or a refused request is sent again unchanged.',
+    lesson: 'next-index',
+  },
+  exception: {
+    headline: 'Exception',
+    statement: 'A server handles every message, however late or often it arrives.',
+    section: '§5.1',
+    cause: 'A name is misspelt, or the log is read at an index that it does not have.',
+    lesson: 'late-message',
+  },
 }
+
+/** What a finding of this rule is called. */
+export const headlineOfRule = (rule: RuleName): string => rules[rule].headline ?? 'Forbidden'

@@ -20,6 +20,8 @@ export type TraceEvent = {
       /** As written, except that integers too large for a double are strings. */
       readonly body: JsonObject
       readonly reading: Reading
+      /** The line of the author's code that sent it. */
+      readonly codeLine: number | null
     }
   | { readonly ev: 'recv'; readonly sent: Sent }
   | { readonly ev: 'crash' | 'boot'; readonly node: string }
@@ -31,11 +33,24 @@ export type TraceEvent = {
       /** The state machine was replaced by a snapshot that ends at `index`. */
       readonly isSnapshot: boolean
     }
+  | { readonly ev: 'state'; readonly node: string; readonly change: StateChange }
+  /** The recorder has found what no message shows. */
+  | {
+      readonly ev: 'finding'
+      readonly node: string
+      readonly rule: ReportedRule
+      readonly text: string
+      readonly codeLine: number | null
+    }
   /** An event is missing or damaged here. */
   | { readonly ev: 'gap'; readonly reason: string }
   /** An event that the judge has no use for, such as a tester's fault. */
   | { readonly ev: 'other'; readonly json: JsonObject }
 )
+
+export const reportedRules = ['no-progress', 'too-many-messages', 'exception'] as const
+
+export type ReportedRule = (typeof reportedRules)[number]
 
 export type SendEvent = Extract<TraceEvent, { ev: 'send' }>
 
@@ -49,6 +64,24 @@ export interface RunSettings {
   readonly base: number | null
   /** The beginning of the run is missing. */
   readonly late: boolean
+  /** The servers write `state` lines. Otherwise, lines of that name are the author's own. */
+  readonly states: boolean
+  /** A simulator wrote every event, so a missing reply was not sent or not delivered. */
+  readonly complete: boolean
+}
+
+/** What a `state` line says. A field that it leaves out is as before. */
+export interface StateChange {
+  /** It is about the disk. */
+  isSaved: boolean
+  role?: 'follower' | 'candidate' | 'leader'
+  currentTerm?: number
+  votedFor?: string | null
+  commitIndex?: number
+  matchIndex?: ReadonlyMap<string, number>
+  lastIncluded?: Position
+  /** The entries replace everything from index `from`, or the whole log. */
+  log?: { readonly from: number | null; readonly entries: readonly TraceEntry[] }
 }
 
 /** A message that was sent. Its `recv` events and its replies refer to the same object. */
@@ -61,6 +94,11 @@ export interface Sent {
   /** The author's name for the message, or ''. */
   readonly name: string
   readonly message: Message
+}
+
+export interface Position {
+  readonly index: number
+  readonly term: number
 }
 
 export interface TraceEntry {

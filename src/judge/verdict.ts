@@ -1,6 +1,21 @@
-import type { JsonObject } from './trace'
+import type { JsonObject, ReportedRule } from './trace'
 
-export type RuleName =
+export type RuleName = TrafficRule | StateRule | ReportedRule
+
+/** These need `state` lines. */
+export const stateRules = [
+  'vote-changes',
+  'deletes-without-conflict',
+  'match-unproven',
+  'commits-unmatched',
+  'commits-too-early',
+  'commits-differently',
+  'unsaved',
+] as const
+
+type StateRule = (typeof stateRules)[number]
+
+type TrafficRule =
   | 'two-votes'
   | 'vote-for-stale-log'
   | 'accepts-older-term'
@@ -25,7 +40,7 @@ export interface Citation {
   readonly text: string
 }
 
-/** A message that no correct server could have sent. */
+/** A message that no correct server could have sent, a state that none could be in, or what the recorder has found. */
 export interface Finding extends Citation {
   readonly rule: RuleName
   readonly node: string

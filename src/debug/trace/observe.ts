@@ -1,10 +1,20 @@
-import type { Knowledge } from '../../judge/knowledge'
-import type { Message, SendEvent, Sent, TraceEvent } from '../../judge/trace'
+import { count } from '../../explain/words'
+import { integer, nameOf } from '../../judge/fields'
+import type { Knowledge, ServerState } from '../../judge/knowledge'
+import type {
+  JsonObject,
+  Message,
+  SendEvent,
+  Sent,
+  StateChange,
+  TraceEvent,
+} from '../../judge/trace'
 import {
   unobserved,
   type Content,
   type ObservedServer,
   type TraceMessage,
+  type TraceMove,
   type TraceStep,
 } from './trace-run'
 import { clip } from './trace-words'
@@ -18,6 +28,8 @@ export interface Observation {
   readonly servers: Set<string>
   readonly steps: DraftStep[]
   readonly messages: Map<Sent | null, DraftMessage>
+  readonly moves: Mutable<TraceMove>[]
+  hasStates: boolean
   firstIndex: number
 }
 
@@ -26,6 +38,8 @@ export function newObservation(): Observation {
     servers: new Set(),
     steps: [],
     messages: new Map(),
+    moves: [],
+    hasStates: false,
     firstIndex: 1,
   }
 }
@@ -35,20 +49,44 @@ export function observe(run: Observation, traced: TraceEvent, knowledge: Knowled
   const last = run.steps.at(-1)
   const event = Math.max(traced.line, (last?.event ?? 0) + 2 ** -22)
   const servers = last?.servers ?? new Map<string, ObservedServer>()
-  const { type = 'note', node = null, message = null, note = '' } = stepOf(run, traced, event)
+  const {
+    type = 'note',
+    node = null,
+    message = null,
+    note = '',
+    codeLine = null,
+  } = stepOf(run, traced, event)
   const isUnreadable =
     traced.ev === 'gap' || (traced.ev === 'send' && traced.sent.message.kind === 'unreadable')
-  const step: DraftStep = { event, type, node, message, note, mark: null, isUnreadable, servers }
-  run.steps.push(step)
+  const step: DraftStep = {
+    event,
+    type,
+    node,
+    message,
+    note,
+    codeLine,
+    move: null,
+    mark: null,
+    isUnreadable,
+    servers,
+  }
+  addStep(run, step)
   if (node === null || !run.servers.has(node)) return
   const before = servers.get(node) ?? unobserved
+  const { state, saved } = knowledge.server(node)
+  if (state !== null || saved !== null) {
+    if (type === 'state' || type === 'crash' || type === 'boot')
+      step.servers = new Map(servers).set(node, statedServer(state ?? saved, type === 'crash'))
+    return
+  }
   let after = before
   if (traced.ev === 'crash') after = { ...unobserved, role: 'down' }
   if (traced.ev === 'boot') after = unobserved
   if (traced.ev === 'send' && before.role !== 'down')
     after = afterSending(before, traced.sent.message, traced.request?.message)
   const held = knowledge.holding(node)
-  if (held?.index !== after.log?.through || held?.leaderTerm !== after.log?.leaderTerm)
+  const shown = after.log !== null && 'leaderTerm' in after.log ? after.log : null
+  if (held?.index !== shown?.through || held?.leaderTerm !== shown?.leaderTerm)
     after = {
       ...after,
       log: held && { through: held.index, leaderTerm: held.leaderTerm, knowledge },
@@ -56,18 +94,80 @@ export function observe(run: Observation, traced: TraceEvent, knowledge: Knowled
   if (after !== before) step.servers = new Map(servers).set(node, after)
 }
 
+function addStep({ steps, moves }: Observation, step: DraftStep): void {
+  const { event, node, note } = step
+  if (step.type === 'move' && moves.length === 0) {
+    const [first = event, last = event] = [steps[0]?.event, steps.at(-1)?.event]
+    moves.push({ text: 'The servers start', node: null, first, last })
+    for (const earlier of steps) earlier.move = 0
+  }
+  if (step.type === 'move') moves.push({ text: note, node, first: event, last: event })
+  const move = moves.at(-1)
+  if (move !== undefined) [move.last, step.move] = [event, moves.length - 1]
+  steps.push(step)
+}
+
+function statedServer(state: ServerState | null, isDown: boolean): ObservedServer {
+  const {
+    role = null,
+    currentTerm = null,
+    commitIndex = null,
+    votedFor = null,
+    log,
+    matchIndex,
+  } = state ?? {}
+  return {
+    role: isDown ? 'down' : role,
+    term: currentTerm,
+    commit: commitIndex,
+    log: log ? { through: log.last, stated: log } : null,
+    state: { votedFor, lastIndex: log?.last ?? 0, matchIndex: matchIndex ?? new Map() },
+  }
+}
+
+/** What has changed, such as "has role leader, currentTerm 2". */
+function describeState(change: StateChange): string {
+  const { isSaved, log, matchIndex } = change
+  const parts = (['role', 'currentTerm', 'votedFor', 'commitIndex'] as const)
+    .filter((name) => change[name] !== undefined)
+    .map((name) => `${name} ${change[name]}`)
+  if (log?.from != null) parts.push(`a log up to index ${log.from - 1 + log.entries.length}`)
+  else if (log !== undefined) parts.push(count(log.entries.length, 'entry', 'entries'))
+  if (matchIndex?.size)
+    parts.push(`matchIndex ${[...matchIndex].map((pair) => pair.join(': ')).join(', ')}`)
+  return clip(`${isSaved ? 'saves' : 'has'} ${parts.join(', ') || 'the same state'}`, 200)
+}
+
+function otherStep({ hasStates }: Observation, json: JsonObject): Partial<DraftStep> {
+  const { ev, text } = json
+  const node = typeof json.node === 'string' ? json.node : null
+  if (hasStates && (ev === 'move' || ev === 'console'))
+    return { type: ev, node, note: clip(nameOf(text) ?? '', 400), codeLine: integer(json.codeLine) }
+  return {
+    type: ev === 'partition' || ev === 'heal' ? ev : 'note',
+    node,
+    note: clip(String(ev), 40),
+  }
+}
+
 function stepOf(run: Observation, traced: TraceEvent, event: number): Partial<DraftStep> {
   if ('node' in traced) run.servers.add(traced.node)
   switch (traced.ev) {
     case 'start':
       for (const node of traced.nodes) run.servers.add(node)
+      run.hasStates = traced.states
       return { note: 'the trace begins' }
     case 'send':
       if (traced.sent.message.kind === 'zombie')
         return {
           note: `a killed instance of ${clip(traced.sent.src, 40)} sends a message, which is skipped`,
         }
-      return { type: 'send', node: traced.sent.src, message: addMessage(run, traced, event) }
+      return {
+        type: 'send',
+        node: traced.sent.src,
+        message: addMessage(run, traced, event),
+        codeLine: traced.codeLine,
+      }
     case 'recv': {
       const message = run.messages.get(traced.sent)
       if (message === undefined) return { note: 'a skipped message is delivered' }
@@ -88,11 +188,16 @@ function stepOf(run: Observation, traced: TraceEvent, event: number): Partial<Dr
       }
     case 'gap':
       return { note: clip(traced.reason, 200) }
-    case 'other': {
-      const { ev, node } = traced.json
-      const type = ev === 'partition' || ev === 'heal' ? ev : 'note'
-      return { type, node: typeof node === 'string' ? node : null, note: clip(String(ev), 40) }
-    }
+    case 'state':
+      return { type: 'state', node: traced.node, note: describeState(traced.change) }
+    case 'finding':
+      return {
+        node: traced.node,
+        note: `fails: ${clip(traced.text, 400)}`,
+        codeLine: traced.codeLine,
+      }
+    case 'other':
+      return otherStep(run, traced.json)
   }
 }
 
@@ -166,5 +271,5 @@ function afterSending(
   if ('leaderCommit' in message && message.leaderCommit !== null)
     commit = Math.max(commit ?? -1, message.leaderCommit)
   const isSame = role === before.role && term === before.term && commit === before.commit
-  return isSame ? before : { role, term, commit, log: before.log }
+  return isSame ? before : { role, term, commit, log: before.log, state: null }
 }

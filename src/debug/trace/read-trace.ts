@@ -42,7 +42,10 @@ export function* readTrace(text: string, mapping = parseMapping({})): Generator<
     yield at / lines.length
   }
   const verdict = judge.end()
-  const refusal = verdict.read.messages === 0 ? wrongInput(kindOfInput(text), ['trace']) : null
+  const refusal =
+    verdict.read.messages === 0 && verdict.finding === null
+      ? wrongInput(kindOfInput(text), ['trace'])
+      : null
   if (refusal !== null) throw new RequestError(refusal)
   const { finding } = verdict
   const shown =
@@ -54,13 +57,22 @@ export function* readTrace(text: string, mapping = parseMapping({})): Generator<
     runs.findLast(({ messages }) => messages.size > 0) ??
     current
   if (finding !== null) markFinding(shown, finding)
-  const { steps, firstIndex } = shown
+  const { steps, moves, firstIndex } = shown
   const messages = [...shown.messages.values()]
   // As for the judge: without any `recv`, a message is delivered when it is sent.
-  if (!steps.some(({ type }) => type === 'recv'))
+  if (!steps.some(({ type }) => type === 'recv' || type === 'move'))
     for (const { sent, received } of messages) received.push(sent)
   const servers = [...shown.servers].sort(new Intl.Collator('en', { numeric: true }).compare)
-  return { lines, verdict, servers, firstIndex, steps, messages, clients: clients.history(verdict) }
+  return {
+    lines,
+    verdict,
+    servers,
+    firstIndex,
+    steps,
+    messages,
+    moves,
+    clients: clients.history(verdict),
+  }
 }
 
 export function checkTraceSize(bytes: number): void {

@@ -1,5 +1,6 @@
 import type { History } from '../../check/linearizability/history'
-import type { Knowledge, KnownEntry } from '../../judge/knowledge'
+import type { Knowledge } from '../../judge/knowledge'
+import { type StatedEntry, statedEntry, type StatedLog } from '../../judge/stated-log'
 import type { Verdict } from '../../judge/verdict'
 
 /**
@@ -15,14 +16,39 @@ export interface TraceRun {
   readonly firstIndex: number
   readonly steps: readonly TraceStep[]
   readonly messages: readonly TraceMessage[]
+  /** By their numbers, if the trace has `move` lines. Move 0 is all before the first. */
+  readonly moves: readonly TraceMove[]
   /** What Maelstrom's clients saw. */
   readonly clients: History
+}
+
+/** One input of a server, with all that it does in response. */
+export interface TraceMove {
+  readonly text: string
+  readonly node: string | null
+  /** The events of its first and last steps. */
+  readonly first: number
+  readonly last: number
 }
 
 export interface TraceStep {
   /** The number of its line. Further events on the same line get a fraction. */
   readonly event: number
-  readonly type: 'send' | 'recv' | 'crash' | 'boot' | 'partition' | 'heal' | 'note'
+  readonly type:
+    | 'send'
+    | 'recv'
+    | 'crash'
+    | 'boot'
+    | 'partition'
+    | 'heal'
+    | 'note'
+    | 'move'
+    | 'console'
+    | 'state'
+  /** Null if the trace has no `move` lines. */
+  readonly move: number | null
+  /** The line of the author's code that sent, printed or threw. */
+  readonly codeLine: number | null
   /** The server or client at which it happens; null if there is none. */
   readonly node: string | null
   readonly message: TraceMessage | null
@@ -65,21 +91,32 @@ export type Content =
       | { readonly type: 'InstallSnapshotResponse'; readonly matchIndex: null }
     ))
 
-/** A server as its own messages have shown it. */
+/** A server as its `state` lines, or else its own messages, have shown it. */
 export interface ObservedServer {
   readonly role: 'leader' | 'candidate' | 'follower' | 'down' | null
   readonly term: number | null
-  /** The highest leaderCommit that it has sent as the leader of this term. */
+  /** The highest leaderCommit that it has sent as the leader of this term, or its stated commitIndex. */
   readonly commit: number | null
-  /** The part of a leader's log that it has sent or acknowledged. */
-  readonly log: {
-    readonly through: number
-    readonly leaderTerm: number
-    readonly knowledge: Knowledge
+  /** The part of a leader's log that it has sent or acknowledged, or its stated log. */
+  readonly log:
+    | { readonly through: number; readonly leaderTerm: number; readonly knowledge: Knowledge }
+    | { readonly through: number; readonly stated: StatedLog }
+    | null
+  /** Null without `state` lines. With them, nothing is unknown, and a crashed server shows what it has saved. */
+  readonly state: {
+    readonly votedFor: string | null
+    readonly lastIndex: number
+    readonly matchIndex: ReadonlyMap<string, number>
   } | null
 }
 
-export const unobserved: ObservedServer = { role: null, term: null, commit: null, log: null }
+export const unobserved: ObservedServer = {
+  role: null,
+  term: null,
+  commit: null,
+  log: null,
+  state: null,
+}
 
 /** The index of the last step up to an event, or else of the first step. */
 export function stepIndexAt(steps: readonly TraceStep[], event: number): number {
@@ -94,8 +131,11 @@ export function lineOf(event: number): number {
 }
 
 /** Null if the trace doesn't show that the server holds an entry at this index, or which. */
-export function observedEntry({ log }: ObservedServer, index: number): KnownEntry | null {
-  return log !== null && index <= log.through
-    ? (log.knowledge.entryAt(log.leaderTerm, index) ?? null)
-    : null
+export function observedEntry({ log }: ObservedServer, index: number): StatedEntry | null {
+  if (log === null || index > log.through) return null
+  return (
+    ('stated' in log
+      ? statedEntry(log.stated, index)
+      : log.knowledge.entryAt(log.leaderTerm, index)) ?? null
+  )
 }

@@ -1,11 +1,14 @@
 import type { ExplainedHistory } from '../../check/linearizability/explain-history'
-import type { Verdict } from '../../judge/verdict'
+import { headlineOfRule } from '../../judge/rules'
+import type { RuleName, Verdict } from '../../judge/verdict'
 import { printable } from '../../lib/printable'
 import { resultOf } from './trace-result'
 import type { TraceMessage, TraceStep } from './trace-run'
 
 /** A step in one sentence, in the author's names. */
 export function describeStep({ type, node, message, note }: TraceStep): string {
+  if (type === 'move') return note
+  if (type === 'console') return `${clip(node ?? '', 40)} prints: ${note}`
   if (message === null) return `${clip(node ?? '', 40)} ${note}`.trim()
   const [from, to, name] = [message.from, message.to, message.name].map((text) => clip(text, 40))
   const { content } = message
@@ -77,7 +80,9 @@ export function commandText(json: string): string {
 export function headlineOf(
   result: Verdict['result'],
   history: ExplainedHistory['verdict'] | 'checking',
+  rule?: RuleName,
 ): { readonly state: 'bad' | 'unknown' | 'calm'; readonly text: string } {
+  if (rule !== undefined) return { state: 'bad', text: headlineOfRule(rule) }
   if (history === 'checking' && result === 'nothing forbidden')
     return { state: 'unknown', text: 'Checking the answers…' }
   return headlines[resultOf(result, history === 'checking' ? 'empty' : history)]

@@ -1,3 +1,4 @@
+import { dropParts } from '../../lib/delta-debug'
 import { defaultRaftOptions } from '../../raft/index'
 import { newWorld } from '../../world/new-world'
 import type { RunHeader } from '../../world/world'
@@ -34,9 +35,7 @@ export function shrinkClockless(failing: ClocklessRun, maxRuns = 5000): Clockles
 
   for (let length = Infinity; best.moves.length < length;) {
     length = best.moves.length
-    for (let size = length >> 1 || 1; size >= 1; size = size > 4 ? size >> 1 : size - 1)
-      for (let end = best.moves.length; end >= size; end -= size > 4 ? size : 1)
-        if (end <= best.moves.length) accept(best.moves.toSpliced(end - size, size))
+    dropParts(() => best.moves, accept)
     for (let i = 0; i < best.moves.length; i++)
       simplerMoves(best.moves[i]).some((simpler) => accept(best.moves.toSpliced(i, 1, ...simpler)))
     const isNewCluster = Object.values(best.first.servers).every((slot) => slot.incarnation === 0)

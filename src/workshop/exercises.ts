@@ -1,0 +1,148 @@
+import type { Stage } from './protocol'
+import { raftUpTo } from './stages'
+
+/** Our Raft with one wrong line. */
+export interface Exercise {
+  /** In addresses. Like the title, it says what goes wrong, and not why. */
+  readonly name: string
+  readonly title: string
+  readonly stage: Stage
+  readonly code: string
+  readonly hint: string
+  /** One that fails, and shrinks to a short run. */
+  readonly seed: number
+}
+
+/** Replaces a text that the code has exactly once. */
+export function withMistake(code: string, right: string, wrong: string): string {
+  const parts = code.split(right)
+  if (parts.length !== 2) throw new Error(`The code has "${right}" ${parts.length - 1} times.`)
+  return parts.join(wrong)
+}
+
+const exercise = (
+  stage: Stage,
+  seed: number,
+  title: string,
+  [right, wrong]: readonly [string, string],
+  hint: string,
+): Exercise => ({
+  name: title.toLowerCase().replaceAll(/\W+/g, '-'),
+  title,
+  stage,
+  code: withMistake(raftUpTo(stage), right, wrong),
+  hint,
+  seed,
+})
+
+/** In the order of the course. */
+export const exercises: readonly Exercise[] = [
+  exercise(
+    1,
+    1,
+    'Nobody wins',
+    ['150 + Math.random() * 150', '150'],
+    'When do the servers start their elections? If they always do it together, each has voted for itself before it is asked.',
+  ),
+  exercise(
+    1,
+    1,
+    'A generous voter',
+    ['votedFor === null || votedFor === from', 'votedFor === null || votedFor !== me'],
+    'A server has one vote in a term. It may repeat that vote, but only to the same candidate.',
+  ),
+  exercise(
+    1,
+    1,
+    'An easy victory',
+    ['Math.floor((peers.length + 1) / 2) + 1', 'Math.ceil((peers.length + 1) / 2)'],
+    'Any two majorities must share a server. Work out what the code takes for a majority of 3, 4 and 5.',
+  ),
+  exercise(
+    1,
+    1,
+    'A surprise win',
+    ["role !== 'candidate' || request.term !== currentTerm", "role !== 'candidate'"],
+    'A reply can take longer than an election. Which term was the vote given for?',
+  ),
+  exercise(
+    1,
+    1,
+    'The old leader returns',
+    ['if (term < currentTerm) return', 'if (term > currentTerm) return'],
+    'A server refuses every request of an older term. That is how a replaced leader finds out.',
+  ),
+  exercise(
+    2,
+    1,
+    'The wrong winner',
+    [
+      '(lastLogTerm - log.at(-1).term || lastLogIndex - (log.length - 1)) >= 0',
+      'lastLogIndex >= log.length - 1',
+    ],
+    'A longer log is not always more up to date. Something else is compared first.',
+  ),
+  exercise(
+    2,
+    1,
+    'A follower agrees too much',
+    ['log[prevLogIndex]?.term !== prevLogTerm', 'prevLogIndex >= log.length'],
+    'Having an entry at prevLogIndex is not enough. It must be the same entry as the leader’s.',
+  ),
+  exercise(
+    2,
+    1,
+    'Left behind',
+    ['Math.min(before, request.prevLogIndex)', 'Math.min(before, request.prevLogIndex + 1)'],
+    'After a refusal, the leader must try an earlier place in the log than the one that was refused.',
+  ),
+  exercise(
+    2,
+    1,
+    'The vanishing entry',
+    ['index < log.length && log[index].term !== entry.term', 'index < log.length'],
+    'A request may arrive late or twice. A follower deletes entries only where one conflicts with the leader’s.',
+  ),
+  exercise(
+    2,
+    1,
+    'An optimistic leader',
+    ['request.prevLogIndex + request.entries.length', 'log.length - 1'],
+    'The leader’s log may have grown since it sent the request. A reply vouches only for what that request held.',
+  ),
+  exercise(
+    3,
+    1,
+    'A follower runs ahead',
+    ['Math.min(leaderCommit, prevLogIndex + entries.length)', 'leaderCommit'],
+    'The leader may have committed more than this request brings. A follower commits only what it knows to match.',
+  ),
+  exercise(
+    3,
+    1,
+    'Committed, but not safe',
+    ['copies >= majority && log[index].term === currentTerm', 'copies >= majority'],
+    'This is Figure 8. An entry of an earlier term can be replaced even when a majority has it.',
+  ),
+  exercise(
+    3,
+    1,
+    'A broken promise',
+    ['asked?.id === command.id', 'asked !== undefined'],
+    'A leader can lose its office, and its entry with it. Is the command that is applied at an index the one that was asked for?',
+  ),
+  exercise(
+    4,
+    1,
+    'A fresh start',
+    ['({ currentTerm, votedFor, log } = saved)', '({ currentTerm, log } = saved)'],
+    'Three variables must survive a crash. Saving them is only half of that.',
+  ),
+  exercise(
+    4,
+    1,
+    'An empty promise',
+    ['if (entries.length > 0) save()', 'if (entries.length > 1) save()'],
+    'A follower’s yes tells the leader that the entries will survive a crash, however few they are.',
+  ),
+]
