@@ -91,7 +91,9 @@ export function layoutRing(
   const [top, bottom] = [Math.min(...ys), Math.max(...ys)]
   const roomX = size.width - measure.disc - 2 * measure.label
   const roomY = size.height - measure.disc - measure.below - 2 * (haloRoom + 2)
-  const ry = Math.max(0, Math.min(measure.ry, roomY / (bottom - top || 1)))
+  // An upright phone with nothing below the ring has more height than a round ring can use.
+  const stretch = kind === 'phone' && size.height > 1.1 * size.width ? 1.6 : 1
+  const ry = Math.max(0, Math.min(stretch * measure.ry, roomY / (bottom - top || 1)))
   const isRound = measure.rx === measure.ry
   // A phone in landscape has more width than a round ring can use.
   const least = kind === 'phone' && size.width >= 480 ? flat.rx : 0

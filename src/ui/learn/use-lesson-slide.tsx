@@ -36,10 +36,6 @@ export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): Less
   const { index, text, phase, banner, still, problem, isAsking } = usePlayerState(player)
   const puzzle = usePuzzle(player)
   const question = text === '' ? null : (lesson.steps[index]?.question ?? null)
-  const hasWrites = useMemo(
-    () => lesson.scenario.lines.some(({ statement }) => statement?.type === 'write'),
-    [lesson],
-  )
   const hasLogs = useFrameStore((still ?? stores).clusterStore, ({ world }) => hasEntries(world))
   const spec = useMemo(() => specOf(lesson, index, isAsking), [lesson, index, isAsking])
   const view = viewOf(spec.parts)
@@ -61,7 +57,8 @@ export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): Less
       ) : (
         question && <Question key={index} player={player} question={question} />
       ),
-    view: text === '' ? 'none' : view !== 'both' || hasWrites || hasLogs ? view : 'ring',
+    view:
+      text === '' ? 'none' : view !== 'both' || spec.hasWrites === true || hasLogs ? view : 'ring',
     spec,
     isMoving: phase !== 'ready',
     // The chart would give an answer away.

@@ -19,11 +19,12 @@ export const maxTags = 5
 export function tagOf(message: Message, parts: Parts): Tag {
   const term = parts.has('terms') ? termOf(message) : null
   const load = loadOf(message)
-  // Before terms are taught, so are the names of messages.
-  const title = term === null && load !== '' ? load : slideName(message)
   const detail = term === null ? '' : [`term ${term}`, load].filter(Boolean).join(', ')
   const isYes =
     'voteGranted' in message ? message.voteGranted : 'success' in message ? message.success : null
+  // A lesson that has not come to terms or roles has not named the messages either.
+  const isUnnamed = !parts.has('roles') && isYes === null
+  const title = (term === null && load) || (isUnnamed ? 'update' : slideName(message))
   const width = Math.max(5.7 * title.length + (isYes === null ? 0 : 11), 4.8 * detail.length) + 8
   return { title, detail, isYes, width: Math.ceil(width), height: detail === '' ? 18 : 27 }
 }

@@ -157,7 +157,14 @@ function cellProps(
 /** A cell with the parts that a slide draws. It has the room to repeat the command of a retry. */
 function onSlide(
   cell: LogCellProps,
-  { row, slot, slots, columns, copies, spec: { parts, bareTerm } }: LogRowProps,
+  {
+    row,
+    slot,
+    slots,
+    columns,
+    copies,
+    spec: { parts, bareTerm, onlyCommands = false },
+  }: LogRowProps,
   showsCommand: boolean,
   isFirst: boolean,
 ): LogCellProps {
@@ -167,16 +174,18 @@ function onSlide(
   const serial = parts.has('sessions') ? serialText(entryAt(row.log, logIndex(column))) : ''
   const isInBlock = state === 'snapshot' && parts.has('snapshot')
   const [title, values] = (isInBlock && isFirst && snapshotTexts(slot, parts.has('terms'))) || []
-  const text = showsCommand ? slideText(slots, slot, column, bareTerm) : ''
+  const hasCommand = isCommand(entryAt(row.log, logIndex(column)))
+  const text =
+    showsCommand && (hasCommand || !onlyCommands) ? slideText(slots, slot, column, bareTerm) : ''
   return {
     ...cell,
     state: hasCommit || state === 'snapshot' ? state : 'applied',
     seal: hasCommit ? cell.seal : 'none',
     command: values ?? text,
-    isQuiet: !isCommand(entryAt(row.log, logIndex(column))),
+    isQuiet: !hasCommand,
     // Without sessions, a retry counts like any other command.
     isRetry: cell.isRetry === true && slot.server?.raft.rules.executeOnce !== false,
-    hidesTerm: !parts.has('terms'),
+    hidesTerm: onlyCommands || !parts.has('terms'),
     subtitle: title ?? serial,
     span: !isInBlock
       ? undefined

@@ -89,7 +89,7 @@ export function textWidth(length: number): number {
 export function fitLogs(content: LogContent, box: Size, head: number): LogLayout {
   const isLong = content.columns > maxColumns
   const columns = Math.max(minColumns, content.columns)
-  const maxZoom = Math.max(1.8, box.height / 280)
+  const maxZoom = Math.max(1.8, box.height / 280, Math.min(box.width / 520, box.height / 180))
   // Cells get narrower before a short log scrolls.
   const narrowed = (layout: LogLayout) => {
     const room = (box.width - 16) / minZoom - widthOfLogs(layout, 0)

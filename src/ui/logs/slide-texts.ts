@@ -30,7 +30,7 @@ import { cellText, fitText, lengthOf, longest, voterTexts } from './log-texts'
 export function slideContent(
   usual: LogContent,
   world: World | null,
-  { parts, bareTerm }: PictureSpec,
+  { parts, bareTerm, hasWrites = false }: PictureSpec,
 ): LogContent {
   const slots = Object.values(world?.servers ?? {})
   const notes = notesColumn(world, parts)
@@ -44,7 +44,7 @@ export function slideContent(
   return {
     ...usual,
     commandLength: Math.min(maxCommandLength, Math.max(0, ...lengths)),
-    valuesLength: parts.has('values') ? usual.valuesLength : 0,
+    valuesLength: parts.has('values') ? Math.max(usual.valuesLength, hasWrites ? 6 : 0) : 0,
     votersLength:
       notes.title !== 'voters'
         ? Math.max(13, longest(slots.flatMap(notes.linesOf)) + 2)

@@ -13,6 +13,10 @@ export interface PictureSpec {
   readonly isAsking: boolean
   /** Up to this term, an entry without a command only stands for its term, as in Figure 7. Later ones are no-ops. */
   readonly bareTerm: number
+  /** Whether the column of values is there before the first write, so that the logs don't move then. */
+  readonly hasWrites?: boolean
+  /** Whether cells show nothing but the commands of clients. */
+  readonly onlyCommands?: boolean
 }
 
 /** The picture outside lessons. */

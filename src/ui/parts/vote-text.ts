@@ -10,7 +10,11 @@ export function voteText(world: World | null, id: ServerId, hasTally: boolean): 
   if (role === 'leader' && (!hasTally || tally === '')) return ''
   if (tally !== '') return `${tally} votes`
   const own = world?.servers[id]?.server?.raft.role
-  const isOver = own?.type === 'follower' && own.leaderId === votedFor && !isCampaign(world)
+  const chosen = votedFor === null ? null : serverView(world, votedFor)
+  const isDecided =
+    (own?.type === 'follower' && own.leaderId === votedFor) ||
+    (chosen?.role === 'leader' && chosen.term === view.term)
+  const isOver = isDecided && !isCampaign(world)
   if (votedFor === null || (isOver && !hasTally)) return ''
   return `voted for\u00a0${votedFor === id ? 'itself' : votedFor}`
 }

@@ -57,7 +57,9 @@ export function legendOf(marks: ReadonlySet<MarkKind>, parts: Parts) {
 /** The legend: explains the shapes that are in the picture now and have no words beside them. */
 export function PictureKey({ view: room }: PictureKeyProps) {
   const isOnSlide = room !== undefined
-  const parts = new Set(usePicture().parts).add('ring').add('logs')
+  const spec = usePicture()
+  const parts = new Set(spec.parts).add('ring').add('logs')
+  if (spec.onlyCommands === true) parts.delete('terms')
   if (room === 'ring') parts.delete('logs')
   if (room === 'logs') parts.delete('ring')
   const leader = useSelectedLeader()
@@ -106,7 +108,8 @@ export function marksIn(world: World, view: LogsView, hasLease = false): Readonl
   const marks = new Set<MarkKind>()
   for (const id of view.servers) {
     const row = rowView(world, id, view.marked)
-    if (retriesIn(row.log, [view.end]).size > 0) marks.add('retry')
+    const isRetryMarked = !view.isLocal || world.rules.executeOnce
+    if (isRetryMarked && retriesIn(row.log, [view.end]).size > 0) marks.add('retry')
     if (row.role === 'follower' || row.role === 'candidate') marks.add('timer')
     const slot = world.servers[id]
     if (hasLease && slot && (leaseLeft(slot, world.at) ?? 0) > 0) marks.add('lease')

@@ -28,12 +28,15 @@ interface ServerDiscProps {
  * if it is down. The arc around it shows the time left on its election timer.
  */
 export function ServerDisc({ id, view, arc, isSelected }: ServerDiscProps) {
-  const { disc } = useStage().layout
+  const { layout, isOnSlide } = useStage()
+  const { disc } = layout
+  // There the labels are nearer.
+  const halo = isOnSlide && layout.kind === 'phone' ? 10.5 : haloRoom
   const hasTimer =
     view.status === 'up' && ['follower', 'candidate', 'preCandidate'].includes(view.role)
   return (
     <Disc name={id} disc={disc} view={view}>
-      {isSelected && <circle className={styles.halo} r={disc / 2 + haloRoom} />}
+      {isSelected && <circle className={styles.halo} r={disc / 2 + halo} />}
       {arc !== null && (hasTimer || arc === 'lease') && (
         <TimerArc id={id} kind={arc} radius={disc / 2 + 6} width={disc > 90 ? 4.5 : 3.5} />
       )}
