@@ -14,6 +14,7 @@ export type Page =
   /** `link` stays in the address while its run is shown. */
   | { readonly page: 'debug'; readonly tab: DebugTab; readonly link: string | null }
   | LessonPage
+  | ExamRoute
   /** Without a name, the editor shows its last text. */
   | { readonly page: 'edit'; readonly name: string | null; readonly step: StepLabel | null }
   /** `line` is the id of the line to go to. */
@@ -50,6 +51,13 @@ export interface LessonPage {
   readonly step: StepLabel | null
   readonly solved: readonly StepLabel[]
   readonly moves: readonly Request[]
+}
+
+/** The final test, `#/learn/test-SEED/STEP`. Without a seed it is the learner's own, and without a step its first page. */
+export interface ExamRoute {
+  readonly page: 'exam'
+  readonly seed: number | null
+  readonly step: StepLabel | null
 }
 
 /** The trace of a foreign Raft. Without `id` and `file`, the page asks for one. */
@@ -155,6 +163,11 @@ export function formatRoute(route: Page): string {
       const path = ['#/learn/workshop', route.task, route.draft].filter(Boolean).join('/')
       return route.code === null ? path : `${path}?code=${route.code}`
     }
+    case 'exam': {
+      const { seed, step } = route
+      const name = seed === null ? 'test' : `test-${seed}`
+      return formatRoute({ ...firstPosition, page: 'lesson', name, step })
+    }
     case 'solution':
       return route.fragment
     case 'link':
@@ -187,6 +200,9 @@ export function debugPage(tab: DebugTab = 'next', link: string | null = null): P
 /** A lesson without answers, or the list of lessons. */
 export function lessonPage(name: string | null, step: StepLabel | null = null): Page {
   if (name === null) return { page: 'lessons' }
+  const [exam, seed] = /^test(?:-(\d{1,9}))?$/u.exec(name) ?? []
+  if (exam !== undefined)
+    return { page: 'exam', seed: seed === undefined ? null : Number(seed), step }
   const replacement = replacedLessons.get(name)
   return replacement === undefined
     ? { ...firstPosition, page: 'lesson', name, step }
@@ -228,6 +244,7 @@ const modes: Readonly<Record<Page['page'], Mode>> = {
   figure2: 'learn',
   solution: 'learn',
   wholeCourse: 'learn',
+  exam: 'learn',
   workshop: 'learn',
   debug: 'debug',
   trace: 'debug',

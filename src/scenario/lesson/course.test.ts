@@ -33,7 +33,10 @@ describe('the course', () => {
     }
     const namesOf = ({ files }: Chapter) => files.map(({ name }) => name)
     expect(pathFrom('one-server')).toEqual([
-      ...core.flatMap((chapter) => [...namesOf(chapter), `practice-${chapter.practice}`]),
+      ...core.flatMap((chapter) => [
+        ...namesOf(chapter),
+        progressName(`practice-${chapter.practice}`),
+      ]),
       'test',
     ])
     const optional = chapters.filter(({ isCore }) => !isCore).flatMap(namesOf)
@@ -44,6 +47,7 @@ describe('the course', () => {
       'old-votes',
       'practice-vote',
     ])
+    expect(progressName('practice-service-3')).toBe('practice-mixed')
     expect(lessonAfter('practice-vote-7')?.name).toBe('practice-vote-8')
   })
 

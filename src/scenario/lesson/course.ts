@@ -130,7 +130,7 @@ export const chapters: readonly Chapter[] = [
       'minority-leader no-refusal sessions no-serials readindex one-at-a-time remove-server snapshot',
     ),
     extras: filesOf('stale-leader two-at-once'),
-    practice: 'mixed',
+    practice: 'service',
     summary: [
       'A client without an answer sends its command again with the same serial number. Sessions make it count once.',
       'Before it answers a read, a leader must have committed an entry of its own term, and must hear from a majority again.',
@@ -212,7 +212,9 @@ export function chapterAfter(name: string): NextLesson | undefined {
 /** The name under which progress is stored. All practice questions of a kind share one. */
 export function progressName(name: string): string {
   const practice = practiceOf(name)
-  return practice === null ? name : `practice-${practice.kind}`
+  if (practice === null) return name
+  // Learners have the mark of chapter 7's practice under this name.
+  return practice.kind === 'service' ? 'practice-mixed' : `practice-${practice.kind}`
 }
 
 /** The lesson in one of these files. A test reads them all, so a mistake in them is a bug. */

@@ -33,7 +33,8 @@ export function voteExercise(random: Random, variant: number): Exercise | null {
       why: voteReason(nodeOf(cluster, id), term),
     }))
   const verdicts = marks.map(
-    ({ answer, isRight, why }) => `${answer} ${isRight ? 'grants' : 'refuses'}. ${why}`,
+    ({ answer, isRight, why }) =>
+      `${answer} ${isRight ? 'grants' : 'refuses'}: ${why.charAt(0).toLowerCase()}${why.slice(1)}`,
   )
   const rule = `${candidate} asks in term ${term}. A server refuses if it is in a later term, or has already voted in term ${term}.`
   return {

@@ -23,7 +23,7 @@ const logs = `ring values ${ring}`
 
 // prettier-ignore
 const kinds = {
-  majority: { title: 'Are these servers enough?', source: '§2', generate: majorityExercise, hide: `roles terms links commit values ${ring}` },
+  majority: { title: 'Are these servers enough?', source: '§2', generate: majorityExercise, hide: `logs roles terms links commit values ${ring}` },
   vote: { title: 'Who grants a vote?', source: '§5.1, §5.2', generate: voteExercise, hide: `logs commit values ${ring}` },
   append: { title: 'Does this follower accept?', source: '§5.3', generate: appendExercise, hide: `commit ${logs}` },
   election: { title: 'Who can win this election?', source: '§5.4.1', generate: electionExercise, hide: `commit ${logs}` },
@@ -78,6 +78,7 @@ export function practiceText({ kind, seed }: Practice, preferred: 'ask' | 'pick'
   return [
     `title "${title}"`,
     `about "Practice question ${seed}."`,
+    `level ${name === 'majority' ? 1 : name === 'vote' ? 2 : 3}`,
     'minutes 1',
     `source "${source}"`,
     `hide ${hide}`,

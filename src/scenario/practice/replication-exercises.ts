@@ -63,7 +63,7 @@ export function majorityExercise(random: Random, variant: number): Exercise | nu
       `put A x=1 @${leader}`,
       'deliver AE',
       `say "With ${listOf(restarted) || 'no server'} back, x=1 reaches ${running + needed} of ${ids.length} servers."`,
-      'show copies',
+      'show logs copies',
       'deliver AER',
       'say "That is a majority, so the write is committed, and the client gets its answer."',
     ],
@@ -100,14 +100,16 @@ export function appendExercise(random: Random, variant: number): Exercise | null
     const { text, why } = deliverAppend(run, request)
     if (text === appendOutcomes[variant]) {
       const { prevLogIndex, prevLogTerm, entries, term } = request
-      const hint = `First compare ${follower}’s entry ${prevLogIndex} with prevLogTerm. Only if they match, compare the entries after it with ${leader}’s.`
+      const objections = appendObjections(logTerms(cluster, follower), request)
       return {
         opening: cluster.lines,
         situation: `${leader} leads term ${term}. Its AppendEntries to ${follower} has prevLogIndex ${prevLogIndex} and prevLogTerm ${prevLogTerm}, and carries ${entryRange(prevLogIndex + 1, prevLogIndex + entries.length)}.`,
         ask: askLines(
           `What does ${follower} do?`,
           { text, why },
-          appendOutcomes.filter((each) => each !== text).map((each) => ({ text: each, why: hint })),
+          appendOutcomes
+            .map((each, i) => ({ text: each, why: objections[i] ?? '' }))
+            .toSpliced(variant, 1),
         ),
         solution: [
           `say "${follower} looks in its own log for an entry ${prevLogIndex} of term ${prevLogTerm}."`,
@@ -152,6 +154,23 @@ function deliverAppend(run: ScriptedCluster, { to, prevLogIndex, prevLogTerm }: 
         text: appendOutcomes[3],
         why: `${accepts} Entry ${conflict + 1} conflicts: it deletes its ${entryRange(conflict + 1, before.length)}, then appends.`,
       }
+}
+
+/** What speaks against each of `appendOutcomes`, where it is not the true one. */
+function appendObjections(
+  log: readonly number[],
+  { to, prevLogIndex, prevLogTerm }: AppendEntries,
+): readonly string[] {
+  const own = log[prevLogIndex - 1]
+  const unchecked = 'A follower accepts only if it has the entry before the new ones.'
+  return [
+    `${to} has an entry ${prevLogIndex}.`,
+    own === undefined
+      ? `${to} has no entry ${prevLogIndex} to compare.`
+      : `Only entry ${prevLogIndex} must match, and it does.`,
+    own === prevLogTerm ? 'An entry whose term differs from the leader’s must go.' : unchecked,
+    own === prevLogTerm ? 'A follower deletes only from a conflict on.' : unchecked,
+  ]
 }
 
 function entryRange(first: number, last: number): string {

@@ -193,7 +193,7 @@ export function membersExercise(random: Random): Exercise | null {
     const isRight = nodeOf(run, leader).commitIndex === 2
     const count = countIn(voters, group)
     const why = `${count} of the ${voters.length} new voters ${count === 1 ? 'is' : 'are'} ${isRight ? 'a' : 'no'} majority.${voters.includes(changed) || !group.includes(changed) ? '' : ` ${changed} doesn’t count any more.`}`
-    return { answer: `"${group.join(' ')}"`, isRight, why, group, run }
+    return { answer: `"${group.join('+')}"`, isRight, why, group, run }
   })
   const isTelling = groups.some(
     ({ group, isRight }) => isRight !== countIn(old, group) >= majorityOf(old.length),

@@ -23,6 +23,7 @@ const LessonPage = lazy(async () => ({ default: (await import('../learn/LessonPa
 const Figure2Page = lazy(async () => ({
   default: (await import('../course/Figure2Page')).Figure2Page,
 }))
+const ExamPage = lazy(async () => ({ default: (await import('../exam/ExamPage')).ExamPage }))
 const WholeCourse = lazy(async () => ({
   default: (await import('../learn/WholeCourse')).WholeCourse,
 }))
@@ -60,6 +61,7 @@ const layouts = {
   workshop: 'list',
   tour: 'slide',
   lesson: 'slide',
+  exam: 'slide',
   edit: 'slide',
   present: 'slide',
   link: 'slide',
@@ -124,6 +126,7 @@ export function App() {
           {route.page === 'lesson' && <LessonPage name={route.name} />}
           {route.page === 'edit' && <LessonEditor name={route.name} step={route.step} />}
           {route.page === 'figure2' && <Figure2Page line={route.line} />}
+          {route.page === 'exam' && <ExamPage route={route} />}
           {page === 'wholeCourse' && <WholeCourse />}
           {route.page === 'solution' && <SolutionPage key={route.fragment} link={route.fragment} />}
           {page === 'present' && <Present />}

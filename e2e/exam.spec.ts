@@ -1,0 +1,33 @@
+import { Exam } from './pages/exam'
+import { expect, test } from './pages/test'
+
+test('an answer that is built in the picture counts once, and survives a reload', async ({
+  raft,
+  learn,
+}) => {
+  const exam = new Exam(raft.page)
+  await raft.visit('./?speed=0#/learn/test-1/2')
+  await learn.expectStep('Look at each server’s term and vote.')
+  const candidate = /(S\d)’s timer/.exec(await learn.text.innerText())?.[1]
+  // No question has all of its marks right.
+  for (const id of ['S1', 'S2', 'S3', 'S4', 'S5'].filter((each) => each !== candidate)) {
+    await exam.server(id).click()
+    await expect(learn.answer(id)).toHaveAttribute('aria-pressed', 'true')
+  }
+  await learn.answer('Check').click()
+  await expect(learn.reason).toContainText('too much')
+  await raft.page.reload()
+  await expect(learn.reason).toContainText('too much')
+  await expect(learn.answer('Check')).toBeDisabled()
+  await raft.page.goto('./?speed=0#/learn/test')
+  await expect(exam.score).toHaveText('0 of 12 right')
+  await expect(exam.repeatLinks).toHaveAttribute('href', '#/learn/terms')
+})
+
+test('without random timeouts, no run finds a leader', async ({ raft }) => {
+  const exam = new Exam(raft.page)
+  await raft.visit('./?speed=0#/learn/timing/sliders')
+  await expect(exam.elections).toContainText('after 220 ms.Of 1,000 runs')
+  await exam.randomExtra.press('Home')
+  await expect(exam.elections).toContainText('No run finds a leader within 10 s.')
+})
