@@ -3,6 +3,7 @@ import { navigate } from '../../store/navigate'
 import { leaderOf } from '../../world/queries'
 import type { World } from '../../world/world'
 import { Logo } from '../parts/Icon'
+import { usualSpec, type PictureSpec } from '../parts/picture-context'
 import { useStores } from '../parts/stores'
 import { useFrameStore, usePolled } from '../parts/use-frame-store'
 import { useRequest } from '../parts/use-request'
@@ -62,6 +63,7 @@ export function FirstRunSlide({ firstRun }: { readonly firstRun: FirstRun }) {
         </button>
       }
       text={<Caption firstRun={firstRun} />}
+      spec={plainPicture}
       progress={part / 3}
     >
       {state === 'settled' && leader !== null && way(`Cut ${leader} off`, onSplit, true)}
@@ -72,6 +74,13 @@ export function FirstRunSlide({ firstRun }: { readonly firstRun: FirstRun }) {
       <span>{part} of 3</span>
     </SlidePage>
   )
+}
+
+/** A new visitor can read commands, but no terms in cells, sessions, no-ops or safety properties. */
+const plainPicture: PictureSpec = {
+  ...usualSpec,
+  parts: new Set([...usualSpec.parts].filter((part) => part !== 'verdict' && part !== 'members')),
+  onlyCommands: true,
 }
 
 /** After the crash come a partition and its end. */
