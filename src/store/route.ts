@@ -99,6 +99,7 @@ export const replacedLessons: ReadonlyMap<string, string> = new Map([
   ['stale-reads-2014', 'readindex'],
   ['unsaved-vote-2019', 'lost-vote'],
   ['longest-log', 'failover'],
+  ['late-heartbeat', 'reordered'],
 ])
 
 /** The page that the fragment of an address names, or null. */

@@ -155,7 +155,7 @@ export const chapters: readonly Chapter[] = [
     ...optional,
     title: 'Famous failures',
     about: 'What went wrong in real systems, and which rule or option would have prevented it.',
-    files: filesOf('cloudflare-2020 membership-2015 late-heartbeat'),
+    files: filesOf('cloudflare-2020 membership-2015'),
   },
 ]
 

@@ -72,6 +72,11 @@ function pageOf({ page, isPresenting }: Route): keyof typeof layouts {
   return isPresenting ? 'present' : 'panels'
 }
 
+/** The state of the user's own cluster doesn't belong above pictures of other servers. */
+function hasPlainHeader(page: keyof typeof layouts, isPhone: boolean): boolean {
+  return page === 'intro' || page === 'wholeCourse' || (layouts[page] === 'list' && isPhone)
+}
+
 /** Loads the page that an address most likely opens. On a slow network it resolves first, so that the app can say so. */
 export async function preloadPage(named: Page | null): Promise<void> {
   const parts = { lesson: LessonPage, lessons: LearnPage, link: LinkPage }
@@ -106,7 +111,7 @@ export function App() {
       <div className={styles.app} data-page={layouts[page]}>
         {!isSlide && page !== 'trace' && page !== 'workshop' && (
           <Region name="The header" area="head">
-            <Header isPlain={page === 'intro' || (layouts[page] === 'list' && isPhone)} />
+            <Header isPlain={hasPlainHeader(page, isPhone)} />
           </Region>
         )}
         {!isPresenting && page !== 'link' && (
