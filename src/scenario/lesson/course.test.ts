@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import { practiceText } from '../practice/practice'
+import { measureLesson, median, minutesOf } from '../testing/lesson-length'
 import { lessons, puzzles } from '../testing/scenario-files'
 import {
   chapterAfter,
@@ -12,6 +13,7 @@ import {
   type Chapter,
 } from './course'
 import { answerWords, type Lesson, type Question } from './lesson'
+import { picturePartNames, type PicturePart } from './picture-parts'
 import { sourceLinks } from './source-links'
 
 const course = lessonFiles.map(readLesson)
@@ -51,12 +53,9 @@ describe('the course', () => {
     expect(lessonAfter('practice-vote-7')?.name).toBe('practice-vote-8')
   })
 
-  it('has core lessons of about 90 minutes', () => {
-    const read = core
-      .flatMap(({ files }) => files.map(readLesson))
-      .filter(({ goal }) => goal === null)
-    const total = read.reduce((sum, { minutes }) => sum + minutes, 0)
-    expect(Math.abs(total - 90)).toBeLessThanOrEqual(8)
+  it('has a name for every step of its lessons', () => {
+    const unnamed = course.filter(({ goal, steps }) => goal === null && steps.some(({ name }) => name === null))
+    expect(unnamed.map(({ title }) => title)).toEqual([])
   })
 
   it('has hints for every puzzle', () => {
@@ -70,6 +69,65 @@ describe('the course', () => {
       .filter(({ say, question }) => say.text.length > (question === null ? 230 : 180))
     expect(tooLong.map(({ say }) => say.text)).toEqual([])
   })
+})
+
+const path = core.flatMap(({ files }) => files.map(readLesson))
+const measured = await Promise.all(
+  path.filter(({ goal }) => goal === null).map(async (lesson) => ({ ...lesson, lengths: await measureLesson(lesson) })),
+)
+
+describe('the core', () => {
+  it.each(measured)('$title has short steps, and takes the minutes that it states', ({ lengths, minutes }) => {
+    const tooLong = lengths.filter(({ words, events }) => words > 25 || events > 16)
+    expect(tooLong.map(({ step, words, events }) => ({ step: step.name, words, events }))).toEqual([])
+    expect(Math.abs(minutes - minutesOf(lengths))).toBeLessThan(1)
+  })
+
+  it('has about 15 words and a few events in a typical step', () => {
+    const steps = measured.flatMap(({ lengths }) => lengths)
+    expect(median(steps.map(({ words }) => words))).toBeLessThanOrEqual(18)
+    expect(median(steps.map(({ events }) => events))).toBeLessThanOrEqual(4)
+  })
+
+  it('takes two hours at most, with its puzzles, a practice question for each chapter and the test', () => {
+    const reading = minutesOf(measured.flatMap(({ lengths }) => lengths))
+    // No estimate knows how long a learner thinks about a puzzle.
+    const solving = path.reduce((sum, { goal, minutes }) => sum + (goal === null ? 0 : minutes), 0)
+    const [practice, test] = [core.length / 2, 10]
+    expect(reading + solving + practice + test).toBeLessThanOrEqual(120)
+  })
+})
+
+/** Words that send the learner looking for a part of the picture. */
+const partWords: Partial<Record<PicturePart, RegExp>> = {
+  logs: /\b[Ee]ntry \d/u,
+  roles: /\bcrown|\bS\d (leads|is (a|the) (leader|follower|candidate))/u,
+  terms: /\bterm [\d{]/u,
+  timers: /\btimers?\b/u,
+  commit: /\bdashe[ds]\b/u,
+  verdict: /\bverdict\b/u,
+  indexes: /\b(next|match)Index (is|at|to|of|for)\b/u,
+  fields: /\b(prevLog|lastLog)(Index|Term) (is )?\d/u,
+  sessions: /\bserial number \d/u,
+  lease: /\b(its|’s) lease\b/u,
+  futures: /\bfutures\b/u,
+  timing: /\b[Dd]rag\b|\bsliders?\b/u,
+}
+
+const partOfTarget = { entry: 'logs', link: 'links', message: 'ring', server: null } as const
+
+it('no step speaks of a part that it hides, or looks at one', () => {
+  const found = course.flatMap(({ title, steps }) =>
+    steps.flatMap(({ name, say, look, parts }) => {
+      const spoken = picturePartNames.filter((part) => partWords[part]?.test(say.text))
+      // The card of a message stands for the message.
+      const isCard = look?.type === 'message' && parts.has('fields')
+      const looked = look === null || isCard ? null : partOfTarget[look.type]
+      const hidden = [...spoken, ...(looked === null ? [] : [looked])].filter((part) => !parts.has(part))
+      return hidden.map((part) => `${title}, ${name}, ${part}: ${say.text}`)
+    }),
+  )
+  expect(found).toEqual([])
 })
 
 /** Each strategy rates an answer by its form, and guesses among those that it rates highest. */

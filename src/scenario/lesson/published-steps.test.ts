@@ -7,7 +7,7 @@ import { entries } from '../../lib/persistent-map'
 import { entriesBetween, firstIndex, lastIndex } from '../../raft/index'
 import type { ServerSlot, World } from '../../world/world'
 import { lessonMoments } from '../run/lesson-moments'
-import { lessonFiles, readLesson } from './course'
+import { courseText, lessonFiles, readLesson } from './course'
 import { findStep } from './lesson'
 
 /** One line for each released address `#/learn/NAME/STEP`. Lines may be added, but never changed. */
@@ -45,6 +45,21 @@ it.each(names.filter(isKept))('every published address of %s opens its moment', 
       expect.soft(lesson.steps[index]?.name, address).toBe(retold.get(address))
     else expect.soft(`${address} ${describeWorld(world)}`).toBe(line)
   }
+})
+
+/** The number of steps of lessons that were released with more than the list has. */
+// prettier-ignore
+const laterSteps = {
+  'figure-8': 8, 'one-server': 5, copies: 3, 'one-order': 4, majority: 6, terms: 5, timing: 4,
+  'consistency-check': 6, 'next-index': 4, 'five-properties': 6, 'possible-logs': 4, 'one-at-a-time': 4,
+}
+
+it.each(Object.entries(laterSteps))('each number of %s up to %d leads to its step', (name, last) => {
+  const lesson = readLesson({ name, text: courseText(name) ?? '' })
+  const numbers = Array.from({ length: last }, (_, i) => i + 1)
+  const claimed = lesson.steps.flatMap(({ was }) => was).toSorted((a, b) => a - b)
+  if (claimed.length > 0) expect(claimed).toEqual(numbers)
+  else expect(lesson.steps).toHaveLength(last)
 })
 
 it('retells only published addresses', () => {
