@@ -39,6 +39,7 @@ test('a frame works in a page with names of its own, which moves and resizes it'
       say "S1 asks for votes."
       settle
       say "S1 leads."
+      step leads was=7
     </raft-run>
     <p style="height: 5000px">The rest of the text.</p>`)
   await article.picture(1).expectState({ text: 'There is no lesson “nothing”.' })
@@ -59,6 +60,14 @@ test('a frame works in a page with names of its own, which moves and resizes it'
   await run.scrollBack()
   await run.nextByScript()
   await run.expectState({ step: 2, isPlaying: false })
+  for (const [label, step] of [
+    ['leads', 3],
+    ['step_1', 1],
+    [7, 3],
+  ] as const) {
+    await run.goToByScript(label)
+    await run.expectState({ step })
+  }
   expect(article.problems).toEqual([])
 })
 

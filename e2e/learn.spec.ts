@@ -133,6 +133,8 @@ test('a bad address is explained, until a good one is opened', async ({ raft, le
   await expect(view.notices).toHaveText([
     `This lesson has no step 99: its last one is ${election.steps}.`,
   ])
+  await raft.visit('./?speed=0#/learn/terms/nowhere')
+  await expect(view.notices).toHaveText([/^This lesson has no step “nowhere”/])
   await raft.visit('./?speed=0#/learn/nothing')
   await expect(learn.missing).toHaveText('There is no lesson “nothing”.')
   await raft.visit('./?speed=0#/lern/split-vote')
@@ -258,7 +260,42 @@ test('a lesson is printed with a picture for each step', async ({ raft, learn })
   expect(steps).toBe(figure8.steps)
   expect(text).toContain(figure8.say(tempting))
   const choice = text.split('\n').find((line) => line.slice(1) === `) ${figure8.right(tempting)}`)
-  expect(text).toContain(`4. ${choice}.`)
+  expect(text).toContain(`${tempting}. ${choice?.[0]}.`)
+  expect(text).toContain(`${figure8.wrong(tempting)}: `)
+})
+
+test('the whole course is one page, whose steps lead to their lesson and back', async ({
+  raft,
+  learn,
+  view,
+}) => {
+  await raft.visit('./?speed=0#/learn/all')
+  const link = learn.stepLink(figure8.title, tempting)
+  await link.scrollIntoViewIfNeeded()
+  await expect(view.text(figure8.say(tempting))).toBeInViewport()
+  await expect(view.servers.first()).toBeAttached()
+  expect(await view.servers.count()).toBeLessThan(100)
+  await link.click()
+  await learn.expectStep(figure8.say(tempting))
+  await raft.page.goBack()
+  await expect(link).toBeInViewport()
+})
+
+test('a step tells what it skips, and can be replayed and paused', async ({
+  raft,
+  learn,
+  view,
+}) => {
+  const text =
+    'cluster S1 S2 S3\nsay "Wait."\ntimeout S2\nskip "S2 asks."\ndeliver RV\nsay "Both vote."\nstep votes'
+  await raft.visit(`./?speed=0#/scenario?text=${encodeURIComponent(text)}&step=votes`)
+  await learn.expectStep('Skipped: S2 asks. Both vote.')
+  await view.press('k')
+  await learn.act('Pause').click()
+  await expect(learn.text).toHaveAttribute('aria-busy', 'true')
+  await learn.act('Continue').press('Enter')
+  await learn.expectStep('Both vote.')
+  await expect(learn.act('Replay')).toBeEnabled()
 })
 
 test('a teacher edits a lesson beside its preview, and finds the draft again', async ({

@@ -7,6 +7,7 @@ interface RaftRun extends HTMLElement {
     readonly text: string
     readonly isPlaying: boolean
   } | null
+  goTo(step: number | string): void
   next(): void
   play(): void
   pause(): void
@@ -53,6 +54,10 @@ export class Framed {
   }
 
   /** Goes on as a script of the page around the frame does. */
+  async goToByScript(step: number | string): Promise<void> {
+    await this.element.evaluate((element, to) => (element as RaftRun).goTo(to), step)
+  }
+
   async nextByScript(): Promise<void> {
     await this.element.evaluate((element) => (element as RaftRun).next())
   }

@@ -43,6 +43,11 @@ export class Learn {
     return this.page.getByRole('button', { name: words })
   }
 
+  /** On the page of the whole course. */
+  stepLink(title: string, step: number): Locator {
+    return this.page.getByLabel(`Step ${step} of ${title}`, { exact: true })
+  }
+
   answer(text: string): Locator {
     return this.page.getByRole('group').getByRole('button', { name: text, exact: true })
   }

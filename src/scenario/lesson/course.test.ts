@@ -54,7 +54,9 @@ describe('the course', () => {
   })
 
   it('has a name for every step of its lessons', () => {
-    const unnamed = course.filter(({ goal, steps }) => goal === null && steps.some(({ name }) => name === null))
+    const unnamed = course.filter(
+      ({ goal, steps }) => goal === null && steps.some(({ name }) => name === null),
+    )
     expect(unnamed.map(({ title }) => title)).toEqual([])
   })
 
@@ -73,15 +75,22 @@ describe('the course', () => {
 
 const path = core.flatMap(({ files }) => files.map(readLesson))
 const measured = await Promise.all(
-  path.filter(({ goal }) => goal === null).map(async (lesson) => ({ ...lesson, lengths: await measureLesson(lesson) })),
+  path
+    .filter(({ goal }) => goal === null)
+    .map(async (lesson) => ({ ...lesson, lengths: await measureLesson(lesson) })),
 )
 
 describe('the core', () => {
-  it.each(measured)('$title has short steps, and takes the minutes that it states', ({ lengths, minutes }) => {
-    const tooLong = lengths.filter(({ words, events }) => words > 25 || events > 16)
-    expect(tooLong.map(({ step, words, events }) => ({ step: step.name, words, events }))).toEqual([])
-    expect(Math.abs(minutes - minutesOf(lengths))).toBeLessThan(1)
-  })
+  it.each(measured)(
+    '$title has short steps, and takes the minutes that it states',
+    ({ lengths, minutes }) => {
+      const tooLong = lengths.filter(({ words, events }) => words > 25 || events > 16)
+      expect(
+        tooLong.map(({ step, words, events }) => ({ step: step.name, words, events })),
+      ).toEqual([])
+      expect(Math.abs(minutes - minutesOf(lengths))).toBeLessThan(1)
+    },
+  )
 
   it('has about 15 words and a few events in a typical step', () => {
     const steps = measured.flatMap(({ lengths }) => lengths)
@@ -123,7 +132,9 @@ it('no step speaks of a part that it hides, or looks at one', () => {
       // The card of a message stands for the message.
       const isCard = look?.type === 'message' && parts.has('fields')
       const looked = look === null || isCard ? null : partOfTarget[look.type]
-      const hidden = [...spoken, ...(looked === null ? [] : [looked])].filter((part) => !parts.has(part))
+      const hidden = [...spoken, ...(looked === null ? [] : [looked])].filter(
+        (part) => !parts.has(part),
+      )
       return hidden.map((part) => `${title}, ${name}, ${part}: ${say.text}`)
     }),
   )

@@ -54,13 +54,16 @@ const laterSteps = {
   'consistency-check': 6, 'next-index': 4, 'five-properties': 6, 'possible-logs': 4, 'one-at-a-time': 4,
 }
 
-it.each(Object.entries(laterSteps))('each number of %s up to %d leads to its step', (name, last) => {
-  const lesson = readLesson({ name, text: courseText(name) ?? '' })
-  const numbers = Array.from({ length: last }, (_, i) => i + 1)
-  const claimed = lesson.steps.flatMap(({ was }) => was).toSorted((a, b) => a - b)
-  if (claimed.length > 0) expect(claimed).toEqual(numbers)
-  else expect(lesson.steps).toHaveLength(last)
-})
+it.each(Object.entries(laterSteps))(
+  'each number of %s up to %d leads to its step',
+  (name, last) => {
+    const lesson = readLesson({ name, text: courseText(name) ?? '' })
+    const numbers = Array.from({ length: last }, (_, i) => i + 1)
+    const claimed = lesson.steps.flatMap(({ was }) => was).toSorted((a, b) => a - b)
+    if (claimed.length > 0) expect(claimed).toEqual(numbers)
+    else expect(lesson.steps).toHaveLength(last)
+  },
+)
 
 it('retells only published addresses', () => {
   const addresses = new Set(published.map((line) => line.slice(0, line.indexOf(' '))))
