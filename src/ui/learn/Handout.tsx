@@ -1,4 +1,5 @@
 import type { Lesson, Question } from '../../scenario/lesson/lesson'
+import { isBreakIt } from '../../scenario/lesson/puzzle'
 import { StoresContext, type Stores } from '../parts/stores'
 import { SlidePicture } from '../present/SlidePicture'
 import { specOf } from '../present/picture-spec'
@@ -80,13 +81,15 @@ export function StepWords({
   isAnswered = false,
 }: StepProps & { readonly text: string; readonly isAnswered?: boolean }) {
   const question = lesson.steps[index]?.question ?? null
+  // The goal would give an open prediction away.
+  const goalStep = isBreakIt(lesson) && !isAnswered ? 1 : 0
   return (
     <div className={styles.words}>
       <p>
         <Interlude lesson={lesson} index={index} />
         {text}
       </p>
-      {index === 0 && lesson.goal !== null && <b>Your goal: {lesson.goal.text}</b>}
+      {index === goalStep && lesson.goal !== null && <b>Your goal: {lesson.goal.text}</b>}
       {question !== null && (
         <b>
           {question.text} {question.isBuilt && !isAnswered && 'Mark all that apply.'}

@@ -65,14 +65,18 @@ function useLastScroll(): RefObject<HTMLDivElement | null> {
   return element
 }
 
-function ChapterText({ chapter: { title, about, files, summary } }: { readonly chapter: Chapter }) {
+function ChapterText({
+  chapter: { title, about, files, extras, summary },
+}: {
+  readonly chapter: Chapter
+}) {
   return (
     <>
       <h2 tabIndex={-1} data-title={title}>
         {title}
       </h2>
       <p>{about}</p>
-      {files.map((file) => (
+      {[...files, ...extras].map((file) => (
         <LessonText key={file.name} file={file} />
       ))}
       {summary.length > 0 && <h3>To remember from this chapter</h3>}
