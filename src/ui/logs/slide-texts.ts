@@ -67,7 +67,15 @@ export function notesColumn(world: World | null, parts: Parts): NotesColumn {
   const hasTally = parts.has('tally')
   if (parts.has('ring') || !parts.has('roles') || !(hasTally || isCampaign(world)))
     return { title: 'voters', linesOf: voterTexts }
-  return { title: 'votes', linesOf: ({ id }) => [voteText(world, id, hasTally)] }
+  const nodes = Object.values(world?.servers ?? {}).flatMap(({ server }) => server?.raft ?? [])
+  const newest = Math.max(...nodes.map(({ currentTerm }) => currentTerm))
+  const roles = nodes.filter(({ currentTerm }) => currentTerm === newest).map(({ role }) => role)
+  const linesOf = ({ id, server }: ServerSlot) => {
+    if (server?.raft.currentTerm !== newest) return ['']
+    const hasRefused = roles.some((role) => role.type !== 'follower' && role.votes[id] === false)
+    return [voteText(world, id, hasTally) || (hasRefused ? 'refused' : '')]
+  }
+  return { title: 'votes', linesOf }
 }
 
 /** The text of a cell on a slide, in plain words. `bareTerm` is that of the picture's spec. */

@@ -119,6 +119,16 @@ describe('the logs', () => {
     expect(notesColumn(world, spec.parts).linesOf(slot('S1'))).toEqual(lines)
   })
 
+  it('show the votes and refusals of the newest term only', async () => {
+    const { world, spec, slot } = await pictureOf(
+      `${led}; put A x=2 @S1; drop AE; timeout S2; deliver RV S2>S1; deliver RVR`,
+      'hide ring',
+    )
+    const { linesOf } = notesColumn(world, spec.parts)
+    const votes = ['S1', 'S2', 'S3'].flatMap((id) => linesOf(slot(id)))
+    expect(votes).toEqual(['refused', '1 of 3 votes', ''])
+  })
+
   it('show what a snapshot holds, not the newer values', async () => {
     const { slot } = await pictureOf(`${led}; snapshot S1; put A x=2 @S1; settle`)
     expect(snapshotTexts(slot('S1'), true)).toEqual(['snapshot to index 1, term 1', 'x=1'])
