@@ -9,24 +9,36 @@ const maxMarkedWords = 3
 
 /** A lesson's text, inline. Its most advanced glossary words show their meaning when pressed. */
 export function Sentence({ text, level = 1 }: { readonly text: string; readonly level?: number }) {
-  return splitAtGlossaryWords(text, maxMarkedWords, level).map((part) =>
-    part.entry === null ? (
-      part.text
+  const parts = splitAtGlossaryWords(text, maxMarkedWords, level)
+  // A line may break after a button, so each word takes the signs that follow it along.
+  const signsAfter = (i: number) => /^[.,:;?!)’]+s?/u.exec(parts[i + 1]?.text ?? '')?.[0] ?? ''
+  return parts.map(({ text: piece, entry }, i) =>
+    entry === null ? (
+      piece.slice(i === 0 ? 0 : signsAfter(i - 1).length)
     ) : (
-      <GlossaryWord key={part.entry.word + text} text={part.text} entry={part.entry} />
+      <GlossaryWord key={entry.word + text} text={piece} entry={entry} signs={signsAfter(i)} />
     ),
   )
 }
 
-function GlossaryWord({ text, entry }: { readonly text: string; readonly entry: GlossaryEntry }) {
+interface GlossaryWordProps {
+  readonly text: string
+  readonly entry: GlossaryEntry
+  readonly signs: string
+}
+
+function GlossaryWord({ text, entry, signs }: GlossaryWordProps) {
   const id = useId()
   // A closed popover is empty, so that the meaning is no part of the sentence's text.
   const [isOpen, setIsOpen] = useState(false)
   return (
     <>
-      <button type="button" className={styles.word} popoverTarget={id}>
-        {text}
-      </button>
+      <span className={styles.unbroken}>
+        <button type="button" className={styles.word} popoverTarget={id}>
+          {text}
+        </button>
+        {signs}
+      </span>
       <span
         id={id}
         popover="auto"
