@@ -22,9 +22,10 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   cluster: simulated,
   scenario: [...simulated, 'cluster'],
   debug: [...simulated, 'cluster', 'scenario'],
+  workshop: [...simulated, 'cluster', 'scenario', 'debug'],
   store: [...simulated, 'cluster', 'scenario', 'debug'],
   api: [...simulated, 'cluster', 'scenario', 'debug', 'store'],
-  ui: [...simulated, 'cluster', 'scenario', 'debug', 'store', 'api'],
+  ui: [...simulated, 'workshop', 'cluster', 'scenario', 'debug', 'store', 'api'],
   bench: [...simulated, 'cluster', 'scenario', 'debug', 'store', 'api', 'ui'],
 }
 
@@ -358,7 +359,7 @@ function judgeImport(path: string, { from, isType }: Import): readonly string[] 
   const target = join(dirname(path), from)
   if (target.startsWith('workers/'))
     return isType ? [] : ['imports a worker otherwise than by type']
-  if (target.startsWith('docs/')) return []
+  if (/^(docs|examples)\//.test(target)) return []
   if (isTest(target) && !isTest(path) && path !== preview)
     return ['imports what is there for tests']
   const [own, other] = [folderOf(path), folderOf(target)]

@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest'
 
 import { rules } from './rules'
 import { replicated, TraceBuilder } from './testing/trace-builder'
-import type { RuleName } from './verdict'
+import { reportedRules } from './trace'
+import { type RuleName, stateRules } from './verdict'
 
 // The lines of `replicated`, with which every case begins.
 const [vote, entries, ack] = [4, 6, 8]
@@ -198,7 +199,10 @@ describe('forbidden', () => {
   })
 
   it('every rule has a case', () => {
-    expect(new Set(violations.map(([rule]) => rule))).toEqual(new Set(Object.keys(rules)))
+    const elsewhere = [...stateRules, ...reportedRules]
+    expect(new Set([...violations.map(([rule]) => rule), ...elsewhere])).toEqual(
+      new Set(Object.keys(rules)),
+    )
   })
 
   it('a placeholder of term 1 leaves all rules on', () => {

@@ -53,28 +53,28 @@ export const exercises: readonly Exercise[] = [
   ),
   exercise(
     1,
-    1,
+    4,
     'An easy victory',
     ['Math.floor((peers.length + 1) / 2) + 1', 'Math.ceil((peers.length + 1) / 2)'],
     'Any two majorities must share a server. Work out what the code takes for a majority of 3, 4 and 5.',
   ),
   exercise(
     1,
-    1,
+    51,
     'A surprise win',
     ["role !== 'candidate' || request.term !== currentTerm", "role !== 'candidate'"],
     'A reply can take longer than an election. Which term was the vote given for?',
   ),
   exercise(
     1,
-    1,
+    4,
     'The old leader returns',
     ['if (term < currentTerm) return', 'if (term > currentTerm) return'],
     'A server refuses every request of an older term. That is how a replaced leader finds out.',
   ),
   exercise(
     2,
-    1,
+    2,
     'The wrong winner',
     [
       '(lastLogTerm - log.at(-1).term || lastLogIndex - (log.length - 1)) >= 0',
@@ -98,7 +98,7 @@ export const exercises: readonly Exercise[] = [
   ),
   exercise(
     2,
-    1,
+    4,
     'The vanishing entry',
     ['index < log.length && log[index].term !== entry.term', 'index < log.length'],
     'A request may arrive late or twice. A follower deletes entries only where one conflicts with the leader’s.',
@@ -133,7 +133,7 @@ export const exercises: readonly Exercise[] = [
   ),
   exercise(
     4,
-    1,
+    7,
     'A fresh start',
     ['({ currentTerm, votedFor, log } = saved)', '({ currentTerm, log } = saved)'],
     'Three variables must survive a crash. Saving them is only half of that.',

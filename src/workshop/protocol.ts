@@ -9,6 +9,7 @@ export const limits = {
   /** Of `send`, `persist`, `apply` and `setTimer` in one handler. */
   callsPerHandler: 1000,
   messagesPerRun: 20_000,
+  messagesIn100Ms: 1000,
   /** A longer timer never fires, so setting one cancels the timer. */
   timerMs: 60_000,
   /** Of `console.log` in one run. Further output is left out, and the trace says so. */

@@ -1,7 +1,14 @@
 import type { JsonObject } from '../judge/trace'
 import { findOmission } from './duties'
 import { firstDifference } from './learner-values'
-import { type Coverage, limits, type Outcome, type Progress, type RunJob } from './protocol'
+import {
+  type Coverage,
+  limits,
+  type Outcome,
+  type Progress,
+  type RunJob,
+  type Schedule,
+} from './protocol'
 import { crashes, type Run, type Setting } from './run'
 import { type Lack, replay, type Result, runSeed } from './schedule'
 import { shrink } from './shrink'
@@ -31,7 +38,7 @@ export const runJob: RunJob = (program, { stage, seeds, replay: last, reportsMov
     progress = { ...progress, phase: 'shrinking' }
     const schedule = shrink(setting, result, () => report(progress))
     report(progress)
-    const trace = traceOf(replay({ ...setting, isShown: true }, schedule))
+    const trace = traceOf(setting, schedule)
     if (trace.length <= limits.traceCharacters)
       return {
         type: 'failed',
@@ -80,33 +87,37 @@ function addCoverage(coverage: Coverage, { steps, sent, ids }: Run): void {
 const movesAfter = 30
 
 /** The judge finds all else in the lines. That nothing more happens is a `finding` line, at the duty that was left undone. */
-function traceOf({ run, failure, lack, schedule }: Result): string {
-  const { steps, recorder } = run
-  let lines: readonly JsonObject[] = recorder.lines
-  if (lack !== null || failure === 'too-many-messages') {
-    const omission = lack && findOmission(run, lack)
-    const calmBegins = run.ids.length + schedule.moves.length
-    const at = omission
-      ? steps.indexOf(omission.step)
-      : Math.min(steps.length, Math.min(calmBegins, 500) + 2 * movesAfter) - 1
-    const node = omission?.step.move.server ?? lack?.server ?? steps[at]?.move.server
-    const symptom =
-      lack === null
-        ? `The servers go on like this, and send more than a run may have: ${limits.messagesPerRun} messages`
-        : describeLack(lack)
-    const text = omission ? `${node} ${omission.text}. ${symptom}` : symptom
-    const finding = {
-      ev: 'finding',
-      rule: lack === null ? failure : 'no-progress',
-      node,
-      text,
-      t: Math.round(steps[at]?.move.at ?? 0),
-    }
-    const end = steps[omission ? at + movesAfter : at]?.lines
-    lines = lines.slice(0, end).toSpliced(steps[at]?.lines ?? 0, 0, finding)
+function traceOf(setting: Setting, schedule: Schedule): string {
+  const shown = (shownSteps: number): Run => replay({ ...setting, shownSteps }, schedule).run
+  const { run, failure, lack } = replay(setting, schedule)
+  if (lack === null && failure !== 'too-many-messages')
+    return textOf(shown(Infinity).recorder.lines)
+  const omission = lack && findOmission(run, lack)
+  const calmBegins = run.ids.length + schedule.moves.length
+  const at = omission
+    ? run.steps.indexOf(omission.step)
+    : Math.min(run.steps.length, Math.min(calmBegins, 500) + 2 * movesAfter) - 1
+  const last = omission ? at + movesAfter : at
+  const { steps, recorder } = shown(last + 1)
+  const node = omission?.step.move.server ?? lack?.server ?? steps[at]?.move.server
+  const symptom =
+    lack === null
+      ? `The servers go on to send more than ${limits.messagesIn100Ms} messages in 100 ms, or ${limits.messagesPerRun} in all, which are the limits`
+      : describeLack(lack)
+  const finding = {
+    ev: 'finding',
+    rule: lack === null ? failure : 'no-progress',
+    node,
+    text: omission ? `${node} ${omission.text}. ${symptom}` : symptom,
+    t: Math.round(steps[at]?.move.at ?? 0),
   }
-  return lines.map((line) => `${JSON.stringify(line)}\n`).join('')
+  return textOf(
+    recorder.lines.slice(0, steps[last]?.lines).toSpliced(steps[at]?.lines ?? 0, 0, finding),
+  )
 }
+
+const textOf = (lines: readonly JsonObject[]): string =>
+  lines.map((line) => `${JSON.stringify(line)}\n`).join('')
 
 function describeLack({ what, server, connected, from, to }: Lack): string {
   const lacks = {

@@ -9,8 +9,8 @@ import { type Envelope, type Host, Server } from './server'
 export interface Setting {
   readonly program: Program
   readonly stage: Stage
-  /** The trace also gets moves, lines of code and `console.log`, which take time. */
-  readonly isShown?: boolean
+  /** For this many steps, the trace also gets moves, lines of code and `console.log`, which take time. */
+  readonly shownSteps?: number
   readonly onMove?: ((move: NonNullable<Progress['move']>) => void) | undefined
 }
 
@@ -78,8 +78,15 @@ export class Run implements Host {
 
   /** The rule that was broken first. */
   get broken(): string | null {
-    const isFlood = this.sent.length > limits.messagesPerRun || this.characters > maxCharacters
+    const isBurst =
+      this.recorder.now - (this.sent.at(-1 - limits.messagesIn100Ms)?.at ?? -Infinity) < 100
+    const isFlood =
+      isBurst || this.sent.length > limits.messagesPerRun || this.characters > maxCharacters
     return this.recorder.broken ?? (isFlood ? 'too-many-messages' : null)
+  }
+
+  private get isShown(): boolean {
+    return this.steps.length < (this.setting.shownSteps ?? 0)
   }
 
   get moves(): Move[] {
@@ -99,8 +106,7 @@ export class Run implements Host {
     const move = isOther ? { ...wanted, cause: got.cause, nth: got.nth } : wanted
     this.recorder.now = move.at
     this.setting.onMove?.({ handler: handlers[move.type], text: describeMove(move) })
-    if (this.setting.isShown)
-      this.recorder.write({ ev: 'move', node: server.id, text: describeMove(move) })
+    if (this.isShown) this.recorder.write({ ev: 'move', node: server.id, text: describeMove(move) })
     this.step(server, move, got)
   }
 
@@ -109,7 +115,7 @@ export class Run implements Host {
   }
 
   send(
-    { from, to, message, json, request }: Omit<Envelope, 'id' | 'cause' | 'nth'>,
+    { from, to, message, json, request }: Omit<Envelope, 'id' | 'cause' | 'nth' | 'at'>,
     sent: JsonObject,
   ): void {
     const { moveId: cause } = this
@@ -117,7 +123,7 @@ export class Run implements Host {
     for (let at = this.sent.length - 1; this.sent[at]?.cause === cause; at--)
       if (this.sent[at]?.to === to && this.sent[at]?.message.type === message.type) nth++
     const id = this.sent.length + 1
-    this.sent.push({ id, from, to, message, json, request, cause, nth })
+    this.sent.push({ id, from, to, message, json, request, cause, nth, at: this.recorder.now })
     this.characters += json.length
     const line: Record<string, unknown> = {
       ev: 'send',
@@ -127,7 +133,7 @@ export class Run implements Host {
       dest: to,
       body: message,
     }
-    if (this.setting.isShown) {
+    if (this.isShown) {
       // The judge would take a field such as `matchIndex` for a promise, whatever the learner means by it.
       const own = Object.entries(JSON.parse(json) as typeof sent).filter(
         ([name]) => !(name in message),
@@ -152,8 +158,7 @@ export class Run implements Host {
   }
 
   print(node: string, text: () => string): void {
-    if (!this.setting.isShown || this.effectsLeft < 0 || this.printed++ > limits.consoleLines)
-      return
+    if (!this.isShown || this.effectsLeft < 0 || this.printed++ > limits.consoleLines) return
     const rest = `… Only the first ${limits.consoleLines} lines are shown.`
     const shown = this.printed > limits.consoleLines ? rest : text()
     this.recorder.write({ ev: 'console', node, text: shown, codeLine: this.codeLine() })
@@ -166,7 +171,7 @@ export class Run implements Host {
   }
 
   private codeLine(): number | undefined {
-    return (this.setting.isShown && codeLineOf(new Error(), this.program)) || undefined
+    return (this.isShown && codeLineOf(new Error(), this.program)) || undefined
   }
 
   /** The message that a move names, or else the latest like it: its cause may have been left out. */

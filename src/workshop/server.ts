@@ -29,6 +29,7 @@ export interface Envelope {
   /** As in a `deliver` move. */
   readonly cause: number
   readonly nth: number
+  readonly at: number
 }
 
 /** What a server needs from its run. */
@@ -39,7 +40,7 @@ export interface Host {
   readonly recorder: Recorder
   /** Counts a call with an effect outside the server. False if the server has crashed before it. */
   takesEffect(): boolean
-  send(envelope: Omit<Envelope, 'id' | 'cause' | 'nth'>, sent: JsonObject): void
+  send(envelope: Omit<Envelope, 'id' | 'cause' | 'nth' | 'at'>, sent: JsonObject): void
   answer(server: string, client: string, answer: JsonObject): void
   print(server: string, text: () => string): void
   random(): number

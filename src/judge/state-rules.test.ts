@@ -1,0 +1,95 @@
+import { describe, expect, it } from 'vitest'
+
+import { replicated, TraceBuilder } from './testing/trace-builder'
+import { type RuleName, stateRules } from './verdict'
+
+const state = (t: TraceBuilder, node: string, fields: object): number =>
+  t.add({ ev: 'state', node, ...fields })
+
+/** a leads term 1 with two entries, which b has acknowledged. c has heard nothing. */
+function stated(start: object = { states: true }): TraceBuilder {
+  const t = replicated(start)
+  const common = { currentTerm: 1, votedFor: 'a', log: [1, 1], commitIndex: 0 }
+  state(t, 'a', { role: 'leader', ...common, matchIndex: { b: 2, c: 0 } })
+  state(t, 'b', { role: 'follower', ...common })
+  state(t, 'c', { role: 'follower', currentTerm: 0, votedFor: null, log: [], commitIndex: 0 })
+  return t
+}
+
+const violations: readonly [RuleName, (t: TraceBuilder) => unknown][] = [
+  ['vote-changes', (t) => state(t, 'b', { votedFor: null })],
+  ['deletes-without-conflict', (t) => state(t, 'b', { logFrom: 2, log: [] })],
+  ['match-unproven', (t) => state(t, 'a', { matchIndex: { b: 2, c: 1 } })],
+  ['commits-unmatched', (t) => state(t, 'c', { commitIndex: 1 })],
+  ['commits-too-early', (t) => state(t, 'a', { logFrom: 3, log: [1], commitIndex: 3 })],
+  [
+    'commits-differently',
+    (t) => [
+      state(t, 'a', { commitIndex: 1 }),
+      state(t, 'c', { currentTerm: 2, log: [2], commitIndex: 1 }),
+    ],
+  ],
+  [
+    'unsaved',
+    (t) => [
+      state(t, 'c', { saved: true, currentTerm: 1, log: [] }),
+      t.accept(t.append('a', 'c', 1, [0, 0], [1])),
+    ],
+  ],
+]
+
+describe('state lines', () => {
+  it.each(violations)('%s', (rule, write) => {
+    const [trace, without] = [stated(), stated({})]
+    expect(trace.verdict().result).toBe('nothing forbidden')
+    for (const each of [trace, without]) write(each)
+    expect(trace.verdict().finding?.rule).toBe(rule)
+    expect(without.verdict().result).toBe('nothing forbidden')
+  })
+
+  it('every rule has a case', () => {
+    expect(violations.map(([rule]) => rule)).toEqual(stateRules)
+  })
+
+  it.each([
+    ['a commit that a majority holds', 'a', { commitIndex: 2 }],
+    ['a new vote in a new term', 'b', { currentTerm: 2, votedFor: 'c' }],
+    [
+      'a compacted log',
+      'b',
+      { lastIncludedIndex: 2, lastIncludedTerm: 1, log: [], commitIndex: 2 },
+    ],
+    [
+      'other spellings, and a placeholder',
+      'b',
+      { current_term: '1', Role: 'Follower', log: [{ Term: 0 }, { Term: 1 }, { Term: 1 }] },
+    ],
+  ])('allow %s', (_, node, fields) => {
+    const trace = stated()
+    state(trace, node, fields)
+    expect(trace.verdict().result).toBe('nothing forbidden')
+  })
+
+  it.each([
+    [{ term: 2 }, 'If it means "currentTerm"'],
+    [{ role: 'boss' }, '"role" must be follower, candidate or leader'],
+    [{ log: ['x'] }, '"log" must be a list of terms'],
+    [{ votedFor: 'z' }, '"votedFor" must be one of the servers'],
+  ])('refuse %j', (fields, message) => {
+    const trace = stated()
+    state(trace, 'b', fields)
+    expect(() => trace.verdict()).toThrow(message)
+  })
+
+  it('a log that leaves entries out is a gap', () => {
+    const trace = stated()
+    state(trace, 'c', { logFrom: 2, log: [1] })
+    expect(trace.verdict().result).toBe('cannot be judged')
+  })
+})
+
+it("a recorder's finding is the verdict, also without any message", () => {
+  const trace = new TraceBuilder()
+  const line = trace.add({ ev: 'finding', rule: 'no-progress', node: 'a', text: 'a sets no timer' })
+  expect(trace.verdict()).toMatchObject({ finding: { rule: 'no-progress', line }, problems: [] })
+})
