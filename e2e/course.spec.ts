@@ -42,3 +42,29 @@ test('a seed is a question that can be run and printed', async ({ raft, learn })
   await expect(raft.page).toHaveURL(/practice-commit-5$/)
   await learn.expectStep('its commitIndex is 1')
 })
+
+test('a broken rule is predicted, shown, and handed in as a link', async ({
+  raft,
+  learn,
+  view,
+}) => {
+  const { page } = raft
+  await raft.visit('./?speed=0#/learn/many-votes')
+  await learn.expectStep('The change:')
+  await expect(learn.goal).toBeHidden()
+  await learn.act('Two leaders in one term').click()
+  await learn.act('Build the run').press('Enter')
+  await learn.move('Time out', 'S1')
+  await expect(learn.goal).toContainText('1 of 6 moves')
+  await learn.move('Time out', 'S3')
+  await expect(learn.goal).toContainText('2 of 6 moves')
+  await learn.act('Deliver everything').click()
+  const link = (await page.getByRole('link', { name: 'Your solution' }).getAttribute('href')) ?? ''
+
+  await page.goto(link)
+  await expect(page.getByRole('main')).toContainText('Solved in 3 moves.')
+  await expect(page.locator('[data-slide] [data-role=leader][data-server]')).not.toHaveCount(0)
+  expect(await view.axe()).toEqual([])
+  await page.goto(link.replace('t3', 't2'))
+  await expect(page.getByRole('main')).toContainText('incomplete, or was changed')
+})
