@@ -249,3 +249,9 @@ function progressOf(
     sinceRound: 0,
   }
 }
+
+/**
+ * For a cluster that waits for a scenario, under a debugger. With the name of `scenarioHeader`, the first world would
+ * pass for a fork of this run, and its history would begin without the declared values.
+ */
+export const emptyHeader: RunHeader = { ...scenarioHeader, run: 'empty' }

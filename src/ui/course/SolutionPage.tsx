@@ -5,7 +5,7 @@ import { count } from '../../explain/words'
 import { reasonOf } from '../../lib/reason-of'
 import type { Lesson } from '../../scenario/lesson/lesson'
 import { judgeSolution, type SolutionVerdict } from '../../scenario/lesson/puzzle-solution'
-import { scenarioHeader } from '../../scenario/run/first-world'
+import { emptyHeader } from '../../scenario/run/first-world'
 import type { World } from '../../world/world'
 import { Icon } from '../parts/Icon'
 import { StoresContext, openStores, type Stores } from '../parts/stores'
@@ -76,7 +76,7 @@ function Picture({ world, lesson }: { readonly world: World; readonly lesson: Le
   const [still, setStill] = useState<Stores | null>(null)
   useEffect(() => {
     let isStale = false
-    const stores = openStores(openSimulatedCluster(scenarioHeader), {})
+    const stores = openStores(openSimulatedCluster(emptyHeader), {})
     void stores.cluster.load(world).then(() => isStale || setStill(stillOf(stores, null)))
     return () => {
       isStale = true

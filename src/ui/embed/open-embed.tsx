@@ -8,7 +8,7 @@ import type { Cluster } from '../../cluster/cluster'
 import { speedFrom } from '../../cluster/speeds'
 import { version } from '../../lib/version'
 import { paperOptions } from '../../raft/index'
-import { scenarioHeader } from '../../scenario/run/first-world'
+import { emptyHeader } from '../../scenario/run/first-world'
 import { followAddress } from '../../store/address'
 import { isRouteLike, parseRoute } from '../../store/route'
 import { StoresContext, openStores } from '../parts/stores'
@@ -22,7 +22,7 @@ import { embedOptions } from './embed-options'
 export async function openEmbed(root: HTMLElement, address: URL): Promise<void> {
   const page = isRouteLike(address.hash) ? parseRoute(address.hash)?.page : 'sandbox'
   const isLive = page === 'sandbox' || page === 'debug' || page === 'intro'
-  const cluster = isLive ? await openOwn(address) : openSimulatedCluster(scenarioHeader)
+  const cluster = isLive ? await openOwn(address) : openSimulatedCluster(emptyHeader)
   const options = embedOptions(address)
   const { theme } = options
   const route = { page: isLive ? 'sandbox' : 'lessons', isPresenting: false } as const

@@ -1,6 +1,6 @@
 import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
 import type { Lesson } from '../../scenario/lesson/lesson'
-import { scenarioHeader } from '../../scenario/run/first-world'
+import { emptyHeader } from '../../scenario/run/first-world'
 import { openStores, type Stores } from '../parts/stores'
 import { stillOf } from '../present/still'
 import { startLessonRun } from './lesson-run'
@@ -19,7 +19,7 @@ export interface RehearsedStep {
  * `{S1.term}` are those after its motion, are known before the page's servers move. Steps are counted from 0.
  */
 export function rehearse(lesson: Lesson): (step: number) => Promise<RehearsedStep> {
-  const stores = openStores(openSimulatedCluster(scenarioHeader), {})
+  const stores = openStores(openSimulatedCluster(emptyHeader), {})
   const run = startLessonRun(lesson, stores.cluster)
   const cache: Promise<RehearsedStep>[] = []
   const stepAt = (step: number): Promise<RehearsedStep> => (cache[step] ??= play(step))

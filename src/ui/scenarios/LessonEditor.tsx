@@ -8,7 +8,7 @@ import { count } from '../../explain/words'
 import { digest } from '../../lib/digest'
 import type { ScenarioError } from '../../scenario/language/reading'
 import { parseLesson, type Lesson } from '../../scenario/lesson/lesson'
-import { scenarioHeader } from '../../scenario/run/first-world'
+import { emptyHeader } from '../../scenario/run/first-world'
 import { navigate } from '../../store/navigate'
 import { firstPosition, isLinked, lessonPage, type StepLabel } from '../../store/route'
 import { editScenario, openScenario, resumeDraft, scenarioStore } from '../../store/scenario-store'
@@ -175,7 +175,7 @@ interface PreviewProps {
 
 /** Runs on a simulated cluster, which starts at once. */
 function Preview(props: PreviewProps) {
-  const [stores] = useState(() => openStores(openSimulatedCluster(scenarioHeader), {}))
+  const [stores] = useState(() => openStores(openSimulatedCluster(emptyHeader), {}))
   return (
     <StoresContext value={stores}>
       <PreviewSlide {...props} />
