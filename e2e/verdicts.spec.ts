@@ -46,9 +46,9 @@ test('a lesson is red at its stale read, and green a step before', async ({ raft
   const stale = lesson.position('stale-read')
   await raft.visit('./?speed=0#/learn/minority-leader/stale-read')
   await learn.expectStep(lesson.say(stale))
-  await verdict.expect('a read was wrong')
+  await verdict.expect('a read was stale')
   await learn.press('ArrowLeft', lesson.say(stale - 1))
-  await verdict.expect('invariants hold')
+  await verdict.expect('safety properties hold')
 })
 
 test('a broken first state is red, and a checker that cannot start gives no verdict', async ({
