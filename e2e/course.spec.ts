@@ -49,6 +49,7 @@ test('a broken rule is predicted, shown, and handed in as a link', async ({
   view,
 }) => {
   const { page } = raft
+  const course = new Course(page)
   await raft.visit('./?speed=0#/learn/many-votes')
   await learn.expectStep('The change:')
   await expect(learn.goal).toBeHidden()
@@ -59,12 +60,12 @@ test('a broken rule is predicted, shown, and handed in as a link', async ({
   await learn.move('Time out', 'S3')
   await expect(learn.goal).toContainText('2 of 6 moves')
   await learn.act('Deliver everything').click()
-  const link = (await page.getByRole('link', { name: 'Your solution' }).getAttribute('href')) ?? ''
+  const link = (await course.solutionLink.getAttribute('href')) ?? ''
 
   await page.goto(link)
-  await expect(page.getByRole('main')).toContainText('Solved in 3 moves.')
-  await expect(page.locator('[data-slide] [data-role=leader][data-server]')).not.toHaveCount(0)
+  await expect(course.solution).toContainText('Solved in 3 moves.')
+  await expect(course.leaders).not.toHaveCount(0)
   expect(await view.axe()).toEqual([])
   await page.goto(link.replace('t3', 't2'))
-  await expect(page.getByRole('main')).toContainText('incomplete, or was changed')
+  await expect(course.solution).toContainText('incomplete, or was changed')
 })

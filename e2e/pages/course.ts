@@ -9,6 +9,10 @@ export class Course {
   readonly glossary: Locator
   readonly sheetQuestions: Locator
   readonly answerKey: Locator
+  readonly solutionLink: Locator
+  /** The page that the link of a solution opens, and the leaders in its picture. */
+  readonly solution: Locator
+  readonly leaders: Locator
 
   constructor(page: Page) {
     this.page = page
@@ -17,6 +21,9 @@ export class Course {
     this.glossary = page.getByRole('dialog', { name: 'Glossary' })
     this.sheetQuestions = page.locator('[aria-label="Questions"] article')
     this.answerKey = page.locator('[aria-label="Answer key"]')
+    this.solutionLink = page.getByRole('link', { name: 'Your solution' })
+    this.solution = page.getByRole('main')
+    this.leaders = page.locator('[data-slide] [data-role=leader][data-server]')
   }
 
   word(text: string): Locator {

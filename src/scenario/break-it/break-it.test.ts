@@ -8,7 +8,7 @@ import { chapters, lessonFiles, readLesson, type LessonFile } from '../lesson/co
 import { answerWords, type Answer } from '../lesson/lesson'
 import { isBreakIt } from '../lesson/puzzle'
 import { boardMessages, boardMoves } from '../lesson/puzzle-moves'
-import { startAttempt, type Attempt } from '../lesson/puzzle-solution'
+import { startAttempt, type Attempt } from '../run/puzzle-solution'
 
 /** Each exercise offers the last two, and two of the others. */
 const predictions = {

@@ -13,7 +13,7 @@ export interface Figure2Line {
 }
 
 /** What shows that a line is needed. It has rules, an omission or a note. */
-export interface Damage {
+interface Damage {
   /** The rules in this line that can be switched off. Each has a run. */
   readonly rules?: readonly RuleName[]
   /** What a reader must know about those runs. */

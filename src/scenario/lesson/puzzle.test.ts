@@ -5,7 +5,7 @@ import type { ScenarioLine } from '../language/syntax'
 import { puzzles } from '../testing/scenario-files'
 import { chapters, readLesson } from './course'
 import { parseLesson } from './lesson'
-import { startAttempt } from './puzzle-solution'
+import { startAttempt } from '../run/puzzle-solution'
 
 /** Begins a puzzle. `play` carries out lines and returns how far they lead. */
 async function begin(text: string) {

@@ -9,7 +9,7 @@ import {
   serverMoves,
   type BoardMove,
 } from '../../scenario/lesson/puzzle-moves'
-import { solutionLink } from '../../scenario/lesson/puzzle-solution'
+import { solutionLink } from '../../scenario/run/puzzle-solution'
 import type { ClusterStore } from '../../store/cluster-store'
 import { isLinked } from '../../store/route'
 import { select, type Selection } from '../../store/selection-store'

@@ -111,7 +111,7 @@ export function App() {
       <div className={styles.app} data-page={layouts[page]}>
         {!isSlide && page !== 'trace' && page !== 'workshop' && (
           <Region name="The header" area="head">
-            <Header isPlain={hasPlainHeader(page, isPhone)} />
+            <Header isPlain={page === 'solution' || hasPlainHeader(page, isPhone)} />
           </Region>
         )}
         {!isPresenting && page !== 'link' && (

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import { serverId } from '../../raft/index'
-import { lessonFiles, readLesson } from './course'
+import { lessonFiles, readLesson } from '../lesson/course'
 import { codesIn, judgeSolution, solutionLink, startAttempt } from './puzzle-solution'
 
 const puzzles = lessonFiles.flatMap((file) => {

@@ -4,12 +4,12 @@ import type { RecordedStep } from '../../world/recorded-step'
 import type { Request } from '../../world/request'
 import type { World } from '../../world/world'
 import { requestReader } from '../from-run/requests-in'
-import { scenarioHeader } from '../run/first-world'
-import { startScenario, type RunningScenario } from '../run/run'
-import { lessonFiles, readLesson } from './course'
-import type { Goal, Lesson } from './lesson'
-import { isMove, progressIn, type Progress } from './puzzle'
-import { boardMoves } from './puzzle-moves'
+import { scenarioHeader } from './first-world'
+import { startScenario, type RunningScenario } from './run'
+import { lessonFiles, readLesson } from '../lesson/course'
+import type { Goal, Lesson } from '../lesson/lesson'
+import { isMove, progressIn, type Progress } from '../lesson/puzzle'
+import { boardMoves } from '../lesson/puzzle-moves'
 
 /*
  * The link of a solution holds the name of one of the course's puzzles and the codes of the board's moves, and no
