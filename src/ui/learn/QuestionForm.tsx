@@ -89,7 +89,8 @@ function partsOf({ answers, isBuilt }: Question, chosen: Answer): readonly Answe
 function layoutOf({ answers, isBuilt }: Question): 'logs' | 'marks' | 'long' | 'short' {
   if (answers.some(({ answer }) => typeof answer !== 'string' && answer.type === 'log'))
     return 'logs'
-  if (answers.some((each) => answerWords(each).length > 20)) return 'long'
+  const longest = answers.length > 3 && !isBuilt ? 12 : 20
+  if (answers.some((each) => answerWords(each).length > longest)) return 'long'
   return isBuilt ? 'marks' : 'short'
 }
 
