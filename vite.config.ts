@@ -6,6 +6,7 @@ import { defineConfig, type TestProjectConfiguration } from 'vitest/config'
 
 import { launchOptions } from './scripts/chromium.mjs'
 import { createLicenses } from './scripts/licenses.mjs'
+import { scriptText } from './scripts/script-text.mjs'
 import { chunkGroups, sitePlugins } from './scripts/site-build.ts'
 
 const licenses = createLicenses()
@@ -54,7 +55,13 @@ const patience = {
  */
 export default defineConfig({
   base: './',
-  plugins: [react(), sitePlugins(), licenses.collect(), licenses.emit()],
+  plugins: [
+    react(),
+    sitePlugins(),
+    scriptText(() => [licenses.collect()]),
+    licenses.collect(),
+    licenses.emit(),
+  ],
   worker: { format: 'es', plugins: () => [licenses.collect()] },
   build: {
     target: 'es2022',

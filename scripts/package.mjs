@@ -4,6 +4,7 @@ import { join } from 'node:path'
 
 import { install, requireSupportedNode, root, run } from './install.mjs'
 import { createLicenses } from './licenses.mjs'
+import { scriptText } from './script-text.mjs'
 
 /**
  * Builds the npm package: the site, the kit for Playwright with its types, and the command line. Each program is one file,
@@ -36,7 +37,7 @@ async function bundle(name, entry) {
     configFile: false,
     publicDir: false,
     logLevel: 'error',
-    plugins: [licenses.collect(), licenses.emit()],
+    plugins: [scriptText(() => [licenses.collect()]), licenses.collect(), licenses.emit()],
     ssr: { noExternal: true, external: ['@playwright/test'] },
     build: {
       ssr: entry,

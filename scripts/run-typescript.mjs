@@ -4,6 +4,7 @@ import { basename, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 
 import { install, root } from './install.mjs'
+import { scriptText } from './script-text.mjs'
 
 /**
  * `node scripts/run-typescript.mjs scripts/X.ts …` runs a TypeScript program of this project in this process.
@@ -43,6 +44,7 @@ async function bundle(entry) {
     configFile: false,
     publicDir: false,
     logLevel: 'error',
+    plugins: [scriptText()],
     build: {
       ssr: entry,
       target: 'node20',

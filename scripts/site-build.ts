@@ -76,6 +76,10 @@ const stateMachines = /\/node_modules\/(@?xstate|use-[a-z-]+)\//
 /** The packages of the scenario editor. */
 const textEditor = /\/node_modules\/(@codemirror|@lezer|@marijn|crelt|style-mod|w3c-keyname)\//
 
+/** The workshop, with its editor's JavaScript mode. */
+const workshop =
+  /\/src\/(ui\/)?workshop\/|\/workers\/workshop|\/node_modules\/(acorn|[^/]+\/(lang-)?javascript)\//
+
 /**
  * Everything that is loaded later: one file for each feature, one for the rest of the screen, and one for the
  * code below it.
@@ -83,6 +87,7 @@ const textEditor = /\/node_modules\/(@codemirror|@lezer|@marijn|crelt|style-mod|
 function featureOf(id: string): string | null {
   if (reactFlow.test(id)) return 'react-flow'
   if (stateMachines.test(id)) return 'xstate'
+  if (workshop.test(id)) return 'workshop'
   if (textEditor.test(id)) return 'codemirror'
   if (/\/src\/(scenario|debug|ui)\/rules\//.test(id)) return 'rules'
   const path = /\/src\/(ui\/)?([\w-]+)\//.exec(id)
@@ -92,13 +97,15 @@ function featureOf(id: string): string | null {
 }
 
 /**
- * Allows only what the site does: run the script and use the styles that stand in the page, load its own scripts, start
- * threads from them or from copies of them, and use one Trusted Types policy (`src/hosting.ts`).
+ * Allows only what the site does: run the scripts that stand in the page and in the workshop's frame, use the page's
+ * styles, load its own scripts, start threads from them or from copies of them, and use two Trusted Types policies
+ * (`src/hosting.ts` and `src/workshop/sandbox/run-in-frame.ts`).
  */
 function securityPolicy(script: string, styles: string): string {
+  const frameScript = readFileSync(join(root, 'workers/workshop-frame.js'), 'utf8')
   return [
     "default-src 'none'",
-    `script-src 'self' ${hashOf(script)}`,
+    `script-src 'self' ${hashOf(script)} ${hashOf(frameScript)}`,
     "worker-src 'self' blob:",
     `style-src 'self' ${hashOf(styles)}`,
     "img-src 'self'",
@@ -108,7 +115,7 @@ function securityPolicy(script: string, styles: string): string {
     "base-uri 'none'",
     "form-action 'none'",
     "require-trusted-types-for 'script'",
-    'trusted-types default',
+    'trusted-types default workshop',
   ].join('; ')
 }
 
@@ -203,7 +210,8 @@ const headOfSite: Plugin = {
       const styles = inPage.map(textOf).join('')
       // Of the page's own script, nothing is left but the import of the app.
       const later = [...scripts.filter(({ isEntry }) => !isEntry), ...sheets].filter(
-        (file) => !isNamed(file),
+        // Few visitors open the workshop. The service worker keeps it for them.
+        (file) => !isNamed(file) && !file.fileName.includes('/workshop-'),
       )
       const policy = securityPolicy(script, styles)
       const tags: HtmlTagDescriptor[] = [

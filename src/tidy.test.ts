@@ -56,6 +56,7 @@ const packages: Readonly<Record<string, RegExp>> = {
   '@fontsource/ibm-plex-mono': /^src\/ui\/page\//,
   '@xstate/react': /^src\/ui\//,
   '@xyflow/react': /^src\/ui\//,
+  acorn: /^src\/workshop\/sandbox\//,
   comlink: /^workers\/|^src\/cluster\/(live|windows)\//,
   'fast-check': tests,
   idb: /^src\/adapters\//,

@@ -1,0 +1,76 @@
+import * as v from 'valibot'
+
+import { limits, type Outcome, type Progress } from '../protocol'
+
+const count = v.pipe(v.number(), v.integer(), v.minValue(0))
+const name = v.pipe(v.string(), v.maxLength(100))
+const sentence = v.pipe(
+  v.string(),
+  v.transform((text) => text.slice(0, 1000)),
+)
+
+const moveFields = { id: v.number(), at: v.number(), server: name, crashAfter: v.optional(count) }
+const move = v.variant('type', [
+  v.object({
+    ...moveFields,
+    type: v.literal('deliver'),
+    from: name,
+    message: name,
+    cause: v.number(),
+    nth: count,
+  }),
+  v.object({ ...moveFields, type: v.literal('timeout'), timer: name }),
+  v.object({ ...moveFields, type: v.literal('command'), operation: v.picklist(['read', 'write']) }),
+  v.object({ ...moveFields, type: v.literal('restart') }),
+])
+
+const scheduleSchema = v.object({
+  seed: count,
+  servers: v.picklist([3, 4, 5]),
+  moves: v.array(move),
+  calm: v.nullable(v.picklist(['all', 'majority'])),
+})
+
+const progress = v.object({
+  phase: v.picklist(['searching', 'shrinking']),
+  seed: count,
+  isReplay: v.boolean(),
+  passed: count,
+  move: v.exactOptional(
+    v.object({
+      handler: v.picklist(['onMessage', 'onTimeout', 'onCommand', 'the top-level code']),
+      text: sentence,
+    }),
+  ),
+})
+
+const coverage = v.object(
+  v.entriesFromList(
+    ['runs', 'moves', 'leaders', 'lost', 'duplicated', 'conflicts', 'committed', 'crashes'],
+    count,
+  ),
+)
+
+const outcome = v.variant('type', [
+  v.object({ type: v.literal('passed'), coverage }),
+  v.object({
+    type: v.literal('failed'),
+    schedule: scheduleSchema,
+    trace: v.pipe(v.string(), v.maxLength(limits.traceCharacters)),
+    isReplay: v.boolean(),
+    passed: count,
+  }),
+  v.object({ type: v.literal('error'), message: sentence, line: v.nullable(count) }),
+])
+
+const report = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.union([v.object({ progress }), v.object({ outcome })]),
+)
+
+/** What the engine posts. The learner's code shares its thread and could post anything; that gives null. */
+export function readReport(text: string): { progress: Progress } | { outcome: Outcome } | null {
+  const parsed = v.safeParse(report, text)
+  return parsed.success ? parsed.output : null
+}

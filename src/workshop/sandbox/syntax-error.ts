@@ -1,0 +1,28 @@
+import { parse } from 'acorn'
+
+import type { Outcome } from '../protocol'
+
+/** The first syntax error of a learner's file, or null. Firefox doesn't say why a worker's script fails to parse. */
+export function syntaxErrorIn(code: string): Outcome | null {
+  const strict = "'use strict';"
+  const script = strict + code.replace(/^\uFEFF?#!/u, '//')
+  try {
+    parse(script, { ecmaVersion: 2024 })
+    return null
+  } catch (error) {
+    const { message, pos, loc } = error as SyntaxError & { pos: number; loc?: { line: number } }
+    const token = /^(?:[\w$]+|\S)/u.exec(script.slice(pos))?.[0]
+    const reason = message
+      .replace(/ \(\d+:\d+\)$/u, '')
+      .replace(/^Unexpected token$/u, () =>
+        token === undefined
+          ? 'The file ends before every bracket is closed'
+          : `Unexpected ${token}`,
+      )
+      .replace(
+        /^'import' and 'export'.*/u,
+        'The file is one plain script, without import or export',
+      )
+    return { type: 'error', message: `SyntaxError: ${reason}`, line: loc?.line ?? null }
+  }
+}

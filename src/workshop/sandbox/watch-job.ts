@@ -1,0 +1,131 @@
+// oxlint-disable-next-line import/default -- The build answers with the text of the bundled script.
+import engine from '../../../workers/workshop.worker.ts?script'
+import { limits, wrapSource, type Job, type Outcome, type Progress } from '../protocol'
+import { readReport } from './read-report'
+import { syntaxErrorIn } from './syntax-error'
+
+/** Runs a script where it can be ended at any time. Returns a function that ends it. */
+export type StartThread = (script: string, onEvent: (event: ThreadEvent) => void) => () => void
+
+export type ThreadEvent =
+  | { readonly type: 'posted'; readonly text: string }
+  /** The thread has died. */
+  | { readonly type: 'threw'; readonly message: string }
+  | Blocked
+
+/** The host of the site doesn't let the code run. The message says what to change. */
+interface Blocked {
+  readonly type: 'blocked'
+  readonly message: string
+}
+
+/** How a job ended. A syntax error is an `error`. */
+export type Ending =
+  | Outcome
+  | { readonly type: 'endless'; readonly message: string; readonly seed: number }
+  | Blocked
+  | { readonly type: 'stopped' }
+
+export interface Watcher {
+  readonly onProgress?: (progress: Progress) => void
+  readonly signal?: AbortSignal
+}
+
+/** Of one report, as JSON: a trace with its quotation marks escaped, and its moves. */
+export const maxReportLength = 3 * limits.traceCharacters
+/** Beyond one for each seed. */
+const maxReports = 1_000_000
+
+/** Time is counted in ticks, so that a computer that sleeps or stalls doesn't blame the code. */
+const tickMs = 250
+const silentTicks = { toStart: 120, first: 8, most: 128 } as const
+
+/** Runs a learner's file in a thread, which is ended if it falls silent. Nothing that it sends is trusted. */
+export async function watchJob(
+  start: StartThread,
+  code: string,
+  job: Job,
+  watcher: Watcher = {},
+): Promise<Ending> {
+  if (code.length > limits.codeCharacters)
+    return failure(
+      `The code is longer than ${limits.codeCharacters.toLocaleString('en')} characters.`,
+    )
+  const syntaxError = syntaxErrorIn(code)
+  if (syntaxError !== null) return syntaxError
+  for (let ticks: number = silentTicks.first; ticks <= silentTicks.most; ticks *= 4) {
+    const whole = await attempt({ start, code, job, ticks, ...watcher })
+    if (whole.type !== 'silent') return whole
+    // The same run again, with a report before each handler, tells an endless loop from slow code.
+    const { seed, isReplay, passed } = whole.last
+    const replay = isReplay ? job.replay : undefined
+    const single = { ...job, seeds: { from: seed, to: seed }, replay, reportsMoves: true }
+    const closer = await attempt({ start, code, job: single, ticks, signal: watcher.signal })
+    if (closer.type === 'silent') return { type: 'endless', seed, message: loopText(closer.last) }
+    if (closer.type === 'failed') return { ...closer, passed }
+    if (closer.type !== 'passed') return closer
+  }
+  return failure(
+    `The code is too slow: one run takes over ${(silentTicks.most * tickMs) / 1000} s.`,
+  )
+}
+
+function loopText({ move }: Progress): string {
+  const where =
+    move === undefined
+      ? 'The code does not return'
+      : `${move.handler} does not return when ${move.text}`
+  return `${where.replace(/^the /u, 'The ')}. Is there an endless loop?`
+}
+
+interface Attempt {
+  readonly start: StartThread
+  readonly code: string
+  readonly job: Job
+  /** The longest silence between two reports. */
+  readonly ticks: number
+  readonly onProgress?: Watcher['onProgress']
+  readonly signal?: AbortSignal | undefined
+}
+
+type AttemptEnding = Ending | { readonly type: 'silent'; readonly last: Progress }
+
+function attempt({ start, code, job, ticks, onProgress, signal }: Attempt): Promise<AttemptEnding> {
+  if (signal?.aborted === true) return Promise.resolve({ type: 'stopped' })
+  return new Promise((resolve) => {
+    let last: Progress | null = null
+    let ticksLeft: number = silentTicks.toStart
+    let reportsLeft = maxReports + job.seeds.to - job.seeds.from
+    const onAbort = () => end({ type: 'stopped' })
+    const timer = setInterval(() => {
+      if (--ticksLeft < 0)
+        end(last === null ? failure('The code did not start.') : { type: 'silent', last })
+    }, tickMs)
+    const stopThread = start(scriptOf(code, job), (event) => {
+      if (event.type === 'blocked') return end(event)
+      if (event.type === 'threw') return end(failure(event.message))
+      const report = reportsLeft-- > 0 ? readReport(event.text) : null
+      if (report === null) return end(failure('The code sent a report of its own, or too many.'))
+      if ('outcome' in report) return end(report.outcome)
+      last = report.progress
+      ticksLeft = ticks
+      onProgress?.(last)
+    })
+    signal?.addEventListener('abort', onAbort)
+    function end(ending: AttemptEnding): void {
+      clearInterval(timer)
+      signal?.removeEventListener('abort', onAbort)
+      stopThread()
+      resolve(ending)
+    }
+  })
+}
+
+/** The learner's lines come first, so that they keep their numbers. */
+function scriptOf(code: string, job: Job): string {
+  return `const workshopProgram = ${wrapSource(code)}, workshopJob = ${JSON.stringify(job)};(() => {'use strict';${engine}})()`
+}
+
+function failure(message: string): Outcome {
+  return { type: 'error', message, line: null }
+}

@@ -1,0 +1,10 @@
+import type { Job, Program } from '../src/workshop/protocol'
+import { runJob } from '../src/workshop/run-job'
+
+/* The end of the script that runs a learner's file. `src/workshop/sandbox/watch-job.ts` puts these two before it. */
+declare const workshopProgram: Program
+declare const workshopJob: Job
+
+const post = (report: object): void => postMessage(JSON.stringify(report))
+
+post({ outcome: runJob(workshopProgram, workshopJob, (progress) => post({ progress })) })
