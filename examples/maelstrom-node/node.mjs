@@ -1,61 +1,39 @@
 #!/usr/bin/env node
-// Figure 2 of the Raft paper as a node for Maelstrom's lin-kv protocol. It has no snapshots.
-// If RAFT_DATA_DIR names a folder, it keeps its term, vote and log there.
+// Runs a Raft from the workshop as a node for Maelstrom's lin-kv protocol.
+// If RAFT_DATA_DIR names a folder, it keeps the term, the vote and the log there.
 //
-//   npx raft-playground test -- node node.mjs                      passes
-//   npx raft-playground test -- node node.mjs --always-truncate    has a common bug
+//   npx raft-playground test -- node node.mjs                      raft.js, beside this file, passes
+//   npx raft-playground test -- node node.mjs --always-truncate    the same with a common bug
+//   npx raft-playground test -- node node.mjs my-raft.js           your own
+import { Console } from 'node:console'
 import { appendFileSync, existsSync, readFileSync, truncateSync } from 'node:fs'
 import { join } from 'node:path'
+import { compileFunction } from 'node:vm'
 
 /**
- * @template Body
- * @typedef {{ src: string, body: Body & { msg_id: number } }} Message
- */
-/**
- * @typedef {{ type: 'read' | 'write' | 'cas', key: unknown, value?: unknown, from?: unknown, to?: unknown }} Operation
- * @typedef {{ term: number, command?: Message<Operation> }} Entry
+ * @typedef {{ src: string, body: any }} Message
+ * @typedef {{ currentTerm: number, votedFor: string | null, log: unknown[] }} Saved
  */
 
-const alwaysTruncate = process.argv.includes('--always-truncate')
-const heartbeatMs = 50
-const electionMs = 400
+const file = process.argv.slice(2).find((arg) => !arg.startsWith('--'))
 const journal = process.env.RAFT_DATA_DIR && join(process.env.RAFT_DATA_DIR, 'journal.jsonl')
+/** Real processes stall now and then, so election timeouts last this many times longer than the file says. */
+const electionFactor = 2.5
 
-let self = ''
-/** @type {string[]} */
-let peers = []
-/** @type {'follower' | 'candidate' | 'leader'} */
-let role = 'follower'
-/** @type {string | null} */
-let leader = null
-let currentTerm = 0
-/** @type {string | null} */
-let votedFor = null
-let votes = new Set()
-/** @type {Entry[]} The first real entry has index 1. */
-const log = [{ term: 0 }]
-let commitIndex = 0
-let lastApplied = 0
-const nextIndex = new Map()
-const matchIndex = new Map()
+let me = ''
+/** @type {any} The functions and variables of the Raft. */
+let raft
+/** @type {Message | undefined} */
+let handling
+let leader = { id: '', term: -1 }
+/** It begins above those of an earlier life, whose replies may still arrive. */
+let lastMessageId = Date.now() * 1000
+/** The latest requests to other nodes, as JSON, by msg_id. */
+const requests = new Map()
+const timers = new Map()
 const store = new Map()
-/** @type {NodeJS.Timeout | undefined} */
-let electionTimer
-let lastMessageId = 0
-
-// Messages
-
-/** @type {Record<string, (message: Message<any>) => void>} */
-const handlers = {
-  init: onInit,
-  read: onClientRequest,
-  write: onClientRequest,
-  cas: onClientRequest,
-  request_vote: onRequestVote,
-  request_vote_res: onVote,
-  append_entries: onAppendEntries,
-  append_entries_res: onAppendResult,
-}
+/** @type {unknown[]} The entries that the journal has. */
+let savedLog = []
 
 // Not readline: it also ends a line at U+2028, which JSON allows in a string.
 let unfinished = ''
@@ -74,9 +52,30 @@ process.stdin
 /** @param {string} line */
 function receive(line) {
   if (line.trim() === '') return
-  const message = JSON.parse(line)
-  if (message.body.term > currentTerm) enterTerm(message.body.term)
-  handlers[message.body.type](message)
+  const { src, body } = (handling = JSON.parse(line))
+  const { msg_id, in_reply_to, ...message } = body
+  if (body.type === 'init') {
+    me = body.node_id
+    print({ src: me, dest: src, body: { type: 'init_ok', in_reply_to: msg_id } })
+    raft = start(body.node_ids.filter((/** @type {string} */ id) => id !== me))
+  } else if (['read', 'write', 'cas'].includes(body.type)) {
+    if (raft.onCommand({ ...message, id: `${src} ${msg_id}`, client: src }) !== false) return
+    const refusal = { type: 'error', code: 11, text: 'There is no leader.', in_reply_to: msg_id }
+    if (leader.term === raft.currentTerm() && leader.id !== me)
+      print({ src, dest: leader.id, body })
+    else print({ src: me, dest: src, body: refusal })
+  } else if (in_reply_to === undefined) {
+    noteLeader(src, message)
+    raft.onMessage(src, message)
+  } else if (requests.has(in_reply_to))
+    raft.onMessage(src, message, JSON.parse(requests.get(in_reply_to)))
+}
+
+/** @param {string} id @param {any} message that it has sent */
+function noteLeader(id, { type, term }) {
+  if (type !== 'AppendEntries' || term <= leader.term) return
+  leader = { id, term }
+  process.stderr.write(`${id} leads term ${term}\n`)
 }
 
 /** @param {object} value */
@@ -84,204 +83,82 @@ function print(value) {
   process.stdout.write(`${JSON.stringify(value)}\n`)
 }
 
-/** @param {string} dest @param {object} body */
-function send(dest, body) {
-  print({ src: self, dest, body: { ...body, msg_id: ++lastMessageId } })
+/** @param {string[]} peers */
+function start(peers) {
+  let source = readFileSync(file ?? new URL('raft.js', import.meta.url), 'utf8')
+  // The bug: a request that was overtaken removes entries that this node has already acknowledged.
+  if (process.argv.includes('--always-truncate')) {
+    const loop = 'for (const [offset, entry] of entries.entries())'
+    if (!source.includes(loop)) throw new Error('--always-truncate works only with raft.js.')
+    source = source.replace(loop, `log.length = prevLogIndex + 1; ${loop}`)
+  }
+  const console = new Console(process.stderr)
+  const given = { me, peers, saved: restore(), send, persist, apply, setTimer, console }
+  const defined = '{ onMessage, onTimeout, onCommand, currentTerm: () => currentTerm }'
+  const script = `'use strict'; { ${source.replace(/^\uFEFF?#!/, '//')}\nreturn ${defined} }`
+  const run = compileFunction(script, Object.keys(given), { filename: file ?? 'raft.js' })
+  return run(...Object.values(given))
 }
 
-/** @param {Message<object>} request @param {object} body */
-function reply(request, body) {
-  send(request.src, { ...body, in_reply_to: request.body.msg_id })
+/** @param {string} dest @param {any} message */
+function send(dest, message) {
+  if (message.type === undefined) {
+    const in_reply_to = Number(message.id.split(' ').at(-1))
+    return print({ src: me, dest, body: { ...message.result, in_reply_to } })
+  }
+  noteLeader(me, message)
+  const in_reply_to = message.type.endsWith('Reply') ? handling?.body.msg_id : undefined
+  print({ src: me, dest, body: { ...message, msg_id: ++lastMessageId, in_reply_to } })
+  if (in_reply_to === undefined) requests.set(lastMessageId, JSON.stringify(message))
+  requests.delete(lastMessageId - 100_000)
 }
 
-/** @param {Message<{ node_id: string, node_ids: string[] }>} request */
-function onInit(request) {
-  self = request.body.node_id
-  peers = request.body.node_ids.filter((id) => id !== self)
-  restore()
-  reply(request, { type: 'init_ok' })
-  resetElectionTimer()
-  setInterval(replicate, heartbeatMs)
+/** @param {string} name @param {number} ms */
+function setTimer(name, ms) {
+  clearTimeout(timers.get(name))
+  timers.set(
+    name,
+    setTimeout(() => raft.onTimeout(name), name === 'election' ? ms * electionFactor : ms),
+  )
 }
-
-// Persistence. A change is saved before any message tells of it.
 
 /**
- * Saves the term, the vote, and the log from an index on. That survives a killed process; a power cut needs fsync too.
- * @param {number} from
+ * Appends what has changed. That survives a killed process; a power cut needs fsync too.
+ * @param {Saved} saved
  */
-function persist(from = log.length) {
-  const record = { currentTerm, votedFor, from, entries: log.slice(from) }
-  if (journal) appendFileSync(journal, `${JSON.stringify(record)}\n`)
+function persist({ currentTerm, votedFor, log }) {
+  if (!journal) return
+  const changed = log.findIndex((entry, index) => entry !== savedLog[index])
+  const from = changed < 0 ? log.length : changed
+  appendFileSync(
+    journal,
+    `${JSON.stringify({ currentTerm, votedFor, from, entries: log.slice(from) })}\n`,
+  )
+  savedLog = [...log]
 }
 
+/** @returns {Saved | null} */
 function restore() {
-  if (!journal || !existsSync(journal)) return
+  if (!journal || !existsSync(journal)) return null
   // A crash may have cut the last record short.
   truncateSync(journal, readFileSync(journal).lastIndexOf('\n') + 1)
+  const log = [{ term: 0 }]
+  let saved = null
   for (const line of readFileSync(journal, 'utf8').split('\n').slice(0, -1)) {
-    const record = JSON.parse(line)
-    currentTerm = record.currentTerm
-    votedFor = record.votedFor
-    log.splice(record.from, Infinity, ...record.entries)
+    const { currentTerm, votedFor, from, entries } = JSON.parse(line)
+    log.length = from
+    for (const entry of entries) log.push(entry)
+    saved = { currentTerm, votedFor, log }
   }
+  return saved
 }
 
-// Elections (§5.2)
-
-/** @param {number} count */
-function isMajority(count) {
-  return count > (peers.length + 1) / 2
-}
-
-/** @param {number} term */
-function enterTerm(term) {
-  currentTerm = term
-  role = 'follower'
-  votedFor = null
-  leader = null
-  persist()
-}
-
-function resetElectionTimer() {
-  clearTimeout(electionTimer)
-  electionTimer = setTimeout(startElection, electionMs * (1 + Math.random()))
-}
-
-function startElection() {
-  resetElectionTimer()
-  if (role === 'leader') return
-  enterTerm(currentTerm + 1)
-  role = 'candidate'
-  votedFor = self
-  persist()
-  votes = new Set([self])
-  for (const peer of peers)
-    send(peer, {
-      type: 'request_vote',
-      term: currentTerm,
-      last_log_index: log.length - 1,
-      last_log_term: log[log.length - 1].term,
-    })
-}
-
-/** @param {Message<{ term: number, last_log_index: number, last_log_term: number }>} request */
-function onRequestVote(request) {
-  const { term, last_log_index, last_log_term } = request.body
-  const ownLastTerm = log[log.length - 1].term
-  const isUpToDate =
-    last_log_term === ownLastTerm ? last_log_index >= log.length - 1 : last_log_term > ownLastTerm
-  const mayVote = votedFor === null || votedFor === request.src
-  const isGranted = term === currentTerm && mayVote && isUpToDate
-  if (isGranted) {
-    votedFor = request.src
-    persist()
-    resetElectionTimer()
-  }
-  reply(request, { type: 'request_vote_res', term: currentTerm, vote_granted: isGranted })
-}
-
-/** @param {Message<{ term: number, vote_granted: boolean }>} response */
-function onVote({ src, body }) {
-  if (role !== 'candidate' || body.term !== currentTerm || !body.vote_granted) return
-  votes.add(src)
-  if (!isMajority(votes.size)) return
-  process.stderr.write(`${self} leads term ${currentTerm}\n`)
-  role = 'leader'
-  for (const peer of peers) {
-    nextIndex.set(peer, log.length)
-    matchIndex.set(peer, 0)
-  }
-  replicate()
-}
-
-// Log replication (§5.3)
-
-function replicate() {
-  if (role !== 'leader') return
-  for (const peer of peers) {
-    const next = nextIndex.get(peer)
-    send(peer, {
-      type: 'append_entries',
-      term: currentTerm,
-      prev_log_index: next - 1,
-      prev_log_term: log[next - 1].term,
-      entries: log.slice(next, next + 32),
-      leader_commit: commitIndex,
-    })
-  }
-}
-
-/** @param {Message<{ term: number, prev_log_index: number, prev_log_term: number, entries: Entry[], leader_commit: number }>} request */
-function onAppendEntries(request) {
-  const { term, prev_log_index, prev_log_term, entries, leader_commit } = request.body
-  /** @param {object} body */
-  const answer = (body) =>
-    reply(request, { type: 'append_entries_res', term: currentTerm, ...body })
-  if (term === currentTerm) {
-    role = 'follower'
-    leader = request.src
-    resetElectionTimer()
-  }
-  if (term < currentTerm || log[prev_log_index]?.term !== prev_log_term)
-    return answer({ success: false, retry_from: Math.min(commitIndex + 1, log.length) })
-
-  // The bug: a request that was overtaken removes entries that this node has already acknowledged.
-  if (alwaysTruncate) log.length = prev_log_index + 1
-
-  let index = prev_log_index
-  for (const entry of entries) {
-    index++
-    if (log[index]?.term === entry.term) continue
-    log.length = index
-    log.push(entry)
-    persist(index)
-  }
-  commit(Math.min(leader_commit, index))
-  answer({ success: true, match_index: index })
-}
-
-/** @param {Message<{ term: number } & ({ success: true, match_index: number } | { success: false, retry_from: number })>} response */
-function onAppendResult({ src, body }) {
-  if (role !== 'leader' || body.term !== currentTerm) return
-  if (!body.success) {
-    nextIndex.set(src, Math.min(nextIndex.get(src), body.retry_from))
-    return
-  }
-  const index = body.match_index
-  matchIndex.set(src, Math.max(matchIndex.get(src), index))
-  nextIndex.set(src, Math.max(nextIndex.get(src), index + 1))
-  const copies = 1 + peers.filter((peer) => matchIndex.get(peer) >= index).length
-  // Only an entry of the leader's own term is committed by counting copies (§5.4.2).
-  if (isMajority(copies) && log[index].term === currentTerm) commit(index)
-}
-
-// The key-value store. Reads go through the log too, so they are never stale.
-
-/** @param {Message<Operation>} request */
-function onClientRequest({ src, body }) {
-  if (role === 'leader') {
-    log.push({ term: currentTerm, command: { src, body } })
-    persist(log.length - 1)
-  } else if (leader !== null) print({ src, dest: leader, body })
-  else reply({ src, body }, { type: 'error', code: 11, text: 'There is no leader.' })
-}
-
-/** @param {number} index */
-function commit(index) {
-  commitIndex = Math.max(commitIndex, index)
-  while (lastApplied < commitIndex) {
-    const { command } = log[++lastApplied]
-    // Optional, and not part of Maelstrom's protocol: lets the test compare what the nodes apply.
-    if (process.env.RAFT_PLAYGROUND) print({ ev: 'apply', index: lastApplied, command })
-    if (command === undefined) continue
-    const result = execute(command.body)
-    if (role === 'leader') reply(command, result)
-  }
-}
-
-/** @param {Operation} operation */
-function execute({ type, key, value, from, to }) {
+/** The key-value store. @param {number} index @param {any} command */
+function apply(index, command) {
+  // Optional, and not part of Maelstrom's protocol: lets the test compare what the nodes apply.
+  if (process.env.RAFT_PLAYGROUND) print({ ev: 'apply', index, command })
+  if (command == null) return null
+  const { type, key, value, from, to } = command
   if (type !== 'write' && !store.has(key))
     return { type: 'error', code: 20, text: 'There is no such key.' }
   if (type === 'read') return { type: 'read_ok', value: store.get(key) }

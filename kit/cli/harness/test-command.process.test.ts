@@ -8,6 +8,7 @@ import { pathToFileURL } from 'node:url'
 import { build } from 'vite'
 import { beforeAll, describe, it } from 'vitest'
 
+import { scriptText } from '../../../scripts/script-text.mjs'
 import { tempFolder } from '../testing/cli'
 import { Cluster } from './cluster'
 import { runPhases } from './phases'
@@ -25,6 +26,7 @@ beforeAll(async () => {
     configFile: false,
     publicDir: false,
     logLevel: 'error',
+    plugins: [scriptText()],
     ssr: { noExternal: true },
     build: {
       ssr: 'kit/cli/main.ts',
@@ -52,17 +54,18 @@ function startTest(flags: string, command: readonly string[]) {
   return { ...start('test', '--out', out, ...args, '--', ...command), saved }
 }
 
-/** The command of the example node with one piece of its source replaced. */
+/** The command of the example node with one piece of its adapter or of its Raft replaced. */
 function mutant(name: string, original: string, replacement: string): readonly string[] {
-  const source = readFileSync(example, 'utf8')
-  if (!source.includes(original)) throw new Error(`The example has no ${original}`)
-  return [node, file(`${name}.mjs`, source.replace(original, replacement))]
+  const sources = [example, join(example, '../raft.js')].map((path) => readFileSync(path, 'utf8'))
+  if (!sources.join().includes(original)) throw new Error(`The example has no ${original}`)
+  const changed = sources.map((source) => source.replace(original, replacement))
+  return [node, ...changed.map((source, i) => file(`${name}-${i}.mjs`, source))]
 }
 
 describe.concurrent('elections and restarts', () => {
   it.for([
-    ['old-votes', "'candidate' || body.term !== currentTerm", "'candidate'", /leads-unelected/],
-    ['longer-log', 'last_log_term === ownLastTerm ?', 'true ?', /stale-log|lacks-committed/],
+    ['old-votes', "'candidate' || request.term !== currentTerm", "'candidate'", /leads-unelected/],
+    ['longer-log', 'lastLogTerm - log.at(-1).term || ', '', /stale-log|lacks-committed/],
   ] as const)('catches %s', async ([name, original, replacement, rule], { expect }) => {
     const run = startTest('--faults reorder,partition', mutant(name, original, replacement))
     expect(await run.result()).toMatchObject({
@@ -94,7 +97,7 @@ describe.concurrent('elections and restarts', () => {
     ['', 0],
     ['--maelstrom', 1],
   ] as const)('an extra field in an answer, with "%s"', async ([flag, exitCode], { expect }) => {
-    const chatty = mutant(`chatty${flag}`, '`${type}_ok` }', '`${type}_ok`, leader: self }')
+    const chatty = mutant(`chatty${flag}`, '`${type}_ok` }', '`${type}_ok`, leader: me }')
     const result = await startTest(`--time 1 --faults none ${flag}`, chatty).result()
     expect(result.exitCode).toBe(exitCode)
     expect([result.reason, ...result.warnings].join()).toContain('extra field "leader"')
