@@ -23,3 +23,14 @@ export function wholeNumber(flag: string, text: string, min: number, max: number
   if (Number.isInteger(value) && value >= min && value <= max) return value
   throw new Error(`${flag} takes a number from ${min} to ${max}, not ${text}.`)
 }
+
+/** Seeds have 32 bits: larger numbers would repeat the runs of smaller ones. */
+export function parseSeeds(text: string): { readonly from: number; readonly to: number } {
+  const [, first, last = first] = /^\s*(\d+)(?:\s*\.\.\s*(\d+))?\s*$/.exec(text) ?? []
+  if (first === undefined || last === undefined)
+    throw new Error(`--seeds takes 7 or 1..1000, not ${text}.`)
+  const from = wholeNumber('--seeds', first, 0, 2 ** 32 - 1)
+  const to = wholeNumber('--seeds', last, 0, 2 ** 32 - 1)
+  if (from > to) throw new Error(`--seeds ${text} is empty. Did you mean ${to}..${from}?`)
+  return { from, to }
+}

@@ -4,11 +4,11 @@ import { Option } from 'commander'
 
 import { allRules, type Rules } from '../../src/raft/index'
 import { unseen, type Coverage } from '../../src/sim/coverage'
-import { wholeNumber, type Command } from './command'
+import { parseSeeds, wholeNumber, type Command } from './command'
 import { failureLines, saveFailure } from './fuzzing/failure'
 import { fuzzerNames, type FuzzerName } from './fuzzing/fuzzers'
 import { reportMutants } from './fuzzing/mutants'
-import { search, summaryOf, type Seeds } from './fuzzing/search'
+import { search, summaryOf } from './fuzzing/search'
 import { print, printJson } from './output'
 
 export { fuzzShare } from './fuzzing/search'
@@ -81,17 +81,6 @@ function shardOf<T>(all: readonly T[], text: string): readonly T[] {
   const count = wholeNumber('--shard', parts, 1, all.length)
   const first = wholeNumber('--shard', part, 1, count) - 1
   return all.filter((_, i) => i % count === first)
-}
-
-/** Seeds have 32 bits: larger numbers would repeat the runs of smaller ones. */
-function parseSeeds(text: string): Seeds {
-  const [, first, last = first] = /^\s*(\d+)(?:\s*\.\.\s*(\d+))?\s*$/.exec(text) ?? []
-  if (first === undefined || last === undefined)
-    throw new Error(`--seeds takes 7 or 1..1000, not ${text}.`)
-  const from = wholeNumber('--seeds', first, 0, 2 ** 32 - 1)
-  const to = wholeNumber('--seeds', last, 0, 2 ** 32 - 1)
-  if (from > to) throw new Error(`--seeds ${text} is empty. Did you mean ${to}..${from}?`)
-  return { from, to }
 }
 
 function coverageText(coverage: Coverage): string {

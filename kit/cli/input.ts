@@ -108,7 +108,7 @@ export const missingHash = (): CannotJudge =>
     'This run has no usable "hash", so it is not known whether it replays as it was recorded. Save it again from the page that recorded it.',
   )
 
-const isLink = (file: string): boolean => /^(https?:\/\/|#\/)/i.test(file)
+export const isLink = (file: string): boolean => /^(https?:\/\/|#\/)/i.test(file)
 
 function nameOf(file: string): string {
   if (file === '-') return '<stdin>'

@@ -18,7 +18,7 @@ import { kindOfInput, sniffLength, wrongInput } from '../../src/lib/input-kind'
 import { printable } from '../../src/lib/printable'
 import { reasonOf } from '../../src/lib/reason-of'
 import type { Command } from './command'
-import { type Input, readChunks, readInput, type Report, reportEachFile } from './input'
+import { type Input, isLink, readChunks, readInput, type Report, reportEachFile } from './input'
 import { openTrace } from './open-trace'
 
 export const judge: Command<{ mapping?: string; open?: true }> = {
@@ -87,8 +87,7 @@ async function judgeFile(
   mapping: Mapping | undefined,
   progress: Input['progress'],
 ): Promise<{ readonly verdict: Verdict; readonly clients: History }> {
-  if (/^(https?:\/\/|#\/)/i.test(file))
-    throw new Error('A trace must be a file. Give a link to a run to `replay`.')
+  if (isLink(file)) throw new Error('A trace must be a file. Give a link to a run to `replay`.')
   let events = 0
   const clients = new TraceClients()
   const traceJudge = new TraceJudge({

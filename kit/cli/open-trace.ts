@@ -39,6 +39,14 @@ export async function openTrace(path: string, mapping?: unknown): Promise<void> 
   )
 }
 
+export async function openTraceText(text: string): Promise<void> {
+  await showFile(
+    'trace.jsonl',
+    () => Readable.from(text),
+    (file) => `#/trace?file=${file}`,
+  )
+}
+
 /**
  * Serves the page and one file on loopback, and shows it in the browser. The server keeps the process alive until
  * Ctrl C. The address goes to standard error, so that `--json` stays readable.

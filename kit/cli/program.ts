@@ -13,6 +13,7 @@ import { clearProgress, print, printError, printJson } from './output'
 import { replay } from './replay'
 import { run } from './run'
 import { serve } from './serve'
+import { simulate } from './simulate'
 import { svg } from './svg'
 
 const commands: readonly Command[] = [
@@ -25,6 +26,7 @@ const commands: readonly Command[] = [
   svg,
   judge,
   test,
+  simulate,
   linKv,
 ]
 
