@@ -16,8 +16,11 @@ export function Notices() {
   // A slide names what is broken at its own step, which may be earlier than the servers' present.
   const isLesson = useFrameStore(viewStore, ({ route }) => modeOf(route) === 'learn')
   const notices = useFrameStore(clusterStore, (state) => state.notices)
-  // The cluster's own notices, whose ids are not negative, say nothing about a trace.
-  const isTrace = useFrameStore(viewStore, ({ route }) => route.page === 'trace')
+  // The cluster's own notices, whose ids are not negative, say nothing about other servers.
+  const isTrace = useFrameStore(
+    viewStore,
+    ({ route }) => route.page === 'trace' || route.page === 'workshop',
+  )
   const hasCluster = useFrameStore(
     viewStore,
     ({ route }) => route.page === 'sandbox' || (route.page === 'debug' && route.link === null),

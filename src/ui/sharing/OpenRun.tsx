@@ -21,7 +21,8 @@ export function OpenRun() {
       {isOver && (
         <div className={styles.drop}>
           <p>
-            Drop a run (.raftrun.json or .svg), a scenario (.raft), a history or a trace to open it.
+            Drop a run (.raftrun.json or .svg), a scenario (.raft), a Raft (.js), a history or a
+            trace to open it.
           </p>
         </div>
       )}

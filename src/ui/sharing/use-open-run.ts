@@ -38,13 +38,15 @@ export function useOpenRun(): Opening {
   return { opening, open }
 }
 
-/** Opens a run, a scenario, a trace or a history. Rejects with the reason if it can't. */
+/** Opens a run, a scenario, a trace, a history or the workshop's code. Rejects with the reason if it can't. */
 export async function openAnyFile(
   file: File,
   stores: Stores,
   onProgress: (done: number) => void,
 ): Promise<void> {
   const { viewStore } = stores
+  if (/\.[cm]?js$/iu.test(file.name))
+    return (await import('../workshop/tasks')).openCodeFile(file, viewStore)
   const { kind, link } = await (await import('./kind-of-file')).kindOfFile(file)
   if (kind === 'trace')
     return (await import('../trace/trace-source')).openTraceFile(file, viewStore)

@@ -22,6 +22,7 @@ export function LinePanel({ cursor }: CursorProps) {
     <div className={styles.prose}>
       <h2>Line {lineOf(event)}</h2>
       {text(event)}
+      {step.codeLine !== null && <p>From line {step.codeLine} of the code.</p>}
       {message !== null && message.sent !== event && (
         <>
           <LineButton cursor={cursor} event={message.sent}>

@@ -12,7 +12,7 @@ import { useMedia } from '../parts/use-media'
 import { useSize } from '../parts/use-size'
 import { MoveButton } from '../space-time/SpaceTimeTools'
 import styles from './Trace.module.css'
-import type { Cursor, CursorProps } from './use-cursor'
+import { isStated, type Cursor, type CursorProps } from './use-cursor'
 
 const commandLength = 7
 
@@ -44,7 +44,9 @@ export function TraceLogs({ cursor }: CursorProps) {
     >
       <div className={logStyles.bar}>
         <h2>Logs</h2>
-        <p className={logStyles.readout}>as sent or acknowledged</p>
+        <p className={logStyles.readout}>
+          {isStated(step) ? 'solid: up to that server’s commitIndex' : 'as sent or acknowledged'}
+        </p>
         <MoveButton name="Earlier entries" sign="‹" onMove={onEarlier} />
         <MoveButton name="Later entries" sign="›" onMove={onLater} />
       </div>
@@ -71,10 +73,12 @@ export function TraceLogs({ cursor }: CursorProps) {
           </tbody>
         </table>
       </div>
-      <p className={styles.legend}>
-        ? unknown · solid: this leader says it is committed · dashed: not known to be · outlined:
-        prevLogIndex
-      </p>
+      {!isStated(step) && (
+        <p className={styles.legend}>
+          ? unknown · solid: this leader says it is committed · dashed: not known to be · outlined:
+          prevLogIndex
+        </p>
+      )}
     </section>
   )
 }
@@ -89,7 +93,7 @@ interface RowProps {
 
 function Row({ name, short, server, indexes, focus }: RowProps) {
   return (
-    <tr>
+    <tr data-known={server.log !== null && 'stated' in server.log}>
       <th scope="row" title={name}>
         <span>
           <RoleGlyph role={server.role ?? 'outside'} />
@@ -102,7 +106,9 @@ function Row({ name, short, server, indexes, focus }: RowProps) {
         const command = clip(commandText(entry?.command ?? ''), 60)
         const known =
           entry === null
-            ? 'unknown'
+            ? server.log !== null && 'stated' in server.log && index > server.log.through
+              ? 'no entry'
+              : 'unknown'
             : `term ${entry.term}, ${command || 'command unknown'}, from line ${entry.line}`
         return (
           <LogCell

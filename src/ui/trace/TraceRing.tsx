@@ -13,7 +13,7 @@ import { Disc } from '../stage/ServerDisc'
 import nodeStyles from '../stage/ServerNode.module.css'
 import stageStyles from '../stage/Stage.module.css'
 import styles from './Trace.module.css'
-import { placeName, type Cursor, type CursorProps } from './use-cursor'
+import { isStated, placeName, type Cursor, type CursorProps } from './use-cursor'
 
 /** Puts the servers of a trace and their messages on the stage. */
 export function TraceRing({ cursor }: CursorProps) {
@@ -51,8 +51,11 @@ export function TraceRing({ cursor }: CursorProps) {
       </div>
       <p className={styles.legend}>
         {step.mark === 'forbidden' &&
-          'The forbidden message and the earlier ones of its proof, with the lines that sent them. '}
-        Each server is shown as its own messages last showed it.
+          step.message !== null &&
+          `The forbidden message and the earlier ones of its proof, with the ${cursor.scale.unit}s that sent them. `}
+        {isStated(step)
+          ? `The servers’ state after this ${cursor.scale.unit}.`
+          : 'Each server is shown as its own messages last showed it.'}
       </p>
     </>
   )
@@ -65,17 +68,18 @@ interface ServerProps {
   readonly server: ObservedServer
 }
 
-function Server({ name, short, layout, server: { role, term } }: ServerProps) {
+function Server({ name, short, layout, server: { role, term, state } }: ServerProps) {
   const { disc, kind, isTerse } = layout
   const { x = 0, y = 0, side } = layout.servers.get(name) ?? {}
   const word = role === null ? 'role unknown' : roleWords[role]
+  const vote = state?.votedFor == null ? null : `voted for ${clip(state.votedFor, 8)}`
   return (
     <div
       className={stageStyles.still}
       style={{ left: x - disc / 2, top: y - disc / 2, width: disc, height: disc }}
       role="img"
       title={name}
-      aria-label={`${name}, ${word}, term ${term ?? 'unknown'}`}
+      aria-label={`${name}, ${word}, term ${term ?? 'unknown'}${vote === null ? '' : `, ${vote}`}`}
     >
       <Disc
         name={short}
@@ -94,6 +98,9 @@ function Server({ name, short, layout, server: { role, term } }: ServerProps) {
             {isTerse ? 't' : 'term '}
             {term ?? '?'}
           </span>
+        )}
+        {vote !== null && role !== 'down' && (
+          <span className={nodeStyles.note}>{isTerse ? vote.replace('voted ', '') : vote}</span>
         )}
       </div>
     </div>

@@ -31,7 +31,7 @@ interface VerdictPanelProps extends CursorProps, MappingProps {
 export function VerdictPanel({ cursor, history, wrongAt, ...mapping }: VerdictPanelProps) {
   const { verdict } = cursor.run
   const { result, finding, problems, draftMapping } = verdict
-  const { state, text } = headlineOf(result, history?.verdict ?? 'checking')
+  const { state, text } = headlineOf(result, history?.verdict ?? 'checking', finding?.rule)
   const isDoubted = history?.verdict === 'illegal' || history?.verdict === 'unknown'
   const problemsComeFirst = result === 'cannot be judged' && history?.verdict !== 'illegal'
   // The editor stays in view: only the first problem is above it.

@@ -32,6 +32,11 @@ export function lineScale({ lines }: TraceRun): Scale {
   return { unit: 'line', last: lines.length, numberOf: lineOf, eventOf: (line) => line }
 }
 
+/** Whether the servers' state comes from `state` lines, and is not inferred from their messages. */
+export function isStated({ servers }: TraceStep): boolean {
+  return [...servers.values()].some(({ state }) => state !== null)
+}
+
 /** Such as "Line 12". */
 export function placeName({ unit, numberOf }: Scale, event: number): string {
   return `${unit === 'line' ? 'Line' : 'Move'} ${numberOf(event)}`

@@ -1,5 +1,112 @@
-import type { WorkshopPage as WorkshopRoute } from '../../store/route'
+import { useEffect, useState, type ReactNode } from 'react'
+import { useStore } from 'zustand'
 
+import { formatRoute, workshopPage, type WorkshopPage as WorkshopRoute } from '../../store/route'
+import courseStyles from '../course/CourseList.module.css'
+import learnStyles from '../learn/Learn.module.css'
+import { Icon } from '../parts/Icon'
+import { useStores } from '../parts/stores'
+import { problemText } from '../parts/use-request'
+import { TaskPage } from './TaskPage'
+import styles from './Workshop.module.css'
+import { WorkshopHeader } from './WorkshopHeader'
+import { unpackCode } from './code-transfer'
+import { draftKey } from './drafts'
+import { addressOf, drafts, parts, progressName, tasks, type Task } from './tasks'
+
+/** The last chapter of Learn: the list of its tasks, or one of them. */
 export function WorkshopPage({ route }: { readonly route: WorkshopRoute }) {
-  return <h1>{route.task ?? 'Workshop'}</h1>
+  const done = useStore(useStores().viewStore, ({ lessonsDone }) => lessonsDone)
+  const key = draftKey(route.task ?? '', route.draft)
+  const hasDraft = useStore(drafts.store, (all) => Object.hasOwn(all, key))
+  const task = tasks.find(({ name }) => name === route.task)
+  const inPart = tasks.filter(({ part }) => part === route.task)
+  const next = inPart.find(({ name }) => !done.includes(progressName(name))) ?? inPart[0]
+  if (task === undefined && next !== undefined) return <Forward task={next} code={null} />
+  if (task === undefined)
+    return <TaskList done={done}>{route.task && 'There is no task at this address.'}</TaskList>
+  if (route.code !== null) return <Forward key={route.code} task={task} code={route.code} />
+  if (route.draft !== null && !hasDraft)
+    return (
+      <TaskList done={done}>
+        This draft is stored in another browser. To pass code on, use “Copy link” under “File”.
+      </TaskList>
+    )
+  return <TaskPage key={key} task={task} draftId={route.draft} />
+}
+
+/** Takes the place of this address in the history with that of a task, or of the draft that a link's code becomes. */
+function Forward({ task, code }: { readonly task: Task; readonly code: string | null }) {
+  const [problem, setProblem] = useState<string | null>(null)
+  useEffect(() => {
+    const { hash } = location
+    async function open(): Promise<void> {
+      const id = code === null ? null : drafts.add(task.name, 'link', await unpackCode(code))
+      if (location.hash === hash) location.replace(formatRoute(workshopPage(task.name, id)))
+    }
+    open().catch((error: unknown) => setProblem(problemText(error)))
+  }, [task, code])
+  return problem !== null && <TaskList done={[]}>{problem}</TaskList>
+}
+
+interface TaskListProps {
+  readonly done: readonly string[]
+  /** Why the address opens nothing else. */
+  readonly children: ReactNode
+}
+
+function TaskList({ done, children }: TaskListProps) {
+  return (
+    <>
+      <WorkshopHeader back="Learn" href="#/learn" title="Workshop" />
+      <main className={learnStyles.page}>
+        <div className={`${learnStyles.middle} ${styles.list}`}>
+          {children && (
+            <p role="alert" className={styles.problem}>
+              {children}
+            </p>
+          )}
+          <p className={courseStyles.intro}>
+            Here Raft is your code: about 120 lines of JavaScript. It runs on servers that lose
+            messages and crash. If it goes wrong, you see a short run that shows how.
+          </p>
+          {Object.entries(parts).map(([part, { title, about }]) => (
+            <section key={part} className={courseStyles.chapter} aria-label={title}>
+              <h2>{title}</h2>
+              <p>{about}</p>
+              <ol className={courseStyles.cards}>
+                {tasks
+                  .filter((task) => task.part === part)
+                  .map((task) => (
+                    <Card
+                      key={task.name}
+                      task={task}
+                      isDone={done.includes(progressName(task.name))}
+                    />
+                  ))}
+              </ol>
+            </section>
+          ))}
+        </div>
+      </main>
+    </>
+  )
+}
+
+function Card({ task, isDone }: { readonly task: Task; readonly isDone: boolean }) {
+  return (
+    <li>
+      <a className={courseStyles.card} href={addressOf(task.name)}>
+        <span className={courseStyles.note}>
+          {task.note}
+          {isDone && (
+            <span className={courseStyles.done}>
+              <Icon name="ok" /> done
+            </span>
+          )}
+        </span>
+        <strong>{task.title}</strong>
+      </a>
+    </li>
+  )
 }

@@ -1,0 +1,116 @@
+import { autocompletion, completeFromList, ifNotIn } from '@codemirror/autocomplete'
+import { javascriptLanguage, localCompletionSource } from '@codemirror/lang-javascript'
+import { bracketMatching, indentOnInput, syntaxHighlighting } from '@codemirror/language'
+import { EditorView, keymap } from '@codemirror/view'
+import { tagHighlighter, tags } from '@lezer/highlight'
+import { useEffect, useEffectEvent } from 'react'
+
+import { addNotice } from '../../store/cluster-store'
+import { TextEditor, type TextEditorProps } from '../editor/TextEditor'
+import { keepInSight, markLines } from '../editor/editor-marks'
+import type { EditorLanguage } from '../editor/text-editor'
+import { useStores } from '../parts/stores'
+import type { Cursor } from '../trace/use-cursor'
+import { given, messageFields } from './Reference'
+import styles from './Workshop.module.css'
+import { isTooLong, tooLong } from './code-transfer'
+import { followLine } from './follow-line'
+import type { Result } from './runs'
+import { drafts, type TaskCode } from './tasks'
+
+interface CodePaneProps extends TaskCode, Pick<TextEditorProps, 'editor' | 'onOpen'> {
+  readonly isShown: boolean
+  /** Undefined until the code is first edited or run. */
+  readonly isSaved: boolean | undefined
+  readonly result: Result | null
+  readonly cursor: Cursor | null
+}
+
+/** The editor, with the line of an error and the lines that the shown move went through. */
+export function CodePane(props: CodePaneProps) {
+  const { task, id, origin, text, editor, isShown, isSaved, result, cursor } = props
+  const { clusterStore } = useStores()
+  const follow = (line: number | null) =>
+    (result !== null && line !== null ? followLine(result.code, text, line) : null) ?? []
+  // The line that sent a forbidden message need not be wrong, so only errors are underlined.
+  const isError = cursor === null || cursor.run.verdict.finding?.rule === 'exception'
+  const wrong = [isError ? (result?.codeLine ?? null) : null].flatMap(follow)
+  const lit = (cursor?.current ?? []).flatMap(({ codeLine }) => follow(codeLine))
+  const mark = useEffectEvent((view: EditorView) => {
+    const mistakes = wrong.map((line) => {
+      const column = (text.split('\n')[line - 1] ?? '').search(/\S|$/u) + 1
+      return { line, column, sentence: result?.text ?? '' }
+    })
+    markLines(view, mistakes, lit)
+  })
+  // Not after an edit, which must leave the caret in sight.
+  const scroll = useEffectEvent((view: EditorView) => {
+    const line = lit.at(-1) ?? wrong[0]
+    if (line !== undefined) keepInSight(view, line)
+  })
+  useEffect(() => void (editor && mark(editor)), [editor, result, cursor, text])
+  useEffect(() => void (editor && isShown && scroll(editor)), [editor, result, cursor, isShown])
+  return (
+    <section className={styles.code} aria-label="Editor" hidden={!isShown}>
+      <TextEditor
+        editor={editor}
+        onOpen={props.onOpen}
+        text={text}
+        language={language}
+        describedBy="code-state"
+        className={styles.editor}
+        onEdit={(edited) => drafts.save({ task: task.name, id, origin, text: edited })}
+        onTooLong={() => addNotice(clusterStore, tooLong)}
+      />
+      <p id="code-state">
+        <span>
+          {cursor !== null && lit.length > 0
+            ? `› ran in move ${cursor.scale.numberOf(cursor.step.event)}. A mistake may be elsewhere.`
+            : 'Ctrl Enter runs the code. Tab leaves the editor.'}
+        </span>
+        {isSaved === true && <span>Saved</span>}
+        {isSaved === false && (
+          <b role="alert" className={styles.problem}>
+            Not saved: the browser’s storage is full or blocked. Use File, Download.
+          </b>
+        )}
+      </p>
+    </section>
+  )
+}
+
+const names = [
+  ...given.map(([signature]) => signature.replace(/\W.*/u, '')),
+  ...new Set(Object.entries(messageFields).flat(2)),
+]
+
+const language: EditorLanguage = {
+  isTooLong,
+  extensions: [
+    javascriptLanguage,
+    indentOnInput(),
+    bracketMatching(),
+    syntaxHighlighting(
+      tagHighlighter([
+        { tag: tags.keyword, class: 'keyword' },
+        { tag: tags.comment, class: 'comment' },
+        { tag: tags.string, class: 'string' },
+        { tag: [tags.number, tags.bool, tags.null], class: 'number' },
+        { tag: tags.function(tags.variableName), class: 'function' },
+      ]),
+    ),
+    autocompletion({
+      override: [
+        localCompletionSource,
+        ifNotIn(['LineComment', 'BlockComment'], completeFromList(names)),
+      ],
+      icons: false,
+      filterStrict: true,
+      // Enter begins a new line unless the user has chosen a word.
+      selectOnOpen: false,
+    }),
+    // The page runs the code with this key.
+    keymap.of([{ key: 'Mod-Enter', run: () => true }]),
+    EditorView.contentAttributes.of({ 'aria-label': 'Code' }),
+  ],
+}

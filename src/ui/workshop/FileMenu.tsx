@@ -1,0 +1,121 @@
+import { useEffect, useRef, useState } from 'react'
+import { useStore } from 'zustand'
+
+import { navigate } from '../../store/navigate'
+import { formatRoute, workshopPage } from '../../store/route'
+import menuStyles from '../page/Menu.module.css'
+import { CopyLink } from '../parts/CopyLink'
+import { saveFile } from '../parts/save-file'
+import { useStores } from '../parts/stores'
+import { useRequest } from '../parts/use-request'
+import styles from './Workshop.module.css'
+import { packCode } from './code-transfer'
+import { drafts, lastStageOf, openCodeFile, originWords, type TaskCode } from './tasks'
+
+/** What can be done with the code as a whole, and the task's other drafts. */
+export function FileMenu({ task, id, text }: TaskCode) {
+  const { viewStore } = useStores()
+  const { run: attempt } = useRequest('notice')
+  const all = useStore(drafts.store)
+  const picker = useRef<HTMLInputElement>(null)
+  const [isOpen, setOpen] = useState(false)
+  const link = useLink(task.name, isOpen ? text : null)
+  const show = (draft: string | null) => navigate(viewStore, workshopPage(task.name, draft))
+  const replacing = (label: string, code: string) =>
+    (id !== null || code !== text) && (
+      <Item
+        label={label}
+        onChoose={() => {
+          drafts.replaceOwn(task.name, code)
+          if (id !== null) show(null)
+        }}
+      />
+    )
+  const last = lastStageOf(task, all)
+  return (
+    <>
+      <button type="button" className="btn" popoverTarget="code-file">
+        File
+      </button>
+      <div
+        id="code-file"
+        popover="auto"
+        className={`${menuStyles.menu} ${styles.menu}`}
+        role="group"
+        aria-label="File"
+        onToggle={({ newState }) => setOpen(newState === 'open')}
+      >
+        <Item label="Download" onChoose={() => saveFile(new Blob([text]), `${task.name}.js`)} />
+        <Item label="Open a file…" onChoose={() => picker.current?.click()} />
+        {link !== null && <CopyLink link={link} className={menuStyles.item} attempt={attempt} />}
+        {id !== null && replacing('Make this my code', text)}
+        {id === null && replacing('Reset to our code', task.code)}
+        {id === null && last !== null && replacing(`Start from my stage ${last.stage}`, last.text)}
+        <OtherDrafts task={task} id={id} onChoose={show} />
+      </div>
+      <input
+        ref={picker}
+        type="file"
+        hidden
+        aria-label="Code to open"
+        onChange={({ target }) => {
+          const file = target.files?.[0]
+          if (file !== undefined) attempt(() => openCodeFile(file, viewStore))
+          target.value = ''
+        }}
+      />
+    </>
+  )
+}
+
+function Item({ label, onChoose }: { readonly label: string; readonly onChoose: () => void }) {
+  return (
+    <button
+      type="button"
+      className={menuStyles.item}
+      onClick={({ currentTarget }) => {
+        currentTarget.parentElement?.hidePopover()
+        onChoose()
+      }}
+    >
+      {label}
+    </button>
+  )
+}
+
+function OtherDrafts({
+  task,
+  id,
+  onChoose,
+}: Pick<TaskCode, 'task' | 'id'> & { readonly onChoose: (id: string | null) => void }) {
+  const others = Object.values(useStore(drafts.store))
+    .filter((draft) => draft.task === task.name && draft.id !== null && draft.id !== id)
+    .toSorted((a, b) => b.savedAt - a.savedAt)
+  return (
+    <>
+      <p>{others.length > 0 ? 'Other drafts' : 'Code that gets replaced is kept here.'}</p>
+      {others.map((draft) => (
+        <Item
+          key={draft.id}
+          label={`${originWords[draft.origin]}, ${timeFormat.format(draft.savedAt)}`}
+          onChoose={() => onChoose(draft.id)}
+        />
+      ))}
+    </>
+  )
+}
+
+const timeFormat = new Intl.DateTimeFormat('en', { dateStyle: 'medium', timeStyle: 'short' })
+
+/** Made before the click, because Safari lets a page copy only at once. */
+function useLink(task: string, text: string | null): string | null {
+  const [packed, setPacked] = useState({ text: '', code: '' })
+  useEffect(() => {
+    if (text !== null) void packCode(text).then((code) => setPacked({ text, code }))
+  }, [text])
+  if (packed.text !== text || packed.code === '') return null
+  return new URL(
+    formatRoute(workshopPage(task, null, packed.code)),
+    location.href.split(/[?#]/u)[0],
+  ).href
+}

@@ -1,0 +1,138 @@
+import { useState } from 'react'
+import { useStore } from 'zustand'
+
+import { defaultSeeds } from '../../workshop/protocol'
+import screenStyles from '../page/Screen.module.css'
+import { Icon } from '../parts/Icon'
+import { Region } from '../parts/Region'
+import { useStores } from '../parts/stores'
+import traceStyles from '../trace/Trace.module.css'
+import { TraceLogs } from '../trace/TraceLogs'
+import { TraceRing } from '../trace/TraceRing'
+import { TraceSpaceTime } from '../trace/TraceSpaceTime'
+import { TraceTimeBar } from '../trace/TraceTimeBar'
+import { Reasons } from '../trace/VerdictPanel'
+import { useCursorKeys, type Cursor } from '../trace/use-cursor'
+import { CodeLine, MoveList, type CodeLines } from './MoveList'
+import styles from './Workshop.module.css'
+import type { Result, RunState } from './runs'
+import { addressOf, tasks, type TaskCode } from './tasks'
+
+interface ResultPaneProps extends TaskCode, Pick<RunState, 'progress' | 'result'> {
+  readonly cursor: Cursor | null
+  readonly onLine: (line: number) => void
+}
+
+/** The search while it runs. Then its one verdict, with the run that failed. */
+export function ResultPane({ task, text, progress, result, cursor, onLine }: ResultPaneProps) {
+  if (progress !== null) return <Searching {...progress} />
+  if (result === null)
+    return (
+      <p className={styles.verdict}>
+        Press Run to try this code on up to {seedCount} clusters that lose and delay messages.
+      </p>
+    )
+  const lines = { ran: result.code, edited: text, onLine }
+  const isStale = result.code !== text
+  const finding = cursor?.run.verdict.finding ?? null
+  const next = tasks[tasks.indexOf(task) + 1]
+  return (
+    <>
+      <section className={`${traceStyles.prose} ${styles.verdict}`} aria-label="Verdict">
+        <Headline result={result} isStale={isStale} />
+        <p>
+          {result.text} {result.codeLine !== null && <CodeLine {...lines} line={result.codeLine} />}
+        </p>
+
+        {cursor !== null && finding !== null && (
+          <details>
+            <summary>Why this is wrong</summary>
+            <Reasons cursor={cursor} finding={finding} showsCause={task.part !== 'fix'} />
+          </details>
+        )}
+        {result.state === 'passed' && !isStale && next !== undefined && (
+          <div className={traceStyles.buttons}>
+            <a className="btn" href={addressOf(next.name)}>
+              Next: {next.title}
+            </a>
+          </div>
+        )}
+      </section>
+      {cursor !== null && <FailedRun cursor={cursor} lines={lines} hasLogs={task.stage > 1} />}
+    </>
+  )
+}
+
+const seedCount = defaultSeeds.to - defaultSeeds.from + 1
+
+function Searching({ phase, passed, isReplay }: NonNullable<RunState['progress']>) {
+  const searching = isReplay
+    ? 'Replaying the last failure…'
+    : `Searching: ${passed} of ${seedCount} runs without a failure`
+  return (
+    <label className={styles.verdict}>
+      {phase === 'shrinking' ? 'A run has failed. Making it shorter…' : searching}
+      <progress max={seedCount} value={phase === 'shrinking' ? undefined : passed} />
+    </label>
+  )
+}
+
+function Headline({
+  result: { state, title },
+  isStale,
+}: {
+  readonly result: Result
+  readonly isStale: boolean
+}) {
+  return (
+    <h2
+      className={styles.headline}
+      data-state={isStale ? 'stale' : state}
+      data-testid="workshop-verdict"
+    >
+      <Icon name={({ passed: 'ok', failed: 'bad', none: 'warn' } as const)[state]} />
+      {title}
+      {isStale && <small>Before your last edit. Run it again.</small>}
+    </h2>
+  )
+}
+
+const views = [
+  ['ring', 'Ring'],
+  ['space', 'Space-time'],
+] as const
+
+interface FailedRunProps {
+  readonly cursor: Cursor
+  readonly lines: CodeLines
+  readonly hasLogs: boolean
+}
+
+function FailedRun({ cursor, lines, hasLogs }: FailedRunProps) {
+  const [view, setView] = useState<(typeof views)[number][0]>('ring')
+  useCursorKeys(
+    cursor,
+    useStore(useStores().viewStore, ({ hasKeys }) => hasKeys),
+  )
+  return (
+    <>
+      <div className={styles.failure} data-view={view}>
+        <div className={`${traceStyles.main} ${styles.picture}`}>
+          <div className={screenStyles.switch} role="group" aria-label="View">
+            {views.map(([id, words]) => (
+              <button key={id} type="button" aria-pressed={id === view} onClick={() => setView(id)}>
+                {words}
+              </button>
+            ))}
+          </div>
+          <Region key={view} name="This view">
+            {view === 'ring' ? <TraceRing cursor={cursor} /> : <TraceSpaceTime cursor={cursor} />}
+          </Region>
+        </div>
+        <MoveList cursor={cursor} lines={lines} />
+        {hasLogs && <TraceLogs cursor={cursor} />}
+      </div>
+      <TraceTimeBar cursor={cursor} />
+    </>
+  )
+}

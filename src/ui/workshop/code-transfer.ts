@@ -1,0 +1,52 @@
+import { pack, unpack } from '../../adapters/compress'
+import { readText, withoutFence } from '../../adapters/decode-text'
+import { RequestError } from '../../cluster/cluster'
+import { grouped } from '../../explain/words'
+import { digestText } from '../../lib/digest'
+import { kindOfInput } from '../../lib/input-kind'
+import { reasonOf } from '../../lib/reason-of'
+import { hashText } from '../../world/hash'
+import { limits } from '../../workshop/protocol'
+
+export const tooLong = `This code is too long: the limit is ${grouped(limits.codeCharacters)} characters.`
+
+export function isTooLong(code: string): boolean {
+  return code.length > limits.codeCharacters
+}
+
+/** The `code` field of a link. Deflate has no checksum, so one comes first. */
+export async function packCode(code: string): Promise<string> {
+  const bytes = new TextEncoder().encode(code)
+  return checksum(bytes) + (await pack(bytes))
+}
+
+/** Rejects with a sentence, because a part of a program is another program. */
+export async function unpackCode(field: string): Promise<string> {
+  const found = await unpack(field.slice(8), 3 * limits.codeCharacters)
+  if (found.type === 'tooMuch') throw new RequestError(tooLong)
+  if (found.type === 'foreign' || checksum(found.bytes) !== field.slice(0, 8))
+    throw new RequestError('This link is damaged or cut off. Ask for the whole link, or the file.')
+  return checked(new TextDecoder().decode(found.bytes))
+}
+
+/** The code in a file, however its editor has saved it. Rejects with a sentence. */
+export async function readCodeFile(file: Blob): Promise<string> {
+  const text = await readText(file, 1).catch((error: unknown) => {
+    throw new RequestError(file.size > 1e6 ? tooLong : reasonOf(error))
+  })
+  const kind = kindOfInput(text)
+  if (kind === 'empty') throw new RequestError('This file is empty.')
+  if (kind === 'binary') throw new RequestError('This is not a text file. Open a JavaScript file.')
+  return checked(withoutFence(text))
+}
+
+/** With the editor's line ends, so that lines are counted alike everywhere. */
+function checked(text: string): string {
+  const code = text.replaceAll(/\r\n?/gu, '\n')
+  if (isTooLong(code)) throw new RequestError(tooLong)
+  return code
+}
+
+function checksum(bytes: Uint8Array): string {
+  return hashText(digestText(new TextDecoder().decode(bytes)))
+}

@@ -1,0 +1,89 @@
+import * as v from 'valibot'
+import { createStore, type StoreApi } from 'zustand/vanilla'
+
+import type { Settings } from '../../adapters/settings-localstorage'
+import { digestText } from '../../lib/digest'
+
+const schema = v.object({
+  task: v.string(),
+  /** Null for the learner's own code. Every other draft of the task has an address of its own. */
+  id: v.nullable(v.string()),
+  /** `earlier`: the learner's own code before something replaced it. */
+  origin: v.picklist(['own', 'earlier', 'link', 'file']),
+  text: v.string(),
+  savedAt: v.number(),
+})
+
+export type Draft = Readonly<v.InferOutput<typeof schema>> & {
+  /** False if the browser's storage is blocked or full. */
+  readonly isSaved: boolean
+}
+
+export type DraftContent = Pick<Draft, 'task' | 'id' | 'origin' | 'text'>
+
+/** The workshop's code. Each draft has its own key in the storage, and none is ever dropped. */
+export interface Drafts {
+  readonly store: StoreApi<Readonly<Record<string, Draft>>>
+  /** Saves at once. What another tab has saved under this key unnoticed becomes an earlier version. */
+  save(draft: DraftContent): void
+  /** Keeps a text as a separate draft, and returns its id. The same text is kept only once. */
+  add(task: string, origin: Draft['origin'], text: string): string
+  /** Replaces the learner's own code, which becomes an earlier version. */
+  replaceOwn(task: string, text: string): void
+  /** Reads what other tabs have saved. */
+  refresh(): void
+}
+
+export function draftKey(task: string, id: string | null): string {
+  return id === null ? task : `${task}.${id}`
+}
+
+export function openDrafts(memory: Settings): Drafts {
+  const store = createStore<Readonly<Record<string, Draft>>>(() => ({}))
+
+  function load(key: string): Draft | undefined {
+    const found = v.safeParse(schema, memory.load(key))
+    return found.success ? { ...found.output, isSaved: true } : undefined
+  }
+
+  function save({ task, id, origin, text }: DraftContent): void {
+    const key = draftKey(task, id)
+    const [stored, known] = [load(key), store.getState()[key]]
+    if (
+      stored !== undefined &&
+      known?.isSaved !== false &&
+      ![known?.text, text].includes(stored.text)
+    )
+      add(task, 'earlier', stored.text)
+    const draft = { task, id, origin, text, savedAt: Date.now() }
+    memory.save(key, draft)
+    store.setState({ [key]: { ...draft, isSaved: load(key)?.text === text } })
+  }
+
+  function add(task: string, origin: Draft['origin'], text: string): string {
+    // The draft with this text's id may have been edited since.
+    for (let number = digestText(text) >>> 0; ; number++) {
+      const id = number.toString(36)
+      const found = store.getState()[draftKey(task, id)] ?? load(draftKey(task, id))
+      if (found !== undefined && found.text !== text) continue
+      save(found ?? { task, id, origin, text })
+      return id
+    }
+  }
+
+  function replaceOwn(task: string, text: string): void {
+    const own = store.getState()[task]
+    if (own !== undefined && own.text !== text) add(task, 'earlier', own.text)
+    save({ task, id: null, origin: 'own', text })
+  }
+
+  function refresh(): void {
+    for (const key of memory.names()) {
+      const [stored, known] = [load(key), store.getState()[key]]
+      if (stored !== undefined && known?.isSaved !== false) store.setState({ [key]: stored })
+    }
+  }
+
+  refresh()
+  return { store, save, add, replaceOwn, refresh }
+}

@@ -1,0 +1,90 @@
+import { createStore } from 'zustand/vanilla'
+
+import { traceTimeline } from '../../debug/trace/trace-timeline'
+import type { Job, Progress, Schedule } from '../../workshop/protocol'
+import { runInFrame } from '../../workshop/sandbox/run-in-frame'
+import type { Ending } from '../../workshop/sandbox/watch-job'
+import { verdictOf } from '../../workshop/verdict'
+import type { Failure } from './move-cursor'
+
+/** What the page says about one version of the code. */
+export interface Result {
+  readonly code: string
+  readonly state: 'passed' | 'failed' | 'none'
+  readonly title: string
+  readonly text: string
+  /** The line that failed, if one did. */
+  readonly codeLine: number | null
+  readonly failure: Failure | null
+}
+
+export interface RunState {
+  /** Not null while the code runs. */
+  readonly progress: Pick<Progress, 'phase' | 'passed' | 'isReplay'> | null
+  readonly result: Result | null
+  /** The move of the failure that the user has gone to. */
+  readonly move: number | null
+  /** The last failure, which the next run tries first. */
+  readonly replay?: Schedule
+}
+
+export const notRun: RunState = { progress: null, result: null, move: null }
+
+/** By the key of the draft. They outlast a visit to another page, but no reload. */
+export const runStore = createStore<Readonly<Record<string, RunState>>>(() => ({}))
+
+export function updateRun(key: string, change: Partial<RunState>): void {
+  runStore.setState((all) => ({ [key]: { ...(all[key] ?? notRun), ...change } }))
+}
+
+let running: { readonly key: string; readonly controller: AbortController } | null = null
+
+/** Runs code in place of any that runs. Returns whether it passed. */
+export async function startRun(key: string, code: string, job: Job): Promise<boolean> {
+  stopRun()
+  const controller = new AbortController()
+  const { signal } = controller
+  const { replay } = runStore.getState()[key] ?? notRun
+  running = { key, controller }
+  updateRun(key, {
+    progress: { phase: 'searching', passed: 0, isReplay: replay !== undefined },
+    result: null,
+  })
+  const onProgress = (progress: Progress) => updateRun(key, { progress })
+  const ending = await runInFrame(code, { ...job, replay }, { onProgress, signal })
+  if (signal.aborted || ending.type === 'stopped') return false
+  running = null
+  const result = resultOf(code, ending)
+  updateRun(key, {
+    progress: null,
+    result,
+    move: null,
+    ...(ending.type === 'failed' && { replay: ending.schedule }),
+  })
+  return result.state === 'passed'
+}
+
+export function stopRun(): void {
+  if (running === null) return
+  running.controller.abort()
+  updateRun(running.key, { progress: null })
+  running = null
+}
+
+function resultOf(code: string, ending: Exclude<Ending, { type: 'stopped' }>): Result {
+  const plain = { code, codeLine: null, failure: null }
+  if (ending.type === 'blocked')
+    return { ...plain, state: 'none', title: 'The code can’t be run here', text: ending.message }
+  if (ending.type === 'endless')
+    return { ...plain, state: 'failed', title: 'It never ends', text: ending.message }
+  const verdict = verdictOf(ending)
+  const { title, text } = verdict
+  if (verdict.result === 'passed') return { ...plain, state: 'passed', title, text }
+  const { codeLine } = verdict
+  if (verdict.result === 'error') return { ...plain, state: 'none', title, text, codeLine }
+  const { run, event } = verdict
+  // A wrong answer to a client is no finding of the judge, so no step has its mark.
+  const violations = [{ type: 'violation', event, invariant: verdict.rule }] as const
+  const failure = { run, event, timeline: { ...traceTimeline(run), violations } }
+  return { code, state: 'failed', title, text, codeLine, failure }
+}

@@ -1,0 +1,102 @@
+import { describe, expect, it } from 'vitest'
+
+import { pack } from '../../adapters/compress'
+import type { Settings } from '../../adapters/settings-localstorage'
+import { packCode, readCodeFile, tooLong, unpackCode } from './code-transfer'
+import { openDrafts, type Drafts } from './drafts'
+import { followLine } from './follow-line'
+
+function storage(): Settings {
+  const values = new Map<string, unknown>()
+  return {
+    load: (name) => values.get(name) ?? null,
+    save: (name, value) => void values.set(name, value),
+    names: () => [...values.keys()],
+  }
+}
+
+const own = (text: string) => ({ task: 'vote', id: null, origin: 'own', text }) as const
+const contents = ({ store }: Drafts) =>
+  Object.values(store.getState())
+    .map(({ origin, text }) => `${origin}: ${text}`)
+    .toSorted()
+
+describe('drafts', () => {
+  it('a reset keeps the learner’s code, also after a reload', () => {
+    const memory = storage()
+    const drafts = openDrafts(memory)
+    drafts.save(own('mine'))
+    drafts.replaceOwn('vote', 'ours')
+    expect(contents(openDrafts(memory))).toEqual(['earlier: mine', 'own: ours'])
+  })
+
+  it('a tab that has missed another one’s edit keeps it', () => {
+    const memory = storage()
+    const [a, b] = [openDrafts(memory), openDrafts(memory)]
+    a.save(own('a'))
+    b.save(own('b'))
+    a.refresh()
+    a.save(own('b, continued'))
+    expect(contents(openDrafts(memory))).toEqual(['earlier: a', 'own: b, continued'])
+  })
+
+  it('a link is a separate draft, and opens with its own code after that draft was edited', () => {
+    const drafts = openDrafts(storage())
+    drafts.save(own('mine'))
+    const id = drafts.add('vote', 'link', 'theirs')
+    expect(drafts.add('vote', 'link', 'theirs')).toBe(id)
+    drafts.save({ task: 'vote', id, origin: 'link', text: 'edited' })
+    drafts.add('vote', 'link', 'theirs')
+    expect(contents(drafts)).toEqual(['link: edited', 'link: theirs', 'own: mine'])
+  })
+
+  it('code that a full storage refuses stays, and is known to be unsaved', () => {
+    const memory = storage()
+    openDrafts(memory).save(own('old'))
+    const drafts = openDrafts({ ...memory, save() {} })
+    drafts.save(own('new'))
+    drafts.refresh()
+    expect(Object.values(drafts.store.getState())).toMatchObject([{ text: 'new', isSaved: false }])
+  })
+})
+
+describe('links and files', () => {
+  const code = "let role = 'follower' // größer\nlet currentTerm = 0\n"
+
+  it('a link holds its code, and is refused wherever it is cut or changed', async () => {
+    const field = await packCode(code)
+    expect(await unpackCode(field)).toBe(code)
+    for (let at = 0; at < field.length - 3; at++) {
+      const changed = field.slice(0, at) + (field[at] === 'a' ? 'b' : 'a') + field.slice(at + 1)
+      await expect(unpackCode(field.slice(0, at))).rejects.toThrow('damaged or cut off')
+      await expect(unpackCode(changed)).rejects.toThrow('damaged or cut off')
+    }
+  })
+
+  it.each([
+    ['UTF-8', Buffer.from(code)],
+    ['a byte order mark and CRLF', Buffer.from(`\ufeff${code.replaceAll('\n', '\r\n')}`)],
+    ['UTF-16', Buffer.from(`\ufeff${code}`, 'utf16le')],
+    ['Windows-1252 and CR', Buffer.from(code.replaceAll('\n', '\r'), 'latin1')],
+  ])('a file with %s has the same code', async (_, bytes) => {
+    expect(await readCodeFile(new Blob([bytes]))).toBe(code)
+  })
+
+  it('too much is refused', async () => {
+    await expect(readCodeFile(new Blob(['x'.repeat(100_001)]))).rejects.toThrow(tooLong)
+    await expect(readCodeFile(new Blob(['x'.repeat(3e6)]))).rejects.toThrow(tooLong)
+    await expect(unpackCode(`00000000${await pack(new Uint8Array(1e6))}`)).rejects.toThrow(tooLong)
+  })
+})
+
+it.each([
+  ['no edit', 'a send b }', 2],
+  ['an edit below', 'a send c c }', 2],
+  ['a line added above', 'x a send b }', 3],
+  ['edits on both sides', 'x y send c }', 3],
+  ['an edit of the line', 'a sent b }', null],
+  ['its deletion', 'a b }', null],
+  ['a copy among other edits', 'x send send c }', null],
+])('the line that sent a message, after %s', (_, edited, line) => {
+  expect(followLine('a\nsend\nb\n}', edited.replaceAll(' ', '\n'), 2)).toBe(line)
+})
