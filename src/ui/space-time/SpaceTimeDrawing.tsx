@@ -37,7 +37,12 @@ export function SpaceTimeLanes({ layout, lit }: LayerProps & { readonly lit: Lit
   return (
     <g aria-hidden="true">
       {cone !== null && <path fill={token('select')} d={cone.past + cone.future} />}
-      <g fill={token('muted')} fontFamily={token('mono')} textAnchor={isDown ? 'start' : 'middle'}>
+      <g
+        data-axis
+        fill={token('muted')}
+        fontFamily={token('mono')}
+        textAnchor={isDown ? 'start' : 'middle'}
+      >
         {ticks.map(({ t, event }) => (
           <text key={event} x={isDown ? 4 : t} y={isDown ? t + 4 : 12}>
             {Math.floor(event)}

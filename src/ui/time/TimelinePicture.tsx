@@ -46,7 +46,7 @@ export const TimelinePicture = memo(function TimelinePicture({
   return (
     <svg width={width} height={bottom + 15} className={styles.picture} aria-hidden="true">
       {picture.ticks.map(({ x, text, time }) => (
-        <g key={text} transform={`translate(${x} 0)`}>
+        <g key={text} data-axis transform={`translate(${x} 0)`}>
           <path className={styles.grid} d={`M0 ${top}V${bottom}`} />
           {x <= width - (text.length + 3 + time.length) * letter && (
             <text className={styles.axis} x="0" y={bottom + 12}>

@@ -28,7 +28,10 @@ export function traceDiagram(place: Place, filter: TraceFilter, centre: number):
   const all = run.steps.filter((each) => {
     const { message, node, mark } = each
     if (!servers.has(node)) return false
-    if (current.includes(each) || mark !== null) return true
+    if (mark !== null || each === current[0]) return true
+    // The lanes show the state, and the messages the moves.
+    if (each.type === 'state' || each.type === 'move') return false
+    if (current.includes(each)) return true
     return message === null
       ? filter !== 'proof' || restarts.includes(each)
       : picked.includes(message) || isWanted(message)

@@ -1,4 +1,4 @@
-import { useLayoutEffect, useRef } from 'react'
+import { useLayoutEffect } from 'react'
 
 import {
   lineOf,
@@ -8,6 +8,7 @@ import {
 } from '../../debug/trace/trace-run'
 import { clip, describeStep } from '../../debug/trace/trace-words'
 import { isObject } from '../../judge/trace'
+import { useSize } from '../parts/use-size'
 import type { CursorProps } from '../trace/use-cursor'
 import styles from './Workshop.module.css'
 import { followLine } from './follow-line'
@@ -28,14 +29,14 @@ export function MoveList({ cursor, lines }: CursorProps & { readonly lines: Code
   const number = scale.numberOf(step.event)
   const from = Math.max(0, number - reach)
   const printed = run.steps.filter(({ type }) => type === 'console')
-  const list = useRef<HTMLOListElement>(null)
+  const [list, size] = useSize<HTMLOListElement>()
   // Not `scrollIntoView`, which would take the verdict out of sight.
   useLayoutEffect(() => {
     const [box, item] = [list.current, list.current?.children[number - from]]
     if (box === null || !(item instanceof HTMLElement)) return
     const least = item.offsetTop + item.offsetHeight - box.clientHeight
-    box.scrollTop = Math.min(item.offsetTop, Math.max(least, box.scrollTop))
-  }, [number, from])
+    box.scrollTo({ top: Math.min(item.offsetTop, Math.max(least, box.scrollTop)) })
+  }, [list, size, number, from])
   return (
     <ol ref={list} className={styles.moves} aria-label="Moves">
       {run.moves.slice(from, number + reach).map(({ text, first, last }, i) => {

@@ -82,7 +82,10 @@ function resultOf(code: string, ending: Exclude<Ending, { type: 'stopped' }>): R
   if (verdict.result === 'passed') return { ...plain, state: 'passed', title, text }
   const { codeLine } = verdict
   if (verdict.result === 'error') return { ...plain, state: 'none', title, text, codeLine }
-  const { run, event } = verdict
+  const { event } = verdict
+  // Servers that set no timer make no move at all.
+  const start = { text: 'The servers start', node: null, first: 1, last: event }
+  const run = verdict.run.moves.length > 0 ? verdict.run : { ...verdict.run, moves: [start] }
   // A wrong answer to a client is no finding of the judge, so no step has its mark.
   const violations = [{ type: 'violation', event, invariant: verdict.rule }] as const
   const failure = { run, event, timeline: { ...traceTimeline(run), violations } }
