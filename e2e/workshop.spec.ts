@@ -35,6 +35,10 @@ test('a repair goes from its failure to a pass, and code from a link waits for a
   await workshop.prepend('\n)')
   await workshop.runButton.press('Enter')
   await expect(workshop.verdict).toContainText(/SyntaxError.*line 2/)
+  await workshop.code.press('Backspace')
+  await workshop.prepend('while (true);')
+  await workshop.runButton.press('Enter')
+  await expect(workshop.verdict).toContainText('top-level code does not return')
 
   await workshop.press('Back to Workshop')
   await expect(workshop.main).toContainText(/done\s*A generous voter/)

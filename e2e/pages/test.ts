@@ -156,6 +156,8 @@ async function auditAll(opened: readonly RaftPage[]): Promise<void> {
 
 /** Marks the browser as one that has been here before. */
 function returnOnce(): void {
+  // The workshop's sandboxed frame has no storage.
+  if (origin === 'null') return
   const key = 'raft-view/view'
   if (localStorage.getItem(key) === null) localStorage.setItem(key, '{"hasStarted":true}')
 }
