@@ -19,7 +19,7 @@ export type Draft = Readonly<v.InferOutput<typeof schema>> & {
   readonly isSaved: boolean
 }
 
-export type DraftContent = Pick<Draft, 'task' | 'id' | 'origin' | 'text'>
+type DraftContent = Pick<Draft, 'task' | 'id' | 'origin' | 'text'>
 
 /** The workshop's code. Each draft has its own key in the storage, and none is ever dropped. */
 export interface Drafts {
