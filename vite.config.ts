@@ -81,6 +81,7 @@ export default defineConfig({
     maxWorkers: availableParallelism(),
     projects: [
       {
+        plugins: [scriptText()],
         test: {
           ...patience,
           name: 'unit',
@@ -106,6 +107,7 @@ export default defineConfig({
         },
       },
       {
+        plugins: [scriptText()],
         test: {
           ...patience,
           name: 'conformance',
@@ -114,7 +116,10 @@ export default defineConfig({
           exclude: process.env['CONFORMANCE_TRACES'] === undefined ? ['src/judge/**'] : [],
         },
       },
-      { test: { ...patience, name: 'process', environment: 'node', include: [processTests] } },
+      {
+        plugins: [scriptText()],
+        test: { ...patience, name: 'process', environment: 'node', include: [processTests] },
+      },
       inBrowser('browser', [browserTests], stressTests),
       inBrowser('stress', stressTests, []),
     ],
@@ -123,6 +128,7 @@ export default defineConfig({
 
 function inBrowser(name: string, include: string[], exclude: string[]): TestProjectConfiguration {
   return {
+    plugins: [scriptText()],
     // Listed here so that the server doesn't reload a test when it first finds them.
     optimizeDeps: { include: browserDependencies },
     test: {

@@ -347,8 +347,9 @@ function imports(text: string): readonly Import[] {
   const pattern = /\b(import|export)\b(\s+type\b)?(?:[^'"`;]*?\bfrom)?\s*\(?\s*'([^']+)'/g
   return [...withoutComments(text).matchAll(pattern)].map((match) => ({
     from: (match[3] ?? '').replace(/\?.*$/, ''),
-    // Importing an address doesn't import code.
-    isType: match[2] !== undefined || match[3]?.endsWith('?worker&url') === true,
+    // Importing a file's address or text doesn't import code.
+    isType:
+      match[2] !== undefined || /\?(worker&url|url&no-inline|raw|script)$/.test(match[3] ?? ''),
   }))
 }
 

@@ -118,7 +118,7 @@ export type Outcome =
 export type RunJob = (start: Program, job: Job, report: (progress: Progress) => void) => Outcome
 
 /** What the learner's file is given. The last five replace globals that would make runs differ. */
-export const givenNames = [
+const givenNames = [
   ...(['me', 'peers', 'saved', 'send', 'persist', 'apply', 'setTimer', 'console'] as const),
   ...(['Math', 'Date', 'performance', 'setTimeout', 'setInterval'] as const),
 ] as const

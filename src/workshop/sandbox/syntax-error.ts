@@ -20,7 +20,7 @@ export function syntaxErrorIn(code: string): Outcome | null {
           : `Unexpected ${token}`,
       )
       .replace(
-        /^'import' and 'export'.*/u,
+        /^.import. and .export.+/u,
         'The file is one plain script, without import or export',
       )
     return { type: 'error', message: `SyntaxError: ${reason}`, line: loc?.line ?? null }
