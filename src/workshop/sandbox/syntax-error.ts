@@ -21,7 +21,7 @@ export function syntaxErrorIn(code: string): Outcome | null {
       )
       .replace(
         /^.import. and .export.+/u,
-        'The file is one plain script, without import or export',
+        'The file is one plain script, without imports or exports',
       )
     return { type: 'error', message: `SyntaxError: ${reason}`, line: loc?.line ?? null }
   }
