@@ -19,3 +19,9 @@ it.each([0, 0.5, 1])('six messages at %d of one link do not cover each other', (
   )
   expect(Math.min(...gaps)).toBeGreaterThanOrEqual(24)
 })
+
+it('a message stays on its lane if the only free place is below the stage', () => {
+  const discs = [{ x: 40, y: 0, width: 200, height: 70 }]
+  expect(placeFlights([boxAt(0.5)], discs, 100)).toEqual([{ x: 40, y: 54 }])
+  expect(placeFlights([boxAt(0.5)], discs, 50)).toEqual([{ x: 40, y: 0 }])
+})

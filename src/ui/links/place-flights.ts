@@ -15,10 +15,14 @@ const detours = [0, 1, -1, 2, -2, 3].flatMap((aside) =>
   })),
 )
 
-/** Puts each message as near to its true place as it can be without covering an earlier one or an obstacle. */
+/**
+ * Puts each message as near to its true place as it can be without covering an earlier one or an obstacle. No detour
+ * leads below `bottom`, where the stage ends.
+ */
 export function placeFlights(
   boxes: readonly FlightBox[],
   obstacles: readonly (Point & Size)[] = [],
+  bottom = Infinity,
 ): readonly Point[] {
   const taken = [...obstacles]
   return boxes.map(({ lane, part, width, height }) => {
@@ -29,6 +33,7 @@ export function placeFlights(
       return { x: x - (dy / length) * aside, y: y + (dx / length) * aside }
     }
     const isFree = ({ x, y }: Point) =>
+      y + height / 2 <= bottom &&
       taken.every(
         (other) =>
           2 * Math.abs(x - other.x) >= width + other.width ||

@@ -60,7 +60,7 @@ export function useFlying(
             ? calmPart + body.lead
             : Math.max(isPaused ? least + body.lead : 0, partGone(body.flight, now)),
         }))
-        const points = placeFlights(boxes, isPaused ? discs : [])
+        const points = placeFlights(boxes, isPaused ? discs : [], layout.size.height)
         group.forEach(({ flight, style }, i) => {
           const { x = 0, y = 0 } = points[i] ?? {}
           style.transform = `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`
