@@ -47,23 +47,29 @@ it.each(names.filter(isKept))('every published address of %s opens its moment', 
   }
 })
 
-/** The number of steps of lessons that were released with more than the list has. */
+/** The steps that the numbers from 1 lead to, in lessons that were released with more than the list has. */
 // prettier-ignore
 const laterSteps = {
-  'figure-8': 8, 'one-server': 5, copies: 3, 'one-order': 4, majority: 6, terms: 5, timing: 4,
-  'consistency-check': 6, 'next-index': 4, 'five-properties': 6, 'possible-logs': 4, 'one-at-a-time': 4,
+  'figure-8': 'first-write rival-entry s1-returns tempting-rule replaced s5-refused write-lost committed-together',
+  'one-server': 'server command log crash replay',
+  copies: 'two-servers first-commands different-order',
+  'one-order': 'leader redirect order same-values',
+  majority: 'all-is-too-many committed minority minority partition healed',
+  terms: 'cut-off two-leaders old-heartbeat refuse-lower-term step-down',
+  timing: 'crash fast-network no-winner timing-rule',
+  'consistency-check': 'unequal-logs check gap one-earlier conflict log-matching',
+  'next-index': 'next-index success refusal caught-up',
+  'five-properties': 'election-safety append-only log-matching leader-completeness state-machine-safety no-restriction',
+  'possible-logs': 'messy terms-never-fall never-agree-again could-be-elected',
+  'one-at-a-time': 'disjoint-majorities learner promote committed',
 }
 
-it.each(Object.entries(laterSteps))(
-  'each number of %s up to %d leads to its step',
-  (name, last) => {
-    const lesson = readLesson({ name, text: courseText(name) ?? '' })
-    const numbers = Array.from({ length: last }, (_, i) => i + 1)
-    const claimed = lesson.steps.flatMap(({ was }) => was).toSorted((a, b) => a - b)
-    if (claimed.length > 0) expect(claimed).toEqual(numbers)
-    else expect(lesson.steps).toHaveLength(last)
-  },
-)
+it.each(Object.entries(laterSteps))('each number of %s leads to its step', (name, steps) => {
+  const lesson = readLesson({ name, text: courseText(name) ?? '' })
+  const claimed = lesson.steps.flatMap(({ was }) => was).toSorted((a, b) => a - b)
+  const reached = claimed.map((_, i) => lesson.steps[(findStep(lesson, i + 1) ?? 0) - 1]?.name)
+  expect(reached).toEqual(steps.split(' '))
+})
 
 it('retells only published addresses', () => {
   const addresses = new Set(published.map((line) => line.slice(0, line.indexOf(' '))))
