@@ -12,6 +12,7 @@ import sirv from 'sirv'
  * @property {string | null} policy a Content-Security-Policy to send with every file
  * @property {Record<string, string>} redirects from paths to their new addresses
  * @property {boolean} isOffline
+ * @property {string[]} requests the paths that were asked for
  * @property {() => void} close
  */
 
@@ -24,6 +25,7 @@ import sirv from 'sirv'
 export async function startHost(folder) {
   const serve = sirv(folder, { etag: true })
   const server = createServer((request, response) => {
+    host.requests.push(request.url ?? '')
     const location = host.redirects[request.url ?? '']
     response.setHeader('Cache-Control', 'no-cache')
     if (host.policy !== null) response.setHeader('Content-Security-Policy', host.policy)
@@ -40,6 +42,7 @@ export async function startHost(folder) {
     policy: null,
     redirects: {},
     isOffline: false,
+    requests: [],
     close: () => server.close().closeAllConnections(),
   }
   return host

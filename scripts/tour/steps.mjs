@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 
+import { probeCode, simulateFaultyRaft } from './learner-code.mjs'
 import { poll } from './wait.mjs'
 
 /**
@@ -107,10 +108,38 @@ export const steps = {
     const isForbidden = () =>
       document.querySelector('[data-testid=trace-verdict]')?.textContent?.includes('Forbidden')
     await tab.goto(`${host.address}?speed=0&cluster=trace#/trace`)
-    await until(tab, 'the page takes the file', dropFile, readFileSync(sampleTrace, 'utf8'))
+    const file = { name: 'dropped.jsonl', text: readFileSync(sampleTrace, 'utf8') }
+    await until(tab, 'the page takes the file', dropFile, file)
     await until(tab, 'the verdict is shown', isForbidden)
     await navigate(tab, 'location.reload()')
     await until(tab, 'the verdict is shown again', isForbidden)
+  },
+
+  async "finds the failure of a learner's Raft that Node finds, without a network"({ tab, host }) {
+    const { code, line, moves } = simulateFaultyRaft()
+    host.isOffline = true
+    await openWorkshop(tab, 'offline')
+    assert.match(await runInWorkshop(tab, code), new RegExp(`line ${line}\\b`, 'i'))
+    const shown = () =>
+      /** @type {HTMLInputElement} */ (document.querySelector('[aria-label="Go to move"]')).value
+    assert.equal(await call(tab, shown), String(moves))
+    host.isOffline = false
+  },
+
+  async "keeps a learner's code from the site's storage, channels and network"({ tab, host }) {
+    await openWorkshop(tab, 'probed')
+    await assertIsolated(tab, host)
+    assert.match(await runInWorkshop(tab, 'for (;;);'), /top-level code does not return/)
+  },
+
+  async 'says what a strict host must add for the workshop, which then works'({ tab, host }) {
+    host.policy = "default-src 'self'"
+    await openWorkshop(tab, 'blocked')
+    assert.match(await runInWorkshop(tab, 'let blocked'), /needs worker-src 'self' blob:/)
+    host.policy += "; worker-src 'self' blob:"
+    await openWorkshop(tab, 'allowed')
+    await assertIsolated(tab, host)
+    host.policy = null
   },
 
   async 'makes a link to a run'({ tab, host, share }) {
@@ -153,6 +182,69 @@ export function describePage(tab) {
 }
 
 /**
+ * @param {Tab} tab
+ * @param {string} cluster
+ */
+async function openWorkshop(tab, cluster) {
+  await navigate(tab, `location.assign('?speed=0&cluster=${cluster}#/learn/workshop/what-if')`)
+  await poll('the editor is shown', () => call(tab, firstLineOfCode))
+}
+
+/** Runs in the page. The editor is in a shadow root. */
+function firstLineOfCode() {
+  const host = [...document.querySelectorAll('main *')].find(
+    ({ shadowRoot }) => shadowRoot !== null,
+  )
+  return host?.shadowRoot?.querySelector('.cm-line')?.textContent
+}
+
+/**
+ * Drops code onto the workshop, presses Run, and returns the verdict.
+ *
+ * @param {Tab} tab
+ * @param {string} text
+ */
+async function runInWorkshop(tab, text) {
+  await until(tab, 'the page takes the file', dropFile, { name: 'raft.js', text })
+  await poll(
+    'the code is shown',
+    async () => (await call(tab, firstLineOfCode)) === text.split('\n')[0],
+  )
+  await call(tab, () =>
+    /** @type {HTMLElement} */ (document.querySelector('[title="Ctrl Enter"]')).click(),
+  )
+  return poll('there is a verdict', () =>
+    call(
+      tab,
+      () => document.querySelector('[data-testid=workshop-verdict]')?.closest('section')?.innerText,
+    ),
+  )
+}
+
+/**
+ * @param {Tab} tab
+ * @param {Visit['host']} host
+ */
+async function assertIsolated(tab, host) {
+  await call(tab, () => {
+    const channel = new BroadcastChannel('probe')
+    channel.onmessage = () => Object.assign(window, { wasReached: true })
+    Object.assign(window, { channel })
+  })
+  assert.match(await runInWorkshop(tab, probeCode(host.address)), /<b>Tried it all/)
+  const stored = await call(tab, async () => [
+    ...(await indexedDB.databases()).map(({ name }) => name),
+    ...(await caches.keys()),
+  ])
+  const reached = {
+    storage: stored.includes('probe'),
+    channel: await call(tab, () => 'wasReached' in window),
+    requests: host.requests.filter((path) => path.startsWith('/probe')),
+  }
+  assert.deepEqual(reached, { storage: false, channel: false, requests: [] })
+}
+
+/**
  * Runs in the page. Every tenth crash hits the leader. Returns the keys whose puts were acknowledged.
  *
  * @param {Raft} raft
@@ -189,11 +281,11 @@ async function crashUnderLoad(raft, crashes) {
  * Runs in the page. Returns whether the page took the file.
  *
  * @param {Raft} _raft
- * @param {string} text
+ * @param {{ name: string, text: string }} file
  */
-function dropFile(_raft, text) {
+function dropFile(_raft, { name, text }) {
   const dataTransfer = new DataTransfer()
-  dataTransfer.items.add(new File([text], 'dropped.jsonl'))
+  dataTransfer.items.add(new File([text], name))
   return !document.body.dispatchEvent(
     new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }),
   )
