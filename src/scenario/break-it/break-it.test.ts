@@ -102,6 +102,7 @@ describe.each(exercises)('$name', (exercise) => {
     expect(attempt.progress().isReached).toBe(true)
     const named = brokenIn(attempt).filter((property) => offered.some((each) => each === property))
     expect(isSafety(right) ? named : brokenIn(attempt)).toEqual(isSafety(right) ? [right] : [])
+    if (right === 'nothing') expect(await recovers(attempt), 'the cluster still works').toBe(true)
   })
 
   it('the same moves fail with the rule on', async () => {
