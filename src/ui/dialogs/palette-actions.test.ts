@@ -80,6 +80,7 @@ describe('what can be done, by name', () => {
       actions.view,
       actions.nextStep,
       actions.previousStep,
+      actions.toggleMotion,
     ]
     const keys = Object.values<Action>(actions).filter((each) => !elsewhere.includes(each))
     expect(all.flatMap(({ key }) => key?.shown ?? []).toSorted()).toEqual(
