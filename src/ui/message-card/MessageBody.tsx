@@ -22,9 +22,11 @@ interface MessageBodyProps {
 export function MessageBody({ message, receiver, inLesson }: MessageBodyProps) {
   const { isAsking = false, isPast = false } = inLesson ?? {}
   const compared = compareLogs(message, receiver?.log ?? null, isPast)
-  const comparison = compared && isAsking ? { ...compared, result: null } : compared
+  const stale = isPast ? staleTerm(message, receiver) : null
+  const comparison =
+    compared && (isAsking || stale !== null) ? { ...compared, result: null } : compared
   const result = comparison?.result
-  const outcome = isAsking || isPast ? null : receiver && outcomeOf(message, receiver)
+  const outcome = isAsking ? null : isPast ? stale : receiver && outcomeOf(message, receiver)
   const fields = messageFields(message).filter(
     ([name]) => inLesson === undefined || isTaught(name, receiver),
   )
@@ -51,6 +53,14 @@ export function MessageBody({ message, receiver, inLesson }: MessageBodyProps) {
       {outcome !== null && <b>{outcome}</b>}
     </div>
   )
+}
+
+/** The receiver of such a message has not looked at its log. */
+function staleTerm(message: Message, receiver: Receiver | null): string | null {
+  const term = receiver?.node?.currentTerm ?? 0
+  return 'term' in message && message.term < term
+    ? `Stale term: ${message.to} was in term ${term}.`
+    : null
 }
 
 function isTaught(field: string, receiver: Receiver | null): boolean {

@@ -1,3 +1,5 @@
+import { createElement } from 'react'
+import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, it } from 'vitest'
 
 import { entries } from '../../lib/persistent-map'
@@ -9,6 +11,7 @@ import { tagOf } from '../links/tag'
 import { copiesOf } from '../logs/copies'
 import { cellOf, logsView, rowView } from '../logs/log-view'
 import { notesColumn, slideText, snapshotTexts } from '../logs/slide-texts'
+import { MessageBody } from '../message-card/MessageBody'
 import { compareLogs } from '../message-card/comparison'
 import { lookedAt } from '../message-card/looked-at'
 import { legendOf, marksIn } from '../stage/PictureKey'
@@ -159,5 +162,17 @@ describe('a message', () => {
     const comparison = compareLogs(found.flight.message, found.receiver?.log ?? null)
     expect(found.state).toBe(expected)
     expect(comparison?.columns.at(-1)).toMatchObject({ index: 2, stored })
+  })
+
+  it('gives the stale term as the reason of a refusal, and no match of the logs', async () => {
+    const lines = `${led}; put A x=2 @S1; timeout S2; deliver AE S1>S2`
+    const { state, spec } = await pictureOf(lines, 'look AE S1>S2')
+    const { flight, receiver } = lookedAt(state, spec.look) ?? expect.fail('no card')
+    const inLesson = { isAsking: false, isPast: true }
+    const card = renderToStaticMarkup(
+      createElement(MessageBody, { message: flight.message, receiver, inLesson }),
+    )
+    expect(card).toMatch(/Stale term: S2 was in term \d/)
+    expect(card).not.toContain('Match')
   })
 })
