@@ -214,7 +214,9 @@ test('a puzzle is solved in the picture, over a reload, and remembered @journey'
   await learn.act('Time out S2').click()
   await expect(learn.goal).toContainText('1 of 6 moves')
   await view.server('S1').click()
-  await expect(learn.act('Put to S1')).toBeVisible()
+  await expect(learn.act('Crash S1')).toBeVisible()
+  // This puzzle comes before logs are taught.
+  await expect(learn.act('Put to S1')).toHaveCount(0)
   await learn.expectFewControls()
   expect(await view.axe()).toEqual([])
   // S1 learns of the new term, so it is no leader any more.
@@ -331,7 +333,7 @@ test.describe('on a phone', () => {
     view,
   }) => {
     await raft.visit('./?speed=0#/learn/one-server')
-    for (const lesson of firstChapter) await learn.complete(lesson, (button) => button.tap())
+    for (const lesson of firstChapter) await learn.complete(lesson, (button, at) => button.tap(at))
     await expect(learn.act('Show me')).toBeVisible()
     expect(await view.axeInLightAndDark()).toEqual([])
     await view.expectNoScroll()

@@ -89,7 +89,10 @@ export class Learn {
   }
 
   /** Goes through the open lesson with the right answers, and on from its closing slide. */
-  async complete(lesson: LessonFile, activate: (button: Locator) => Promise<void>): Promise<void> {
+  async complete(
+    lesson: LessonFile,
+    activate: (button: Locator, at?: { position: { x: number; y: number } }) => Promise<void>,
+  ): Promise<void> {
     for (let step = 1; step <= lesson.steps; step++) {
       await this.expectStep(lesson.say(step))
       if (lesson.questions.includes(step)) {
@@ -103,7 +106,8 @@ export class Learn {
     }
     await this.expectStep('The end.')
     await this.expectFewControls()
-    await activate(this.next)
+    // A second tap on the spot of Finish would count as a double tap, which doesn't leave the closing slide.
+    await activate(this.next, { position: { x: 10, y: 10 } })
   }
 
   /** The title and sentence that a lesson's link shows before the app has arrived. */
