@@ -1,3 +1,4 @@
+import { lessonFile } from './pages/lesson-file'
 import { expect, test } from './pages/test'
 
 test.use({ serviceWorkers: 'allow' })
@@ -16,6 +17,6 @@ test('after the first visit, the cluster and the lessons need no network @journe
 
   await learn.show()
   await learn.card('Electing a leader').click()
-  await expect(learn.text).toContainText('Three servers have just started')
-  await learn.press('ArrowRight', 'S1 began term 1')
+  await expect(learn.text).toContainText(lessonFile('first-leader').say(1))
+  await learn.press('ArrowRight', lessonFile('first-leader').say(2))
 })
