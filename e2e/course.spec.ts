@@ -1,4 +1,5 @@
 import { Course } from './pages/course'
+import { lessonFile } from './pages/lesson-file'
 import { expect, test } from './pages/test'
 
 test('a card shows its lesson, whose words explain themselves', async ({ raft, learn, view }) => {
@@ -6,12 +7,14 @@ test('a card shows its lesson, whose words explain themselves', async ({ raft, l
   await raft.visit('./?speed=0#/learn')
   await expect(course.entriesOn(learn.card('One server'))).toHaveCount(2)
   await learn.card('nextIndex and matchIndex').click()
-  await learn.expectStep('S1 keeps two numbers')
+  const lesson = lessonFile('next-index')
+  await learn.expectStep(lesson.say(1))
+  await learn.press('ArrowRight', lesson.say(2))
   await course.word('matchIndex').press('Enter')
   await expect(course.meaning).toContainText('It begins at 0.')
   await expect(course.meaning).toBeInViewport({ ratio: 0.99 })
   await expect(course.paperLink).toHaveAttribute('href', /raft\.pdf#page=4$/)
-  await learn.press('Escape', 'S1 keeps two numbers')
+  await learn.press('Escape', lesson.say(2))
   await expect(course.meaning).toBeHidden()
   await learn.act('Glossary').click()
   await expect(course.glossary).toContainText('A term has at most one leader.')
