@@ -58,6 +58,7 @@ test('an error in the text of a link is named with its place, and the page goes 
 const promised: Readonly<Record<string, string>> = {
   'A split vote': 'Who will lead term 1?',
   'Figure 8, the moment that decides': 'who could vote for S5 in a new term?',
+  'Fix this Raft': 'One line of this Raft is wrong.',
   'A puzzle': 'Two servers lead at the same time.',
   'Cloudflare, November 2020': 'On 2 November 2020, Cloudflare’s dashboard and API had trouble',
   'A trace of a faulty Raft': 'n1 votes for n3 in term 2',
