@@ -19,7 +19,7 @@ export function Figure2Page({ line }: { readonly line: string | null }) {
         These are the lines of the paper’s <Source text="Figure 2" />, in our own words. An RPC is a
         request with its reply.{' '}
         <span className={styles.screenOnly}>
-          Each line leads to its lesson, and to a run that goes wrong without it.
+          Each line leads to its lesson, and most also lead to a run that goes wrong without them.
         </span>
       </p>
       {isUnknown && <p role="alert">Figure 2 has no line “{line}”.</p>}
