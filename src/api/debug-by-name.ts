@@ -1,4 +1,4 @@
-import { RequestError } from '../cluster/cluster'
+import { RequestError } from '../lib/request-error'
 import { moves, type DebugState, type Debugger, type Move } from '../debug/debugger'
 import { unknownName } from '../lib/near-word'
 import { hashText, worldHash } from '../world/hash'

@@ -1,7 +1,7 @@
 import * as v from 'valibot'
 
 import type { ClientResult } from '../client/client'
-import { RequestError } from '../cluster/cluster'
+import { RequestError } from '../lib/request-error'
 import type { Debugger } from '../debug/debugger'
 import { maxValueBytes, type Reply } from '../kv/operation'
 import { brief, unknownName } from '../lib/near-word'

@@ -1,7 +1,7 @@
 import { deleteCluster, keptClusters, type KeptCluster } from '../adapters/kept-clusters'
 import { nameSite } from '../adapters/site-indexeddb'
 import type { HistoryOperation } from '../check/linearizability/history'
-import { RequestError } from '../cluster/cluster'
+import { RequestError } from '../lib/request-error'
 import type { ChaosResult } from '../debug/chaos/report'
 import type { ChaosOptions } from '../debug/chaos/settings'
 import type { Debugger } from '../debug/debugger'

@@ -1,4 +1,4 @@
-import { RequestError } from '../cluster/cluster'
+import { RequestError } from '../lib/request-error'
 import type { Debugger } from '../debug/debugger'
 import { whyNoCommit } from '../explain/why-no-commit'
 import { unknownName } from '../lib/near-word'

@@ -12,7 +12,7 @@ import { nextServer } from '../world/new-world'
 import { whyBusy } from '../world/next-events'
 import { isOperation, type Request } from '../world/request'
 import type { World } from '../world/world'
-import { RequestError } from './cluster'
+import { RequestError } from '../lib/request-error'
 import { registrationByHand, requestByHand } from './paused'
 
 /** A cluster whose servers can be given requests by hand. */

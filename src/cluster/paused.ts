@@ -20,7 +20,7 @@ import { nextEvent, whyNotDelivered } from '../world/next-events'
 import type { PageRecord } from '../world/record'
 import type { Asking, Request } from '../world/request'
 import type { InFlight, ServerSlot, World } from '../world/world'
-import { RequestError } from './cluster'
+import { RequestError } from '../lib/request-error'
 
 /** Requests that are possible only while time is paused. */
 export type PausedRequest = Extract<

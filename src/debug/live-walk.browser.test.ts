@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from 'vitest'
 
-import { RequestError } from '../cluster/cluster'
+import { RequestError } from '../lib/request-error'
 import { drawRequest } from '../cluster/testing/random-requests'
 import { openRealCluster } from '../cluster/testing/real-cluster'
 import { drawInteger, randomFrom } from '../lib/random'

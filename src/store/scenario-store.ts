@@ -3,7 +3,7 @@ import { createStore } from 'zustand/vanilla'
 
 import { readText } from '../adapters/decode-text'
 import type { Settings } from '../adapters/settings-localstorage'
-import { RequestError } from '../cluster/cluster'
+import { RequestError } from '../lib/request-error'
 import { isTooLong, limits } from '../scenario/language/words'
 
 /** A scenario's text, and the name of its file without `.raft`. */

@@ -1,6 +1,7 @@
 import type { AdminOutcome, AdminRequest, ServerId } from '../../raft/index'
 import type { World } from '../../world/world'
-import { RequestError, type ClusterEvent } from '../cluster'
+import type { ClusterEvent } from '../cluster'
+import { RequestError } from '../../lib/request-error'
 
 /** Lets a request wait until its effects have come back through the recording. */
 export interface FoldWaits {

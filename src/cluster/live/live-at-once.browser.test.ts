@@ -3,7 +3,8 @@ import { afterEach, beforeEach, expect, it } from 'vitest'
 import { serverId } from '../../raft/index'
 import type { Request } from '../../world/request'
 import type { World } from '../../world/world'
-import { RequestError, type Cluster } from '../cluster'
+import type { Cluster } from '../cluster'
+import { RequestError } from '../../lib/request-error'
 import { openRealCluster, submit } from '../testing/real-cluster'
 
 const s1 = serverId('S1')

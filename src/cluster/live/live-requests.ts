@@ -6,7 +6,8 @@ import type { LinkRules } from '../../server/links'
 import type { MessageId } from '../../server/messages'
 import { isSubmitted, type Request } from '../../world/request'
 import type { ServerSlot, World } from '../../world/world'
-import { RequestError, type RequestResult } from '../cluster'
+import type { RequestResult } from '../cluster'
+import { RequestError } from '../../lib/request-error'
 import {
   dispatch,
   orderInTurn,

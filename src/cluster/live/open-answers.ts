@@ -1,4 +1,4 @@
-import { RequestError } from '../cluster'
+import { RequestError } from '../../lib/request-error'
 
 /**
  * Answers from threads that may be ended at any moment. A thread that was ended never answers, so

@@ -30,7 +30,8 @@ import { newWorld } from '../../world/new-world'
 import type { RunHeader } from '../../world/record'
 import { whyNotRefolded } from '../../world/refold'
 import type { ServerSlot } from '../../world/world'
-import { RequestError, type Audit, type ClusterEvent, type RecordedStep } from '../cluster'
+import type { Audit, ClusterEvent, RecordedStep } from '../cluster'
+import { RequestError } from '../../lib/request-error'
 import { orderInTurn, type DispatchPorts } from '../dispatch'
 import {
   isToStart,

@@ -2,7 +2,8 @@ import { newWorld } from '../../world/new-world'
 import type { RunHeader } from '../../world/record'
 import type { Request } from '../../world/request'
 import type { World } from '../../world/world'
-import { RequestError, type Cluster, type RecordedStep } from '../cluster'
+import type { Cluster, RecordedStep } from '../cluster'
+import { RequestError } from '../../lib/request-error'
 import { openSimulatedCluster } from '../simulated/simulated-cluster'
 
 /** A simulated cluster, and all events that it reported. */

@@ -1,5 +1,5 @@
 import type { KeptBranch } from '../../adapters/branches-indexeddb'
-import { RequestError } from '../../cluster/cluster'
+import { RequestError } from '../../lib/request-error'
 import { parentOf } from '../../world/new-world'
 import type { WorldRecord } from '../../world/record'
 import type { World } from '../../world/world'

@@ -1,4 +1,4 @@
-import { RequestError } from '../../cluster/cluster'
+import { RequestError } from '../../lib/request-error'
 import type { Branch } from '../debugger'
 import { readName } from '../recording/shared-run'
 

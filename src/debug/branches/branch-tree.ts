@@ -1,4 +1,5 @@
-import { RequestError, type Audit, type RecordedStep } from '../../cluster/cluster'
+import type { Audit, RecordedStep } from '../../cluster/cluster'
+import { RequestError } from '../../lib/request-error'
 import { worldHash } from '../../world/hash'
 import type { RunHeader, WorldRecord } from '../../world/record'
 import type { World } from '../../world/world'

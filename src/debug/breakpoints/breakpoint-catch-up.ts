@@ -1,4 +1,5 @@
-import { RequestError, type RecordedStep } from '../../cluster/cluster'
+import type { RecordedStep } from '../../cluster/cluster'
+import { RequestError } from '../../lib/request-error'
 import { yieldToBrowser } from '../../cluster/task-queue'
 import type { WorldRecord } from '../../world/record'
 import { recordedStep } from '../../world/recorded-step'

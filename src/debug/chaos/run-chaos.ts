@@ -1,7 +1,7 @@
 import type { HistoryOperation } from '../../check/linearizability/history'
 import type { AnswerCheck } from '../../check/linearizability/wrong-answers'
 import { newClient, pageClientOptions } from '../../client/client'
-import { RequestError } from '../../cluster/cluster'
+import { RequestError } from '../../lib/request-error'
 import { afterMs } from '../../cluster/task-queue'
 import { reasonOf } from '../../lib/reason-of'
 import { seedOf } from '../../lib/seed-of'

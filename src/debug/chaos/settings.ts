@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 
-import { RequestError } from '../../cluster/cluster'
+import { RequestError } from '../../lib/request-error'
 import { optionsConflict } from '../../cluster/reload/settings'
 import { unknownName } from '../../lib/near-word'
 import {

@@ -1,4 +1,5 @@
-import { RequestError, type Cluster, type RequestResult } from '../../cluster/cluster'
+import type { Cluster, RequestResult } from '../../cluster/cluster'
+import { RequestError } from '../../lib/request-error'
 import { nextEvent } from '../../world/next-events'
 import { isSubmitted, type Request } from '../../world/request'
 import { checkRequest } from '../../world/validate'

@@ -1,4 +1,4 @@
-import { RequestError } from '../../cluster/cluster'
+import { RequestError } from '../../lib/request-error'
 import { worldAfter } from '../branches/branch-log'
 import type { DebuggerContext } from '../debugger-context'
 

@@ -1,4 +1,4 @@
-import { RequestError } from '../../cluster/cluster'
+import { RequestError } from '../../lib/request-error'
 import type { Request } from '../../world/request'
 import { checkRequest } from '../../world/validate'
 import type { ClusterRuns } from '../branches/cluster-runs'

@@ -1,4 +1,5 @@
-import { RequestError, type Cluster, type RecordedStep } from '../../cluster/cluster'
+import type { Cluster, RecordedStep } from '../../cluster/cluster'
+import { RequestError } from '../../lib/request-error'
 import { describeStep } from '../../explain/sentences'
 import { grouped } from '../../explain/words'
 import { askedWith, requestReader, requestsIn } from '../../scenario/from-run/requests-in'

@@ -1,4 +1,4 @@
-import { RequestError } from '../../cluster/cluster'
+import { RequestError } from '../../lib/request-error'
 import type { Breakpoint } from '../breakpoints/breakpoint'
 import { parsePredicate } from '../../world/predicate/predicate-parse'
 import type { DebuggerContext, ReportProgress } from '../debugger-context'

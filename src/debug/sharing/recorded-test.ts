@@ -1,4 +1,4 @@
-import { RequestError } from '../../cluster/cluster'
+import { RequestError } from '../../lib/request-error'
 import { entries, get } from '../../lib/persistent-map'
 import { definitionOf, isOperationType, type Operation } from '../../kv/operation'
 import { defaultRaftOptions, productionElections } from '../../raft/index'

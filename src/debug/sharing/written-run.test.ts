@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
-import { RequestError } from '../../cluster/cluster'
+import { RequestError } from '../../lib/request-error'
 import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
 import { queueOf } from '../../cluster/paused'
 import { drawLively } from '../../cluster/testing/lively-requests'

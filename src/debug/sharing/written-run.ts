@@ -1,4 +1,5 @@
-import { RequestError, type RecordedStep } from '../../cluster/cluster'
+import type { RecordedStep } from '../../cluster/cluster'
+import { RequestError } from '../../lib/request-error'
 import { scenarioOf, type WrittenScenario } from '../../scenario/from-run/run-from'
 import { newWorld } from '../../world/new-world'
 import { recordedStep, pausedIfForked } from '../../world/recorded-step'

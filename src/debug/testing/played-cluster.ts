@@ -1,4 +1,5 @@
-import { RequestError, type Audit, type Cluster, type ClusterEvent } from '../../cluster/cluster'
+import type { Audit, Cluster, ClusterEvent } from '../../cluster/cluster'
+import { RequestError } from '../../lib/request-error'
 import { newWorld } from '../../world/new-world'
 import type { RunHeader, WorldRecord } from '../../world/record'
 import { recordedStep } from '../../world/recorded-step'

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 
-import { RequestError } from '../../cluster/cluster'
+import { RequestError } from '../../lib/request-error'
 import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
 import { drawRequest } from '../../cluster/testing/random-requests'
 import { randomFrom } from '../../lib/random'

@@ -1,4 +1,4 @@
-import { RequestError } from '../../cluster/cluster'
+import { RequestError } from '../../lib/request-error'
 import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
 import { drawRequest } from '../../cluster/testing/random-requests'
 import { entries } from '../../lib/persistent-map'

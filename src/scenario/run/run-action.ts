@@ -1,4 +1,4 @@
-import { RequestError } from '../../cluster/cluster'
+import { RequestError } from '../../lib/request-error'
 import { heldIn, queueOf } from '../../cluster/paused'
 import { unreachable } from '../../lib/assert'
 import type { Micros, ServerId } from '../../raft/index'

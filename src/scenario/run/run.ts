@@ -1,9 +1,5 @@
-import {
-  RequestError,
-  type Cluster,
-  type ClusterEvent,
-  type RecordedStep,
-} from '../../cluster/cluster'
+import type { Cluster, ClusterEvent, RecordedStep } from '../../cluster/cluster'
+import { RequestError } from '../../lib/request-error'
 import { optionsConflict } from '../../cluster/reload/settings'
 import { queueOf } from '../../cluster/paused'
 import type { Request } from '../../world/request'

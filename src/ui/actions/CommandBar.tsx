@@ -2,7 +2,6 @@ import { useRef, useState, type FormEvent, type KeyboardEvent } from 'react'
 
 import { describeResult } from '../../explain/operation-words'
 import { serverId } from '../../raft/index'
-import type { ViewStore } from '../../store/selection-store'
 import { serversOf } from '../../world/queries'
 import { CommandList } from '../commands/CommandList'
 import { nextValue, useCommandTarget } from '../commands/command-target'
@@ -127,13 +126,4 @@ function useHistory(setLine: (line: string) => void) {
     setLine(history.current[place.current] ?? '')
   }
   return { remember, onKeyDown }
-}
-
-/** Focuses the command line, which may be in another tab. */
-export function focusCommandLine(viewStore: ViewStore): void {
-  viewStore.setState({ phoneTab: 'control' })
-  const focus = () => document.getElementById('command-line')?.focus()
-  focus()
-  // A tab is drawn in the next frame.
-  requestAnimationFrame(focus)
 }

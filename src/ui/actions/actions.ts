@@ -1,5 +1,6 @@
 import type { Move } from '../../debug/debugger'
 import type { ServerId } from '../../raft/index'
+import type { ViewStore } from '../../store/selection-store'
 import { isCut } from '../../server/links'
 import type { Peer } from '../../server/messages'
 import { navigate, setPresenting, showDebugTab } from '../../store/navigate'
@@ -12,7 +13,6 @@ import type { DialogName } from '../parts/Dialog'
 import { backToOwn, type Stores } from '../parts/stores'
 import type { PlaybackEvent } from '../time/playback.machine'
 import { backToPresent } from '../time/use-move'
-import { focusCommandLine } from './CommandBar'
 import { canPopOut, popOut } from './pop-out'
 
 /** Something that the user can do from anywhere on the page. */
@@ -339,4 +339,13 @@ export function cutOrHeal(world: World, a: Peer, b: Peer): readonly Request[] {
     { type, from: a, to: b },
     { type, from: b, to: a },
   ]
+}
+
+/** Focuses the command line, which may be in another tab. */
+function focusCommandLine(viewStore: ViewStore): void {
+  viewStore.setState({ phoneTab: 'control' })
+  const focus = () => document.getElementById('command-line')?.focus()
+  focus()
+  // A tab is drawn in the next frame.
+  requestAnimationFrame(focus)
 }

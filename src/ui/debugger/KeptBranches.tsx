@@ -6,13 +6,14 @@ import { addNotice } from '../../store/cluster-store'
 import { keptBranchesStore } from '../../store/kept-branches-store'
 import { useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
+import { openRunFile } from '../sharing/show-run'
 import { useOpenRun } from '../sharing/use-open-run'
 import styles from './BranchesSection.module.css'
 
 /** Stored branches of earlier visits. Each is a button that opens the branch at its end. */
 export function KeptBranches() {
   const { clusterStore, debugStore } = useStores()
-  const { open, opening } = useOpenRun()
+  const { open, opening } = useOpenRun(openRunFile)
   const kept = useFrameStore(keptBranchesStore, ({ branches }) => branches ?? [])
   const here = useFrameStore(debugStore, ({ branches }) => branches.map(({ id }) => id))
   const names = useFrameStore(debugStore, ({ branches }) => branches.map(({ name }) => name))

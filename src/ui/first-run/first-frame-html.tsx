@@ -8,7 +8,7 @@ import { App } from '../page/App'
 import { StoresContext, openStores } from '../parts/stores'
 import { FirstSizeContext } from '../parts/use-size'
 import { HeroStage } from '../stage/HeroStage'
-import type { Size } from '../layout/ring'
+import type { Size } from '../parts/use-size'
 
 /** Any sizes of the picture on a large and on a small screen. `first-frame.ts` moves everything to its place. */
 const large: Size = { width: 852, height: 852 }

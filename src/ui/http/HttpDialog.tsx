@@ -2,7 +2,7 @@ import { useState, type SubmitEvent } from 'react'
 
 import { endpoints, createHttp } from '../../api/http'
 import { parameters, statuses, type Endpoint } from '../../api/endpoint'
-import { RequestError } from '../../cluster/cluster'
+import { RequestError } from '../../lib/request-error'
 import { FeedList } from '../feed/FeedList'
 import { feedRows, type FeedRow } from '../feed/feed-rows'
 import { useGoToEvent } from '../inspector/use-event'

@@ -1,4 +1,4 @@
-import { RequestError } from '../../cluster/cluster'
+import { RequestError } from '../../lib/request-error'
 import { messageName } from '../../explain/messages'
 import { peerName } from '../../explain/words'
 import { requestsIn } from '../../scenario/from-run/requests-in'

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 
-import { RequestError } from '../../cluster/cluster'
+import { RequestError } from '../../lib/request-error'
 import { figure2 } from '../../explain/figure-2/figure-2'
 import { messageName } from '../../explain/messages'
 import { allSentencesOf } from '../../explain/sentences'

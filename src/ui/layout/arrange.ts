@@ -1,7 +1,8 @@
 import type { ServerId } from '../../raft/index'
 import type { Side } from '../../world/partition'
 import { gapBetween } from './outline'
-import { anglesOf, layoutRing, measureOf, type Ring, type Size, type StageKind } from './ring'
+import { anglesOf, layoutRing, measureOf, type Ring, type StageKind } from './ring'
+import type { Size } from '../parts/use-size'
 import type { ClientBox } from './stage-layout'
 
 interface Peers {

@@ -1,3 +1,5 @@
+import type { Size } from '../parts/use-size'
+
 /**
  * The positions of the servers: equal angles on a circle, with S1 on top. For six and more servers the circle
  * is stretched sideways, so that links stay straight and away from other discs, and neighbours have room
@@ -16,11 +18,6 @@ export interface ServerPosition {
   readonly y: number
   /** The side of the disc on which the label is: away from the ring. */
   readonly side: 'left' | 'right'
-}
-
-export interface Size {
-  readonly width: number
-  readonly height: number
 }
 
 export type StageKind = 'desktop' | 'phone' | 'hero' | 'smallHero'

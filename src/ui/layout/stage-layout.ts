@@ -8,9 +8,9 @@ import {
   measureOf,
   type Ring,
   type ServerPosition,
-  type Size,
   type StageKind,
 } from './ring'
+import type { Size } from '../parts/use-size'
 
 /**
  * The positions of everything on the stage, and the paths between them. A pure function of the peers, the

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 
-import { RequestError } from '../../cluster/cluster'
+import { RequestError } from '../../lib/request-error'
 import { Problem } from '../parts/Section'
 import { useRequest } from '../parts/use-request'
 import { useSpoken } from '../parts/use-spoken'

@@ -1,4 +1,5 @@
-import { RequestError, type Cluster } from '../../cluster/cluster'
+import type { Cluster } from '../../cluster/cluster'
+import { RequestError } from '../../lib/request-error'
 import type { Debugger } from '../../debug/debugger'
 import type { ScenarioLine } from '../../scenario/language/syntax'
 import { linesTo, movesPicture, type Lesson } from '../../scenario/lesson/lesson'

@@ -1,5 +1,5 @@
 import { pointAt, type Lane, type Point } from '../layout/lane'
-import type { Size } from '../layout/ring'
+import type { Size } from '../parts/use-size'
 
 /** A message with the room that it needs, and the part of its lane that it has gone. */
 export interface FlightBox extends Size {

@@ -1,7 +1,7 @@
 import { messageName, termOf } from '../../explain/messages'
 import { count } from '../../explain/words'
 import type { Message } from '../../server/messages'
-import type { Size } from '../layout/ring'
+import type { Size } from '../parts/use-size'
 import { commandText, fitText } from '../logs/log-texts'
 import type { Parts } from '../parts/picture-context'
 

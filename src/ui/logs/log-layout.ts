@@ -1,4 +1,4 @@
-import type { Size } from '../layout/ring'
+import type { Size } from '../parts/use-size'
 
 /** stacked: the term above the command, as in Figure 6. inline: beside it. term: without the command. */
 type CellForm = 'stacked' | 'inline' | 'term'

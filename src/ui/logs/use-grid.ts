@@ -2,7 +2,7 @@ import type { RefObject } from 'react'
 
 import { lastIndex } from '../../raft/index'
 import type { World } from '../../world/world'
-import type { Size } from '../layout/ring'
+import type { Size } from '../parts/use-size'
 import { usePicture } from '../parts/picture-context'
 import { useMedia } from '../parts/use-media'
 import { useSize } from '../parts/use-size'

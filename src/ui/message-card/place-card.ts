@@ -1,5 +1,5 @@
 import type { Point } from '../layout/lane'
-import type { Size } from '../layout/ring'
+import type { Size } from '../parts/use-size'
 
 /** A rectangle in the window. The point is its top left corner. */
 type Box = Point & Size

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 
-import { RequestError } from '../../cluster/cluster'
+import { RequestError } from '../../lib/request-error'
 import { speak } from '../../store/spoken-store'
 import { useSpoken } from './use-spoken'
 

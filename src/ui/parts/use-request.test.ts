@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 
-import { RequestError } from '../../cluster/cluster'
+import { RequestError } from '../../lib/request-error'
 import { problemText } from './use-request'
 
 it('shows a refused request in its own words', () => {

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react'
 
-import { RequestError } from '../../cluster/cluster'
+import { RequestError } from '../../lib/request-error'
 import { reasonOf } from '../../lib/reason-of'
 import { addNotice } from '../../store/cluster-store'
 import type { Request } from '../../world/request'

@@ -1,6 +1,9 @@
 import { createContext, useContext, useLayoutEffect, useRef, useState, type RefObject } from 'react'
 
-import type { Size } from '../layout/ring'
+export interface Size {
+  readonly width: number
+  readonly height: number
+}
 
 /** The size that elements have before the first layout, where a picture is drawn without a browser. */
 export const FirstSizeContext = createContext<Size | null>(null)

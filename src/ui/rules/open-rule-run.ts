@@ -1,4 +1,4 @@
-import { RequestError } from '../../cluster/cluster'
+import { RequestError } from '../../lib/request-error'
 import { recordRuleRun } from '../../debug/rules/rule-run'
 import { ruleRunStore } from '../../store/rule-run-store'
 import { ruleNames, ruleWords } from '../../raft/rule-table'

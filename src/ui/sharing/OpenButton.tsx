@@ -2,12 +2,13 @@ import { useRef } from 'react'
 
 import { useSpoken } from '../parts/use-spoken'
 import styles from './ShareDialog.module.css'
+import { openAnyFile } from './open-any-file'
 import { useOpenRun } from './use-open-run'
 
 /** Opens a file that the user picks. Files can also be dropped anywhere on the page. */
 export function OpenButton({ onOpened }: { readonly onOpened: () => void }) {
   const picker = useRef<HTMLInputElement>(null)
-  const { opening, open } = useOpenRun()
+  const { opening, open } = useOpenRun(openAnyFile)
   useSpoken(opening === null ? '' : `Opening ${opening.name}`)
   const onPick = async (picked: FileList | null) => {
     const file = picked?.[0]

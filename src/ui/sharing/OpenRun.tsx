@@ -4,6 +4,7 @@ import { lazy } from '../parts/Region'
 import { useSpoken } from '../parts/use-spoken'
 import styles from './OpenRun.module.css'
 import { historyFileStore } from './history-file'
+import { openAnyFile } from './open-any-file'
 import { useOpenRun } from './use-open-run'
 
 const HistoryDialog = lazy(async () => ({
@@ -12,7 +13,7 @@ const HistoryDialog = lazy(async () => ({
 
 /** Opens files that are dropped on the page. Shows something only while one is dragged over it or is being opened. */
 export function OpenRun() {
-  const { opening, open } = useOpenRun()
+  const { opening, open } = useOpenRun(openAnyFile)
   useSpoken(opening === null ? '' : `Opening ${opening.name}`)
   const isOver = useDroppedFile((file) => void open(file))
 

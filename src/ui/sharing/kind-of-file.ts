@@ -1,5 +1,5 @@
 import { readTextStart, withoutFence } from '../../adapters/decode-text'
-import { RequestError } from '../../cluster/cluster'
+import { RequestError } from '../../lib/request-error'
 import { linkInPicture } from '../../debug/sharing/share-run'
 import { fragmentIn, kindOfInput, sniffLength, wrongInput } from '../../lib/input-kind'
 import { reasonOf } from '../../lib/reason-of'

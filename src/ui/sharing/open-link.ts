@@ -1,4 +1,4 @@
-import { RequestError } from '../../cluster/cluster'
+import { RequestError } from '../../lib/request-error'
 import { wordsIn } from '../../debug/sharing/scenario-link'
 import { addNotice } from '../../store/cluster-store'
 import { navigate } from '../../store/navigate'
@@ -6,7 +6,7 @@ import { debugPage, fieldOf, type LinkPage, type Page } from '../../store/route'
 import type { Stores } from '../parts/stores'
 import { openScenarioLink } from './open-scenario'
 import { showRun } from './show-run'
-import { openAnyFile } from './use-open-run'
+import { openAnyFile } from './open-any-file'
 
 /**
  * Makes the run of a link ready, then shows its page. The user's own cluster waits meanwhile. Rejects with a sentence

@@ -1,4 +1,4 @@
-import { RequestError } from '../../cluster/cluster'
+import { RequestError } from '../../lib/request-error'
 import { parseScenarioLink } from '../../debug/sharing/scenario-link'
 import { parseScenario } from '../../scenario/language/parse'
 import { isTooLong } from '../../scenario/language/words'

@@ -1,6 +1,7 @@
-import { RequestError } from '../../cluster/cluster'
+import { RequestError } from '../../lib/request-error'
 import type { Opened } from '../../debug/recording/shared-run'
 import { addNotice } from '../../store/cluster-store'
+import { navigate } from '../../store/navigate'
 import type { Stores } from '../parts/stores'
 
 /** Shows a run from a link or a file as it was shared. Rejects with the reason if it was refused. */
@@ -18,6 +19,22 @@ export async function showRun(
   if (compared !== null)
     viewStore.setState({ compared: run.beside?.isFirst ? swapped(compared) : compared })
   for (const complaint of complaints.concat(run.failure ?? [])) addNotice(clusterStore, complaint)
+}
+
+/** Opens a file that holds a run, and shows it in the debugger. Rejects with the reason if it can't. */
+export async function openRunFile(
+  file: File,
+  stores: Stores,
+  onProgress: (done: number) => void,
+): Promise<void> {
+  const { viewStore } = stores
+  const { openFile } = await import('../../debug/sharing/share-run')
+  const opened = await openFile(file, onProgress)
+  const { route, lastPages } = viewStore.getState()
+  // The history entry that is left must keep the cluster that it showed. A link shows only progress meanwhile.
+  if (opened.type !== 'refused' && route.page !== 'link') navigate(viewStore, lastPages.debug)
+  await showRun(opened, stores)
+  if (route.page === 'link' && route.kind !== 'file') navigate(viewStore, lastPages.debug)
 }
 
 function swapped({ a, b }: { readonly a: string; readonly b: string }) {

@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useState } from 'react'
 
-import type { Ring, Size } from '../layout/ring'
+import type { Ring } from '../layout/ring'
+import type { Size } from '../parts/use-size'
 import { useMedia } from '../parts/use-media'
 
 const durationMs = 400

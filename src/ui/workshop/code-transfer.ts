@@ -1,6 +1,6 @@
 import { pack, unpack } from '../../adapters/compress'
 import { readText, withoutFence } from '../../adapters/decode-text'
-import { RequestError } from '../../cluster/cluster'
+import { RequestError } from '../../lib/request-error'
 import { grouped } from '../../explain/words'
 import { digestText } from '../../lib/digest'
 import { kindOfInput } from '../../lib/input-kind'
