@@ -35,7 +35,7 @@ const stressTests = [
 const conformanceTests = '{src,kit}/**/*.conformance.test.ts'
 /** Tests that run clusters of real processes. `npm run check` runs them. */
 const processTests = 'kit/**/*.process.test.ts'
-const simulationTests = 'src/sim/**/*.test.ts'
+const simulationTests = 'src/runtime/sim/**/*.test.ts'
 /** Simulations make many short-lived objects, so a larger young generation saves collections. */
 const execArgv = ['--max-semi-space-size=64']
 const setupFiles = ['scripts/seed-properties.ts']
@@ -113,7 +113,7 @@ export default defineConfig({
           name: 'conformance',
           environment: 'node',
           include: [conformanceTests],
-          exclude: process.env['CONFORMANCE_TRACES'] === undefined ? ['src/judge/**'] : [],
+          exclude: process.env['CONFORMANCE_TRACES'] === undefined ? ['src/judge/traces/**'] : [],
         },
       },
       {

@@ -2,20 +2,20 @@ import { readFileSync, readdirSync } from 'node:fs'
 
 import { describe, expect, it } from 'vitest'
 
-import { createHttp } from '../src/api/http'
-import { createRaftApi } from '../src/api/window-raft'
-import { openSimulatedCluster } from '../src/cluster/simulated/simulated-cluster'
-import { openRunningCluster } from '../src/cluster/testing/running-cluster'
-import { openDebugger } from '../src/debug/open-debugger'
-import { parseScenario } from '../src/scenario/language/parse'
-import { createClusterStore } from '../src/store/cluster-store'
-import { parseRoute, replacedLessons } from '../src/store/route'
-import { embedOptions } from '../src/ui/embed/embed-options'
-import { readCommand } from '../src/ui/embed/frame-messages'
-import { lessonFiles, readLesson } from '../src/scenario/lesson/course'
-import { findStep } from '../src/scenario/lesson/lesson'
-import { fieldsOfRequest } from '../src/world/request-fields'
-import { plainHeader } from '../src/world/testing/header'
+import { createHttp } from '../src/playground/api/http'
+import { createRaftApi } from '../src/playground/api/window-raft'
+import { openSimulatedCluster } from '../src/runtime/cluster/simulated/simulated-cluster'
+import { openRunningCluster } from '../src/runtime/cluster/testing/running-cluster'
+import { openDebugger } from '../src/playground/debug/open-debugger'
+import { parseScenario } from '../src/runtime/scenario/language/parse'
+import { createClusterStore } from '../src/playground/store/cluster-store'
+import { parseRoute, replacedLessons } from '../src/playground/store/route'
+import { embedOptions } from '../src/ui/app/embed/embed-options'
+import { readCommand } from '../src/ui/app/embed/frame-messages'
+import { lessonFiles, readLesson } from '../src/course/lesson/course'
+import { findStep } from '../src/course/lesson/lesson'
+import { fieldsOfRequest } from '../src/core/world/request-fields'
+import { plainHeader } from '../src/core/world/testing/header'
 import { cli, tempFolder } from './cli/testing/cli'
 import { released, releasedParameters } from './testing/released'
 
@@ -123,7 +123,7 @@ describe('addresses and frames', () => {
   })
 
   it('every published step opens a step of its lesson, or the beginning of its replacement', () => {
-    const published = readFileSync('src/scenario/testing/published-steps.txt', 'utf8')
+    const published = readFileSync('src/course/testing/published-steps.txt', 'utf8')
     for (const [address] of published.matchAll(/^\S+/gmu)) {
       const page = parseRoute(`#/learn/${address}`)
       if (page?.page !== 'lesson') expect.fail(`${address} opens no lesson`)
@@ -137,7 +137,7 @@ describe('addresses and frames', () => {
     const { raft } = open(openSimulatedCluster(plainHeader))
     await raft.open('#/scenario?text=cluster+S1+S2%0Aready&title=Two')
     expect(raft.state().servers).toHaveLength(2)
-    await raft.open(readFileSync('src/debug/testing/format-3.link.txt', 'utf8'))
+    await raft.open(readFileSync('src/playground/debug/testing/format-3.link.txt', 'utf8'))
     expect(raft.state().mode).toBe('review')
   })
 

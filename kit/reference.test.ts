@@ -2,9 +2,9 @@ import { readFileSync, writeFileSync } from 'node:fs'
 
 import { expect, it } from 'vitest'
 
-import { parameters, statuses } from '../src/api/endpoint'
-import { endpoints } from '../src/api/http'
-import { metricsText } from '../src/api/metrics'
+import { parameters, statuses } from '../src/playground/api/endpoint'
+import { endpoints } from '../src/playground/api/http'
+import { metricsText } from '../src/playground/api/metrics'
 
 const heading = '## Reference\n'
 
@@ -12,7 +12,7 @@ const heading = '## Reference\n'
 const kitParts = [
   ['Options: `test.use({ raft: { … } })`', 'kit/playwright/index.ts', 'interface ClusterOptions {'],
   ['Fixtures', 'kit/playwright/index.ts', 'interface ClusterFixtures {'],
-  ['`cluster`: commands', 'src/api/requests-by-name.ts', 'interface Commands<Answer> {'],
+  ['`cluster`: commands', 'src/playground/api/requests-by-name.ts', 'interface Commands<Answer> {'],
   ['`cluster`: faults', 'kit/playwright/faults.ts', 'interface Faults {'],
   ['`cluster`: servers', 'kit/playwright/servers.ts', 'interface ServerFinder {'],
   ['`cluster`: the whole', 'kit/playwright/cluster.ts', '    ServerFinder {'],
@@ -21,7 +21,7 @@ const kitParts = [
     'kit/playwright/cluster.ts',
     'interface Messages {',
   ],
-  ['`cluster`: all other requests', 'src/api/requests-by-name.ts', 'interface Actions<'],
+  ['`cluster`: all other requests', 'src/playground/api/requests-by-name.ts', 'interface Actions<'],
   ['Load options', 'kit/playwright/load.ts', 'interface LoadOptions {'],
   ['A load', 'kit/playwright/load.ts', 'class Load {'],
   ['A fault', 'kit/playwright/faults.ts', 'interface Fault '],
@@ -29,13 +29,13 @@ const kitParts = [
 ] as const
 
 const raftParts = [
-  ['The cluster', 'src/api/window-raft.ts', 'interface RaftApi '],
-  ['Commands', 'src/api/requests-by-name.ts', 'interface Commands<'],
-  ['Actions', 'src/api/requests-by-name.ts', 'interface Actions<'],
-  ['Time and branches', 'src/api/debug-by-name.ts', 'interface DebugByName '],
-  ['Runs and stored clusters', 'src/api/runs-by-name.ts', 'interface RunsByName '],
-  ['`state()`', 'src/api/snapshot.ts', 'interface RaftState '],
-  ['`state().servers[i]`', 'src/api/server-state.ts', 'interface ServerState '],
+  ['The cluster', 'src/playground/api/window-raft.ts', 'interface RaftApi '],
+  ['Commands', 'src/playground/api/requests-by-name.ts', 'interface Commands<'],
+  ['Actions', 'src/playground/api/requests-by-name.ts', 'interface Actions<'],
+  ['Time and branches', 'src/playground/api/debug-by-name.ts', 'interface DebugByName '],
+  ['Runs and stored clusters', 'src/playground/api/runs-by-name.ts', 'interface RunsByName '],
+  ['`state()`', 'src/playground/api/snapshot.ts', 'interface RaftState '],
+  ['`state().servers[i]`', 'src/playground/api/server-state.ts', 'interface ServerState '],
 ] as const
 
 it.each([

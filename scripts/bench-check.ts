@@ -1,12 +1,12 @@
 import { cpus } from 'node:os'
 
-import { readHistory } from '../src/check/formats/read-history'
-import type { HistoryOperation } from '../src/check/linearizability/history'
-import { checkLinearizability } from '../src/check/linearizability/linearizability'
-import { executeOn } from '../src/kv/execute'
-import type { Operation } from '../src/kv/operation'
-import { createDice, type Dice } from '../src/lib/dice'
-import { emptyMap } from '../src/lib/persistent-map'
+import { readHistory } from '../src/judge/history-formats/read-history'
+import type { HistoryOperation } from '../src/judge/linearizability/history'
+import { checkLinearizability } from '../src/judge/linearizability/linearizability'
+import { executeOn } from '../src/core/kv/execute'
+import type { Operation } from '../src/core/kv/operation'
+import { createDice, type Dice } from '../src/core/lib/dice'
+import { emptyMap } from '../src/core/lib/persistent-map'
 
 /**
  * `npm run bench:check`: the processor time of the linearizability checker on one key. About five operations

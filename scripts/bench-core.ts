@@ -21,7 +21,7 @@ const parts: Readonly<Record<string, () => Report | Promise<Report>>> = {
   fuzzer: () => measureFuzzer(() => process.cpuUsage().user / 1e6),
   fate: () =>
     measureFate(
-      readFileSync('src/scenario/testing/stories/figure-8.raft', 'utf8'),
+      readFileSync('src/runtime/scenario/testing/stories/figure-8.raft', 'utf8'),
       () => process.cpuUsage().user / 1e6,
     ),
   seek: seekInFiles,

@@ -7,7 +7,7 @@
  * @typedef {import('../src/bench/report').Report} Report
  * @typedef {import('playwright').BrowserContext} BrowserContext
  * @typedef {import('playwright').Page} Page
- * @typedef {import('../src/api/window-raft').RaftApi} RaftApi
+ * @typedef {import('../src/playground/api/window-raft').RaftApi} RaftApi
  * @typedef {{ raft: RaftApi }} WithRaft
  * @typedef {{ perSecond: number, longestMs: number, late: number }} Frames
  */

@@ -1,7 +1,7 @@
-import { readHistory } from '../src/check/formats/read-history'
-import { explainHistory } from '../src/check/linearizability/explain-history'
-import { createDice } from '../src/lib/dice'
-import { historySvg } from '../src/ui/history/history-svg'
+import { readHistory } from '../src/judge/history-formats/read-history'
+import { explainHistory } from '../src/judge/linearizability/explain-history'
+import { createDice } from '../src/core/lib/dice'
+import { historySvg } from '../src/ui/picture/history/history-svg'
 
 /**
  * `npm run bench:history [-- stale]`: a Jepsen history of one register is read, judged and drawn. Five clients

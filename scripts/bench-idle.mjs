@@ -7,7 +7,7 @@ import { withNewBrowser } from './bench-start.mjs'
  *
  * @typedef {import('../src/bench/report').Report} Report
  * @typedef {import('playwright').Page} Page
- * @typedef {{ raft?: import('../src/api/window-raft').RaftApi }} WithRaft
+ * @typedef {{ raft?: import('../src/playground/api/window-raft').RaftApi }} WithRaft
  */
 const settleMs = 4000
 const watchedMs = 8000

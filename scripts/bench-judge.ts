@@ -4,13 +4,18 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 
-import { decodeStream } from '../src/adapters/decode-text'
-import { explainHistory } from '../src/check/linearizability/explain-history'
-import { clientLimits, TraceClients } from '../src/debug/trace/trace-clients'
-import { TraceJudge } from '../src/judge/judge'
-import { verdictLines } from '../src/judge/report'
-import { traceLimits } from '../src/judge/trace'
-import { fuzzerTraces, raftMessagesIn, recorders, verdictOf } from '../src/sim/testing/run-trace'
+import { decodeStream } from '../src/runtime/adapters/decode-text'
+import { explainHistory } from '../src/judge/linearizability/explain-history'
+import { clientLimits, TraceClients } from '../src/judge/trace-run/trace-clients'
+import { TraceJudge } from '../src/judge/traces/judge'
+import { verdictLines } from '../src/judge/traces/report'
+import { traceLimits } from '../src/judge/traces/trace'
+import {
+  fuzzerTraces,
+  raftMessagesIn,
+  recorders,
+  verdictOf,
+} from '../src/runtime/sim/testing/run-trace'
 
 /**
  * `npm run bench:judge` judges long traces, each in a process of its own, beside bare JSON.parse of their lines.

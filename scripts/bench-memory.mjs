@@ -11,7 +11,7 @@ import { withNewBrowser } from './bench-start.mjs'
  * @typedef {import('playwright').BrowserContext} BrowserContext
  * @typedef {import('playwright').CDPSession} CDPSession
  * @typedef {import('playwright').Page} Page
- * @typedef {import('../src/api/window-raft').RaftApi} RaftApi
+ * @typedef {import('../src/playground/api/window-raft').RaftApi} RaftApi
  * @typedef {{ raft: RaftApi }} WithRaft
  */
 const loads = [

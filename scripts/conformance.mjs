@@ -17,11 +17,11 @@ const isFolder = (/** @type {string} */ name) =>
   statSync(locate(name), { throwIfNoEntry: false })?.isDirectory() === true
 
 const testsByData = {
-  'etcd-quorum.json': 'src/raft/quorum',
-  'etcd-confchange.json': 'src/raft/configuration',
-  'etcd-interaction.json': 'src/raft/interaction',
-  porcupine: 'src/check/porcupine',
-  knossos: 'src/check/knossos',
+  'etcd-quorum.json': 'src/core/raft/quorum',
+  'etcd-confchange.json': 'src/core/raft/configuration',
+  'etcd-interaction.json': 'src/core/raft/interaction',
+  porcupine: 'src/judge/linearizability/porcupine',
+  knossos: 'src/judge/linearizability/knossos',
 }
 
 const traces = args.find((name) => existsSync(join(locate(name), 'index.json')))
@@ -38,13 +38,13 @@ if (args.length === 0 || missing !== undefined) {
   process.exitCode = 2
 } else {
   install()
-  if (vectors === undefined) filters.push('src/judge/')
+  if (vectors === undefined) filters.push('src/judge/traces/')
   else process.env['CONFORMANCE_DIR'] = locate(vectors)
   if (vectors !== undefined && filters.length === 0) {
     for (const [name, tests] of Object.entries(testsByData))
       if (existsSync(join(locate(vectors), name))) filters.push(tests)
       else console.log(`There is no ${name}, so its tests are left out.`)
-    filters.push('src/judge/')
+    filters.push('src/judge/traces/')
   }
   if (traces === undefined)
     console.log('No folder of traces was given, so their tests are left out.')

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 
-import type { SpillStore } from '../src/adapters/spill-indexeddb'
+import type { SpillStore } from '../src/runtime/adapters/spill-indexeddb'
 
 /** Stores chunks of recordings as files, so that they don't count when memory is measured. */
 export function createFileChunks(): SpillStore {

@@ -1,10 +1,10 @@
-import { chapters, courseText, readLesson } from '../src/scenario/lesson/course'
+import { chapters, courseText, readLesson } from '../src/course/lesson/course'
 import {
   measureLesson,
   median,
   minutesOf,
   type StepLength,
-} from '../src/scenario/testing/lesson-length'
+} from '../src/course/testing/lesson-length'
 
 /**
  * `node scripts/run-typescript.mjs scripts/lesson-length.ts [LESSON…]` prints the words, the played events and the

@@ -14,7 +14,7 @@ export function sitePlugins(): Plugin[] {
 export const chunkGroups = [
   { name: withImports('start', 'src/main.tsx'), debugName: 'start', priority: 2 },
   {
-    name: withImports('lesson', 'src/ui/learn/LessonPage.tsx'),
+    name: withImports('lesson', 'src/ui/course/lesson/LessonPage.tsx'),
     debugName: 'lesson',
     priority: 1,
     includeDependenciesRecursively: false,
@@ -146,9 +146,9 @@ function firstFrame(): Plugin {
         server: { middlewareMode: true, watch: null, ws: false },
       })
       try {
-        const page = await server.ssrLoadModule('/src/ui/first-run/first-frame-html.tsx')
+        const page = await server.ssrLoadModule('/src/ui/app/first-run/first-frame-html.tsx')
         firstPage = String(page['firstFrameHtml']())
-        const lessons = await server.ssrLoadModule('/src/ui/learn/lesson-texts.ts')
+        const lessons = await server.ssrLoadModule('/src/ui/app/first-run/lesson-texts.ts')
         const source = JSON.stringify(await lessons['lessonTexts']())
         this.emitFile({ type: 'asset', name: 'lesson-texts.json', source })
       } finally {

@@ -1,4 +1,4 @@
-import { keepThreadScripts } from './cluster/live/thread-scripts'
+import { keepThreadScripts } from './runtime/cluster/live/thread-scripts'
 
 /** Prepares the page for changes of the site that serves it, and for strict pages that embed it. */
 

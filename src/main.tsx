@@ -1,22 +1,22 @@
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 // Before all components, so that their styles override these.
-import './ui/page/tokens.css'
-import './ui/page/base.css'
-import { createLocalSettings } from './adapters/settings-localstorage'
+import './ui/parts/tokens.css'
+import './ui/parts/base.css'
+import { createLocalSettings } from './runtime/adapters/settings-localstorage'
 import { keepOffline, loadRest, trustOwnScripts } from './hosting'
-import { reasonOf } from './lib/reason-of'
-import type { Cluster } from './cluster/cluster'
-import { pendingCluster } from './cluster/pending-cluster'
-import { openCluster, type Opened } from './cluster/open-cluster'
-import { followAddress } from './store/address'
-import { addNotice, windowsStore } from './store/cluster-store'
-import { parseRoute, type Page } from './store/route'
-import { keepMoved, keepView, recallPage, recallView } from './store/view-memory'
-import { isGreeted, nextFrame } from './ui/first-run/first-frame'
-import { App, preloadPage } from './ui/page/App'
-import { PlainPage, type Way } from './ui/page/PlainPage'
-import { loadFonts } from './ui/page/load-fonts'
+import { reasonOf } from './core/lib/reason-of'
+import type { Cluster } from './runtime/cluster/cluster'
+import { pendingCluster } from './runtime/cluster/pending-cluster'
+import { openCluster, type Opened } from './runtime/cluster/open-cluster'
+import { followAddress } from './playground/store/address'
+import { addNotice, windowsStore } from './playground/store/cluster-store'
+import { parseRoute, type Page } from './playground/store/route'
+import { keepMoved, keepView, recallPage, recallView } from './playground/store/view-memory'
+import { isGreeted, nextFrame } from './ui/app/first-run/first-frame'
+import { App, preloadPage } from './ui/app/App'
+import { PlainPage, type Way } from './ui/parts/PlainPage'
+import { loadFonts } from './ui/app/load-fonts'
 import { Region, delayLazyParts } from './ui/parts/Region'
 import { StoresContext, openStores, type Stores } from './ui/parts/stores'
 
@@ -39,13 +39,13 @@ async function start(): Promise<void> {
     root.replaceChildren()
     Object.assign(window, { bench: await showBench(document.body) })
   } else if (address.searchParams.has('embed')) {
-    const { openEmbed } = await import('./ui/embed/open-embed')
+    const { openEmbed } = await import('./ui/app/embed/open-embed')
     await openEmbed(root, address)
   } else if (address.searchParams.has('server')) {
-    const { openServerWindow } = await import('./ui/window/open-server-window')
+    const { openServerWindow } = await import('./ui/playground/window/open-server-window')
     await openServerWindow(root, address)
   } else if (import.meta.env.DEV && address.searchParams.has('preview')) {
-    const { preview } = await import('./ui/page/preview')
+    const { preview } = await import('./ui/app/preview')
     preview(root)
   } else await (named?.page === 'lesson' ? openLessonFirst() : openClusterFirst())
 }
@@ -174,13 +174,13 @@ function draw(element: HTMLElement, stores: Stores): () => void {
 
 /** Adds `window.raft` and the HTTP interface for the console and tests. The page doesn't wait for it. */
 async function giveApi({ cluster, clusterStore, viewStore }: Stores): Promise<void> {
-  const { serveApi } = await import('./api/serve-api')
+  const { serveApi } = await import('./playground/api/serve-api')
   serveApi(cluster, clusterStore, viewStore)
 }
 
 /** Lets servers run in windows of their own. */
 async function offerWindows({ cluster, threads, site, name }: OpenCluster): Promise<void> {
-  const { serveWindows } = await import('./cluster/windows/serve-windows')
+  const { serveWindows } = await import('./runtime/cluster/windows/serve-windows')
   await serveWindows({ name: `${site}${name}`, cluster, threads }, (servers) =>
     windowsStore.setState({ servers }),
   )
@@ -191,14 +191,14 @@ type ClusterNames = Pick<OpenCluster, 'site' | 'name'>
 
 /** Restores the text of the scenario editor, and saves it from now on. */
 async function keepScenario({ site, name }: ClusterNames): Promise<void> {
-  const store = await import('./store/scenario-store')
+  const store = await import('./playground/store/scenario-store')
   const refresh = store.keepScenario(createLocalSettings('raft-scenario', site), name)
   addEventListener('storage', refresh)
 }
 
 /** Shows the branch that was open before a reload, and saves branches from now on. */
 async function keepBranches(stores: Stores, { site, name }: ClusterNames): Promise<void> {
-  const { keepRuns } = await import('./store/keep-runs')
+  const { keepRuns } = await import('./playground/store/keep-runs')
   // A script that reloads the page expects its own cluster.
   await keepRuns(stores, `${site}${name}`, address.searchParams.get('greeting') !== 'off')
 }

@@ -1,7 +1,7 @@
 import { isBrowserSupported, tooOld } from './browser-support'
-import { parseRoute, type LessonPage } from './store/route'
-import { isOtherPage, nextFrame, showFirstFrame } from './ui/first-run/first-frame'
-import { showLessonFrame, type LessonTexts } from './ui/first-run/lesson-frame'
+import { parseRoute, type LessonPage } from './playground/store/route'
+import { isOtherPage, nextFrame, showFirstFrame } from './ui/app/first-run/first-frame'
+import { showLessonFrame, type LessonTexts } from './ui/app/first-run/lesson-frame'
 
 /*
  * The first script. It is small, and everything else waits until its picture is drawn. The build puts it into the page,

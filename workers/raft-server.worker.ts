@@ -1,7 +1,7 @@
 import { expose } from 'comlink'
 
-import { createServerService } from '../src/cluster/live/server-service'
-import type { ServerThread } from '../src/cluster/live/worker-types'
+import { createServerService } from '../src/runtime/cluster/live/server-service'
+import type { ServerThread } from '../src/runtime/cluster/worker-types'
 
 /** The thread of one server. */
 const service = createServerService()

@@ -1,10 +1,10 @@
 import { expose } from 'comlink'
 
-import { acquireServerLock } from '../src/adapters/lock-web'
-import { spillName } from '../src/adapters/disk/database-indexeddb'
-import { createIndexedDbSpill } from '../src/adapters/spill-indexeddb'
-import { serveMemoryDisks } from '../src/adapters/disk/storage-remote'
-import { createRecorderService } from '../src/cluster/recorder/recorder-service'
+import { acquireServerLock } from '../src/runtime/adapters/lock-web'
+import { spillName } from '../src/runtime/adapters/disk/database-indexeddb'
+import { createIndexedDbSpill } from '../src/runtime/adapters/spill-indexeddb'
+import { serveMemoryDisks } from '../src/runtime/adapters/disk/storage-remote'
+import { createRecorderService } from '../src/runtime/cluster/recorder/recorder-service'
 
 /**
  * The recorder puts all reports into one causal order. It also keeps the servers' disks if there is no

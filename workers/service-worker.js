@@ -51,7 +51,7 @@ async function answerApi({ clientId, request }) {
 }
 
 /**
- * Forwards a request to the page that sent it, or to another one if that runs no cluster (`src/api/serve-api.ts`).
+ * Forwards a request to the page that sent it, or to another one if that runs no cluster (`src/playground/api/serve-api.ts`).
  *
  * @param {string} clientId
  * @param {object} forwarded

@@ -1,4 +1,4 @@
-import type { Introduction } from '../src/cluster/windows/introduction'
+import type { Introduction } from '../src/runtime/cluster/windows/introduction'
 
 /**
  * Connects the page that runs a cluster with the windows of its servers. Tabs that did not open each other can only

@@ -1,7 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 
-import type { Whereabouts } from '../../src/api/debug-by-name'
-import { serverId, type Timer } from '../../src/raft/index'
+import type { Whereabouts } from '../../src/playground/api/debug-by-name'
+import { serverId, type Timer } from '../../src/core/raft/index'
 
 /** Selects messages by type, sender and receivers. A field that is missing matches everything. */
 export interface MessageFilter {

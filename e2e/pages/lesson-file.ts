@@ -1,6 +1,6 @@
 import { readFileSync, readdirSync } from 'node:fs'
 
-import { answerWords, findStep, parseLesson } from '../../src/scenario/lesson/lesson'
+import { answerWords, findStep, parseLesson } from '../../src/course/lesson/lesson'
 
 /** The words of a lesson or puzzle, so that tests needn't quote them. Steps are counted from 1. */
 export interface LessonFile {
@@ -18,7 +18,7 @@ export interface LessonFile {
   solution(step: number): readonly string[]
 }
 
-const folder = new URL('../../src/scenario/', import.meta.url)
+const folder = new URL('../../src/course/', import.meta.url)
 
 export function lessonFile(name: string): LessonFile {
   const path = readdirSync(folder, { recursive: true, encoding: 'utf8' }).find((each) =>

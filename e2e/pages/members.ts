@@ -1,4 +1,4 @@
-import { micros } from '../../src/raft/index'
+import { micros } from '../../src/core/raft/index'
 import type { RaftPage } from './raft-page'
 
 /** Changes the cluster's members, and waits for the result. */

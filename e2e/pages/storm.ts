@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 
-import type { RequestResult } from '../../src/cluster/cluster'
+import type { RequestResult } from '../../src/runtime/cluster/cluster'
 import type { Load } from '../../kit/playwright/load'
 import { sleep } from './sleep'
 

@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
-import { decodeText } from '../../src/adapters/decode-text'
-import { CannotJudge } from '../../src/lib/cannot-judge'
-import { explainHistory } from '../../src/check/linearizability/explain-history'
-import { readHistory } from '../../src/check/formats/read-history'
+import { decodeText } from '../../src/runtime/adapters/decode-text'
+import { CannotJudge } from '../../src/core/lib/cannot-judge'
+import { explainHistory } from '../../src/judge/linearizability/explain-history'
+import { readHistory } from '../../src/judge/history-formats/read-history'
 
 type Fields = Readonly<Record<string, unknown>>
 

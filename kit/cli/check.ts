@@ -1,17 +1,17 @@
 import { Option } from 'commander'
 
-import { readHistory } from '../../src/check/formats/read-history'
+import { readHistory } from '../../src/judge/history-formats/read-history'
 import {
   explainKeys,
   isAnswered,
   searchKeys,
-} from '../../src/check/linearizability/explain-history'
-import type { History } from '../../src/check/linearizability/history'
-import { describeKeys } from '../../src/check/linearizability/linearizability-words'
-import { historyOfRun } from '../../src/debug/sharing/run-history'
-import { count } from '../../src/explain/words'
-import { emptyMap } from '../../src/lib/persistent-map'
-import { printable } from '../../src/lib/printable'
+} from '../../src/judge/linearizability/explain-history'
+import type { History } from '../../src/judge/linearizability/history'
+import { describeKeys } from '../../src/judge/linearizability/linearizability-words'
+import { historyOfRun } from '../../src/playground/debug/sharing/run-history'
+import { count } from '../../src/core/explain/words'
+import { emptyMap } from '../../src/core/lib/persistent-map'
+import { printable } from '../../src/core/lib/printable'
 import type { Command } from './command'
 import { missingHash, openRun, reportEach, type Input, type Report } from './input'
 import { otherBranchOf } from './replay'

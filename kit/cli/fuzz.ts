@@ -2,8 +2,8 @@ import { join } from 'node:path'
 
 import { Option } from 'commander'
 
-import { allRules, type Rules } from '../../src/raft/index'
-import { unseen, type Coverage } from '../../src/sim/coverage'
+import { allRules, type Rules } from '../../src/core/raft/index'
+import { unseen, type Coverage } from '../../src/runtime/sim/coverage'
 import { parseSeeds, wholeNumber, type Command } from './command'
 import { failureLines, saveFailure } from './fuzzing/failure'
 import { fuzzerNames, type FuzzerName } from './fuzzing/fuzzers'

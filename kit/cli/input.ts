@@ -1,14 +1,14 @@
 import { createReadStream } from 'node:fs'
 
-import { readText, withoutFence } from '../../src/adapters/decode-text'
-import type { Opened } from '../../src/debug/recording/shared-run'
-import { parseScenarioLink } from '../../src/debug/sharing/scenario-link'
-import { openLink, openRunText } from '../../src/debug/sharing/share-run'
-import { CannotJudge } from '../../src/lib/cannot-judge'
-import { fragmentIn, type InputKind, kindOfInput, wrongInput } from '../../src/lib/input-kind'
-import { brief } from '../../src/lib/near-word'
-import { printable } from '../../src/lib/printable'
-import { reasonOf } from '../../src/lib/reason-of'
+import { readText, withoutFence } from '../../src/runtime/adapters/decode-text'
+import type { Opened } from '../../src/playground/debug/recording/shared-run'
+import { parseScenarioLink } from '../../src/playground/debug/sharing/scenario-link'
+import { openLink, openRunText } from '../../src/playground/debug/sharing/share-run'
+import { CannotJudge } from '../../src/core/lib/cannot-judge'
+import { fragmentIn, type InputKind, kindOfInput, wrongInput } from '../../src/core/lib/input-kind'
+import { brief } from '../../src/core/lib/near-word'
+import { printable } from '../../src/core/lib/printable'
+import { reasonOf } from '../../src/core/lib/reason-of'
 import { print, printError, printJson, startProgress } from './output'
 
 /** A file, a link or standard input. */

@@ -4,13 +4,13 @@ import { gzipSync } from 'node:zlib'
 
 import { expect, it } from 'vitest'
 
-import { decodeStream } from '../../src/adapters/decode-text'
-import { explainHistory } from '../../src/check/linearizability/explain-history'
-import { inSlices } from '../../src/debug/sharing/in-slices'
-import { readTrace } from '../../src/debug/trace/read-trace'
-import { rules } from '../../src/judge/rules'
-import { spellings } from '../../src/judge/spellings'
-import { replicated } from '../../src/judge/testing/trace-builder'
+import { decodeStream } from '../../src/runtime/adapters/decode-text'
+import { explainHistory } from '../../src/judge/linearizability/explain-history'
+import { inSlices } from '../../src/playground/debug/recording/in-slices'
+import { readTrace } from '../../src/judge/trace-run/read-trace'
+import { rules } from '../../src/judge/traces/rules'
+import { spellings } from '../../src/judge/traces/spellings'
+import { replicated } from '../../src/judge/traces/testing/trace-builder'
 import { cli, tempFolder } from './testing/cli'
 
 const { file } = tempFolder()

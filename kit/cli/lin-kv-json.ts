@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 
-import { RawJson } from '../../src/lib/sorted-json'
+import { RawJson } from '../../src/core/lib/sorted-json'
 
 /**
  * Like `JSON.parse`, but numbers that a double would round become `RawJson`. Node 20 gives a reviver no source text, so

@@ -2,10 +2,10 @@ import { Readable } from 'node:stream'
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 
-import type { HistoryOperation } from '../../src/check/linearizability/history'
-import { checkLinearizability } from '../../src/check/linearizability/linearizability'
-import { emptyMap } from '../../src/lib/persistent-map'
-import { randomFrom, draw } from '../../src/lib/random'
+import type { HistoryOperation } from '../../src/judge/linearizability/history'
+import { checkLinearizability } from '../../src/judge/linearizability/linearizability'
+import { emptyMap } from '../../src/core/lib/persistent-map'
+import { randomFrom, draw } from '../../src/core/lib/random'
 import { createLinKvNode, timingOf, type NodeMessage } from './lin-kv'
 import { linesOf } from './lines'
 

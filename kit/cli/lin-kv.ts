@@ -1,19 +1,25 @@
 import { Option } from 'commander'
 import * as v from 'valibot'
 
-import { createWorldClock, realNow } from '../../src/adapters/clock-world'
-import { createMemoryStorage, newMemoryDisk } from '../../src/adapters/disk/storage-memory'
-import { takePost } from '../../src/adapters/network-broadcastchannel'
+import { createWorldClock, realNow } from '../../src/runtime/adapters/clock-world'
+import { createMemoryStorage, newMemoryDisk } from '../../src/runtime/adapters/disk/storage-memory'
+import { takePost } from '../../src/runtime/adapters/network-broadcastchannel'
 import {
   defaultClientOptions,
   type ClientOptions,
   type ClientResult,
-} from '../../src/client/client'
-import { startClientHost } from '../../src/client/host'
-import { isKey, isValue, maxKeyBytes, maxValueBytes, type Operation } from '../../src/kv/operation'
-import { reasonOf } from '../../src/lib/reason-of'
-import { seedOf } from '../../src/lib/seed-of'
-import { RawJson, sortedJson } from '../../src/lib/sorted-json'
+} from '../../src/core/client/client'
+import { startClientHost } from '../../src/core/client/host'
+import {
+  isKey,
+  isValue,
+  maxKeyBytes,
+  maxValueBytes,
+  type Operation,
+} from '../../src/core/kv/operation'
+import { reasonOf } from '../../src/core/lib/reason-of'
+import { seedOf } from '../../src/core/lib/seed-of'
+import { RawJson, sortedJson } from '../../src/core/lib/sorted-json'
 import {
   allRules,
   defaultRaftOptions,
@@ -22,12 +28,12 @@ import {
   serverId,
   type RaftOptions,
   type ServerId,
-} from '../../src/raft/index'
-import { startHost, type Host } from '../../src/server/host'
-import type { HostPorts } from '../../src/server/host-options'
-import { defaultLinks } from '../../src/server/links'
-import { clientId, type Peer } from '../../src/server/messages'
-import type { Envelope, Network } from '../../src/server/ports'
+} from '../../src/core/raft/index'
+import { startHost, type Host } from '../../src/core/server/host'
+import type { HostPorts } from '../../src/core/server/host-options'
+import { defaultLinks } from '../../src/core/server/links'
+import { clientId, type Peer } from '../../src/core/server/messages'
+import type { Envelope, Network } from '../../src/core/server/ports'
 import { wholeNumber, type Command } from './command'
 import { parseExact } from './lin-kv-json'
 import { linesOf } from './lines'

@@ -1,4 +1,4 @@
-import { escapeControls } from '../../src/lib/printable'
+import { escapeControls } from '../../src/core/lib/printable'
 
 /** Prints a result. Keys, values and names come from files, so control characters are escaped. */
 export function print(text: string): void {

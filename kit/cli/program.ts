@@ -1,7 +1,7 @@
 import { CommanderError, Command as Parser } from 'commander'
 
 import manifest from '../../package.json' with { type: 'json' }
-import { reasonOf } from '../../src/lib/reason-of'
+import { reasonOf } from '../../src/core/lib/reason-of'
 import { check } from './check'
 import type { Command } from './command'
 import { fuzz } from './fuzz'

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 
 import { expect, it } from 'vitest'
 
-import { withSection } from '../../src/lib/testing/generated-section'
+import { withSection } from '../../src/core/lib/testing/generated-section'
 import { cli } from './testing/cli'
 
 const path = 'docs/reference/cli.md'

@@ -1,20 +1,20 @@
 import { Option } from 'commander'
 
-import { createCheckedFold, type ViolationAt } from '../../src/check/checked-fold'
+import { createCheckedFold, type ViolationAt } from '../../src/core/invariants/checked-fold'
 import {
   clientHistoryFrom,
   foldClients,
   requestsOf,
-} from '../../src/check/linearizability/client-history'
-import { flatHistory } from '../../src/check/linearizability/history'
-import { findWrongAnswers } from '../../src/check/linearizability/wrong-answers'
-import type { Recorded } from '../../src/debug/debugger'
-import { firstEventOf, type SharedRun } from '../../src/debug/recording/shared-run'
-import { describeStep } from '../../src/explain/sentences'
-import { printable } from '../../src/lib/printable'
-import { checkLocalInvariants, createReadIndexCheck } from '../../src/sim/oracles'
-import { newWorld } from '../../src/world/new-world'
-import { recordedStep, pausedIfForked, type RecordedStep } from '../../src/world/recorded-step'
+} from '../../src/judge/linearizability/client-history'
+import { flatHistory } from '../../src/judge/linearizability/history'
+import { findWrongAnswers } from '../../src/judge/linearizability/wrong-answers'
+import type { Recorded } from '../../src/playground/debug/debugger'
+import { firstEventOf, type SharedRun } from '../../src/playground/debug/recording/shared-run'
+import { describeStep } from '../../src/core/explain/sentences'
+import { printable } from '../../src/core/lib/printable'
+import { checkLocalInvariants, createReadIndexCheck } from '../../src/runtime/sim/oracles'
+import { newWorld } from '../../src/core/world/new-world'
+import { recordedStep, pausedIfForked, type RecordedStep } from '../../src/core/world/recorded-step'
 import type { Command } from './command'
 import { missingHash, openRun, reportEach, type Input, type Report } from './input'
 

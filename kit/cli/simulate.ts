@@ -1,7 +1,7 @@
 import { Option } from 'commander'
 
-import { readText, withoutFence } from '../../src/adapters/decode-text'
-import { CannotJudge } from '../../src/lib/cannot-judge'
+import { readText, withoutFence } from '../../src/runtime/adapters/decode-text'
+import { CannotJudge } from '../../src/core/lib/cannot-judge'
 import { defaultSeeds, type Job, type Stage } from '../../src/workshop/protocol'
 import type { Ending } from '../../src/workshop/sandbox/watch-job'
 import { verdictLines, verdictOf } from '../../src/workshop/verdict'

@@ -1,8 +1,8 @@
 import { test, type Page } from '@playwright/test'
 
-import type { ServerState } from '../../src/api/snapshot'
-import type { Actions } from '../../src/api/requests-by-name'
-import type { LinkRule } from '../../src/server/links'
+import type { ServerState } from '../../src/playground/api/snapshot'
+import type { Actions } from '../../src/playground/api/requests-by-name'
+import type { LinkRule } from '../../src/core/server/links'
 import { call } from './in-page'
 import { checkOptions } from './names'
 import { resolveRoles, type ServerFinder, type Servers, type Who } from './servers'

@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test'
 
-import type { RaftState, ServerState } from '../../src/api/snapshot'
-import type { RaftApi } from '../../src/api/window-raft'
-import type { ClientResult } from '../../src/client/client'
+import type { RaftState, ServerState } from '../../src/playground/api/snapshot'
+import type { RaftApi } from '../../src/playground/api/window-raft'
+import type { ClientResult } from '../../src/core/client/client'
 
 declare global {
   interface Window {

@@ -12,8 +12,8 @@ import {
   type TestInfo,
 } from '@playwright/test'
 
-import { decodeText } from '../../src/adapters/decode-text'
-import type { RaftOptions } from '../../src/raft/index'
+import { decodeText } from '../../src/runtime/adapters/decode-text'
+import type { RaftOptions } from '../../src/core/raft/index'
 import { clusterIn, watchedOf, type Cluster } from './cluster'
 import { call } from './in-page'
 import { finalCheck } from './final-check'
@@ -28,9 +28,9 @@ export type { Cluster, Ends, Messages, MessageType } from './cluster'
 export type { Fault, Faults } from './faults'
 export type { Load, LoadOptions } from './load'
 export type { LeaderWanted, Servers, Who } from './servers'
-export type { ChaosResult } from '../../src/debug/chaos/report'
-export type { ChaosOptions } from '../../src/debug/chaos/settings'
-export type { RaftState, ServerState } from '../../src/api/snapshot'
+export type { ChaosResult } from '../../src/playground/debug/chaos/report'
+export type { ChaosOptions } from '../../src/playground/debug/chaos/settings'
+export type { RaftState, ServerState } from '../../src/playground/api/snapshot'
 
 /** How a test's cluster begins. All are optional. */
 export interface ClusterOptions {

@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test'
 
-import type { Audit } from '../../src/cluster/cluster'
-import type { Recorded } from '../../src/debug/debugger'
-import { reasonOf } from '../../src/lib/reason-of'
+import type { Audit } from '../../src/runtime/cluster/cluster'
+import type { Recorded } from '../../src/playground/debug/debugger'
+import { reasonOf } from '../../src/core/lib/reason-of'
 
 /** A cluster from a page load or `newCluster` to the next one. The page forgets its runs after that. */
 export interface Session {

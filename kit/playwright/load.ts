@@ -1,6 +1,6 @@
 import type { JSHandle, Page } from '@playwright/test'
 
-import type { ServerState } from '../../src/api/snapshot'
+import type { ServerState } from '../../src/playground/api/snapshot'
 import { checkOptions } from './names'
 
 /** A command of the load that was sent. */

@@ -2,8 +2,8 @@ import { setTimeout as sleep } from 'node:timers/promises'
 
 import { expect as base, type ExpectMatcherState, type MatcherReturnType } from '@playwright/test'
 
-import type { RaftState, ServerState } from '../../src/api/snapshot'
-import type { Invariant } from '../../src/check/checker'
+import type { RaftState, ServerState } from '../../src/playground/api/snapshot'
+import type { Invariant } from '../../src/core/invariants/checker'
 import { watchedOf, type Cluster } from './cluster'
 import { NotCommitted, until } from './in-page'
 import { checkName, checkOptions } from './names'

@@ -1,4 +1,4 @@
-import { unknownName } from '../../src/lib/near-word'
+import { unknownName } from '../../src/core/lib/near-word'
 
 /** Throws for a name that is not among the known ones. A misspelt name must not make a test pass. */
 export function checkName(what: string, name: unknown, known: readonly string[]): void {

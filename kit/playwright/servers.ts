@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 
-import type { RaftState, ServerState } from '../../src/api/snapshot'
+import type { RaftState, ServerState } from '../../src/playground/api/snapshot'
 import { until } from './in-page'
 import { checkName, checkOptions } from './names'
 

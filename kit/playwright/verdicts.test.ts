@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
 
-import { createRaftApi } from '../../src/api/window-raft'
-import { openSimulatedCluster } from '../../src/cluster/simulated/simulated-cluster'
-import { openDebugger } from '../../src/debug/open-debugger'
-import { createClusterStore } from '../../src/store/cluster-store'
-import { plainHeader } from '../../src/world/testing/header'
+import { createRaftApi } from '../../src/playground/api/window-raft'
+import { openSimulatedCluster } from '../../src/runtime/cluster/simulated/simulated-cluster'
+import { openDebugger } from '../../src/playground/debug/open-debugger'
+import { createClusterStore } from '../../src/playground/store/cluster-store'
+import { plainHeader } from '../../src/core/world/testing/header'
 import type { BranchCopy, Session } from './ledger'
 import { findingsOf, linearizabilityOf } from './verdicts'
 

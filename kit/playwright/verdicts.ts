@@ -1,16 +1,16 @@
-import { createCheckedFold } from '../../src/check/checked-fold'
-import { explainHistory } from '../../src/check/linearizability/explain-history'
+import { createCheckedFold } from '../../src/core/invariants/checked-fold'
+import { explainHistory } from '../../src/judge/linearizability/explain-history'
 import {
   initialClient,
   joinHistories,
   type HistoryOperation,
-} from '../../src/check/linearizability/history'
-import { checkLinearizability } from '../../src/check/linearizability/linearizability'
-import { describeVerdict } from '../../src/check/linearizability/linearizability-words'
-import { historyOfRun } from '../../src/debug/sharing/run-history'
-import { emptyMap } from '../../src/lib/persistent-map'
-import { historySvg, runHistorySvg } from '../../src/ui/history/history-svg'
-import { newWorld } from '../../src/world/new-world'
+} from '../../src/judge/linearizability/history'
+import { checkLinearizability } from '../../src/judge/linearizability/linearizability'
+import { describeVerdict } from '../../src/judge/linearizability/linearizability-words'
+import { historyOfRun } from '../../src/playground/debug/sharing/run-history'
+import { emptyMap } from '../../src/core/lib/persistent-map'
+import { historySvg, runHistorySvg } from '../../src/ui/picture/history/history-svg'
+import { newWorld } from '../../src/core/world/new-world'
 import { addFindings, type BranchCopy, type RunProblem, type Session } from './ledger'
 
 /** `unknown` fails an assertion and its negation alike. */

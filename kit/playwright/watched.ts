@@ -1,6 +1,6 @@
 import type { BrowserContext, Page } from '@playwright/test'
 
-import type { ServerState } from '../../src/api/snapshot'
+import type { ServerState } from '../../src/playground/api/snapshot'
 import { until } from './in-page'
 import { Ledger } from './ledger'
 import { Load, type LoadOptions } from './load'

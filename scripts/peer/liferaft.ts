@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 
 import type { Contestant, Replicated } from '../../src/bench/core-speed'
-import { assert } from '../../src/lib/assert'
+import { assert } from '../../src/core/lib/assert'
 import { MemoryLog } from './memory-log'
 import type { LifeRaft, Packet } from './peer'
 

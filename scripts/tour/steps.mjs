@@ -7,7 +7,7 @@ import { poll } from './wait.mjs'
 
 /**
  * @typedef {import('./browsers.mjs').Tab} Tab
- * @typedef {import('../../src/api/window-raft').RaftApi} Raft
+ * @typedef {import('../../src/playground/api/window-raft').RaftApi} Raft
  * @typedef {{ readonly fragment: string, readonly hash: string }} Link a run, and the hash of its last state
  * @typedef {{ tab: Tab, host: import('./host.mjs').Host, share(link: Link): void }} Visit
  */
@@ -15,7 +15,7 @@ import { poll } from './wait.mjs'
 /** Slow enough that a busy machine keeps a leader, and that a command has most of a minute before it gives up. */
 const query = '?greeting=off&speed=0.1'
 const value = 'bär 🛶'
-const sampleTrace = new URL('../../src/debug/trace/sample.jsonl', import.meta.url)
+const sampleTrace = new URL('../../src/judge/trace-run/sample.jsonl', import.meta.url)
 
 /**
  * One visit, in order: each step continues where the last one ended.

@@ -1,6 +1,6 @@
-import '../ui/page/tokens.css'
-import { tryTabLock } from '../adapters/lock-web'
-import { reasonOf } from '../lib/reason-of'
+import '../ui/parts/tokens.css'
+import { tryTabLock } from '../runtime/adapters/lock-web'
+import { reasonOf } from '../core/lib/reason-of'
 import { measureCommits } from './commits'
 import { findingLine, type Report } from './report'
 

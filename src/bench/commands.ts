@@ -1,5 +1,5 @@
-import { encodeCommand } from '../kv/command'
-import type { Command } from '../kv/operation'
+import { encodeCommand } from '../core/kv/command'
+import type { Command } from '../core/kv/operation'
 
 /** A command, and the client that sends it. */
 export interface Asked {

@@ -1,4 +1,4 @@
-import { defaultRaftOptions } from '../raft/index'
+import { defaultRaftOptions } from '../core/raft/index'
 import { median } from './closed-loop'
 import { commandBytes, putsAfter, type Asked } from './commands'
 import { createPump } from './pump'

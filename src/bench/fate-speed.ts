@@ -1,7 +1,7 @@
-import { logIndex, term } from '../raft/index'
-import { parseScenario } from '../scenario/language/parse'
-import { lessonMoments } from '../scenario/run/lesson-moments'
-import { futuresPerMoment, sampleFutures } from '../sim/fate/futures'
+import { logIndex, term } from '../core/raft/index'
+import { parseScenario } from '../runtime/scenario/language/parse'
+import { lessonMoments } from '../runtime/scenario/run/lesson-moments'
+import { futuresPerMoment, sampleFutures } from '../runtime/sim/fate/futures'
 import { table, type Report } from './report'
 
 const moments = 20

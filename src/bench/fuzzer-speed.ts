@@ -1,7 +1,7 @@
-import type { FoldedRecord } from '../check/checker'
-import { drawWorld } from '../sim/clockless/draw-world'
-import { runClockless } from '../sim/clockless/run'
-import { createReadIndexCheck } from '../sim/oracles'
+import type { FoldedRecord } from '../core/invariants/checker'
+import { drawWorld } from '../runtime/sim/clockless/draw-world'
+import { runClockless } from '../runtime/sim/clockless/run'
+import { createReadIndexCheck } from '../runtime/sim/oracles'
 import { table, type Report } from './report'
 
 const startSeeds = Array.from({ length: 10 }, (_, i) => 1 + i * 400_000_000)

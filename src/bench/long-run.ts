@@ -1,12 +1,12 @@
-import type { SpillStore } from '../adapters/spill-indexeddb'
-import { defaultClientOptions } from '../client/client'
-import type { RecordedStep } from '../cluster/cluster'
-import { createTape } from '../cluster/recorder/tape'
-import { allRules, defaultRaftOptions, serverId } from '../raft/index'
-import { defaultLinks } from '../server/links'
-import { clientId } from '../server/messages'
-import { createSimulation, headerOf, type SimulationOptions } from '../sim/simulation'
-import type { RunHeader, WorldRecord } from '../world/record'
+import type { SpillStore } from '../runtime/adapters/spill-indexeddb'
+import { defaultClientOptions } from '../core/client/client'
+import type { RecordedStep } from '../runtime/cluster/cluster'
+import { createTape } from '../runtime/cluster/recorder/tape'
+import { allRules, defaultRaftOptions, serverId } from '../core/raft/index'
+import { defaultLinks } from '../core/server/links'
+import { clientId } from '../core/server/messages'
+import { createSimulation, headerOf, type SimulationOptions } from '../runtime/sim/simulation'
+import type { RunHeader, WorldRecord } from '../core/world/record'
 
 const servers = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)
 const client = clientId('C1.bench')

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
-import { defaultRaftOptions } from '../raft/index'
+import { defaultRaftOptions } from '../core/raft/index'
 import { commandBytes, putsAfter } from './commands'
 import { createPump } from './pump'
 

@@ -1,6 +1,6 @@
-import { emptyStore, withSessions } from '../kv/store'
-import { assert } from '../lib/assert'
-import { digest } from '../lib/digest'
+import { emptyStore, withSessions } from '../core/kv/store'
+import { assert } from '../core/lib/assert'
+import { digest } from '../core/lib/digest'
 import {
   allRules,
   emptyLog,
@@ -9,11 +9,11 @@ import {
   term,
   type RaftOptions,
   type ServerId,
-} from '../raft/index'
-import { bootServer } from '../server/boot'
-import { clientId, type Message } from '../server/messages'
-import type { Server } from '../server/server'
-import { step, type Input } from '../server/step'
+} from '../core/raft/index'
+import { bootServer } from '../core/server/boot'
+import { clientId, type Message } from '../core/server/messages'
+import type { Server } from '../core/server/server'
+import { step, type Input } from '../core/server/step'
 import { clientNames, type Asked } from './commands'
 
 export interface Pump {

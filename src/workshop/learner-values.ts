@@ -1,5 +1,5 @@
-import { isObject, type JsonObject } from '../judge/trace'
-import { ellipsize } from '../lib/printable'
+import { isObject, type JsonObject } from '../judge/traces/trace'
+import { ellipsize } from '../core/lib/printable'
 import { type Defined, definedNames, limits, type Stage } from './protocol'
 
 /** The learner's code has used the interface wrongly. The message says how to do it right. */

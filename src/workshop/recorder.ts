@@ -1,7 +1,7 @@
-import { createMaelstromHistory } from '../check/formats/maelstrom-history'
-import { checkLinearizability } from '../check/linearizability/linearizability'
-import { TraceJudge } from '../judge/judge'
-import type { JsonObject } from '../judge/trace'
+import { createMaelstromHistory } from '../judge/history-formats/maelstrom-history'
+import { checkLinearizability } from '../judge/linearizability/linearizability'
+import { TraceJudge } from '../judge/traces/judge'
+import type { JsonObject } from '../judge/traces/trace'
 import { firstDifference, type Saved, type State } from './learner-values'
 
 /** Writes the trace of one run, and judges it as it grows. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
-import { judgeTrace } from '../judge/judge'
-import { figure2Lines } from '../scenario/lesson/figure-2'
+import { judgeTrace } from '../judge/traces/judge'
+import { figure2Lines } from '../course/lesson/figure-2'
 import { codeLineOf } from './code-line'
 import { exercises } from './exercises'
 import { limits, type Progress, type Stage } from './protocol'

@@ -1,4 +1,4 @@
-import type { JsonObject } from '../judge/trace'
+import type { JsonObject } from '../judge/traces/trace'
 import { findOmission } from './duties'
 import { firstDifference } from './learner-values'
 import {

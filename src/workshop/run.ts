@@ -1,5 +1,5 @@
-import type { JsonObject } from '../judge/trace'
-import { createDice, type Dice } from '../lib/dice'
+import type { JsonObject } from '../judge/traces/trace'
+import { createDice, type Dice } from '../core/lib/dice'
 import { codeLineOf } from './code-line'
 import { Misuse, show, type State } from './learner-values'
 import { limits, type Move, type Program, type Progress, type Stage } from './protocol'

@@ -1,4 +1,4 @@
-import { createDice, type Dice } from '../lib/dice'
+import { createDice, type Dice } from '../core/lib/dice'
 import type { Action, Move, Schedule } from './protocol'
 import { Run, type Setting } from './run'
 import type { Envelope, Server } from './server'

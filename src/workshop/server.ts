@@ -1,5 +1,5 @@
-import { isObject, type JsonObject } from '../judge/trace'
-import { ellipsize } from '../lib/printable'
+import { isObject, type JsonObject } from '../judge/traces/trace'
+import { ellipsize } from '../core/lib/printable'
 import {
   blankState,
   missingNames,

@@ -1,4 +1,4 @@
-import { dropParts } from '../lib/delta-debug'
+import { dropParts } from '../core/lib/delta-debug'
 import type { Move, Schedule } from './protocol'
 import type { Setting } from './run'
 import { replay, type Result } from './schedule'

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 
-import { encodeRunFile } from '../../../src/debug/recording/run-file'
-import { sharedRun } from '../../../src/debug/testing/shared-runs'
-import { drawWorld } from '../../../src/sim/clockless/draw-world'
-import { recordingOf } from '../../../src/sim/clockless/recording'
-import { runClockless } from '../../../src/sim/clockless/run'
+import { encodeRunFile } from '../../../src/playground/debug/recording/run-file'
+import { sharedRun } from '../../../src/playground/debug/testing/shared-runs'
+import { drawWorld } from '../../../src/runtime/sim/clockless/draw-world'
+import { recordingOf } from '../../../src/runtime/sim/clockless/recording'
+import { runClockless } from '../../../src/runtime/sim/clockless/run'
 import { cli, tempFolder } from '../testing/cli'
 
 const { folder, file } = tempFolder()

@@ -1,5 +1,5 @@
-import type { Rules } from '../../../src/raft/index'
-import { ruleScenarios } from '../../../src/scenario/rules/rule-scenarios'
+import type { Rules } from '../../../src/core/raft/index'
+import { ruleScenarios } from '../../../src/runtime/scenario/rules/rule-scenarios'
 import { print, printJson } from '../output'
 import type { FuzzerName } from './fuzzers'
 import { failureOfLastLine } from './scenario-failures'

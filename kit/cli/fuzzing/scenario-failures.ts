@@ -1,7 +1,7 @@
-import { openSimulatedCluster } from '../../../src/cluster/simulated/simulated-cluster'
-import { parseScenario } from '../../../src/scenario/language/parse'
-import { scenarioHeader } from '../../../src/scenario/run/first-world'
-import { runScenario } from '../../../src/scenario/run/run'
+import { openSimulatedCluster } from '../../../src/runtime/cluster/simulated/simulated-cluster'
+import { parseScenario } from '../../../src/runtime/scenario/language/parse'
+import { scenarioHeader } from '../../../src/runtime/scenario/run/first-world'
+import { runScenario } from '../../../src/runtime/scenario/run/run'
 
 /** Why the last line of a scenario fails; null if it holds, or the scenario doesn't get there. */
 export async function failureOfLastLine(text: string): Promise<string | null> {

@@ -1,8 +1,8 @@
 import { Worker, parentPort, workerData } from 'node:worker_threads'
 
-import type { Rules } from '../../../src/raft/index'
-import { addCoverage, newCoverage, type Coverage } from '../../../src/sim/coverage'
-import type { Found } from '../../../src/sim/oracles'
+import type { Rules } from '../../../src/core/raft/index'
+import { addCoverage, newCoverage, type Coverage } from '../../../src/runtime/sim/coverage'
+import type { Found } from '../../../src/runtime/sim/oracles'
 import { startProgress } from '../output'
 import { fuzzers, type FuzzerName } from './fuzzers'
 

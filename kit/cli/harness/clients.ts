@@ -1,4 +1,4 @@
-import type { Dice } from '../../../src/lib/dice'
+import type { Dice } from '../../../src/core/lib/dice'
 import { checkReply, excerpt, type Body } from './protocol'
 
 type Request =

@@ -1,5 +1,5 @@
-import { isFromLeader } from '../../../src/judge/delivery'
-import type { Message } from '../../../src/judge/trace'
+import { isFromLeader } from '../../../src/judge/traces/delivery'
+import type { Message } from '../../../src/judge/traces/trace'
 import type { Cluster } from './cluster'
 import type { Leader } from './traffic-monitor'
 

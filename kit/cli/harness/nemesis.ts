@@ -1,4 +1,4 @@
-import { createDice, type Dice } from '../../../src/lib/dice'
+import { createDice, type Dice } from '../../../src/core/lib/dice'
 import type { Cluster } from './cluster'
 import {
   delayAtRandom,

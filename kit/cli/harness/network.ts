@@ -1,5 +1,5 @@
-import type { Message } from '../../../src/judge/trace'
-import type { Dice } from '../../../src/lib/dice'
+import type { Message } from '../../../src/judge/traces/trace'
+import type { Dice } from '../../../src/core/lib/dice'
 import { unbatch, withId, type Body } from './protocol'
 
 export const defaultFaults = ['reorder', 'loss', 'partition', 'pause'] as const

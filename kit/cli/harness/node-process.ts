@@ -1,6 +1,6 @@
 import { appendFileSync, statSync } from 'node:fs'
 
-import { reasonOf } from '../../../src/lib/reason-of'
+import { reasonOf } from '../../../src/core/lib/reason-of'
 import { explainShebang, spawnGroup, type ProcessGroup } from './process-group'
 import { excerpt } from './protocol'
 

@@ -7,7 +7,7 @@ import {
 import { once } from 'node:events'
 import { existsSync, readFileSync, statSync } from 'node:fs'
 
-import { reasonOf } from '../../../src/lib/reason-of'
+import { reasonOf } from '../../../src/core/lib/reason-of'
 
 /** A program, and all processes that it starts. */
 export interface ProcessGroup {

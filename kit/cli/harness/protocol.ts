@@ -1,8 +1,8 @@
 import * as v from 'valibot'
 
-import { parseJson } from '../../../src/lib/json'
-import { ellipsize } from '../../../src/lib/printable'
-import { sortedJson } from '../../../src/lib/sorted-json'
+import { parseJson } from '../../../src/core/lib/json'
+import { ellipsize } from '../../../src/core/lib/printable'
+import { sortedJson } from '../../../src/core/lib/sorted-json'
 import { parseExact } from '../lin-kv-json'
 
 export type Body = Readonly<Record<string, unknown>>

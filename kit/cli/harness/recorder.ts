@@ -1,12 +1,12 @@
 import { closeSync, mkdirSync, openSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 
-import { createMaelstromHistory } from '../../../src/check/formats/maelstrom-history'
-import type { History } from '../../../src/check/linearizability/history'
-import { judgeTrace, TraceJudge } from '../../../src/judge/judge'
-import type { Message } from '../../../src/judge/trace'
-import type { Verdict } from '../../../src/judge/verdict'
-import { reasonOf } from '../../../src/lib/reason-of'
+import { createMaelstromHistory } from '../../../src/judge/history-formats/maelstrom-history'
+import type { History } from '../../../src/judge/linearizability/history'
+import { judgeTrace, TraceJudge } from '../../../src/judge/traces/judge'
+import type { Message } from '../../../src/judge/traces/trace'
+import type { Verdict } from '../../../src/judge/traces/verdict'
+import { reasonOf } from '../../../src/core/lib/reason-of'
 import type { Body } from './protocol'
 import { TrafficMonitor } from './traffic-monitor'
 

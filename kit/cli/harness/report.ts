@@ -4,10 +4,10 @@ import {
   explainKeys,
   type ExplainedHistory,
   type KeyResults,
-} from '../../../src/check/linearizability/explain-history'
-import type { History } from '../../../src/check/linearizability/history'
-import { verdictJson, verdictLines } from '../../../src/judge/report'
-import type { Verdict } from '../../../src/judge/verdict'
+} from '../../../src/judge/linearizability/explain-history'
+import type { History } from '../../../src/judge/linearizability/history'
+import { verdictJson, verdictLines } from '../../../src/judge/traces/report'
+import type { Verdict } from '../../../src/judge/traces/verdict'
 import type { Report } from '../input'
 import type { Problem } from './cluster'
 import { outages } from './nemesis'

@@ -1,5 +1,5 @@
-import { isFromLeader } from '../../../src/judge/delivery'
-import type { Sent, TraceEvent } from '../../../src/judge/trace'
+import { isFromLeader } from '../../../src/judge/traces/delivery'
+import type { Sent, TraceEvent } from '../../../src/judge/traces/trace'
 
 /** What happened in a run, besides its faults. */
 export interface Coverage {

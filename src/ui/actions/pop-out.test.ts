@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { createStore } from 'zustand/vanilla'
 
-import { serverId } from '../../raft/index'
-import { emptyClusterState, windowsStore } from '../../store/cluster-store'
+import { serverId } from '../../core/raft/index'
+import { emptyClusterState, windowsStore } from '../../playground/store/cluster-store'
 import { popOut } from './pop-out'
 
 const s1 = serverId('S1')

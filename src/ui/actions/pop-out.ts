@@ -1,6 +1,6 @@
-import { hasWindows } from '../../cluster/windows/switchboard'
-import type { ServerId } from '../../raft/index'
-import { addNotice, windowsStore, type ClusterStore } from '../../store/cluster-store'
+import { hasWindows } from '../../runtime/cluster/windows/switchboard'
+import type { ServerId } from '../../core/raft/index'
+import { addNotice, windowsStore, type ClusterStore } from '../../playground/store/cluster-store'
 
 /** How long new windows may take until the page says that there are none. */
 const patienceMs = 15_000

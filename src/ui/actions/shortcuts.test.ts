@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 
-import { serverId } from '../../raft/index'
-import { messageId } from '../../server/messages'
-import type { Selection } from '../../store/selection-store'
-import { sampleWorld } from '../../world/testing/sample-world'
+import { serverId } from '../../core/raft/index'
+import { messageId } from '../../core/server/messages'
+import type { Selection } from '../../playground/store/selection-store'
+import { sampleWorld } from '../../core/world/testing/sample-world'
 import { actions, type Action } from './actions'
 import { actionOf, type Press } from './shortcuts'
 

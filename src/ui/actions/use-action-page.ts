@@ -1,12 +1,12 @@
 import { useMemo } from 'react'
 
-import type { DebugState } from '../../debug/debugger'
+import type { DebugState } from '../../playground/debug/debugger'
 import { useDialogs } from '../parts/Dialog'
 import { useStores } from '../parts/stores'
 import { useRequest } from '../parts/use-request'
-import { useMove } from '../time/use-move'
-import { usePlayback } from '../time/use-playback'
-import { isPast, shownOf } from '../time/use-shown'
+import { useMove } from './playback/use-move'
+import { usePlayback } from './playback/use-playback'
+import { isPast, shownOf } from './playback/use-shown'
 import type { ActionPage, ActionState } from './actions'
 
 /** The parts of the page that actions need, from React's contexts. */

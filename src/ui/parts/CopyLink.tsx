@@ -1,7 +1,7 @@
 import { useState } from 'react'
 
-import { RequestError } from '../../lib/request-error'
-import { speak } from '../../store/spoken-store'
+import { RequestError } from '../../core/lib/request-error'
+import { speak } from '../../playground/store/spoken-store'
 import { useSpoken } from './use-spoken'
 
 interface CopyLinkProps {

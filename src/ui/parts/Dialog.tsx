@@ -8,8 +8,8 @@ import {
   type ReactNode,
 } from 'react'
 
-import type { DialogName } from '../../store/selection-store'
-import { spokenStore } from '../../store/spoken-store'
+import type { DialogName } from '../../playground/store/selection-store'
+import { spokenStore } from '../../playground/store/spoken-store'
 import styles from './Dialog.module.css'
 import { Icon } from './Icon'
 

@@ -1,4 +1,4 @@
-import type { Message } from '../../server/messages'
+import type { Message } from '../../core/server/messages'
 import styles from './MessageGlyph.module.css'
 import { tintOf } from './server-view'
 

@@ -1,6 +1,6 @@
 import { Component, Suspense, use, type ComponentType, type ReactNode } from 'react'
 
-import { reasonOf } from '../../lib/reason-of'
+import { reasonOf } from '../../core/lib/reason-of'
 import styles from './Region.module.css'
 
 interface RegionProps {

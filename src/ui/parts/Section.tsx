@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 
-import { select } from '../../store/selection-store'
+import { select } from '../../playground/store/selection-store'
 import styles from './Panel.module.css'
 import { useStores } from './stores'
 

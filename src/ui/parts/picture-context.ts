@@ -1,7 +1,7 @@
 import { createContext, useContext } from 'react'
 
-import type { Target } from '../../scenario/language/syntax'
-import { usualParts, type PicturePart } from '../../scenario/lesson/picture-parts'
+import type { Target } from '../../runtime/scenario/language/syntax'
+import { usualParts, type PicturePart } from '../../runtime/scenario/language/picture-parts'
 
 export type Parts = ReadonlySet<PicturePart>
 

@@ -2,7 +2,7 @@ import { createElement } from 'react'
 import { createRoot } from 'react-dom/client'
 import { expect, it, vi } from 'vitest'
 
-import { patiently } from '../../lib/testing/patiently'
+import { patiently } from '../../core/lib/testing/patiently'
 import { Region } from './Region'
 
 it('a region that can’t be drawn says so and can be tried again, while the rest stays', async () => {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 
-import { serverId, type ServerId } from '../../raft/index'
-import { sampleWorld } from '../../world/testing/sample-world'
-import type { ServerSlot } from '../../world/world'
+import { serverId, type ServerId } from '../../core/raft/index'
+import { sampleWorld } from '../../core/world/testing/sample-world'
+import type { ServerSlot } from '../../core/world/world'
 import { isCampaign, serverView, spokenServer } from './server-view'
 
 function viewOf(name: string, change: Partial<ServerSlot> = {}) {

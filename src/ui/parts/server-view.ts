@@ -1,5 +1,5 @@
-import { count } from '../../explain/words'
-import { entries } from '../../lib/persistent-map'
+import { count } from '../../core/explain/words'
+import { entries } from '../../core/lib/persistent-map'
 import {
   hasQuorum,
   lastPosition,
@@ -8,8 +8,8 @@ import {
   termAt,
   votersOf,
   type ServerId,
-} from '../../raft/index'
-import { ownTime } from '../../server/own-clock'
+} from '../../core/raft/index'
+import { ownTime } from '../../core/server/own-clock'
 import {
   halvesOf,
   logOf,
@@ -18,8 +18,8 @@ import {
   serversOf,
   standingOf,
   type Standing,
-} from '../../world/queries'
-import type { ServerSlot, World } from '../../world/world'
+} from '../../core/world/queries'
+import type { ServerSlot, World } from '../../core/world/world'
 
 /**
  * How a server is drawn: its role in Raft, but a follower that is not a voter is drawn as a learner or a

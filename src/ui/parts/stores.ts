@@ -1,14 +1,18 @@
 import { createContext, useContext } from 'react'
 
-import type { Cluster } from '../../cluster/cluster'
-import type { Debugger } from '../../debug/debugger'
-import { openDebugger } from '../../debug/open-debugger'
-import { createClusterStore, type ClusterStore } from '../../store/cluster-store'
-import { createDebugStore, type DebugStore } from '../../store/debug-store'
-import { navigate } from '../../store/navigate'
-import { lessonPage, modeOf } from '../../store/route'
-import { dropForeignSelection } from '../../store/selection-of-branch'
-import { createViewStore, type ViewStore, type ViewState } from '../../store/selection-store'
+import type { Cluster } from '../../runtime/cluster/cluster'
+import type { Debugger } from '../../playground/debug/debugger'
+import { openDebugger } from '../../playground/debug/open-debugger'
+import { createClusterStore, type ClusterStore } from '../../playground/store/cluster-store'
+import { createDebugStore, type DebugStore } from '../../playground/store/debug-store'
+import { navigate } from '../../playground/store/navigate'
+import { lessonPage, modeOf } from '../../playground/store/route'
+import { dropForeignSelection } from '../../playground/store/selection-of-branch'
+import {
+  createViewStore,
+  type ViewStore,
+  type ViewState,
+} from '../../playground/store/selection-store'
 
 /** The stores that components read, and the cluster that takes their requests. */
 export interface Stores {

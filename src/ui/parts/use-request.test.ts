@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 
-import { RequestError } from '../../lib/request-error'
+import { RequestError } from '../../core/lib/request-error'
 import { problemText } from './use-request'
 
 it('shows a refused request in its own words', () => {

@@ -1,9 +1,9 @@
 import { useMemo, useState } from 'react'
 
-import { RequestError } from '../../lib/request-error'
-import { reasonOf } from '../../lib/reason-of'
-import { addNotice } from '../../store/cluster-store'
-import type { Request } from '../../world/request'
+import { RequestError } from '../../core/lib/request-error'
+import { reasonOf } from '../../core/lib/reason-of'
+import { addNotice } from '../../playground/store/cluster-store'
+import type { Request } from '../../core/world/request'
 import { useStores } from './stores'
 
 interface Requester {

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react'
 
-import { speak } from '../../store/spoken-store'
+import { speak } from '../../playground/store/spoken-store'
 
 /** Announces a text to screen readers whenever it changes, but not the first one, which can be read in place. */
 export function useSpoken(text: string): void {

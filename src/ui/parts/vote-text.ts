@@ -1,5 +1,5 @@
-import type { ServerId } from '../../raft/index'
-import type { World } from '../../world/world'
+import type { ServerId } from '../../core/raft/index'
+import type { World } from '../../core/world/world'
 import { isCampaign, serverView } from './server-view'
 
 /** A candidate's votes, or a voter's vote. Those of an election that is over need `hasTally`. */

@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 
-import { navigate } from '../../store/navigate'
-import { formatRoute, workshopPage } from '../../store/route'
-import menuStyles from '../page/Menu.module.css'
+import { navigate } from '../../playground/store/navigate'
+import { formatRoute, workshopPage } from '../../playground/store/route'
+import menuStyles from '../parts/Menu.module.css'
 import { CopyLink } from '../parts/CopyLink'
 import { saveFile } from '../parts/save-file'
 import { useStores } from '../parts/stores'

@@ -5,11 +5,11 @@ import {
   type TraceMessage,
   type TraceRun,
   type TraceStep,
-} from '../../debug/trace/trace-run'
-import { clip, describeStep } from '../../debug/trace/trace-words'
-import { isObject } from '../../judge/trace'
+} from '../../judge/trace-run/trace-run'
+import { clip, describeStep } from '../../judge/trace-run/trace-words'
+import { isObject } from '../../judge/traces/trace'
 import { useSize } from '../parts/use-size'
-import type { CursorProps } from '../trace/use-cursor'
+import type { CursorProps } from '../judge/use-cursor'
 import styles from './Workshop.module.css'
 import { followLine } from './follow-line'
 

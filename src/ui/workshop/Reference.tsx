@@ -1,5 +1,5 @@
-import { grouped } from '../../explain/words'
-import { figure2 } from '../../scenario/lesson/figure-2'
+import { grouped } from '../../core/explain/words'
+import { figure2 } from '../../course/lesson/figure-2'
 import { limits } from '../../workshop/protocol'
 import { stages } from '../../workshop/stages'
 import styles from './Workshop.module.css'

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 
-import headerStyles from '../page/Header.module.css'
+import headerStyles from '../controls/header/Header.module.css'
 import styles from './Workshop.module.css'
 
 interface WorkshopHeaderProps {

@@ -1,9 +1,13 @@
 import { useEffect, useState, type ReactNode } from 'react'
 import { useStore } from 'zustand'
 
-import { formatRoute, workshopPage, type WorkshopPage as WorkshopRoute } from '../../store/route'
-import courseStyles from '../course/CourseList.module.css'
-import learnStyles from '../learn/Learn.module.css'
+import {
+  formatRoute,
+  workshopPage,
+  type WorkshopPage as WorkshopRoute,
+} from '../../playground/store/route'
+import courseStyles from '../course/pages/CourseList.module.css'
+import learnStyles from '../course/pages/Learn.module.css'
 import { Icon } from '../parts/Icon'
 import { useStores } from '../parts/stores'
 import { problemText } from '../parts/use-request'

@@ -1,8 +1,8 @@
 import * as v from 'valibot'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 
-import type { Settings } from '../../adapters/settings-localstorage'
-import { digestText } from '../../lib/digest'
+import type { Settings } from '../../runtime/adapters/settings-localstorage'
+import { digestText } from '../../core/lib/digest'
 
 const schema = v.object({
   task: v.string(),

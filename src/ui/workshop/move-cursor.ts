@@ -1,6 +1,6 @@
-import type { Timeline } from '../../debug/timeline/timeline-data'
-import { stepIndexAt, type TraceRun } from '../../debug/trace/trace-run'
-import { targetOf, type Cursor, type Scale } from '../trace/use-cursor'
+import type { Timeline } from '../../playground/debug/timeline/timeline-data'
+import { stepIndexAt, type TraceRun } from '../../judge/trace-run/trace-run'
+import { targetOf, type Cursor, type Scale } from '../judge/use-cursor'
 
 export interface Failure {
   readonly run: TraceRun

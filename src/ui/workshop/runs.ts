@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla'
 
-import { traceTimeline } from '../../debug/trace/trace-timeline'
+import { traceTimeline } from '../judge/trace-timeline'
 import type { Job, Progress, Schedule } from '../../workshop/protocol'
 import { runInFrame } from '../../workshop/sandbox/run-in-frame'
 import type { Ending } from '../../workshop/sandbox/watch-job'

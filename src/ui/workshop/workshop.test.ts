@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
-import { pack } from '../../adapters/compress'
-import type { Settings } from '../../adapters/settings-localstorage'
+import { pack } from '../../runtime/adapters/compress'
+import type { Settings } from '../../runtime/adapters/settings-localstorage'
 import { packCode, readCodeFile, tooLong, unpackCode } from './code-transfer'
 import { openDrafts, type Drafts } from './drafts'
 import { followLine } from './follow-line'

@@ -1,0 +1,219 @@
+import { describe, expect, it } from 'vitest'
+
+import { practiceText } from '../practice/practice'
+import { measureLesson, median, minutesOf } from '../testing/lesson-length'
+import { lessons, puzzles } from '../../runtime/scenario/testing/scenario-files'
+import {
+  chapterAfter,
+  chapters,
+  lessonAfter,
+  lessonFiles,
+  progressName,
+  readLesson,
+  type Chapter,
+} from './course'
+import { answerWords, type Lesson, type Question } from './lesson'
+import { picturePartNames, type PicturePart } from '../../runtime/scenario/language/picture-parts'
+import { sourceLinks } from './source-links'
+
+const course = lessonFiles.map(readLesson)
+const core = chapters.filter(({ isCore }) => isCore)
+const questionsOf = ({ steps }: Lesson) =>
+  steps.flatMap(({ question }) => (question?.isBuilt === false ? question : []))
+
+describe('the course', () => {
+  it('has every lesson and puzzle once', () => {
+    const texts = [...lessons, ...puzzles].map(({ text }) => text)
+    expect(lessonFiles.map(({ text }) => text).toSorted()).toEqual(texts.toSorted())
+  })
+
+  it('leads through the core to the test, with practice after each chapter', () => {
+    const pathFrom = (name: string | undefined): string[] => {
+      if (name === undefined) return []
+      const next = name.startsWith('practice') ? chapterAfter(name) : lessonAfter(name)
+      return [progressName(name), ...pathFrom(next?.name)]
+    }
+    const namesOf = ({ files }: Chapter) => files.map(({ name }) => name)
+    expect(pathFrom('one-server')).toEqual([
+      ...core.flatMap((chapter) => [
+        ...namesOf(chapter),
+        progressName(`practice-${chapter.practice}`),
+      ]),
+      'test',
+    ])
+    const optional = chapters.filter(({ isCore }) => !isCore).flatMap(namesOf)
+    expect(pathFrom(optional[0])).toEqual(optional)
+    expect(pathFrom('depose').slice(0, 4)).toEqual([
+      'depose',
+      'no-winner',
+      'old-votes',
+      'practice-vote',
+    ])
+    expect(progressName('practice-service-3')).toBe('practice-mixed')
+    expect(lessonAfter('practice-vote-7')?.name).toBe('practice-vote-8')
+  })
+
+  it('has a name for every step of its lessons', () => {
+    const unnamed = course.filter(
+      ({ goal, steps }) => goal === null && steps.some(({ name }) => name === null),
+    )
+    expect(unnamed.map(({ title }) => title)).toEqual([])
+  })
+
+  it('has hints for every puzzle', () => {
+    for (const file of puzzles)
+      expect(readLesson(file).goal?.hints.length, file.name).toBeGreaterThan(1)
+  })
+
+  it('has sentences that fit on a phone', () => {
+    const tooLong = course
+      .flatMap(({ steps }) => steps)
+      .filter(({ say, question }) => say.text.length > (question === null ? 230 : 180))
+    expect(tooLong.map(({ say }) => say.text)).toEqual([])
+  })
+})
+
+const path = core.flatMap(({ files }) => files.map(readLesson))
+const measured = await Promise.all(
+  path
+    .filter(({ goal }) => goal === null)
+    .map(async (lesson) => ({ ...lesson, lengths: await measureLesson(lesson) })),
+)
+
+describe('the core', () => {
+  it.each(measured)(
+    '$title has short steps, and takes the minutes that it states',
+    ({ lengths, minutes }) => {
+      const tooLong = lengths.filter(({ words, events }) => words > 25 || events > 16)
+      expect(
+        tooLong.map(({ step, words, events }) => ({ step: step.name, words, events })),
+      ).toEqual([])
+      expect(Math.abs(minutes - minutesOf(lengths))).toBeLessThan(1)
+    },
+  )
+
+  it('has about 15 words and a few events in a typical step', () => {
+    const steps = measured.flatMap(({ lengths }) => lengths)
+    expect(median(steps.map(({ words }) => words))).toBeLessThanOrEqual(18)
+    expect(median(steps.map(({ events }) => events))).toBeLessThanOrEqual(4)
+  })
+
+  it('takes two hours at most, with its puzzles, a practice question for each chapter and the test', () => {
+    const reading = minutesOf(measured.flatMap(({ lengths }) => lengths))
+    // No estimate knows how long a learner thinks about a puzzle.
+    const solving = path.reduce((sum, { goal, minutes }) => sum + (goal === null ? 0 : minutes), 0)
+    const [practice, test] = [core.length / 2, 10]
+    expect(reading + solving + practice + test).toBeLessThanOrEqual(120)
+  })
+})
+
+/** Words that send the learner looking for a part of the picture. */
+const partWords: Partial<Record<PicturePart, RegExp>> = {
+  logs: /\b[Ee]ntry \d/u,
+  roles: /\bcrown|\bS\d (leads|is (a|the) (leader|follower|candidate))/u,
+  terms: /\bterm [\d{]/u,
+  timers: /\btimers?\b/u,
+  commit: /\bdashe[ds]\b/u,
+  verdict: /\bverdict\b/u,
+  indexes: /\b(next|match)Index (is|at|to|of|for)\b/u,
+  fields: /\b(prevLog|lastLog)(Index|Term) (is )?\d/u,
+  sessions: /\bserial number \d/u,
+  lease: /\b(its|’s) lease\b/u,
+  futures: /\bfutures\b/u,
+  timing: /\b[Dd]rag\b|\bsliders?\b/u,
+}
+
+const partOfTarget = { entry: 'logs', link: 'links', message: 'ring', server: null } as const
+
+it('no step speaks of a part that it hides, or looks at one', () => {
+  const found = course.flatMap(({ title, steps }) =>
+    steps.flatMap(({ name, say, look, parts }) => {
+      const spoken = picturePartNames.filter((part) => partWords[part]?.test(say.text))
+      // The card of a message stands for the message.
+      const isCard = look?.type === 'message' && parts.has('fields')
+      const looked = look === null || isCard ? null : partOfTarget[look.type]
+      const hidden = [...spoken, ...(looked === null ? [] : [looked])].filter(
+        (part) => !parts.has(part),
+      )
+      return hidden.map((part) => `${title}, ${name}, ${part}: ${say.text}`)
+    }),
+  )
+  expect(found).toEqual([])
+})
+
+/** Each strategy rates an answer by its form, and guesses among those that it rates highest. */
+const strategies: Record<string, (text: string, place: number) => number> = {
+  first: (_, place) => -place,
+  second: (_, place) => Number(place === 1),
+  last: (_, place) => place,
+  shortest: (text) => -text.length,
+  longest: (text) => text.length,
+  'one without a reason': (text) => Number(!/[,:]|\b(because|since|so)\b/u.test(text)),
+}
+
+function score(
+  questions: readonly Question[],
+  rate: (text: string, place: number, all: string[]) => number,
+): number {
+  const points = questions.map(({ answers }) => {
+    const ratings = answers.map(answerWords).map(rate)
+    const best = answers.filter((_, i) => ratings[i] === Math.max(...ratings))
+    return best.filter(({ isRight }) => isRight).length / best.length
+  })
+  return points.reduce((sum, each) => sum + each) / questions.length
+}
+
+const generated = Array.from({ length: 180 }, (_, seed) =>
+  readLesson({ name: 'practice', text: practiceText({ kind: 'mixed', seed }) }),
+)
+
+describe.each([
+  { name: 'lessons', questions: course.flatMap(questionsOf) },
+  { name: 'practice', questions: generated.flatMap(questionsOf) },
+])('the questions in $name', ({ questions }) => {
+  const chance = score(questions, () => 0)
+
+  it.each(Object.entries(strategies))('choosing the %s scores about chance', (_, rate) => {
+    expect(Math.abs(score(questions, rate) - chance)).toBeLessThan(0.1)
+  })
+
+  it('choosing one of middle length scores about chance', () => {
+    const middle = score(questions, ({ length }, _, all) =>
+      Number(all.some((text) => text.length < length) && all.some((text) => text.length > length)),
+    )
+    expect(Math.abs(middle - chance)).toBeLessThan(0.1)
+  })
+
+  it('have at least three answers, of like length', () => {
+    const uneven = questions.filter(({ answers }) => {
+      const lengths = answers.map((answer) => answerWords(answer).length)
+      return answers.length < 3 || Math.max(...lengths) - Math.min(...lengths) > 12
+    })
+    expect(uneven.map(({ answers }) => answers.map(answerWords))).toEqual([])
+  })
+})
+
+describe('a source', () => {
+  it('has a link in every lesson of the course', () => {
+    expect(
+      course.flatMap(({ source }) => sourceLinks(source)).filter(({ href }) => href === null),
+    ).toEqual([])
+  })
+
+  it.each([
+    [
+      '§5.4.2, Figure 2',
+      ['https://raft.github.io/raft.pdf#page=8', 'https://raft.github.io/raft.pdf#page=4'],
+    ],
+    [
+      'thesis §4.1, §6',
+      ['https://github.com/ongardie/dissertation', 'https://github.com/ongardie/dissertation'],
+    ],
+    ['Notes, week 3 https://example.org/a', ['https://example.org/a']],
+    ['Our textbook, §5.2', [null]],
+    ['§99', [null]],
+    ['Notes javascript:alert(1)', [null]],
+  ])('%s links to %j', (source, links) => {
+    expect(sourceLinks(source).map(({ href }) => href)).toEqual(links)
+  })
+})

@@ -1,0 +1,36 @@
+import { expect, it } from 'vitest'
+
+import { omissions } from '../omissions/omissions'
+import { lessonMoments } from '../../runtime/scenario/run/lesson-moments'
+import { lessonFiles, readLesson } from './course'
+import { figure2Lines } from './figure-2'
+
+it('every line keeps its published id', () => {
+  const published = `current-term voted-for log commit-index last-applied next-index match-index vote-term candidate-id
+    last-log vote-older-term vote-once vote-up-to-date vote-reply-term vote-granted append-term leader-id prev-log entries
+    leader-commit append-older-term append-check append-conflict append-new append-commit append-reply-term success apply
+    higher-term follower-replies follower-timeout candidate-term candidate-own-vote candidate-timer candidate-asks
+    candidate-wins candidate-yields candidate-again heartbeats client-command send-entries on-success on-refusal commit-rule`
+  expect(figure2Lines.map(({ id }) => id)).toEqual(published.split(/\s+/u))
+})
+
+it('every line links to a step of the course', () => {
+  const addresses = lessonFiles.flatMap((file) => [
+    file.name,
+    ...readLesson(file).steps.map(({ name }) => `${file.name}/${name}`),
+  ])
+  expect(figure2Lines.filter(({ lesson }) => !addresses.includes(lesson))).toEqual([])
+})
+
+it('every line has a run without it, or says what would happen', () => {
+  expect(figure2Lines.filter(({ damage }) => Object.values(damage).flat().length === 0)).toEqual([])
+  const linked = new Set(figure2Lines.flatMap(({ damage }) => damage.omission ?? []))
+  expect([...linked].toSorted()).toEqual([...omissions.keys()].toSorted())
+})
+
+it.each([...omissions])('the omission %s ends in the damage that it names', async (name, text) => {
+  const { scenario, steps } = readLesson({ name, text })
+  expect(steps.at(-2)?.lines.map(({ statement }) => statement?.type)).toContain('expect')
+  // It rejects if an expectation fails.
+  expect(await lessonMoments(scenario)).toHaveLength(steps.length)
+})

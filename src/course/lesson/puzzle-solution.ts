@@ -1,0 +1,137 @@
+import { openSimulatedCluster } from '../../runtime/cluster/simulated/simulated-cluster'
+import { digestText } from '../../core/lib/digest'
+import type { RecordedStep } from '../../core/world/recorded-step'
+import type { Request } from '../../core/world/request'
+import type { World } from '../../core/world/world'
+import { requestReader } from '../../runtime/scenario/from-run/requests-in'
+import { scenarioHeader } from '../../runtime/scenario/run/first-world'
+import { startScenario, type RunningScenario } from '../../runtime/scenario/run/run'
+import { lessonFiles, readLesson } from './course'
+import type { Goal, Lesson } from './lesson'
+import { isMove, progressIn, type Progress } from './puzzle'
+import { boardMoves } from './puzzle-moves'
+
+/*
+ * The link of a solution holds the name of one of the course's puzzles and the codes of the board's moves, and no
+ * result. Opening it plays those moves again. The checksum only tells a damaged link from a wrong solution.
+ */
+
+export function solutionLink(name: string, codes: readonly string[]): string {
+  const moves = codes.join('-')
+  return `#/learn/solution?puzzle=${name}&moves=${moves}&check=${checksum(name, moves)}`
+}
+
+/** The codes of the moves in a run from `start`. Null if it has a move that the board doesn't offer. */
+export function codesIn(
+  lesson: Lesson,
+  start: World,
+  steps: readonly RecordedStep[],
+): readonly string[] | null {
+  const requestsIn = requestReader()
+  const codes: string[] = []
+  for (const [i, step] of steps.entries()) {
+    const before = steps[i - 1]?.applied.world ?? start
+    for (const made of requestsIn(step, before).filter(isMove)) {
+      const move = boardMoves(before, lesson).find(({ request }) => isSameMove(request, made))
+      if (move === undefined) return null
+      codes.push(move.code)
+    }
+  }
+  return codes
+}
+
+/** A write's client, serial number and value don't matter. */
+function isSameMove(offered: Request | null, made: Request): boolean {
+  const keys = ['type', 'server', 'timer', 'message', 'fault', 'key']
+  const essence = (request: Request) =>
+    JSON.stringify(keys.map((key) => (request as Record<string, unknown>)[key] ?? null))
+  return offered !== null && essence(offered) === essence(made)
+}
+
+export type SolutionVerdict =
+  | { readonly type: 'unreadable'; readonly why: string }
+  | {
+      readonly type: 'replayed'
+      readonly name: string
+      readonly lesson: Lesson
+      readonly goal: Goal
+      /** The first picture, and the world after each move that was replayed. */
+      readonly moments: readonly { readonly label: string; readonly world: World }[]
+      /** Why it is no solution; null if it is one. */
+      readonly failure: string | null
+      /** Counted as on the board. */
+      readonly moves: number
+    }
+
+const maxCodes = 300
+
+/** Replays the link of a solution in the simulator, until the goal is reached or a move is impossible. */
+export async function judgeSolution(link: string): Promise<SolutionVerdict> {
+  const fields = new URLSearchParams(link.replace(/^[^?]*/u, ''))
+  const [name, moves] = [fields.get('puzzle') ?? '', fields.get('moves') ?? '']
+  const unreadable = (why: string) => ({ type: 'unreadable', why }) as const
+  // Mail and chat add punctuation to a link.
+  if (fields.get('check')?.replace(/\W+$/u, '') !== checksum(name, moves))
+    return unreadable('The link is incomplete, or was changed. Ask for it again.')
+  const file = lessonFiles.find((each) => each.name === name)
+  const lesson = file && readLesson(file)
+  if (lesson?.goal == null) return unreadable(`The course has no puzzle “${name.slice(0, 40)}”.`)
+  const codes = moves === '' ? [] : moves.split('-')
+  if (codes.length > maxCodes) return unreadable(`The link has more than ${maxCodes} moves.`)
+
+  const { goal } = lesson
+  const attempt = await startAttempt(lesson, goal)
+  const moments = [{ label: 'The start', world: attempt.world() }]
+  let impossible: string | null = null
+  for (const code of codes) {
+    if (attempt.progress().isReached) break
+    const move = boardMoves(attempt.world(), lesson).find((each) => each.code === code)
+    if (move?.request == null) {
+      impossible = `The board has no move “${code.slice(0, 8)}” after step ${moments.length - 1}.`
+      break
+    }
+    await attempt.make(move.request)
+    moments.push({ label: move.told, world: attempt.world() })
+  }
+  const { isReached, lost, moves: made } = attempt.progress()
+  const failure = isReached ? null : (impossible ?? lost ?? 'The moves end before the goal.')
+  return { type: 'replayed', name, lesson, goal, moments, failure, moves: made }
+}
+
+/** A puzzle in the simulator, from its first picture on. */
+export interface Attempt {
+  readonly run: RunningScenario
+  readonly start: World
+  readonly steps: readonly RecordedStep[]
+  world(): World
+  progress(): Progress
+  make(request: Request): Promise<unknown>
+}
+
+/** Throws if the lines before the first picture fail. */
+export async function startAttempt(lesson: Lesson, goal: Goal): Promise<Attempt> {
+  const cluster = openSimulatedCluster(scenarioHeader)
+  const run = startScenario(lesson.scenario, cluster)
+  for (const line of lesson.opening) {
+    const [failure] = (await run.take(line)).failures
+    if (failure !== undefined) throw new Error(`Line ${failure.line}: ${failure.sentence}`)
+  }
+  const start = run.world()
+  if (start === null) throw new Error('a puzzle has a first picture')
+  const steps: RecordedStep[] = []
+  cluster.subscribe((event) => {
+    if (event.type === 'records') steps.push(...event.steps)
+  })
+  return {
+    run,
+    start,
+    steps,
+    world: () => run.world() ?? start,
+    progress: () => progressIn(goal, start, steps),
+    make: (request) => cluster.request(request),
+  }
+}
+
+function checksum(name: string, moves: string): string {
+  return (digestText(`${name} ${moves}`) >>> 0).toString(36)
+}

@@ -1,0 +1,83 @@
+import type { RecordedStep } from '../../core/world/recorded-step'
+import type { Request } from '../../core/world/request'
+import { evaluatePredicate } from '../../core/world/predicate/predicate-holds'
+import type { Predicate } from '../../core/world/predicate/predicate'
+import type { World } from '../../core/world/world'
+import { requestReader } from '../../runtime/scenario/from-run/requests-in'
+import type { Goal, Lesson } from './lesson'
+
+/** How far a run has brought the learner. */
+export interface Progress {
+  /** The moves so far, or until the goal was reached. */
+  readonly moves: number
+  readonly isReached: boolean
+  /** The event before the last move; null if there was no move. */
+  readonly before: number | null
+  /** Why the goal can't be reached any more, as a sentence. Null if the page knows no reason. */
+  readonly lost: string | null
+}
+
+/**
+ * Counts the moves in a run, given the world in which the puzzle begins and the steps since then. They are read
+ * from the recording, so it doesn't matter how they were made, and going back in time takes them back.
+ */
+export function progressIn(
+  { condition, lost, mostMoves }: Goal,
+  start: World,
+  steps: readonly RecordedStep[],
+): Progress {
+  const requestsIn = requestReader()
+  let progress: Progress = { moves: 0, isReached: false, before: null, lost: null }
+  let last: Request['type'] | null = null
+  let before = start
+  for (const step of steps) {
+    for (const { type } of requestsIn(step, before).filter(isMove)) {
+      if (type !== last || !together.has(type))
+        progress = { ...progress, moves: progress.moves + 1, before: step.event - 1 }
+      last = type
+    }
+    before = step.applied.world
+    const isTrue = (each: Predicate) => evaluatePredicate(each, before).holds
+    if (progress.moves <= mostMoves && isTrue(condition))
+      return { ...progress, isReached: true, lost: null }
+    const why = progress.lost ?? lost.find((each) => isTrue(each.condition))?.text ?? null
+    progress = { ...progress, lost: why }
+  }
+  // More messages in a row still belong to the last move.
+  const goesOn = last !== null && together.has(last) && before.inFlight.size > 0
+  const isSpent = progress.moves > mostMoves || (progress.moves === mostMoves && !goesOn)
+  return isSpent
+    ? { ...progress, lost: progress.lost ?? `All ${mostMoves} moves are used.` }
+    : progress
+}
+
+export function isMove({ type }: Request): boolean {
+  return !free.has(type)
+}
+
+/** A puzzle that changes a rule and first asks what can go wrong. */
+export function isBreakIt({ goal, steps }: Lesson): boolean {
+  return goal !== null && steps[0]?.question != null
+}
+
+/** What follows by itself, or only changes how the page runs. */
+const free: ReadonlySet<Request['type']> = new Set<Request['type']>([
+  'advance',
+  'pause',
+  'play',
+  'setSpeed',
+  'setDisk',
+  'complete',
+  'wake',
+])
+
+/** Any number of these in a row is one move. */
+const together: ReadonlySet<Request['type']> = new Set<Request['type']>([
+  'deliver',
+  'drop',
+  'hold',
+  'release',
+  'duplicate',
+  'cut',
+  'heal',
+])

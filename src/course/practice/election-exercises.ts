@@ -1,0 +1,194 @@
+import type { RaftNode, ServerId } from '../../core/raft/index'
+import { askLines, listOf, pickLines, type Choice, type Exercise, type Random } from './exercise'
+import { fiveServers, randomHistory, redeclare } from './random-history'
+import {
+  declareCluster,
+  elect,
+  forkCluster,
+  logTerms,
+  nodeOf,
+  route,
+  timeout,
+  write,
+  type ScriptedCluster,
+} from './scripted-cluster'
+
+/** How many servers grant a vote? Only terms and earlier votes matter. */
+export function voteExercise(random: Random, variant: number): Exercise | null {
+  const cluster = redeclare(randomElections(random))
+  const candidate = random.pick(fiveServers)
+  const run = forkCluster(cluster)
+  timeout(run, candidate)
+  const term = nodeOf(run, candidate).currentTerm
+  route(run, 'deliver', 'RV')
+  const granted = run.queue.flatMap((reply) =>
+    reply.type === 'RequestVoteResponse' && reply.voteGranted ? [reply.from] : [],
+  )
+  if (granted.length !== variant + 1) return null
+  const marks = fiveServers
+    .filter((id) => id !== candidate)
+    .map((id) => ({
+      answer: id,
+      isRight: granted.includes(id),
+      why: voteReason(nodeOf(cluster, id), term),
+    }))
+  const verdicts = marks.map(
+    ({ answer, isRight, why }) =>
+      `${answer} ${isRight ? 'grants' : 'refuses'}: ${why.charAt(0).toLowerCase()}${why.slice(1)}`,
+  )
+  const rule = `${candidate} asks in term ${term}. A server refuses if it is in a later term, or has already voted in term ${term}.`
+  return {
+    opening: cluster.lines,
+    situation: `Look at each server’s term and vote. ${candidate}’s timer is about to run out, and its RequestVote will reach all the others.`,
+    ask: askLines(
+      'How many of the other four grant their vote?',
+      { text: String(granted.length), why: verdicts.join(' ') },
+      [1, 2, 3, 4]
+        .filter((count) => count !== granted.length)
+        .map((count) => ({ text: String(count), why: rule })),
+    ),
+    pick: pickLines(`Which servers grant ${candidate} their vote?`, marks),
+    solution: [
+      `timeout ${candidate}`,
+      `say "${candidate} raises its term to ${term}, and asks the others for their votes."`,
+      ...marks.flatMap(({ answer }, i) => [
+        `deliver RV *>${answer}`,
+        `say "${verdicts[i]}"`,
+        `look ${answer}`,
+      ]),
+    ],
+  }
+}
+
+function randomElections(random: Random): ScriptedCluster {
+  const cluster = declareCluster(fiveServers.map(() => 'term=1 vote=S1'))
+  for (let elections = random.integer(4, 8); elections > 0; elections--) {
+    timeout(cluster, random.pick(fiveServers))
+    route(cluster, 'deliver', 'RV', random.sample(fiveServers, random.integer(1, 2)))
+    route(cluster, 'deliver', 'RVR')
+    route(cluster, 'deliver', 'AE', random.sample(fiveServers, 2))
+    cluster.queue = []
+  }
+  return cluster
+}
+
+function voteReason({ currentTerm, votedFor }: RaftNode, term: number): string {
+  if (currentTerm < term) return `Term ${term} is new to it.`
+  if (currentTerm > term) return `It is in term ${currentTerm} already.`
+  return votedFor === null
+    ? `It has not voted in term ${term} before.`
+    : `It has voted in term ${term} already.`
+}
+
+/** Who can win this election? In one variant of four, a server is down. */
+export function electionExercise(random: Random, variant: number): Exercise | null {
+  const down = variant === 0 ? random.pick(fiveServers) : null
+  const cluster = redeclare(randomHistory(random), (id) => (id === down ? 'down=true' : ''))
+  const running = [...cluster.nodes.keys()]
+  const elections = running.map((id) => tryElection(cluster, id))
+  const winners = elections.filter(({ hasWon }) => hasWon).map(({ id }) => id)
+  if (winners.length === running.length) return null
+  const longest = running
+    .toSorted((a, b) => logTerms(cluster, b).length - logTerms(cluster, a).length)
+    .slice(0, winners.length)
+    .toSorted()
+  // At least half of the questions catch the belief that the longest logs win.
+  if (variant >= 2 && listOf(longest) === listOf(winners)) return null
+  const wrong = new Map<string, Choice>()
+  for (
+    let set: readonly ServerId[] = longest;
+    wrong.size < 3;
+    set = random.sample(running, winners.length)
+  ) {
+    const loser = elections.find(({ id, hasWon }) => !hasWon && set.includes(id))
+    if (loser !== undefined) wrong.set(listOf(set), { text: listOf(set), why: loser.result })
+  }
+  const question = 'Which servers would win if they were the first?'
+  const votes = elections.map(({ id, voters }) => `${id} gets ${voters.length}`)
+  return {
+    opening: cluster.lines,
+    situation: `No server leads${down === null ? '' : `, and ${down} stays down`}. One of them will time out first, and no message will be lost.`,
+    ask: askLines(
+      question,
+      {
+        text: listOf(winners),
+        why: `Voters compare the last term first, then the length. It takes 3 votes: ${listOf(votes)}.`,
+      },
+      [...wrong.values()],
+    ),
+    pick: pickLines(
+      question,
+      elections.map(({ id, hasWon, result }) => ({ answer: id, isRight: hasWon, why: result })),
+    ),
+    solution: elections.flatMap(({ id, run, result }, i) => [
+      i === 0 ? 'mark start' : 'fork start',
+      ...run.lines,
+      `say "${result}"`,
+      ...(i === 0 ? ['show ring'] : []),
+      `look ${id}`,
+    ]),
+  }
+}
+
+function tryElection(cluster: ScriptedCluster, id: ServerId) {
+  const run = forkCluster(cluster)
+  const { hasWon, voters } = elect(run, id)
+  const log = logTerms(cluster, id)
+  const votes = voters.length === 1 ? 'only its own vote' : `votes from ${listOf(voters)}`
+  const result = `With entry ${log.length} of term ${log.at(-1)} as its last, ${id} gets ${votes}, and ${hasWon ? 'wins' : 'loses'}.`
+  return { id, run, log, hasWon, voters, result }
+}
+
+/** Can these logs occur? The core makes one of them. Each of the others breaks a different rule. */
+export function logsExercise(random: Random): Exercise | null {
+  const cluster = redeclare(randomHistory(random))
+  const elections = fiveServers.map((id) => tryElection(cluster, id))
+  const losers = elections.filter(({ hasWon }) => !hasWon)
+  if (losers.length === 0) return null
+  const loser = random.pick(losers)
+  const { id, run, log, result } = random.pick(elections.filter(({ hasWon }) => hasWon))
+  const [spliced, swapped] = [random.pick(elections), random.pick(elections).log]
+  const [splice, swap] = [spliced.log, swapped].map((terms) =>
+    terms.findLastIndex((term, i) => i < terms.length - 1 && term > (terms[i - 1] ?? term)),
+  )
+  if (splice === undefined || swap === undefined || splice < 0 || swap < 0) return null
+  const term = nodeOf(run, id).currentTerm
+  const length = Math.max(log.length, loser.log.length, spliced.log.length, swapped.length) + 1
+  if (length - log.length > 3) return null
+  const padded = (terms: readonly number[]) => Array.from({ length }, (_, i) => terms[i] ?? term)
+  run.lines.push(`say "${result}"`, `look ${id}`)
+  while (logTerms(run, id).length < length) {
+    write(run, id)
+    route(run, 'drop', 'AE')
+  }
+  return {
+    opening: cluster.lines,
+    situation: `All five servers are followers in term ${term - 1}, and no message is on its way.`,
+    ask: askLines(
+      `Which log can occur in term ${term}?`,
+      {
+        text: logTerms(run, id),
+        why: `${id} can win term ${term} and append entries of that term to its own log.`,
+      },
+      [
+        {
+          text: padded(loser.log),
+          why: `The leader of term ${term} would have begun with ${loser.id}’s log, but ${loser.id} gets only ${loser.voters.length} of 5 votes.`,
+        },
+        {
+          text: padded(spliced.log.with(splice, spliced.log[splice - 1] ?? 1)),
+          why: `It shares entry ${splice + 2} with ${spliced.id}’s log, but differs in entry ${splice + 1}. Log Matching rules that out.`,
+        },
+        {
+          text: padded(swapped.with(swap + 1, swapped[swap - 1] ?? 1)),
+          why: `Entry ${swap + 2} has a lower term than entry ${swap + 1}. Terms never go down along a log.`,
+        },
+      ],
+    ),
+    solution: [
+      ...run.lines,
+      `say "${id} appends what a client sends, in term ${term}. That makes the log of the right answer."`,
+      `look ${id}`,
+    ],
+  }
+}

@@ -1,0 +1,255 @@
+import type { AppendEntries } from '../../core/raft/index'
+import { majorityOf } from '../../core/world/queries'
+import { askLines, listOf, pickLines, type Exercise, type Random } from './exercise'
+import { fiveServers, randomHistory, redeclare } from './random-history'
+import {
+  declareCluster,
+  elect,
+  forkCluster,
+  logTerms,
+  nodeOf,
+  route,
+  serverIds,
+  write,
+  type ScriptedCluster,
+} from './scripted-cluster'
+
+/** How many crashed servers must come back before a write is committed? */
+export function majorityExercise(random: Random, variant: number): Exercise | null {
+  const ids = serverIds(random.integer(3, 7))
+  const leader = random.pick(ids)
+  const down = random.sample(
+    ids.filter((id) => id !== leader),
+    random.integer(1, ids.length - 1),
+  )
+  const withRestarted = (count: number) =>
+    declareCluster(
+      ids.map(
+        (id) =>
+          `term=1 vote=${leader}${id === leader ? ' role=leader' : ''}${down.includes(id, count) ? ' down=true' : ''}`,
+      ),
+    )
+  const needed = [0, 1, 2, 3].find((count) => {
+    const run = withRestarted(count)
+    write(run, leader)
+    route(run, 'deliver', 'AE')
+    route(run, 'deliver', 'AER')
+    return nodeOf(run, leader).commitIndex > 0
+  })
+  if (needed !== variant) return null
+  const running = ids.length - down.length
+  const restarted = down.slice(0, needed)
+  return {
+    opening: withRestarted(0).lines,
+    situation: `${leader} leads a cluster of ${ids.length} servers. ${listOf(down)} ${down.length === 1 ? 'has' : 'have'} crashed. A client wants to write x=1.`,
+    ask: askLines(
+      'How many servers must come back, at least, before the write is committed?',
+      {
+        text: String(needed),
+        why: `A majority of ${ids.length} is ${majorityOf(ids.length)}. Counting the leader, ${running} ${running === 1 ? 'runs' : 'run'} now.`,
+      },
+      [0, 1, 2, 3]
+        .filter((count) => count !== needed)
+        .map((count) => ({
+          text: String(count),
+          why:
+            count < needed
+              ? `That makes ${running + count} of ${ids.length}, which is not more than half.`
+              : 'Fewer will do. It takes more than half of all servers, and the leader counts too.',
+        })),
+    ),
+    solution: [
+      ...restarted.map((id) => `restart ${id}`),
+      `put A x=1 @${leader}`,
+      'deliver AE',
+      `say "With ${listOf(restarted) || 'no server'} back, x=1 reaches ${running + needed} of ${ids.length} servers."`,
+      'show logs copies',
+      'deliver AER',
+      'say "That is a majority, so the write is committed, and the client gets its answer."',
+    ],
+  }
+}
+
+const appendOutcomes = [
+  'Refuses: its log is too short',
+  'Refuses: the terms don’t match',
+  'Accepts: it keeps all its entries',
+  'Accepts: it deletes some entries',
+] as const
+
+/** Does this follower accept this AppendEntries? */
+export function appendExercise(random: Random, variant: number): Exercise | null {
+  const cluster = redeclare(randomHistory(random))
+  const leader = random.pick(fiveServers)
+  const follower = random.pick(fiveServers.filter((id) => id !== leader))
+  if (!elect(cluster, leader).hasWon) return null
+  write(cluster, leader)
+  route(
+    cluster,
+    'drop',
+    'AE',
+    fiveServers.filter((id) => id !== follower && id !== leader),
+  )
+  // After each refusal the leader tries one entry earlier.
+  for (
+    let [request] = cluster.queue;
+    request?.type === 'AppendEntries';
+    [request] = cluster.queue
+  ) {
+    const run = forkCluster(cluster)
+    const { text, why } = deliverAppend(run, request)
+    if (text === appendOutcomes[variant]) {
+      const { prevLogIndex, prevLogTerm, entries, term } = request
+      const objections = appendObjections(logTerms(cluster, follower), request)
+      return {
+        opening: cluster.lines,
+        situation: `${leader} leads term ${term}. Its AppendEntries to ${follower} has prevLogIndex ${prevLogIndex} and prevLogTerm ${prevLogTerm}, and carries ${entryRange(prevLogIndex + 1, prevLogIndex + entries.length)}.`,
+        ask: askLines(
+          `What does ${follower} do?`,
+          { text, why },
+          appendOutcomes
+            .map((each, i) => ({ text: each, why: objections[i] ?? '' }))
+            .toSpliced(variant, 1),
+        ),
+        solution: [
+          `say "${follower} looks in its own log for an entry ${prevLogIndex} of term ${prevLogTerm}."`,
+          'show fields',
+          `look AE ${leader}>${follower}`,
+          ...run.lines,
+          `say "${why}"`,
+          'hide fields',
+          `look ${follower}`,
+        ],
+      }
+    }
+    route(cluster, 'deliver', 'AE')
+    route(cluster, 'deliver', 'AER')
+  }
+  return null
+}
+
+function deliverAppend(run: ScriptedCluster, { to, prevLogIndex, prevLogTerm }: AppendEntries) {
+  const before = logTerms(run, to)
+  route(run, 'deliver', 'AE')
+  const [reply] = run.queue
+  if (reply?.type === 'AppendEntriesResponse' && !reply.success)
+    return reply.conflictTerm === null
+      ? {
+          text: appendOutcomes[0],
+          why: `${to} has no entry ${prevLogIndex}, so it refuses and leaves its log as it is.`,
+        }
+      : {
+          text: appendOutcomes[1],
+          why: `${to}’s entry ${prevLogIndex} is of term ${reply.conflictTerm}, not ${prevLogTerm}. It refuses and leaves its log as it is.`,
+        }
+  const after = logTerms(run, to)
+  const conflict = before.findIndex((term, i) => term !== after[i])
+  const accepts = `${to} has entry ${prevLogIndex} of term ${prevLogTerm}, so it accepts.`
+  return conflict < 0
+    ? {
+        text: appendOutcomes[2],
+        why: `${accepts} Nothing is in conflict: it only appends.`,
+      }
+    : {
+        text: appendOutcomes[3],
+        why: `${accepts} Entry ${conflict + 1} conflicts: it deletes its ${entryRange(conflict + 1, before.length)}, then appends.`,
+      }
+}
+
+/** What speaks against each of `appendOutcomes`, where it is not the true one. */
+function appendObjections(
+  log: readonly number[],
+  { to, prevLogIndex, prevLogTerm }: AppendEntries,
+): readonly string[] {
+  const own = log[prevLogIndex - 1]
+  const unchecked = 'A follower accepts only if it has the entry before the new ones.'
+  return [
+    `${to} has an entry ${prevLogIndex}.`,
+    own === undefined
+      ? `${to} has no entry ${prevLogIndex} to compare.`
+      : `Only entry ${prevLogIndex} must match, and it does.`,
+    own === prevLogTerm ? 'An entry whose term differs from the leader’s must go.' : unchecked,
+    own === prevLogTerm ? 'A follower deletes only from a conflict on.' : unchecked,
+  ]
+}
+
+function entryRange(first: number, last: number): string {
+  return first === last ? `entry ${first}` : `entries ${first} to ${last}`
+}
+
+/** Which entries are committed? A majority always has entries of earlier terms beyond commitIndex. */
+export function commitExercise(random: Random, variant: number): Exercise | null {
+  const history = randomHistory(random)
+  const leader = random.pick(fiveServers)
+  const inherited = logTerms(history, leader).length
+  if (inherited > 5 || !elect(history, leader).hasWon) return null
+  const cluster = redeclare(history, (id) => `commit=1${id === leader ? ' role=leader' : ''}`)
+  const own = [1, 2, 3].map((count) => inherited + count)
+  const reach = new Map(fiveServers.map((id) => [id, random.integer(0, 1) * random.pick(own)]))
+  for (const index of own) {
+    write(cluster, leader)
+    route(
+      cluster,
+      'deliver',
+      'AE',
+      fiveServers.filter((id) => id !== leader && reach.get(id) === index),
+    )
+    route(cluster, 'drop', 'AE')
+  }
+  const log = logTerms(cluster, leader)
+  const copies = (index: number) =>
+    fiveServers.filter((id) => logTerms(cluster, id)[index - 1] === log[index - 1]).length
+  const old = log.findLastIndex((_, i) => i < inherited && copies(i + 1) >= 3) + 1
+  const run = forkCluster(cluster)
+  route(run, 'deliver', 'AER')
+  const { commitIndex, currentTerm } = nodeOf(run, leader)
+  if (old < 2 || run.lines.length === 0 || commitIndex !== [1, ...own][variant]) return null
+  const why =
+    commitIndex === 1
+      ? `No entry of term ${currentTerm} is on a majority. Entry ${old} is, but copies of an older entry don’t count.`
+      : `Entry ${commitIndex} is the last of term ${currentTerm} on a majority. It commits all entries before it, too.`
+  const objection = (index: number) =>
+    index < commitIndex
+      ? `A later entry of term ${currentTerm} is on a majority. The leader’s own copy counts too.`
+      : `Entry ${index} is on ${copies(index) < 3 ? `only ${copies(index)} of 5 servers` : 'a majority, but it is not of the leader’s own term'}.`
+  const others = random.sample(
+    [1, ...own].filter((index) => index !== commitIndex),
+    2,
+  )
+  const question = `Which entries does ${leader} then know to be committed?`
+  return {
+    opening: cluster.lines,
+    situation: `${leader} leads term ${currentTerm}, and its commitIndex is 1. Each follower with an entry of term ${currentTerm} has replied, and these replies now arrive.`,
+    ask: askLines(
+      question,
+      { text: `Up to entry ${commitIndex}`, why },
+      [old, ...others].map((index) => ({ text: `Up to entry ${index}`, why: objection(index) })),
+    ),
+    pick: pickLines(
+      question,
+      log.map((_, i) => ({
+        answer: `${leader}.log[${i + 1}]`,
+        isRight: i < commitIndex,
+        why: commitReason(i + 1, commitIndex, copies(i + 1)),
+      })),
+    ),
+    solution: [
+      ...run.lines,
+      `say "${why}"`,
+      'show copies',
+      `look ${leader}.log[${commitIndex === 1 ? old : commitIndex}]`,
+    ],
+  }
+}
+
+/** Why an entry is committed or not, once the leader's commitIndex has risen from 1 as far as it can. */
+function commitReason(index: number, commitIndex: number, copies: number): string {
+  if (index > commitIndex)
+    return copies < 3
+      ? 'Fewer than 3 of the 5 servers have it.'
+      : 'A majority has it, but it is not of the leader’s own term.'
+  if (index === 1) return 'It was committed before.'
+  return index === commitIndex
+    ? 'It is of the leader’s own term, and a majority has it.'
+    : `Entry ${commitIndex} commits all entries before it.`
+}

@@ -1,0 +1,153 @@
+import {
+  entriesBetween,
+  firstIndex,
+  lastIndex,
+  micros,
+  serverId,
+  stepRaft,
+  type RaftInput,
+  type RaftMessage,
+  type RaftNode,
+  type ReadResult,
+  type ServerId,
+} from '../../core/raft/index'
+import { defaultScenarioOptions } from '../../runtime/scenario/language/options'
+import { parseScenario } from '../../runtime/scenario/language/parse'
+import { firstWorld } from '../../runtime/scenario/run/first-world'
+
+/**
+ * Raft cores with one message queue, without disks, clients or a recording. It is synchronous and quick enough to try
+ * many situations for one question. Each action is also written down as the scenario line that repeats it.
+ */
+export interface ScriptedCluster {
+  /** The servers that run. */
+  readonly nodes: Map<ServerId, RaftNode>
+  queue: RaftMessage[]
+  /** The reads that have ended. */
+  readonly reads: ReadResult[]
+  readonly lines: string[]
+}
+
+const messageTypes = {
+  RV: 'RequestVote',
+  RVR: 'RequestVoteResponse',
+  AE: 'AppendEntries',
+  AER: 'AppendEntriesResponse',
+} as const
+
+export function serverIds(count: number): readonly ServerId[] {
+  return Array.from({ length: count }, (_, i) => serverId(`S${i + 1}`))
+}
+
+/** Starts the servers S1, S2, … with the settings of one `node` line each, and an empty spare after them if asked. */
+export function declareCluster(settings: readonly string[], hasSpare = false): ScriptedCluster {
+  const ids = serverIds(settings.length)
+  const lines = [
+    `cluster ${ids.join(' ')}`,
+    ...(hasSpare ? [`spare S${ids.length + 1}`] : []),
+    ...ids.map((id, i) => `node ${id} ${settings[i]}`),
+    'ready',
+  ]
+  const parsed = parseScenario(lines.join('\n'))
+  if (parsed.type === 'bad') throw new Error(JSON.stringify(parsed.errors))
+  const slots = Object.values(firstWorld(parsed.scenario, defaultScenarioOptions).servers)
+  const nodes = slots.flatMap(({ id, server }) =>
+    server === null ? [] : [[id, server.raft] as const],
+  )
+  return { nodes: new Map(nodes), queue: [], reads: [], lines }
+}
+
+/** A copy on which something can be tried. Its lines begin empty. */
+export function forkCluster({ nodes, queue }: ScriptedCluster): ScriptedCluster {
+  return { nodes: new Map(nodes), queue: [...queue], reads: [], lines: [] }
+}
+
+export function nodeOf({ nodes }: ScriptedCluster, id: ServerId): RaftNode {
+  const node = nodes.get(id)
+  if (node === undefined) throw new Error(`${id} is down`)
+  return node
+}
+
+/** A server's log, as the terms of its entries. */
+export function logTerms(cluster: ScriptedCluster, id: ServerId): readonly number[] {
+  const { log } = nodeOf(cluster, id)
+  return entriesBetween(log, firstIndex(log), lastIndex(log)).map(({ term }) => term)
+}
+
+export function timeout(cluster: ScriptedCluster, id: ServerId): void {
+  cluster.lines.push(`timeout ${id}`)
+  step(cluster, id, { type: 'timeout', timer: 'election' })
+}
+
+/** Client A sets x to the index of the new entry. */
+export function write(cluster: ScriptedCluster, leader: ServerId): void {
+  const index = lastIndex(nodeOf(cluster, leader).log) + 1
+  cluster.lines.push(`put A.w${index} x=${index} @${leader}`)
+  step(cluster, leader, { type: 'propose', command: '' })
+}
+
+export function heartbeat(cluster: ScriptedCluster, leader: ServerId): void {
+  cluster.lines.push(`hb ${leader}`)
+  step(cluster, leader, { type: 'timeout', timer: 'heartbeat' })
+}
+
+/** Client B reads x by ReadIndex. */
+export function read(cluster: ScriptedCluster, id: ServerId): void {
+  cluster.lines.push(`get B x @${id} mode=readindex`)
+  step(cluster, id, { type: 'read', id: 1, isLease: false })
+}
+
+export function changeVoters(
+  cluster: ScriptedCluster,
+  leader: ServerId,
+  voters: readonly ServerId[],
+): void {
+  cluster.lines.push(`conf ${leader} ${voters.join(',')}`)
+  step(cluster, leader, { type: 'ask', ask: { type: 'changeVoters', how: 'single', voters } })
+}
+
+/** Delivers or drops the waiting messages of one type: all of them, or those to some servers. */
+export function route(
+  cluster: ScriptedCluster,
+  action: 'deliver' | 'drop',
+  code: keyof typeof messageTypes,
+  receivers?: readonly ServerId[],
+): void {
+  const chosen = cluster.queue.filter(
+    ({ type, to }) => type === messageTypes[code] && (receivers?.includes(to) ?? true),
+  )
+  if (chosen.length === 0) return
+  cluster.lines.push(
+    `${action} ${code}${receivers === undefined ? '' : ` *>${receivers.join(',')}`}`,
+  )
+  cluster.queue = cluster.queue.filter((message) => !chosen.includes(message))
+  if (action === 'deliver')
+    for (const message of chosen) step(cluster, message.to, { type: 'receive', message })
+}
+
+/** Runs an election that leaves all logs as they are. The voters include the candidate. */
+export function elect(
+  cluster: ScriptedCluster,
+  candidate: ServerId,
+): { readonly hasWon: boolean; readonly voters: readonly ServerId[] } {
+  timeout(cluster, candidate)
+  route(cluster, 'deliver', 'RV')
+  route(cluster, 'deliver', 'RVR')
+  route(cluster, 'drop', 'AE')
+  const voters = [...cluster.nodes.values()].filter(({ votedFor }) => votedFor === candidate)
+  return {
+    hasWon: nodeOf(cluster, candidate).role.type === 'leader',
+    voters: voters.map(({ id }) => id),
+  }
+}
+
+function step(cluster: ScriptedCluster, id: ServerId, input: RaftInput): void {
+  const before = cluster.nodes.get(id)
+  if (before === undefined) return
+  const { node, messages, reads } = stepRaft(before, micros(0), [input])
+  cluster.nodes.set(id, node)
+  cluster.queue.push(...messages)
+  cluster.reads.push(...reads)
+  if (input.type !== 'stored' && node.log !== before.log)
+    step(cluster, id, { type: 'stored', lastIndex: lastIndex(node.log) })
+}

@@ -1,0 +1,178 @@
+import { isValue, type Operation } from '../../core/kv/operation'
+import { CannotJudge, refuseNearMiss } from '../../core/lib/cannot-judge'
+import { brief } from '../../core/lib/near-word'
+import { emptyMap } from '../../core/lib/persistent-map'
+import type { History, HistoryOperation, Observation } from '../linearizability/history'
+import { EdnReader, Keyword } from './edn'
+import { createRowOrder } from './row-order'
+import { nameOf, refuse, type Row } from './rows'
+import { createUnreadFields, jepsenFields } from './unread-fields'
+
+/** One register; `[key value]` pairs; registers in `:key`; or Porcupine's store of texts, which begin empty. */
+type Workload = 'register' | 'pairs' | 'keys' | 'texts'
+
+interface Call {
+  readonly line: number
+  readonly f: string
+  readonly pending: { -readonly [K in keyof HistoryOperation]: HistoryOperation[K] }
+}
+
+/**
+ * Reads Jepsen's operations. `fail` did not happen. `info`, or no completion, may happen at any later time. The
+ * nemesis is no client.
+ */
+export function readJepsenHistory(
+  rows: Iterable<Row>,
+  initial: string | undefined,
+  notes: string[],
+): History {
+  const operations = new Set<Call['pending']>()
+  const calls = new Map<string, Call>()
+  const [order, unread] = [createRowOrder(), createUnreadFields()]
+  let workload: Workload | null = null
+  let [count, lastLine] = [0, 0]
+  for (const row of rows) {
+    const { line } = row
+    const place = rowLocation(row, line === lastLine ? count + 1 : null)
+    ;[count, lastLine] = [count + 1, line]
+    const client = nameIn(row, 'process')
+    if (client === 'nemesis' && !isAnswerOfClient(row)) continue
+    const [type, f] = [nameIn(row, 'type'), nameIn(row, 'f')]
+    const call = calls.get(client)
+    workload ??= workloadOf(row)
+    const at = order.add(row, client)
+    if (type === 'invoke') {
+      if (call !== undefined)
+        refuse(
+          line,
+          `Process ${brief(client)} calls again before its call in line ${call.line} has returned.`,
+        )
+      const operation = operationOf(row, workload)
+      const pending = { client: `process ${client}`, operation, invokedAt: at, response: null }
+      operations.add(pending)
+      calls.set(client, { line, f, pending })
+      unread.add(row, pending)
+      continue
+    }
+    if (!['ok', 'fail', 'info'].includes(type))
+      refuse(line, `The type is invoke, ok, fail or info, not ${brief(type)}.`)
+    if (call === undefined) refuse(line, `Process ${brief(client)} returns without a call.`)
+    if (f !== call.f) refuseOther(row, call)
+    unread.add(row, null)
+    calls.delete(client)
+    if (type === 'fail') operations.delete(call.pending)
+    if (type === 'ok') call.pending.response = { at, seen: seenIn(row, call, workload), place }
+  }
+  const positionOf = order.end(notes)
+  if (positionOf !== null)
+    for (const each of operations) {
+      each.invokedAt = positionOf(each.invokedAt)
+      each.response &&= { ...each.response, at: positionOf(each.response.at) }
+    }
+  const history: History = {
+    initial: emptyMap(),
+    operations: [...operations],
+    assumed: firstValue(initial, workload),
+    isRegister: workload === 'register',
+    notes,
+  }
+  unread.end(history, notes)
+  return history
+}
+
+/** `number` counts the rows. It is needed only if several are on one line. */
+function rowLocation({ line, fields: { index } }: Row, number: number | null): string {
+  if (typeof index === 'number') return `line ${line}, :index ${index}`
+  return number === null ? `line ${line}` : `line ${line}, row ${number}`
+}
+
+const isAnswerOfClient = ({ fields }: Row): boolean =>
+  nameOf(fields.type) === 'ok' && ['read', 'write', 'cas'].includes(nameOf(fields.f) ?? '')
+
+/** It is typed as in the file. A shell removes quotes, so other words are strings. */
+function firstValue(typed: string | undefined, workload: Workload | null): string | null {
+  if (workload === 'texts') return typed?.replace(/^"(.*)"$/s, '$1') ?? ''
+  if (typed === undefined) return null
+  if (/^[[({]/.test(typed))
+    throw new CannotJudge(null, 'The first value is a number, string, keyword or nil.')
+  const isEdn = /^(-?\d+(\.\d+)?|nil|null|true|false|:[\w-]+|"[^"\\]*")$/.test(typed)
+  return textOf({ line: 1 }, isEdn ? new EdnReader(typed).read() : typed, 'register')
+}
+
+function workloadOf(row: Row): Workload {
+  const { key, value } = row.fields
+  if (key !== undefined)
+    return ['get', 'put', 'append'].includes(nameIn(row, 'f')) ? 'texts' : 'keys'
+  const isPair = Array.isArray(value) && (nameIn(row, 'f') !== 'cas' || Array.isArray(value[1]))
+  return isPair ? 'pairs' : 'register'
+}
+
+function operationOf(row: Row, workload: Workload): Operation {
+  const f = nameIn(row, 'f')
+  const known = workload === 'texts' ? ['get', 'put', 'append'] : ['read', 'write', 'cas']
+  if (!known.includes(f))
+    refuse(
+      row.line,
+      `${brief(f)} belongs to another workload. Only ${known.join(', ')} can be checked.`,
+    )
+  const [key, argument] = keyAndValue(row, workload)
+  if (f === 'read' || f === 'get') return { type: 'get', key }
+  const [expected, written] = f === 'cas' ? pairIn(row, argument, '[old new]') : [null, argument]
+  const value = textOf(row, written, workload)
+  if (value === null)
+    return f === 'write' && written === null
+      ? { type: 'delete', key }
+      : refuse(row.line, `This ${f} needs a value.`)
+  if (f === 'cas') return { type: f, key, expected: textOf(row, expected, workload), value }
+  return { type: f === 'append' ? f : 'put', key, value }
+}
+
+const succeeded: Observation = { type: 'kind', kind: 'ok' }
+
+function seenIn(row: Row, call: Call, workload: Workload): Observation {
+  const operation = operationOf(row, workload)
+  if (JSON.stringify(operation) !== JSON.stringify(call.pending.operation)) refuseOther(row, call)
+  if (operation.type !== 'get') return succeeded
+  const [, given] = keyAndValue(row, workload)
+  if (given === undefined) refuse(row.line, 'This read returns no value.')
+  const value = textOf(row, given, workload) ?? (workload === 'texts' ? '' : null)
+  return { type: 'outcome', outcome: { type: 'ok', value } }
+}
+
+function refuseOther({ line }: Row, call: Call): never {
+  refuse(line, `This is not the operation that its process called in line ${call.line}.`)
+}
+
+function keyAndValue(row: Row, workload: Workload): readonly [string, unknown] {
+  const { key, value } = row.fields
+  if (key !== undefined && (workload === 'register' || workload === 'pairs'))
+    refuse(row.line, 'This operation has a key field, but the first has none. Give one to all.')
+  if (workload === 'register') return ['register', value]
+  const pair = workload === 'pairs' ? pairIn(row, value, '[key value]') : [key, value]
+  return [textOf(row, pair[0], workload) ?? refuse(row.line, 'The key is missing.'), pair[1]]
+}
+
+function pairIn({ line }: Row, value: unknown, shape: string): readonly unknown[] {
+  return Array.isArray(value) && value.length === 2
+    ? value
+    : refuse(line, `The value must be ${shape}.`)
+}
+
+/** In a register, 1, "1" and :1 are three values. */
+function textOf({ line }: Pick<Row, 'line'>, value: unknown, workload: Workload): string | null {
+  if (value === null || value === undefined) return null
+  if (typeof value === 'number' || typeof value === 'bigint' || typeof value === 'boolean')
+    return String(value)
+  if (value instanceof Keyword) return `:${value.name}`
+  if (typeof value !== 'string')
+    refuse(line, 'A key or value is a number, string, keyword or nil. Is this another workload?')
+  const text = workload === 'texts' ? value : `"${value}"`
+  return isValue(text) ? text : refuse(line, 'A value has 64 KiB at most.')
+}
+
+function nameIn({ fields, line }: Row, field: string): string {
+  const name = nameOf(fields[field])
+  if (name !== null) return name
+  refuseNearMiss(fields, jepsenFields, line)
+  return refuse(line, `This operation has no ${field}.`)
+}

@@ -1,0 +1,136 @@
+import type { Operation } from '../../core/kv/operation'
+import { meantField } from '../../core/lib/cannot-judge'
+import { emptyMap } from '../../core/lib/persistent-map'
+import { sortedJson } from '../../core/lib/sorted-json'
+import type { History, HistoryOperation, Observation } from '../linearizability/history'
+
+type Body = Readonly<Record<string, unknown>>
+type Call = { -readonly [K in keyof HistoryOperation]: HistoryOperation[K] }
+
+export interface MaelstromHistory {
+  /** Takes each sent message of a trace, in order. `at` is its position, and `line` its line in a file. */
+  add(
+    message: { readonly src: string; readonly dest: string; readonly body: unknown },
+    at: number,
+    line?: number,
+  ): void
+  history(): History
+}
+
+/**
+ * Collects the history of Maelstrom's lin-kv clients from a trace's messages. Keys and values become their JSON.
+ *
+ * As in Maelstrom, a client waits for one answer at a time, from any server. An operation with a definite error is left
+ * out. One with another error, or without an answer before the client's next request, has an unknown outcome. Unlike
+ * Maelstrom, this also keeps what errors 20 and 22 say about the key's value. A request or answer that it
+ * can't read makes the history `unread`.
+ */
+export function createMaelstromHistory(isServer: (name: string) => boolean): MaelstromHistory {
+  const operations = new Set<Call>()
+  const pending = new Map<string, { readonly id: unknown; readonly call: Call }>()
+  const requests = new Map<string, string>()
+  let unread: string | undefined
+
+  function cannotRead(line: number | undefined, problem: string): void {
+    unread ??= `${line === undefined ? 'a message' : `line ${line}`} has ${problem}.`
+  }
+
+  function invoke(client: string, body: Body, at: number, line?: number): void {
+    const operation = operationOf(body)
+    const id = body['msg_id']
+    if (operation === null || id === undefined) {
+      // Requests of other protocols make no history at all.
+      if (isLikeOperation(body))
+        cannotRead(
+          line,
+          "a client's request that is not lin-kv's read, write or cas, with all its fields and a msg_id",
+        )
+      return
+    }
+    // Some recorders show a forwarded request under the client's name again.
+    const [requestId, text] = [JSON.stringify([client, id]), JSON.stringify(operation)]
+    const earlier = requests.get(requestId)
+    if (earlier !== undefined && earlier !== text)
+      cannotRead(line, 'a request with the msg_id of another request of its client')
+    if (earlier !== undefined) return
+    requests.set(requestId, text)
+    const call = { client, operation, invokedAt: at, response: null }
+    operations.add(call)
+    pending.set(client, { id, call })
+  }
+
+  function complete(client: string, body: Body, at: number, line?: number): void {
+    const request = pending.get(client)
+    if (request === undefined) return
+    if (body['in_reply_to'] === undefined) cannotRead(line, 'an answer without in_reply_to')
+    if (request.id !== body['in_reply_to']) return
+    pending.delete(client)
+    // After an error, the client may send the same request to another server.
+    if (body['type'] === 'error') requests.delete(JSON.stringify([client, request.id]))
+    const seen = observationOf(request.call.operation, body)
+    if (seen !== null)
+      request.call.response = { at, seen, ...(line !== undefined && { place: `line ${line}` }) }
+    else if (definiteErrors.has(errorCodeOf(body))) operations.delete(request.call)
+    else if (body['type'] !== 'error')
+      cannotRead(line, "an answer that is neither lin-kv's answer to its request nor an error")
+  }
+
+  return {
+    add({ src, dest, body }, at, line) {
+      if (typeof body !== 'object' || body === null) return
+      if (!isServer(dest)) complete(dest, body as Body, at, line)
+      else if (!isServer(src)) invoke(src, body as Body, at, line)
+    },
+    history: () => ({
+      initial: emptyMap(),
+      operations: [...operations],
+      ...(unread !== undefined && operations.size > 0 && { unread }),
+    }),
+  }
+}
+
+const isLikeOperation = (body: Body): boolean =>
+  ['read', 'write', 'cas', 'txn'].includes(String(body['type'])) ||
+  Object.keys(body).some((name) => name === 'key' || meantField(name, { key: [] }) !== null)
+
+/** The errors which promise that the operation never happens (Maelstrom's `doc/protocol.md`). */
+const definiteErrors: ReadonlySet<unknown> = new Set([1, 10, 11, 12, 14, 20, 21, 22, 30])
+const keyDoesNotExist = 20
+const preconditionFailed = 22
+
+function operationOf(body: Body): Operation | null {
+  const key = textOf(body['key'])
+  if (key === null) return null
+  if (body['type'] === 'read') return { type: 'get', key }
+  const value = textOf(body[body['type'] === 'cas' ? 'to' : 'value'])
+  if (body['type'] === 'write' && 'value' in body)
+    return value === null ? { type: 'delete', key } : { type: 'put', key, value }
+  if (body['type'] !== 'cas' || value === null || !('from' in body)) return null
+  if (body['create_if_not_exists'] === true) return null
+  return { type: 'cas', key, expected: textOf(body['from']), value }
+}
+
+function observationOf(operation: Operation, reply: Body): Observation | null {
+  const { type } = operation
+  const code = errorCodeOf(reply)
+  if (type === 'get') {
+    if (code === keyDoesNotExist) return { type: 'outcome', outcome: { type: 'ok', value: null } }
+    if (reply['type'] !== 'read_ok' || !('value' in reply)) return null
+    return { type: 'outcome', outcome: { type: 'ok', value: textOf(reply['value']) } }
+  }
+  if (operation.type === 'cas' && operation.expected !== null && code === keyDoesNotExist)
+    return { type: 'outcome', outcome: { type: 'mismatch', actual: null } }
+  if (type === 'cas' && code === preconditionFailed) return { type: 'kind', kind: 'mismatch' }
+  const isOk = reply['type'] === (type === 'cas' ? 'cas_ok' : 'write_ok')
+  return isOk ? { type: 'kind', kind: 'ok' } : null
+}
+
+function errorCodeOf(reply: Body): unknown {
+  const code = reply['type'] === 'error' ? reply['code'] : undefined
+  return typeof code === 'string' && /^\d+$/.test(code) ? Number(code) : code
+}
+
+/** JSON with sorted keys, so that equal values have equal texts. null stands for an absent key, as in Jepsen. */
+function textOf(value: unknown): string | null {
+  return value === null || value === undefined ? null : sortedJson(value)
+}

@@ -1,0 +1,61 @@
+import { CannotJudge, meantField } from '../../core/lib/cannot-judge'
+import { kindOfInput, wrongInput } from '../../core/lib/input-kind'
+import { emptyMap } from '../../core/lib/persistent-map'
+import type { History } from '../linearizability/history'
+import { readJepsenHistory } from './jepsen-history'
+import { readOwnHistory } from './own-history'
+import { hasForms, refuse, type Row, rowsInForms } from './rows'
+import { notAHistory, rowsInText } from './text-rows'
+
+export const historyLimits = { megabytes: 100, rows: 1_000_000 } as const
+
+export function checkHistorySize(size: number): void {
+  if (size > historyLimits.megabytes * 1e6)
+    throw new CannotJudge(null, `A history has ${historyLimits.megabytes} MB at most.`)
+}
+
+interface Options {
+  /** The first value of every key, as the user typed it. */
+  readonly initial?: string | undefined
+  readonly onProgress?: (done: number) => void
+}
+
+/**
+ * Reads a history in our own format, or one of Jepsen, Maelstrom or Porcupine as EDN, JSON, text or a log. The
+ * content tells the format. Throws a CannotJudge if anything that it doesn't understand could change the verdict.
+ */
+export function readHistory(given: string, { initial, onProgress }: Options = {}): History {
+  checkHistorySize(given.length)
+  const refusal = wrongInput(kindOfInput(given), ['history'])
+  if (refusal !== null) throw new CannotJudge(null, refusal)
+  const text = given
+    .replaceAll(/\r\n?/g, '\n')
+    .replace(/^(\s*(\/\/|# ).*){1,100}/, (comments) => comments.replaceAll(/.+/g, ''))
+  const notes: string[] = []
+
+  function* rows(skipped: string[]): Generator<Row, undefined> {
+    let count = 0
+    for (const row of hasForms(text) ? rowsInForms(text) : rowsInText(text, skipped)) {
+      if (++count > historyLimits.rows)
+        refuse(
+          row.line,
+          `A history has ${historyLimits.rows.toLocaleString('en')} lines of operations at most. Split it by key.`,
+        )
+      onProgress?.(row.done)
+      yield row
+    }
+  }
+
+  const first = rows(notes).next().value
+  if (first === undefined) return { initial: emptyMap(), operations: [], notes }
+  const has = (...fields: readonly string[]): boolean =>
+    Object.keys(first.fields).some((name) =>
+      fields.some((field) => name === field || meantField(name, { [field]: [] }) !== null),
+    )
+  const isOwn =
+    has('invokedAt') || (has('client', 'operation', 'response') && !has('process', 'f', 'type'))
+  if (isOwn) return readOwnHistory(rows(notes), initial)
+  if (has('process', 'f') || (has('type') && has('value')))
+    return readJepsenHistory(rows(notes), initial, notes)
+  return refuse(first.line, notAHistory)
+}

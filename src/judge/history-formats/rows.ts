@@ -1,0 +1,104 @@
+import { CannotJudge } from '../../core/lib/cannot-judge'
+import { endOfString } from '../../core/lib/json'
+import { reasonOf } from '../../core/lib/reason-of'
+import { EdnReader, Keyword } from './edn'
+
+/** One map, object, vector or line of a history file. */
+export interface Row {
+  readonly fields: Readonly<Record<string, unknown>>
+  readonly line: number
+  /** How much of the file is read with it, from 0 to 1. */
+  readonly done: number
+}
+
+export function refuse(line: number, problem: string): never {
+  throw new CannotJudge(line, problem)
+}
+
+/** The text of a keyword, string or number, such as a process or a type. Null for other values. */
+export function nameOf(value: unknown): string | null {
+  if (value instanceof Keyword) return value.name
+  return typeof value === 'string' || typeof value === 'number'
+    ? String(value).replace(/^:/, '')
+    : null
+}
+
+/** Whether a text has EDN or JSON forms, rather than the lines of `history.txt` or of a log. */
+export function hasForms(text: string): boolean {
+  const head = text
+    .slice(0, 100_000)
+    .replaceAll(/^[ \t]*;.*/gm, '')
+    .trimStart()
+  if (/^\{.*"logger_name"\s*:/.test(head)) return false
+  return /^($|[{(]|#[\w.]+\s*\{|#_|\[\s*($|[{[(\]#]|[^\s\],]+[\s,]+["':]+(invoke|ok|fail|info)\b))/.test(
+    head,
+  )
+}
+
+/** The EDN maps, JSON objects or vectors of a file, which may stand in one list. */
+export function* rowsInForms(text: string): Generator<Row> {
+  const reader = new EdnReader(text)
+  const first = reader.peek()
+  const listLine = reader.currentLine()
+  const isList = /^[[(]\s*($|[{[(\])#;])/.test(text.slice(reader.at, reader.at + 1000))
+  const closer = !isList ? '' : first === '[' ? ']' : ')'
+  if (isList) reader.at++
+  for (let char = reader.peek(); char !== closer; char = reader.peek()) {
+    const line = reader.currentLine()
+    if (char === '') refuse(listLine, 'This list is not closed. Is the file cut off?')
+    if (!'{[(#'.includes(char)) refuse(line, `An operation in braces was expected, not “${char}”.`)
+    jsonStart.lastIndex = reader.at
+    const form = jsonStart.test(text) ? readJson(text, reader, line) : reader.read()
+    yield { fields: fieldsOf(form, line), line, done: reader.at / text.length }
+  }
+  reader.at++
+  if (isList && reader.peek() !== '')
+    refuse(reader.currentLine(), 'A history is one list of operations. Join the lists into one.')
+}
+
+const jsonStart = /\{\s*"/y
+
+function fieldsOf(form: unknown, line: number): Row['fields'] {
+  if (typeof form !== 'object' || form === null)
+    refuse(line, 'An operation in braces was expected.')
+  if (!Array.isArray(form)) return form as Row['fields']
+  const [process, type, f, value, error]: readonly unknown[] = form
+  if (form.length < 4 || form.length > (nameOf(type) === 'invoke' ? 4 : 5) || nameOf(type) === null)
+    refuse(line, 'A row in brackets is [process type f value], with nothing else but an error.')
+  return { process, type, f, value, error }
+}
+
+/** Integers and fractions with more digits than a double keeps become strings. */
+function readJson(text: string, reader: EdnReader, line: number): unknown {
+  const start = reader.at
+  let [end, depth, members] = [start, 0, 0]
+  do {
+    const char = text[end]
+    if (char === '"') end = endOfString(text, end)
+    else if (char === '{' || char === '[') depth++
+    else if (char === '}' || char === ']') depth--
+    else if (char === ':' && depth === 1) members++
+    if (end < 0 || char === undefined)
+      refuse(line, 'This operation is not closed. Is the file cut off?')
+    if (depth > 200) refuse(line, 'Brackets are nested more than 200 deep.')
+    if (++end - start > 1e6)
+      refuse(line, 'This operation does not end within a million characters.')
+  } while (depth > 0)
+  reader.at = end
+  let parsed: object
+  try {
+    parsed = JSON.parse(quoteLongNumbers(text.slice(start, end)))
+  } catch (error) {
+    refuse(line, `This operation can't be read: ${reasonOf(error)}`)
+  }
+  if (Object.keys(parsed).length < members) refuse(line, 'This operation has a field twice.')
+  return parsed
+}
+
+function quoteLongNumbers(json: string): string {
+  if (!/[\d.]{16}/.test(json)) return json
+  const stringOrNumber = /"[^"\\]*(?:\\.[^"\\]*)*"|(?<![\w.+-])(-?[\d.]{16,})(?![\w.])/g
+  return json.replace(stringOrNumber, (whole, digits?: string) =>
+    digits === undefined ? whole : `"${digits}"`,
+  )
+}

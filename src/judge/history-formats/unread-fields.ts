@@ -1,0 +1,111 @@
+import { meantField, refuseNearMiss } from '../../core/lib/cannot-judge'
+import { brief } from '../../core/lib/near-word'
+import type { History, HistoryOperation } from '../linearizability/history'
+import { checkLinearizability } from '../linearizability/linearizability'
+import { timeNames } from './row-order'
+import { nameOf, refuse, type Row } from './rows'
+
+/** The fields of a Jepsen operation that decide a verdict, with other names that people give them. */
+export const jepsenFields = {
+  process: ['client', 'proc', 'pid', 'thread', 'worker'],
+  type: [],
+  f: ['fn', 'func', 'function', 'op'],
+  value: ['v', 'val'],
+  key: ['k', 'register', 'reg'],
+}
+
+const readFields = new Set([...Object.keys(jepsenFields), 'time', 'index', 'error', 'exception'])
+/** These say where or when an operation ran, not what it did. */
+const harmless = /^(node|host|server|client|thread|worker|latency|duration|(\w+[-_.])?(id|uuid))$/i
+const result = /^(result|output|out|ret|return|returned|response|reply|read|got|val|v)$/i
+const success = /^(result|output|ret|return|success|succeeded|ok|swapped|applied)\??$/i
+const maxNames = 20
+
+/** Watches the fields of a Jepsen history that are not read, in case they could change its verdict. */
+export interface UnreadFields {
+  /** Takes each row of a client, with its operation if it is a call. */
+  add(row: Row, call: HistoryOperation | null): void
+  /** Names the fields in `notes`. Throws if the history is illegal only because one of them is not read as the key. */
+  end(history: History, notes: string[]): void
+}
+
+export function createUnreadFields(): UnreadFields {
+  const names = new Set<string>()
+  /** The values of the fields that every call has had so far, by their paths. */
+  let columns: Map<string, Map<HistoryOperation, string>> | undefined
+  let firstLine = 0
+  return {
+    add(row, call) {
+      const { fields, line } = row
+      const unknown = Object.keys(fields).filter((name) => !readFields.has(name))
+      if (unknown.some((name) => !names.has(name) || !('value' in fields)))
+        refuseNearMiss(fields, jepsenFields, line)
+      for (const name of unknown) if (names.size < maxNames) names.add(name)
+      if (nameOf(fields.type) === 'ok') checkAnswer(row, unknown)
+      if (call === null || columns?.size === 0) return
+      const leaves = new Map(unknown.flatMap((name) => leavesOf(name, fields[name])))
+      firstLine ||= line
+      columns ??= new Map(
+        [...leaves.keys()]
+          .filter(mayBeKey)
+          .slice(0, 4)
+          .map((path) => [path, new Map()]),
+      )
+      for (const [path, column] of columns) {
+        const value = leaves.get(path)
+        if (value === undefined) columns.delete(path)
+        else column.set(call, value)
+      }
+    },
+    end(history, notes) {
+      if (names.size > 0)
+        notes.push(`Fields that were not read: ${[...names].map(brief).join(', ')}.`)
+      if (history.isRegister !== true || columns === undefined || columns.size === 0) return
+      if (checkLinearizability(history).type !== 'illegal') return
+      for (const [path, column] of columns) {
+        const operations = history.operations.map((each) => ({
+          ...each,
+          operation: { ...each.operation, key: column.get(each) ?? '' },
+        }))
+        if (checkLinearizability({ ...history, operations }).type === 'linearizable')
+          refuse(
+            firstLine,
+            `The field "${brief(path)}" is not read, and the verdict depends on it. If it is the key, call it "key". If not, remove it.`,
+          )
+      }
+    },
+  }
+}
+
+const mayBeKey = (path: string): boolean =>
+  !harmless.test(path) && meantField(path, timeNames) === null
+
+function leavesOf(path: string, value: unknown): (readonly [path: string, value: string])[] {
+  const name = typeof value === 'bigint' ? String(value) : nameOf(value)
+  if (name !== null) return [[path, name]]
+  if (typeof value !== 'object' || value === null) return []
+  return Object.entries(value).flatMap(([key, each]) => leavesOf(`${path}.${key}`, each))
+}
+
+/** `:ok` means that an operation took effect, and its `:value` is what it read. No other field may say otherwise. */
+function checkAnswer({ fields, line }: Row, unknown: readonly string[]): void {
+  const { f, value, error } = fields
+  if (nameOf(f) === 'read' || nameOf(f) === 'get') {
+    const isEmpty = ((Array.isArray(value) ? value[1] : value) ?? '') === ''
+    const name = unknown.find((each) => isEmpty && result.test(each) && (fields[each] ?? '') !== '')
+    if (name !== undefined)
+      refuse(
+        line,
+        `This read has no value, but has "${name}", which is not read. Put its result into "value".`,
+      )
+    return
+  }
+  const name = error
+    ? 'error'
+    : unknown.find((each) => success.test(each) && fields[each] === false)
+  if (name !== undefined)
+    refuse(
+      line,
+      `This operation is ok, but its "${name}" says otherwise. Give it the type fail if it had no effect, or info if that is not known.`,
+    )
+}

@@ -1,0 +1,268 @@
+import { count } from '../../core/explain/words'
+import { integer, nameOf } from '../traces/fields'
+import type { Knowledge, ServerState } from '../traces/knowledge'
+import type { JsonObject, Message, SendEvent, Sent, StateChange, TraceEvent } from '../traces/trace'
+import {
+  unobserved,
+  type Content,
+  type ObservedServer,
+  type TraceMessage,
+  type TraceMove,
+  type TraceStep,
+} from './trace-run'
+import { clip } from './trace-words'
+
+type Mutable<T> = { -readonly [K in keyof T]: T[K] }
+type DraftMessage = Mutable<TraceMessage> & { readonly received: number[] }
+type DraftStep = Mutable<Omit<TraceStep, 'message'>> & { readonly message: DraftMessage | null }
+
+/** One run of a trace while it is read. */
+export interface Observation {
+  readonly servers: Set<string>
+  readonly steps: DraftStep[]
+  readonly messages: Map<Sent | null, DraftMessage>
+  readonly moves: Mutable<TraceMove>[]
+  hasStates: boolean
+  firstIndex: number
+}
+
+export function newObservation(): Observation {
+  return {
+    servers: new Set(),
+    steps: [],
+    messages: new Map(),
+    moves: [],
+    hasStates: false,
+    firstIndex: 1,
+  }
+}
+
+/** Adds an event that the judge has just taken. */
+export function observe(run: Observation, traced: TraceEvent, knowledge: Knowledge): void {
+  const last = run.steps.at(-1)
+  const event = Math.max(traced.line, (last?.event ?? 0) + 2 ** -22)
+  const servers = last?.servers ?? new Map<string, ObservedServer>()
+  const {
+    type = 'note',
+    node = null,
+    message = null,
+    note = '',
+    codeLine = null,
+  } = stepOf(run, traced, event)
+  const isUnreadable =
+    traced.ev === 'gap' || (traced.ev === 'send' && traced.sent.message.kind === 'unreadable')
+  const step: DraftStep = {
+    event,
+    type,
+    node,
+    message,
+    note,
+    codeLine,
+    move: null,
+    mark: null,
+    isUnreadable,
+    servers,
+  }
+  addStep(run, step)
+  if (node === null || !run.servers.has(node)) return
+  const before = servers.get(node) ?? unobserved
+  const { state, saved } = knowledge.server(node)
+  if (state !== null || saved !== null) {
+    if (type === 'state' || type === 'crash' || type === 'boot')
+      step.servers = new Map(servers).set(node, statedServer(state ?? saved, type === 'crash'))
+    return
+  }
+  let after = before
+  if (traced.ev === 'crash') after = { ...unobserved, role: 'down' }
+  if (traced.ev === 'boot') after = unobserved
+  if (traced.ev === 'send' && before.role !== 'down')
+    after = afterSending(before, traced.sent.message, traced.request?.message)
+  const held = knowledge.holding(node)
+  const shown = after.log !== null && 'leaderTerm' in after.log ? after.log : null
+  if (held?.index !== shown?.through || held?.leaderTerm !== shown?.leaderTerm)
+    after = {
+      ...after,
+      log: held && { through: held.index, leaderTerm: held.leaderTerm, knowledge },
+    }
+  if (after !== before) step.servers = new Map(servers).set(node, after)
+}
+
+function addStep({ steps, moves }: Observation, step: DraftStep): void {
+  const { event, node, note } = step
+  if (step.type === 'move' && moves.length === 0) {
+    const [first = event, last = event] = [steps[0]?.event, steps.at(-1)?.event]
+    moves.push({ text: 'The servers start', node: null, first, last })
+    for (const earlier of steps) earlier.move = 0
+  }
+  if (step.type === 'move') moves.push({ text: note, node, first: event, last: event })
+  const move = moves.at(-1)
+  if (move !== undefined) [move.last, step.move] = [event, moves.length - 1]
+  steps.push(step)
+}
+
+function statedServer(state: ServerState | null, isDown: boolean): ObservedServer {
+  const {
+    role = null,
+    currentTerm = null,
+    commitIndex = null,
+    votedFor = null,
+    log,
+    matchIndex,
+  } = state ?? {}
+  return {
+    role: isDown ? 'down' : role,
+    term: currentTerm,
+    commit: commitIndex,
+    log: log ? { through: log.last, stated: log } : null,
+    state: { votedFor, lastIndex: log?.last ?? 0, matchIndex: matchIndex ?? new Map() },
+  }
+}
+
+/** What has changed, such as "has role leader, currentTerm 2". */
+function describeState(change: StateChange): string {
+  const { isSaved, log, matchIndex } = change
+  const parts = (['role', 'currentTerm', 'votedFor', 'commitIndex'] as const)
+    .filter((name) => change[name] !== undefined)
+    .map((name) => `${name} ${change[name]}`)
+  if (log?.from != null) parts.push(`a log up to index ${log.from - 1 + log.entries.length}`)
+  else if (log !== undefined) parts.push(count(log.entries.length, 'entry', 'entries'))
+  if (matchIndex?.size)
+    parts.push(`matchIndex ${[...matchIndex].map((pair) => pair.join(': ')).join(', ')}`)
+  return clip(`${isSaved ? 'saves' : 'has'} ${parts.join(', ') || 'the same state'}`, 200)
+}
+
+function otherStep({ hasStates }: Observation, json: JsonObject): Partial<DraftStep> {
+  const { ev, text } = json
+  const node = typeof json.node === 'string' ? json.node : null
+  if (hasStates && (ev === 'move' || ev === 'console'))
+    return { type: ev, node, note: clip(nameOf(text) ?? '', 400), codeLine: integer(json.codeLine) }
+  return {
+    type: ev === 'partition' || ev === 'heal' ? ev : 'note',
+    node,
+    note: clip(String(ev), 40),
+  }
+}
+
+function stepOf(run: Observation, traced: TraceEvent, event: number): Partial<DraftStep> {
+  if ('node' in traced) run.servers.add(traced.node)
+  switch (traced.ev) {
+    case 'start':
+      for (const node of traced.nodes) run.servers.add(node)
+      run.hasStates = traced.states
+      return { note: 'the trace begins' }
+    case 'send':
+      if (traced.sent.message.kind === 'zombie')
+        return {
+          note: `a killed instance of ${clip(traced.sent.src, 40)} sends a message, which is skipped`,
+        }
+      return {
+        type: 'send',
+        node: traced.sent.src,
+        message: addMessage(run, traced, event),
+        codeLine: traced.codeLine,
+      }
+    case 'recv': {
+      const message = run.messages.get(traced.sent)
+      if (message === undefined) return { note: 'a skipped message is delivered' }
+      message.received.push(event)
+      return { type: 'recv', node: message.to, message }
+    }
+    case 'crash':
+    case 'boot':
+      return {
+        type: traced.ev,
+        node: traced.node,
+        note: traced.ev === 'boot' ? 'starts' : 'crashes',
+      }
+    case 'apply':
+      return {
+        node: traced.node,
+        note: `applies ${traced.isSnapshot ? 'snapshot ' : ''}${traced.index}`,
+      }
+    case 'gap':
+      return { note: clip(traced.reason, 200) }
+    case 'state':
+      return { type: 'state', node: traced.node, note: describeState(traced.change) }
+    case 'finding':
+      return {
+        node: traced.node,
+        note: `fails: ${clip(traced.text, 400)}`,
+        codeLine: traced.codeLine,
+      }
+    case 'other':
+      return otherStep(run, traced.json)
+  }
+}
+
+function addMessage(run: Observation, { sent, request }: SendEvent, event: number): DraftMessage {
+  const { src, dest, message } = sent
+  if ('term' in message) run.servers.add(src).add(dest)
+  if (message.kind === 'AppendEntries' && message.prevLogIndex < 0) run.firstIndex = 0
+  const name = sent.name || ('term' in message ? message.kind : 'a message')
+  const added: DraftMessage = {
+    from: src,
+    to: dest,
+    name: name === request?.name ? `the reply to ${name}` : name,
+    content: contentOf(message),
+    request: run.messages.get(request) ?? null,
+    sent: event,
+    received: [],
+    mark: null,
+  }
+  run.messages.set(sent, added)
+  return added
+}
+
+function contentOf(message: Message): Content {
+  if (!('term' in message)) return { type: 'other' }
+  const { term } = message
+  switch (message.kind) {
+    case 'RequestVote':
+      return { type: 'RequestVote', term }
+    case 'RequestVoteReply':
+      return { type: 'RequestVoteResponse', term, voteGranted: message.voteGranted }
+    case 'AppendEntries':
+      return {
+        type: 'AppendEntries',
+        term,
+        prevLogIndex: message.prevLogIndex,
+        entries: { length: message.entryCount },
+      }
+    case 'Heartbeat':
+      return { type: 'AppendEntries', term, prevLogIndex: null, entries: { length: 0 } }
+    case 'AppendEntriesReply':
+      return { type: 'AppendEntriesResponse', term, success: message.success }
+    case 'InstallSnapshot':
+      return { type: 'InstallSnapshot', term, lastIncludedIndex: message.lastIncludedIndex }
+    case 'InstallSnapshotReply':
+      return { type: 'InstallSnapshotResponse', term, matchIndex: null }
+    case 'HeartbeatReply':
+      return { type: 'other' }
+  }
+}
+
+/**
+ * Only what a server sends shows its state: it may ignore what it gets. Threads may send late, so a lower term or a
+ * leader's RequestVote takes nothing back.
+ */
+function afterSending(
+  before: ObservedServer,
+  message: Message,
+  request: Message | undefined,
+): ObservedServer {
+  if (!('term' in message)) return before
+  const isYes =
+    ('voteGranted' in message && message.voteGranted) || ('success' in message && message.success)
+  // Some fill in the reply's term before they adopt the request's.
+  const accepted = isYes && request !== undefined && 'term' in request ? request.term : null
+  const term = Math.max(message.term ?? -1, accepted ?? -1)
+  if (term < (before.term ?? 0)) return before
+  let { role, commit } = term === before.term ? before : unobserved
+  if (message.kind === 'RequestVote') role ??= 'candidate'
+  else if (!message.kind.endsWith('Reply')) role = 'leader'
+  else if (isYes) [role, commit] = ['follower', null]
+  if ('leaderCommit' in message && message.leaderCommit !== null)
+    commit = Math.max(commit ?? -1, message.leaderCommit)
+  const isSame = role === before.role && term === before.term && commit === before.commit
+  return isSame ? before : { role, term, commit, log: before.log, state: null }
+}

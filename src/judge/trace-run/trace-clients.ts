@@ -1,0 +1,106 @@
+import { createMaelstromHistory } from '../history-formats/maelstrom-history'
+import type { History, HistoryOperation } from '../linearizability/history'
+import { count } from '../../core/explain/words'
+import type { Knowledge } from '../traces/knowledge'
+import type { SendEvent, TraceEvent } from '../traces/trace'
+import type { Verdict } from '../traces/verdict'
+import { emptyMap } from '../../core/lib/persistent-map'
+
+/** Of the clients' messages in a whole file. */
+export const clientLimits = { messages: 200_000, characters: 20_000_000 } as const
+
+/** Collects what Maelstrom's clients saw in a trace, for the page and the command line alike. */
+export class TraceClients {
+  private readonly runs: (readonly HistoryOperation[])[] = []
+  private unread: string | undefined
+  private skippedRuns = 0
+  private messages = 0
+  private characters = 0
+  private knowledge: Knowledge | null = null
+  /** A line or the beginning is missing. That may be a write, so the values that clients read can't be judged. */
+  private isIncomplete = false
+  /** The receiver of the request that is being added. No message may have shown yet that it is a server. */
+  private asked: string | null = null
+  private readonly clients = new Set<string>()
+  /** The names that send or get every message of the run. */
+  private hubs: readonly string[] | null = null
+  private readonly forwarders = new Set<string>()
+  private lastAnswerTime = -Infinity
+  private run = createMaelstromHistory((name) => this.isServer(name))
+
+  /** Takes an event that the judge has just taken. `at` is its position in the history. */
+  take(event: TraceEvent, knowledge: Knowledge, at: number): void {
+    if (event.ev === 'start') {
+      this.endRun()
+      this.isIncomplete = (event.base ?? 0) > 1
+    }
+    this.knowledge = knowledge
+    if (event.ev === 'gap') this.isIncomplete = true
+    if (event.ev !== 'send') return
+    const { src, dest, message } = event.sent
+    this.hubs = (this.hubs ?? [src, dest]).filter((hub) => hub === src || hub === dest)
+    if (message.kind === 'other' && 'key' in event.body) this.forwarders.add(src)
+    if (message.kind === 'client') this.add(event, at)
+  }
+
+  /** Call it once, after the judge has ended. */
+  history({ isOrdered }: Verdict): History {
+    this.endRun()
+    const operations = isOrdered ? this.runs.flat() : []
+    const { unread, skippedRuns } = this
+    const skipped = `Not checked: the clients of ${count(skippedRuns, 'run')} with a gap, without a beginning, or as only one server saw it.`
+    const notes = skippedRuns > 0 ? [skipped] : []
+    return { initial: emptyMap(), operations, notes, ...(unread !== undefined && { unread }) }
+  }
+
+  private add({ sent: { src, dest }, body, line, t }: SendEvent, at: number): void {
+    this.characters += JSON.stringify([body.key, body.value, body.from, body.to]).length
+    if (++this.messages > clientLimits.messages || this.characters > clientLimits.characters) {
+      this.unread ??= `at line ${line}, the clients have more than ${clientLimits.messages.toLocaleString('en')} messages or ${clientLimits.characters.toLocaleString('en')} characters of keys and values, which is the limit.`
+      return
+    }
+    this.asked = null
+    const isRequest = !this.isServer(src) && body.in_reply_to === undefined
+    if (isRequest) this.asked = dest
+    else this.lastAnswerTime = Math.max(this.lastAnswerTime, t ?? -Infinity)
+    if (isRequest && 'key' in body && !this.clients.has(src)) {
+      this.clients.add(src)
+      if (t !== null && t < this.lastAnswerTime)
+        this.unread ??= `at line ${line} the time goes back, as if the logs of several clients were joined. Sort the lines by time.`
+    }
+    this.run.add({ src, dest, body }, at, line)
+  }
+
+  private isServer(name: string): boolean {
+    const { knowledge } = this
+    return name === this.asked || !!(knowledge?.members.has(name) || knowledge?.servers.has(name))
+  }
+
+  /** Whether the run may be one server's own log, which lacks the clients of the others. */
+  private isOneView(): boolean {
+    const leaders = [...(this.knowledge?.leaders.values() ?? [])].map(({ node }) => node)
+    const others = [...leaders, ...this.forwarders]
+    return this.hubs?.some((hub) => others.some((other) => other !== hub)) ?? false
+  }
+
+  /** Each run begins with an empty store, so later runs get keys of their own. */
+  private endRun(): void {
+    const { operations, unread } = this.run.history()
+    const suffix = this.runs.length === 0 ? '' : ` of run ${this.runs.length + 1}`
+    const isWhole = !this.isIncomplete && this.knowledge?.late !== true && !this.isOneView()
+    if (operations.length > 0 && isWhole) {
+      this.unread ??= unread
+      this.runs.push(
+        operations.map((each) => ({
+          ...each,
+          operation: { ...each.operation, key: each.operation.key + suffix },
+        })),
+      )
+    } else if (operations.length > 0) this.skippedRuns++
+    this.run = createMaelstromHistory((name) => this.isServer(name))
+    this.clients.clear()
+    this.forwarders.clear()
+    this.hubs = null
+    this.lastAnswerTime = -Infinity
+  }
+}

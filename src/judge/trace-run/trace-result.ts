@@ -1,0 +1,24 @@
+import type { ExplainedHistory } from '../linearizability/explain-history'
+import type { Verdict } from '../traces/verdict'
+
+export type TraceResult = Verdict['result'] | 'not linearizable'
+
+/** The one result of a trace, from the judge's and that of its clients' history. It only passes if both do. */
+export function resultOf(
+  traffic: Verdict['result'],
+  history: ExplainedHistory['verdict'],
+): TraceResult {
+  if (traffic === 'forbidden') return traffic
+  if (history === 'illegal') return 'not linearizable'
+  return history === 'unknown' ? 'cannot be judged' : traffic
+}
+
+/** Stands for the history of a trace in which no client's operation was read. */
+export const noHistory: ExplainedHistory = {
+  operations: [],
+  verdict: 'empty',
+  sentence:
+    'No answer to a client was checked. That takes Maelstrom’s read, write or cas, answered in a run without gaps.',
+  orders: [],
+  contradiction: [],
+}

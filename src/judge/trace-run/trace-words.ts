@@ -1,0 +1,96 @@
+import type { ExplainedHistory } from '../linearizability/explain-history'
+import { headlineOfRule } from '../traces/rules'
+import type { RuleName, Verdict } from '../traces/verdict'
+import { printable } from '../../core/lib/printable'
+import { resultOf } from './trace-result'
+import type { TraceMessage, TraceStep } from './trace-run'
+
+/** A step in one sentence, in the author's names. */
+export function describeStep({ type, node, message, note }: TraceStep): string {
+  if (type === 'move') return note
+  if (type === 'console') return `${clip(node ?? '', 40)} prints: ${note}`
+  if (message === null) return `${clip(node ?? '', 40)} ${note}`.trim()
+  const [from, to, name] = [message.from, message.to, message.name].map((text) => clip(text, 40))
+  const { content } = message
+  const term = 'term' in content && content.term !== null ? `, term ${content.term}` : ''
+  const details = content.type === 'other' ? '' : `: ${labelOf(message)}${term}`
+  return type === 'send'
+    ? `${from} sends ${name} to ${to}${details}`
+    : `${to} gets ${name} from ${from}${details}`
+}
+
+/** What a message says, in about two words. */
+export function labelOf({ content, name }: TraceMessage): string {
+  switch (content.type) {
+    case 'RequestVote':
+      return 'vote for me'
+    case 'RequestVoteResponse':
+      return content.voteGranted ? 'vote granted' : 'vote refused'
+    case 'AppendEntries': {
+      const {
+        prevLogIndex,
+        entries: { length },
+      } = content
+      if (length === 0 || prevLogIndex === null) return 'heartbeat'
+      return length === 1
+        ? `entry ${prevLogIndex + 1}`
+        : `entries ${prevLogIndex + 1}–${prevLogIndex + length}`
+    }
+    case 'AppendEntriesResponse':
+      return content.success ? 'accepted' : 'refused'
+    case 'InstallSnapshot':
+      return `snapshot to ${content.lastIncludedIndex}`
+    case 'InstallSnapshotResponse':
+      return 'reply'
+    case 'other':
+      return clip(name, 18)
+  }
+}
+
+/** A trace's text with at most this many letters, and with control characters made visible. */
+export function clip(text: string, length: number): string {
+  return printable(text, text.length <= length ? length : length - 1)
+}
+
+/** Names of at most `length` letters that still differ. Long ones lose what they all begin and end with. */
+export function shortNames(names: readonly string[], length: number): readonly string[] {
+  if (names.every((name) => name.length <= length)) return names
+  const words = names.map((name): string[] => name.match(/\p{L}+|\d+|./gsu) ?? [])
+  const isShared = (at: number) =>
+    words.every((each) => each.length > 1 && each.at(at) === words[0]?.at(at))
+  while (isShared(0)) for (const each of words) each.shift()
+  while (isShared(-1)) for (const each of words) each.pop()
+  const rests = words.map((each) => each.join(''))
+  const candidates = [
+    rests.map((rest) => clip(rest, length)),
+    rests.map((rest) => `…${rest.slice(1 - length)}`),
+  ]
+  return (
+    candidates.find((each) => new Set(each).size === names.length) ??
+    names.map((_, i) => `#${i + 1}`)
+  )
+}
+
+/** A command's JSON for a narrow cell: a string without its quotes, an object by its `type` if it has one. */
+export function commandText(json: string): string {
+  return /^"(.*)"$/su.exec(json)?.[1] ?? /"type":"(\w+)"/iu.exec(json)?.[1] ?? json
+}
+
+/** One headline for the judge's result and the clients' history. It is calm only if both are. */
+export function headlineOf(
+  result: Verdict['result'],
+  history: ExplainedHistory['verdict'] | 'checking',
+  rule?: RuleName,
+): { readonly state: 'bad' | 'unknown' | 'calm'; readonly text: string } {
+  if (rule !== undefined) return { state: 'bad', text: headlineOfRule(rule) }
+  if (history === 'checking' && result === 'nothing forbidden')
+    return { state: 'unknown', text: 'Checking the answers…' }
+  return headlines[resultOf(result, history === 'checking' ? 'empty' : history)]
+}
+
+const headlines = {
+  forbidden: { state: 'bad', text: 'Forbidden' },
+  'not linearizable': { state: 'bad', text: 'Not linearizable' },
+  'cannot be judged': { state: 'unknown', text: 'Cannot be judged' },
+  'nothing forbidden': { state: 'calm', text: 'Nothing forbidden' },
+} as const

@@ -1,0 +1,169 @@
+import { printable } from '../../core/lib/printable'
+import type { Doubt } from './doubt'
+import { integer, isRoutingKey, type Leaf, leavesOf } from './fields'
+import type { Mapping } from './mapping'
+import { type Field, normalize } from './spellings'
+import { isObject, type JsonObject, type SendEvent } from './trace'
+
+/** What is needed of a message to speak of it later. Its body may be too large to keep. */
+export interface Excerpt {
+  readonly line: number
+  readonly subject: string
+  readonly fields: string
+}
+
+export function excerptOf({ sent, request, body }: SendEvent): Excerpt {
+  const name = sent.name === '' ? 'a message' : printable(sent.name, 60)
+  const subject = request?.name === sent.name ? `the reply to ${name}` : name
+  const fields = listFields(leavesOf(body).map(({ path, value }) => [path, value]))
+  return { line: sent.line, subject, fields }
+}
+
+/** The text of a doubt about a message, and its fields. */
+export function about(
+  { line, subject, fields }: Excerpt,
+  predicate: string,
+): Pick<Doubt, 'text' | 'fields'> {
+  return { text: `Line ${line}: ${subject} ${predicate}`, fields }
+}
+
+/** The part of a mapping that says what kind of message this is. Null if it has no name to tell it from others. */
+export function draftType(
+  { sent, body }: SendEvent,
+  mapping: Mapping,
+  guess?: string,
+): JsonObject | null {
+  const texts = leavesOf(body).filter(
+    ({ key, value }) => typeof value !== 'object' && /kind|method|rpc|name|tag|action/.test(key),
+  )
+  if (sent.name === '')
+    return mapping.typePath === null && texts.length > 0 ? { type: placeholder(texts) } : null
+  const kinds = 'RequestVote, AppendEntries, InstallSnapshot, one of them with Reply, or ignore'
+  return { types: { [sent.name]: `<${guess ?? kinds}>` } }
+}
+
+export const askForName = (draft: JsonObject | null): string =>
+  draft === null ? ' Give each message its name in "type".' : ''
+
+export const isAnswer = (field: Field): boolean => field === 'success' || field === 'voteGranted'
+
+/** What a field must be, and what its name usually has in it. */
+export function expectationOf(field: Field): { readonly type: string; readonly hint: RegExp } {
+  if (isAnswer(field))
+    return { type: 'true or false', hint: /ok|succ|grant|vote|accept|stat|result|err|code|answer/ }
+  if (field === 'preVote') return { type: 'true or false', hint: /pre|dry|probe|trial/ }
+  if (field === 'entries') return { type: 'a list or a count', hint: /entr|item|batch|suffix/ }
+  const type = 'a whole number'
+  if (field === 'leaderCommit') return { type, hint: /comm?it|decided|stable/ }
+  if (/term$/i.test(field)) return { type, hint: /term|epoch|ballot|view/ }
+  return { type, hint: /^(?!.*commit).*(index|idx|len|pos|slot|offset|after)/ }
+}
+
+/** The leaves that could hold a field: those whose names hint at it, or else all of the right type. */
+export function candidatesFor(field: Field, leaves: readonly Leaf[]): readonly Leaf[] {
+  const { hint } = expectationOf(field)
+  const where = (test: (value: unknown) => boolean): readonly Leaf[] =>
+    leaves.filter(({ value }) => test(value))
+  const flags = where((value) => typeof value === 'boolean')
+  // Go writes an empty list as null.
+  const lists = where((value) => value === null || Array.isArray(value))
+  const typed =
+    isAnswer(field) || field === 'preVote'
+      ? flags.length > 0
+        ? flags
+        : where((value) => typeof value !== 'object' || value === null)
+      : field === 'entries' && lists.length > 0
+        ? lists
+        : leaves.flatMap(numbersIn)
+  const hinted = typed.filter(({ path }) => hint.test(normalize(path)))
+  if (hinted.length > 0 || isAnswer(field)) return hinted.length > 0 ? hinted : typed
+  const other =
+    field === 'leaderCommit'
+      ? /prev|term/
+      : /term$/i.test(field)
+        ? /index|idx|commit/
+        : /term|commit/
+  return typed.filter(({ path }) => !other.test(normalize(path)))
+}
+
+/** A position may be a pair, such as [index, term]. */
+function numbersIn(leaf: Leaf): readonly Leaf[] {
+  const { path, value } = leaf
+  if (!Array.isArray(value)) return value === null || integer(value) !== null ? [leaf] : []
+  const isPair = value.length === 2 && value.every((each) => integer(each) !== null)
+  return isPair ? [0, 1].map((at) => ({ ...leaf, path: `${path}.${at}`, value: value[at] })) : []
+}
+
+/** The part of a mapping for a field that one of `candidates` holds. `values` are those that the first one has had. */
+export function draftField(
+  field: Field,
+  candidates: readonly Leaf[],
+  values: readonly unknown[],
+): JsonObject {
+  const name = placeholder(candidates)
+  const isFlag = isAnswer(field) || field === 'preVote'
+  if (!isFlag || typeof candidates[0]?.value === 'boolean') return { [field]: name }
+  const seen = printable(values.slice(0, 6).map(String).join(' or '), 200)
+  const isText = values.length > 0 && values.every((value) => typeof value === 'string')
+  const yes = isText ? seen : `the value that means yes, such as ${seen || 1}, without quotes`
+  return { [field]: { field: name, yes: `<${yes}>` } }
+}
+
+/** Why the entries of a message can't be read, and the part of a mapping for that. */
+export function explainEntries(
+  field: 'entryTerm' | 'entryIndex',
+  event: SendEvent,
+  entry: unknown,
+): { readonly text: string; readonly draft: JsonObject } {
+  const subject = `Line ${event.line}: ${printable(event.sent.name, 60) || 'a message'}`
+  if (field === 'entryIndex')
+    return {
+      text: `${subject} begins with an entry whose own index is prevLogIndex. If that is the previous entry, leave it out of the trace. If it is the next one, use the mapping.`,
+      draft: { entryIndex: null },
+    }
+  const parts = typeof entry === 'object' && entry !== null ? Object.entries(entry) : []
+  const leaves = isObject(entry) ? leavesOf(entry).filter(({ key }) => key !== 'index') : []
+  return {
+    text: `${subject} has an entry whose term can't be found (entryTerm). The first entry's fields: ${listFields(parts)}.`,
+    draft: {
+      entryTerm: Array.isArray(entry)
+        ? '<position of the term, from 0>'
+        : isObject(entry)
+          ? placeholder(candidatesFor(field, leaves))
+          : '<. if the list has only the terms>',
+    },
+  }
+}
+
+/** A mapping with the parts that it lacks. Null if it has them all: a completed draft is not printed again. */
+export function mergeDrafts(mapping: JsonObject, parts: readonly JsonObject[]): JsonObject | null {
+  let merged = mapping
+  for (const { types, ...fields } of parts) {
+    const known = isObject(merged.types) ? merged.types : {}
+    if (isObject(types) && Object.keys(types).some((name) => !Object.hasOwn(known, name)))
+      merged = { ...merged, types: { ...known, ...types } }
+    for (const [key, value] of Object.entries(fields)) {
+      const given = merged[key]
+      const lacksYes = typeof given === 'string' && isObject(value) && value.field === `<${given}>`
+      if (lacksYes) merged = { ...merged, [key]: { ...value, field: given } }
+      else if (given === undefined) merged = { ...merged, [key]: value }
+    }
+  }
+  return merged === mapping ? null : merged
+}
+
+/** Leaves that may hold a field, as opposed to saying who sent the message. */
+export const contentOf = (body: JsonObject): readonly Leaf[] =>
+  leavesOf(body).filter(({ key, path }) => !isRoutingKey(key) || (key === 't' && path !== key))
+
+function placeholder(candidates: readonly Leaf[]): string {
+  const paths = candidates.slice(0, 6).map(({ path }) => path)
+  return `<${printable(paths.join(' or '), 200) || 'field'}>`
+}
+
+function listFields(fields: readonly (readonly [string, unknown])[]): string {
+  const brief = (value: unknown): string =>
+    Array.isArray(value) ? '[…]' : isObject(value) ? '{…}' : printable(JSON.stringify(value), 24)
+  const shown = fields.slice(0, 12).map(([key, value]) => `${printable(key, 40)}=${brief(value)}`)
+  return shown.join(', ') || 'none'
+}

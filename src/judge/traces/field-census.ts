@@ -1,0 +1,350 @@
+import { nearWord } from '../../core/lib/near-word'
+import { printable } from '../../core/lib/printable'
+import { type Doubt, indexRules } from './doubt'
+import {
+  candidatesFor,
+  contentOf,
+  about,
+  askForName,
+  type Excerpt,
+  excerptOf,
+  draftField,
+  draftType,
+  expectationOf,
+  explainEntries,
+  isAnswer,
+} from './draft-mapping'
+import { integer, type Leaf, leavesOf, mappedValue } from './fields'
+import { type Knowledge, put } from './knowledge'
+import { type Mapping, meaningOf, parseMapping } from './mapping'
+import { isLeftOut, readMessage } from './read-message'
+import { type Field, fieldsOfKey, kindOfName, normalize } from './spellings'
+import type { JsonObject, SendEvent, Reading, FieldState } from './trace'
+import type { Verdict } from './verdict'
+
+/** How one field appears in the messages that need it. */
+interface Usage {
+  readonly states: Set<FieldState>
+  /** The first message that is unreadable for lack of it. */
+  missingIn: Excerpt | null
+  /** The first message that leaves it out, and the first that does so when 0 may be wrong. */
+  assumedIn: Excerpt | null
+  riskedIn: Excerpt | null
+  /** The first reply, for a sentence about an answer that is never a yes. */
+  readonly first: Excerpt
+  /** Values that were not read, in messages without the field. By path. */
+  readonly unread: Map<string, Leaf & { readonly values: Set<unknown>; readonly excerpt: Excerpt }>
+  /** Paths that occur beside the field, and so are something else. */
+  readonly beside: Set<string>
+  isEtcd: boolean
+}
+
+const maxKept = 24
+
+/**
+ * Follows how Raft's fields appear in a trace under one mapping. Only all messages together show whether a field that
+ * is left out is 0 or has another name, and which mapping would help.
+ */
+export class FieldCensus {
+  readonly mapping: Mapping
+  private readonly usages = new Map<Field, Usage>()
+  private readonly others = new Map<string, Doubt>()
+  /** The mapping's paths and names that have not occurred, each with a doubt if a similar one has. */
+  private readonly unseen = new Map<string, Doubt | null>()
+  private firstPrevLogIndex: number | null = null
+
+  constructor(mapping: Mapping) {
+    this.mapping = mapping
+    for (const [field, { path }] of mapping.fields)
+      if (path?.length && !field.startsWith('entry')) this.unseen.set(field, null)
+    for (const name of mapping.types.keys()) this.unseen.set(`types.${name}`, null)
+  }
+
+  /** Takes a message between servers, before `run` has seen it. */
+  take(event: SendEvent, run: Knowledge): void {
+    if (this.unseen.size > 0) this.findMapped(event)
+    const { reading } = event
+    if (reading.missing.includes('types')) return this.takeUnknownKind(event, run)
+    this.takeFields(event, reading, run)
+  }
+
+  doubts(): Doubt[] {
+    const usages = [...this.usages]
+    const missing = usages.filter(([, usage]) => usage.missingIn !== null)
+    // An encoder that leaves out zeros writes none, and writes the field when it is not zero.
+    const mayOmitZero =
+      !this.mapping.omitsZero &&
+      usages.every(([field, { states }]) => field === 'term' || !states.has('zero')) &&
+      missing.every(
+        ([field, usage]) =>
+          field !== 'term' &&
+          !usage.states.has('invalid') &&
+          suspectsOf(field, usage).length === 0 &&
+          (usage.states.has('set') || (usage.riskedIn === null && !isAnswer(field))),
+      )
+    return [
+      ...[...this.unseen.values()].filter((doubt) => doubt !== null),
+      ...this.others.values(),
+      ...usages.flatMap(([field, usage]) =>
+        usage.missingIn === null
+          ? this.doubtAssumed(field, usage)
+          : this.explainMissing(field, usage, usage.missingIn, mayOmitZero),
+      ),
+    ]
+  }
+
+  /** The fields that were taken as 0 although they never occur. */
+  remarks(): Verdict['remarks'] {
+    // Before any entry is sent, a candidate's log is empty.
+    const isPlain = (field: Field, { riskedIn }: Usage): boolean =>
+      isAnswer(field) || (field.startsWith('lastLog') && riskedIn === null)
+    return [...this.usages].flatMap(([field, usage]) =>
+      usage.assumedIn === null || usage.states.size > 1 || isPlain(field, usage)
+        ? []
+        : {
+            name: 'never-occurs',
+            text: `Line ${usage.assumedIn.line}: no message has ${field}, so it was taken as ${field === 'entries' ? 'empty' : '0'}.`,
+          },
+    )
+  }
+
+  private takeFields(event: SendEvent, reading: Reading, run: Knowledge): void {
+    const { states, missing, message } = reading
+    for (const field of ['entryTerm', 'entryIndex'] as const)
+      if (missing.includes(field) && !this.others.has(field))
+        this.others.set(field, {
+          ...explainEntries(field, event, reading.firstEntry),
+          undermines: 'all',
+          from: event.line,
+        })
+    if (message.kind === 'AppendEntries') this.firstPrevLogIndex ??= message.prevLogIndex
+    for (const key in states) {
+      const field = key as Field
+      const state = states[field] ?? 'set'
+      const usage = this.usages.get(field) ?? put(this.usages, field, newUsage(excerptOf(event)))
+      usage.states.add(state)
+      if (missing.includes(field)) usage.missingIn ??= excerptOf(event)
+      if (isLeftOut(state)) {
+        usage.assumedIn ??= excerptOf(event)
+        usage.isEtcd &&= reading.isEtcd
+        if (usage.riskedIn === null && this.mayBeSet(field, reading, run))
+          usage.riskedIn = excerptOf(event)
+      }
+      const isLacking = isLeftOut(state) || state === 'invalid'
+      if (isLacking) this.noteUnread(field, usage, event, reading)
+      else if (usage.unread.size > usage.beside.size)
+        for (const { path } of leavesOf(event.body))
+          if (usage.unread.has(path) && usage.missingIn === null) usage.beside.add(path)
+    }
+  }
+
+  /** Whether the run has come so far that a field that is left out could be more than 0. */
+  private mayBeSet(field: Field, { message }: Reading, run: Knowledge): boolean {
+    if (field === 'entries')
+      return message.kind === 'AppendEntries' && message.prevLogIndex !== this.firstPrevLogIndex
+    const hasEntries = run.counts.entries > 0
+    const isAcknowledged = hasEntries && run.counts.appendRepliesDelivered > 0
+    return run.late || run.base > 0 || (field.startsWith('last') ? hasEntries : isAcknowledged)
+  }
+
+  private noteUnread(field: Field, usage: Usage, event: SendEvent, { states }: Reading): void {
+    const isOtherField = ({ key, path }: Leaf): boolean =>
+      [...this.mapping.fields].some(
+        ([other, mapped]) => other !== field && other in states && mapped.path?.join('.') === path,
+      ) ||
+      (fieldsOfKey(key).some((each) => each.field !== field && isRead(each.field, states)) &&
+        !fieldsOfKey(key).some((each) => each.field === field) &&
+        (key !== 'term' || !/prev|last/i.test(path))) ||
+      (key === 'index' && !field.endsWith('Index')) ||
+      (key === 'logterm' && !field.endsWith('Term'))
+    const leaves = contentOf(event.body).filter((leaf) => !isOtherField(leaf))
+    // The name may be the answer, as in vote_granted.
+    const { name } = event.sent
+    if (isAnswer(field) && name !== '')
+      leaves.push({ path: this.mapping.typePath?.join('.') ?? 'type', key: 'type', value: name })
+    for (const leaf of leaves) {
+      if (!usage.unread.has(leaf.path) && usage.unread.size >= maxKept) continue
+      const value = abridged(leaf.value)
+      const { values } =
+        usage.unread.get(leaf.path) ??
+        put(usage.unread, leaf.path, {
+          ...leaf,
+          value,
+          values: new Set(),
+          excerpt: excerptOf(event),
+        })
+      if (values.size < 6 && (typeof value !== 'object' || value === null)) values.add(value)
+    }
+  }
+
+  /** A message with a list is probably AppendEntries. The draft then has its fields too. */
+  private takeUnknownKind(event: SendEvent, run: Knowledge): void {
+    const { sent, body, line } = event
+    const hasList = leavesOf(body).some(({ value }) => Array.isArray(value))
+    const id = `types.${sent.name}`
+    if (this.others.has(id) || this.others.size >= maxKept) return
+    const draft = draftType(event, this.mapping, hasList ? 'AppendEntries' : undefined)
+    this.others.set(id, {
+      ...about(
+        excerptOf(event),
+        `seems to be Raft's, but its fields don't tell its kind.${askForName(draft)}`,
+      ),
+      draft,
+      undermines: 'all',
+      from: line,
+    })
+    if (!hasList) return
+    const guess = parseMapping({ ...this.mapping.json, types: { [sent.name]: 'AppendEntries' } })
+    this.takeFields(event, readMessage(sent.name, body, null, guess), run)
+  }
+
+  private findMapped({ sent, body, reading, line }: SendEvent): void {
+    const { mapping, unseen } = this
+    for (const [key, doubt] of unseen) {
+      const path = mapping.fields.get(key as Field)?.path
+      const wanted = path?.join('.') ?? key.slice('types.'.length)
+      const isSeen = path
+        ? mappedValue(path, body, reading.body) !== undefined || path.join() === 'type'
+        : normalize(wanted) === normalize(sent.name)
+      if (isSeen) unseen.delete(key)
+      if (isSeen || doubt !== null || wanted.length < 4) continue
+      const names = path
+        ? contentOf(body).flatMap((leaf) => (fieldsOfKey(leaf.key).length > 0 ? [] : leaf.path))
+        : [sent.name].filter((name) => meaningOf(name, mapping) === name)
+      const near = nearWord(wanted, names, 1)
+      if (near === null) continue
+      unseen.set(key, {
+        text: `Line ${line}: the mapping has "${printable(wanted, 60)}", which never occurs. Does it mean "${printable(near, 60)}"? Correct or remove it.`,
+        undermines: 'all',
+      })
+    }
+  }
+
+  private explainMissing(field: Field, usage: Usage, message: Excerpt, omits: boolean): Doubt {
+    const path = this.mapping.fields.get(field)?.path
+    const draft = omits ? { omitsZero: true } : draftOf(field, usage)
+    const advice = omits
+      ? ' If fields that are 0 or false are left out, use omitsZero.'
+      : path
+        ? ` The mapping reads it from "${printable(path.join('.'), 60)}": check that, and the type of its value.`
+        : draft === null
+          ? ` Write it in every such message${field === 'term' || isAnswer(field) ? '' : ', as null if there is no entry'}.`
+          : ''
+    return {
+      ...about(message, `has no ${field} that is ${expectationOf(field).type}.${advice}`),
+      undermines: 'all',
+      from: message.line,
+      draft,
+    }
+  }
+
+  /** A field that is left out is only 0 if it is there when it isn't 0. */
+  private doubtAssumed(field: Field, usage: Usage): Doubt[] {
+    const { states, assumedIn, riskedIn, first, isEtcd } = usage
+    const isNamed = this.mapping.fields.has(field)
+    const doubt = (message: Excerpt, predicate: string, advice: string): Doubt => ({
+      ...about(message, `${predicate}. ${advice}`),
+      undermines: 'all',
+      from: assumedIn?.line ?? first.line,
+    })
+    const isLogEmpty = field.startsWith('lastLog') && riskedIn === null
+    const { hint } = expectationOf(field)
+    const suspect = suspectsOf(field, usage).find(({ key }) => !isLogEmpty || hint.test(key))
+    if (suspect !== undefined && (field !== 'entries' || isNamed || riskedIn !== null)) {
+      const advice = `It is not taken as 0, since ${printable(suspect.path, 60)} may hold it. Name its field in the mapping.`
+      const message = usage.unread.get(suspect.path)?.excerpt ?? first
+      return [{ ...doubt(message, `has no ${field}`, advice), draft: draftOf(field, usage) }]
+    }
+    if (isAnswer(field)) {
+      const isPlain = assumedIn === null && this.mapping.fields.get(field)?.yes === undefined
+      const advice = `No reply's ${field} is ever a yes. Check its field in the mapping, and the value of "yes".`
+      return isPlain || states.has('set') || states.has('implied')
+        ? []
+        : [{ ...doubt(first, 'is read as a refusal', advice), draft: draftOf(field, usage) }]
+    }
+    if (assumedIn === null || (isEtcd && field !== 'entries')) return []
+    if (states.has('zero') && field !== 'entries') {
+      const advice = `Other messages write 0 there, so it means something else. Write null for "no entry".`
+      return [doubt(assumedIn, `leaves out ${field}`, advice)]
+    }
+    if (states.size > 1 || isNamed) return []
+    const advice = `No message has it, so it is not taken as 0. Record it. If it is always 0, name it in the mapping.`
+    if (riskedIn !== null) return [doubt(riskedIn, `has no ${field}`, advice)]
+    const undermines = misleads[field] ?? []
+    return [{ ...doubt(assumedIn, `has no ${field}`, advice), undermines, allowsPass: true }]
+  }
+}
+
+/** The rules that a wrong 0 can mislead even before an entry is acknowledged. */
+const misleads: Partial<Record<Field, Doubt['undermines']>> = {
+  prevLogIndex: ['entry-differs', 'leader-rewrites', 'acks-too-much'],
+  prevLogTerm: ['malformed'],
+  entries: indexRules,
+}
+
+/** Enough of a value to tell its type. */
+function abridged(value: unknown): unknown {
+  if (typeof value === 'string') return value.length > 100 ? '…' : value
+  return Array.isArray(value) ? value.slice(0, 3).map(integer) : value
+}
+
+const newUsage = (first: Excerpt): Usage => ({
+  states: new Set(),
+  missingIn: null,
+  assumedIn: null,
+  riskedIn: null,
+  first,
+  unread: new Map(),
+  beside: new Set(),
+  isEtcd: true,
+})
+
+/** Whether a message of the kind that has these `states` has a use for a field. */
+const isRead = (field: Field, states: Reading['states']): boolean =>
+  field in states ||
+  field === 'term' ||
+  (field === 'matchIndex' && ('success' in states || 'voteGranted' in states))
+
+/** The unread values that may well be the field. If it occurs elsewhere, their names must suggest it. */
+function suspectsOf(field: Field, { unread, beside, states, isEtcd }: Usage): readonly Leaf[] {
+  const { hint } = expectationOf(field)
+  const occurs = states.has('set') || states.has('zero')
+  const leaves = [...unread.values()].filter(
+    ({ path, key, value, values }) =>
+      !beside.has(path) &&
+      key !== 'type' &&
+      !(isEtcd && /^(snapshot\.|reject|context$|vote$|responses$)/i.test(path)) &&
+      (Array.isArray(value) || !isEtcd || [...values].some(Boolean)),
+  )
+  return candidatesFor(field, leaves).filter(({ path, value }) =>
+    isAnswer(field)
+      ? typeof value === 'boolean' || (!occurs && hint.test(normalize(path)))
+      : !occurs || hint.test(normalize(path)),
+  )
+}
+
+function draftOf(field: Field, { unread, beside }: Usage): JsonObject | null {
+  const leaves = [...unread.values()].filter(({ path }) => !beside.has(path))
+  const inBody = candidatesFor(
+    field,
+    leaves.filter(({ key }) => key !== 'type'),
+  )
+  const names = leaves.filter(
+    ({ key, values }) => key === 'type' && (values.size > 1 || isAnswerName([...values][0])),
+  )
+  const { hint } = expectationOf(field)
+  const isTelling = inBody.some(
+    ({ path, value }) => typeof value === 'boolean' || hint.test(normalize(path)),
+  )
+  const candidates = names.length > 0 && !isTelling ? names : inBody
+  if (candidates[0] === undefined) return null
+  const values = [...(unread.get(candidates[0].path)?.values ?? [])]
+  const likely = values.filter((value) => candidates !== names || !isRefusalName(value))
+  return draftField(field, candidates, likely)
+}
+
+const isRefusalName = (name: unknown): boolean =>
+  /reject|refus|den(y|ied)|fail|nack|not/i.test(String(name))
+
+const isAnswerName = (name: unknown): boolean =>
+  kindOfName(String(name)).isReply && !/re(s|sp|sponse|sult|ply)$/i.test(String(name))

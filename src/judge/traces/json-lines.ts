@@ -1,0 +1,97 @@
+import { printable } from '../../core/lib/printable'
+import { isObject, type JsonObject } from './trace'
+
+/**
+ * The JSON objects on a line, whatever text is before, between or after them. `isDamaged` says that the
+ * remaining text has a piece of an event. Takes linear time.
+ */
+export function objectsOnLine(line: string): { objects: JsonObject[]; isDamaged: boolean } {
+  const whole = line.startsWith('{"') ? parseObject(line) : null
+  if (whole !== null) return { objects: [whole], isDamaged: false }
+  const objects: JsonObject[] = []
+  const opening = /\{\s*"/g
+  let rest = ''
+  let from = 0
+  for (let match = opening.exec(line); match !== null; match = opening.exec(line)) {
+    const end = endOfObject(line, match.index)
+    const object = parseObject(line.slice(match.index, end))
+    opening.lastIndex = end
+    if (object === null) continue
+    objects.push(object)
+    rest += line.slice(from, match.index)
+    from = end
+  }
+  return { objects, isDamaged: eventPiece.test((rest + line.slice(from)).replaceAll('\0', '')) }
+}
+
+const eventPiece =
+  /"ev\\?"\s*:|[{,]\s?['“]?ev['”]?\s?:\s*['"“]|"body"\s*:\s*\{|^\s*\{\s*"(t"|id"|node"|\w*"?\s*$)|"(id|t)":\s*\d+\}/
+
+function endOfObject(line: string, start: number): number {
+  let depth = 0
+  for (let at = start; at < line.length; at++) {
+    if (line[at] === '"') at = endOfString(line, at)
+    else if (line[at] === '{') depth++
+    else if (line[at] === '}' && --depth === 0) return at + 1
+  }
+  return line.length
+}
+
+function endOfString(line: string, start: number): number {
+  let at = start + 1
+  while (at < line.length && line[at] !== '"') at += line[at] === '\\' ? 2 : 1
+  return at
+}
+
+/** Null if the text is not a JSON object. */
+export function parseObject(text: string): JsonObject | null {
+  try {
+    const value: unknown = JSON.parse(/\d{16}/.test(text) ? quoteLargeIntegers(text) : text)
+    return isObject(value) ? value : null
+  } catch {
+    return null
+  }
+}
+
+/** JSON.parse would round 64-bit ids and commands, and make different ones equal. */
+function quoteLargeIntegers(text: string): string {
+  const token = /"|-?\d[\d.eE+-]*/g
+  let quoted = ''
+  let from = 0
+  for (let match = token.exec(text); match !== null; match = token.exec(text)) {
+    const [found] = match
+    if (found === '"') token.lastIndex = endOfString(text, match.index) + 1
+    else if (found.length > 15 && /^-?\d+$/.test(found) && !Number.isSafeInteger(Number(found))) {
+      quoted += `${text.slice(from, match.index)}"${found}"`
+      from = token.lastIndex
+    }
+  }
+  return quoted + text.slice(from)
+}
+
+/**
+ * A command as JSON with sorted keys. Null and empty values count as absent, because encoders such as Go's gob
+ * turn one into the other on the way.
+ */
+export function canonicalCommand(value: unknown, depth = 0): string | null {
+  if (value === undefined || value === null || value === '' || depth > 50) return null
+  if (typeof value === 'string' && /^-?\d{16,}$/.test(value)) return value
+  if (Array.isArray(value)) {
+    const items = value.map((item) => canonicalCommand(item, depth + 1) ?? 'null')
+    return items.length === 0 ? null : `[${items.join(',')}]`
+  }
+  if (!isObject(value)) return JSON.stringify(value)
+  const members: string[] = []
+  for (const key of Object.keys(value).sort()) {
+    const member = canonicalCommand(value[key], depth + 1)
+    if (member !== null) members.push(`${JSON.stringify(key)}:${member}`)
+  }
+  return members.length === 0 ? null : ['{', members.join(','), '}'].join('')
+}
+
+/** Two different commands, shortened to where they differ. */
+export function contrast(a: string, b: string): readonly string[] {
+  let same = 0
+  while (same < a.length && a[same] === b[same]) same++
+  return [a, b].map((text) => printable(same > 80 ? `…${text.slice(same - 40)}` : text, 120))
+}

@@ -1,0 +1,144 @@
+import { CannotJudge } from '../../core/lib/cannot-judge'
+import { objectsOnLine } from './json-lines'
+import { normalize } from './spellings'
+import { isObject, type JsonObject, traceLimits } from './trace'
+
+/** What a `LineReader` finds. Lines count from 1. */
+export interface LineListener {
+  event(json: JsonObject, line: number): void
+  damage(reason: string, line: number): void
+  skip(what: string): void
+}
+
+/**
+ * Finds the events in a text that arrives in pieces of any size. They may have other output around them, or be inside
+ * the JSON of a logger or of `go test -json`. Throws CannotJudge for a line that is too long.
+ */
+export class LineReader {
+  lines = 0
+  private readonly listener: LineListener
+  private partialLine = ''
+  private endedWithReturn = false
+  /** Only damage if an event of the same run follows: a killed process leaves half a last line. */
+  private halfLine: number | null = null
+  /** `go test -json` and Docker cut long lines into several records. By package or stream. */
+  private readonly partialOutput = new Map<unknown, string>()
+
+  constructor(listener: LineListener) {
+    this.listener = listener
+  }
+
+  write(text: string): void {
+    if (text === '') return
+    const fresh = this.endedWithReturn && text.startsWith('\n') ? text.slice(1) : text
+    this.endedWithReturn = text.endsWith('\r')
+    const pieces = fresh.includes('\r') ? fresh.split(/\r\n?|\n/) : fresh.split('\n')
+    for (const [at, piece] of pieces.entries()) {
+      if (at > 0) this.endLine(true)
+      this.partialLine += piece
+      checkLength(this.partialLine, this.lines + 1)
+    }
+  }
+
+  end(): void {
+    if (this.partialLine !== '') this.endLine(false)
+    this.endOutput()
+    this.forgiveHalfLine()
+  }
+
+  private endLine(hasNewline: boolean): void {
+    const text = this.partialLine
+    this.partialLine = ''
+    this.lines++
+    this.readText(text, hasNewline, 0)
+  }
+
+  private readText(text: string, hasNewline: boolean, depth: number): void {
+    const { objects, isDamaged } = objectsOnLine(text)
+    let isUsed = isDamaged || text.trim() === ''
+    for (const json of objects) isUsed = this.readObject(json, depth) || isUsed
+    if (!isUsed) this.listener.skip('lines of other output')
+    if (!isDamaged) return
+    this.reportHalfLine()
+    this.halfLine = this.lines
+    const count = (brace: string): number => text.split(brace).length
+    const isClosed = count('}') > 1 && count('}') >= count('{')
+    if (isClosed || (hasNewline && text.trimEnd().endsWith('}'))) this.reportHalfLine()
+  }
+
+  /** Returns false for an object that is no event and holds none. */
+  private readObject(json: JsonObject, depth: number): boolean {
+    const event = 'ev' in json ? json : eventIn(json)
+    if (event !== null) {
+      if (normalize(String(event.ev)) === 'start') this.forgiveHalfLine()
+      this.reportHalfLine()
+      this.listener.event(event, this.lines)
+      return true
+    }
+    if (depth > 2) return false
+    const output = 'Action' in json ? json.Output : 'stream' in json ? json.log : undefined
+    if (typeof output === 'string') {
+      this.readOutput(json.Package ?? json.stream, output, depth + 1)
+      return true
+    }
+    let isUsed = false
+    for (const value of Object.values(json)) {
+      const isText = typeof value === 'string' && /"ev\\?"\s*:/i.test(value)
+      if (isText) this.readText(value, true, depth + 1)
+      isUsed = isText || (isObject(value) && 'ev' in value && this.readObject(value, 3)) || isUsed
+    }
+    return isUsed
+  }
+
+  private readOutput(stream: unknown, output: string, depth: number): void {
+    const lines = ((this.partialOutput.get(stream) ?? '') + output).split('\n')
+    const rest = lines.pop() ?? ''
+    checkLength(rest, this.lines)
+    this.partialOutput.delete(stream)
+    for (const line of lines) this.readText(line, true, depth)
+    if (this.partialOutput.size >= 8) this.endOutput()
+    if (rest !== '') this.partialOutput.set(stream, rest)
+  }
+
+  private endOutput(): void {
+    const rests = [...this.partialOutput.values()]
+    this.partialOutput.clear()
+    for (const rest of rests) this.readText(rest, false, 3)
+  }
+
+  private forgiveHalfLine(): void {
+    if (this.halfLine !== null) this.listener.skip('incomplete last line')
+    this.halfLine = null
+  }
+
+  private reportHalfLine(): void {
+    if (this.halfLine !== null)
+      this.listener.damage('the event is not valid JSON on one line', this.halfLine)
+    this.halfLine = null
+  }
+}
+
+/** An object without `ev` that is meant as an event. It has no name if none of its keys is `ev` in another case. */
+function eventIn(json: JsonObject): JsonObject | null {
+  const keys = Object.keys(json)
+  const key = keys.find((each) => normalize(each) === 'ev')
+  if (key !== undefined) return { ...json, ev: json[key] }
+  const isNamedElsewhere = keys.some(
+    (each) =>
+      /^(ev[a-z]*|type|kind)$/i.test(each) &&
+      typeof json[each] === 'string' &&
+      /^(send|recv|crash|boot|apply|start)$/.test(json[each]),
+  )
+  const hasSubject = 'id' in json || 'node' in json || 'nodes' in json
+  const isEvent =
+    ('id' in json && 't' in json) || (isNamedElsewhere && hasSubject && !('level' in json))
+  return isEvent ? json : null
+}
+
+function checkLength(text: string, line: number): void {
+  if (text.length > traceLimits.lineLength)
+    throw new CannotJudge(
+      line,
+      `It has more than ${traceLimits.lineLength.toLocaleString('en')} characters, which is the limit.`,
+    )
+}

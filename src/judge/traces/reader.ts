@@ -1,0 +1,358 @@
+import { CannotJudge } from '../../core/lib/cannot-judge'
+import { bodyOf, messageName } from './envelope'
+import { eventFlag, meantEvent, readStart, timeOf, withKnownKeys } from './event-keys'
+import { integer, nameOf } from './fields'
+import { FirstIndex } from './first-index'
+import { canonicalCommand } from './json-lines'
+import { LineReader } from './line-reader'
+import { type Mapping, parseMapping } from './mapping'
+import { readMessage } from './read-message'
+import { readState } from './read-state'
+import { normalize } from './spellings'
+import {
+  checkLimit,
+  type JsonObject,
+  type Message,
+  type ReportedRule,
+  reportedRules,
+  type Sent,
+  type TraceEvent,
+  type Reading,
+} from './trace'
+
+type Id = string | number
+
+/** How far the reader looks ahead to learn what a null index is. */
+const maxWaiting = { events: 5000, characters: 8_000_000 }
+
+/**
+ * Turns the text of a trace, in pieces of any size, into events. Each `start` line begins a new run, with ids
+ * of its own. `write` and `end` throw CannotJudge for a wrong `start` line and beyond `traceLimits`.
+ */
+export class TraceReader {
+  readonly skipped: Record<string, number> = {}
+  readonly firstIndex = new FirstIndex()
+  /** The `start` line's mapping, with the caller's keys over it. */
+  mapping: Mapping
+  private readonly givenMapping: Mapping
+  private readonly onEvent: (event: TraceEvent) => void
+  private readonly text = new LineReader({
+    event: (json, line) => this.takeEvent(withKnownKeys(json), line),
+    damage: (reason, line) => this.inTurn(() => this.onEvent({ ev: 'gap', line, t: null, reason })),
+    skip: (what) => this.skip(what),
+  })
+  /** The events since a null index, until the first entry's index is known. */
+  private waiting: (() => void)[] = []
+  private waitingCharacters = 0
+  /** Of the event that is being read. */
+  private line = 0
+  private run = newRun()
+
+  constructor(onEvent: (event: TraceEvent) => void, mapping: Mapping = parseMapping({})) {
+    this.onEvent = onEvent
+    this.mapping = this.givenMapping = mapping
+  }
+
+  get lines(): number {
+    return this.text.lines
+  }
+
+  write(text: string): void {
+    this.text.write(text)
+    if (this.waiting.length > 0) this.waitingCharacters += text.length
+    if (this.waitingCharacters > maxWaiting.characters) this.stopWaiting()
+  }
+
+  /** Takes the next line as the object that it would be parsed to. */
+  writeEvent(json: JsonObject): void {
+    this.takeEvent(json, ++this.text.lines)
+  }
+
+  end(): void {
+    this.text.end()
+    this.stopWaiting()
+  }
+
+  private takeEvent(json: JsonObject, line: number): void {
+    const ev = typeof json.ev === 'string' ? normalize(json.ev) : ''
+    if (ev === 'start') this.stopWaiting()
+    if (ev === 'send' && this.waiting.length > 0) this.lookAhead(json)
+    this.inTurn(() => {
+      this.line = line
+      const event = this.readEvent(ev, json)
+      if (event !== null) this.onEvent(event)
+    })
+  }
+
+  private inTurn(read: () => void): void {
+    if (this.waiting.length === 0) read()
+    else if (this.waiting.push(read) > maxWaiting.events) this.stopWaiting()
+  }
+
+  private lookAhead(json: JsonObject): void {
+    const { mapping, firstIndex } = this
+    const body = bodyOf(json) ?? {}
+    firstIndex.learn(readMessage(messageName(json, body, mapping), body, null, mapping))
+    if (firstIndex.value !== null) this.stopWaiting()
+  }
+
+  private stopWaiting(): void {
+    const { waiting } = this
+    this.waiting = []
+    this.waitingCharacters = 0
+    if (waiting.length > 0 && this.firstIndex.value === null) this.firstIndex.guessedAt = this.line
+    for (const read of waiting) read()
+  }
+
+  private readEvent(ev: string, json: JsonObject): TraceEvent | null {
+    if (ev === '') return this.gap('the event has no name in "ev"')
+    const { line } = this
+    const t = timeOf(json)
+    const isZombie = eventFlag(json, 'zombie', line)
+    if (ev === 'send') return this.readSend(json, t, isZombie)
+    if (isZombie) return this.skip('lines of killed instances')
+    if (ev === 'start') return this.readStart(json, t)
+    if (ev === 'recv') {
+      const id = idOf(json.id)
+      if (id === null) return this.gap('recv has no id')
+      const sent = this.run.byId.get(id)
+      if (sent !== undefined) return { ev, line, t, sent }
+      if (!this.run.late) return this.gap(`recv names id ${id}, which no earlier send has`)
+      this.skip('deliveries of messages from before the beginning')
+      return { ev: 'other', line, t, json: { ...json, ev } }
+    }
+    const isState = ev === 'state' && this.run.hasStates
+    const rule = ev === 'finding' ? reportedRules.find((each) => each === json.rule) : undefined
+    if (isState || rule !== undefined) return this.readReport(json, t, rule)
+    if (this.run.hasStates && (ev === 'move' || ev === 'console'))
+      return { ev: 'other', line, t, json }
+    if (ev !== 'crash' && ev !== 'boot' && ev !== 'apply') {
+      const isKnown = this.run.byId.has(idOf(json.id) ?? '')
+      const meant = meantEvent(ev, isKnown ? { id: json.id } : json)
+      if (meant === 'send' || (bodyOf(json) !== null && 'id' in json && !isKnown))
+        return this.gap('a message, also a reply, needs "ev":"send"')
+      if (meant !== null)
+        return this.gap(`the event "${ev}" is not read. If it means "${meant}", call it that`)
+      this.skip('other events')
+      return { ev: 'other', line, t, json }
+    }
+    const node = nameOf(json.node)
+    if (node === null) return this.gap(`${ev} has no node`)
+    this.addServer(node)
+    if (ev !== 'apply') return { ev, line, t, node }
+    const index = integer(json.index)
+    if (index === null) return this.gap('apply has no index')
+    const command = canonicalCommand(json.command ?? json.cmd ?? json.op)
+    return { ev, line, t, node, index, command, isSnapshot: eventFlag(json, 'snapshot', line) }
+  }
+
+  /** A `state` line, or a `finding` of this rule. */
+  private readReport(json: JsonObject, t: number | null, rule?: ReportedRule): TraceEvent {
+    const { line, run } = this
+    const node = nameOf(json.node)
+    if (node === null) return this.gap(`${rule === undefined ? 'state' : 'finding'} has no node`)
+    if (run.hasFixedMembers && !run.servers.has(node))
+      return this.gap(`${node} is not among the start line's nodes`)
+    this.addServer(node)
+    if (rule === undefined)
+      return { ev: 'state', line, t, node, change: readState(json, line, run.servers) }
+    const text = nameOf(json.text) ?? `${node} fails`
+    return { ev: 'finding', line, t, node, rule, text, codeLine: integer(json.codeLine) }
+  }
+
+  private readStart(json: JsonObject, t: number | null): TraceEvent {
+    const { mapping, ...settings } = readStart(json, this.line)
+    const { nodes, late, membersChange } = settings
+    const merged = { ...parseMapping(mapping).json, ...this.givenMapping.json }
+    if (JSON.stringify(merged) !== JSON.stringify(this.mapping.json))
+      this.mapping = parseMapping(merged)
+    this.run = {
+      ...newRun(),
+      late,
+      hasStates: settings.states,
+      hasFixedMembers: nodes.length > 0 && !membersChange,
+    }
+    for (const node of nodes) this.addServer(node)
+    return { ev: 'start', line: this.line, t, ...settings }
+  }
+
+  private readSend(json: JsonObject, t: number | null, isZombie: boolean): TraceEvent | null {
+    const { run, line, mapping, firstIndex } = this
+    const body = bodyOf(json) ?? {}
+    const [src, dest] = [this.intern(nameOf(json.src)), this.intern(nameOf(json.dest))]
+    const outerName = messageName(json, body, mapping)
+    const request = this.requestOf(idOf(json.re), body, { src, dest, name: outerName })
+    const known = mapping.firstIndex ?? firstIndex.value
+    const noEntry = (known ?? (mapping.omitsZero ? 1 : firstIndex.guess)) - 1
+    const reading = readMessage(outerName, body, request?.message ?? null, mapping, noEntry)
+    if (known === null && firstIndex.guessedAt === null && hasNullIndex(reading)) {
+      this.waiting.push(() => this.takeEvent(json, line))
+      this.lookAhead(json)
+      return null
+    }
+    const name = this.intern(reading.name)
+    let read = reading.message
+    const mayEcho = request === null && !isZombie
+    if (mayEcho && this.mayEchoSnapshot({ src, dest, name, message: read }, reading.body)) {
+      this.onEvent(this.gap('this may be a snapshot or the reply to one. Give replies "re"'))
+      read = { kind: 'other' }
+    }
+    const isBetweenServers = run.servers.has(src) && run.servers.has(dest)
+    const message: Message = isZombie
+      ? { kind: 'zombie', original: isBetweenServers ? read : { kind: 'client' } }
+      : this.checkEnds(read, src, dest, request)
+    const sent = { line, serial: run.messages++, src, dest, name, message }
+    checkLimit('messages', run.messages, line)
+    const skippedAs = skippedKinds[message.kind]
+    if (skippedAs !== undefined) this.skip(skippedAs)
+    if (message.kind === 'other' && bodyOf(json) === null)
+      this.onEvent(this.gap('the body is not a JSON object'))
+    const isRaft = skippedAs === undefined || (message.kind === 'client' && 'term' in read)
+    if (isRaft && json.re && request === null && !run.late)
+      this.onEvent(this.gap(`re names no earlier message from ${dest} to ${src}`))
+    this.remember(sent, idOf(json.id), idOf(body.msg_id))
+    return { ev: 'send', line, t, sent, request, body, reading, codeLine: integer(json.codeLine) }
+  }
+
+  /** One copy of each name, however many messages have it. */
+  private intern(name: string | null): string {
+    const known = name === null ? '' : this.run.names.get(name)
+    if (known !== undefined || name === null) return known ?? ''
+    this.run.names.set(name, this.keep(name))
+    return name
+  }
+
+  private keep<T extends Id>(id: T): T {
+    if (typeof id === 'string') this.run.characters += id.length
+    checkLimit('characters of names and ids', this.run.characters, this.line)
+    return id
+  }
+
+  /** Whether a snapshot with the same name and index, but more fields, went the other way. */
+  private mayEchoSnapshot(
+    { src, dest, name, message }: Omit<Sent, 'line' | 'serial'>,
+    body: JsonObject,
+  ): boolean {
+    if (message.kind !== 'InstallSnapshot') return false
+    const { snapshotFields } = this.run
+    const keyOf = (...ends: string[]): string =>
+      [...ends, name, message.lastIncludedIndex].join('\n')
+    const fields = Object.keys(body).length
+    const key = keyOf(src, dest)
+    snapshotFields.set(snapshotFields.has(key) ? key : this.keep(key), fields)
+    return fields < (snapshotFields.get(keyOf(dest, src)) ?? 0)
+  }
+
+  private requestOf(
+    re: Id | null,
+    body: JsonObject,
+    { src, dest, name }: Pick<Sent, 'src' | 'dest' | 'name'>,
+  ): Sent | null {
+    const { byId, byMsgId } = this.run
+    if (re === null) {
+      const id = idOf(body.in_reply_to)
+      if (id === null) return null
+      const own = byMsgId.get(`${dest}\n${src}`)?.get(id)
+      const forwarded = byMsgId.get(`${dest}\n${src}\nother`)?.get(id)
+      if (forwarded === undefined) return own ?? null
+      const isOther = readMessage(name, body, null, this.mapping).message.kind === 'other'
+      return isOther ? forwarded : (own ?? null)
+    }
+    const request = byId.get(re)
+    return request?.src === dest && request.dest === src ? request : null
+  }
+
+  private remember(sent: Sent, id: Id | null, msgId: Id | null): void {
+    const { byId, byMsgId } = this.run
+    if (id !== null) {
+      const earlier = byId.get(id)
+      if (earlier !== undefined)
+        throw new CannotJudge(
+          sent.line,
+          `It has the same id as line ${earlier.line}. Give each message an id of its own, and begin each run with a start line.`,
+        )
+      byId.set(this.keep(id), sent)
+    }
+    if (msgId === null) return
+    // A forwarded message keeps its client's number, which the server may use too.
+    const pair = `${sent.src}\n${sent.dest}${sent.message.kind === 'other' ? '\nother' : ''}`
+    if (!byMsgId.has(pair)) this.keep(pair)
+    const ids = byMsgId.get(pair) ?? new Map<Id, Sent | null>()
+    // A restarted process counts from 1 again, so a reply with a reused number may answer either request.
+    byMsgId.set(
+      pair,
+      ids.set(this.keep(msgId), ids.has(msgId) && sent.message.kind !== 'client' ? null : sent),
+    )
+  }
+
+  /** Only a request of Raft's shows that its ends are servers: a reply to a client may have a term too. */
+  private checkEnds(message: Message, src: string, dest: string, request: Sent | null): Message {
+    const { servers, hasFixedMembers } = this.run
+    if (servers.has(src) && servers.has(dest)) return message
+    const isRaft = 'term' in message && message.term !== null && request?.message.kind !== 'client'
+    const isRequest = isRaft && !message.kind.endsWith('Reply')
+    const isUnnamed = src === '' || dest === ''
+    if (isRaft && (isUnnamed || (hasFixedMembers && (isRequest || !servers.has(src))))) {
+      const stranger = servers.has(src) ? dest : src
+      this.onEvent(
+        this.gap(
+          isUnnamed ? 'src or dest is missing' : `${stranger} is not among the start line's nodes`,
+        ),
+      )
+      return { kind: 'client' }
+    }
+    if (isRequest || (message.kind === 'PreVote' && !hasFixedMembers && !isUnnamed)) {
+      this.addServer(src)
+      this.addServer(dest)
+      return message
+    }
+    if (message.kind !== 'unreadable') return { kind: 'client' }
+    // With a term and Raft's name, it comes from a server that has not been seen yet.
+    const isFromServer =
+      !servers.has(src) && !message.missing.some((key) => key === 'term' || key === 'types')
+    return servers.size === 0 || isFromServer ? message : { kind: 'client' }
+  }
+
+  private addServer(name: string): void {
+    checkLimit('servers', this.run.servers.add(name).size, this.line)
+  }
+
+  private gap(reason: string): TraceEvent {
+    return { ev: 'gap', line: this.line, t: null, reason }
+  }
+
+  private skip(what: string): null {
+    this.skipped[what] = (this.skipped[what] ?? 0) + 1
+    return null
+  }
+}
+
+const skippedKinds: Partial<Record<Message['kind'], string>> = {
+  client: "clients' messages",
+  zombie: 'lines of killed instances',
+  PreVote: 'pre-votes',
+  other: 'other messages between servers',
+  unreadable: 'unreadable messages',
+}
+
+const newRun = () => ({
+  late: false,
+  hasStates: false,
+  hasFixedMembers: false,
+  messages: 0,
+  characters: 0,
+  names: new Map<string, string>(),
+  servers: new Set<string>(),
+  byId: new Map<Id, Sent>(),
+  snapshotFields: new Map<string, number>(),
+  byMsgId: new Map<string, Map<Id, Sent | null>>(),
+})
+
+const idOf = (value: unknown): Id | null =>
+  integer(value) ?? (typeof value === 'string' || typeof value === 'number' ? value : null)
+
+const hasNullIndex = ({ states, message }: Reading): boolean =>
+  message.kind !== 'unreadable' &&
+  (states.lastLogIndex === 'null' ||
+    states.prevLogIndex === 'null' ||
+    states.leaderCommit === 'null')

@@ -1,0 +1,99 @@
+import { printable } from '../../core/lib/printable'
+import { headlineOfRule, rules } from './rules'
+import type { Finding, Verdict } from './verdict'
+
+/** A verdict in words, for a terminal. */
+export function verdictLines(verdict: Verdict): string[] {
+  const { finding, result, remarks } = verdict
+  const paragraphs = [
+    finding === null ? [] : findingLines(finding),
+    result === 'nothing forbidden'
+      ? [
+          'Nothing forbidden in this trace. Other runs may differ, and traffic does not show every mistake.',
+        ]
+      : [],
+    laterLines(verdict),
+    problemLines(verdict),
+    section(
+      'Remarks:',
+      remarks.map(({ text }) => text),
+    ),
+    coverageLines(verdict),
+  ]
+  return paragraphs
+    .filter((lines) => lines.length > 0)
+    .flatMap((lines, at) => (at === 0 ? lines : ['', ...lines]))
+}
+
+/** What was read and skipped, and which rules could not be applied. */
+export function coverageLines({ result, read, skipped, notApplied }: Verdict): string[] {
+  const facts = [
+    counted(read.lines, 'line'),
+    ...(read.runs > 1 ? [counted(read.runs, 'run')] : []),
+    counted(read.messages, 'Raft message'),
+    ...(read.messages > 0
+      ? [counted(read.servers, 'server'), `${counted(read.leaders, 'term')} with a leader`]
+      : []),
+    ...(read.applies > 0 ? [counted(read.applies, 'apply line')] : []),
+    ...(read.committed === null ? [] : [`commits up to index ${read.committed}`]),
+  ]
+  const skips = Object.entries(skipped).map(
+    ([what, count]) => `${what} (${count.toLocaleString('en')})`,
+  )
+  const unused = result === 'cannot be judged' ? [] : notApplied
+  return [
+    `Read: ${facts.join(', ')}.`,
+    ...(skips.length > 0 ? [`Skipped: ${skips.join(', ')}.`] : []),
+    ...unused.map((each) => `Not applied (${each.reason}): ${each.rules.join(', ')}.`),
+  ]
+}
+
+/** A verdict for programs. `proof` has line numbers, and `evidence` the same with a sentence each. */
+export function verdictJson({ result, finding, ...rest }: Verdict): object {
+  if (finding === null) return { result, rule: null, line: null, proof: [], ...rest }
+  const proof = finding.proof.map(({ line }) => line)
+  return { result, ...finding, proof, evidence: finding.proof, ...rules[finding.rule], ...rest }
+}
+
+function findingLines({ rule, line, text, proof }: Finding): string[] {
+  const { statement, section: source, cause, lesson } = rules[rule]
+  const cited = proof.map(
+    (each) => `line ${String(each.line).padStart(String(line).length)}: ${each.text}.`,
+  )
+  return [
+    `${headlineOfRule(rule)} at line ${line}: ${text}.`,
+    '',
+    `Rule ${rule} (${source}): ${statement}`,
+    ...section('Proof:', cited),
+    `Usual cause: ${cause}`,
+    `Lesson: #/learn/${lesson} in the playground`,
+  ]
+}
+
+function laterLines({ later }: Verdict): string[] {
+  const each = later.map(({ rule, line, count }) =>
+    count === 1 ? `${rule} at line ${line}` : `${rule} ${counted(count, 'time')} from line ${line}`,
+  )
+  return each.length === 0
+    ? []
+    : [`Later findings, which may follow from the first: ${each.join(', ')}.`]
+}
+
+function problemLines({ finding, problems, draftMapping }: Verdict): string[] {
+  return [
+    ...section(
+      finding === null ? 'This trace cannot be judged:' : 'Not all of the trace could be read:',
+      problems,
+    ),
+    ...section(
+      'Complete this mapping, save it in a file, and add --mapping FILE:',
+      draftMapping === null ? [] : [printable(JSON.stringify(draftMapping), 4000)],
+    ),
+  ]
+}
+
+const section = (title: string, items: readonly string[]): string[] =>
+  items.length === 0 ? [] : [title, ...items.map((item) => `  ${item}`)]
+
+const counted = (count: number, noun: string): string =>
+  `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`

@@ -1,0 +1,283 @@
+import { CannotJudge } from '../../core/lib/cannot-judge'
+import { entryName, label } from './citations'
+import { endOf, isFromLeader } from './delivery'
+import {
+  type Knowledge,
+  maxTermsBack,
+  type Position,
+  type ServerFacts,
+  type ServerState,
+} from './knowledge'
+import { emptyLog, isBehind, lacks, replaceFrom, type StatedLog, termAt } from './stated-log'
+import { checkLimit, type Message, type SendEvent, type TraceEvent } from './trace'
+import type { Citation } from './verdict'
+
+type StateEvent = Extract<TraceEvent, { ev: 'state' }>
+
+/** A server shows its variables, or what it has saved. */
+export function observeState(run: Knowledge, event: StateEvent): void {
+  const server = run.server(event.node)
+  const { isSaved, lastIncluded: _, log: __, ...fields } = event.change
+  const old = isSaved ? server.saved : server.state
+  const { log, kept } = nextLog(run, old?.log, event)
+  const now: ServerState = { ...old, ...fields, log, line: event.line }
+  if (isSaved) {
+    server.saved = now
+    return
+  }
+  server.state = now
+  // Each line builds on the one before, which may be the missing one.
+  if (run.hasGap) return
+  if (old !== null) {
+    checkVoteKept(run, server, old, now)
+    checkDeletion(run, server, old, now, kept + 1)
+    checkCommitMatched(run, server, old, now)
+  }
+  if (now.matchIndex !== old?.matchIndex || now.role !== old?.role)
+    checkMatchIndex(run, server, now)
+  checkCommitted(run, server, now, Math.min(old?.commitIndex ?? 0, kept) + 1)
+}
+
+/** `kept` is the last index that the line leaves as it was. */
+function nextLog(
+  run: Knowledge,
+  old: StatedLog | undefined,
+  { change: { lastIncluded, log: listed }, line }: StateEvent,
+): { readonly log: StatedLog | undefined; readonly kept: number } {
+  if (listed === undefined && lastIncluded === undefined) return { log: old, kept: Infinity }
+  if ((run.origin ?? 0) < 0)
+    throw new CannotJudge(
+      line,
+      'A state line has a log, but the messages count entries from 0. State lines need them to count from 1.',
+    )
+  const isRebased = lastIncluded !== undefined && lastIncluded.index !== old?.base.index
+  if (listed === undefined && isRebased)
+    throw new CannotJudge(
+      line,
+      'With a new lastIncludedIndex, a state line needs "log": the entries after it.',
+    )
+  const before = isRebased || old === undefined ? emptyLog(lastIncluded) : old
+  if (listed === undefined) return { log: old, kept: Infinity }
+  const from = listed.from ?? before.base.index + 1
+  if (from <= before.base.index || from > before.last + 1) {
+    run.report.gap(
+      `logFrom is ${from}, but the log so far has the indexes after ${before.base.index} and up to ${before.last}`,
+    )
+    return { log: undefined, kept: Infinity }
+  }
+  const { log, added, kept } = replaceFrom(before, from, listed.entries, line)
+  for (const { command } of added) run.keepCommand(command, line)
+  checkLimit('entries', (run.statedEntries += added.length), line)
+  return { log, kept }
+}
+
+function checkVoteKept(
+  run: Knowledge,
+  { name }: ServerFacts,
+  old: ServerState,
+  now: ServerState,
+): void {
+  const { currentTerm: term, votedFor } = now
+  if (term === undefined || term !== old.currentTerm) return
+  // Some note the leader that they follow there, and a leader grants no vote whatever it says.
+  const isHarmless = now.role === 'leader' || votedFor === run.leaderOf(term)
+  if (old.votedFor == null || votedFor === old.votedFor || isHarmless) return
+  run.report.accuse(
+    'vote-changes',
+    `${label(name)} changes votedFor from ${old.votedFor} to ${votedFor} within term ${term}`,
+    [{ line: old.line, text: `${label(name)} has votedFor ${old.votedFor} in term ${term}` }],
+  )
+}
+
+/** `index` is the first that may have changed. */
+function checkDeletion(
+  run: Knowledge,
+  { name }: ServerFacts,
+  old: ServerState,
+  now: ServerState,
+  index: number,
+): void {
+  const term = old.log && termAt(old.log, index)
+  const { currentTerm, log } = now
+  if (term === undefined || currentTerm === undefined || !log || !lacks(log, { index, term }))
+    return
+  const isLeader = old.role === 'leader' && old.currentTerm === currentTerm
+  if (!isLeader && term !== currentTerm && run.termInLeaderLog(currentTerm, index) !== term) return
+  const entry = entryName({ index, term })
+  run.report.accuse(
+    'deletes-without-conflict',
+    `${label(name)} deletes ${entry}, although ${isLeader ? 'it leads' : 'its leader has that entry too'}`,
+    [{ line: old.line, text: `${label(name)} has ${entry}` }],
+    index,
+  )
+}
+
+function checkCommitMatched(
+  run: Knowledge,
+  server: ServerFacts,
+  old: ServerState,
+  now: ServerState,
+): void {
+  const { commitIndex: index = 0, currentTerm = -1, log } = now
+  const request = server.lastDelivered
+  if (!run.isComplete || index <= (old.commitIndex ?? index) || log === undefined) return
+  if (request?.message.kind !== 'AppendEntries' || request.message.term !== currentTerm) return
+  const matched = server.delivered.get(currentTerm)?.highestEnd ?? 0
+  // An entry of the current term can only have come from its leader.
+  if (index <= matched || termAt(log, log.last) === currentTerm) return
+  run.report.accuse(
+    'commits-unmatched',
+    `${label(server.name)} raises commitIndex to ${index}, but its log is known to match the leader's only up to index ${matched}`,
+    [
+      {
+        line: request.line,
+        text: `${label(request.src)} sends a request that ends at index ${endOf(request.message)}`,
+      },
+    ],
+    index,
+  )
+}
+
+function checkMatchIndex(
+  run: Knowledge,
+  server: ServerFacts,
+  { role, currentTerm, matchIndex, log }: ServerState,
+): void {
+  if (role !== 'leader' || currentTerm === undefined || !run.isComplete) return
+  for (const [name, index] of matchIndex ?? []) {
+    const ack = server.acks.get(currentTerm)?.get(name)
+    if (name === server.name || index <= Math.max(ack?.index ?? 0, run.base)) continue
+    // A reply may tell more than its request asked, such as where the follower's log ends.
+    const peer: ServerState | null = run.server(name).state
+    const term = log && (termAt(log, index) ?? -1)
+    const isFalse =
+      peer?.currentTerm === currentTerm && peer.log && term && lacks(peer.log, { index, term })
+    if (server.repliesInTerm.get(name) === currentTerm && !isFalse) continue
+    const acknowledged = ack?.index ? `only up to index ${ack.index}` : 'no entry'
+    run.report.accuse(
+      'match-unproven',
+      `${label(server.name)} has matchIndex ${index} for ${label(name)}, which has acknowledged ${acknowledged} in term ${currentTerm}`,
+      ack === undefined
+        ? []
+        : [{ line: ack.line, text: `${label(name)} acknowledges up to index ${ack.index}` }],
+      index,
+    )
+  }
+}
+
+function checkCommitted(
+  run: Knowledge,
+  { name }: ServerFacts,
+  { commitIndex = 0, log, line }: ServerState,
+  from: number,
+): void {
+  if (log === undefined) return
+  if (commitIndex > log.last)
+    return run.report.accuse(
+      'commits-unmatched',
+      `${label(name)} has commitIndex ${commitIndex}, but its log ends at index ${log.last}`,
+      [],
+      commitIndex,
+    )
+  let newest: Position | null = null
+  for (let index = Math.max(from, log.base.index + 1); index <= commitIndex; index++) {
+    const entry = { index, term: termAt(log, index) ?? 0 }
+    const first = run.committed.get(index)
+    if (first === undefined) run.committed.set(index, { ...(newest = entry), node: name, line })
+    else if (first.term !== entry.term)
+      return run.report.accuse(
+        'commits-differently',
+        `${label(name)} takes ${entryName(entry)} as committed`,
+        [{ line: first.line, text: `${label(first.node)} commits ${entryName(first)}` }],
+        index,
+      )
+  }
+  if (newest !== null) checkCommitSafe(run, name, newest)
+}
+
+/** An entry is safe only if no server that lacks it could be elected, even if all crashed now. */
+function checkCommitSafe(run: Knowledge, name: string, entry: Position): void {
+  const { majority } = run
+  const logs = [...run.members].flatMap((node) => {
+    const { saved, state } = run.server(node)
+    const { log, line = 0 } = saved ?? state ?? {}
+    return log === undefined ? [] : [{ node, log, line, isSaved: saved !== null }]
+  })
+  if (majority === null || logs.length < run.members.size) return
+  for (const rival of logs.filter(({ log }) => lacks(log, entry))) {
+    const voters = logs.filter(({ log }) => !isBehind(rival.log, log))
+    if (voters.length < majority) continue
+    const proof = voters.map(({ node, log, line, isSaved }): Citation => {
+      const end =
+        log.last === 0
+          ? 'is empty'
+          : `ends at ${entryName({ index: log.last, term: termAt(log, log.last) ?? 0 })}`
+      return { line, text: `The ${isSaved ? 'saved ' : ''}log of ${label(node)} ${end}` }
+    })
+    const votes = voters.map(({ node }) => label(node)).join(', ')
+    return run.report.accuse(
+      'commits-too-early',
+      `${label(name)} commits ${entryName(entry)}, but ${label(rival.node)} ${rival.isSaved ? 'has not saved' : 'lacks'} it, and could still be elected by ${votes}`,
+      proof,
+      entry.index,
+    )
+  }
+}
+
+/** A server that shows its disk says yes, or sends as a leader. */
+export function checkSaved(run: Knowledge, { sent, request }: SendEvent): void {
+  const { saved } = run.server(sent.src)
+  if (saved === null || run.hasGap) return
+  const unsaved = unsavedPart(run, saved, sent.message, request?.message, sent.dest)
+  if (unsaved === null) return
+  const act = isFromLeader(sent.message)
+    ? 'sends as a leader'
+    : sent.message.kind === 'RequestVoteReply'
+      ? `votes for ${label(sent.dest)}`
+      : `says yes to ${label(sent.dest)}`
+  run.report.accuse('unsaved', `${label(sent.src)} ${act} before it has saved ${unsaved}`, [
+    { line: saved.line, text: `This is the last that ${label(sent.src)} has saved` },
+  ])
+}
+
+function unsavedPart(
+  run: Knowledge,
+  saved: ServerState,
+  message: Message,
+  request: Message | undefined,
+  dest: string,
+): string | null {
+  const isYes =
+    ('voteGranted' in message && message.voteGranted) || ('success' in message && message.success)
+  const basis = isYes ? request : isFromLeader(message) ? message : undefined
+  if (basis === undefined || !('term' in basis) || basis.term === null) return null
+  const { currentTerm = Infinity, votedFor, log } = saved
+  if (currentTerm < basis.term) return `term ${basis.term}`
+  // In a later term, the vote and the entries may be others again.
+  if (currentTerm > basis.term) return null
+  if (!isYes) return votedFor === null ? 'its vote for itself' : null
+  if (basis.kind === 'RequestVote')
+    return votedFor !== undefined && votedFor !== dest ? 'that vote' : null
+  if (basis.kind !== 'AppendEntries' || log === undefined) return null
+  const index = Math.min(
+    endOf(basis),
+    ('matchIndex' in message ? message.matchIndex : null) ?? Infinity,
+  )
+  const term = run.termInLeaderLog(basis.term, index)
+  return log.last < index || (term !== null && lacks(log, { index, term }))
+    ? `entry ${index}`
+    : null
+}
+
+/** What a server had not saved is lost in a crash. `checkSaved` has made sure that it promised nothing on that. */
+export function forgetUnsaved(server: ServerFacts): void {
+  server.state = null
+  const { saved, highestSent } = server
+  if (saved?.currentTerm === undefined || highestSent === null) return
+  const firstLost = saved.currentTerm + (saved.votedFor === null ? 0 : 1)
+  const lowest = Math.max(firstLost, highestSent.term - maxTermsBack)
+  for (let term = highestSent.term; term >= lowest; term--)
+    if (server.votedFor.get(term)?.node === server.name) server.votedFor.delete(term)
+  if (saved.currentTerm < highestSent.term)
+    server.highestSent = { term: saved.currentTerm, line: saved.line }
+}

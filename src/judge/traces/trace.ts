@@ -1,0 +1,212 @@
+import { CannotJudge } from '../../core/lib/cannot-judge'
+import type { Field } from './spellings'
+
+/**
+ * The events of a trace of somebody else's Raft, with Figure 2's field names. Names of servers, terms and
+ * indexes are the author's own: the first entry may have index 0, 1 or 2. See docs/reference/traces.md.
+ */
+export type TraceEvent = {
+  /** The line of the file, from 1. Two events may share one. */
+  readonly line: number
+  /** The rules go by the order of the lines. Times can only cast doubt on that order. */
+  readonly t: number | null
+} & (
+  | ({ readonly ev: 'start' } & RunSettings)
+  | {
+      readonly ev: 'send'
+      readonly sent: Sent
+      /** The message that `re` or `in_reply_to` names. */
+      readonly request: Sent | null
+      /** As written, except that integers too large for a double are strings. */
+      readonly body: JsonObject
+      readonly reading: Reading
+      /** The line of the author's code that sent it. */
+      readonly codeLine: number | null
+    }
+  | { readonly ev: 'recv'; readonly sent: Sent }
+  | { readonly ev: 'crash' | 'boot'; readonly node: string }
+  | {
+      readonly ev: 'apply'
+      readonly node: string
+      readonly index: number
+      readonly command: string | null
+      /** The state machine was replaced by a snapshot that ends at `index`. */
+      readonly isSnapshot: boolean
+    }
+  | { readonly ev: 'state'; readonly node: string; readonly change: StateChange }
+  /** The recorder has found what no message shows. */
+  | {
+      readonly ev: 'finding'
+      readonly node: string
+      readonly rule: ReportedRule
+      readonly text: string
+      readonly codeLine: number | null
+    }
+  /** An event is missing or damaged here. */
+  | { readonly ev: 'gap'; readonly reason: string }
+  /** An event that the judge has no use for, such as a tester's fault. */
+  | { readonly ev: 'other'; readonly json: JsonObject }
+)
+
+export const reportedRules = ['no-progress', 'too-many-messages', 'exception'] as const
+
+export type ReportedRule = (typeof reportedRules)[number]
+
+export type SendEvent = Extract<TraceEvent, { ev: 'send' }>
+
+export type JsonObject = Readonly<Record<string, unknown>>
+
+export interface RunSettings {
+  readonly nodes: readonly string[]
+  readonly compacts: boolean
+  readonly membersChange: boolean
+  /** The last index of the entries that all servers had at first. */
+  readonly base: number | null
+  /** The beginning of the run is missing. */
+  readonly late: boolean
+  /** The servers write `state` lines. Otherwise, lines of that name are the author's own. */
+  readonly states: boolean
+  /** A simulator wrote every event, so a missing reply was not sent or not delivered. */
+  readonly complete: boolean
+}
+
+/** What a `state` line says. A field that it leaves out is as before. */
+export interface StateChange {
+  /** It is about the disk. */
+  isSaved: boolean
+  role?: 'follower' | 'candidate' | 'leader'
+  currentTerm?: number
+  votedFor?: string | null
+  commitIndex?: number
+  matchIndex?: ReadonlyMap<string, number>
+  lastIncluded?: Position
+  /** The entries replace everything from index `from`, or the whole log. */
+  log?: { readonly from: number | null; readonly entries: readonly TraceEntry[] }
+}
+
+/** A message that was sent. Its `recv` events and its replies refer to the same object. */
+export interface Sent {
+  readonly line: number
+  /** Counts the messages of a run, from 0. */
+  readonly serial: number
+  readonly src: string
+  readonly dest: string
+  /** The author's name for the message, or ''. */
+  readonly name: string
+  readonly message: Message
+}
+
+export interface Position {
+  readonly index: number
+  readonly term: number
+}
+
+export interface TraceEntry {
+  readonly term: number
+  /** JSON with sorted keys, or null if the trace doesn't show the command. */
+  readonly command: string | null
+}
+
+/** The term before the first entry is always 0 here, also where the author writes -1 or null. */
+export type Message =
+  | {
+      readonly kind: 'RequestVote'
+      readonly term: number
+      readonly lastLogIndex: number
+      readonly lastLogTerm: number
+    }
+  | {
+      readonly kind: 'RequestVoteReply'
+      readonly term: number | null
+      readonly voteGranted: boolean
+    }
+  | {
+      readonly kind: 'AppendEntries'
+      readonly term: number
+      readonly prevLogIndex: number
+      readonly prevLogTerm: number
+      readonly entryCount: number
+      readonly leaderCommit: number
+    }
+  | {
+      readonly kind: 'AppendEntriesReply'
+      readonly term: number | null
+      readonly success: boolean
+      readonly matchIndex: number | null
+      /** The field's name, such as `index`, may also mean the end of the follower's log. */
+      readonly isMatchAmbiguous: boolean
+    }
+  | {
+      readonly kind: 'InstallSnapshot'
+      readonly term: number
+      readonly lastIncludedIndex: number
+      readonly lastIncludedTerm: number | null
+    }
+  | {
+      readonly kind: 'InstallSnapshotReply'
+      readonly term: number | null
+      readonly matchIndex: number | null
+    }
+  /** A leader's message that names no position in the log, as in etcd. */
+  | { readonly kind: 'Heartbeat'; readonly term: number; readonly leaderCommit: number | null }
+  | { readonly kind: 'HeartbeatReply'; readonly term: number | null }
+  /** `client`: from or to a client. `other`: between servers, but not of Figure 2. */
+  | { readonly kind: 'PreVote' | 'client' | 'other' }
+  /** From an instance that was killed. It proves nothing, but its delivery may excuse the receiver. */
+  | { readonly kind: 'zombie'; readonly original: Message }
+  /** It seems to be Raft's, but these keys of a mapping are needed to read it. */
+  | { readonly kind: 'unreadable'; readonly missing: readonly string[] }
+
+export type MessageOf<Kind extends Message['kind']> = Extract<Message, { kind: Kind }>
+
+/** Within these, the judge needs less than 1 GB of heap. All but the first count in one run. */
+export const traceLimits = {
+  lineLength: 16_000_000,
+  servers: 100,
+  messages: 750_000,
+  terms: 100_000,
+  /** Counted once for each leader that sends them. */
+  entries: 500_000,
+  'changes of term between unacknowledged entries': 500_000,
+  /** Each entry's command counts once, and once more if it is applied. */
+  'characters of commands': 40_000_000,
+  'characters of names and ids': 30_000_000,
+} as const
+
+export const isObject = (value: unknown): value is JsonObject =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)
+
+/** Throws CannotJudge if a count is beyond its limit. */
+export function checkLimit(
+  what: Exclude<keyof typeof traceLimits, 'lineLength'>,
+  count: number,
+  line: number,
+): void {
+  if (count > traceLimits[what])
+    throw new CannotJudge(
+      line,
+      `The run has more than ${traceLimits[what].toLocaleString('en')} ${what}, which is the limit. The lines before this one can be judged alone.`,
+    )
+}
+
+/** How a message has a field that it needs. Of an answer, `set` is a yes, `zero` a no, and `implied` a yes that is left out. */
+export type FieldState = 'absent' | 'implied' | 'null' | 'invalid' | 'zero' | 'set'
+
+/** A message, and how it was read. */
+export interface Reading {
+  readonly message: Message
+  readonly name: string
+  /** The object that has its fields. */
+  readonly body: JsonObject
+  /** Of an AppendEntries. Empty if the trace gives only their number. */
+  readonly entries: readonly TraceEntry[]
+  /** As written. */
+  readonly firstEntry: unknown
+  readonly firstEntryIndex: number | null
+  /** Some implementations pass it on in messages of any kind. */
+  readonly commitIndex: number | null
+  readonly states: Partial<Record<Field, FieldState>>
+  /** The keys of a mapping that are needed to read it. */
+  readonly missing: readonly string[]
+  readonly isEtcd: boolean
+}

@@ -1,0 +1,100 @@
+import type { ClientResult } from '../../core/client/client'
+import type { RequestResult } from '../../runtime/cluster/cluster'
+import type { Debugger } from '../debug/debugger'
+import { describeResult } from '../../core/explain/operation-words'
+import { whyNoCommit } from '../../core/explain/why-no-commit'
+import type { Operation, OperationReply } from '../../core/kv/operation'
+import { ellipsize } from '../../core/lib/printable'
+import type { ClusterStore } from '../store/cluster-store'
+import type { World } from '../../core/world/world'
+import type { CommandRequest } from './requests-by-name'
+
+/** A command that succeeded. */
+export interface Done {
+  readonly type: 'done'
+  /** get: the value, or null. put and delete: the value before. append, cas, increment: the value after. exists: true or false, as text. */
+  readonly reply: Extract<OperationReply, { readonly type: 'ok' }>
+  /** How the server answered a read. A `local` value may be old. */
+  readonly mode: Extract<ClientResult, { readonly type: 'done' }>['mode']
+}
+
+/** A command that failed, or whose result is not known. The message says why. */
+export class CommandError extends Error {
+  override readonly name = 'CommandError'
+  /** The command's result; null if time was stopped before it arrived. */
+  readonly outcome: ClientResult | null
+  /** The server to ask instead, if the reply named it. */
+  readonly leader: string | null
+
+  constructor(message: string, outcome: ClientResult | null) {
+    super(message)
+    this.outcome = outcome
+    this.leader = outcome?.type === 'redirected' ? outcome.leaderId : null
+  }
+}
+
+/** Returns the result if the command succeeded, else throws a `CommandError`. */
+export function doneOrThrow(asked: CommandRequest, outcome: ClientResult, world: World): Done {
+  if (outcome.type === 'done' && outcome.reply.type === 'ok')
+    return { ...outcome, reply: outcome.reply }
+  const isUnanswered = outcome.type === 'unknown' || outcome.type === 'noSession'
+  const cause = isUnanswered ? whyNoCommit(world, asked.server ?? null) : null
+  throw new CommandError(
+    `${nameOf(asked)} is not confirmed – ${cause === null ? '' : `${cause} – `}${describeResult(asked, outcome)}.`,
+    outcome,
+  )
+}
+
+export interface AnswerOptions {
+  readonly cluster: Debugger
+  readonly store: ClusterStore
+  /** Whether to keep waiting while the user has stopped time. */
+  readonly isPatient: boolean
+}
+
+/**
+ * Waits for a command's result. While time is stopped no result can arrive, so this rejects with a
+ * `CommandError` instead of waiting forever. The command is still pending, and continues when time does.
+ */
+export function answerInTime(
+  asked: Operation,
+  answer: Promise<RequestResult>,
+  { cluster, store, isPatient }: AnswerOptions,
+): Promise<ClientResult> {
+  return new Promise((resolve, reject) => {
+    const end = (finish: () => void) => {
+      unsubscribe()
+      finish()
+    }
+    const look = () => {
+      const { present, world } = store.getState()
+      const now = present === null ? world : present.world
+      const { stop } = cluster.state()
+      // Before the first event it is not known whether time is running.
+      if (now === null || now.count === 0 || now.perMille > 0) return
+      if (stop === null && isPatient) return
+      end(() => reject(standsStill(asked, stop?.sentence ?? null)))
+    }
+    const unsubscribe = store.subscribe(look)
+    answer.then(
+      (outcome) =>
+        end(() => {
+          // The command was sent to a past moment, so it is in a new branch, whose time is stopped.
+          if (outcome.type === 'accepted') reject(standsStill(asked, null))
+          else resolve(outcome)
+        }),
+      (error: Error) => end(() => reject(error)),
+    )
+    look()
+  })
+}
+
+function standsStill(operation: Operation, sentence: string | null): CommandError {
+  const why = sentence === null ? '' : `, because ${sentence}`
+  const how = `raft.play() resumes it, and raft.ask.${operation.type} waits until then`
+  return new CommandError(`${nameOf(operation)} has no answer. Time is paused${why}: ${how}.`, null)
+}
+
+function nameOf({ type, key }: Operation): string {
+  return `${type} ${ellipsize(key, 40)}`
+}

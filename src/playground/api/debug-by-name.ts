@@ -1,0 +1,131 @@
+import { RequestError } from '../../core/lib/request-error'
+import { moves, type DebugState, type Debugger, type Move } from '../debug/debugger'
+import { unknownName } from '../../core/lib/near-word'
+import { hashText, worldHash } from '../../core/world/hash'
+import { evaluatePredicate } from '../../core/world/predicate/predicate-holds'
+import { parsePredicate } from '../../core/world/predicate/predicate-parse'
+import type { World } from '../../core/world/world'
+import { upgradeRequest } from './legacy-requests'
+
+/** The position in time and among the branches, as plain data. */
+export interface Whereabouts {
+  /** The event that is shown, and the number of events in its branch. */
+  readonly event: number
+  readonly length: number
+  readonly branch: string
+  /** Whether a past moment is shown. */
+  readonly isPast: boolean
+  /** Eight hexadecimal digits that identify the whole state that is shown. */
+  readonly hash: string
+  readonly branches: readonly {
+    readonly id: string
+    readonly name: string
+    readonly parent: { readonly branch: string; readonly event: number } | null
+    readonly length: number
+  }[]
+  /** Why a breakpoint stopped time; null if the user stopped it, or if it runs. */
+  readonly stop: { readonly event: number; readonly sentence: string } | null
+}
+
+/** The debugger's functions for the console and for tests. */
+export interface DebugByName {
+  /** The event and branch that are shown, the hash of that state, all branches, and why a breakpoint stopped time. */
+  where(): Whereabouts
+  /** Shows a branch as it was after an event. The default is the branch that is shown. */
+  goTo(event: number, branch?: string): Promise<void>
+  /** Moves in the branch: `next`, `previous`, `nextMilestone`, `previousMilestone`, `start` or `end`. */
+  move(to: Move): Promise<void>
+  /**
+   * Stops time and goes on step by step until a condition is true, such as `count(S.role == leader) > 0`. Takes
+   * no step if it is true already. Rejects after `timeoutMs` of real time, by default 60,000.
+   */
+  stepUntil(condition: string, options?: { readonly timeoutMs?: number }): Promise<void>
+  /** Resolves when all earlier moves, forks and replays are finished, including those by keys. */
+  settled(): Promise<void>
+  /** Shows the present of the live servers. */
+  backToPresent(): Promise<void>
+  /** Goes back to the user's own cluster as it was left. */
+  backToOwn(): Promise<void>
+  /** Continues the servers from the moment that is shown, in a new branch. */
+  fork(): Promise<void>
+  /** Forks before an event, and repeats everything that was done after it. */
+  replayWithout(event: number): Promise<void>
+  /** The events from `from` to `to` as sentences, both included. */
+  told(from: number, to: number): Promise<readonly string[]>
+  /** The whole debugger: breakpoints, recordings, other runs. */
+  debug: Debugger
+}
+
+/** `shown` returns the world that is shown. */
+export function debugByName(cluster: Debugger, shown: () => World): DebugByName {
+  return {
+    where: () => whereabouts(cluster.state(), shown()),
+    async goTo(event, branch) {
+      const known = cluster.state().branches.map(({ id }) => id)
+      if (branch !== undefined && !known.includes(branch))
+        throw new RequestError(unknownName('branch', String(branch), known))
+      await cluster.goTo(Number(event), branch)
+    },
+    async move(to) {
+      if (!moves.includes(to)) throw new RequestError(unknownName('move', String(to), moves))
+      await cluster.move(to)
+    },
+    stepUntil: (condition, { timeoutMs = 60_000 } = {}) =>
+      stepUntil(cluster, shown, String(condition), timeoutMs),
+    settled: cluster.settled,
+    backToPresent: cluster.backToPresent,
+    backToOwn: cluster.backToOwn,
+    fork: cluster.fork,
+    replayWithout: cluster.replayWithout,
+    async told(from, to) {
+      const { sentenceText: lineText, sentencesOf: lines } =
+        await import('../../core/explain/sentences')
+      const steps = await cluster.events(from, to)
+      return steps.map((step) => `${step.event} ${lines(step).map(lineText).join(' ')}`)
+    },
+    debug: { ...cluster, request: (request) => cluster.request(upgradeRequest(request)) },
+  }
+}
+
+async function stepUntil(
+  cluster: Debugger,
+  shown: () => World,
+  text: string,
+  timeoutMs: number,
+): Promise<void> {
+  const parsed = parsePredicate(text)
+  if (parsed.type === 'wrong') throw new RequestError(parsed.sentence)
+  const holds = () => evaluatePredicate(parsed.predicate, shown()).holds
+  if (shown().perMille > 0) await cluster.request({ type: 'pause' })
+  await cluster.caughtUp()
+  if (holds()) return
+  const timer = setTimeout(cluster.stopRunning, timeoutMs)
+  try {
+    await cluster.runUntil({ type: 'predicate', text })
+  } finally {
+    clearTimeout(timer)
+  }
+  await cluster.caughtUp()
+  if (holds()) return
+  const stop = cluster.state().stop?.sentence
+  const why = stop === undefined ? `within ${timeoutMs} ms` : `before time was stopped: ${stop}`
+  throw new RequestError(`${text} did not become true ${why}.`)
+}
+
+function whereabouts({ branches, shown, moment, stop }: DebugState, world: World): Whereabouts {
+  const length = branches.find(({ id }) => id === shown)?.length ?? world.count
+  return {
+    event: world.count,
+    length,
+    branch: shown,
+    isPast: moment !== null,
+    hash: hashText(worldHash(world)),
+    branches: branches.map(({ id, name, parent, length: events }) => ({
+      id,
+      name,
+      parent,
+      length: events,
+    })),
+    stop: stop === null ? null : { event: stop.event, sentence: stop.sentence },
+  }
+}

@@ -1,0 +1,176 @@
+import { deleteCluster, keptClusters, type KeptCluster } from '../../runtime/adapters/kept-clusters'
+import { nameSite } from '../../runtime/adapters/site-indexeddb'
+import type { HistoryOperation } from '../../judge/linearizability/history'
+import { RequestError } from '../../core/lib/request-error'
+import type { ChaosResult } from '../debug/chaos/report'
+import type { ChaosOptions } from '../debug/chaos/settings'
+import type { Debugger } from '../debug/debugger'
+import { marksBetween } from '../debug/timeline/milestones'
+import type { TimelineMark } from '../debug/timeline/mark'
+import type { SharedRun } from '../debug/recording/shared-run'
+import { brief, unknownName } from '../../core/lib/near-word'
+import { chaosStoreOf } from '../store/chaos-store'
+import { worldHash } from '../../core/world/hash'
+import type { World } from '../../core/world/world'
+
+/** The kinds of events that `event` finds. */
+const eventKinds = [
+  'leader',
+  'candidate',
+  'preCandidate',
+  'follower',
+  'crash',
+  'cut',
+  'heal',
+  'truncation',
+  'commit',
+  'violation',
+] as const
+type EventKind = (typeof eventKinds)[number]
+
+/** Runs, scenarios and clusters as texts and names. */
+export interface RunsByName {
+  /** The address that opens the run at the moment that is shown. Rejects if the run is too long for one. */
+  address(): Promise<string>
+  /** The same run as the text of a `.raftrun.json` file, however long it is. */
+  file(): Promise<string>
+  /**
+   * What was done in this run as a test for Playwright with the kit of `raft-playground/playwright`. It does the same
+   * under the same leaders.
+   */
+  asTest(): Promise<string>
+  /**
+   * Opens a link, the text of a run's file, or a scenario. A run shows the moment at which it was shared, and
+   * `fork()` continues from there.
+   */
+  open(source: string): Promise<void>
+  /**
+   * Runs a scenario on this page's servers, in a branch of its own. Time is stopped afterwards. Rejects with
+   * the line and the reason if a line can't be carried out or an expectation fails.
+   */
+  scenario(text: string): Promise<void>
+  /**
+   * Runs [chaos](../guide/chaos.md) in a branch of its own; the options are `seed` and `faults`. Resolves with a `verdict`
+   * (`pass`, `fail` or `unknown`), its `reason` and a `link`. Time is stopped afterwards.
+   */
+  chaos(options?: ChaosOptions): Promise<ChaosResult>
+  /**
+   * What clients asked and saw in the run that is shown, up to this moment. Local reads are left out, because they
+   * guarantee nothing. Values that the run began with come first, as writes of the client `initial`.
+   */
+  history(): Promise<readonly HistoryOperation[]>
+  /** The last event of this kind, such as `leader`, `crash` or `violation`, up to the moment that is shown, for `goTo`; null if there is none. */
+  event(kind: EventKind): number | null
+  /** The clusters with databases in this browser; null if it can't list them. */
+  clusters(): Promise<readonly KeptCluster[] | null>
+  /** Deletes a stored cluster, but not its lesson drafts. Rejects if a tab runs it. */
+  deleteCluster(name: string): Promise<void>
+}
+
+export function runsByName(cluster: Debugger, shown: () => World): RunsByName {
+  const { scenario, open } = openers(cluster)
+  return {
+    async address() {
+      const { shareAsLink } = await import('../debug/sharing/share-run')
+      const fragment = await shareAsLink(await runShown(cluster, shown()))
+      if (fragment === null)
+        throw new RequestError('This run is too long for a link: use raft.file().')
+      return `${location.origin}${location.pathname}${fragment}`
+    },
+    async file() {
+      const { encodeRunFile } = await import('../debug/recording/run-file')
+      return encodeRunFile(await runShown(cluster, shown()))
+    },
+    async asTest() {
+      const { testOfRun } = await import('../debug/sharing/recorded-test')
+      return testOfRun(await runShown(cluster, shown()), cluster.diskChanges(cluster.state().shown))
+    },
+    open,
+    scenario,
+    async chaos(options) {
+      const [{ runChaos }, { chaosSettings }] = await Promise.all([
+        import('../debug/chaos/run-chaos'),
+        import('../debug/chaos/settings'),
+      ])
+      return runChaos(cluster, chaosSettings(shown(), options), chaosStoreOf(cluster))
+    },
+    async history() {
+      const { historyOfRun } = await import('../debug/sharing/run-history')
+      return historyOfRun(await runShown(cluster, shown()))
+    },
+    event(kind) {
+      if (!eventKinds.includes(kind))
+        throw new RequestError(unknownName('kind of event', String(kind), eventKinds))
+      const { branches, shown: branch } = cluster.state()
+      const found = branches.find(({ id }) => id === branch)
+      if (found === undefined) return null
+      const marks = marksBetween(found.timeline, found.earliest, shown().count)
+      return marks.findLast((mark) => kindOf(mark) === kind)?.event ?? null
+    },
+    clusters: async () => keptClusters(await ownSite()),
+    async deleteCluster(name) {
+      const site = await ownSite()
+      const names = (await keptClusters(site))?.map((each) => each.name)
+      if (names?.includes(name) === false)
+        throw new RequestError(unknownName('cluster', String(name), names))
+      if (!(await deleteCluster(site, name)))
+        throw new RequestError(`The cluster ${brief(name)} runs in a tab: close that first.`)
+    },
+  }
+}
+
+function openers(cluster: Debugger): Pick<RunsByName, 'open' | 'scenario'> {
+  async function scenario(text: string): Promise<void> {
+    const [{ parseScenario }, { runScenario }] = await Promise.all([
+      import('../../runtime/scenario/language/parse'),
+      import('../../runtime/scenario/run/run'),
+    ])
+    const parsed = parseScenario(String(text))
+    if (parsed.type === 'ok' && cluster.state().moment !== null) await cluster.backToPresent()
+    const [problem] =
+      parsed.type === 'bad' ? parsed.errors : (await runScenario(parsed.scenario, cluster)).failures
+    await cluster.caughtUp()
+    if (problem !== undefined)
+      throw new RequestError(`Line ${problem.line}, column ${problem.column}: ${problem.sentence}`)
+  }
+
+  return {
+    scenario,
+    async open(source) {
+      const text = String(source).trim()
+      const fragment = /^(?:https?:\/\/[^#\s]*)?(#\/\S*)$/.exec(text)?.[1]
+      const { parseScenarioLink } = await import('../debug/sharing/scenario-link')
+      const link = fragment === undefined ? null : parseScenarioLink(fragment)
+      if (link !== null) return scenario(link.text)
+      if (fragment === undefined && !/^[{<]/.test(text)) return scenario(text)
+      const { openLink, openRunText } = await import('../debug/sharing/share-run')
+      const opened = await (fragment === undefined ? openRunText(text) : openLink(fragment))
+      if (opened === null) throw new RequestError(`${brief(text)} is no link to a run or scenario.`)
+      if (opened.type === 'refused') throw new RequestError(opened.refusal)
+      await cluster.open(opened.run)
+    },
+  }
+}
+
+/** The run that is shown, up to this moment. */
+async function runShown(cluster: Debugger, world: World): Promise<SharedRun> {
+  const recorded = await cluster.recording(world.count, cluster.state().shown)
+  const view = { selection: null, stage: 'ring', breakpoints: [] } as const
+  return {
+    ...recorded,
+    ...view,
+    name: null,
+    beside: null,
+    moment: world.count,
+    hash: worldHash(world),
+  }
+}
+
+function kindOf(mark: TimelineMark): string {
+  if (mark.type !== 'role') return mark.type
+  return mark.role === 'down' ? 'crash' : mark.role
+}
+
+async function ownSite(): Promise<string> {
+  return (await nameSite(new URL('.', location.href).pathname)) ?? ''
+}

@@ -1,0 +1,58 @@
+import { acquireServerLock } from '../../runtime/adapters/lock-web'
+import type { Debugger } from '../debug/debugger'
+import type { ClusterStore } from '../store/cluster-store'
+import type { ViewStore } from '../store/selection-store'
+import { createHttp } from './http'
+import { createRaftApi } from './window-raft'
+
+/** A request as `workers/service-worker.js` forwards it. */
+interface Forwarded {
+  readonly url: string
+  readonly method: string
+  readonly headers: [string, string][]
+  readonly body: ArrayBuffer
+}
+
+/** While a trace is shown, answers about the hidden cluster would be mistaken for answers about the trace. */
+const refusal = new Proxy(
+  {},
+  {
+    get() {
+      throw new Error(
+        'A trace is shown, and its servers do not run here. Close it to use your cluster.',
+      )
+    },
+  },
+)
+
+/** Sets `window.raft`, and answers the HTTP requests that the service worker forwards to this page. */
+export function serveApi(cluster: Debugger, store: ClusterStore, view: ViewStore): void {
+  const api = createRaftApi(cluster, store)
+  const expose = () =>
+    Object.assign(window, { raft: view.getState().route.page === 'trace' ? refusal : api })
+  expose()
+  view.subscribe(
+    ({ route }, before) => (route.page === 'trace') === (before.route.page === 'trace') || expose(),
+  )
+  if (origin === 'null' || !('serviceWorker' in navigator)) return
+  const http = createHttp(cluster, store)
+  const answer = async ({ url, body, ...rest }: Forwarded, port: MessagePort | undefined) => {
+    const request = new Request(url, { ...rest, body: body.byteLength === 0 ? null : body })
+    const response = await http(request)
+    const { status, headers } = response
+    const sent = response.body === null ? null : await response.arrayBuffer()
+    port?.postMessage({ status, headers: [...headers], body: sent })
+  }
+  navigator.serviceWorker.addEventListener('message', (event: MessageEvent<Forwarded>) => {
+    void answer(event.data, event.ports[0])
+  })
+  announce()
+  navigator.serviceWorker.addEventListener('controllerchange', announce)
+}
+
+/** Takes a lock with this page's id, by which the service worker finds it. Only the worker knows the id. */
+function announce(): void {
+  const { port1, port2 } = new MessageChannel()
+  port1.onmessage = ({ data }) => void acquireServerLock(`raft-http/${data}`)
+  navigator.serviceWorker.controller?.postMessage(null, [port2])
+}

@@ -1,0 +1,65 @@
+import { RequestError } from '../../core/lib/request-error'
+import type { Debugger } from '../debug/debugger'
+import { whyNoCommit } from '../../core/explain/why-no-commit'
+import { unknownName } from '../../core/lib/near-word'
+import type { ClusterStore } from '../store/cluster-store'
+import type { RaftState } from './snapshot'
+
+/** `raft.until`: waits for a state. */
+export type Until = (
+  predicate: (state: RaftState) => boolean,
+  options?: { readonly timeoutMs?: number },
+) => Promise<RaftState>
+
+export function createUntil(state: () => RaftState, cluster: Debugger, store: ClusterStore): Until {
+  return async (predicate, options = {}) => {
+    const unknown = Object.keys(options).find((name) => name !== 'timeoutMs')
+    if (unknown !== undefined) throw new RequestError(unknownName('option', unknown, ['timeoutMs']))
+    if (typeof predicate !== 'function')
+      throw new RequestError(
+        'until needs a function that takes the state and returns true or false.',
+      )
+    const { timeoutMs = 60_000 } = options
+    return new Promise((resolve, reject) => {
+      const end = (finish: () => void) => {
+        clearTimeout(timer)
+        unsubscribe()
+        finish()
+      }
+      const look = () => {
+        try {
+          const now = state()
+          const result: unknown = predicate(now)
+          // A promise is truthy, whatever it resolves with.
+          if (result instanceof Promise)
+            throw new RequestError('The predicate of until must not be async.')
+          if (result) end(() => resolve(now))
+        } catch (error) {
+          end(() => reject(error instanceof Error ? error : new Error(String(error))))
+        }
+      }
+      const late = () =>
+        end(() =>
+          reject(
+            new Error(
+              `The condition was not met within ${timeoutMs} ms.${whyNot(state(), cluster, store)}`,
+            ),
+          ),
+        )
+      const timer = setTimeout(late, timeoutMs)
+      const unsubscribe = store.subscribe(look)
+      look()
+    })
+  }
+}
+
+/** A hint on why the state was not reached. */
+function whyNot({ mode }: RaftState, cluster: Debugger, store: ClusterStore): string {
+  const { stop } = cluster.state()
+  if (stop !== null) return ` Time is paused, because ${stop.sentence}.`
+  if (mode === 'paused') return ' Time is paused.'
+  if (mode === 'review') return ' The page shows the past.'
+  const { world } = store.getState()
+  const cause = world === null ? null : whyNoCommit(world, null)
+  return cause === null ? '' : ` Nothing can be committed – ${cause}.`
+}

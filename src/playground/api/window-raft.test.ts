@@ -1,0 +1,141 @@
+import { describe, expect, it, vi } from 'vitest'
+
+import type { ClientResult } from '../../core/client/client'
+import type { Cluster } from '../../runtime/cluster/cluster'
+import { openSimulatedCluster } from '../../runtime/cluster/simulated/simulated-cluster'
+import { openDebugger } from '../debug/open-debugger'
+import { serverId } from '../../core/raft/index'
+import { createClusterStore } from '../store/cluster-store'
+import { createStillCluster } from '../store/still-cluster'
+import { sampleWorld } from '../../core/world/testing/sample-world'
+import { plainHeader } from '../../core/world/testing/header'
+import { createRaftApi, type RaftApi } from './window-raft'
+
+function openRaft(cluster: Cluster): RaftApi {
+  const debug = openDebugger(cluster)
+  return createRaftApi(debug, createClusterStore(debug))
+}
+
+/** A page whose clients always get this result. */
+function answering(result: ClientResult): RaftApi {
+  return openRaft({ ...createStillCluster(sampleWorld()), request: async () => result })
+}
+
+/** A page with a leader, whose time is stopped. */
+async function stopped(): Promise<RaftApi> {
+  const raft = openRaft(openSimulatedCluster(plainHeader))
+  await raft.timeout('S1')
+  while (!raft.state().servers.some(({ role }) => role === 'leader')) await raft.step()
+  return raft
+}
+
+const done = (reply: Extract<ClientResult, { type: 'done' }>['reply']): ClientResult => ({
+  type: 'done',
+  reply,
+  mode: 'log',
+})
+
+describe('a command', () => {
+  it('resolves once it is done', async () => {
+    const result = done({ type: 'ok', value: null })
+    await expect(answering(result).put('x', '1')).resolves.toEqual(result)
+  })
+
+  it.each<{ result: ClientResult; message: string; leader?: string }>([
+    {
+      result: { type: 'redirected', leaderId: serverId('S3') },
+      message: 'cas x is not confirmed – that server does not lead: S3 does.',
+      leader: 'S3',
+    },
+    {
+      result: { type: 'redirected', leaderId: null },
+      message: 'cas x is not confirmed – that server does not lead and knows no leader.',
+    },
+    {
+      result: { type: 'unknown' },
+      message: 'cas x is not confirmed – no answer in time: it may have happened.',
+    },
+    {
+      result: { type: 'overloaded' },
+      message: 'cas x is not confirmed – refused, too much is under way: nothing was sent.',
+    },
+    {
+      result: { type: 'failed', because: 'lostLeadership' },
+      message: 'cas x is not confirmed – that server lost its leadership before it could answer.',
+    },
+    {
+      result: { type: 'noSession' },
+      message: 'cas x is not confirmed – no session could be opened in time: it was not sent.',
+    },
+    {
+      result: done({ type: 'mismatch', actual: '3' }),
+      message: 'cas x is not confirmed – x holds 3: nothing was changed.',
+    },
+  ])('rejects and says why where it is not: $message', async (why) => {
+    const { result, message, leader = null } = why
+    const raft = answering(result)
+    const error: unknown = await raft.cas('x', '1', '2').catch((reason: unknown) => reason)
+    expect(error).toMatchObject({ name: 'CommandError', message, outcome: result, leader })
+    await expect(raft.ask.cas('x', '1', '2')).resolves.toEqual(result)
+  })
+})
+
+describe('while time stands', () => {
+  it('a command rejects instead of waiting for ever, and is carried out later', async () => {
+    const raft = await stopped()
+    await expect(raft.put('x', '1')).rejects.toMatchObject({
+      name: 'CommandError',
+      message:
+        'put x has no answer. Time is paused: raft.play() resumes it, and raft.ask.put waits until then.',
+      outcome: null,
+    })
+    while (raft.state().servers[0]?.values['x'] !== '1') await raft.step()
+  })
+
+  it('one that is asked waits for whoever moves time', async () => {
+    const raft = await stopped()
+    let result: ClientResult | null = null
+    void raft.ask.put('x', '1').then((answer) => (result = answer))
+    while (result === null) await raft.step()
+    expect(result).toMatchObject({ type: 'done' })
+  })
+})
+
+describe('a place in time that is not there', () => {
+  it('is refused in words', async () => {
+    const raft = await stopped()
+    await expect(raft.goTo(1, 'mian')).rejects.toThrow('There is no branch mian: there are test.')
+    await expect(raft.goTo(Number.NaN)).rejects.toThrow('Enter the number of an event.')
+    await expect(raft.move('nxet' as 'next')).rejects.toThrow(
+      'There is no move nxet: did you mean next?',
+    )
+  })
+})
+
+it('a command by hand is accepted while time is stopped', async () => {
+  const raft = await stopped()
+  const as = { client: 'me', serial: 1 }
+  const put = { type: 'put', key: 'x', value: '1', server: serverId('S1'), mode: null, as } as const
+  await expect(raft.request(put)).resolves.toEqual({ type: 'accepted' })
+})
+
+describe('a state that is waited for', () => {
+  it('is given up with a sentence that says what may be in the way', async () => {
+    const raft = await stopped()
+    vi.useFakeTimers()
+    const late = expect(raft.until(() => false)).rejects.toThrow(
+      'The condition was not met within 60000 ms. Time is paused.',
+    )
+    vi.runAllTimers()
+    vi.useRealTimers()
+    await late
+  })
+
+  it('is not waited for by options that are unknown', async () => {
+    const raft = await stopped()
+    const options = { time: 1 } as object
+    await expect(raft.until(() => true, options)).rejects.toThrow(
+      'There is no option time: did you mean timeoutMs?',
+    )
+  })
+})

@@ -1,0 +1,147 @@
+import { entryAt, lastIndex } from '../../../core/raft/index'
+import type { ServerSlot, World } from '../../../core/world/world'
+
+/**
+ * Worlds of one run, kept as starting points for folding its records. There are enough that none is
+ * far from any event, and few enough to fit into memory. If there are too many or they are too
+ * large, every other one is dropped, and new ones are kept half as often.
+ */
+export interface Checkpoints {
+  /** Keeps a world if the last one is far enough before it. */
+  offer(world: World): void
+  /** Keeps a world in any case. */
+  add(world: World): void
+  /** The latest world that is not after an event; the first one if all are. */
+  notAfter(event: number): World
+  /** The earliest world after an event, or null. */
+  after(event: number): World | null
+  /** A copy with only the worlds before an event. */
+  before(event: number): Checkpoints
+  count(): number
+}
+
+interface CheckpointLimits {
+  /** The initial number of events between two worlds. */
+  readonly interval: number
+  readonly most: number
+  /** The most bytes that they may take up, as estimated by `growth`. */
+  readonly maxBytes: number
+  /** A short run gets a part of `maxBytes`: 30 % at first, and all of it from this many events on. */
+  readonly longRun?: number
+}
+
+/**
+ * An hour at ten commands a second has 1.2 million events, and keeps a world every 4,000. For small values the
+ * estimate is about twice the real size. Large values fill a short run's part within seconds.
+ */
+const usualLimits: CheckpointLimits = { interval: 1000, most: 2048, maxBytes: 80e6, longRun: 1e6 }
+
+interface Checkpoint {
+  readonly world: World
+  /** The bytes that it adds to the one before it. */
+  readonly bytes: number
+}
+
+export function createCheckpoints(first: World, limits = usualLimits): Checkpoints {
+  let { interval } = limits
+  let kept: Checkpoint[] = [{ world: first, bytes: 0 }]
+  let bytes = 0
+
+  function add(world: World): void {
+    const last = kept.at(-1)?.world ?? first
+    if (world.count <= last.count) return
+    put(world, last)
+    const room = limits.maxBytes * Math.min(1, 0.3 + (0.7 * world.count) / (limits.longRun ?? 1))
+    while (kept.length > 2 && (kept.length > limits.most || bytes > room)) thin()
+  }
+
+  function put(world: World, before: World): void {
+    const grown = growth(before, world)
+    kept.push({ world, bytes: grown })
+    bytes += grown
+  }
+
+  /** Drops every other world. The first one stays, since everything can be folded from there. */
+  function thin(): void {
+    interval *= 2
+    const left = kept.filter((_, i) => i % 2 === 0)
+    kept = left.slice(0, 1)
+    bytes = 0
+    for (const [i, { world }] of left.entries()) if (i > 0) put(world, left[i - 1]?.world ?? first)
+  }
+
+  /** The position of the last world that is not after an event. */
+  function indexOfEvent(event: number): number {
+    let [low, high] = [0, kept.length - 1]
+    while (low < high) {
+      const middle = Math.ceil((low + high) / 2)
+      if ((kept[middle]?.world.count ?? 0) <= event) low = middle
+      else high = middle - 1
+    }
+    return low
+  }
+
+  return {
+    offer(world) {
+      const last = kept.at(-1)?.world ?? first
+      if (world.count - last.count >= interval) add(world)
+    },
+    add,
+    notAfter: (event) => kept[indexOfEvent(event)]?.world ?? first,
+    after: (event) => kept[indexOfEvent(event) + 1]?.world ?? null,
+    before(event) {
+      const copy = createCheckpoints(first, { ...limits, interval })
+      for (const { world } of kept) if (world.count < event) copy.add(world)
+      return copy
+    },
+    count: () => kept.length,
+  }
+}
+
+/**
+ * Measured sizes in the trees of entries and values: for an entry, for a value, and for the nodes
+ * above some values.
+ */
+const bytesPerEntry = 40
+const bytesPerValue = 60
+const bytesPerWay = 350
+const valuesPerWay = 8
+
+/**
+ * Estimates the bytes that a world adds to an earlier one of the same run: new log entries that
+ * still exist, the values they wrote, and new snapshots.
+ */
+export function growth(before: World, after: World): number {
+  return Object.values(after.servers).reduce(
+    (bytes, slot) => bytes + grown(before.servers[slot.id], slot),
+    0,
+  )
+}
+
+function grown(before: ServerSlot | undefined, after: ServerSlot): number {
+  const log = logOf(after)
+  const end = lastIndex(log)
+  const added = Math.max(0, end - (before === undefined ? 0 : lastIndex(logOf(before))))
+  const { size } = log.entries
+  const values = after.server?.store.values.size ?? 0
+  const last = entryAt(log, end)
+  // The servers share the command's text, but each has its own copy of the value.
+  const text = last?.type === 'command' ? last.command.length : 0
+  const snapshot = snapshotOf(after)
+  const isNew = snapshot !== (before === undefined ? null : snapshotOf(before))
+  return (
+    Math.min(added, size) * bytesPerEntry +
+    Math.min(added, size + values) * text +
+    Math.min(added, values) * bytesPerValue +
+    Math.min(added, Math.ceil(values / valuesPerWay)) * bytesPerWay +
+    (isNew ? (snapshot?.data.length ?? 0) : 0)
+  )
+}
+
+function logOf({ server, disk }: ServerSlot) {
+  return server?.raft.log ?? disk.log
+}
+
+function snapshotOf({ server, disk }: ServerSlot) {
+  return server?.raft.snapshot ?? disk.snapshot
+}

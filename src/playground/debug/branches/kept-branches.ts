@@ -1,0 +1,186 @@
+import type { BranchStore, KeptBranch } from '../../../runtime/adapters/branches-indexeddb'
+import type { World } from '../../../core/world/world'
+import type { Branch, Debugger, Recorded } from '../debugger'
+import { writeRunFile } from '../recording/run-file'
+import { isGiven, readName, type SharedRun } from '../recording/shared-run'
+import { inSlices } from '../recording/in-slices'
+import { growth } from './checkpoints'
+
+/** The most branches that are stored. At least the last events of each are kept. */
+export const maxBranches = 10
+export const maxEvents = 5000
+/**
+ * A long branch is stored from a multiple of this number of events, so that the world there is
+ * folded once and not for each write.
+ */
+const cutInterval = 1000
+/** The most characters in a branch's file. A larger branch is not stored. */
+const maxLetters = 5_000_000
+/**
+ * The least time between two writes of a growing branch, in milliseconds, and as a multiple of the
+ * time that the last write took.
+ */
+const usualRestMs = 5000
+const restPerWork = 20
+/** The name under which the own cluster's run is stored when its page ends. */
+export const beforeReload = 'before reload'
+/** How many such runs are stored besides the branches. */
+const maxReloads = 3
+/** The names that a reload, chaos and the futures of an entry give their branches. */
+const generatedName = /^(continued|chaos \d+|entry \d+ lost)( \(\d+\))?$/u
+
+/**
+ * Stores each branch, so that a later page can open it. The own cluster's branch is left out,
+ * because it is stored when the page ends (`before-reload.ts`). A branch is written at once when it is left or renamed,
+ * and every few seconds while it grows. Calls `onChange` with all stored branches whenever they change.
+ * Branches that begin while `isLesson` is true are left out until something is done in them later, because a
+ * lesson makes the same ones again. Returns a function that writes all changes at once.
+ */
+export function keepBranches(
+  cluster: Debugger,
+  store: BranchStore,
+  onChange: (kept: readonly KeptBranch[]) => void,
+  isLesson: () => boolean,
+): () => Promise<void> {
+  /** For each branch, its state when it was last written. */
+  const written = new Map<string, string>()
+  const ofLessons = new Set<string>()
+  let writing: Promise<void> = Promise.resolve()
+  let timer: ReturnType<typeof setTimeout> | null = null
+  let restMs = usualRestMs
+  let urgent = ''
+
+  cluster.watch(({ live, branches }) => {
+    const current = branches.find(({ id }) => id === live)
+    if (current !== undefined && isLesson() && (ofLessons.has(live) || !written.has(live))) {
+      ofLessons.add(live)
+      written.set(live, stamp(current))
+    }
+    const before = urgent
+    urgent = [live, ...branches.map(({ name }) => name)].join('\n')
+    if (changed().length === 0) return
+    if (urgent !== before) void flush()
+    else timer ??= setTimeout(() => void flush(), restMs)
+  })
+
+  function changed(): readonly Branch[] {
+    const { branches, own } = cluster.state()
+    return branches.filter(
+      (branch) =>
+        branch.id !== own &&
+        !isRuleRun(branch) &&
+        !isBeforeReload(branch) &&
+        written.get(branch.id) !== stamp(branch),
+    )
+  }
+
+  function flush(): Promise<void> {
+    if (timer !== null) clearTimeout(timer)
+    timer = null
+    writing = writing.then(writeChanged)
+    return writing
+  }
+
+  async function writeChanged(): Promise<void> {
+    const began = performance.now()
+    for (const branch of changed()) await write(branch).catch(ignoreStorageError)
+    restMs = Math.max(usualRestMs, restPerWork * (performance.now() - began))
+  }
+
+  async function write(branch: Branch): Promise<void> {
+    const { id, name, length, formerIds } = branch
+    written.set(id, stamp(branch))
+    const text = await textOf(cluster, branch)
+    if (text === null) return
+    await putBranch(store, { id, name, length, at: Date.now() }, text, formerIds)
+    onChange(await store.list())
+  }
+
+  return flush
+}
+
+/**
+ * Stores a branch, and deletes others if there are too many: the oldest first, and those that the user has not named
+ * before the others.
+ */
+export async function putBranch(
+  store: BranchStore,
+  kept: KeptBranch,
+  text: string,
+  formerIds: readonly string[] = [],
+): Promise<void> {
+  const isReload = isBeforeReload(kept)
+  const others = (await store.list()).filter(
+    (other) => ![kept.id, ...formerIds].includes(other.id) && isBeforeReload(other) === isReload,
+  )
+  const named = others.filter(({ name }) => isGiven(name) && !generatedName.test(name))
+  const rest = others.filter((other) => !named.includes(other))
+  const deleted = [...named, ...rest].slice((isReload ? maxReloads : maxBranches) - 1)
+  await store.put(kept, text, [...formerIds, ...deleted.map(({ id }) => id)])
+}
+
+function isBeforeReload({ name }: Pick<Branch, 'name'>): boolean {
+  return name.replace(/ \(\d+\)$/u, '') === beforeReload
+}
+
+/** A rule's run (`rules/rule-run.ts`) can be made again, so it must not push out the user's branches. */
+function isRuleRun({ id, name }: Branch): boolean {
+  return id.startsWith('rule-') && /^rule (on|off)\b/u.test(name)
+}
+
+function stamp({ name, length }: Branch): string {
+  return `${length} ${name}`
+}
+
+/** The file of a branch; null if it is too large. */
+async function textOf(cluster: Debugger, { id, name, length }: Branch): Promise<string | null> {
+  const cut = Math.max(0, Math.floor((length - maxEvents) / cutInterval) * cutInterval)
+  const recorded = await cluster.recording(length, id, length - cut)
+  const { image } = recorded.header
+  if (image !== null && sizeOf(image) > maxLetters) return null
+  const text = (await inSlices(writeRunFile(keptRun(recorded, { id, name, length })))).join('')
+  return text.length > maxLetters ? null : text
+}
+
+/** A branch's recording as a run that opens at its end. */
+export function keptRun(
+  { header, records, stood }: Recorded,
+  { id, name, length }: Pick<Branch, 'id' | 'name' | 'length'>,
+): SharedRun {
+  const view = {
+    moment: length,
+    hash: NaN,
+    selection: null,
+    stage: 'ring',
+    breakpoints: [],
+  } as const
+  return { header: { ...header, run: id }, records, stood, name, beside: null, ...view }
+}
+
+/** An estimate of a world's bytes. */
+export function sizeOf(world: World): number {
+  return growth({ ...world, servers: {} }, world)
+}
+
+/** The disk is full, or a new cluster has removed the branch. What was written last stays. */
+function ignoreStorageError(): void {}
+
+/**
+ * Gives the own cluster's branch the name that it had on an earlier page, if any, and calls back
+ * with each new name.
+ */
+export function keepOwnName(
+  cluster: Pick<Debugger, 'state' | 'rename' | 'watch'>,
+  earlier: unknown,
+  onChange: (name: string) => void,
+): void {
+  const name = readName(earlier)
+  if (name !== null) cluster.rename(cluster.state().own, name)
+  let last = name
+  cluster.watch(({ own, branches }) => {
+    const now = branches.find(({ id }) => id === own)?.name ?? last
+    if (now === null || now === last) return
+    last = now
+    onChange(now)
+  })
+}

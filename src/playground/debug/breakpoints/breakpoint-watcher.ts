@@ -1,0 +1,147 @@
+import type { RecordedStep } from '../../../runtime/cluster/cluster'
+import type { World } from '../../../core/world/world'
+import type { UncheckedEvents } from './breakpoint-catch-up'
+import type { Hit } from './breakpoint-state'
+import type { DebuggerContext } from '../debugger-context'
+
+/**
+ * Lets the breakpoints check each event of the live branch once, in order. Events that the page
+ * receives are checked at once. Events that it skipped are read back from the recording, and newer
+ * ones wait behind them, so that the first hit is the earliest.
+ */
+export interface BreakpointWatcher {
+  /** Loads all the code it may need, since the user may be offline later. */
+  load(): Promise<unknown>
+  /** New events, and the world before them. */
+  onSteps(before: World, steps: readonly RecordedStep[]): void
+  /** The page skipped the events between these two worlds. */
+  jump(before: World, after: World): void
+  /** Resolves when no events are waiting. */
+  settled(): Promise<void>
+  /** Time is stopped for this event, so later ones need no check. */
+  cut(event: number): void
+  /** Drops all waiting events. */
+  forget(): void
+}
+
+/** The most events kept in memory while they wait. Others are read back. */
+const maxHeld = 8000
+/**
+ * How often the number of waiting events is reported, in milliseconds. A shorter delay is not
+ * reported.
+ */
+const reportMs = 250
+
+export function createBreakpointWatcher(
+  context: DebuggerContext,
+  stopAt: (event: number, hit: Hit) => void,
+): BreakpointWatcher {
+  const { breakpointState } = context
+  const backlog: Backlog = { context, stopAt, waiting: [], checking: null, nextReport: 0 }
+  const { waiting } = backlog
+  return {
+    load: () => load(context),
+    onSteps(before, steps) {
+      if (!breakpointState.isLooking()) return
+      if (backlog.checking !== null || !breakpointState.isLoaded()) {
+        const isTooMuch = heldOf(waiting) + steps.length > maxHeld
+        const until = before.count + steps.length
+        return wait(backlog, { before, until, steps: isTooMuch ? null : steps })
+      }
+      let found = before
+      for (const step of steps) {
+        if (step.event > lastRelevantEvent(context)) return
+        check(backlog, found, step)
+        found = step.applied.world
+      }
+    },
+    jump(before, after) {
+      if (breakpointState.isLooking()) wait(backlog, { before, until: after.count, steps: null })
+    },
+    async settled() {
+      while (backlog.checking !== null) await backlog.checking
+    },
+    cut(event) {
+      for (const unchecked of waiting) unchecked.until = Math.min(unchecked.until, event - 1)
+      const left = waiting.filter(({ before, until }) => before.count < until)
+      waiting.splice(0, waiting.length, ...left)
+    },
+    forget() {
+      waiting.length = 0
+    },
+  }
+}
+
+/** The events that wait to be checked. */
+interface Backlog {
+  readonly context: DebuggerContext
+  readonly stopAt: (event: number, hit: Hit) => void
+  /** In order. */
+  readonly waiting: UncheckedEvents[]
+  /** Resolves when nothing is waiting; null while nothing is. */
+  checking: Promise<void> | null
+  /** The time of the page at which the number of waiting events is reported next. */
+  nextReport: number
+}
+
+function load({ breakpointState }: DebuggerContext) {
+  return Promise.all([import('./breakpoint-catch-up'), breakpointState.load()])
+}
+
+function check({ context, stopAt }: Backlog, before: World, step: RecordedStep): void {
+  const hit = context.breakpointState.hitNow(before, step)
+  if (hit !== null) stopAt(step.event, hit)
+}
+
+/** Time may be stopped for the event after this one. */
+function lastRelevantEvent(context: DebuggerContext): number {
+  return (context.state().stop?.event ?? Infinity) - 1
+}
+
+function wait(backlog: Backlog, { before, until: last, steps }: UncheckedEvents): void {
+  const { context, waiting } = backlog
+  const until = Math.min(last, lastRelevantEvent(context))
+  if (before.count >= until) return
+  const newest = waiting.at(-1)
+  const isOne = steps === null && newest?.steps === null && newest.until === before.count
+  if (isOne) newest.until = until
+  else waiting.push({ before, until, steps })
+  backlog.checking ??= catchUp(backlog)
+  report(backlog)
+}
+
+function report(backlog: Backlog): void {
+  const now = performance.now()
+  if (now < backlog.nextReport) return
+  backlog.nextReport = now + reportMs
+  backlog.context.change({ behind: lengthOf(backlog.waiting) })
+}
+
+async function catchUp(backlog: Backlog): Promise<void> {
+  const { context, waiting } = backlog
+  backlog.nextReport = performance.now() + reportMs
+  try {
+    const [{ checkWaiting }] = await load(context)
+    await checkWaiting({
+      context,
+      waiting,
+      check: (before, step) => check(backlog, before, step),
+      reportBacklog: () => report(backlog),
+    })
+  } catch {
+    context.change({ unread: context.state().unread + lengthOf(waiting) })
+    waiting.length = 0
+  }
+  if (context.state().behind > 0) context.change({ behind: 0 })
+  // Events may have been added since the last check.
+  backlog.checking = waiting.length > 0 ? catchUp(backlog) : null
+}
+
+/** The number of waiting events. */
+function lengthOf(waiting: readonly UncheckedEvents[]): number {
+  return waiting.reduce((sum, { before, until }) => sum + until - before.count, 0)
+}
+
+function heldOf(waiting: readonly UncheckedEvents[]): number {
+  return waiting.reduce((sum, { steps }) => sum + (steps?.length ?? 0), 0)
+}

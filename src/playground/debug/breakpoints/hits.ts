@@ -1,0 +1,192 @@
+import { serverId, type Role, type ServerId } from '../../../core/raft/index'
+import type { ServerDecision } from '../../../core/server/step'
+import type { RecordedStep } from '../../../core/world/recorded-step'
+import type { ServerSlot, World } from '../../../core/world/world'
+import type { Breakpoint, BreakpointOf, BreakpointType } from './breakpoint'
+import type { Predicate } from '../../../core/world/predicate/predicate'
+import { evaluatePredicate } from '../../../core/world/predicate/predicate-holds'
+import { parsePredicate } from '../../../core/world/predicate/predicate-parse'
+import { roleName } from '../../../core/explain/words'
+
+/**
+ * One sentence if this event hits a breakpoint, else null. A breakpoint is hit only when its
+ * condition becomes true, not while it stays true. Broken invariants are found by the recorder, so
+ * they are never a hit here.
+ *
+ * This runs at every event, so it first checks whether an event of this kind can be a hit at all.
+ */
+export function hitBy(breakpoint: Breakpoint, before: World, step: RecordedStep): string | null {
+  const check = checks[breakpoint.type] as Check<Breakpoint>
+  return check(breakpoint, before, step)
+}
+
+type Check<Meant extends Breakpoint> = (
+  breakpoint: Meant,
+  before: World,
+  step: RecordedStep,
+) => string | null
+
+const checks: { readonly [Type in BreakpointType]: Check<BreakpointOf<Type>> } = {
+  role: roleHit,
+  term: termHit,
+  message: messageHit,
+  overwritten: overwriteHit,
+  commit: commitHit,
+  violation: () => null,
+  predicate: ({ text }, before, step) =>
+    beginsToHold(text, before, step.applied.world) ? `${text} becomes true` : null,
+}
+
+/** The server whose role, term, log or commit index this event may have changed. */
+function movedBy({ record }: RecordedStep): ServerId | null {
+  return record.type === 'step' || record.type === 'boot' ? record.server : null
+}
+
+function roleHit(
+  { server, role: wanted }: BreakpointOf<'role'>,
+  before: World,
+  step: RecordedStep,
+): string | null {
+  const moved = movedBy(step)
+  if (moved === null || (server !== null && server !== moved)) return null
+  const { world, decisions } = step.applied
+  if (roleIn(before, moved) === wanted) return null
+  const isNow = roleIn(world, moved) === wanted
+  if (!isNow && !decisions.some((decision) => roleTaken(decision) === wanted)) return null
+  return `${moved} becomes ${roleName(wanted)}`
+}
+
+function roleIn(world: World, id: ServerId): Role['type'] | null {
+  return world.servers[id]?.server?.raft.role.type ?? null
+}
+
+/**
+ * A step may pass through several roles: the only server of a cluster becomes candidate and leader
+ * at once.
+ */
+function roleTaken(decision: ServerDecision): Role['type'] | null {
+  switch (decision.type) {
+    case 'becamePreCandidate':
+      return 'preCandidate'
+    case 'becameCandidate':
+      return 'candidate'
+    case 'becameLeader':
+      return 'leader'
+    case 'becameFollower':
+      return 'follower'
+    default:
+      return null
+  }
+}
+
+function termHit(
+  { above }: BreakpointOf<'term'>,
+  before: World,
+  step: RecordedStep,
+): string | null {
+  const moved = movedBy(step)
+  const slot = moved === null ? undefined : step.applied.world.servers[moved]
+  if (slot === undefined || termOf(slot) <= above) return null
+  for (const id in before.servers) {
+    const other = before.servers[serverId(id)]
+    if (other !== undefined && termOf(other) > above) return null
+  }
+  return `${slot.id}’s term exceeds ${above}`
+}
+
+function termOf({ server, disk }: ServerSlot): number {
+  return server === null ? disk.currentTerm : server.raft.currentTerm
+}
+
+/** Messages that are lost on their link were also sent. */
+function messageHit(
+  breakpoint: BreakpointOf<'message'>,
+  _: World,
+  { record, applied }: RecordedStep,
+): string | null {
+  if (record.type !== 'step') return null
+  if (breakpoint.from !== null && breakpoint.from !== record.server) return null
+  for (const sent of [applied.sent, applied.lost])
+    for (const { message, to } of sent) {
+      if (breakpoint.to !== null && breakpoint.to !== to) continue
+      if (
+        breakpoint.message === null ? isOfRaft(message.type) : breakpoint.message === message.type
+      )
+        return `${message.type} goes from ${message.from} to ${to}`
+    }
+  return null
+}
+
+function isOfRaft(type: string): boolean {
+  return type !== 'ClientRequest' && type !== 'ClientRead' && type !== 'ClientResponse'
+}
+
+function overwriteHit(
+  { server }: BreakpointOf<'overwritten'>,
+  _: World,
+  { record, applied }: RecordedStep,
+): string | null {
+  if (record.type !== 'step' || (server !== null && server !== record.server)) return null
+  for (const decision of applied.decisions) {
+    if (decision.type !== 'truncated') continue
+    const { fromIndex, toIndex } = decision
+    const what = fromIndex === toIndex ? `index ${fromIndex}` : `indexes ${fromIndex} to ${toIndex}`
+    return `${record.server} overwrites ${what}`
+  }
+  return null
+}
+
+function commitHit(
+  { server, index }: BreakpointOf<'commit'>,
+  before: World,
+  step: RecordedStep,
+): string | null {
+  const moved = movedBy(step)
+  if (moved === null || (server !== null && server !== moved)) return null
+  if (commitIn(step.applied.world, moved) < index) return null
+  for (const id of server === null ? Object.keys(before.servers) : [server])
+    if (commitIn(before, serverId(id)) >= index) return null
+  return `${moved}’s commit index reaches ${index}`
+}
+
+function commitIn(world: World, id: ServerId): number {
+  return world.servers[id]?.server?.raft.commitIndex ?? -1
+}
+
+interface Watched {
+  /** Null if the text is not a valid predicate. */
+  readonly predicate: Predicate | null
+  /** The last world that was checked. The next event happens to it. */
+  world: World | null
+  holds: boolean
+}
+
+/** The predicates checked most recently, by text; the oldest first. */
+const watched = new Map<string, Watched>()
+const maxWatched = 64
+
+/**
+ * Whether a predicate becomes true with the step from one world to the next. Each text is parsed
+ * once, and the result for the earlier world is reused.
+ */
+function beginsToHold(text: string, before: World, after: World): boolean {
+  const watch = watched.get(text) ?? begin(text)
+  if (watch.predicate === null) return false
+  const held =
+    watch.world === before ? watch.holds : evaluatePredicate(watch.predicate, before).holds
+  watch.holds = evaluatePredicate(watch.predicate, after).holds
+  watch.world = after
+  return watch.holds && !held
+}
+
+function begin(text: string): Watched {
+  const parsed = parsePredicate(text)
+  const predicate = parsed.type === 'parsed' ? parsed.predicate : null
+  const watch = { predicate, world: null, holds: false }
+  watched.set(text, watch)
+  for (const oldest of watched.keys()) {
+    if (watched.size <= maxWatched) break
+    watched.delete(oldest)
+  }
+  return watch
+}

@@ -1,0 +1,147 @@
+import type { Cluster, ClusterEvent } from '../../runtime/cluster/cluster'
+import type { World } from '../../core/world/world'
+import { createBranchTree, type BranchTree } from './branches/branch-tree'
+import { createBreakpointState, type BreakpointState } from './breakpoints/breakpoint-state'
+import type { DebugState, Moment } from './debugger'
+
+/**
+ * The state that all parts of a debugger share: the cluster, its branches, and what is shown of
+ * them.
+ */
+export interface DebuggerContext {
+  readonly cluster: Cluster
+  readonly tree: BranchTree
+  readonly breakpointState: BreakpointState
+  /** The branch whose servers run. */
+  live(): string
+  setLive(branch: string): void
+  /** Whether the live branch's time runs. */
+  isRunning(): boolean
+  setRunning(isRunning: boolean): void
+  state(): DebugState
+  change(changed: Partial<DebugState>): void
+  watch(listener: (state: DebugState) => void): () => void
+  listen(listener: (event: ClusterEvent) => void): () => void
+  emit(event: ClusterEvent): void
+  /** Shows the user a message that is not an error. */
+  notice(text: string): void
+  /** Updates the live branch after new events. */
+  grow(): void
+  /** Shows a past moment, or the present (null). */
+  show(moment: Moment | null): void
+  shownWorld(): World
+  /** Asks the task that runs now to end soon. */
+  abort(): void
+  isAborted(): boolean
+  /** Runs a long task and shows its progress. */
+  work<T>(what: string, run: (report: ReportProgress) => Promise<T>): Promise<T>
+}
+
+/** Reports progress. `of` is null if the total is unknown. */
+export type ReportProgress = (done: number, of: number | null) => void
+
+export function createDebuggerContext(cluster: Cluster): DebuggerContext {
+  const tree = createBranchTree()
+  const breakpointState = createBreakpointState()
+  const listeners = new Set<(event: ClusterEvent) => void>()
+  const watchers = new Set<(state: DebugState) => void>()
+  let live = ''
+  let isRunning = false
+  let noticeId = 0
+  let state: DebugState = { ...firstState, breakpoints: breakpointState.breakpoints() }
+
+  function change(changed: Partial<DebugState>): void {
+    state = { ...state, ...changed, branches: tree.branches(), live }
+    for (const watcher of watchers) watcher(state)
+  }
+
+  function emit(event: ClusterEvent): void {
+    for (const listener of listeners) listener(event)
+  }
+
+  return {
+    cluster,
+    tree,
+    breakpointState,
+    live: () => live,
+    setLive(branch) {
+      live = branch
+    },
+    isRunning: () => isRunning,
+    setRunning(running) {
+      isRunning = running
+    },
+    state: () => state,
+    change,
+    watch(listener) {
+      watchers.add(listener)
+      listener(state)
+      return () => watchers.delete(listener)
+    },
+    listen(listener) {
+      listeners.add(listener)
+      return () => listeners.delete(listener)
+    },
+    emit,
+    notice(text) {
+      // Notices of the cluster have positive numbers.
+      noticeId--
+      emit({ type: 'notice', notice: { id: noticeId, kind: 'info', text, server: null } })
+    },
+    grow() {
+      const { moment } = state
+      const wasEnd = moment?.branch === live && moment.isEnd
+      change(wasEnd ? { moment: { ...moment, isEnd: false } } : {})
+    },
+    show(moment) {
+      const wasPast = state.moment !== null
+      change({ moment, shown: moment?.branch ?? live, pausedAt: pausedAtAfter(state, moment) })
+      if (moment !== null || wasPast) emit({ type: 'moment', moment })
+    },
+    shownWorld: () => state.moment?.world ?? tree.last(live),
+    ...createTask(change),
+  }
+}
+
+/** The present moves on with a user who looks at the events after it. */
+function pausedAtAfter({ pausedAt, live }: DebugState, moment: Moment | null): number | null {
+  if (pausedAt === null || moment === null) return null
+  return moment.branch === live ? Math.max(pausedAt, moment.event) : pausedAt
+}
+
+const firstState: DebugState = {
+  branches: [],
+  own: '',
+  live: '',
+  shown: '',
+  moment: null,
+  stop: null,
+  pausedAt: null,
+  breakpoints: [],
+  behind: 0,
+  unread: 0,
+  work: null,
+  report: null,
+}
+
+/** The long task that runs now. There is at most one. */
+function createTask(
+  change: DebuggerContext['change'],
+): Pick<DebuggerContext, 'abort' | 'isAborted' | 'work'> {
+  let isAborted = false
+  return {
+    abort() {
+      isAborted = true
+    },
+    isAborted: () => isAborted,
+    async work(what, run) {
+      isAborted = false
+      change({ work: { what, done: 0, of: null }, report: null })
+      try {
+        return await run((done, of) => change({ work: { what, done, of } }))
+      } finally {
+        change({ work: null })
+      }
+    },
+  }
+}

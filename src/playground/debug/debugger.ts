@@ -1,0 +1,205 @@
+import type { Audit, Cluster, RecordedStep } from '../../runtime/cluster/cluster'
+import type { RunHeader, WorldRecord } from '../../core/world/record'
+import type { Request } from '../../core/world/request'
+import type { World } from '../../core/world/world'
+import type { Breakpoint, SetBreakpoint } from './breakpoints/breakpoint'
+import type { SharedRun } from './recording/shared-run'
+import type { Timeline } from './timeline/timeline-data'
+
+/**
+ * One course of events: a run as it was recorded, or its continuation from a moment of another
+ * branch.
+ */
+export interface Branch {
+  /** The id of its run. */
+  readonly id: string
+  /** The name that users see: `main`, `fork 1`, `opened 1`. */
+  readonly name: string
+  /** Where it left another branch; null if it began by itself. */
+  readonly parent: { readonly branch: string; readonly event: number } | null
+  /** The header of the run that it began with. A fork has that of its parent. */
+  readonly header: RunHeader
+  /** The number of events that it shares with its parent. Its own events come after them. */
+  readonly base: number
+  /** Its last event. */
+  readonly length: number
+  readonly timeline: Timeline
+  /** The earliest event that can still be shown; 0 in nearly all cases. */
+  readonly earliest: number
+  /** The invariants that broke in it, each once. */
+  readonly violations: Audit['violations']
+  /** The first place where the recording and its fold disagree; null while they agree. */
+  readonly divergence: { readonly event: number; readonly sentence: string } | null
+  /** Whether a recorded hash of its own events was compared with the fold. */
+  readonly isCompared: boolean
+  /** The ids that it had before it was rewound. */
+  readonly formerIds?: readonly string[]
+}
+
+/** A past moment that is shown. */
+export interface Moment {
+  readonly branch: string
+  readonly event: number
+  readonly world: World
+  /** The steps before it, newest last. The number is bounded. */
+  readonly recent: readonly RecordedStep[]
+  /** Whether this is the last event of its branch. */
+  readonly isEnd: boolean
+}
+
+/** Why the debugger stopped time. */
+export interface Stop {
+  readonly event: number
+  /** `S2 becomes leader`. */
+  readonly sentence: string
+  readonly breakpoint: Breakpoint
+}
+
+/** A long task and its progress. */
+interface Work {
+  /** `Running on until S2 becomes leader`. */
+  readonly what: string
+  readonly done: number
+  /** Null if the total is unknown. */
+  readonly of: number | null
+}
+
+/** The result of replaying a run without one of its inputs. */
+export interface ReplayReport {
+  readonly without: string
+  readonly replayed: number
+  /** One sentence for each thing that could not be repeated. */
+  readonly skipped: readonly string[]
+}
+
+/** The user's position in time and among the branches. */
+export interface DebugState {
+  /** Oldest first. */
+  readonly branches: readonly Branch[]
+  /** The branch of the user's own cluster, which a reload brings back. */
+  readonly own: string
+  /** The branch whose servers run. */
+  readonly live: string
+  /** The branch that is shown. */
+  readonly shown: string
+  /** Null: the present of the live branch is shown. */
+  readonly moment: Moment | null
+  readonly stop: Stop | null
+  /**
+   * Threads stop a few events after a breakpoint's hit. This is the event of the live branch that counts as the
+   * present then; null at other times. A request there drops the later events instead of forking.
+   */
+  readonly pausedAt: number | null
+  readonly breakpoints: readonly SetBreakpoint[]
+  /**
+   * The number of live events that breakpoints have yet to check, because the page skipped them.
+   */
+  readonly behind: number
+  /** The number of events that breakpoints could not check, because they could not be read back. */
+  readonly unread: number
+  /** The speed that was last set, where 1 is real time. A world doesn't show it while time is paused. */
+  readonly speed?: number
+  readonly work: Work | null
+  readonly report: ReplayReport | null
+}
+
+/** The recording of a branch from its first input on, and the events at which time was paused. */
+export type Recorded = Pick<SharedRun, 'header' | 'records' | 'stood'>
+
+/** A disk was made slow, full or normal after an event. Recordings only have the consequences. */
+export interface DiskChange {
+  readonly branch: string
+  readonly event: number
+  readonly request: Extract<Request, { readonly type: 'disk' }>
+  /** The change lasts as long as the server's thread: in this run, and this incarnation. */
+  readonly run: string
+  readonly incarnation: number | undefined
+}
+
+/** The branches made from a run that was opened. */
+export interface OpenedBranches {
+  readonly branch: string
+  /** The branch that came with it, or null. */
+  readonly beside: string | null
+}
+
+/** The moves from the moment that is shown. */
+export const moves = [
+  'next',
+  'previous',
+  'nextMilestone',
+  'previousMilestone',
+  'start',
+  'end',
+] as const
+export type Move = (typeof moves)[number]
+
+/**
+ * A cluster with a past. It takes all requests that a cluster takes. While the past is shown, a
+ * request is carried out at that moment: the servers continue from there in a new branch, or in an
+ * existing one that began with the same request.
+ */
+export interface Debugger extends Cluster {
+  state(): DebugState
+  /**
+   * Calls the listener with the current state, then at each change. Returns a function that
+   * unsubscribes.
+   */
+  watch(listener: (state: DebugState) => void): () => void
+  /** Shows a branch as it was after an event. The default is the branch that is shown. */
+  goTo(event: number, branch?: string): Promise<void>
+  /**
+   * Moves one event or one milestone forward or back. At the end of the live branch, while time is paused,
+   * moving forward makes the earliest possible event happen.
+   */
+  move(to: Move): Promise<void>
+  /** Resolves when all earlier moves, forks and replays are finished. */
+  settled(): Promise<void>
+  /** Shows the present of the live branch again. */
+  backToPresent(): Promise<void>
+  /** Pauses, and takes an event that has just happened in the live branch as the present: see `pausedAt`. */
+  pauseAt(event: number): Promise<void>
+  /** Plays on from `pausedAt`. If one of the events after it hits a breakpoint, time stays paused there. */
+  resume(): Promise<void>
+  /** Continues the servers from the moment that is shown, in a new branch and with time paused. */
+  fork(): Promise<void>
+  /** Moves forward event by event until the breakpoint is hit or `stopRunning` is called. */
+  runUntil(breakpoint: Breakpoint): Promise<void>
+  stopRunning(): void
+  /**
+   * Forks before an event, and repeats everything that was done after it. What is no longer
+   * possible is skipped and listed in the state's `report`.
+   */
+  replayWithout(event: number): Promise<void>
+  /** The events of a branch from `from` to `to`, both included, as far as they are kept. */
+  events(from: number, to: number, branch?: string): Promise<readonly RecordedStep[]>
+  /**
+   * The recording of a branch from its first input up to an event. If that is more than `most`
+   * events, it begins with the world before the last `most`.
+   */
+  recording(until: number, branch?: string, most?: number): Promise<Recorded>
+  /**
+   * Adds a run from a link or a file to the branches and shows its moment. The cluster is paused.
+   */
+  open(run: SharedRun): Promise<OpenedBranches>
+  /** Adds a branch that continues another with these records, and returns its id. No server runs it. */
+  addFork(
+    parent: NonNullable<Branch['parent']>,
+    name: string,
+    records: readonly WorldRecord[],
+  ): Promise<string>
+  /** The world after an event of a branch. Rejects if it is no longer kept. */
+  worldAt(event: number, branch: string): Promise<World>
+  /** The changes to disks that this page made in a branch and its past, oldest first. */
+  diskChanges(branch: string): readonly DiskChange[]
+  /** Renames a branch. Rejects empty names and those of other branches. */
+  rename(branch: string, name: string): void
+  setBreakpoints(breakpoints: readonly SetBreakpoint[]): void
+  /** The events that a request would cause at the moment that is shown. Nothing is changed. */
+  foresee(request: Request): Promise<readonly RecordedStep[]>
+}
+
+/** Whether the moment at `pausedAt` is shown, which for the user is the present. */
+export function isAtPause({ moment, live, pausedAt }: DebugState): boolean {
+  return moment?.branch === live && moment.event === pausedAt
+}

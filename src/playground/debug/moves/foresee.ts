@@ -1,0 +1,62 @@
+import type { RecordedStep } from '../../../runtime/cluster/cluster'
+import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
+import { yieldToBrowser } from '../../../runtime/cluster/task-queue'
+import { newWorld } from '../../../core/world/new-world'
+import type { WorldRecord } from '../../../core/world/record'
+import { recordedStep } from '../../../core/world/recorded-step'
+import { isSubmitted, type Request } from '../../../core/world/request'
+import type { World } from '../../../core/world/world'
+
+/**
+ * The events that a request would cause at this moment if time was paused. The same hosts run it on simulated
+ * ports. Rejects if the request would be refused.
+ */
+export async function foresee(world: World, request: Request): Promise<readonly RecordedStep[]> {
+  const header = { ...world.header, image: { ...world, perMille: 0 } }
+  const cluster = openSimulatedCluster(header)
+  try {
+    const answer = cluster.request(request)
+    // A client command gets its answer only when a message is delivered, which is not simulated
+    // here.
+    await Promise.race(isSubmitted(request) ? [answer, yieldToBrowser()] : [answer])
+    // Servers that continue from the image first process what they have missed.
+    const records = await cluster.readRecords(header.run, world.count + 1, Infinity)
+    return fold(newWorld(header), records).filter(({ record }) => record.type !== 'hash')
+  } finally {
+    await cluster.close()
+  }
+}
+
+function fold(first: World, records: readonly WorldRecord[]): readonly RecordedStep[] {
+  let world = first
+  return records.map((record) => {
+    const step = recordedStep(world, record)
+    world = step.applied.world
+    return step
+  })
+}
+
+/** The number of events that match the expected ones; null if something else happened. */
+export function lengthOfSame(
+  foreseen: readonly RecordedStep[],
+  events: readonly RecordedStep[],
+): number | null {
+  let place = 0
+  for (const wanted of foreseen) {
+    while (isAside(events[place])) place++
+    const found = events[place]
+    if (found === undefined || textOf(found) !== textOf(wanted)) return null
+    place++
+  }
+  return place
+}
+
+/** Events about the run itself: that time is paused at its beginning, and the hashes of its servers. */
+function isAside(step: RecordedStep | undefined): boolean {
+  const type = step?.record.type
+  return type === 'hash' || type === 'speed'
+}
+
+function textOf({ record }: RecordedStep): string {
+  return JSON.stringify(record)
+}

@@ -1,0 +1,64 @@
+import { RequestError } from '../../../core/lib/request-error'
+import { worldAfter } from '../branches/branch-log'
+import type { DebuggerContext } from '../debugger-context'
+
+/** Shows the past. It never affects a server. */
+export interface Travel {
+  goTo(event: number, branch?: string): Promise<void>
+  backToPresent(): void
+  /** From here on, world time is paused in the view. */
+  standStill(): Promise<void>
+}
+
+/** The number of earlier events shown with a moment, if there are as many. */
+const recentEvents = 400
+
+export function createTravel(context: DebuggerContext): Travel {
+  const { cluster, tree } = context
+  /** Incremented by each move, so that a slower earlier one does not replace a later one. */
+  let going = 0
+
+  function backToPresent(): void {
+    going++
+    context.show(null)
+  }
+
+  async function goTo(event: number, branch = context.state().shown): Promise<void> {
+    if (Number.isNaN(event)) throw new RequestError('Enter the number of an event.')
+    const mine = ++going
+    const live = context.live()
+    // If another run begins in the meantime, the view stays there.
+    const isOver = () => mine !== going || live !== context.live()
+    try {
+      const found = await lookUp(event, branch)
+      if (isOver()) return
+      if (branch === live && found.event === tree.last(live).count && !context.isRunning())
+        return backToPresent()
+      context.show({ branch, ...found, isEnd: found.event === tree.branch(branch).length })
+    } catch (error) {
+      if (!isOver()) throw error
+    }
+  }
+
+  /** The event of a branch that is nearest to the requested one, and the steps before it. */
+  async function lookUp(event: number, branch: string) {
+    const { earliest, length } = tree.branch(branch)
+    const wanted = Math.min(Math.max(earliest, Math.round(event)), length)
+    const segment = await tree.segmentOf(branch, wanted)
+    const world = worldAfter(segment, wanted)
+    if (world === null) throw new RequestError(`Event ${wanted} is no longer stored.`)
+    const near = segment.steps.slice(0, wanted - segment.before.count)
+    const isEnough = near.length >= recentEvents || segment.before.count === earliest
+    const recent = isEnough ? near : await tree.events(branch, wanted - recentEvents + 1, wanted)
+    return { event: wanted, world, recent }
+  }
+
+  return {
+    goTo,
+    backToPresent,
+    async standStill() {
+      if (context.state().moment === null && context.isRunning())
+        await cluster.request({ type: 'pause' })
+    },
+  }
+}

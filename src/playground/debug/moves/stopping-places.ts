@@ -1,0 +1,92 @@
+import type { RecordedStep } from '../../../runtime/cluster/cluster'
+import type { World } from '../../../core/world/world'
+import type { BranchTree } from '../branches/branch-tree'
+
+/**
+ * Whether moving event by event stops before the next record. Records that follow at once from the
+ * last one are shown as one event with it: the hash of a state, the completion of a write while
+ * disks are automatic, servers and clients that apply new links or options, and the time that
+ * passes before an action by hand.
+ */
+export function isStoppingPlace(world: World, next: RecordedStep | undefined): boolean {
+  if (next === undefined) return true
+  const { record } = next
+  if (record.type === 'hash') return false
+  if (record.type !== 'step' && record.type !== 'clientStep') return true
+  const [input] = record.inputs
+  if (record.inputs.length > 1 || record.at > world.at) return true
+  if (input?.type === 'stored') return world.disk === 'hand'
+  return input?.type !== 'links' && input?.type !== 'configure'
+}
+
+/** The number of events that a search for a stopping place reads first. */
+const lookAhead = 64
+
+/** The stopping place at or after an event of a branch; null if there is none. */
+export async function stoppingPlaceAfter(
+  tree: BranchTree,
+  branch: string,
+  event: number,
+): Promise<number | null> {
+  const { length } = tree.branch(branch)
+  for (let reach = lookAhead; event < length; reach *= 4) {
+    const isAll = event + reach >= length
+    const place = nextStoppingPlace(await tree.events(branch, event + 1, event + reach), isAll)
+    if (place !== null || isAll) return place
+  }
+  return null
+}
+
+/** The last stopping place before an event of a branch; null if there is none. */
+export async function stoppingPlaceBefore(
+  tree: BranchTree,
+  branch: string,
+  event: number,
+): Promise<number | null> {
+  const { earliest } = tree.branch(branch)
+  for (let reach = lookAhead; event > earliest; reach *= 4) {
+    const steps = await tree.events(branch, Math.max(earliest + 1, event - reach), event)
+    const place = previousStoppingPlace(steps.slice(0, -1), steps.at(-1))
+    if (place !== null) return place
+    if (event - reach <= earliest) return earliest
+  }
+  return null
+}
+
+/** The next stopping place after the first of these events; null if there is none. */
+function nextStoppingPlace(steps: readonly RecordedStep[], isEnd: boolean): number | null {
+  for (const [i, { event, record, applied }] of steps.entries()) {
+    const next = steps[i + 1]
+    if (next === undefined && !isEnd) return null
+    if (isPassing(record, applied.world, next)) continue
+    if (isStoppingPlace(applied.world, next)) return event
+  }
+  return null
+}
+
+/** The last stopping place among these past events; `after` are the events that follow them. */
+function previousStoppingPlace(
+  steps: readonly RecordedStep[],
+  after: RecordedStep | undefined,
+): number | null {
+  for (let i = steps.length - 1; i >= 0; i--) {
+    const step = steps[i]
+    const next = steps[i + 1] ?? after
+    if (step === undefined) continue
+    const { event, record, applied } = step
+    if (isPassing(record, applied.world, next)) continue
+    if (isStoppingPlace(applied.world, next)) return event
+  }
+  return null
+}
+
+/** Time that passes only to make the next event possible, or a message that reaches a crashed server. */
+function isPassing(
+  record: RecordedStep['record'],
+  { at }: World,
+  next: RecordedStep | undefined,
+): boolean {
+  if (next === undefined) return false
+  if (record.type === 'discard') return record.reason === 'down'
+  return record.type === 'advance' && next.applied.world.at === at
+}

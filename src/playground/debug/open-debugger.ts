@@ -1,0 +1,289 @@
+import type { Cluster, ClusterEvent, RequestResult } from '../../runtime/cluster/cluster'
+import { loadOnce } from '../../runtime/cluster/task-queue'
+import { parentOf } from '../../core/world/new-world'
+import type { Request } from '../../core/world/request'
+import { givenName, nextName } from './branches/branch-names'
+import type { BranchTree } from './branches/branch-tree'
+import { beginRun, newClusterRuns, type ClusterRuns } from './branches/cluster-runs'
+import type { Breakpoint } from './breakpoints/breakpoint'
+import { createTimeStopper, type TimeStopper } from './moves/time-stopper'
+import type { Debugger, DiskChange, OpenedBranches, Recorded } from './debugger'
+import { createDebuggerContext, type DebuggerContext } from './debugger-context'
+import type { Moves } from './moves/moves'
+import { firstEventOf, type SharedRun } from './recording/shared-run'
+
+/**
+ * Gives a cluster a past. It remembers the cluster's runs as branches, shows any moment of them,
+ * continues from there, and stops time when a breakpoint is hit. Looking back never affects the
+ * servers.
+ */
+export function openDebugger(cluster: Cluster): Debugger {
+  const context = createDebuggerContext(cluster)
+  const { tree } = context
+  const runs = newClusterRuns()
+  const loadMoves = loadOnce(async () => (await import('./moves/moves')).createMoves(context, runs))
+  const stopper = createTimeStopper(context, loadMoves)
+  const parts: Parts = {
+    context,
+    runs,
+    stopper,
+    loadMoves,
+    latest: new Map(),
+    isHeld: false,
+    diskChanges: [],
+  }
+  const unsubscribe = cluster.subscribe((event) => onClusterEvent(parts, event))
+
+  return {
+    request: (asked) =>
+      asked?.type === 'disk' ? changeDisk(parts, asked) : carryOut(parts, asked),
+    diskChanges: (id) => parts.diskChanges.filter((change) => isIn(tree, id, change)),
+    move: async (to) => (await loadMoves()).move(to),
+    settled: async () => (await loadMoves()).settled(),
+    fork: async () => (await loadMoves()).fork(),
+    replayWithout: async (event) => (await loadMoves()).replayWithout(event),
+    state: context.state,
+    watch: context.watch,
+    subscribe: (listener) => subscribe(parts, listener),
+    goTo: async (event, branch) => (await loadMoves()).goTo(event, branch),
+    backToPresent: async () => (await loadMoves()).backToPresent(),
+    pauseAt: async (event) => (await loadMoves()).pauseAt(event),
+    resume: async () => (await loadMoves()).resume(),
+    runUntil: (breakpoint) => runUntil(parts, breakpoint),
+    stopRunning: context.abort,
+    events: (from, to, branch = context.state().shown) => tree.events(branch, from, to),
+    recording: (until, branch = context.state().shown, most = Infinity) =>
+      recordingOf(tree, branch, until, most),
+    open: (run) => open(parts, run),
+    async addFork(...fork) {
+      const id = await (await import('./sharing/open-branches')).addFork(tree, ...fork)
+      context.change({})
+      return id
+    },
+    worldAt: (event, branch) => tree.worldAt(branch, event),
+    rename(branch, name) {
+      tree.rename(branch, givenName(tree, branch, name))
+      context.change({})
+    },
+    setBreakpoints: stopper.setBreakpoints,
+    foresee: async (asked) =>
+      (await import('./moves/foresee')).foresee(context.shownWorld(), asked),
+    load: (image) => cluster.load(image),
+    backToOwn: () => backToOwn(parts),
+    readRecords: cluster.readRecords,
+    worldNow: () => context.state().moment?.world.at ?? cluster.worldNow(),
+    readDisk: cluster.readDisk,
+    caughtUp: cluster.caughtUp,
+    verify: cluster.verify,
+    close() {
+      unsubscribe()
+      return cluster.close()
+    },
+  }
+}
+
+/** The parts of a debugger. */
+interface Parts {
+  readonly context: DebuggerContext
+  readonly runs: ClusterRuns
+  readonly stopper: TimeStopper
+  /** The moves are loaded when the first one is made. */
+  readonly loadMoves: () => Promise<Moves>
+  /** The latest audit and storage events, for new subscribers. */
+  readonly latest: Map<ClusterEvent['type'], ClusterEvent>
+  /** The own cluster was paused because a run was opened, and not by the user. */
+  isHeld: boolean
+  requestedSpeed?: number
+  readonly diskChanges: DiskChange[]
+}
+
+function onClusterEvent(parts: Parts, event: ClusterEvent): void {
+  const { context, stopper, latest } = parts
+  const { tree } = context
+  switch (event.type) {
+    case 'world':
+      return onWorld(parts, event)
+    case 'records': {
+      const before = tree.last(context.live())
+      tree.addSteps(context.live(), event.steps)
+      context.setRunning(event.world.perMille > 0)
+      context.emit(event)
+      context.grow()
+      return stopper.onSteps(before, event.steps)
+    }
+    case 'audit':
+      latest.set(event.type, event)
+      onAudit(parts, event.audit)
+      context.emit(event)
+      return context.change({})
+    case 'storage':
+      latest.set(event.type, event)
+      return context.emit(event)
+    default:
+      context.emit(event)
+  }
+}
+
+/** The cluster has begun another run, or the page fell behind and skipped events. */
+function onWorld(
+  { context, runs, stopper }: Parts,
+  event: Extract<ClusterEvent, { readonly type: 'world' }>,
+): void {
+  const { tree } = context
+  const { world, isNewRun } = event
+  if (isNewRun) {
+    stopper.begin(world)
+    beginRun(context, runs, world)
+  } else {
+    const before = tree.last(context.live())
+    tree.jump(context.live(), world)
+    stopper.jump(before, world)
+  }
+  // A run without events has not reported yet whether its time is paused.
+  context.setRunning(world.perMille > 0 || world.count === 0)
+  context.emit(event)
+  const begun = { own: runs.own, shown: context.live(), moment: null, stop: null, unread: 0 }
+  context.change(isNewRun ? { ...begun, pausedAt: null } : {})
+}
+
+function onAudit(
+  { context, runs, stopper }: Parts,
+  { earliest, violations }: Extract<ClusterEvent, { readonly type: 'audit' }>['audit'],
+): void {
+  const { tree, breakpointState } = context
+  const live = context.live()
+  // Events before this run belong to earlier runs, which know what is still kept.
+  const base = runs.all.at(-1)?.base ?? 0
+  if (earliest - 1 > base) tree.setEarliest(live, earliest - 1)
+  for (const violation of breakpointState.newViolations(live, violations)) {
+    tree.violate(live, violation)
+    // A run that begins in a broken state has no event to stop at.
+    if (violation.event > base) stopper.violate(violation)
+  }
+}
+
+/** Tells a new subscriber where things stand, then all that happens. */
+function subscribe(
+  { context, latest }: Parts,
+  listener: (event: ClusterEvent) => void,
+): () => void {
+  const { moment } = context.state()
+  for (const event of latest.values()) listener(event)
+  listener({ type: 'world', world: context.tree.last(context.live()), isNewRun: true })
+  if (moment !== null) listener({ type: 'moment', moment })
+  return context.listen(listener)
+}
+
+/** Carries out a request at the moment that is shown. */
+async function carryOut(parts: Parts, asked: Request): Promise<RequestResult> {
+  const { context, loadMoves } = parts
+  if (asked?.type === 'setSpeed') {
+    parts.requestedSpeed = asked.speed
+    const result = await context.cluster.request(asked)
+    if (parts.requestedSpeed === asked.speed) context.change({ speed: asked.speed })
+    return result
+  }
+  const type = typeOf(asked)
+  // Any other request continues from where time was paused, and may lead to another stop.
+  if (type !== 'pause' && context.state().stop !== null) context.change({ stop: null })
+  if (type === 'pause' || type === 'play') parts.isHeld = false
+  if (type === 'play') context.change({ pausedAt: null })
+  if (context.state().moment === null || ofThePresent.has(type))
+    return context.cluster.request(asked)
+  return (await loadMoves()).requestInPast(asked)
+}
+
+async function changeDisk(parts: Parts, request: DiskChange['request']): Promise<RequestResult> {
+  const { context } = parts
+  const { count: event, servers } = context.shownWorld()
+  const result = await carryOut(parts, request)
+  const { run } = context.shownWorld().header
+  const incarnation = servers[request.server]?.incarnation
+  parts.diskChanges.push({ branch: context.live(), event, request, run, incarnation })
+  context.change({})
+  return result
+}
+
+/** Whether a disk was changed in a branch or in its past. */
+function isIn(tree: BranchTree, id: string, { branch, event }: DiskChange): boolean {
+  const made = tree
+    .branches()
+    .find((each) => each.id === branch || each.formerIds?.includes(branch))
+  if (made === undefined) return false
+  return made.id === id || tree.sharing(made.id, event + 1).some((each) => each.id === id)
+}
+
+async function runUntil(
+  { context, stopper, loadMoves }: Parts,
+  breakpoint: Breakpoint,
+): Promise<void> {
+  const { stop } = context.state()
+  const moves = await loadMoves()
+  await moves.standStill()
+  await stopper.settled()
+  // Events that the page skipped may contain a hit, and come first.
+  const now = context.state().stop
+  if (now === null || now === stop) await moves.runUntil(breakpoint)
+}
+
+async function recordingOf(
+  tree: BranchTree,
+  branch: string,
+  until: number,
+  most: number,
+): Promise<Recorded> {
+  const { header, length, earliest } = tree.branch(branch)
+  const last = Math.min(until, length)
+  const first = most === Infinity ? 0 : Math.max(earliest, last - most)
+  const stood = await tree.stood(branch, last)
+  const records = await tree.records(branch, first, last)
+  if (first <= firstEventOf(header)) return { header, records, stood }
+  const image = await tree.worldAt(branch, first)
+  const cut = { ...header, parent: parentOf(image), image }
+  return { header: cut, records, stood: stood.filter((event) => event >= first) }
+}
+
+async function open(parts: Parts, run: SharedRun): Promise<OpenedBranches> {
+  const { context, runs, stopper, loadMoves } = parts
+  const { cluster, tree } = context
+  const { openRun } = await import('./sharing/open-branches')
+  return context.work('Opening', async (report) => {
+    const opened = await openRun(tree, run, () => nextName(tree, 'opened'), report)
+    if (context.isRunning()) {
+      await cluster.request({ type: 'pause' })
+      parts.isHeld = context.live() === runs.own
+    }
+    if (run.breakpoints.length > 0) stopper.setBreakpoints(run.breakpoints)
+    const { goTo } = await loadMoves()
+    await goTo(run.moment, (run.beside?.isShown ? opened.beside : null) ?? opened.branch)
+    return opened
+  })
+}
+
+async function backToOwn(parts: Parts): Promise<void> {
+  const { context, runs, loadMoves } = parts
+  const { cluster } = context
+  runs.isGoingBack = true
+  try {
+    if (context.live() !== runs.own) await cluster.backToOwn()
+    else (await loadMoves()).backToPresent()
+  } finally {
+    runs.isGoingBack = false
+  }
+  if (parts.isHeld) await cluster.request({ type: 'play' })
+  parts.isHeld = false
+}
+
+/**
+ * Requests about the speed of the live servers. They apply to the present even while the past is
+ * shown.
+ */
+const ofThePresent: ReadonlySet<unknown> = new Set<Request['type']>(['play', 'pause', 'newCluster'])
+
+/**
+ * The request may come from the console and be invalid. The cluster checks it and reports the
+ * error.
+ */
+function typeOf(asked: unknown): unknown {
+  return typeof asked === 'object' && asked !== null && 'type' in asked ? asked.type : null
+}

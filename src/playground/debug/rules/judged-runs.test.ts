@@ -1,0 +1,85 @@
+import { describe, expect, it } from 'vitest'
+
+import { rules } from '../../../judge/traces/rules'
+import type { RuleName } from '../../../judge/traces/verdict'
+import type { Rules } from '../../../core/raft/index'
+import { chapters } from '../../../course/lesson/course'
+import {
+  fuzzerTraces,
+  raftMessagesIn,
+  recorders,
+  traceOfRun,
+  verdictOf,
+} from '../../../runtime/sim/testing/run-trace'
+import { newWorld } from '../../../core/world/new-world'
+import { recordRuleRun } from './rule-run'
+
+describe('the judge finds nothing in correct runs', () => {
+  it.each([
+    ['timed', 1],
+    ['clockless', 1],
+    ['clockless', 3],
+    ['clockless', 5],
+    ['clockless', 9],
+  ] as const)('%s seed %d', (fuzzer, seed) => {
+    const trace = fuzzerTraces[fuzzer](seed)
+    expect(raftMessagesIn(trace)).toBeGreaterThan(50)
+    for (const [recorder, rewrite] of Object.entries(recorders)) {
+      const written = rewrite(trace, seed)
+      expect(verdictOf(written), recorder).toMatchObject({
+        result: 'nothing forbidden',
+        finding: null,
+        read: { messages: raftMessagesIn(written) },
+      })
+    }
+  })
+})
+
+describe('the judge notices a rule that is switched off', () => {
+  it.each<[keyof Rules, RuleName]>([
+    ['oneVotePerTerm', 'two-votes'],
+    ['keepVoteWithinTerm', 'two-votes'],
+    ['rememberVote', 'two-votes'],
+    ['voteOnlyForUpToDateLog', 'vote-for-stale-log'],
+    ['refuseOlderTerms', 'accepts-older-term'],
+    ['rememberTerm', 'accepts-older-term'],
+    ['countOwnTermsVotesOnly', 'two-leaders'],
+    ['truncateOnlyOnConflict', 'forgets-entries'],
+    ['answerWhenDurable', 'forgets-entries'],
+    ['keepMatchingSuffix', 'forgets-entries'],
+    ['changeAfterOwnTermCommit', 'leader-lacks-committed'],
+    ['oneChangeAtATime', 'leader-lacks-committed'],
+    ['changeOneVoter', 'leader-lacks-committed'],
+    ['bothHalvesDecide', 'leader-lacks-committed'],
+    ['rollBackConfiguration', 'leader-lacks-committed'],
+  ])('%s in its scenario: %s', async (rule, expected) => {
+    const { header, records, beside } = (await recordRuleRun(rule)).run
+    const without = [...records.slice(0, beside?.parting), ...(beside?.records ?? [])]
+    expect(verdictOf(traceOfRun(newWorld(header), records)).result).toBe('nothing forbidden')
+    expect(verdictOf(traceOfRun(newWorld(header), without)).finding?.rule).toBe(expected)
+  })
+
+  // Most of these rules' scenarios begin with given logs, which traffic doesn't show.
+  it.each<[keyof Rules, RuleName, number]>([
+    ['compareLastTermFirst', 'vote-for-stale-log', 3],
+    ['stepDownOnHigherTerm', 'leads-unelected', 13],
+    ['majorityElects', 'leads-unelected', 5],
+    ['checkPreviousEntry', 'accepts-mismatch', 1],
+    ['acknowledgeOnlyMatched', 'acks-too-much', 22],
+    ['commitOnlyOwnTerm', 'commit-of-older-term', 9],
+    ['majorityCommits', 'commit-without-majority', 9],
+    ['ignoreStaleSnapshots', 'forgets-entries', 3],
+  ])('%s in a fuzzed run: %s', (rule, expected, knownSeed) => {
+    // The other seeds are for when a change to the fuzzer gives the known one another run.
+    const isCaught = [knownSeed, ...Array(300).keys()].some(
+      (seed) =>
+        verdictOf(fuzzerTraces.clockless(seed, { [rule]: false })).finding?.rule === expected,
+    )
+    expect(isCaught).toBe(true)
+  })
+})
+
+it("each of the judge's rules names a lesson of the course", () => {
+  const lessons = chapters.flatMap(({ files }) => files.map(({ name }) => name))
+  expect(Object.values(rules).filter(({ lesson }) => !lessons.includes(lesson))).toEqual([])
+})

@@ -1,0 +1,90 @@
+import { expect, it } from 'vitest'
+
+import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
+import { serverId } from '../../../core/raft/index'
+import { worldHash } from '../../../core/world/hash'
+import { plainHeader } from '../../../core/world/testing/header'
+import type { Debugger } from '../debugger'
+import { openDebugger } from '../open-debugger'
+import { decodeRunFile } from '../recording/run-file'
+import { continueRun, recordForReload, type LeftRun } from './before-reload'
+
+const [s1, s2, s3] = [serverId('S1'), serverId('S2'), serverId('S3')]
+const breakpoints = [{ id: 1, breakpoint: { type: 'violation' }, isOn: false }] as const
+
+function openPage(run: string, isScripted = false) {
+  const cluster = openDebugger(openSimulatedCluster({ ...plainHeader, run }))
+  return { cluster, leave: recordForReload(cluster, () => isScripted) }
+}
+
+async function makeScene(cluster: Debugger): Promise<void> {
+  await cluster.request({ type: 'timeout', server: s1, timer: 'election' })
+  for (let i = 0; i < 12; i++) await cluster.move('next')
+  await cluster.request({ type: 'cut', from: s1, to: s2 })
+  await cluster.request({ type: 'crash', server: s3, fault: null })
+}
+
+function liveWorld(cluster: Debugger) {
+  const { live, branches } = cluster.state()
+  return cluster.worldAt(branches.find(({ id }) => id === live)?.length ?? 0, live)
+}
+
+function last(runs: readonly LeftRun[]): LeftRun {
+  const run = runs.at(-1)
+  if (run === undefined) throw new Error('no run was left')
+  return run
+}
+
+it('continues with the faults, events and breakpoints of the last moment before a reload', async () => {
+  const first = openPage('first')
+  await makeScene(first.cluster)
+  first.cluster.setBreakpoints(breakpoints)
+  const left = first.leave()
+  const before = await liveWorld(first.cluster)
+
+  const { cluster } = openPage('second')
+  await continueRun(cluster, last(left))
+  const { branches, moment } = cluster.state()
+  expect(branches.map(({ name }) => name)).toEqual(['main', 'before reload', 'continued'])
+  expect(branches[1]).toMatchObject({ earliest: 0, length: before.count, divergence: null })
+  expect(worldHash(await cluster.worldAt(before.count, 'first'))).toBe(worldHash(before))
+  expect([moment, cluster.state().breakpoints]).toEqual([null, breakpoints])
+  const after = await liveWorld(cluster)
+  expect([after.links.cuts, after.servers[s3]?.status]).toEqual([['S1>S2'], 'down'])
+})
+
+it('keeps a fork that runs, with the run that it left', async () => {
+  const { cluster, leave } = openPage('first')
+  await makeScene(cluster)
+  await cluster.goTo(8)
+  await cluster.fork()
+  await cluster.request({ type: 'crash', server: s2, fault: null })
+  const left = leave()
+  expect(left.map(({ name }) => name)).toEqual(['before reload', 'fork 1'])
+  expect(decodeRunFile(last(left).text)).toMatchObject({
+    complaints: [],
+    run: { header: { image: null } },
+  })
+
+  const next = openPage('second').cluster
+  await continueRun(next, last(left))
+  const { servers } = await liveWorld(next)
+  expect([servers[s2]?.status, servers[s3]?.status]).toEqual(['down', 'up'])
+})
+
+it('keeps what happened before it was started', async () => {
+  const cluster = openDebugger(openSimulatedCluster(plainHeader))
+  await makeScene(cluster)
+  const leave = recordForReload(cluster, () => false)
+  await expect.poll(leave).toHaveLength(1)
+  await expect
+    .poll(() => decodeRunFile(last(leave()).text))
+    .toMatchObject({ complaints: [], run: { header: { image: null } } })
+})
+
+it('leaves nothing of a run in which the user did nothing', async () => {
+  expect(openPage('first').leave()).toEqual([])
+  const { cluster, leave } = openPage('second', true)
+  await cluster.request({ type: 'crash', server: s3, fault: null })
+  expect(leave()).toEqual([])
+})

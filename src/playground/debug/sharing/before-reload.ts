@@ -1,0 +1,153 @@
+import type { KeptBranch } from '../../../runtime/adapters/branches-indexeddb'
+import { RequestError } from '../../../core/lib/request-error'
+import { parentOf } from '../../../core/world/new-world'
+import type { WorldRecord } from '../../../core/world/record'
+import type { World } from '../../../core/world/world'
+import type { Debugger, Recorded } from '../debugger'
+import { encodeRunFile } from '../recording/run-file'
+import { freeName } from '../branches/branch-names'
+import { beforeReload, keptRun, maxEvents, sizeOf } from '../branches/kept-branches'
+
+/** A branch as the page left it, with the text of its run file. */
+export interface LeftRun extends KeptBranch {
+  readonly text: string
+}
+
+/** The most characters of a run. Session storage has room for two of them. */
+const maxLength = 2_000_000
+/** How long the page must keep up before the events that it skipped are read, in milliseconds. */
+const refillDelayMs = 1000
+
+/** Consecutive parts of a branch's recording, oldest first, and the world after them. */
+interface Tape {
+  parts: (Recorded & { readonly records: WorldRecord[] })[]
+  last: World
+}
+
+/**
+ * Holds the latest events of the own and the live branch in memory, because a page that ends can't wait for the recorder
+ * or a database. Returns a function that writes them at once: the live one last, and the own one only if the user has
+ * done something in it. What happens while `isScripted` is true is not the user's doing.
+ */
+export function recordForReload(
+  cluster: Debugger,
+  isScripted: () => boolean,
+): () => readonly LeftRun[] {
+  const tapes = new Map<string, Tape>()
+  const touched = new Set<string>()
+  let timer: ReturnType<typeof setTimeout> | undefined
+
+  function touch(id: string, records: readonly WorldRecord[]): void {
+    if (!touched.has(id) && !isScripted() && records.some(isByUser)) touched.add(id)
+  }
+
+  async function refill(id: string, tape: Tape, first: World): Promise<void> {
+    const { header, records, stood } = await cluster.recording(first.count, id, maxEvents)
+    // A fork begins with time paused, which no record says.
+    const stops = first.perMille === 0 && first.count > 0 ? [...stood, first.count] : stood
+    if (tape.parts.length === 1) tape.parts.unshift({ header, records: [...records], stood: stops })
+    touch(id, records)
+  }
+
+  /** The world of a run that has begun. The state names its branch only after the event. */
+  let begun: World | null = null
+
+  function start(id: string, world: World, delayMs: number): void {
+    const tape = { parts: [partFrom(world)], last: world }
+    for (const other of tapes.keys()) if (other !== cluster.state().own) tapes.delete(other)
+    tapes.set(id, tape)
+    clearTimeout(timer)
+    // Without the earlier events, the run begins at this world.
+    const read = () => void refill(id, tape, world).catch(() => undefined)
+    if (delayMs === 0) read()
+    else timer = setTimeout(read, delayMs)
+  }
+
+  cluster.subscribe((event) => {
+    const { live } = cluster.state()
+    if (event.type === 'world' && event.isNewRun) begun = event.world
+    else if (event.type === 'world') start(live, event.world, refillDelayMs)
+    else if (event.type === 'records') {
+      const records = event.steps.map(({ record }) => record)
+      append(tapes.get(live), records, event.world)
+      touch(live, records)
+    }
+  })
+  cluster.watch(({ live }) => {
+    if (begun !== null) start(live, begun, 0)
+    begun = null
+  })
+  return () => leftRuns(cluster, tapes, touched)
+}
+
+function partFrom(image: World): Tape['parts'][number] {
+  return { header: { ...image.header, parent: parentOf(image), image }, records: [], stood: [] }
+}
+
+function append(tape: Tape | undefined, records: readonly WorldRecord[], world: World): void {
+  const part = tape?.parts.at(-1)
+  if (tape === undefined || part === undefined) return
+  for (const record of records) part.records.push(record)
+  tape.last = world
+  if (part.records.length >= maxEvents)
+    tape.parts = [...(sizeOf(world) > maxLength ? [] : [part]), partFrom(world)]
+}
+
+/** Whether a record is a fault or a command. The page also pauses and sets the speed by itself. */
+function isByUser(record: WorldRecord): boolean {
+  switch (record.type) {
+    case 'step':
+    case 'clientStep':
+      return record.inputs.some(({ type }) => ['ask', 'submit', 'timeout'].includes(type))
+    case 'discard':
+      return record.reason === 'byHand'
+    default:
+      return !['boot', 'clientBoot', 'hash', 'refused', 'speed'].includes(record.type)
+  }
+}
+
+function leftRuns(
+  cluster: Debugger,
+  tapes: ReadonlyMap<string, Tape>,
+  touched: ReadonlySet<string>,
+): readonly LeftRun[] {
+  const { own, live, shown, branches, breakpoints } = cluster.state()
+  const world = tapes.get(own)?.last
+  const isPaused = world !== undefined && world.perMille === 0 && world.at > 0
+  const isOwnKept =
+    touched.has(own) ||
+    branches.some(({ parent }) => parent?.branch === own) ||
+    (shown === own &&
+      (isPaused || breakpoints.some(({ breakpoint }) => breakpoint.type !== 'violation')))
+  const ids = [...(isOwnKept ? [own] : []), ...(live === own ? [] : [live])]
+  return ids.flatMap((id) => {
+    const [tape, branch] = [tapes.get(id), branches.find((each) => each.id === id)]
+    if (tape === undefined || branch === undefined || sizeOf(tape.last) > maxLength) return []
+    const kept = { id, name: id === own ? beforeReload : branch.name, length: tape.last.count }
+    // A run that is too long loses its oldest part. At worst, only its last world is left.
+    for (const parts = [...tape.parts, partFrom(tape.last)]; parts[0]; parts.shift()) {
+      const records = parts.flatMap((part) => part.records)
+      const text = encodeRunFile({ ...keptRun({ ...parts[0], records }, kept), breakpoints })
+      if (text.length <= maxLength) return [{ ...kept, at: Date.now(), text }]
+    }
+    return []
+  })
+}
+
+/** Continues the servers from the end of a run in a new branch, with its breakpoints, and at its speed unless it was paused. */
+export async function continueRun(cluster: Debugger, { id, text }: LeftRun): Promise<void> {
+  const { openFile } = await import('./share-run')
+  const opened = await openFile(new Blob([text]))
+  if (opened.type === 'refused') throw new RequestError(opened.refusal)
+  const { moment, breakpoints } = opened.run
+  if (cluster.state().branches.some((branch) => branch.id === id)) await cluster.goTo(moment, id)
+  else await cluster.open(opened.run)
+  const perMille = cluster.state().moment?.world.perMille ?? 0
+  cluster.setBreakpoints(breakpoints)
+  await cluster.fork()
+  const { live, branches } = cluster.state()
+  cluster.rename(live, freeName({ branches: () => branches }, 'continued'))
+  if (perMille === 0) return
+  await cluster.request({ type: 'setSpeed', speed: perMille / 1000 })
+  await cluster.request({ type: 'play' })
+}

@@ -1,0 +1,34 @@
+import type { RecordedStep } from '../../../runtime/cluster/cluster'
+import { RequestError } from '../../../core/lib/request-error'
+import { scenarioOf, type WrittenScenario } from '../../../runtime/scenario/from-run/run-from'
+import { newWorld } from '../../../core/world/new-world'
+import { recordedStep, pausedIfForked } from '../../../core/world/recorded-step'
+import type { Debugger } from '../debugger'
+
+/** The number of records folded before the page gets the thread back. */
+const recordsPerYield = 500
+/** A scenario has at most five thousand lines, and few records become less than one. */
+const maxRecords = 40_000
+
+/** Writes the branch that is shown as a scenario, up to the moment that is shown. */
+export async function writtenRun(
+  cluster: Debugger,
+  yieldToPage: (part: number) => Promise<void>,
+): Promise<WrittenScenario> {
+  const { shown, moment, branches } = cluster.state()
+  const branch = branches.find(({ id }) => id === shown)
+  if (branch === undefined) throw new RequestError('That branch is not kept any more.')
+  const { header, records, stood } = await cluster.recording(moment?.event ?? branch.length, shown)
+  const first = newWorld(header)
+  const steps: RecordedStep[] = []
+  let world = first
+  for (const [i, record] of records.slice(0, maxRecords).entries()) {
+    if (i % recordsPerYield === 0) await yieldToPage(0)
+    const step = recordedStep(pausedIfForked(world, stood), record)
+    world = step.applied.world
+    steps.push(step)
+  }
+  return scenarioOf(first, steps, (done) =>
+    yieldToPage(steps.length === 0 ? 1 : done / steps.length),
+  )
+}

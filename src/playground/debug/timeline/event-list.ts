@@ -1,0 +1,59 @@
+import {
+  append,
+  at,
+  emptyList,
+  slice,
+  truncate,
+  type List,
+} from '../../../core/lib/persistent-list'
+
+/** An item that belongs to an event. A bare number is the event itself. */
+export type AtEvent = number | { readonly event: number }
+
+/** The number of items up to an event, in a list sorted by event. */
+export function countThrough<T extends AtEvent>(list: List<T>, event: number): number {
+  let low = 0
+  let high = list.size
+  while (low < high) {
+    const middle = (low + high) >>> 1
+    const item = at(list, middle)
+    if (item !== undefined && eventOf(item) <= event) low = middle + 1
+    else high = middle
+  }
+  return low
+}
+
+/** The items up to an event. */
+export function through<T extends AtEvent>(list: List<T>, event: number): List<T> {
+  return truncate(list, countThrough(list, event))
+}
+
+/** The items from one event to another, both included. */
+export function between<T extends AtEvent>(list: List<T>, from: number, to: number): T[] {
+  return slice(list, countThrough(list, from - 1), countThrough(list, to))
+}
+
+export function lastOf<T>(list: List<T>): T | undefined {
+  return at(list, list.size - 1)
+}
+
+/**
+ * Appends an item. If the list gets too long, its older half is dropped, or every other item of it.
+ */
+export function addBounded<T extends AtEvent>(
+  list: List<T>,
+  item: T,
+  most: number,
+  lose: 'olderHalf' | 'everyOther',
+): { readonly list: List<T>; readonly lost: number } {
+  const all = append(list, [item])
+  if (all.size <= most) return { list: all, lost: 0 }
+  const half = all.size >>> 1
+  const older = lose === 'olderHalf' ? [] : slice(all, 0, half).filter((_, i) => i % 2 === 0)
+  const kept = append(append(emptyList<T>(), older), slice(all, half, all.size))
+  return { list: kept, lost: all.size - kept.size }
+}
+
+export function eventOf(item: AtEvent): number {
+  return typeof item === 'number' ? item : item.event
+}

@@ -1,0 +1,236 @@
+import { append, emptyList, slice } from '../../../core/lib/persistent-list'
+import type { ServerId } from '../../../core/raft/index'
+import type { WorldRecord } from '../../../core/world/record'
+import type { RecordedStep } from '../../../core/world/recorded-step'
+import type { World } from '../../../core/world/world'
+import { addBounded, lastOf, through } from './event-list'
+import type { TimelineMark, Stretch } from './mark'
+import { endQuiet } from './quiet'
+import type { Timeline, EventTime, Thinned } from './timeline-data'
+
+/**
+ * The most stretches for each server, and the most marks except commits and commands. The oldest
+ * are dropped first.
+ */
+export const maxMarks = 20_000
+/** The most commits, and the most commands. Every other one of the older half is dropped. */
+export const maxTicks = 100_000
+const maxSamples = 8192
+
+export function newTimeline(world: World): Timeline {
+  const place = eventTimeOf(world)
+  const empty: Timeline = {
+    first: place,
+    last: place,
+    lanes: {},
+    cuts: emptyList(),
+    marks: emptyList(),
+    commits: emptyList(),
+    asked: emptyList(),
+    answered: emptyList(),
+    quiets: emptyList(),
+    violations: [],
+    samples: emptyList(),
+    sampledEvery: 1,
+    thinned: { commits: 0, commands: 0, marks: 0 },
+  }
+  return jumpTo(empty, world)
+}
+
+/** Adds one event. */
+export function extendTimeline(before: Timeline, { record, applied }: RecordedStep): Timeline {
+  const { world, decisions, settled } = applied
+  const { count: event } = world
+  let timeline = withLastEvent(before, eventTimeOf(world))
+  if ('server' in record) timeline = addStretch(timeline, world, record.server, 'recorded')
+  switch (record.type) {
+    case 'step': {
+      const { server } = record
+      if (decisions.some(({ type }) => type === 'truncated'))
+        timeline = addMark(timeline, { type: 'truncation', event, server })
+      if (decisions.some(({ type }) => type === 'committed'))
+        timeline = addTick(timeline, 'commits')
+      break
+    }
+    case 'clientStep':
+      if (record.inputs.some(({ type }) => type === 'submit')) timeline = addTick(timeline, 'asked')
+      return settled.length > 0 ? addTick(timeline, 'answered') : timeline
+    case 'links':
+      timeline = addCuts(timeline, world, 'recorded')
+      if (timeline.cuts !== before.cuts) return timeline
+      break
+    default:
+  }
+  const text = noteOf(record)
+  return text === null
+    ? timeline
+    : addMark(timeline, { type: 'note', event, text, kind: record.type })
+}
+
+/** Continues at a later world. The events in between are unknown. */
+export function jumpTo(before: Timeline, world: World): Timeline {
+  return Object.values(world.servers).reduce(
+    (timeline, { id }) => addStretch(timeline, world, id, 'found'),
+    addCuts(withLastEvent(before, eventTimeOf(world)), world, 'found'),
+  )
+}
+
+/** The part up to an event. */
+export function timelineUntil(timeline: Timeline, last: EventTime): Timeline {
+  const { event } = last
+  const lanes = Object.entries(timeline.lanes)
+    .map(([id, lane]) => [id, through(lane, event)] as const)
+    .filter(([, lane]) => lane.size > 0)
+  return {
+    ...timeline,
+    last,
+    lanes: Object.fromEntries(lanes),
+    cuts: through(timeline.cuts, event),
+    marks: through(timeline.marks, event),
+    commits: through(timeline.commits, event),
+    asked: through(timeline.asked, event),
+    answered: through(timeline.answered, event),
+    quiets: through(timeline.quiets, event),
+    violations: timeline.violations.filter((each) => each.event <= event),
+    samples: through(timeline.samples, event),
+  }
+}
+
+/** Adds an invariant violation, which is found after its event. */
+export function withViolation(timeline: Timeline, event: number, invariant: string): Timeline {
+  const isKnown = timeline.violations.some(
+    (each) => each.event === event && each.invariant === invariant,
+  )
+  if (isKnown) return timeline
+  const violations = [...timeline.violations, { type: 'violation', event, invariant } as const]
+  return { ...timeline, violations: violations.toSorted((a, b) => a.event - b.event) }
+}
+
+export function eventTimeOf({ count, at: time }: World): EventTime {
+  return { event: count, at: time }
+}
+
+/**
+ * The fields are written out because this runs at every event, and V8 creates a literal ten times
+ * as fast as a spread.
+ */
+function withLastEvent(before: Timeline, last: EventTime): Timeline {
+  const { first, lanes, cuts, marks, commits, asked, answered } = before
+  const { quiets, violations, thinned } = before
+  let { samples, sampledEvery } = before
+  const sampled = lastOf(samples)
+  if (sampled === undefined || last.event >= sampled.event + sampledEvery) {
+    samples = append(samples, [last])
+    if (samples.size > maxSamples) {
+      const all = slice(samples, 0, samples.size)
+      samples = append(
+        emptyList<EventTime>(),
+        all.filter((_, i) => i % 2 === 0),
+      )
+      sampledEvery *= 2
+    }
+  }
+  return {
+    first,
+    last,
+    lanes,
+    cuts,
+    marks,
+    commits,
+    asked,
+    answered,
+    quiets,
+    violations,
+    samples,
+    sampledEvery,
+    thinned,
+  }
+}
+
+/** recorded: an event changed it; found: it is so, but since when is unknown. */
+type Source = 'recorded' | 'found'
+
+function addStretch(timeline: Timeline, world: World, id: ServerId, source: Source): Timeline {
+  const slot = world.servers[id]
+  if (slot === undefined) return timeline
+  const { count: event, at: from } = world
+  const raft = slot.server?.raft
+  const role: Stretch['role'] = raft?.role.type ?? 'down'
+  const term = raft?.currentTerm ?? slot.disk.currentTerm
+  const lane = timeline.lanes[id] ?? emptyList<Stretch>()
+  const last = lastOf(lane)
+  if (last?.role === role && last.term === term) return timeline
+  const { list, lost } = addBounded(lane, { event, from, role, term }, maxMarks, 'olderHalf')
+  const lanes = { ...timeline.lanes, [id]: list }
+  const changed = { ...timeline, lanes, thinned: lose(timeline.thinned, 'marks', lost) }
+  if (last === undefined || source === 'found') return changed
+  const was = last.role
+  const isNew = was !== role || role === 'candidate'
+  const isFirstStart = was === 'down' && slot.incarnation < 2
+  if (!isNew || isFirstStart) return changed
+  return addMark(changed, { type: 'role', event, server: id, role, was, term })
+}
+
+function addCuts(timeline: Timeline, world: World, source: Source): Timeline {
+  const { count: event, at: time, links } = world
+  const before = lastOf(timeline.cuts)?.links ?? []
+  const now = links.cuts
+  const isMore = now.some((link) => !before.includes(link))
+  const isLess = before.some((link) => !now.includes(link))
+  if (!isMore && !isLess) return timeline
+  const stretch = { event, at: time, links: now }
+  const { list, lost } = addBounded(timeline.cuts, stretch, maxMarks, 'olderHalf')
+  const changed = { ...timeline, cuts: list, thinned: lose(timeline.thinned, 'marks', lost) }
+  if (source === 'found') return changed
+  return addMark(changed, { type: isMore ? 'cut' : 'heal', event })
+}
+
+function addMark(timeline: Timeline, mark: TimelineMark): Timeline {
+  const { list, lost } = addBounded(timeline.marks, mark, maxMarks, 'olderHalf')
+  const quiets = endQuiet(timeline, mark.event)
+  return { ...timeline, marks: list, quiets, thinned: lose(timeline.thinned, 'marks', lost) }
+}
+
+function addTick(timeline: Timeline, of: 'commits' | 'asked' | 'answered'): Timeline {
+  const { list, lost } = addBounded(timeline[of], timeline.last.event, maxTicks, 'everyOther')
+  const thinned = lose(timeline.thinned, of === 'commits' ? 'commits' : 'commands', lost)
+  return { ...timeline, [of]: list, quiets: endQuiet(timeline, timeline.last.event), thinned }
+}
+
+function lose(thinned: Thinned, what: keyof Thinned, count: number): Thinned {
+  return count === 0 ? thinned : { ...thinned, [what]: thinned[what] + count }
+}
+
+/** A short text for a record of the user that affects the rest of the run; null for all others. */
+function noteOf(record: WorldRecord): string | null {
+  switch (record.type) {
+    case 'step':
+      return record.inputs.some(({ type }) => type === 'ask')
+        ? `${record.server} gets a request`
+        : null
+    case 'links':
+      return 'links change'
+    case 'discard':
+      return record.reason === 'byHand' ? 'a message is dropped' : null
+    case 'hold':
+    case 'release':
+    case 'duplicate':
+      return 'a message is handled by hand'
+    case 'options':
+      return 'options or rules change'
+    case 'setDisk':
+      return record.disk === 'hand' ? 'disks wait for a hand' : 'disks write by themselves'
+    case 'clock':
+      return `${record.server} has another clock`
+    case 'freeze':
+      return `${record.server} is frozen`
+    case 'thaw':
+      return `${record.server} thaws`
+    case 'newServer':
+      return `${record.server} joins the network`
+    case 'refused':
+      return `${record.server} does not start`
+    default:
+      return null
+  }
+}

@@ -1,0 +1,91 @@
+import {
+  clientHistoryFrom,
+  foldClients,
+  type ClientHistory,
+} from '../../../judge/linearizability/client-history'
+import { afterMs } from '../../../runtime/cluster/task-queue'
+import { at } from '../../../core/lib/persistent-list'
+import { newWorld } from '../../../core/world/new-world'
+import type { Branch, Debugger } from '../debugger'
+import { firstEventOf } from '../recording/shared-run'
+import { countThrough } from '../timeline/event-list'
+
+/** The client history around one event of a branch. */
+export interface RecentHistory {
+  readonly branch: string
+  /** The last event that was read. */
+  readonly cursor: number
+  readonly history: ClientHistory
+  /** Begins later, and replaces `history` once it has enough operations. That bounds the size. */
+  readonly successor: ClientHistory
+  readonly successorSize: number
+}
+
+type Source = Pick<Debugger, 'events'>
+
+const maxEvents = 50_000
+const readSlice = 1000
+
+/** The event after which it begins. */
+export function startOf({ history }: RecentHistory): number {
+  return history.first?.count ?? 0
+}
+
+/** Reads up to `focus`, and on while there is room. Continues `known` if that covers the focus or ends near it. */
+export async function readRecentHistory(
+  cluster: Source,
+  branch: Branch,
+  focus: number,
+  known: RecentHistory | null,
+  size = 1000,
+): Promise<RecentHistory> {
+  const { asked } = branch.timeline
+  const request = at(asked, countThrough(asked, focus) - size) ?? 0
+  const from = Math.max(
+    firstEventOf(branch.header),
+    branch.earliest,
+    focus - maxEvents,
+    request - 1,
+  )
+  const isUsable = known?.branch === branch.id && startOf(known) < focus && known.cursor >= from
+  let { cursor, history, successor, successorSize } = isUsable
+    ? known
+    : await begin(cluster, branch, from)
+  const end = Math.min(branch.length, focus + maxEvents)
+  const isFull = () => cursor >= focus && successorSize >= size
+  while (cursor < end && !isFull()) {
+    const steps = await cluster.events(cursor + 1, Math.min(end, cursor + readSlice), branch.id)
+    if (steps[0]?.event !== cursor + 1) throw new Error(notStored)
+    for (const step of steps) {
+      if (step.event !== cursor + 1 || isFull()) break
+      cursor = step.event
+      history = foldClients(history, step)
+      successor = foldClients(successor, step)
+      if (successor.last?.at === cursor)
+        successorSize += successor.last.events.filter(({ type }) => type === 'invoked').length
+      if (successorSize < size || cursor > focus) continue
+      history = successor
+      successor = clientHistoryFrom(step.applied.world)
+      successorSize = 0
+    }
+    // Leaves time for drawing.
+    if (cursor < end) await afterMs(0)
+  }
+  return { branch: branch.id, cursor, history, successor, successorSize }
+}
+
+const notStored = 'These events are no longer stored.'
+
+async function begin(
+  cluster: Source,
+  { id, header }: Branch,
+  cursor: number,
+): Promise<RecentHistory> {
+  const world =
+    cursor === firstEventOf(header)
+      ? newWorld(header)
+      : (await cluster.events(cursor, cursor, id))[0]?.applied.world
+  if (world === undefined) throw new Error(notStored)
+  const history = clientHistoryFrom(world)
+  return { branch: id, cursor, history, successor: history, successorSize: 0 }
+}

@@ -1,0 +1,156 @@
+import * as v from 'valibot'
+
+import type { Request } from '../../core/world/request'
+import { addNotice, type ClusterStore } from './cluster-store'
+import { withPage } from './navigate'
+import { formatRoute, isRouteLike, modeOf, parseRoute, type Page } from './route'
+import type { DialogName, ViewState, ViewStore } from './selection-store'
+
+/**
+ * Opens the page that the address names, now and after the browser's Back and Forward, and writes the address of every
+ * page that the view moves to. Another page gets a new history entry, and so does a dialog. Another step of a lesson
+ * doesn't.
+ *
+ * A frame shares its history with the page around it, so it adds no entries and saves nothing in them.
+ */
+export function followAddress(view: ViewStore, notices: ClusterStore, isFrame = false): void {
+  /** The view that the current history entry stands for. */
+  let written = view.getState()
+  /** Whether the entry was made for a dialog. The next page or dialog takes it over, so closing needs no `back()`. */
+  let isDialogEntry = false
+
+  function read(isFirst: boolean): void {
+    const saved = savedInEntry()
+    const before = view.getState()
+    // The entry of the site's bare address remembers the page that it showed.
+    const fragment = location.hash === '' ? saved.place : location.hash
+    const isSame = !isFirst && fragment === formatRoute(before.route)
+    // The dialog was closed by hand, so the entry below it shows nothing new.
+    const isRepeat =
+      isDialogEntry && before.dialog === null && saved.place === addressWithoutStep(before.route)
+    isDialogEntry = saved.isDialogEntry
+    if (isRepeat && !isDialogEntry) history.back()
+    const page = isSame ? before.route : parseRoute(fragment)
+    if (!isSame) clearNotices(notices)
+    if (page === null && isRouteLike(fragment))
+      addNotice(notices, 'This address opens nothing: is it complete?')
+    view.setState({
+      ...(page !== null && !isSame && arrive(before, page)),
+      dialog: isFirst ? null : saved.dialog,
+    })
+    written = view.getState()
+    // A link to a lesson finds its answers by the entry's place.
+    if (!isFrame && page?.page !== 'link') save(written, location.hash)
+  }
+
+  function write(): void {
+    const [before, now] = [written, view.getState()]
+    if (now.route === before.route && now.dialog === before.dialog) return
+    written = now
+    const isMove = isAnotherPlace(before.route, now.route)
+    if (isFrame) return saveInEntry({}, addressOf(formatRoute(now.route), now))
+    if (!isDialogEntry && (isMove || now.dialog !== null)) history.pushState(history.state, '')
+    isDialogEntry = now.dialog !== null || (isDialogEntry && !isMove)
+    save(now, now.route === before.route ? location.hash : formatRoute(now.route))
+  }
+
+  function save(state: ViewState, fragment: string): void {
+    const { route, dialog } = state
+    const { solved = [], moves = [] } = route.page === 'lesson' ? route : {}
+    const entry = { place: addressWithoutStep(route), solved, moves, dialog, isDialogEntry }
+    saveInEntry(entry, addressOf(fragment, state))
+  }
+
+  read(true)
+  addEventListener('popstate', () => read(false))
+  view.subscribe(({ route }, before) => {
+    if (isAnotherPlace(before.route, route)) clearNotices(notices)
+    // One move may close a dialog and open a page.
+    queueMicrotask(write)
+  })
+}
+
+/** The view after Back, Forward or a new address. */
+function arrive(state: ViewState, page: Page): Partial<ViewState> {
+  const { learn } = state.lastPages
+  if (page.page === 'lesson' && learn.page === 'lesson' && learn.name === page.name)
+    return withPage(state, { ...learn, step: page.step })
+  // Between sandbox and debugger, the servers stay those that the learner has brought from a lesson.
+  const isLessonLeft = modeOf(state.route) === 'learn' && modeOf(page) !== 'learn'
+  return withPage(
+    isLessonLeft ? withPage(state, { page: 'lessons' }) : state,
+    withSavedAnswers(page),
+  )
+}
+
+/** Gives a lesson the answers and moves that the history entry has saved for it. */
+export function withSavedAnswers(page: Page): Page {
+  const { place, solved, moves } = savedInEntry()
+  return page.page === 'lesson' && place === addressWithoutStep(page)
+    ? { ...page, solved, moves }
+    : page
+}
+
+/** The address of a page without its step. */
+function addressWithoutStep(page: Page): string {
+  return formatRoute('step' in page ? { ...page, step: null } : page)
+}
+
+/** A link's entry goes to the page that it opens. */
+function isAnotherPlace(from: Page, to: Page): boolean {
+  return from.page !== 'link' && addressWithoutStep(from) !== addressWithoutStep(to)
+}
+
+function addressOf(fragment: string, { route }: ViewState): string {
+  const address = new URL(location.href)
+  address.hash = fragment
+  const { searchParams } = address
+  if (route.isPresenting && !searchParams.has('present')) searchParams.set('present', '')
+  if (!route.isPresenting && searchParams.has('present')) searchParams.delete('present')
+  return address.href
+}
+
+/** What a history entry holds besides its address. It survives a reload, and belongs to one tab. */
+const entrySchema = v.object({
+  // Earlier versions named a linked lesson by its first step, and solved steps by their published numbers.
+  place: v.fallback(
+    v.pipe(
+      v.string(),
+      v.transform((place) => place.replace(/&step=1$/u, '')),
+    ),
+    '',
+  ),
+  solved: v.fallback(v.array(v.union([v.string(), v.number()])), []),
+  // The cluster validates each request.
+  moves: v.fallback(v.array(v.custom<Request>(() => true)), []),
+  dialog: v.fallback(v.nullable(v.custom<DialogName>((name) => typeof name === 'string')), null),
+  isDialogEntry: v.fallback(v.boolean(), false),
+  /** How a trace is viewed. Its page validates this. */
+  trace: v.fallback(
+    v.custom<object>(() => true),
+    {},
+  ),
+  /** The branch that is shown, unless it is the user's own cluster. A null event is its end. */
+  branch: v.fallback(v.nullable(v.object({ id: v.string(), event: v.nullable(v.number()) })), null),
+})
+type Entry = Readonly<v.InferOutput<typeof entrySchema>>
+
+export function savedInEntry(): Entry {
+  return v.parse(entrySchema, { ...history.state })
+}
+
+export function saveInEntry(
+  change: { readonly [K in keyof Entry]?: Readonly<Entry[K]> },
+  address = location.href,
+): void {
+  try {
+    history.replaceState({ ...history.state, ...change }, '', address)
+  } catch {
+    // Browsers limit how often a page may call this. The next change writes the entry again.
+  }
+}
+
+/** The page's notices are about the place that is left. The cluster's own, with positive ids, stay. */
+function clearNotices(store: ClusterStore): void {
+  store.setState(({ notices }) => ({ notices: notices.filter(({ id }) => id > 0) }))
+}

@@ -1,0 +1,35 @@
+import { createSessionValue } from '../../runtime/adapters/session-storage'
+import { createLocalSettings } from '../../runtime/adapters/settings-localstorage'
+import type { Debugger } from '../debug/debugger'
+import type { ClusterStore } from './cluster-store'
+import { startKeepingBranches } from './kept-branches-store'
+import { keepOpenBranch } from './open-branch'
+import { keepAcrossReload } from './reload-store'
+import { modeOf } from './route'
+import type { ViewStore } from './selection-store'
+
+interface Stores {
+  readonly cluster: Debugger
+  readonly clusterStore: ClusterStore
+  readonly viewStore: ViewStore
+}
+
+/**
+ * Stores the branches of the cluster with this name from now on. If `isRestored`, the page also shows or offers what was
+ * on the screen before a reload.
+ */
+export async function keepRuns(
+  { cluster, clusterStore, viewStore }: Stores,
+  name: string,
+  isRestored: boolean,
+): Promise<void> {
+  const session = createSessionValue(`raft-reload/${name}`)
+  const reload = isRestored ? keepAcrossReload(cluster, viewStore, session) : null
+  const isLesson = () => modeOf(viewStore.getState().route) === 'learn'
+  const memory = createLocalSettings('raft-branch', '')
+  // Back and Forward also work without a database.
+  const flush = await startKeepingBranches(cluster, name, memory, isLesson, reload).catch(
+    () => async () => {},
+  )
+  await keepOpenBranch(cluster, viewStore, clusterStore, flush, isRestored)
+}

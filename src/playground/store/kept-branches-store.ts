@@ -1,0 +1,58 @@
+import { createStore } from 'zustand/vanilla'
+
+import { openIndexedDbBranches, type KeptBranch } from '../../runtime/adapters/branches-indexeddb'
+import type { LeftRun } from '../debug/sharing/before-reload'
+import { keepBranches, keepOwnName, putBranch } from '../debug/branches/kept-branches'
+import type { Debugger } from '../debug/debugger'
+import type { KeptAcrossReload } from './reload-store'
+import type { Memory } from './view-memory'
+
+/**
+ * The branches stored in the browser: those of earlier pages, and those of this page as last
+ * written.
+ */
+export interface KeptBranches {
+  /** Newest first; null if the browser cannot store any. */
+  readonly branches: readonly KeptBranch[] | null
+  /** Reads a branch as the text of a run file; null if it is no longer stored. */
+  readonly read: (id: string) => Promise<string | null>
+}
+
+export const keptBranchesStore = createStore<KeptBranches>(() => ({
+  branches: null,
+  read: () => Promise.resolve(null),
+}))
+
+/**
+ * Stores the branches of a cluster and their names from now on. Rejects if the browser provides no
+ * database. Resolves with a function that stores all changes at once.
+ */
+export async function startKeepingBranches(
+  cluster: Debugger,
+  name: string,
+  memory: Memory,
+  isLesson: () => boolean,
+  reload: KeptAcrossReload | null,
+): Promise<() => Promise<void>> {
+  keepOwnName(cluster, memory.load(name), (own) => memory.save(name, own))
+  const store = await openIndexedDbBranches(name)
+  async function put(runs: readonly LeftRun[]): Promise<void> {
+    for (const { text, ...kept } of runs) {
+      const isStored = (await store.list()).some(({ id, at }) => id === kept.id && at >= kept.at)
+      // The disk may be full.
+      if (!isStored) await putBranch(store, kept, text).catch(() => undefined)
+    }
+  }
+  await put(reload?.earlier ?? [])
+  keptBranchesStore.setState({ branches: await store.list(), read: store.read })
+  const onChange = (branches: readonly KeptBranch[]) => keptBranchesStore.setState({ branches })
+  const flush = keepBranches(cluster, store, onChange, isLesson)
+  // A hidden page may be closed without another event.
+  document.addEventListener('visibilitychange', () => {
+    if (!document.hidden) return
+    void flush()
+    const { own } = cluster.state()
+    put(reload?.current().filter(({ id }) => id === own) ?? []).catch(() => undefined)
+  })
+  return flush
+}

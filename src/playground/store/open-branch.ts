@@ -1,0 +1,111 @@
+import type { Branch, DebugState, Debugger } from '../debug/debugger'
+import { firstEventOf } from '../debug/recording/shared-run'
+import { reasonOf } from '../../core/lib/reason-of'
+import { saveInEntry, savedInEntry } from './address'
+import { addNotice, type ClusterStore } from './cluster-store'
+import { keptBranchesStore } from './kept-branches-store'
+import { bringsItsRun, navigate } from './navigate'
+import { debugPage, modeOf } from './route'
+import { scenarioRunStore } from './scenario-run-store'
+import type { ViewStore } from './selection-store'
+
+/** How long a branch or a moment must stay as it is to be saved, in milliseconds. */
+const debounceMs = 200
+
+/**
+ * Saves the branch and the moment that are shown in the history entry. After Back or Forward, it shows the run of that
+ * entry again, and so it does after a reload if `isRestored`. `flush` stores the branches. Lessons and links bring their
+ * own runs back, so a fork leaves its link behind in the browser's history.
+ */
+export async function keepOpenBranch(
+  cluster: Debugger,
+  view: ViewStore,
+  clusterStore: ClusterStore,
+  flush: () => Promise<void>,
+  isRestored = true,
+): Promise<void> {
+  const before = savedInEntry().branch
+  const isLesson = () => modeOf(view.getState().route) === 'learn'
+  const seen = new Set<string>()
+  let latest = ''
+  let timer: ReturnType<typeof setTimeout> | undefined
+  addEventListener('popstate', ({ state }) => {
+    clearTimeout(timer)
+    latest = ''
+    if (bringsItsRun(view.getState().route)) return
+    // An address that was typed or clicked has a new entry, and keeps the run as a change of mode does.
+    if (state === null) return save(cluster.state())
+    returnTo(cluster, savedInEntry().branch).catch((error: unknown) =>
+      addNotice(clusterStore, reasonOf(error)),
+    )
+  })
+  if (isRestored && before !== null && !isLesson() && !bringsItsRun(view.getState().route))
+    await reopen(cluster, before)
+  cluster.watch(save)
+  view.subscribe(({ route }, { route: left }) => {
+    // A link has opened its run.
+    if (left.page === 'link' && route.page === 'debug' && route.link === left.link)
+      save(cluster.state())
+  })
+
+  function save({ shown, own, moment, branches }: DebugState): void {
+    // The entry of a link that is being opened has no run yet.
+    if (view.getState().route.page === 'link') return void seen.add(shown)
+    const branch = shown === own || isLesson() ? null : { id: shown, event: moment?.event ?? null }
+    const current = branches.find(({ id }) => id === branch?.id)
+    const { route } = view.getState()
+    const isLinkShown = route.page === 'debug' && route.link !== null
+    if (isLinkShown && current !== undefined && !seen.has(shown) && isUserFork(current))
+      navigate(view, debugPage(route.tab))
+    seen.add(shown)
+    const now = JSON.stringify([branch, current?.length])
+    if (now === latest) return
+    latest = now
+    clearTimeout(timer)
+    const saved = savedInEntry().branch
+    if (saved?.id !== branch?.id || (saved?.event === null) !== (branch?.event === null))
+      saveInEntry({ branch })
+    timer = setTimeout(() => {
+      saveInEntry({ branch })
+      // A running branch is stored every few seconds. One that stands still is stored to its end.
+      if (branch !== null && clusterStore.getState().world?.perMille === 0) void flush()
+    }, debounceMs)
+  }
+}
+
+type SavedBranch = { readonly id: string; readonly event: number | null }
+
+/** Shows the run of a history entry, unless it or one of its forks is shown. Null is the own cluster. */
+async function returnTo(cluster: Debugger, saved: SavedBranch | null): Promise<void> {
+  const { branches, own, live, shown } = cluster.state()
+  const rootOf = (id: string): string => {
+    const parent = branches.find((branch) => branch.id === id)?.parent
+    return parent == null ? id : rootOf(parent.branch)
+  }
+  if (rootOf(saved?.id ?? own) === rootOf(shown)) return
+  if (saved === null) return cluster.backToOwn()
+  const branch = branches.find(({ id }) => id === saved.id)
+  if (branch === undefined) return reopen(cluster, saved)
+  if (saved.id === live && saved.event === null) return cluster.backToPresent()
+  await cluster.goTo(saved.event ?? branch.length, saved.id)
+}
+
+/** False for the forks that a link makes itself: the second branch of a comparison, and those of a scenario. */
+function isUserFork({ id, parent }: Branch): boolean {
+  const { run, branch } = scenarioRunStore.getState()
+  const isOfScenario = run?.status === 'running' || branch === id
+  return parent !== null && !isOfScenario && !id.startsWith(`${parent.branch}/beside`)
+}
+
+async function reopen(cluster: Debugger, { id, event }: SavedBranch): Promise<void> {
+  const text = await keptBranchesStore.getState().read(id)
+  if (text === null) return
+  const { openFile } = await import('../debug/sharing/share-run')
+  const opened = await openFile(new File([text], id), () => {})
+  if (opened.type === 'refused') return
+  const { run } = opened
+  // A long branch is stored without its beginning.
+  const isStored = event !== null && event <= run.moment && event >= firstEventOf(run.header)
+  // The run's hash is that of its own moment, and says nothing about another.
+  await cluster.open(isStored ? { ...run, moment: event, hash: NaN } : run)
+}

@@ -1,0 +1,56 @@
+import * as v from 'valibot'
+import { createStore } from 'zustand/vanilla'
+
+import type { SessionValue } from '../../runtime/adapters/session-storage'
+import { recordForReload, type LeftRun } from '../debug/sharing/before-reload'
+import type { Debugger } from '../debug/debugger'
+import { bringsItsRun } from './navigate'
+import type { ViewStore } from './selection-store'
+
+/** The run that the page offers to continue after a reload. Null once the offer is taken or dismissed. */
+export const reloadStore = createStore<{ readonly offer: LeftRun | null }>(() => ({ offer: null }))
+
+const schema = v.array(
+  v.object({
+    id: v.string(),
+    name: v.string(),
+    length: v.number(),
+    at: v.number(),
+    text: v.string(),
+  }),
+)
+
+export interface KeptAcrossReload {
+  /** The runs that the page before this one has left. */
+  readonly earlier: readonly LeftRun[]
+  /** The runs that this page would leave now. */
+  readonly current: () => readonly LeftRun[]
+}
+
+/**
+ * Saves the user's runs when the page ends, and offers the one that the page before it has left. A page on which the user
+ * did nothing passes the offer on to the next one.
+ */
+export function keepAcrossReload(
+  cluster: Debugger,
+  view: ViewStore,
+  session: SessionValue,
+): KeptAcrossReload {
+  const earlier = v.parse(v.fallback(schema, []), session.load())
+  const left = recordForReload(cluster, () => view.getState().route.page === 'intro')
+  const current = () =>
+    left().filter(({ id }) => id === cluster.state().own || !bringsItsRun(view.getState().route))
+  reloadStore.setState({ offer: earlier.at(-1) ?? null })
+  const { own } = cluster.state()
+  // The user has asked for a new cluster.
+  cluster.watch((state) => {
+    if (state.own !== own && reloadStore.getState().offer !== null)
+      reloadStore.setState({ offer: null })
+  })
+  addEventListener('pagehide', () => {
+    const runs = current()
+    if (runs.length > 0) session.save(runs)
+    else if (reloadStore.getState().offer === null) session.save(null)
+  })
+  return { earlier, current }
+}

@@ -1,0 +1,152 @@
+import { beforeEach, describe, expect, it, vi } from 'vitest'
+
+import type { Settings } from '../../runtime/adapters/settings-localstorage'
+
+/** The browser's storage. */
+let kept: Map<string, unknown>
+const memory: Settings = {
+  names: () => [...kept.keys()],
+  load: (name) => kept.get(name) ?? null,
+  save: (name, value) => void kept.set(name, structuredClone(value)),
+}
+
+/** Reloads the page. */
+async function reload(cluster = 'main') {
+  vi.resetModules()
+  const page = await import('./scenario-store')
+  const refresh = page.keepScenario(memory, cluster)
+  return { ...page, refresh, state: page.scenarioStore.getState }
+}
+
+beforeEach(() => {
+  kept = new Map()
+})
+
+describe('a scenario that was typed', () => {
+  it('is there after a reload', async () => {
+    const { editScenario } = await reload()
+    editScenario('cluster S1\n')
+    expect((await reload()).state()).toMatchObject({ name: 'scenario', text: 'cluster S1\n' })
+  })
+
+  it('is there beside one that was typed before the page had read it', async () => {
+    const { editScenario } = await reload()
+    editScenario('of the last visit')
+    vi.resetModules()
+    const page = await import('./scenario-store')
+    page.editScenario('typed at once')
+    page.keepScenario(memory, 'main')
+    const { text, drafts } = page.scenarioStore.getState()
+    expect([text, ...drafts.map((draft) => draft.text)]).toEqual([
+      'typed at once',
+      'of the last visit',
+    ])
+  })
+
+  it('is kept when examples take its place, edited or not, and can be taken back', async () => {
+    const { editScenario, openScenario } = await reload()
+    editScenario('mine')
+    openScenario('example 1', '01-first-leader')
+    editScenario('example 1, changed')
+    openScenario('example 2', '02-split-vote')
+    openScenario('example 3', '03-commit')
+
+    const { state, openDraft } = await reload()
+    const drafts = state().drafts
+    expect(drafts.map(({ name, text }) => [name, text])).toEqual([
+      ['01-first-leader', 'example 1, changed'],
+      ['scenario', 'mine'],
+    ])
+    for (const draft of drafts) openDraft(draft)
+    expect(state()).toMatchObject({
+      text: 'mine',
+      drafts: [{ text: 'example 1, changed' }],
+    })
+  })
+
+  it('is one draft, however often it is opened and left', async () => {
+    const { editScenario, openScenario, openDraft, state } = await reload()
+    editScenario('mine')
+    for (let i = 0; i < 3; i++) {
+      openScenario('example', 'x.raft')
+      const [mine] = state().drafts
+      if (mine !== undefined) openDraft(mine)
+    }
+    expect(state()).toMatchObject({ text: 'mine', drafts: [] })
+  })
+
+  it('has its name again when undo brings it back', async () => {
+    const { editScenario, openScenario, state } = await reload()
+    editScenario('mine')
+    openScenario('example', 'x.raft')
+    editScenario('mine')
+    expect(state()).toMatchObject({ name: 'scenario', text: 'mine', drafts: [] })
+  })
+
+  it('is the oldest to go where there are too many, or too much', async () => {
+    const { editScenario, openScenario, state, mostDrafts } = await reload()
+    const write = (text: string) => {
+      editScenario(text)
+      openScenario('example', 'x')
+    }
+    for (let i = 0; i <= mostDrafts; i++) write(`text ${i}`)
+    expect(state().drafts).toHaveLength(mostDrafts)
+    expect(state().drafts.at(-1)?.text).toBe('text 1')
+    write('x'.repeat(2_000_000))
+    expect(state().drafts).toHaveLength(1)
+  })
+
+  it('is not mixed up with that of another tab, whose cluster is another', async () => {
+    const { editScenario } = await reload()
+    editScenario('mine')
+    expect((await reload('other')).state().text).not.toBe('mine')
+  })
+
+  it.each([null, 'x', { text: 1 }, { name: 'a', text: 'b', isTyped: true, drafts: [{}] }])(
+    'is not there where what was kept is damaged: %j',
+    async (damaged) => {
+      kept.set('main', damaged)
+      expect((await reload()).state()).toMatchObject({ name: 'scenario', drafts: [] })
+    },
+  )
+})
+
+describe('the drafts of other tabs', () => {
+  const lesson = { name: 'commit', text: 'published' }
+
+  it('are opened by Edit, the newest first, and the others stay', async () => {
+    const now = vi.spyOn(Date, 'now')
+    for (const [i, cluster] of ['second', 'third'].entries()) {
+      now.mockReturnValue(i + 1)
+      const { resumeDraft, editScenario } = await reload(cluster)
+      resumeDraft(lesson)
+      editScenario(`of the ${cluster} tab`)
+    }
+    now.mockRestore()
+    const { resumeDraft, allDrafts, state } = await reload()
+    resumeDraft(lesson)
+    expect(state().text).toBe('of the third tab')
+    expect(allDrafts(state())).toEqual([{ name: 'commit', text: 'of the second tab' }])
+  })
+
+  it('are all listed as the last release stored them, and stay unchanged', async () => {
+    for (const cluster of ['main', 'second']) {
+      const drafts = Array.from({ length: 20 }, (_, i) => ({ name: 'a', text: `${cluster} ${i}` }))
+      kept.set(cluster, { name: 'b', text: cluster, isTyped: true, drafts })
+    }
+    const before = structuredClone(kept.get('second'))
+    const { editScenario, allDrafts, state } = await reload()
+    editScenario('changed')
+    expect(allDrafts(state())).toHaveLength(41)
+    expect(kept.get('second')).toEqual(before)
+  })
+
+  it('appear in an open tab without a write, which would wake the other tab again', async () => {
+    const first = await reload()
+    const second = await reload('second')
+    second.editScenario('new')
+    first.refresh()
+    expect(first.allDrafts(first.state())).toMatchObject([{ text: 'new' }])
+    expect([...kept.keys()]).toEqual(['second'])
+  })
+})

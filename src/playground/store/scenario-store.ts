@@ -1,0 +1,165 @@
+import * as v from 'valibot'
+import { createStore } from 'zustand/vanilla'
+
+import { readText } from '../../runtime/adapters/decode-text'
+import type { Settings } from '../../runtime/adapters/settings-localstorage'
+import { RequestError } from '../../core/lib/request-error'
+import { isTooLong, limits } from '../../runtime/scenario/language/words'
+
+/** A scenario's text, and the name of its file without `.raft`. */
+export interface Draft {
+  readonly name: string
+  readonly text: string
+}
+
+/** The scenario in the page's editor. It is kept while its panel is closed. */
+export interface ScenarioText extends Draft {
+  /** Whether the user has typed in it. */
+  readonly isTyped: boolean
+  /** The texts that the user had typed before another one replaced them, newest first. */
+  readonly drafts: readonly Draft[]
+  /** What was typed in the tabs of other clusters, newest first. Only those tabs write it. */
+  readonly otherDrafts: readonly Draft[]
+}
+
+const empty = `cluster S1 S2 S3
+ready
+timeout S1
+settle
+expect leader=S1
+`
+
+/**
+ * The most drafts kept, and the most characters in all of them. The newest is kept whatever its
+ * length.
+ */
+export const mostDrafts = 20
+const mostLetters = 1_000_000
+
+export const scenarioStore = createStore<ScenarioText>(() => ({
+  name: 'scenario',
+  text: empty,
+  isTyped: false,
+  drafts: [],
+  otherDrafts: [],
+}))
+
+/** The drafts that the user can open, each text once: those of this tab, then those of the others. */
+export function allDrafts({ text, drafts, otherDrafts }: ScenarioText): readonly Draft[] {
+  const all = [...drafts, ...otherDrafts.filter((each) => each.text !== text)]
+  return all.filter((each, i) => all.findIndex((other) => other.text === each.text) === i)
+}
+
+/**
+ * Puts a scenario into the editor: a file that was opened or dropped, or one written from a run.
+ */
+export function openScenario(text: string, name: string): void {
+  scenarioStore.setState({ text, name: nameOf(name), isTyped: false, drafts: draftsNow() })
+}
+
+/** The error for a text that is longer than a scenario may be. */
+export const tooLong = 'This text is too long: a scenario has at most 256 KiB and 5,000 lines.'
+
+/**
+ * The same for a file from outside. Rejects one that is too long, because the editor would take
+ * seconds to show it.
+ */
+export async function openScenarioFile(
+  file: Pick<File, 'name' | 'size' | 'arrayBuffer'>,
+): Promise<void> {
+  // UTF-16 takes twice the bytes, and two for its byte order mark.
+  const text = file.size > 2 * limits.bytes + 2 ? null : await readText(file)
+  if (text === null || isTooLong(text)) throw new RequestError(tooLong)
+  openScenario(text, file.name)
+}
+
+/** Keeps what the user typed. Undo can bring a draft back, which then has its name again. */
+export function editScenario(text: string): void {
+  const { name, drafts } = scenarioStore.getState()
+  const draft = drafts.find((each) => each.text === text)
+  scenarioStore.setState({
+    text,
+    isTyped: true,
+    name: draft?.name ?? name,
+    drafts: draft === undefined ? drafts : drafts.filter((each) => each !== draft),
+  })
+}
+
+/** Puts a draft back into the editor. If the user typed the current text, that becomes a draft. */
+export function openDraft(draft: Draft): void {
+  const drafts = draftsNow().filter((each) => each !== draft)
+  scenarioStore.setState({ ...draft, isTyped: true, drafts })
+}
+
+/** Opens a lesson for editing: the user's draft of it if there is one, else the original. */
+export function resumeDraft(original: Draft): void {
+  const { name, text, isTyped, drafts, otherDrafts } = scenarioStore.getState()
+  if (isTyped && (name === original.name || text === original.text)) return
+  const found = [...drafts, ...otherDrafts].find((each) => each.name === original.name)
+  if (found === undefined) openScenario(original.text, original.name)
+  else openDraft(found)
+}
+
+/** The drafts after another text replaces the one in the editor. */
+function draftsNow(): readonly Draft[] {
+  const { name, text, isTyped, drafts } = scenarioStore.getState()
+  if (!isTyped) return drafts
+  const all = [{ name, text }, ...drafts.filter((each) => each.text !== text)].slice(0, mostDrafts)
+  let letters = 0
+  return all.filter((each, i) => (letters += each.text.length) <= mostLetters || i === 0)
+}
+
+const draft = v.object({
+  name: v.string(),
+  text: v.pipe(
+    v.string(),
+    v.check((text) => !isTooLong(text)),
+  ),
+})
+const schema = v.object({
+  ...draft.entries,
+  isTyped: v.boolean(),
+  drafts: v.pipe(v.array(draft), v.maxLength(mostDrafts)),
+})
+/** The time is in milliseconds since 1970. Older versions stored none. */
+const datedSchema = v.object({ ...schema.entries, savedAt: v.fallback(v.number(), 0) })
+
+/**
+ * Restores what was typed on an earlier visit, and stores everything typed from now on. If there is a new text already,
+ * it stays, and the earlier one becomes a draft. Each cluster has its own key, so tabs never overwrite each other.
+ * Returns a function that reads the drafts of the other tabs again.
+ */
+export function keepScenario(memory: Settings, cluster: string): () => void {
+  const found = v.safeParse(schema, memory.load(cluster))
+  const now = scenarioStore.getState()
+  if (found.success) {
+    scenarioStore.setState(found.output)
+    if (now !== scenarioStore.getInitialState())
+      scenarioStore.setState({
+        ...now,
+        drafts: [...now.drafts, ...draftsNow()].slice(0, mostDrafts),
+      })
+  }
+  scenarioStore.subscribe(({ otherDrafts, ...own }, before) => {
+    if (otherDrafts === before.otherDrafts) memory.save(cluster, { ...own, savedAt: Date.now() })
+  })
+  const refresh = () => scenarioStore.setState({ otherDrafts: readOtherDrafts(memory, cluster) })
+  refresh()
+  return refresh
+}
+
+function readOtherDrafts(memory: Settings, cluster: string): readonly Draft[] {
+  return memory
+    .names()
+    .filter((name) => name !== cluster)
+    .map((name) => v.safeParse(datedSchema, memory.load(name)))
+    .flatMap((found) => (found.success ? [found.output] : []))
+    .sort((a, b) => b.savedAt - a.savedAt)
+    .flatMap(({ name, text, isTyped, drafts }) => (isTyped ? [{ name, text }, ...drafts] : drafts))
+}
+
+/** The name of a file or path without folders and `.raft`. */
+function nameOf(file: string): string {
+  const name = file.replace(/^.*[/\\]/, '').replace(/\.raft$/, '')
+  return name === '' ? 'scenario' : name
+}

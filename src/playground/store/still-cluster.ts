@@ -1,0 +1,34 @@
+import type { Cluster, ClusterEvent } from '../../runtime/cluster/cluster'
+import type { World } from '../../core/world/world'
+
+/**
+ * A cluster in which nothing happens: it shows one world, accepts every request and does nothing. For tests and
+ * for looking at the screen. Its time is stopped unless a clock is given.
+ */
+export function createStillCluster(world: World, worldNow: () => number = () => world.at): Cluster {
+  const audit = {
+    records: world.count,
+    hashesCompared: 24,
+    divergence: null,
+    violations: [],
+    keptRecords: world.count,
+    spilledRecords: 0,
+    earliest: world.count + 1,
+  }
+  return {
+    request: () => Promise.resolve({ type: 'accepted' }),
+    subscribe(listener: (event: ClusterEvent) => void) {
+      listener({ type: 'world', world, isNewRun: true })
+      listener({ type: 'audit', audit })
+      return () => undefined
+    },
+    load: () => Promise.resolve(),
+    backToOwn: () => Promise.resolve(),
+    readRecords: () => Promise.resolve([]),
+    worldNow,
+    readDisk: (server) => Promise.resolve({ name: `raft:${server}`, rows: [], bytes: 0 }),
+    caughtUp: () => Promise.resolve(),
+    verify: () => Promise.resolve(audit),
+    close: () => Promise.resolve(),
+  }
+}

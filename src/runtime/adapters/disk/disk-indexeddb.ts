@@ -1,0 +1,72 @@
+import { persistOf, type Disk } from '../../../core/server/disk'
+import type { DiskFault } from '../../../core/server/disk-fault'
+import {
+  begin,
+  collect,
+  databaseName,
+  noRecords,
+  openExisting,
+  readRecords,
+  replaceAll,
+  sentenceFor,
+} from './database-indexeddb'
+import { dump, type DiskDump } from './disk-dump'
+import { faultRecords } from './disk-fault'
+import { createIndexedDbStorage } from './storage-indexeddb'
+
+/** The current rows of a server's database. Doesn't create the database if it is missing. */
+export function readDatabase(cluster: string, server: string): Promise<DiskDump> {
+  const name = databaseName(cluster, server)
+  return new Promise((resolve, reject) => {
+    openExisting(name, (database) => {
+      if (database === null) return resolve(dump(name, noRecords))
+      if (typeof database === 'string') return reject(new Error(database))
+      database.onversionchange = () => database.close()
+      readRecords(database, (found) => {
+        database.close()
+        if (typeof found === 'string') reject(new Error(found))
+        else resolve(dump(name, found))
+      })
+    })
+  })
+}
+
+/**
+ * Applies a fault to a server's database in one transaction. The server must not be running. Does nothing if
+ * there is no database.
+ */
+export function faultDatabase(cluster: string, server: string, fault: DiskFault): Promise<void> {
+  return new Promise((resolve, reject) => {
+    openExisting(databaseName(cluster, server), (database) => {
+      if (database === null) return resolve()
+      if (typeof database === 'string') return reject(new Error(database))
+      const transaction = begin(database, 'readwrite')
+      if (typeof transaction === 'string') return reject(new Error(transaction))
+      collect(transaction, (found) => replaceAll(transaction, faultRecords(found, fault)))
+      transaction.oncomplete = () => {
+        database.close()
+        resolve()
+      }
+      transaction.onabort = () => {
+        database.close()
+        reject(new Error(sentenceFor(transaction.error)))
+      }
+    })
+  })
+}
+
+/** Writes a disk into a database that is still empty. The server must not be running. */
+export function writeDisk(cluster: string, server: string, disk: Disk): Promise<void> {
+  const storage = createIndexedDbStorage(databaseName(cluster, server))
+  return new Promise((resolve, reject) => {
+    const answer = (failure: string | null) => {
+      storage.close()
+      if (failure === null) resolve()
+      else reject(new Error(failure))
+    }
+    storage.load((found) => {
+      if (found.type === 'refused') answer(found.reason)
+      else storage.write(persistOf(disk), answer)
+    })
+  })
+}

@@ -1,0 +1,97 @@
+import type { Persist } from '../../../core/server/disk'
+import type { Loaded, Storage } from '../../../core/server/ports'
+import {
+  begin,
+  open,
+  readRecords,
+  segmentsOf,
+  sentenceFor,
+  snapshotsOf,
+} from './database-indexeddb'
+import { encodeWrite, recover, replacingSerial, type StoredRecords } from './recover'
+import { hardStateKey, storeNames } from './store-names'
+
+/**
+ * A server's disk in IndexedDB: one database for each server, one transaction for each write. An ordinary
+ * write puts one record into one store, because each further record or store makes it slower.
+ *
+ * Transactions are `strict`. They are answered on `complete`, never on `success`, since they may still abort
+ * after that. After `commit()`, a transaction completes even if the worker dies, so a crash before a write
+ * has to hold the write back. All databases of an origin share one disk and one queue. There is no `await`
+ * here: a promise would let other tasks run in between.
+ */
+export function createIndexedDbStorage(name: string): Storage {
+  let database: IDBDatabase | null = null
+  let whyClosed = `The database ${name} is not open.`
+  /** Records before this write are replaced, and are deleted with the next write; 0 if there are none. */
+  let replacing = 0
+  /** The last completed write; null before the first, which may find a torn write in its place. */
+  let previous: Persist | null = null
+
+  function load(onLoaded: (found: Loaded) => void): void {
+    open(name, (opened) => {
+      if (typeof opened === 'string') return onLoaded({ type: 'refused', reason: opened })
+      database = opened
+      opened.onversionchange = () => close('Another tab deletes or upgrades the database.')
+      opened.onclose = () => close('The browser closed the database.')
+      readRecords(opened, (found) => onLoaded(take(found)))
+    })
+  }
+
+  function take(found: StoredRecords | string): Loaded {
+    if (typeof found === 'string') return { type: 'refused', reason: found }
+    const recovered = recover(found)
+    if (recovered.type === 'loaded') {
+      const serials = found.snapshots.map(({ serial }) => serial)
+      replacing = replacingSerial(serials.filter((serial) => serial <= recovered.disk.serial))
+    }
+    return recovered
+  }
+
+  function close(reason: string): void {
+    whyClosed = reason
+    database?.close()
+    database = null
+  }
+
+  return {
+    load,
+    write: (write, onDone) => {
+      const { serial, hardState, snapshot, segment } = encodeWrite(write, previous)
+      const stores = hardState === null && replacing === 0 ? (['segments'] as const) : storeNames
+      const transaction = database === null ? whyClosed : begin(database, 'readwrite', stores)
+      if (typeof transaction === 'string') return queueMicrotask(() => onDone(transaction))
+      if (replacing > 0) deleteRecords(transaction, below(replacing))
+      if (previous === null) deleteRecords(transaction, serial)
+      if (snapshot !== null) snapshotsOf(transaction).put(snapshot, serial)
+      if (segment !== null) segmentsOf(transaction).put(segment, serial)
+      if (hardState !== null) transaction.objectStore('hardState').put(hardState, hardStateKey)
+      transaction.oncomplete = () => {
+        previous = write
+        replacing = snapshot === null ? 0 : serial
+        onDone(null)
+      }
+      transaction.onabort = () => onDone(sentenceFor(transaction.error))
+      if (!isWebKit()) transaction.commit()
+    },
+    close: () => close(`The database ${name} was closed.`),
+  }
+}
+
+/**
+ * `commit()` saves a round trip. In WebKit, a worker that is terminated right after it can leave the database locked for
+ * good, so there the transaction commits by itself.
+ */
+function isWebKit(): boolean {
+  return /AppleWebKit(?!.*Chrome\/)/.test(navigator.userAgent)
+}
+
+/** Deletes the snapshots and segments with these serial numbers. */
+function deleteRecords(transaction: IDBTransaction, serials: number | IDBKeyRange): void {
+  for (const store of [snapshotsOf(transaction), segmentsOf(transaction)]) store.delete(serials)
+}
+
+/** All serial numbers below this one. */
+function below(serial: number): IDBKeyRange {
+  return IDBKeyRange.upperBound(serial, true)
+}

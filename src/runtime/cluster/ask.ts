@@ -1,0 +1,129 @@
+import type { OperationType } from '../../core/kv/operation'
+import { unreachable } from '../../core/lib/assert'
+import {
+  configurationOf,
+  type AdminOutcome,
+  type AdminRefusal,
+  type AdminRequest,
+  type ServerId,
+} from '../../core/raft/index'
+import type { HostOrder } from '../../core/server/host-order'
+import { nextServer } from '../../core/world/new-world'
+import { whyBusy } from '../../core/world/next-events'
+import { isOperation, type Request } from '../../core/world/request'
+import type { World } from '../../core/world/world'
+import { RequestError } from '../../core/lib/request-error'
+import { registrationByHand, requestByHand } from './paused'
+
+/** A cluster whose servers can be given requests by hand. */
+export interface AskPorts {
+  world(): World
+  order(server: ServerId, order: HostOrder): Promise<void>
+  /** Sends a request to a server's Raft, and resolves with its answer. */
+  ask(server: ServerId, ask: AdminRequest): Promise<AdminOutcome>
+  /** Starts one more server, which is not a member yet. Resolves with its name. */
+  addServer(): Promise<ServerId>
+}
+
+type AskType =
+  | OperationType
+  | ('snapshot' | 'transfer' | 'register' | 'setConfiguration')
+  | ('changeVoters' | 'addServer' | 'promote' | 'demote' | 'removeServer')
+
+/** Carries out a request that is made to one server by hand. */
+export async function carryOutAsk(
+  request: Extract<Request, { readonly type: AskType }>,
+  ports: AskPorts,
+): Promise<void> {
+  /** Rejects a server that cannot process anything now: it would answer much later, or never. */
+  const mustListen = (server: ServerId) => {
+    const world = ports.world()
+    const slot = world.servers[server]
+    const busy = slot === undefined ? null : whyBusy(slot, world)
+    if (busy !== null) throw new RequestError(busy)
+  }
+  const ask = async (server: ServerId, wanted: AdminRequest) => {
+    mustListen(server)
+    const outcome = await ports.ask(server, wanted)
+    if (outcome.type === 'refused') throw new RequestError(sentenceOf(server, outcome.because))
+  }
+  const leader = () => leaderOf(ports.world())
+  if (isOperation(request)) {
+    const { server, mode, as, ...operation } = request
+    if (as === null) throw onlyByHand(request)
+    if (server === null) throw new RequestError('A request by hand needs a server.')
+    const made = requestByHand(operation, server, { mode, as })
+    return ports.order(server, { type: 'ask', ask: { type: 'request', request: made } })
+  }
+  switch (request.type) {
+    case 'snapshot':
+      return ports.order(request.server, { type: 'ask', ask: { type: 'snapshot' } })
+    case 'transfer':
+      return ask(request.server ?? leader(), { type: 'transfer', to: request.to })
+    case 'changeVoters': {
+      const { how, voters } = request
+      return ask(request.server ?? leader(), { type: 'changeVoters', how, voters })
+    }
+    case 'addServer': {
+      mustListen(leader())
+      const next = nextServer(ports.world())
+      if (next.type === 'none') throw new RequestError(next.why)
+      const server = await ports.addServer()
+      // The leader may have changed while the server started.
+      return ask(leader(), { type: 'addServer', server, as: request.as })
+    }
+    case 'promote':
+      return ask(leader(), { type: 'addServer', server: request.server, as: 'voter' })
+    case 'demote':
+      return ask(leader(), { type: 'addServer', server: request.server, as: 'learner' })
+    case 'removeServer':
+      return ask(leader(), { type: 'removeServer', server: request.server })
+    case 'setConfiguration': {
+      const configuration = configurationOf(request.voters)
+      for (const server of request.servers)
+        await ask(server, { type: 'setConfiguration', configuration })
+      return
+    }
+    case 'register': {
+      const ask = { type: 'request', request: registrationByHand(request) } as const
+      return ports.order(request.server, { type: 'ask', ask })
+    }
+    default:
+      return unreachable(request)
+  }
+}
+
+/** The refusal of a request that only a cluster with its own clocks and clients can carry out. */
+export function onlyByHand({ type }: Request): RequestError {
+  return new RequestError(`This cluster moves by hand only: it knows no ${type}.`)
+}
+
+/** The leader of the latest term. */
+function leaderOf({ servers }: World): ServerId {
+  const leaders = Object.values(servers).flatMap(({ server }) =>
+    server?.raft.role.type === 'leader' ? [server.raft] : [],
+  )
+  const latest = leaders.sort((a, b) => b.currentTerm - a.currentTerm)[0]
+  if (latest === undefined) throw new RequestError('There is no leader.')
+  return latest.id
+}
+
+function sentenceOf(server: ServerId, because: AdminRefusal): string {
+  return `${server} refuses: ${reasons[because]}.`
+}
+
+const reasons: Readonly<Record<AdminRefusal, string>> = {
+  notLeader: 'it does not lead',
+  inProgress: 'the last membership change is not committed yet',
+  noCommittedEntryInTerm: 'it has not committed an entry of its own term yet',
+  transferring: 'it is transferring its leadership',
+  severalVoters: 'a change outside joint consensus adds or removes one voter',
+  noVotersLeft: 'there would be no voters left',
+  noVotersYet: 'nobody votes yet',
+  joint: 'joint consensus must end first',
+  notJoint: 'there is no joint consensus to leave',
+  notMember: 'that server is not a member',
+  alreadyMember: 'that server is a member already',
+  notEligible: 'that server leads already, or has no vote',
+  unchanged: 'that would change nothing',
+}

@@ -1,0 +1,60 @@
+import { configurationOf } from '../../core/raft/index'
+import { difference } from '../../core/server/difference'
+import type { Disk } from '../../core/server/disk'
+import { applyDiskFault, type DiskFault } from '../../core/server/disk-fault'
+import type { HostImage, HostOptions } from '../../core/server/host-options'
+import { emptyDisk } from '../../core/world/new-world'
+import type { ServerSlot, World } from '../../core/world/world'
+
+/** How a server of an image starts in a new run, on a disk of its own. */
+export type HostStart = Pick<HostOptions, 'firstDisk' | 'image'>
+
+export const ordinaryStart: HostStart = { firstDisk: null, image: null }
+
+/** Whether a server of an image starts with the run: it was running in the image, or starting. */
+export function isToStart({ server, status }: ServerSlot): boolean {
+  return server !== null || status === 'starting'
+}
+
+/**
+ * A server that runs in the image continues from its state, on a disk with what was durable then.
+ * One that is down will later start from that disk, with the damage that it suffered. One that was
+ * still starting starts normally.
+ */
+export function startFrom({ server, disk, writing, clock, status, fault }: ServerSlot): HostStart {
+  if (status === 'starting') return ordinaryStart
+  if (server === null) return { firstDisk: leftBy(disk, fault), image: null }
+  const change = writing === null ? null : difference(disk, writing)
+  const write: HostImage['write'] =
+    change === null || writing === null
+      ? null
+      : { type: 'persist', serial: writing.serial, ...change }
+  return { firstDisk: disk, image: { server, write, clock, isFrozen: status === 'frozen' } }
+}
+
+/** The same for a server whose disk still exists as it was left. Nothing is written. */
+export function startOnExistingDisk(slot: ServerSlot): HostStart {
+  return { firstDisk: null, image: startFrom(slot).image }
+}
+
+/**
+ * For a server with an empty disk in a world that did not begin empty. A scenario's clients have
+ * sessions from the start, in each server's snapshot at index 0. This server must start with that
+ * snapshot too, or it would execute commands differently from the others. Null if it can start from
+ * its disk.
+ */
+export function startFromInitialSnapshot(slot: ServerSlot, { servers }: World): HostStart | null {
+  const { voters, fault } = slot
+  const disk = leftBy(slot.disk, fault)
+  if (disk.serial > 0 || disk.snapshot !== null) return null
+  const snapshots = Object.values(servers).map((each) => each.disk.snapshot)
+  const first = snapshots.find((snapshot) => snapshot?.lastIncludedIndex === 0) ?? null
+  if (first === null) return null
+  const snapshot = { ...first, configuration: configurationOf(voters) }
+  return { firstDisk: { ...emptyDisk, serial: 1, snapshot }, image: null }
+}
+
+/** The disk after its fault, as far as that is known without its bytes. */
+function leftBy(disk: Disk, fault: DiskFault | null): Disk {
+  return fault === null ? disk : (applyDiskFault(disk, fault) ?? disk)
+}

@@ -1,0 +1,43 @@
+import { readText, withoutFence } from '../../adapters/decode-text'
+import {
+  checkHistorySize,
+  historyLimits,
+  readHistory,
+} from '../../../judge/history-formats/read-history'
+import { explainHistory } from '../../../judge/linearizability/explain-history'
+import type { HistoryOperation } from '../../../judge/linearizability/history'
+import { findWrongAnswers } from '../../../judge/linearizability/wrong-answers'
+import { emptyMap } from '../../../core/lib/persistent-map'
+import { createCachedDecoder, type CachedJson } from './text-cache'
+
+export interface CheckProgress {
+  readonly activity: 'Reading' | 'Searching for an order'
+  readonly percent: number
+}
+
+const decodeOperations = createCachedDecoder<readonly HistoryOperation[]>()
+
+/** What the checker's worker offers. Text crosses to another thread several times as fast as objects. */
+export const checkerService = {
+  findWrongAnswers: (operations: CachedJson) => findWrongAnswers(decodeOperations(operations)),
+  explain: (json: string): string =>
+    JSON.stringify(explainHistory({ initial: emptyMap(), ...JSON.parse(json) })),
+  async explainFile(
+    file: File,
+    initial: string | undefined,
+    onProgress: (progress: CheckProgress) => void,
+  ): Promise<string> {
+    function reporter(activity: CheckProgress['activity']): (done: number) => void {
+      let reported = -1
+      return (done) => {
+        const percent = Math.floor(done * 100)
+        if (percent !== reported) onProgress({ activity, percent })
+        reported = percent
+      }
+    }
+    checkHistorySize(file.size)
+    const text = withoutFence(await readText(file, historyLimits.megabytes))
+    const history = readHistory(text, { initial, onProgress: reporter('Reading') })
+    return JSON.stringify(explainHistory(history, reporter('Searching for an order')))
+  },
+}

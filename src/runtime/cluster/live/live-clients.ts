@@ -1,0 +1,214 @@
+import {
+  createBroadcastChannelNetwork,
+  type Joining,
+} from '../../adapters/network-broadcastchannel'
+import { createReporter } from '../../adapters/reporter-port'
+import { pageClientOptions, type ClientResult } from '../../../core/client/client'
+import { startClientHost, type ClientHost } from '../../../core/client/host'
+import { carryOutAtClient, type ClientOrder } from '../../../core/client/host-order'
+import type { ClientReport } from '../../../core/client/report'
+import type { Operation } from '../../../core/kv/operation'
+import { seedOf } from '../../../core/lib/seed-of'
+import type { ReadMode, ServerId, Micros } from '../../../core/raft/index'
+import type { LinkRules } from '../../../core/server/links'
+import { clientId, type ClientId } from '../../../core/server/messages'
+import type { Clock, Envelope, Network } from '../../../core/server/ports'
+import type { World } from '../../../core/world/world'
+import { RequestError } from '../../../core/lib/request-error'
+import { inboxOf } from '../inbox-of'
+import type { PostCounts } from '../recorder/post-buffer'
+import { clientsChannel } from '../worker-types'
+
+/**
+ * The clients of one run, on the page. Those of an image continue from their state; without any, a
+ * new one starts.
+ */
+export interface LiveClients {
+  /** Submits an operation through a client, by default the page's own, which is the first. */
+  submit(
+    operation: Operation,
+    server: ServerId | null,
+    mode: ReadMode | null,
+    client?: string,
+  ): Promise<ClientResult>
+  /** Sends an order to a client, and returns the number of its last step. */
+  order(client: ClientId, order: ClientOrder): number
+  /** Makes clients without a session ask for one, if time runs and there is a leader. */
+  register(world: World): void
+  discard: ClientHost['discard']
+  dropMessagesAfter: ClientHost['dropMessagesAfter']
+  setLinks(links: LinkRules): void
+  setRunning(isRunning: boolean): void
+  /** `servers` are all servers of the cluster, with the added one. */
+  addServer(added: ServerId, servers: readonly ServerId[]): void
+  /** Sends the recorder everything that is still buffered. */
+  flush(): PostCounts
+  close(): void
+}
+
+interface LiveClientsPorts {
+  /** The initial world of the run. */
+  readonly first: World
+  /** The prefix of the run's channel names. */
+  readonly network: string
+  readonly clock: Clock
+  readonly isRunning: boolean
+  /** Opens a port to the recorder for one source. */
+  readonly listen: (source: string) => MessagePort
+}
+
+export function startLiveClients(ports: LiveClientsPorts): LiveClients {
+  const { first, clock } = ports
+  const view = shareClock(clock)
+  const known = Object.values(first.clients).map(({ id }) => id)
+  const ids = known.length > 0 ? known : [clientId(`C1.${first.header.run}`)]
+  const clients = ids.map((id) => startClient(id, view(), ports))
+  const hosts = clients.map(({ host }) => host)
+  /** World time of the last session requests. The world shows them a little later. */
+  let registeredAt = -Infinity
+
+  return {
+    submit: (operation, server, mode, client) =>
+      new Promise((resolve) =>
+        hosts[client === undefined ? 0 : ids.indexOf(clientId(client))]?.submit(
+          operation,
+          server,
+          resolve,
+          mode,
+        ),
+      ),
+    order(id, given) {
+      const found = clients.find((client) => client.id === id)
+      if (found === undefined) throw new RequestError(`There is no client ${id}.`)
+      carryOutAtClient(found.host, given)
+      return found.host.lastStep()
+    },
+    register({ clients: states, servers: slots, perMille, at }) {
+      const isDue = perMille > 0 && at >= registeredAt + pageClientOptions.attemptTimeout
+      const isLed = Object.values(slots).some(({ server }) => server?.raft.role.type === 'leader')
+      if (!isDue || !isLed) return
+      for (const { id, host } of clients) {
+        const state = states[id]
+        if (state?.options.registersEarly !== true || state.session !== null) continue
+        registeredAt = at
+        host.wake()
+      }
+    },
+    discard: (id) => hosts.some((host) => host.discard(id)),
+    dropMessagesAfter: (peer, incarnation, lastN) =>
+      hosts.forEach((host) => host.dropMessagesAfter(peer, incarnation, lastN)),
+    setLinks: (links) => hosts.forEach((host) => host.setLinks(links)),
+    setRunning: (running) => hosts.forEach((host) => host.setRunning(running)),
+    addServer(added, all) {
+      for (const { host, network } of clients) {
+        network.add(added)
+        host.setServers(all)
+      }
+    },
+    flush: () => clients.map(({ id, flush }) => [id, flush()]),
+    close: () => hosts.forEach((host) => host.close()),
+  }
+}
+
+interface LiveClient {
+  readonly id: ClientId
+  readonly host: ClientHost
+  readonly network: ClientNetwork
+  /** Sends the recorder everything that is still buffered. Returns the number of posts so far. */
+  readonly flush: () => number
+}
+
+function startClient(id: ClientId, clock: Clock, ports: LiveClientsPorts): LiveClient {
+  const { first, isRunning } = ports
+  const { seed: runSeed } = first.header
+  const servers = Object.values(first.servers).map((slot) => slot.id)
+  const report = createReporter<ClientReport>(ports.listen(id))
+  const network = createClientNetwork(ports.network, servers, {
+    self: id,
+    onEnvelopes: (envelopes: readonly Envelope[]) => host.receive(envelopes),
+    onMalformed: () => {},
+  })
+  const host: ClientHost = startClientHost(
+    {
+      id,
+      servers,
+      options: pageClientOptions,
+      links: first.links,
+      runSeed,
+      seed: seedOf(runSeed, id),
+      isRunning,
+      image: first.clients[id] ?? null,
+    },
+    { network, clock, report, schedule: (drain) => queueMicrotask(drain) },
+  )
+  host.receive(inboxOf(first, id))
+  return { id, host, network, flush: () => report([], true) }
+}
+
+interface ClientNetwork extends Network {
+  add(server: ServerId): void
+}
+
+/**
+ * A client's network: one channel per server. It posts once to each server that there are messages
+ * for.
+ */
+function createClientNetwork(
+  name: string,
+  servers: readonly ServerId[],
+  joining: Joining,
+): ClientNetwork {
+  const networks = new Map<string, Network>()
+  servers.forEach(add)
+
+  function add(server: ServerId): void {
+    const channel = clientsChannel(name, server)
+    networks.set(server, createBroadcastChannelNetwork({ ...joining, channel }))
+  }
+
+  return {
+    add,
+    send(envelopes) {
+      for (const [server, network] of networks) {
+        network.send(envelopes.filter(({ message }) => message.to === server))
+      }
+    },
+    close() {
+      for (const network of networks.values()) network.close()
+    },
+  }
+}
+
+/** Shares one clock between several hosts. Each call returns a view with an alarm of its own. */
+function shareClock(clock: Clock): () => Clock {
+  const alarms = new Map<object, { readonly at: Micros; readonly wake: () => void }>()
+
+  /** Sets the clock's only alarm to the earliest of all views. */
+  function arm(): void {
+    let earliest: Micros | null = null
+    for (const { at } of alarms.values()) if (earliest === null || at < earliest) earliest = at
+    clock.alarm(earliest, onAlarm)
+  }
+
+  function onAlarm(): void {
+    const now = clock.now()
+    for (const [view, { at, wake }] of alarms) {
+      if (at > now) continue
+      alarms.delete(view)
+      wake()
+    }
+    arm()
+  }
+
+  return () => {
+    const view: Clock = {
+      now: () => clock.now(),
+      alarm(at, wake) {
+        if (at === null) alarms.delete(view)
+        else alarms.set(view, { at, wake })
+        arm()
+      },
+    }
+    return view
+  }
+}

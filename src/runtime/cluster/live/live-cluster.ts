@@ -1,0 +1,240 @@
+import { reasonOf } from '../../../core/lib/reason-of'
+import type { RunHeader } from '../../../core/world/record'
+import { inPerMille, type Request } from '../../../core/world/request'
+import type { ServerSlot, World } from '../../../core/world/world'
+import type { Audit, Cluster, RequestResult } from '../cluster'
+import { RequestError } from '../../../core/lib/request-error'
+import { createClusterStorage, type ClusterStorageOptions } from '../reload/cluster-storage'
+import { headerFrom, newHeader, newRunName } from '../reload/settings'
+import { createSubscribers } from '../subscribers'
+import { loadOnce } from '../task-queue'
+import { startFoldedRun, ignoreEndedRun, type FoldedRun, type FoldedRunPorts } from './folded-run'
+import { createThreads, type Threads } from './live-threads'
+
+export interface LiveClusterOptions extends ClusterStorageOptions {
+  /** Threads that were started before. */
+  readonly threads?: Threads
+  /** The initial speed: world time per real time, in thousandths. */
+  readonly perMille: number
+  /** Whether the cluster starts with paused time. */
+  readonly isPaused?: boolean
+  /** The version of the build, for the recording's header. */
+  readonly build: string
+}
+
+/**
+ * Opens a cluster of real workers. The page must hold the cluster's lock: two instances would run
+ * every server twice.
+ */
+export function openLiveCluster(opened: LiveClusterOptions): Cluster {
+  const cluster = newState(opened)
+  const { clusterStorage, subscribers, threads } = cluster
+  cluster.current.open()
+  sweep(cluster).catch(ignoreEndedRun)
+  return {
+    request: (asked) => request(cluster, asked),
+    subscribe(listener) {
+      const unsubscribe = subscribers.add(listener)
+      listener({ type: 'storage', kind: opened.storage })
+      listener({ type: 'world', world: cluster.current.world(), isNewRun: true })
+      return unsubscribe
+    },
+    async load(image, isOwn = false) {
+      await continueFromImage(cluster, image, (name) => clusterStorage.leaveFor(image, name))
+      if (isOwn) await clusterStorage.makeOwn()
+    },
+    async backToOwn() {
+      if (cluster.left === null || clusterStorage.isOwn()) return
+      const { world: image, wasPaused } = cluster.left
+      await continueFromImage(cluster, image, clusterStorage.returnToOwn)
+      if (!wasPaused) await request(cluster, { type: 'play' })
+    },
+    readRecords: (name, first, count) => cluster.current.run.readRecords(name, first, count),
+    worldNow: () => cluster.current.run.now(),
+    async readDisk(server) {
+      if (opened.storage === 'memory') return cluster.current.run.readDisk(server)
+      const { readDatabase } = await import('../../adapters/disk/disk-indexeddb')
+      return readDatabase(clusterStorage.living().disks, server)
+    },
+    // A subscriber to a run that has ended gets the next run's first world instead.
+    caughtUp: () => cluster.current.waits.caughtUp().catch(ignoreEndedRun),
+    verify: () => verify(cluster),
+    async close() {
+      end(cluster, 'The cluster is closed.')
+      threads.end()
+      clusterStorage.close()
+    },
+  }
+}
+
+/** The run that is on the page now, and what the next one must know. */
+interface State extends FoldedRunPorts {
+  readonly opened: LiveClusterOptions
+  current: FoldedRun
+  /** The speed while time runs. */
+  playPerMille: number
+  /** The requested state. The recording shows it a little later. */
+  isPaused: boolean
+  /** Pending while the servers of an image start. */
+  settled: Promise<void>
+  /** Pending until a new cluster has been noted and begins. */
+  begun: Promise<unknown>
+  /** Why this cluster takes no requests now; null while it runs. */
+  whyClosed: string | null
+  /** The own cluster when another run replaced it, with everything its servers had written. */
+  left: { readonly world: World; readonly wasPaused: boolean } | null
+}
+
+const startingOver = 'The cluster is starting over.'
+
+function newState(opened: LiveClusterOptions): State {
+  const clusterStorage = createClusterStorage(opened)
+  const { threads = createThreads() } = opened
+  const ports = { opened, clusterStorage, threads, subscribers: createSubscribers() }
+  const header = newHeader(opened.build, newRunName(), clusterStorage.living())
+  const { perMille, isPaused = false } = opened
+  return {
+    ...ports,
+    current: startFoldedRun(header, isPaused ? 0 : perMille, ports),
+    playPerMille: perMille,
+    isPaused,
+    settled: Promise.resolve(),
+    begun: Promise.resolve(),
+    whyClosed: null,
+    left: null,
+  }
+}
+
+function begin(cluster: State, header: RunHeader): void {
+  const isPaused = header.image !== null
+  cluster.isPaused = isPaused
+  cluster.whyClosed = null
+  cluster.settled = Promise.resolve()
+  cluster.current = startFoldedRun(header, isPaused ? 0 : cluster.playPerMille, cluster)
+  cluster.current.open()
+}
+
+function end(cluster: State, why: string, isLeaving = false): void {
+  cluster.whyClosed = why
+  cluster.current.close(why, isLeaving)
+}
+
+/** Deletes what earlier pages left behind, once the servers have started. */
+async function sweep({ current, clusterStorage }: State): Promise<void> {
+  const ids = Object.values(current.world().servers).map(({ id }) => id)
+  await Promise.all(ids.map((id) => current.run.ready(id))).catch(ignoreEndedRun)
+  await clusterStorage.sweep()
+}
+
+// Not loaded with the page, because the servers start at that time.
+const loadRequests = loadOnce(() => import('./live-requests'))
+
+async function request(cluster: State, asked: Request): Promise<RequestResult> {
+  const { takeRequest } = await loadRequests()
+  await cluster.settled
+  // A request that arrives while a new cluster begins goes to that cluster.
+  while (cluster.whyClosed === startingOver) await cluster.begun
+  checkOpen(cluster)
+  const { clusterStorage, current } = cluster
+  return takeRequest(asked, {
+    ...current,
+    newServer: clusterStorage.addServer,
+    setSpeed: (wanted) => setSpeed(cluster, wanted),
+    keepOptions: clusterStorage.change,
+    startOver: (servers) => startOver(cluster, servers),
+  })
+}
+
+/** A server that is starting has no hash yet, so it is awaited. If the run is replaced meanwhile, the next one is verified. */
+async function verify(cluster: State): Promise<Audit> {
+  const { run, world } = cluster.current
+  try {
+    await Promise.all(Object.values(world().servers).map(({ id }) => run.ready(id)))
+    return await run.verify()
+  } catch (error) {
+    await cluster.begun
+    if (cluster.current.run === run) throw error
+    return verify(cluster)
+  }
+}
+
+function checkOpen({ whyClosed }: State): void {
+  if (whyClosed !== null) throw new RequestError(whyClosed)
+}
+
+type SpeedRequest = Extract<Request, { readonly type: 'pause' | 'play' | 'setSpeed' }>
+
+function setSpeed(cluster: State, wanted: SpeedRequest): void {
+  if (wanted.type === 'setSpeed') cluster.playPerMille = inPerMille(wanted.speed)
+  else cluster.isPaused = wanted.type === 'pause'
+  const { isPaused, playPerMille, current } = cluster
+  if (wanted.type !== 'setSpeed' || !isPaused) current.run.setSpeed(isPaused ? 0 : playPerMille)
+}
+
+async function startOver(cluster: State, servers: number): Promise<void> {
+  while (cluster.whyClosed === startingOver) await cluster.begun
+  checkOpen(cluster)
+  const { clusterStorage, opened } = cluster
+  end(cluster, startingOver)
+  const name = newRunName()
+  const noted = clusterStorage.beginNew(servers, name).then(() => null, reasonOf)
+  cluster.begun = noted.then(() => {
+    if (cluster.whyClosed === startingOver)
+      begin(cluster, newHeader(opened.build, name, clusterStorage.living()))
+  })
+  await cluster.begun
+  const problem = await noted
+  if (problem !== null) throw new RequestError(`The new cluster could not be saved. ${problem}`)
+}
+
+/**
+ * Replaces the current run by one that continues from an image. The own cluster is paused first.
+ */
+async function continueFromImage(
+  cluster: State,
+  image: World,
+  takePlace: (run: string) => void,
+): Promise<void> {
+  const { clusterStorage } = cluster
+  const wasPaused = cluster.isPaused
+  if (!clusterStorage.isOwn()) return replaceRun(cluster, image, wasPaused, takePlace)
+  for (let isLeft = false; !isLeft;) {
+    if (!cluster.isPaused) await request(cluster, { type: 'pause' })
+    await cluster.current.queue.run(async () => {
+      // A request in the meantime may have resumed the cluster.
+      isLeft = cluster.isPaused || !clusterStorage.isOwn()
+      if (isLeft) await replaceRun(cluster, image, wasPaused, takePlace)
+    })
+  }
+}
+
+async function replaceRun(
+  cluster: State,
+  image: World,
+  wasPaused: boolean,
+  takePlace: (run: string) => void,
+): Promise<void> {
+  checkOpen(cluster)
+  const { clusterStorage, current, opened } = cluster
+  if (clusterStorage.isOwn()) cluster.left = { world: current.world(), wasPaused }
+  end(cluster, startingOver, true)
+  const name = newRunName()
+  takePlace(name)
+  begin(cluster, headerFrom(opened.build, name, clusterStorage.living(), image))
+  const settling = settle(cluster, image)
+  cluster.settled = settling.catch(ignoreEndedRun)
+  await settling
+}
+
+async function settle(cluster: State, image: World): Promise<void> {
+  const { current, clusterStorage, subscribers } = cluster
+  const { run, waits } = current
+  try {
+    await clusterStorage.settle(run, image)
+    const isComing = ({ id, status }: ServerSlot) => status === 'starting' && run.live(id) !== null
+    await waits.until(({ servers }) => !Object.values(servers).some(isComing))
+  } catch (error) {
+    if (cluster.current !== current) throw error
+    subscribers.warn(null, `The disks of crashed servers could not be restored. ${reasonOf(error)}`)
+  }
+}

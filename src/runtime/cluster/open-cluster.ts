@@ -1,0 +1,108 @@
+import { databaseExists, databaseName } from '../adapters/disk/database-indexeddb'
+import { tabLock, tryTabLock } from '../adapters/lock-web'
+import { createLocalSettings } from '../adapters/settings-localstorage'
+import { nameSite } from '../adapters/site-indexeddb'
+import { reasonOf } from '../../core/lib/reason-of'
+import { version } from '../../core/lib/version'
+import { paperOptions } from '../../core/raft/index'
+import type { Cluster } from './cluster'
+import { openLiveCluster } from './live/live-cluster'
+import { createThreads, type Threads } from './live/live-threads'
+import { keepThreadScripts } from './live/thread-scripts'
+import { openLiveDisks } from './reload/live-disks'
+import { clusterFromSettings, readSettings, defaultSettings } from './reload/settings'
+import { speedFrom } from './speeds'
+
+/** The result of opening the page's cluster. */
+export type Opened =
+  | {
+      readonly type: 'open'
+      readonly cluster: Cluster
+      readonly threads: Threads
+      readonly name: string
+      /** The prefix of the names under which this site stores its data, see `nameSite`. */
+      readonly site: string
+      /** One sentence for the user about a problem that does not stop the cluster, or null. */
+      readonly problem: string | null
+    }
+  /** Another tab runs this cluster, so this one leaves it alone. */
+  | { readonly type: 'taken'; readonly name: string; readonly ownAddress: string }
+  /** This browser cannot run the cluster. The reason is one sentence. */
+  | { readonly type: 'impossible'; readonly reason: string }
+
+/**
+ * Opens the cluster that the address names with `?cluster=`, once this tab holds its lock.
+ * `?speed=` sets the initial speed, where 1 is real time and 0 stops time.
+ */
+export async function openCluster(address: URL): Promise<Opened> {
+  const name = address.searchParams.get('cluster') ?? 'main'
+  const missing = ['Worker', 'BroadcastChannel', 'MessageChannel'].find(
+    (api) => !(api in globalThis),
+  )
+  if (missing !== undefined) {
+    return {
+      type: 'impossible',
+      reason: `This browser has no ${missing}, which the servers need.`,
+    }
+  }
+  if (!/^[\w-]{1,40}$/.test(name)) {
+    return {
+      type: 'impossible',
+      reason: 'A cluster’s name has up to 40 letters, digits, _ and -.',
+    }
+  }
+  const threads = createThreads()
+  // A frame with an opaque origin can start workers only from copies.
+  if (origin === 'null') await keepThreadScripts()
+  // They start while the databases open. Most clusters have this many servers.
+  threads.prepare(clusterFromSettings(name, defaultSettings).servers)
+  const named = await nameSite(new URL('.', address).pathname)
+  const site = named ?? ''
+  const cluster = `${site}${name}`
+  const lock = await tryTabLock(tabLock(cluster))
+  if (lock === null) {
+    threads.end()
+    return { type: 'taken', name, ownAddress: freshAddress(address) }
+  }
+  const disks = named === null ? null : await openLiveDisks(cluster).catch(reasonOf)
+  if (typeof disks === 'string') {
+    threads.end()
+    return { type: 'impossible', reason: disks }
+  }
+  const whyNotKept =
+    disks === null
+      ? 'Nothing is saved here, because this browser or frame blocks storage. A reload starts a new cluster.'
+      : null
+  const used = createLocalSettings('raft-used', site)
+  const settings = createLocalSettings('raft', site)
+  // A cluster that was opened before and has no settings runs with the defaults of that time. The first
+  // release left no mark of a visit except its databases.
+  const isNew =
+    used.load(name) === null &&
+    settings.load(name) === null &&
+    (disks === null || !(await databaseExists(databaseName(cluster, 'S1'))))
+  const first = isNew ? { ...defaultSettings, options: paperOptions } : defaultSettings
+  if (isNew) settings.save(name, first)
+  used.save(name, Date.now())
+  const { perMille, isPaused, problem } = speedFrom(address.searchParams.get('speed'))
+  const opened = openLiveCluster({
+    cluster,
+    settings: readSettings(settings.load(name)) ?? first,
+    storage: disks === null ? 'memory' : 'indexedDb',
+    threads,
+    disks,
+    perMille,
+    isPaused,
+    build: version,
+    saveSettings: (changed) => settings.save(name, changed),
+  })
+  return { type: 'open', cluster: opened, threads, name, site, problem: problem ?? whyNotKept }
+}
+
+/** The address of a cluster that does not exist yet. */
+function freshAddress(address: URL): string {
+  const own = new URL(address)
+  const [number = 0] = crypto.getRandomValues(new Uint32Array(1))
+  own.searchParams.set('cluster', number.toString(36))
+  return own.href
+}

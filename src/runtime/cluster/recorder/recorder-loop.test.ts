@@ -1,0 +1,31 @@
+import { expect, it, onTestFinished } from 'vitest'
+
+import { plainHeader } from '../../../core/world/testing/header'
+import { yieldToBrowser } from '../task-queue'
+import { createRecorder } from './recorder'
+import { startRecorderLoop } from './recorder-loop'
+
+const post = JSON.stringify([{ type: 'advance', at: 1 }])
+
+function startLoop() {
+  const loop = startRecorderLoop(createRecorder(plainHeader, null))
+  onTestFinished(loop.close)
+  return loop
+}
+
+it('lastEvent waits for a post that it has overtaken', async () => {
+  const loop = startLoop()
+  loop.onPost('page', post)
+  const last = loop.lastEvent([['page', 2]])
+  await yieldToBrowser()
+  loop.onPost('page', post)
+  expect(await last).toBe(2)
+})
+
+it('lastEvent stops waiting for the posts of an ended thread', async () => {
+  const loop = startLoop()
+  const last = loop.lastEvent([['S1.1', 5]])
+  loop.endSource('S1.1')
+  loop.onPost('page', post)
+  expect(await last).toBe(1)
+})

@@ -1,0 +1,205 @@
+import * as v from 'valibot'
+
+import {
+  allRules,
+  defaultRaftOptions,
+  serverId,
+  type RaftOptions,
+  type Rules,
+  type ServerId,
+} from '../../../core/raft/index'
+import { defaultLinks } from '../../../core/server/links'
+import { maxServers } from '../../../core/world/bounds'
+import { parentOf } from '../../../core/world/new-world'
+import * as part from '../../../core/world/option-schemas'
+import type { RunHeader } from '../../../core/world/record'
+import type { World } from '../../../core/world/world'
+
+/** The settings that a reload needs besides the databases. */
+export interface ClusterSettings {
+  /** The number of servers in the first configuration. */
+  readonly servers: number
+  /** The number of servers added since. The logs say which of them are members. */
+  readonly spares: number
+  readonly options: RaftOptions
+  readonly rules: Rules
+}
+
+export const defaultSettings: ClusterSettings = {
+  servers: 5,
+  spares: 0,
+  options: defaultRaftOptions,
+  rules: allRules,
+}
+
+/** Options that older pages did not store get the defaults of a new cluster. */
+const options = v.object({
+  ...v.partial(part.options).entries,
+  ...v.pick(part.options, ['electionTimeoutMin', 'electionTimeoutMax', 'heartbeatInterval'])
+    .entries,
+})
+const rules = v.record(v.string(), v.boolean())
+
+const schema = v.object({
+  servers: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(maxServers)),
+  spares: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(maxServers - 1)), 0),
+  options,
+  rules,
+})
+
+const noteSchema = v.object({
+  living: v.nullable(
+    v.object({
+      disks: v.string(),
+      servers: part.servers,
+      spares: part.servers,
+      options,
+      rules,
+    }),
+  ),
+  disks: v.array(v.string()),
+})
+
+/** Reads stored settings; null if they are damaged or from an incompatible version. */
+export function readSettings(found: unknown): ClusterSettings | null {
+  const parsed = v.safeParse(schema, found)
+  if (!parsed.success) return null
+  const { servers, spares } = parsed.output
+  const kept = optionsOf(parsed.output.options)
+  return kept === null
+    ? null
+    : { servers, spares, options: kept, rules: rulesOf(parsed.output.rules) }
+}
+
+/** Reads a cluster's note; null if it is damaged or names databases of another cluster. */
+export function readNote(found: unknown, cluster: string): LiveNote | null {
+  const parsed = v.safeParse(noteSchema, found)
+  if (!parsed.success) return null
+  const { living, disks } = parsed.output
+  const isOurs = (name: string) => name === cluster || /^\w+$/.test(restOf(name, `${cluster}/`))
+  if (![...disks, living?.disks ?? cluster].every(isOurs)) return null
+  if (living === null) return { living, disks }
+  const kept = optionsOf(living.options)
+  if (kept === null) return null
+  const servers = living.servers.map(serverId)
+  const spares = living.spares.map(serverId)
+  return {
+    living: { ...living, servers, spares, options: kept, rules: rulesOf(living.rules) },
+    disks,
+  }
+}
+
+/** The text after a prefix; empty if it has another one. */
+function restOf(text: string, beginning: string): string {
+  return text.startsWith(beginning) ? text.slice(beginning.length) : ''
+}
+
+function optionsOf(found: v.InferOutput<typeof options>): RaftOptions | null {
+  // Brands exist only for the compiler; every number was checked.
+  const kept = found as Partial<RaftOptions>
+  const whole = { ...defaultRaftOptions, ...kept }
+  return optionsConflict(whole) === null ? whole : null
+}
+
+/** The rules of this version, each on unless it was switched off. */
+function rulesOf(found: Readonly<Record<string, boolean>>): Rules {
+  const off = Object.keys(allRules).filter((rule) => found[rule] === false)
+  return { ...allRules, ...Object.fromEntries(off.map((rule) => [rule, false])) }
+}
+
+/** One sentence about options that are valid one by one but contradict each other, or null. */
+export function optionsConflict(options: RaftOptions): string | null {
+  if (options.electionTimeoutMin > options.electionTimeoutMax)
+    return 'The minimum election timeout must not exceed the maximum.'
+  if (options.heartbeatInterval >= options.electionTimeoutMin)
+    return 'The heartbeat interval must be shorter than the election timeout.'
+  return null
+}
+
+/** What runs on the page: the name of its databases, and the settings that are not in them. */
+export interface StoredCluster {
+  /** The cluster's name, or that name and the run's if the databases began with a run. */
+  readonly disks: string
+  /** The servers of the first configuration. */
+  readonly servers: readonly ServerId[]
+  /** The servers added since. The logs say which of them are members. */
+  readonly spares: readonly ServerId[]
+  readonly options: RaftOptions
+  readonly rules: Rules
+}
+
+/** Everything that is stored about a cluster besides its servers' databases. */
+export interface LiveNote {
+  /** The user's own cluster, which a reload brings back; null while it is as the settings say. */
+  readonly living: StoredCluster | null
+  /** The names under which databases may exist, oldest first. */
+  readonly disks: readonly string[]
+}
+
+/** The name for the databases of a run that does not use the existing ones. */
+export function disksOf(cluster: string, run: string): string {
+  return `${cluster}/${run}`
+}
+
+/** A cluster with the settings that are stored in this browser. */
+export function clusterFromSettings(disks: string, settings: ClusterSettings): StoredCluster {
+  const { servers, spares, options, rules } = settings
+  const names = { servers: named(0, servers), spares: named(servers, spares) }
+  return { disks, ...names, options, rules }
+}
+
+/** The servers of an image, on databases of their own. */
+export function clusterFromImage(
+  disks: string,
+  { header, servers, options, rules }: World,
+): StoredCluster {
+  const first = new Set(header.servers)
+  const spares = Object.values(servers).flatMap(({ id }) => (first.has(id) ? [] : [id]))
+  return { disks, servers: header.servers, spares, options, rules }
+}
+
+export function settingsOf({ servers, spares, options, rules }: StoredCluster): ClusterSettings {
+  return { servers: servers.length, spares: spares.length, options, rules }
+}
+
+/** The header of a run that begins from the databases. */
+export function newHeader(build: string, run: string, living: StoredCluster): RunHeader {
+  const { servers, spares, options, rules } = living
+  const [seed = 1] = crypto.getRandomValues(new Uint32Array(1))
+  return {
+    format: 1,
+    build,
+    run,
+    parent: null,
+    seed,
+    servers,
+    spares,
+    options,
+    rules,
+    links: defaultLinks,
+    image: null,
+  }
+}
+
+/** The header of a run that continues from an image, paused. */
+export function headerFrom(
+  build: string,
+  run: string,
+  living: StoredCluster,
+  image: World,
+): RunHeader {
+  const { seed, servers, spares } = image.header
+  const known = { parent: parentOf(image), seed, servers, spares }
+  return { ...newHeader(build, run, living), ...known, image: { ...image, perMille: 0 } }
+}
+
+/** A new, unique name for a run. */
+export function newRunName(): string {
+  const [name = 1] = crypto.getRandomValues(new Uint32Array(1))
+  return name.toString(36)
+}
+
+/** Names for `count` servers, numbered on after `before`. */
+function named(before: number, count: number): readonly ServerId[] {
+  return Array.from({ length: count }, (_, i) => serverId(`S${before + i + 1}`))
+}

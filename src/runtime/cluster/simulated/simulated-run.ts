@@ -1,0 +1,249 @@
+import { dump, type DiskDump } from '../../adapters/disk/disk-dump'
+import { diskFull } from '../../adapters/disk/storage-faulty'
+import { newMemoryDisk, recordsOf } from '../../adapters/disk/storage-memory'
+import { createCheckedFold } from '../../../core/invariants/checked-fold'
+import { pageClientOptions, type ClientResult } from '../../../core/client/client'
+import { carryOutAtClient } from '../../../core/client/host-order'
+import type { Operation } from '../../../core/kv/operation'
+import { assert } from '../../../core/lib/assert'
+import { seedOf } from '../../../core/lib/seed-of'
+import {
+  serverId,
+  type AdminOutcome,
+  type Micros,
+  type AdminRequest,
+  type ReadMode,
+  type ServerId,
+} from '../../../core/raft/index'
+import { isLeftToRecovery } from '../../../core/server/disk-fault'
+import { carryOut, type HostOrder } from '../../../core/server/host-order'
+import { clientId } from '../../../core/server/messages'
+import {
+  emit,
+  newInProcessCluster,
+  settle,
+  startClient,
+  startServer,
+  type InProcessCluster,
+} from '../../sim/in-process-cluster'
+import { newWorld } from '../../../core/world/new-world'
+import type { RunHeader } from '../../../core/world/record'
+import { whyNotRefolded } from '../../../core/world/refold'
+import type { ServerSlot } from '../../../core/world/world'
+import type { Audit, ClusterEvent, RecordedStep } from '../cluster'
+import { RequestError } from '../../../core/lib/request-error'
+import { orderInTurn, type DispatchPorts } from '../dispatch'
+import {
+  isToStart,
+  ordinaryStart,
+  startFrom,
+  startFromInitialSnapshot,
+  type HostStart,
+} from '../host-start'
+import { inboxOf } from '../inbox-of'
+import { createTape, type Tape } from '../recorder/tape'
+
+/** One run of hosts in one thread, whose time is paused. The effects of each call are folded before it ends. */
+export interface SimulatedRun extends DispatchPorts {
+  /** Starts the clients and servers. */
+  open(): void
+  now(): Micros
+  /** Submits an operation through a client, by default the first. It ends when its answer is delivered. */
+  submit(
+    operation: Operation,
+    server: ServerId | null,
+    mode: ReadMode | null,
+    client?: string,
+  ): Promise<ClientResult>
+  readDisk(server: ServerId): DiskDump
+  readonly tape: Tape
+  verify(): Audit
+  close(): void
+}
+
+interface State extends InProcessCluster {
+  tell: (event: ClusterEvent) => void
+  readonly tape: Tape
+  /** The last answer to an admin request. */
+  lastOutcome: AdminOutcome | null
+  /** How many broken invariants the subscribers know. */
+  reported: number
+}
+
+/** Starts the servers of the header, or those of its image, on simulated ports. */
+export function startSimulatedRun(header: RunHeader, tell: State['tell']): SimulatedRun {
+  const fold = createCheckedFold(newWorld(header))
+  const tape = createTape(fold.world().count, null)
+  const cluster = newInProcessCluster(fold, {
+    isRunning: false,
+    onWrite: (_, complete) => void run.tasks.push(complete),
+    onStep: (step) => publish(run, step),
+    onCrash: ({ server }) => setFull(run, server, false),
+  })
+  const run: State = { ...cluster, tell, tape, lastOutcome: null, reported: 0 }
+  return {
+    ...portsOf(run),
+    open: () => open(run),
+    now: () => run.time.now(),
+    submit: (operation, server, mode, client) =>
+      new Promise((resolve) => {
+        const [first] = run.clients.values()
+        const host = client === undefined ? first : run.clients.get(clientId(client))
+        host?.submit(operation, server, resolve, mode)
+        settle(run)
+      }),
+    tape,
+    readDisk: (id) => dump(id, recordsOf(run.disks.get(id)?.records ?? newMemoryDisk())),
+    verify() {
+      for (const process of run.processes.values()) process.order((host) => host.hash())
+      const records = tape.slice(tape.earliest(), tape.last(), Infinity)
+      return {
+        ...auditOf(run),
+        divergence: fold.divergence() ?? whyNotRefolded(header, records, fold.world()),
+      }
+    },
+    close() {
+      // A request that is still under way must not reach the subscribers of the next run.
+      run.tell = () => {}
+      for (const each of [...run.processes.values(), ...run.clients.values()]) each.close()
+    },
+  }
+}
+
+function portsOf(run: State): DispatchPorts {
+  const { fold, time, processes, clients } = run
+  const ports: DispatchPorts = {
+    world: fold.world,
+    links: () => fold.world().links,
+    isRunning: (id) => processes.has(id),
+    async record(record) {
+      if (record.type === 'advance') time.advance(record.at)
+      emit(run, [record])
+    },
+    order: async (id, given) => order(run, id, given),
+    ask: async (id, asked) => ask(run, id, asked),
+    async orderClient(id, given) {
+      const client = clients.get(id)
+      if (client === undefined) throw new RequestError(`There is no client ${id}.`)
+      carryOutAtClient(client, given)
+      settle(run)
+    },
+    setLinks(links) {
+      emit(run, [{ type: 'links', links, at: time.now() }])
+      for (const client of clients.values()) client.setLinks(links)
+      return orderInTurn({ type: 'links', links }, ports)
+    },
+    configure(changed) {
+      emit(run, [{ type: 'options', ...changed, at: time.now() }])
+      return orderInTurn({ type: 'configure', ...changed }, ports)
+    },
+    async crash(id, fault) {
+      if (fault !== null) run.faults.set(id, fault)
+      processes.get(id)?.crash('idle')
+    },
+    restart: async (id) => restart(run, id),
+    setRate: async (id, rate) => processes.get(id)?.order((host) => host.setRate(rate)),
+    // A disk's delay has no effect while time is paused.
+    setDisk: async (id, _, isFull) => setFull(run, id, isFull),
+    async addServer() {
+      const id = serverId(`S${Object.keys(fold.world().servers).length + 1}`)
+      emit(run, [{ type: 'newServer', server: id, at: time.now() }])
+      const all = Object.values(fold.world().servers).map((slot) => slot.id)
+      for (const client of clients.values()) client.setServers(all)
+      restart(run, id)
+      return id
+    },
+  }
+  return ports
+}
+
+function open(run: State): void {
+  const first = run.fold.world()
+  const { run: name, seed } = first.header
+  const known = Object.values(first.clients).map(({ id }) => id)
+  // In a message's id, a slash ends the sender's name.
+  const own = clientId(`C1.${name.replaceAll('/', '-')}`)
+  for (const id of known.length > 0 ? known : [own])
+    startClient(run, id, pageClientOptions, seedOf(seed, id)).receive(inboxOf(first, id))
+  for (const slot of Object.values(first.servers))
+    if (isToStart(slot)) boot(run, slot, startFrom(slot), true)
+  reportViolations(run)
+}
+
+function publish(run: State, step: RecordedStep): void {
+  const { decisions, world } = step.applied
+  run.tape.push(step.record)
+  for (const decision of decisions)
+    if (decision.type === 'asked') run.lastOutcome = decision.outcome
+  run.tell({ type: 'records', steps: [step], world })
+  reportViolations(run)
+}
+
+function reportViolations(run: State): void {
+  const { length } = run.fold.violations()
+  if (length === run.reported) return
+  run.reported = length
+  run.tell({ type: 'audit', audit: auditOf(run) })
+}
+
+function auditOf({ fold, tape }: State): Audit {
+  const records = tape.last() - tape.earliest() + 1
+  return {
+    records,
+    hashesCompared: fold.hashesCompared(),
+    divergence: fold.divergence(),
+    violations: fold.violations(),
+    keptRecords: records,
+    spilledRecords: 0,
+    earliest: tape.earliest(),
+  }
+}
+
+function setFull({ disks }: State, id: ServerId, isFull: boolean): void {
+  const disk = disks.get(id)
+  if (disk !== undefined) disk.refusal = isFull ? diskFull : null
+}
+
+function boot(run: State, slot: ServerSlot, start: HostStart, isDiskKnown: boolean): void {
+  const { fold, processes } = run
+  const { id } = slot
+  const incarnation = slot.server === null ? slot.incarnation + 1 : slot.incarnation
+  const seed = seedOf(fold.world().header.seed, `${id}.${incarnation}`)
+  const { ratePerMille } = slot.clock
+  startServer(run, { id, incarnation, seed, ratePerMille, isDiskKnown, ...start })
+  processes.get(id)?.order((host) => host.receive(inboxOf(fold.world(), id)))
+  settle(run)
+  if (fold.world().servers[id]?.status !== 'refused') return
+  processes.get(id)?.close()
+  processes.delete(id)
+}
+
+function restart(run: State, id: ServerId): void {
+  const world = run.fold.world()
+  const slot = world.servers[id]
+  assert(slot !== undefined, `${id} is in the world`)
+  const first = startFromInitialSnapshot(slot, world)
+  // A server that never wrote has no record on its disk, rather than an empty one.
+  const isOnDisk = run.disks.has(id) || slot.disk.serial === 0
+  const start = first ?? (isOnDisk ? ordinaryStart : startFrom(slot))
+  boot(run, slot, start, first === null && !isLeftToRecovery(slot.fault))
+}
+
+/** Carries out an order, and ends the server if it can't go on, as the page ends its thread. */
+function order(run: State, id: ServerId, given: HostOrder): void {
+  const failureNow = () => run.fold.world().servers[id]?.failure ?? null
+  const wasEnding = failureNow() !== null
+  run.processes.get(id)?.order((host) => carryOut(host, given))
+  settle(run)
+  const failure = failureNow()
+  if (!wasEnding && failure !== null) run.processes.get(id)?.fail(failure)
+}
+
+function ask(run: State, id: ServerId, asked: AdminRequest): AdminOutcome {
+  run.lastOutcome = null
+  order(run, id, { type: 'ask', ask: asked })
+  if (!run.processes.has(id)) throw new RequestError(`${id} has crashed.`)
+  const { lastOutcome }: State = run
+  assert(lastOutcome !== null, 'a server answers each admin request')
+  return lastOutcome
+}

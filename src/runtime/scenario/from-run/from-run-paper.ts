@@ -1,0 +1,106 @@
+import type { RecordedStep } from '../../cluster/cluster'
+import { sentencesOf, sentenceText } from '../../../core/explain/sentences'
+import { grouped } from '../../../core/explain/words'
+import { printLine } from '../language/print'
+import type { Statement } from '../language/syntax'
+import { limits } from '../language/words'
+
+/** Collects the lines of the scenario, and knows how many more fit. */
+export interface Paper {
+  line(statement: Statement): void
+  /** Adds a comment to the last line if the step had a notable result. */
+  comment(step: RecordedStep): void
+  blank(): void
+  /** Adds an `expect` line with these `key=value` words. */
+  expect(words: readonly string[]): void
+  /** Adds a note about something that was left out or differs; each note appears once. */
+  note(sentence: string): void
+  /** Adds a note about a changed key or value. There may be many, so they come last. */
+  noteRenamed(sentence: string): void
+  /** Counts something that was left out because it cannot be done here, with the reason. */
+  pass(why: string): void
+  /** Notes a difference between the recording's end and this one: `S1.commit is 3, here 2`. */
+  differ(words: string): void
+  length(): number
+  isFull(): boolean
+  written(): { readonly text: string; readonly notes: readonly string[] }
+}
+
+/** Room for the lines at the beginning and the end. */
+const spareLines = 100
+const spareBytes = 32 * 1024
+/** The column of comments, if the line leaves room. */
+const commentColumn = 29
+/** The most notes that are listed. */
+const mostNotes = 30
+const mostDifferences = 4
+
+export function createPaper(): Paper {
+  const texts: string[] = []
+  const notes = new Set<string>()
+  const renamed: string[] = []
+  const passed = new Map<string, number>()
+  const differences: string[] = []
+  let length = 0
+  let isFull = false
+
+  function push(text: string): void {
+    texts.push(text)
+    length += 3 * text.length + 1
+  }
+
+  function allNotes(): readonly string[] {
+    const times = (count: number) => (count === 1 ? 'once' : `${grouped(count)} times`)
+    const all = [
+      ...notes,
+      ...[...passed].map(
+        ([why, count]) => `Left out ${times(count)}, since it cannot be done here: ${why}`,
+      ),
+      ...(differences.length > 0 ? [differenceNote()] : []),
+      ...renamed,
+    ]
+    const more = all.length - mostNotes
+    return more > 0 ? [...all.slice(0, mostNotes), `And ${more} more.`] : all
+  }
+
+  function differenceNote(): string {
+    const more = differences.length - mostDifferences
+    const shown = differences.slice(0, mostDifferences).join('; ')
+    return `The end is not that of the recording. There ${shown}${more > 0 ? `; and ${more} more` : ''}.`
+  }
+
+  return {
+    line(statement) {
+      push(printLine({ number: 0, statement, columns: [], comment: null }))
+      isFull = texts.length > limits.lines - spareLines || length > limits.bytes - spareBytes
+      if (isFull) notes.add('The run is longer than a scenario may be: it is written up to there.')
+    },
+    comment(step) {
+      // The lines for links, disks and messages already say what happened.
+      const isOfServer = step.record.type === 'step' || step.record.type === 'boot'
+      const worth = isOfServer
+        ? sentencesOf(step).find(({ isMilestone }) => isMilestone)
+        : undefined
+      const last = texts.pop()
+      if (last === undefined) return
+      const says = worth === undefined ? '' : sentenceText(worth).replace(/\s+/g, ' ').slice(0, 200)
+      texts.push(says === '' ? last : `${last.padEnd(commentColumn)} # ${says}`)
+      length += 3 * says.length
+    },
+    blank: () => push(''),
+    expect(words) {
+      if (words.length > 0) push(['expect', ...words].join(' '))
+    },
+    note: (sentence) => void notes.add(sentence),
+    noteRenamed: (sentence) => void renamed.push(sentence),
+    pass: (why) => void passed.set(why, (passed.get(why) ?? 0) + 1),
+    differ: (words) => void differences.push(words),
+    length: () => texts.length,
+    isFull: () => isFull,
+    written() {
+      const said = allNotes()
+      const all = ['# What was done in a run', ...said.map((note) => `# Note: ${note}`), ...texts]
+      return { text: all.map((text) => `${text}\n`).join(''), notes: said }
+    },
+  }
+}

@@ -1,0 +1,100 @@
+import { withTexts, type Operation } from '../../../core/kv/operation'
+import type { ReadMode, ServerId } from '../../../core/raft/index'
+import { addressOf } from '../../../core/server/messages'
+import type { RecordedStep } from '../../../core/world/recorded-step'
+import type { Request } from '../../../core/world/request'
+import type { World } from '../../../core/world/world'
+import type { Read, Registration, Write } from '../language/syntax'
+import type { TextWriter } from './from-run-texts'
+import { askedWith, requestsIn } from './requests-in'
+
+/**
+ * Names the requests of a run as scenarios do, and knows which serial numbers are the default ones.
+ */
+export interface RequestWriter {
+  /** The clients that had a session when the run began, as they appear in request names. */
+  clientsOf(first: World, steps: readonly RecordedStep[]): readonly string[]
+  /**
+   * The line for a request that was made by hand or with a client's delivered message; null for all others.
+   * `before` is the world in which it was made.
+   */
+  line(request: Request, before: World): Read | Write | Registration | null
+}
+
+export function createRequestWriter(texts: TextWriter): RequestWriter {
+  const names = new Map<string, string>()
+  const counts = new Map<string, number>()
+  const serials = new Map<string, number>()
+
+  function clientName(session: string): string {
+    const client = addressOf(session)
+    const known = names.get(client)
+    if (known !== undefined) return known
+    const wanted = writableClient(client)
+    const taken = new Set(names.values())
+    const free = [wanted, ...Array.from({ length: taken.size }, (_, i) => `${wanted}-${i + 2}`)]
+    const written = free.find((each) => !taken.has(each)) ?? wanted
+    names.set(client, written)
+    return written
+  }
+
+  function nameOf(client: string): { readonly client: string; readonly name: string } {
+    const written = clientName(client)
+    const count = (counts.get(written) ?? 0) + 1
+    counts.set(written, count)
+    return { client: written, name: count === 1 ? written : `${written}.${count}` }
+  }
+
+  /** A request's serial number, or null if it is the client's next one. */
+  function stated(client: string, serial: number): number | null {
+    const next = (serials.get(client) ?? 0) + 1
+    serials.set(client, Math.max(next - 1, serial))
+    return serial === next || serial === 0 ? null : serial
+  }
+
+  function read(from: string, key: string, server: ServerId, mode: ReadMode): Read {
+    const { client, name } = nameOf(from)
+    serials.set(client, (serials.get(client) ?? 0) + 1)
+    return { type: 'read', name, key, server, mode: mode === 'log' ? null : words[mode] }
+  }
+
+  return {
+    clientsOf(first, steps) {
+      const hadSession = new Map<string, boolean>()
+      const meet = (client: string, hasSession: boolean) => {
+        const name = clientName(client)
+        if (!hadSession.has(name)) hadSession.set(name, hasSession)
+      }
+      let before = first
+      for (const step of steps) {
+        for (const request of requestsIn(step, before)) {
+          const asked = askedWith(request, before) ?? request
+          if (asked.type === 'register') meet(asked.client, false)
+          if ('mode' in asked && asked.as !== null) meet(asked.as.client, true)
+        }
+        before = step.applied.world
+      }
+      return [...hadSession].flatMap(([client, hasSession]) => (hasSession ? [client] : []))
+    },
+    line(request, before) {
+      const asked = askedWith(request, before) ?? request
+      if (asked.type === 'register') return { ...asked, client: clientName(asked.client) }
+      if (!('mode' in asked) || asked.as === null || asked.server === null) return null
+      const { server, mode, as } = asked
+      const operation = withTexts<Operation>(asked, texts.key, texts.value)
+      if (operation.type === 'get')
+        return read(as.client, operation.key, server, mode ?? before.options.reads)
+      const { client, name } = nameOf(as.client)
+      return { type: 'write', name, operation, server, seq: stated(client, as.serial) }
+    },
+  }
+}
+
+/** The core's names of the read modes, and the language's. */
+const words = { readIndex: 'readindex', lease: 'lease', local: 'local' } as const
+
+/** `C1` of `C1.k3f9`: the first part of a request's name. */
+function writableClient(client: string): string {
+  const name = (client.split('.', 1)[0] ?? '').replace(/[^\p{L}\p{N}_-]/gu, '_').slice(0, 40)
+  return name === '' ? 'client' : name
+}

@@ -1,0 +1,309 @@
+import type { RecordedStep } from '../../cluster/cluster'
+import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
+import { queueOf } from '../../cluster/paused'
+import { shortened } from '../../../core/explain/words'
+import { emptyMap, get, set } from '../../../core/lib/persistent-map'
+import { micros, serverId, type ServerId } from '../../../core/raft/index'
+import { isServer } from '../../../core/server/links'
+import type { Request } from '../../../core/world/request'
+import type { InFlight, World } from '../../../core/world/world'
+import { settingsBetween } from '../language/options'
+import type { ScenarioLine, Statement } from '../language/syntax'
+import { scenarioHeader } from '../run/first-world'
+import { startScenario, type RunningScenario } from '../run/run'
+import { looksOf } from './from-run-expect'
+import { headOf } from './from-run-head'
+import { isUnsaidFault, lineOf } from './from-run-lines'
+import { createPaper, type Paper } from './from-run-paper'
+import { createRequestWriter, type RequestWriter } from './from-run-requests'
+import { createTextWriter } from './from-run-texts'
+import { rename } from './rename'
+import { requestReader } from './requests-in'
+
+/** A run as a scenario file, with notes on what the language cannot express. */
+export interface WrittenScenario {
+  readonly text: string
+  readonly notes: readonly string[]
+}
+
+/**
+ * Writes a run as a scenario. The simulator carries out each line as it is written, so that
+ * messages have the ids that they get there, and the file ends with `expect` lines that hold when
+ * it is run. Notes say where the result differs from the recording. A long run takes a while, so
+ * `breathe` is awaited every few steps.
+ */
+export async function scenarioOf(
+  first: World,
+  steps: readonly RecordedStep[],
+  breathe: (done: number) => Promise<void> = async () => {},
+): Promise<WrittenScenario> {
+  const paper = createPaper()
+  const texts = createTextWriter(paper.noteRenamed)
+  const head = headOf(first, steps, texts)
+  for (const note of head.notes) paper.note(note)
+  const cluster = openSimulatedCluster(scenarioHeader)
+  const requests = createRequestWriter(texts)
+  const declared = declaredLines(head.statements, requests.clientsOf(first, steps))
+  const running = startScenario({ lines: declared }, cluster)
+  const writing: Writing = { paper, running, requests, before: first, passed: 0 }
+  const read = requestReader()
+  const full = fullDisks(first, steps)
+  try {
+    for (const statement of head.statements) await write(writing, statement)
+    for (const [i, step] of steps.entries()) {
+      if (paper.isFull()) break
+      if (i % stepsABreath === 0) await breathe(i)
+      const length = paper.length()
+      for (const server of full.get(i) ?? [])
+        await write(writing, { type: 'disk', server, isFull: true })
+      for (const request of read(step, writing.before)) await writeRequest(writing, request, step)
+      await writeFates(writing, step)
+      if (paper.length() > length) paper.comment(step)
+      writing.before = step.applied.world
+    }
+    expectAll(paper, stageWorld(running), writing.before)
+    return paper.written()
+  } finally {
+    running.end()
+    await cluster.close()
+  }
+}
+
+/** A scenario that is being written. Each line on the paper has been carried out. */
+interface Writing {
+  readonly paper: Paper
+  readonly running: RunningScenario
+  readonly requests: RequestWriter
+  /** The recorded world before the step that is written now. */
+  before: World
+  /** Microseconds that have passed in the recording since the last line. */
+  passed: number
+}
+
+/** Writes a line if it can be carried out. */
+async function write(writing: Writing, statement: Statement, wasRefused = false): Promise<void> {
+  const { failures } = await writing.running.take(lineWith(statement))
+  const [failure] = failures
+  if (failure === undefined) writing.paper.line(statement)
+  else if (!wasRefused) writing.paper.pass(failure.sentence)
+}
+
+async function writeRequest(writing: Writing, request: Request, step: RecordedStep): Promise<void> {
+  if (request.type === 'advance') {
+    writing.passed += Math.round(request.ms * 1000)
+    return
+  }
+  const isHeld = await letGo(writing, request)
+  const statement = statementFor(writing, request, step)
+  if (statement === null) return
+  await writeWait(writing, step)
+  const wasRefused = step.applied.decisions.some(
+    (decision) => decision.type === 'asked' && decision.outcome.type === 'refused',
+  )
+  await write(writing, statement, wasRefused)
+  if (isHeld && request.type === 'duplicate') await writeFor(writing, { ...request, type: 'hold' })
+}
+
+/**
+ * The language can only release a message that is held. So it is released first, and then dropped
+ * or copied.
+ */
+async function letGo(writing: Writing, request: Request): Promise<boolean> {
+  if (request.type !== 'drop' && request.type !== 'duplicate') return false
+  const flying = get(writing.before.inFlight, request.message)
+  if (flying?.isHeld !== true) return false
+  await writeFor(writing, { ...request, type: 'release' })
+  writing.before = {
+    ...writing.before,
+    inFlight: set(writing.before.inFlight, flying.id, { ...flying, isHeld: false }),
+  }
+  return true
+}
+
+async function writeFor(writing: Writing, request: Request): Promise<void> {
+  const statement = asStatement(writing, request, stageWorld(writing.running))
+  if (statement !== null) await write(writing, statement)
+}
+
+/**
+ * Writes the time that has passed: exactly if the user advanced it, to the millisecond if it ran.
+ */
+async function writeWait(writing: Writing, { applied }: RecordedStep): Promise<void> {
+  const isByHand = applied.world.perMille === 0
+  const duration = isByHand ? writing.passed : Math.floor(writing.passed / 1000) * 1000
+  if (duration === 0) return
+  writing.passed -= duration
+  for (let left = duration; left > 0 && !writing.paper.isFull(); left -= maxAtOnce)
+    await write(writing, { type: 'wait', duration: micros(Math.min(left, maxAtOnce)) })
+}
+
+function statementFor(writing: Writing, request: Request, step: RecordedStep): Statement | null {
+  const world = stageWorld(writing.running)
+  switch (request.type) {
+    case 'setOptions':
+    case 'setRule':
+    case 'setDisk': {
+      const settings = settingsBetween(world, step.applied.world)
+      return settings.length === 0 ? null : { type: 'opt', settings }
+    }
+    case 'crash':
+      // The server failed in the recording, and has already failed here too.
+      if (isByItself(step) && world.servers[request.server]?.server === null) return null
+      if (isUnsaidFault(request.fault))
+        writing.paper.note(
+          `The disk of ${request.server} is damaged in a way that a scenario cannot say.`,
+        )
+      return asStatement(writing, request, world)
+    default:
+      return writing.requests.line(request, writing.before) ?? asStatement(writing, request, world)
+  }
+}
+
+function asStatement(writing: Writing, request: Request, world: World): Statement | null {
+  const renamed = rename(request, writing.before, world)
+  if (renamed === null) {
+    const meant = 'message' in request ? get(writing.before.inFlight, request.message) : undefined
+    if (meant !== undefined && isServer(meant.to))
+      writing.paper.pass('No message in flight matches.')
+    return null
+  }
+  const written = lineOf(renamed, world)
+  if (written?.type !== 'unsaid') return written
+  writing.paper.note(`Left out: ${written.why}.`)
+  return null
+}
+
+/**
+ * Writes what happened by itself: messages that a link copied or lost, a log compaction, and in a
+ * running cluster the messages that were lost with a crashed server.
+ */
+async function writeFates(writing: Writing, step: RecordedStep): Promise<void> {
+  const { record, applied } = step
+  for (const flying of applied.sent) {
+    if (!isBetweenServers(flying) || !flying.id.endsWith('+1')) continue
+    await writeFate(writing, { type: 'duplicate', message: flying.id }, flying)
+  }
+  for (const flying of applied.lost)
+    if (isBetweenServers(flying))
+      await writeFate(writing, { type: 'drop', message: flying.id }, flying)
+  // The scenario has the same threshold, but takes a batch one by one, so it may not have reached it.
+  if (
+    record.type === 'step' &&
+    isCompactedByItself(step) &&
+    snapshotIndex(stageWorld(writing.running), record.server) <
+      snapshotIndex(applied.world, record.server)
+  )
+    await write(writing, { type: 'snapshot', server: record.server })
+  const isBirthOrDeath = record.type === 'crash' || record.type === 'boot'
+  if (!isBirthOrDeath || applied.world.perMille === 0) return
+  const { server: to } = record
+  if (queueOf(stageWorld(writing.running)).some((flying) => flying.to === to))
+    await write(writing, {
+      type: 'drop',
+      pattern: { types: '*', link: { from: '*', to: [to] }, nth: null },
+    })
+}
+
+async function writeFate(writing: Writing, request: Request, flying: InFlight): Promise<void> {
+  const sent = { ...writing.before, inFlight: only(flying) }
+  const world = stageWorld(writing.running)
+  const renamed = rename(request, sent, world)
+  const written = renamed === null ? null : lineOf(renamed, world)
+  if (written !== null && written.type !== 'unsaid') await write(writing, written)
+}
+
+function expectAll(paper: Paper, world: World, recorded: World): void {
+  const wanted = looksOf(recorded)
+  const seen = looksOf(world)
+  paper.blank()
+  for (const [i, look] of wanted.entries()) {
+    const here = seen[i] ?? new Map<string, string>()
+    const differing = [...look].filter(([key, value]) => here.get(key) !== value)
+    paper.expect([...here].map(([key, value]) => `${key}=${value}`))
+    for (const [key, value] of differing)
+      paper.differ(
+        `${key} is ${shortened(value || 'empty')}, here ${shortened(here.get(key) || 'empty')}`,
+      )
+  }
+}
+
+const stepsABreath = 25
+
+/** The most microseconds in one `wait`. */
+const maxAtOnce = 3_600_000_000
+
+/**
+ * The lines that declare the initial world: the declarations, and one read for each client that has
+ * a session.
+ */
+function declaredLines(
+  statements: readonly Statement[],
+  clients: readonly string[],
+): readonly ScenarioLine[] {
+  const asking = clients.map((name): Statement => {
+    return { type: 'read', name, key: 'x', server: serverId('S1'), mode: null }
+  })
+  return [...statements, ...asking].map(lineWith)
+}
+
+function lineWith(statement: Statement): ScenarioLine {
+  return { number: 1, statement, columns: [], comment: null }
+}
+
+function stageWorld(running: RunningScenario): World {
+  const world = running.world()
+  if (world === null) throw new Error('the cluster sent no world to its subscriber')
+  return world
+}
+
+function isCompactedByItself({ record, applied }: RecordedStep): boolean {
+  const isAsked =
+    record.type === 'step' &&
+    record.inputs.some((input) => input.type === 'ask' && input.ask.type === 'snapshot')
+  return !isAsked && applied.decisions.some(({ type }) => type === 'compacted')
+}
+
+function snapshotIndex({ servers }: World, server: ServerId): number {
+  return servers[server]?.server?.raft.snapshot?.lastIncludedIndex ?? 0
+}
+
+function isByItself({ record }: RecordedStep): boolean {
+  return record.type === 'crash' && record.failure !== null
+}
+
+function isBetweenServers({ from, to }: InFlight): boolean {
+  return isServer(from) && isServer(to)
+}
+
+function only(flying: InFlight): World['inFlight'] {
+  return set(emptyMap<InFlight>(), flying.id, flying)
+}
+
+/**
+ * The servers whose disks must be full before a step, by the step's position. A recording only says
+ * that a write failed; in a scenario the disk must be full before the write begins.
+ */
+function fullDisks(
+  first: World,
+  steps: readonly RecordedStep[],
+): ReadonlyMap<number, readonly ServerId[]> {
+  const full = new Map<number, readonly ServerId[]>()
+  /** The position at which each server's pending write began. */
+  const begun = new Map<ServerId, number>()
+  let before = first
+  for (const [i, { record, applied }] of steps.entries()) {
+    if (record.type === 'step') {
+      const { server, inputs } = record
+      const place = begun.get(server) ?? i
+      if (inputs.some(({ type }) => type === 'storeFailed'))
+        full.set(place, [...(full.get(place) ?? []), server])
+      if (serialOut(before, server) !== serialOut(applied.world, server)) begun.set(server, i)
+    }
+    before = applied.world
+  }
+  return full
+}
+
+function serialOut({ servers }: World, server: ServerId): number | null {
+  return servers[server]?.server?.writing?.serial ?? null
+}

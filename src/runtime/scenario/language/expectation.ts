@@ -1,0 +1,89 @@
+import type { ServerId } from '../../../core/raft/index'
+import type {
+  ClusterFieldName,
+  FieldKind,
+  ServerFieldName,
+} from '../../../core/world/predicate/state-fields'
+import type { Pattern } from './pattern'
+
+/** One word of an `expect` line. */
+export interface Expectation {
+  readonly key: StateKey
+  readonly operator: '=' | '!=' | '<' | '<=' | '>' | '>='
+  /** In the usual spelling of its kind. */
+  readonly value: string
+}
+
+/** Names a value: a state field, or something that only the run of a scenario knows. */
+export type StateKey = {
+  /** As it is printed: `S1.next.S2`, `op.A`. */
+  readonly text: string
+  readonly kind: ValueKind
+} & (
+  | {
+      readonly type: 'server'
+      readonly server: ServerId
+      readonly field: ServerFieldName
+      readonly argument: string
+    }
+  | { readonly type: 'cluster'; readonly field: ClusterFieldName }
+  | { readonly type: 'rejects'; readonly server: ServerId }
+  | { readonly type: 'op'; readonly name: string }
+  | { readonly type: 'inflight'; readonly among: Pattern | null }
+  | { readonly type: RunKey }
+)
+
+type RunKey = 'leader' | 'conf' | 'transfer' | 'violation' | 'broken' | 'lin'
+export type ValueKind = FieldKind | RunKey | 'op'
+
+/** The result of a request. */
+export type OperationResult =
+  /** Answered with this value; null: absent. */
+  | { readonly type: 'value'; readonly value: string | null }
+  /** Null: the server knows no leader. */
+  | { readonly type: 'redirect'; readonly leader: ServerId | null }
+  | { readonly type: 'fail'; readonly reason: FailureReason }
+  | { readonly type: 'pending' }
+
+export const roleWords = ['down', 'follower', 'pre-candidate', 'candidate', 'leader'] as const
+
+/** Why a request failed: two reasons of the language itself, then those of the store. */
+export const failureReasons = [
+  'lost-leadership',
+  'transferring',
+  'mismatch',
+  'not-a-number',
+  'too-long',
+  'forgotten',
+  'expired',
+] as const
+export type FailureReason = (typeof failureReasons)[number]
+
+/** The result of the last membership change. */
+export const changeOutcomes = [
+  'ok',
+  'not-leader',
+  ...(['refused:in-progress', 'refused:no-committed-entry-in-term'] as const),
+  ...(['refused:transferring', 'refused:joint', 'refused:unchanged'] as const),
+  ...(['refused:several-voters', 'refused:no-voters-left', 'refused:no-voters-yet'] as const),
+  ...(['refused:already-member', 'refused:not-member'] as const),
+] as const
+
+/** The answers to `transfer`. */
+export const transferOutcomes = ['ok', 'not-leader', 'refused:not-eligible'] as const
+
+/** The five properties of Figure 3. */
+export const invariantNames = [
+  'ElectionSafety',
+  'LeaderAppendOnly',
+  'LeaderCompleteness',
+  'LogMatching',
+  'StateMachineSafety',
+] as const
+
+export const otherCheckerNames = [
+  'ConfigurationOverlap',
+  'Durability',
+  'ExactlyOnce',
+  'VoteOnce',
+] as const

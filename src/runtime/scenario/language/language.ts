@@ -1,0 +1,528 @@
+import { allRules, optionList } from '../../../core/raft/index'
+import {
+  clusterFields,
+  serverFieldNames,
+  serverFields,
+  type FieldKind,
+} from '../../../core/world/predicate/state-fields'
+import { picturePartNames, pictureParts } from './picture-parts'
+import {
+  changeOutcomes,
+  failureReasons,
+  invariantNames,
+  otherCheckerNames,
+  transferOutcomes,
+} from './expectation'
+import { keywordAliases } from './normalize'
+import { defaultScenarioOptions, optionAliases, optionKeys } from './options'
+import type { MessageCode } from './pattern'
+
+/**
+ * The language reference for people who write scenarios. The document `scenarios.md` and the page's
+ * help are both made from it. In sentences, text between backticks is scenario language. The
+ * example lines of all sections together are one scenario, which a test runs.
+ */
+export interface LanguageSection {
+  readonly title: string
+  readonly says: readonly string[]
+  readonly lines: readonly LanguageLine[]
+  readonly words: readonly LanguageWord[]
+}
+
+/** An example, and what it does. */
+interface LanguageLine {
+  readonly line: string
+  readonly does: string
+}
+
+/** A word that can appear in a line, and what it means. */
+interface LanguageWord {
+  readonly word: string
+  readonly means: string
+}
+
+/** The language as a Markdown document. */
+export function languageDocument(): string {
+  return [
+    '# The scenario language',
+    'This document is generated from `language.ts`, like the help on the page. Its examples are one scenario when read from top to bottom, and a test runs it.',
+    ...language.flatMap(sectionText),
+  ]
+    .join('\n\n')
+    .concat('\n')
+}
+
+/** The column of comments in a block of examples, if the lines leave room. */
+const commentColumn = 36
+
+function sectionText({ title, says, lines, words }: LanguageSection): readonly string[] {
+  const examples = lines.map(({ line, does }) => `${line.padEnd(commentColumn)} # ${does}`)
+  return [
+    `## ${title}`,
+    ...says,
+    ...(examples.length > 0 ? [['```raft', ...examples, '```'].join('\n')] : []),
+    ...(words.length > 0
+      ? [words.map(({ word, means }) => `- \`${word}\`: ${means}`).join('\n')]
+      : []),
+  ]
+}
+
+/** The statements of the language by topic, each with an example. */
+const beginning: LanguageSection = {
+  title: 'The initial state',
+  says: [
+    'The servers come first. A `node` line gives a server its initial state; without one, it starts empty. `ready` ends the initial state: the servers apply what is committed, a leader knows the logs of the others, and they have just heard from it. Without `node` lines, `ready` can be left out.',
+    'A log is written as the terms of its entries. `2:x~3` is an entry of term 2 with the command put x=3. Two entries without a command are equal if their index and term are equal.',
+  ],
+  lines: [
+    { line: 'cluster S1 S2 S3', does: 'the voters' },
+    { line: 'spare S4', does: 'runs as well, but is in no configuration' },
+    { line: 'opt noop=false disk=auto', does: 'options, listed below; can be changed later' },
+    { line: 'seed 7', does: 'for run: decides the timeouts of the servers and the delays' },
+    {
+      line: 'node S1 role=leader term=2 vote=S1 log=1,2:x~3 commit=2',
+      does: 'the initial state of S1',
+    },
+    {
+      line: 'node S2 term=2 vote=S1 log=1,2:x~3 commit=1 snapshot=1',
+      does: 'vote=- means no vote; a snapshot replaces the first entry',
+    },
+    {
+      line: 'node S3 term=1 log=1 conf=S1,S2,S3 down=true',
+      does: 'the voters it knows; it is not running',
+    },
+    { line: 'ready', does: 'the initial state is complete' },
+  ],
+  words: [],
+}
+
+const time: LanguageSection = {
+  title: 'Timers and time',
+  says: [
+    'Timers only fire when a line says so. `wait` lets time pass without firing any.',
+    '`run` lets the servers run by themselves: timers fire and messages arrive when they are due. With `opt disk=hand`, writes still wait for `complete`. The same `seed` always gives the same run, in the simulator and on real servers, because the page still makes one thing happen after the other.',
+  ],
+  lines: [
+    { line: 'hb S1', does: 'the leader sends AppendEntries to all, with the entries they lack' },
+    { line: 'run 0.1s', does: 'up to 10 seconds; needs a seed' },
+    { line: 'wait 150', does: 'in milliseconds; 0.25 is a quarter of one' },
+    { line: 'clock S4 rate=0.5', does: 'from here on, S4’s clock runs at half speed; 0.1 to 10' },
+    { line: 'timeout S2', does: 'its election timer fires; timeout S2 S3: first S2’s, then S3’s' },
+    { line: 'checkquorum S1', does: 'the leader checks whether it hears from a majority' },
+  ],
+  words: [],
+}
+
+const network: LanguageSection = {
+  title: 'Messages and links',
+  says: [
+    'Messages between servers wait in one queue, oldest first, until a line delivers them. Clients’ requests and the answers to them arrive at once and are not in the queue.',
+    'A line selects messages by type (`AE`, `RV|RVR`, or `*` for any), then by link (`S1>S2,S3`, `*>S1`; any if left out). `nth=2` selects only the second match. The selection is made when the line begins.',
+    'A message is lost if its link is cut or its receiver is down when it is delivered. It waits while its receiver is frozen or waits for its disk. A held message leaves the queue until it is released. Released and copied messages go to the end of the queue.',
+  ],
+  lines: [
+    { line: 'deliver RV S2>S1', does: 'it arrives, and S1’s answer is in flight' },
+    { line: 'hold AE *>S3', does: 'these are held; no match is not an error' },
+    { line: 'dup RV|RVR S2>S3 nth=1', does: 'copies the first match' },
+    { line: 'drop RV S2>S3 nth=2', does: 'the second match is lost' },
+    { line: 'release AE S1>S3', does: 'puts held messages back; release alone: all of them' },
+    { line: 'cut S1>S3', does: 'cuts one direction; the other stays open' },
+    { line: 'heal S1>S3', does: 'repairs this link; heal alone: all links' },
+    { line: 'cut S1>S2,S3 S2>S1', does: 'several links at once, as heal can' },
+    { line: 'part S1,S3|S2', does: 'splits the network into sides; replaces all other cuts' },
+    { line: 'heal', does: 'repairs all links' },
+    { line: 'settle', does: 'delivers the oldest message until none can arrive' },
+  ],
+  words: [],
+}
+
+const clients: LanguageSection = {
+  title: 'Clients',
+  says: [
+    'Each request has a name and goes to the server after `@`. The part of the name before the dot is the client: `c1.a` and `c1.b` are two requests of c1. Serial numbers count up by themselves; `seq=` sets one, to send the same request again. A server that doesn’t lead answers with the leader it knows, and one that is down doesn’t answer.',
+    'A client has a session from the start, unless its first line is `register`. The servers keep a limited number of sessions and close the least recently used ones. A client without a session gets `fail:expired` until it registers again.',
+    'Keys and values are written without quotation marks and can’t contain spaces or `#`. A key can’t contain `=`, `~`, `,` or `@`. `nil` means that there is no value.',
+  ],
+  lines: [
+    { line: 'put c1.a x=4 @S2', does: 'x becomes 4' },
+    { line: 'append c1.b x=2 @S2', does: 'x becomes 42' },
+    { line: 'incr c1.c n @S2', does: 'adds 1 to n; n=5 adds 5' },
+    { line: 'incr c1.again n @S2 seq=3', does: 'c1’s third request again: n does not change' },
+    { line: 'cas D x=42 7 @S2', does: 'if x is 42, it becomes 7; x=nil: if it has no value' },
+    { line: 'del E n @S2', does: 'deletes n' },
+    { line: 'exists H n @S2', does: 'asks whether n has a value: true or false' },
+    { line: 'settle', does: 'all of this is committed' },
+    { line: 'expect op.H=ok:false', does: 'n has no value any more' },
+    { line: 'get F x @S2', does: 'a read, through the log' },
+    {
+      line: 'get G x @S2 mode=readindex',
+      does: 'confirmed by a round of messages; or lease, local, log',
+    },
+    { line: 'settle', does: 'both are answered' },
+    { line: 'register c2 @S2 limit=1', does: 'opens a session for c2 and closes all others' },
+    { line: 'settle', does: 'the session is open, and c2’s next requests use it' },
+    { line: 'put c1.d x=5 @S2', does: 'not executed: c1’s session was closed' },
+    { line: 'settle', does: 'c1 gets the answer' },
+    {
+      line: 'expect op.c1.d=fail:expired',
+      does: 'register c1 @S2 opens a new one; usually 512 are kept',
+    },
+  ],
+  words: [],
+}
+
+const aroundServers: LanguageSection = {
+  title: 'Servers and disks',
+  says: [
+    'A server that crashes keeps what is on its disk: term, vote, log and snapshot. Messages that it has sent stay in flight. Writes are complete before their line ends. With `opt disk=hand` they wait for `complete`, and a crash loses them. If half of a write is missing, the server cuts it off, or refuses to start if it may have confirmed it.',
+  ],
+  lines: [
+    { line: 'restart S3', does: 'starts with what is on its disk' },
+    { line: 'crash S1', does: 'stops at once' },
+    { line: 'crash S3 lose=1 losevote', does: 'its disk loses the last entry and the vote' },
+    { line: 'restart S3', does: 'it comes back without them' },
+    {
+      line: 'crash S4 erase',
+      does: 'its disk is emptied; tear: half of the last write is missing',
+    },
+    { line: 'restart S4', does: 'it knows nothing' },
+    { line: 'disk S3 full', does: 'the next write fails, and S3 crashes' },
+    { line: 'disk S3 ok', does: 'the disk has room again; so it has after a restart' },
+    { line: 'freeze S3', does: 'S3 does nothing, and messages to it wait' },
+    { line: 'thaw S3', does: 'S3 continues' },
+    { line: 'snapshot S2', does: 'replaces the entries it has applied by a snapshot' },
+    { line: 'opt disk=hand', does: 'from here on, writes wait for complete' },
+    { line: 'restart S1', does: 'starts with what was on its disk' },
+    { line: 'timeout S1', does: 'it votes for itself but can’t ask the others yet' },
+    { line: 'complete S1', does: 'its vote is on the disk, so it asks' },
+    { line: 'opt disk=auto', does: 'completes waiting writes, and later ones at once' },
+    { line: 'settle', does: 'S1 leads' },
+  ],
+  words: [],
+}
+
+const members: LanguageSection = {
+  title: 'Leadership and members',
+  says: [
+    'A membership change is a log entry and counts as soon as a server has stored it. A leader refuses a change while another one is not committed, and before it has committed an entry of its own term. `conf` and `joint` ask the server that they name. `add`, `promote`, `demote` and `remove` ask the leader of the latest term.',
+  ],
+  lines: [
+    { line: 'put c2.a y=1 @S1', does: 'an entry of its own term' },
+    { line: 'settle', does: 'it is committed, so S1 may change the voters' },
+    { line: 'conf S1 S1,S2,S3,S4', does: 'asks S1 to change the voters by one server' },
+    { line: 'settle', does: 'it is committed' },
+    { line: 'expect conf=ok S4.voters=S1S2S3S4', does: 'it was accepted' },
+    { line: 'joint S1 S1,S2,S3', does: 'any change, by joint consensus: it needs both majorities' },
+    { line: 'settle', does: 'S1 ends the joint phase by itself' },
+    {
+      line: 'add S5 as=learner',
+      does: 'starts a new server as a learner; servers are numbered',
+    },
+    { line: 'settle', does: 'it has the log' },
+    { line: 'promote S5', does: 'makes it a voter; add S5 alone does so once it has the log' },
+    { line: 'settle', does: 'it can vote' },
+    { line: 'expect S1.voters=S1S2S3S5', does: 'these are the voters now' },
+    { line: 'demote S5', does: 'makes it a learner; also a server that is no member' },
+    { line: 'settle', does: 'it can’t vote any more' },
+    { line: 'expect S1.voters=S1S2S3 S1.learners=S5', does: 'but it still gets the log' },
+    { line: 'remove S5', does: 'removes it from the cluster' },
+    { line: 'settle', does: 'S5 still runs, but no longer counts' },
+    { line: 'transfer S1>S2', does: 'S1 hands leadership to S2 once S2 has its log' },
+    { line: 'abort S1', does: 'S1 gives up the transfer' },
+    { line: 'settle', does: 'S2 had been told already, so it leads' },
+    {
+      line: 'setconf S3 S1,S2,S3,S4',
+      does: 'unsafe: replaces S3’s initial configuration',
+    },
+  ],
+  words: [],
+}
+
+const lessons: LanguageSection = {
+  title: 'Lessons',
+  says: [
+    'A scenario becomes a lesson by the words in it. The lines between two `say` lines are one step, which is played when the learner goes on. `{S1.term}` in a text stands for the value at that moment; it can be any key of `expect`.',
+    'The answers of a question follow it, each with its reason. The page mixes their order, unless they differ only in a number. A step has one question. An answer is a text, a log or something in the picture, which the learner can also click: a server, a link, an entry or a message in flight.',
+    '`step`, `look`, `show` and `hide` stand behind the `say` line of their step. A named step keeps its address when steps are added or moved; `was` keeps the numbers in links that you have given out. `show` and `hide` last until the other one, and before the first `say` they count from the start. The parts of the picture are listed below.',
+  ],
+  lines: [
+    { line: 'title "After the crash"', does: 'the name of the lesson' },
+    { line: 'about "Who leads next?"', does: 'one sentence for the list of lessons' },
+    {
+      line: 'source "§5.2"',
+      does: 'where it is explained; a § or an address at its end becomes a link',
+    },
+    { line: 'level 1', does: '1 for beginners, to 5' },
+    { line: 'minutes 3', does: 'how long it takes' },
+    { line: 'say "S2 is in term {S2.term}."', does: 'one or two sentences for the learner' },
+    { line: 'step who-leads was=4,5', does: 'its name in addresses, and its earlier numbers' },
+    { line: 'show copies fields', does: 'draws these parts, from this step on' },
+    { line: 'hide terms roles', does: 'leaves these parts out' },
+    { line: 'look S2', does: 'what they are about; or S1>S2, S1.log[2], or a message, RV S1>S2' },
+    { line: 'ask "Which server leads?"', does: 'a question, before the answer is seen' },
+    { line: 'right S2 "It has a majority."', does: 'the right answer, and why' },
+    { line: 'wrong "None" "Two are enough."', does: 'a wrong one, and why' },
+    { line: 'wrong log=1,1,2 "It is too short."', does: 'a log, drawn as cells' },
+    { line: 'pick "Who has voted?"', does: 'in place of ask: the learner marks all right answers' },
+    { line: 'right S1 "It is in this term."', does: 'one that belongs to the answer, and why' },
+    { line: 'wrong S4 "It is no voter."', does: 'one that doesn’t' },
+    {
+      line: 'skip "S1 tries, and fails."',
+      does: 'the lines since the last say run unseen, and this text tells of them',
+    },
+  ],
+  words: picturePartNames.map((word) => {
+    const { means, isUsual } = pictureParts[word]
+    return { word, means: `${means} (${isUsual ? 'on unless hidden' : 'off unless shown'})` }
+  }),
+}
+
+const puzzles: LanguageSection = {
+  title: 'Puzzles',
+  says: [
+    'A lesson with a `goal` line is a puzzle. The learner gets the picture of the first `say` line and chooses what happens. The lines after it are a solution. What the last `say` line says is shown when the goal is reached.',
+    'The goal is a condition, as for breakpoints on the page. It must not hold before the end of the solution. `raft-playground run` fails if the solution doesn’t reach it. A timeout, a crash, a restart, a command or a cut is one move, and so is any number of messages that are delivered, or dropped, in a row.',
+  ],
+  lines: [
+    { line: 'goal "Elect S2" S2.role == leader', does: 'what the learner brings about' },
+    {
+      line: 'lost "S2 is in term 2." S2.term > 1',
+      does: 'when and why the goal can’t be reached any more',
+    },
+    { line: 'hint "Who times out first?"', does: 'help on request; several are shown one by one' },
+    { line: 'par 2', does: 'the moves of the solution' },
+    { line: 'moves 4', does: 'the most moves that the learner has' },
+  ],
+  words: [],
+}
+
+const branches: LanguageSection = {
+  title: 'Branches',
+  says: [
+    'A mark keeps the whole state of the run: servers, disks, messages, clocks, options and requests. A fork goes back to it, as often as you like. Requests made since then are forgotten.',
+  ],
+  lines: [
+    { line: 'mark before', does: 'names this moment “before”' },
+    { line: 'crash S2', does: 'try this' },
+    { line: 'fork before', does: 'S2 has not crashed' },
+  ],
+  words: [],
+}
+
+const describedOptions = {
+  noop: 'a leader appends an empty entry when it is elected',
+  prevote: 'a server asks whether it would win before it raises its term',
+  sticky: 'servers refuse to vote while they hear from a leader',
+  backtrack:
+    'after a refusal, nextIndex goes back by one entry, `naive`, or by a whole term, `fast`',
+  commitRule: 'when a leader commits: as in the paper, or without the rule of §5.4.2, `naive`',
+  sessions: 'a request is executed once, even if it is in the log several times',
+  singleFix: 'a leader commits an entry of its own term before it changes the voters',
+  truncateAlways: 'a follower cuts its log after every AppendEntries, even without a conflict',
+  flow: 'flow control: probe, replicate and snapshot states, and a window of messages',
+  maxInflight: 'the most messages in the window',
+  maxEntries: 'the most entries in a message, if `flow` is on; none: no limit',
+  forward: 'followers forward reads to the leader',
+  tail: 'the number of applied entries that a snapshot leaves in the log',
+  disk: 'writes are complete at once, `auto`, or wait for `complete`, `hand`',
+}
+
+const otherOptions = optionList
+  .map(([name]) => name)
+  .filter((name) => !Object.hasOwn(describedOptions, optionAliases[name] ?? name))
+
+/**
+ * The words within lines: options, types of messages, expectations. The compiler checks that none
+ * is missing.
+ */
+export const options: LanguageSection = {
+  title: 'Options',
+  says: [
+    'The defaults are in parentheses. A default of true or false means that both are possible. The page’s own clusters start with most of these options on, but a scenario starts with its own defaults.',
+    `The page’s other options can be set, too: ${list(otherOptions)}. Until then, election timeouts are 150 to 300 ms, heartbeats come every 50 ms, reads go through the log, switches are off, and sizes have no limit. The labels of the page work as names: \`opt Check quorum=on\`.`,
+    `Each safety rule of Raft can be switched off by its name: \`opt oneVotePerTerm=false\`. They are ${list(Object.keys(allRules))}.`,
+  ],
+  lines: [],
+  words: wordsOf(describedOptions).map(withDefault),
+}
+
+export const messageNames: LanguageSection = {
+  title: 'Types of messages',
+  says: [],
+  lines: [],
+  words: wordsOf<MessageCode>({
+    PV: 'PreVote',
+    PVR: 'its answer',
+    RV: 'RequestVote',
+    RVR: 'its answer',
+    AE: 'AppendEntries',
+    AER: 'its answer',
+    IS: 'InstallSnapshot',
+    ISR: 'its answer',
+    TN: 'TimeoutNow, which hands over leadership',
+    RI: 'ReadIndex, which asks the leader up to which entry a read must wait',
+    RIR: 'its answer',
+  }),
+}
+
+export const expectations: LanguageSection = {
+  title: 'Expectations',
+  says: [
+    'An `expect` line checks the present state by any number of `KEY=VALUE` words. `KEY!=VALUE` means any other value. `<`, `<=`, `>` and `>=` compare numbers, also those in the store: `S1.kv.n>=3`. `-` means none. A list is compared as a whole, so `leader!=S1` also holds while S1 and S2 both lead; `S1.role!=leader` does not.',
+    'An expectation fails if there is nothing to look at, even with `!=`: the store or the commit index of a crashed server, a torn disk before the restart, `conf` before any change, or `lin` when the verdict is unknown. Term, vote, log and snapshot of a crashed server are those on its disk, after the faults. `S2.next.S1=-` says that S2 has no such value.',
+    `The invariants of Figure 3 are ${list(invariantNames)}; the others are ${list(otherCheckerNames)}. A request can fail for these reasons: ${list(failureReasons)}.`,
+  ],
+  lines: [
+    { line: 'expect leader=S2 S2.role=leader S2.term=5', does: 'who leads' },
+    {
+      line: 'expect S1.term>=5 S3.leader!=S1 inflight.AE=0',
+      does: 'at least, anything but, messages in flight',
+    },
+    { line: 'expect op.F=ok:7 op.c1.again=ok:1 lin=true', does: 'the results of requests' },
+    {
+      line: 'expect inflight=0 violation=none broken=none',
+      does: 'no message in flight, no invariant violated',
+    },
+  ],
+  words: expectationWords(),
+}
+
+const details: LanguageSection = {
+  title: 'What servers do by themselves',
+  says: [
+    'A leader sends AppendEntries when it is elected, with each new entry, after a refusal, after a snapshot has arrived, for a read with `readindex`, and for `hb`. A new commit index alone sends nothing: followers learn it from the next message. Each message has all entries that the follower lacks. If the leader has those only in its snapshot, it sends InstallSnapshot instead. With `flow=true`, messages are limited by `maxInflight` and `maxEntries`, and nextIndex moves when they are sent.',
+    'A server counts as hearing from a leader if it received AppendEntries or InstallSnapshot of its own term less than 150 ms ago, by its own clock. Then it refuses pre-votes, and with `sticky=true` it ignores candidates. A server that has restarted has not heard from a leader, and its commit index is that of its snapshot.',
+    'A server that doesn’t lead answers `redirect:` with the leader that it knows, or `?`. If a leader steps down or crashes, its waiting writes stay `pending` for ever, and its waiting reads fail with `lost-leadership`. During a transfer of leadership, writes fail with `transferring`. A lease lasts for 150 ms from the start of the latest heartbeat round that a majority answered.',
+    'A leader steps down once a configuration without it is committed. It ends joint consensus by itself as soon as the joint configuration is committed.',
+  ],
+  lines: [],
+  words: [],
+}
+
+const spellings: LanguageSection = {
+  title: 'Other ways to write it',
+  says: [
+    'Letter case matters only in keys, values, texts and the names of requests and marks. A file may be in UTF-8, UTF-16 or Windows-1252. Markdown fences and invisible characters are ignored.',
+    'Keys and values are taken as they are written: `put A x="1" @S1` stores the quotation marks. In `expect`, such signs belong to a key or a value only if an earlier line has written them.',
+    `These words work as keywords, too: ${Object.entries(keywordAliases)
+      .map(([alias, keyword]) => `\`${alias}\` (${keyword})`)
+      .join(', ')}.`,
+  ],
+  lines: [],
+  words: wordsOf({
+    'cluster S1, S2, S3': 'commas between words, a colon after the keyword, a semicolon at the end',
+    'expect S1.term == 2 and leader = S1': 'spaces around operators; also `≠`, `≤` and `≥`',
+    'cut S1 -> S2': 'or `→`; `cut` and `heal` take `S1 <-> S2` for both directions',
+    'deliver RequestVote response': 'the names that the page has for messages and invariants',
+    'wait 1.5 s': 'times in `ms` or `s`',
+    'opt noop=on': 'or `off`, `yes`, `no`',
+    'node S1 currentTerm=2 log=[1, 2]': 'the names of Figure 2, and lists in brackets',
+    'say “Hello.” // a comment': 'curly or single quotation marks, and `//` for `#`',
+  }),
+}
+
+export const language: readonly LanguageSection[] = [
+  {
+    title: 'A file',
+    says: [
+      'A scenario is plain text, usually in a file `NAME.raft`. Each line is one statement: a keyword and its arguments, separated by spaces. `#` starts a comment, and empty lines are ignored.',
+      'Time is stopped while a scenario runs, and only its lines make things happen: except during `run`, no timer fires, no message arrives and no client asks by itself. What a line causes, such as an answer or a vote, is in flight when the line ends. So a file has the same result in the simulator and on the real servers of a page.',
+      'A scenario starts a new run. It ends after its last line, or at a line that can’t be carried out. If an expectation doesn’t hold, the page reports it, and the run continues.',
+    ],
+    lines: [],
+    words: [],
+  },
+  beginning,
+  options,
+  time,
+  network,
+  messageNames,
+  clients,
+  aroundServers,
+  members,
+  branches,
+  lessons,
+  puzzles,
+  expectations,
+  details,
+  spellings,
+  {
+    title: 'Mistakes',
+    says: [
+      'The whole text is checked before its first line runs. Each mistake is reported with its line, its column and what was expected there, or the word that was probably meant. Later lines that only suffer from it get no error. That covers unknown words and values, lines in the wrong place, and names of servers, requests and marks that no earlier line has introduced.',
+      'Some lines can only fail while they run: no message matches, or the server is down. The run ends there, with the reason. Membership changes don’t end the run if the leader refuses them; check its answer with `expect conf=`. `hold` may match nothing, and a timer does nothing if its server is down or its role doesn’t have that timer.',
+      'A file has at most 256 KiB and 5,000 lines of 2,000 characters. There are at most nine servers, `S1` to `S9`.',
+    ],
+    lines: [],
+    words: [],
+  },
+]
+
+function expectationWords(): readonly LanguageWord[] {
+  const examples: Readonly<Record<FieldKind, string>> = {
+    boolean: 'true',
+    number: '2',
+    millis: '150',
+    role: 'leader',
+    server: 'S2',
+    progress: 'probe',
+    text: '3',
+    terms: '1,1,2',
+    servers: 'S1S2S3',
+  }
+  const fields = serverFieldNames.map((name) => {
+    const { kind, about, aliases, argument } = serverFields[name]
+    const path = argument === undefined ? name : `${name}.${argument === 'key' ? 'x' : 'S2'}`
+    return {
+      word: `S1.${path}=${examples[kind]}`,
+      means: aliases ? `${about}; also ${list(aliases)}` : about,
+    }
+  })
+  const ofCluster = Object.entries(clusterFields)
+    .filter(([name]) => name !== 'inFlight')
+    .map(([name, { kind, about }]) => ({ word: `${name}=${examples[kind]}`, means: about }))
+  const ofRun: Readonly<Record<string, readonly [string, string]>> = {
+    rejects: ['S1.rejects=0', 'the AppendEntries that it refused because its log didn’t match'],
+    leaders: ['leader=S1', 'all servers that lead now, in any term; or `none`'],
+    inflight: [
+      'inflight=0',
+      'messages in the queue; `inflight.AE=2` of one kind, `inflight.RV|RVR.S1>S2=0` on one link',
+    ],
+    op: [
+      'op.A=ok:3',
+      'the result of request A: `ok`, `ok:VALUE`, `redirect:S2`, `redirect:?`, `fail:REASON`, `pending`',
+    ],
+    conf: [
+      'conf=ok',
+      `the answer to the last membership change; or ${list(changeOutcomes.slice(1))}`,
+    ],
+    transfer: [
+      'transfer=ok',
+      `the answer to the last \`transfer\`; or ${list(transferOutcomes.slice(1))}. A refusal that no line expects ends the scenario`,
+    ],
+    violation: ['violation=none', 'the invariants of Figure 3 that were violated so far'],
+    broken: ['broken=none', 'the same for the other invariants'],
+    lin: [
+      'lin=true',
+      'whether the answers to clients are linearizable; `unknown` if the search gave up',
+    ],
+  }
+  return [
+    ...fields,
+    ...Object.values(ofRun).map(([word, means]) => ({ word, means })),
+    ...ofCluster,
+  ]
+}
+
+function wordsOf<W extends string>(words: Readonly<Record<W, string>>): readonly LanguageWord[] {
+  return Object.entries<string>(words).map(([word, means]) => ({ word, means }))
+}
+
+function withDefault({ word, means }: LanguageWord): LanguageWord {
+  const value = optionKeys.get(word)?.get(defaultScenarioOptions)
+  return { word, means: `${means} (${value ?? 'none'})` }
+}
+
+function list(names: readonly string[]): string {
+  return names.map((name) => `\`${name}\``).join(', ')
+}

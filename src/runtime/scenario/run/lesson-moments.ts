@@ -1,0 +1,20 @@
+import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
+import type { World } from '../../../core/world/world'
+import type { Scenario } from '../language/syntax'
+import { scenarioHeader } from './first-world'
+import { startScenario } from './run'
+
+/** Plays a lesson in the simulator and returns the world at each of its first `count` steps. */
+export async function lessonMoments(scenario: Scenario, count = Infinity): Promise<World[]> {
+  const run = startScenario(scenario, openSimulatedCluster(scenarioHeader))
+  const worlds: World[] = []
+  for (const line of scenario.lines) {
+    const [failure] = (await run.take(line)).failures
+    if (failure !== undefined) throw new Error(`Line ${failure.line}: ${failure.sentence}`)
+    const world = run.world()
+    if (line.statement?.type === 'say' && world !== null) worlds.push(world)
+    if (worlds.length >= count) break
+  }
+  run.end()
+  return worlds
+}

@@ -1,0 +1,77 @@
+import type { Operation, Reply } from '../../../core/kv/operation'
+import type { ServerId } from '../../../core/raft/index'
+import type { ClientOutcome, ClientResponse } from '../../../core/server/messages'
+import type { FailureReason, OperationResult } from '../language/expectation'
+
+/** A request of the scenario, and its result. */
+export interface ScenarioOperation {
+  readonly name: string
+  readonly client: string
+  readonly serial: number
+  readonly server: ServerId
+  readonly operation: Operation
+  readonly answer: { readonly outcome: ClientOutcome } | null
+  /** Whether its server was down, or crashed before it answered: the request is never answered. */
+  readonly isLost: boolean
+}
+
+/** Applies a server's answer to the requests that wait for it. */
+export function settled(
+  operations: readonly ScenarioOperation[],
+  { from, to, serial, outcome }: ClientResponse,
+): readonly ScenarioOperation[] {
+  return operations.map((each) => {
+    const isMeant = each.client === to && each.serial === serial && each.server === from
+    const isWaiting = each.answer === null && !each.isLost
+    return isMeant && isWaiting ? { ...each, answer: { outcome } } : each
+  })
+}
+
+/**
+ * After a server's crash: marks its waiting requests as never answered, whatever a later try
+ * returns.
+ */
+export function forgottenBy(
+  operations: readonly ScenarioOperation[],
+  server: ServerId,
+): readonly ScenarioOperation[] {
+  return operations.map((each) => {
+    return each.server === server && each.answer === null ? { ...each, isLost: true } : each
+  })
+}
+
+/** The value that `expect op.A=` compares with. */
+export function outcomeOf(operation: ScenarioOperation): OperationResult {
+  const outcome = operation.answer?.outcome
+  switch (outcome?.type) {
+    case undefined:
+      return { type: 'pending' }
+    case 'done':
+      return outcomeOfReply(outcome.reply)
+    case 'redirect':
+      return { type: 'redirect', leader: outcome.leaderId }
+    case 'failed':
+      return { type: 'fail', reason: failures[outcome.because] }
+    case 'overloaded':
+    case 'malformed':
+      throw new Error(`no scenario can be answered ${outcome.type}`)
+  }
+}
+
+function outcomeOfReply(reply: Reply): OperationResult {
+  if (reply.type === 'ok') return { type: 'value', value: reply.value }
+  return { type: 'fail', reason: replyFailures[reply.type] }
+}
+
+const failures = {
+  transferring: 'transferring',
+  lostLeadership: 'lost-leadership',
+} as const satisfies Readonly<Record<string, FailureReason>>
+
+const replyFailures: Readonly<Record<Exclude<Reply['type'], 'ok'>, FailureReason>> = {
+  mismatch: 'mismatch',
+  notANumber: 'not-a-number',
+  tooLong: 'too-long',
+  forgotten: 'forgotten',
+  expired: 'expired',
+}

@@ -1,0 +1,411 @@
+import type { Cluster, ClusterEvent, RecordedStep } from '../../cluster/cluster'
+import { RequestError } from '../../../core/lib/request-error'
+import { optionsConflict } from '../../cluster/reload/settings'
+import { queueOf } from '../../cluster/paused'
+import type { Request } from '../../../core/world/request'
+import type { World } from '../../../core/world/world'
+import {
+  defaultScenarioOptions,
+  withOptions,
+  type OptionSetting,
+  type ScenarioOptions,
+} from '../language/options'
+import type { Expectation } from '../language/expectation'
+import {
+  clientOf,
+  expectationColumn,
+  type Read,
+  type Scenario,
+  type ScenarioLine,
+  type Statement,
+  type Write,
+} from '../language/syntax'
+import { firstWorld } from './first-world'
+import { createObserver, type AnswerKind, type Observer } from './observer'
+import { complaintAbout, seenFor, type Observed } from './observe'
+import { act, membersRequest } from './run-action'
+import { transcriptOf, type TranscriptLine } from './transcript'
+
+/** The result of a scenario. */
+export interface ScenarioRun {
+  /** Each line with its effects. */
+  readonly transcript: readonly TranscriptLine[]
+  readonly failures: readonly ScenarioFailure[]
+  /** Whether all lines could be carried out. */
+  readonly isWhole: boolean
+}
+
+/** Controls the pace of a scenario, and is told about each line. */
+export interface ScenarioGate {
+  /** Awaited before each line; false ends the run. */
+  before(line: ScenarioLine): Promise<boolean>
+  after(line: ScenarioLine, taken: TakenLine): void
+}
+
+const openGate: ScenarioGate = { before: async () => true, after: () => {} }
+
+/**
+ * Runs a scenario on any cluster whose time can be stopped. Each request is finished before the
+ * next one. Expectations that fail are collected; a line that cannot be carried out ends the run.
+ */
+export async function runScenario(
+  scenario: Scenario,
+  cluster: Cluster,
+  gate: ScenarioGate = openGate,
+): Promise<ScenarioRun> {
+  const failures: ScenarioFailure[] = []
+  const transcript: TranscriptLine[] = []
+  const running = startScenario(scenario, cluster)
+  let isWhole = false
+  try {
+    for (const line of linesToRun(scenario)) {
+      if (!(await gate.before(line))) return { transcript, failures, isWhole }
+      const taken = await running.take(line)
+      transcript.push(taken.transcript)
+      failures.push(...taken.failures)
+      gate.after(line, taken)
+      if (taken.isEnd) return { transcript, failures, isWhole }
+    }
+    isWhole = true
+    return { transcript, failures, isWhole }
+  } finally {
+    running.end()
+  }
+}
+
+/** A scenario that only declares a cluster gets a `ready`, or the cluster would never be loaded. */
+function linesToRun({ lines }: Scenario): readonly ScenarioLine[] {
+  if (lines.some(({ statement }) => statement !== null && !isDeclaration(statement))) return lines
+  return [
+    ...lines,
+    { number: lines.length, statement: { type: 'ready' }, columns: [], comment: null },
+  ]
+}
+
+/** An expectation that does not hold, or a line that cannot be carried out. */
+export interface ScenarioFailure {
+  readonly line: number
+  readonly column: number
+  readonly sentence: string
+}
+
+/** A line that was carried out, or failed. */
+interface TakenLine {
+  /** The line with its effects. */
+  readonly transcript: TranscriptLine
+  readonly failures: readonly ScenarioFailure[]
+  /** Whether the run ends here. */
+  readonly isEnd: boolean
+}
+
+/** A scenario that is being run. */
+export interface RunningScenario {
+  /** Carries out the next line. */
+  take(line: ScenarioLine): Promise<TakenLine>
+  /** Loads the declared world, as the first line that does something does. */
+  begin(): Promise<void>
+  /** The sentences of a `say` line, with the values of this moment. */
+  say(line: Extract<Statement, { readonly type: 'say' }>): string
+  /** The latest world that the cluster reported; null before the first. */
+  world(): World | null
+  /** What the run has recorded besides the world; null before anything has happened. */
+  observer(): Observer | null
+  /** Unsubscribes from the cluster, which stays as it is. */
+  end(): void
+}
+
+/**
+ * Runs a scenario line by line on any cluster whose time can be stopped. Each request is finished
+ * before the next one. The initial world is declared by the scenario as a whole.
+ */
+export function startScenario(scenario: Scenario, cluster: Cluster): RunningScenario {
+  const run: Run = {
+    scenario,
+    cluster,
+    marks: new Map(),
+    options: defaultScenarioOptions,
+    world: null,
+    observer: null,
+    steps: [],
+    failures: [],
+    isLoading: false,
+    isLeaving: false,
+    isOver: false,
+  }
+  return {
+    take: (line) => take(run, line),
+    begin: () => begin(run),
+    say: ({ text, values }) => {
+      const seen = values.map((value) => seenFor(value, observedIn(run)))
+      return text.replace(/\{[^{}]*\}/g, () => seen.shift() ?? '')
+    },
+    world: () => run.world,
+    observer: () => run.observer,
+    end: cluster.subscribe((event) => onClusterEvent(run, event)),
+  }
+}
+
+/** A scenario, the cluster that it runs on, and how far it has come. */
+interface Run {
+  readonly scenario: Scenario
+  readonly cluster: Cluster
+  readonly marks: Map<string, MarkedRun>
+  options: ScenarioOptions
+  /** Null until the cluster has reported its first one. */
+  world: World | null
+  /** Null until the declared world is loaded. */
+  observer: Observer | null
+  /** The effects of the current line. */
+  steps: RecordedStep[]
+  /** The failures of the current line. */
+  readonly failures: ScenarioFailure[]
+  isLoading: boolean
+  /** The old run still reports events until the new one begins. */
+  isLeaving: boolean
+  /** Another run has begun, so the world of this scenario is gone. */
+  isOver: boolean
+}
+
+const otherRun = 'Another run has begun meanwhile.'
+
+function onClusterEvent(run: Run, event: ClusterEvent): void {
+  if (event.type === 'world') {
+    run.world = event.world
+    run.isOver ||= event.isNewRun && run.observer !== null && !run.isLoading
+    run.isLeaving &&= !event.isNewRun
+  }
+  if (event.type !== 'records' || run.isLeaving) return
+  run.world = event.world
+  for (const step of event.steps) {
+    run.observer?.see(step)
+    run.steps.push(step)
+  }
+}
+
+async function take(run: Run, line: ScenarioLine): Promise<TakenLine> {
+  run.steps = []
+  run.failures.length = 0
+  try {
+    if (run.isOver) throw new RequestError(otherRun)
+    if (line.statement !== null) await carryOut(run, line.statement, line)
+  } catch (error) {
+    if (!(error instanceof RequestError)) throw error
+    fail(run, line, 0, error.message)
+  }
+  return {
+    transcript: transcriptOf(line, run.steps),
+    failures: run.failures.map(atLeastFirstColumn),
+    isEnd: run.failures.some(({ column }) => column === 0),
+  }
+}
+
+function fail(run: Run, line: ScenarioLine, column: number, sentence: string): void {
+  run.failures.push({ line: line.number, column, sentence })
+}
+
+async function carryOut(run: Run, statement: Statement, line: ScenarioLine): Promise<void> {
+  if (statement.type === 'opt') return setOptions(run, statement.settings)
+  if (isDeclaration(statement)) return
+  await begin(run)
+  switch (statement.type) {
+    case 'ready':
+    case 'say':
+    case 'look':
+    case 'step':
+    case 'skip':
+    case 'ask':
+    case 'pick':
+    case 'right':
+    case 'wrong':
+      return
+    case 'read':
+    case 'write':
+      return operate(run, statement)
+    case 'conf':
+    case 'joint':
+    case 'add':
+    case 'promote':
+    case 'demote':
+    case 'remove':
+      // A refusal is a result that the scenario can expect, so it does not fail the line.
+      return void (await refusalOf(run, 'conf', membersRequest(statement)))
+    case 'transfer':
+      return transfer(run, statement, line)
+    case 'mark':
+      run.marks.set(statement.name, {
+        world: now(run),
+        options: run.options,
+        observer: observerOf(run).copy(),
+      })
+      return
+    case 'fork':
+      return fork(run, statement.name)
+    case 'expect':
+      return expect(run, statement.expectations, line)
+    default:
+      return act(statement, { ask: (request) => ask(run, request), world: () => now(run) })
+  }
+}
+
+/** Loads the declared world before the first line that does something. */
+async function begin(run: Run): Promise<void> {
+  if (run.observer !== null) return
+  const misfit = optionsConflict(run.options.options)
+  if (misfit !== null) throw new RequestError(misfit)
+  const first = firstWorld(run.scenario, run.options)
+  run.observer = createObserver(first)
+  await load(run, first)
+}
+
+async function load(run: Run, image: World): Promise<void> {
+  run.isLoading = run.isLeaving = true
+  try {
+    await run.cluster.load(image)
+  } finally {
+    run.isLoading = run.isLeaving = false
+  }
+}
+
+async function setOptions(run: Run, settings: readonly OptionSetting[]): Promise<void> {
+  const before = run.options
+  run.options = withOptions(run.options, settings)
+  if (run.observer !== null) await applyOptions(run, before, run.options)
+}
+
+async function applyOptions(
+  run: Run,
+  before: ScenarioOptions,
+  after: ScenarioOptions,
+): Promise<void> {
+  const changed = differing(before.options, after.options)
+  if (Object.keys(changed).length > 0) await ask(run, { type: 'setOptions', options: changed })
+  const rules = differing(before.rules, after.rules)
+  for (const rule of Object.keys(after.rules) as (keyof typeof rules)[]) {
+    const isOn = rules[rule]
+    if (isOn !== undefined) await ask(run, { type: 'setRule', rule, isOn })
+  }
+  if (before.disk !== after.disk) await ask(run, { type: 'setDisk', disk: after.disk })
+}
+
+async function ask(run: Run, request: Request): Promise<void> {
+  // The user may have gone back to their own cluster in the middle of a line.
+  if (run.isOver) throw new RequestError(otherRun)
+  await run.cluster.request(request)
+}
+
+async function operate(run: Run, statement: Read | Write): Promise<void> {
+  const { name, server } = statement
+  const operation =
+    statement.type === 'read' ? ({ type: 'get', key: statement.key } as const) : statement.operation
+  const stated = statement.type === 'write' ? statement.seq : null
+  const client = clientOf(name)
+  const isLost = now(run).servers[server]?.server == null
+  const serial = observerOf(run).invoke({ name, client, server, operation, isLost }, stated)
+  if (isLost) return
+  const { reads } = run.options.options
+  const mode =
+    statement.type === 'read' ? (statement.mode ? coreModes[statement.mode] : reads) : null
+  await ask(run, {
+    ...operation,
+    server,
+    mode,
+    as: { client: observerOf(run).sessionOf(client), serial },
+  })
+}
+
+/** Makes a request whose answer `expect` can ask for. Returns the server's refusal as a sentence, or null. */
+async function refusalOf(run: Run, kind: AnswerKind, request: Request): Promise<string | null> {
+  observerOf(run).forgetAnswer(kind)
+  try {
+    await ask(run, request)
+    return null
+  } catch (error) {
+    if (!(error instanceof RequestError) || observerOf(run).observed()[kind] === null) throw error
+    return error.message
+  }
+}
+
+/** A refusal fails the line, unless a line before the next transfer asks for the answer. */
+async function transfer(
+  run: Run,
+  { from, to }: Extract<Statement, { readonly type: 'transfer' }>,
+  line: ScenarioLine,
+): Promise<void> {
+  const refusal = await refusalOf(run, 'transfer', { type: 'transfer', server: from, to })
+  if (refusal === null) return
+  for (const { number, statement } of run.scenario.lines) {
+    if (number <= line.number) continue
+    if (statement?.type === 'transfer') break
+    if (statement?.type === 'expect' && statement.expectations.some(asksForTransfer)) return
+  }
+  const answer = observerOf(run).observed().transfer
+  throw new RequestError(`${refusal} If that is meant, add: expect transfer=${answer}`)
+}
+
+const asksForTransfer = ({ key }: Expectation): boolean => key.type === 'transfer'
+
+async function fork(run: Run, name: string): Promise<void> {
+  const mark = run.marks.get(name)
+  if (mark === undefined) throw new RequestError(`There is no mark ${name}.`)
+  run.observer = null
+  await load(run, mark.world)
+  run.observer = mark.observer.copy()
+  run.options = mark.options
+}
+
+async function expect(
+  run: Run,
+  expectations: Extract<Statement, { readonly type: 'expect' }>['expectations'],
+  line: ScenarioLine,
+): Promise<void> {
+  expectations.forEach((expected, i) => {
+    const sentence = complaintAbout(expected, observedIn(run))
+    if (sentence !== null) fail(run, line, expectationColumn(line, i), sentence)
+  })
+}
+
+function observedIn(run: Run): Observed {
+  return { world: now(run), queue: queueOf(now(run)), ...observerOf(run).observed() }
+}
+
+function now(run: Run): World {
+  if (run.world === null) throw new Error('the cluster sent no world to its subscriber')
+  return run.world
+}
+
+function observerOf(run: Run): Observer {
+  if (run.observer === null) throw new Error('the run has begun')
+  return run.observer
+}
+
+interface MarkedRun {
+  readonly world: World
+  readonly options: ScenarioOptions
+  readonly observer: Observer
+}
+
+/** The language's names of the read modes, and the core's. */
+const coreModes = { log: 'log', readindex: 'readIndex', lease: 'lease', local: 'local' } as const
+
+function isDeclaration(
+  statement: Statement,
+): statement is Extract<Statement, { readonly type: (typeof declarations)[number] }> {
+  return (declarations as readonly string[]).includes(statement.type)
+}
+
+const declarations = [
+  ...(['cluster', 'spare', 'seed', 'node', 'opt', 'hint', 'show', 'hide'] as const),
+  ...(['title', 'about', 'source', 'level', 'minutes', 'goal', 'lost', 'par', 'moves'] as const),
+] as const
+
+/** The fields that have changed. */
+function differing<T extends object>(before: T, after: T): Partial<T> {
+  const fields = Object.entries(after).filter(
+    ([name, value]) => value !== (before as Record<string, unknown>)[name],
+  )
+  return Object.fromEntries(fields) as Partial<T>
+}
+
+function atLeastFirstColumn(failure: ScenarioFailure): ScenarioFailure {
+  return failure.column > 0 ? failure : { ...failure, column: 1 }
+}

@@ -1,0 +1,86 @@
+import { assign, setup } from 'xstate'
+
+import { stepSpeed } from '../../../runtime/cluster/speeds'
+
+export type PlaybackEvent =
+  /** The speed of the world has changed. 0 means paused. */
+  | { readonly type: 'world'; readonly perMille: number }
+  /** The cluster has accepted a speed, perhaps while it is paused. */
+  | { readonly type: 'speed'; readonly perMille: number }
+  | { readonly type: 'toggle' }
+  | { readonly type: 'faster' }
+  | { readonly type: 'slower' }
+
+/**
+ * Play, pause and speed. A button only sends a request, and the state changes when the world reports its new
+ * speed. If there is no report within a second, the state is `late`.
+ */
+export const playbackMachine = setup({
+  types: {} as {
+    context: {
+      /** The speed of the current or the next play. */
+      readonly perMille: number
+      /**
+       * Requested speeds that the world has not reported yet, oldest first. Their reports must not undo a newer
+       * request.
+       */
+      readonly asked: readonly number[]
+    }
+    events: PlaybackEvent
+  },
+  actions: {
+    askPlay: () => undefined,
+    askPause: () => undefined,
+    /** Requests the speed in the context. */
+    askSpeed: () => undefined,
+    goTo: assign(({ context }, perMille: number) => ({
+      perMille,
+      asked: [...context.asked, perMille],
+    })),
+    hear: assign(({ context }, perMille: number) => {
+      const echo = context.asked.indexOf(perMille)
+      return echo < 0 ? { perMille, asked: [] } : { asked: context.asked.slice(echo + 1) }
+    }),
+  },
+  guards: {
+    isRunning: (_, params: { readonly perMille: number }) => params.perMille > 0,
+  },
+  delays: { lateMs: 1000 },
+}).createMachine({
+  id: 'playback',
+  context: { perMille: 50, asked: [] },
+  initial: 'waiting',
+  on: {
+    world: [
+      {
+        guard: { type: 'isRunning', params: ({ event }) => ({ perMille: event.perMille }) },
+        target: '.playing',
+        actions: { type: 'hear', params: ({ event }) => event.perMille },
+      },
+      { target: '.paused' },
+    ],
+    speed: { actions: assign(({ event }) => ({ perMille: event.perMille })) },
+    faster: {
+      actions: [
+        { type: 'goTo', params: ({ context }) => stepSpeed(context.perMille, 'faster') },
+        'askSpeed',
+      ],
+    },
+    slower: {
+      actions: [
+        { type: 'goTo', params: ({ context }) => stepSpeed(context.perMille, 'slower') },
+        'askSpeed',
+      ],
+    },
+  },
+  states: {
+    /** The world has not reported its speed yet. */
+    waiting: {},
+    playing: { on: { toggle: { target: 'pausing', actions: 'askPause' } } },
+    paused: { on: { toggle: { target: 'resuming', actions: 'askPlay' } } },
+    pausing: { after: { lateMs: 'late' } },
+    resuming: { after: { lateMs: 'late' } },
+    /** There was no answer in time. The next press of the button asks again. */
+    late: { on: { toggle: { target: 'resuming', actions: 'askPlay' } } },
+  },
+})

@@ -1,0 +1,95 @@
+import { useSyncExternalStore } from 'react'
+import { createActor } from 'xstate'
+import { createStore, type StoreApi } from 'zustand/vanilla'
+
+import { isAtPause } from '../../../playground/debug/debugger'
+import { addNotice, type ClusterState } from '../../../playground/store/cluster-store'
+import { moveScenario } from '../../../playground/store/scenario-run-store'
+import { inPerMille, type Request } from '../../../core/world/request'
+import { useStores, type Stores } from '../../parts/stores'
+import { problemText } from '../../parts/use-request'
+import { isPast } from './use-shown'
+import { playbackMachine, type PlaybackEvent } from './playback.machine'
+
+/** The state of play, pause and speed, with the means to change it. */
+export interface Playback {
+  readonly state: 'waiting' | 'playing' | 'paused' | 'pausing' | 'resuming' | 'late'
+  /** The speed of the current or the next play. */
+  readonly perMille: number
+  /** Whether a recording of the past is playing. */
+  readonly isReplaying: boolean
+  readonly stopReplay: () => void
+  /** `toggle` plays or pauses what is shown: the past, a paused scenario, or the cluster. */
+  readonly send: (event: PlaybackEvent) => void
+}
+
+/** One for each page. It begins when something first shows it, because the first page doesn't. */
+const playbacks = new WeakMap<Stores, StoreApi<Playback>>()
+
+export function usePlayback(): Playback {
+  const stores = useStores()
+  const playback = playbacks.get(stores) ?? startPlayback(stores)
+  playbacks.set(stores, playback)
+  return useSyncExternalStore(playback.subscribe, playback.getState)
+}
+
+/** Connects the playback state machine to the cluster. */
+export function startPlayback({ cluster, clusterStore, debugStore }: Stores): StoreApi<Playback> {
+  const showProblem = (error: unknown) => addNotice(clusterStore, problemText(error))
+  const ask = (request: Request) => {
+    cluster.request(request).catch(showProblem)
+  }
+  const actor = createActor(
+    playbackMachine.provide({
+      actions: {
+        askPlay: () => ask({ type: 'play' }),
+        askPause: () => ask({ type: 'pause' }),
+        askSpeed: ({ context }) => ask({ type: 'setSpeed', speed: context.perMille / 1000 }),
+      },
+    }),
+  ).start()
+
+  const showSpeed = (speed: number | undefined) => {
+    if (speed !== undefined) actor.send({ type: 'speed', perMille: inPerMille(speed) })
+  }
+  showSpeed(debugStore.getState().speed)
+  debugStore.subscribe(({ speed }, before) => {
+    if (speed !== before.speed) showSpeed(speed)
+  })
+
+  let heard: number | null = null
+  const hear = (state: ClusterState) => {
+    const perMille = presentSpeed(state)
+    if (perMille === null || perMille === heard) return
+    heard = perMille
+    actor.send({ type: 'world', perMille })
+  }
+  hear(clusterStore.getState())
+  clusterStore.subscribe(hear)
+
+  const { value, context } = actor.getSnapshot()
+  const playback = createStore<Playback>((set, get) => ({
+    state: value,
+    perMille: context.perMille,
+    isReplaying: false,
+    stopReplay: () => set({ isReplaying: false }),
+    send(event) {
+      const { moment, live } = debugStore.getState()
+      const isToggle = event.type === 'toggle'
+      if (isToggle && isAtPause(debugStore.getState())) cluster.resume().catch(showProblem)
+      else if (isToggle && moment !== null) set({ isReplaying: !get().isReplaying })
+      else if (!isToggle || !moveScenario('goOn', live)) actor.send(event)
+    },
+  }))
+  actor.subscribe((now) => playback.setState({ state: now.value, perMille: now.context.perMille }))
+  debugStore.subscribe((state) => {
+    const { isReplaying, stopReplay } = playback.getState()
+    if (isReplaying && !isPast(state)) stopReplay()
+  })
+  return playback
+}
+
+/** The speed of the running servers, even if the past is shown. */
+function presentSpeed({ present, world }: ClusterState): number | null {
+  return (present === null ? world : present.world)?.perMille ?? null
+}

@@ -1,0 +1,52 @@
+import { isAtPause, type DebugState } from '../../../playground/debug/debugger'
+import { shownBranch } from '../../../playground/store/debug-store'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+
+/** The shown branch and event. */
+export interface Shown {
+  readonly event: number
+  /** The last event of the branch, and the first that can be shown. */
+  readonly last: number
+  readonly earliest: number
+  readonly branch: string
+  /** Whether a moment of the past is shown. */
+  readonly isPast: boolean
+  /** Whether the servers of the shown branch are running. */
+  readonly isLive: boolean
+  /** Whether a branch other than the user's own cluster runs or is shown. */
+  readonly isAway: boolean
+  /** The first violation or divergence of the branch, or null if there is none. */
+  readonly firstError: number | null
+}
+
+export function useShown(restMs = 0): Shown {
+  const { debugStore } = useStores()
+  return useFrameStore(debugStore, shownOf, restMs)
+}
+
+export function shownOf(state: DebugState): Shown {
+  const { name, length, earliest, timeline, divergence } = shownBranch(state)
+  const errors = [timeline.violations[0]?.event, divergence?.event]
+  const firstError = Math.min(...errors.map((event) => event ?? Infinity))
+  return {
+    event: state.moment?.event ?? length,
+    last: lastEvent(state),
+    earliest,
+    branch: name,
+    isPast: isPast(state),
+    isLive: state.shown === state.live,
+    isAway: state.shown !== state.own || state.live !== state.own,
+    firstError: Number.isFinite(firstError) ? firstError : null,
+  }
+}
+
+/** Whether the user sees the past. A breakpoint's hit is the present, although the servers stopped a little later. */
+export function isPast(state: DebugState): boolean {
+  return state.moment !== null && !isAtPause(state)
+}
+
+/** The last event of the shown branch, without those that happened after a breakpoint's hit. */
+export function lastEvent(state: DebugState): number {
+  return (state.shown === state.live ? state.pausedAt : null) ?? shownBranch(state).length
+}

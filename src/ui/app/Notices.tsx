@@ -1,0 +1,71 @@
+import { dismissNotice } from '../../playground/store/cluster-store'
+import { modeOf } from '../../playground/store/route'
+import { Icon } from '../parts/Icon'
+import { Region, lazy } from '../parts/Region'
+import { useStores } from '../parts/stores'
+import { useFrameStore } from '../parts/use-frame-store'
+import styles from './Notices.module.css'
+
+const ReloadOffer = lazy(async () => ({ default: (await import('./ReloadOffer')).ReloadOffer }))
+
+const shown = 2
+
+/** Messages for the user, shown above all panels until dismissed. */
+export function Notices() {
+  const { clusterStore, viewStore } = useStores()
+  // A slide names what is broken at its own step, which may be earlier than the servers' present.
+  const isLesson = useFrameStore(viewStore, ({ route }) => modeOf(route) === 'learn')
+  const notices = useFrameStore(clusterStore, (state) => state.notices)
+  // The cluster's own notices, whose ids are not negative, say nothing about other servers.
+  const isTrace = useFrameStore(
+    viewStore,
+    ({ route }) => route.page === 'trace' || route.page === 'workshop',
+  )
+  const hasCluster = useFrameStore(
+    viewStore,
+    ({ route }) => route.page === 'sandbox' || (route.page === 'debug' && route.link === null),
+  )
+  const newest = notices.filter(({ id }) => !isTrace || id < 0).slice(-shown)
+  return (
+    <div className={styles.notices}>
+      {!isLesson && !isTrace && <Alarm />}
+      {hasCluster && (
+        <Region name="The offer" isSmall>
+          <ReloadOffer />
+        </Region>
+      )}
+      {newest.map(({ id, kind, text }) => (
+        <div key={id} className={styles.notice} data-kind={kind}>
+          <Icon name={kind === 'problem' ? 'warn' : 'help'} />
+          <p>{text}</p>
+          <button
+            type="button"
+            aria-label={`Dismiss: ${text}`}
+            onClick={() => dismissNotice(clusterStore, id)}
+          >
+            <Icon name="close" />
+          </button>
+        </div>
+      ))}
+    </div>
+  )
+}
+
+/** Reports a broken invariant, or a replay that differs from the workers. Nothing else interrupts the user. */
+function Alarm() {
+  const { clusterStore } = useStores()
+  const sentence = useFrameStore(clusterStore, ({ audit }) => {
+    if (audit === null) return ''
+    const [first] = audit.violations
+    if (first !== undefined && audit.divergence === null)
+      return `${first.invariant} was violated at event ${first.event}: ${first.detail}`
+    return audit.divergence === null
+      ? ''
+      : `The replay differs from the running servers: ${audit.divergence}`
+  })
+  return (
+    <div role="alert" className={styles.alarm} data-empty={sentence === ''}>
+      {sentence}
+    </div>
+  )
+}

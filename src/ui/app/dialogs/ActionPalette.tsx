@@ -1,0 +1,124 @@
+import { useEffect, useId, useRef, useState, type KeyboardEvent } from 'react'
+import { flushSync } from 'react-dom'
+
+import { count } from '../../../core/explain/words'
+import { perform, type ActionState } from '../../actions/actions'
+import { debugPart, useActionPage } from '../../actions/use-action-page'
+import { Dialog } from '../../parts/Dialog'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { useSpoken } from '../../parts/use-spoken'
+import styles from './ActionPalette.module.css'
+import { filterActions, paletteActions, type NamedAction } from './palette-actions'
+import { typedAhead } from './typed-ahead'
+
+interface ActionPaletteProps {
+  readonly isOpen: boolean
+  readonly onClose: () => void
+}
+
+/** Finds any action by its name. */
+export function ActionPalette({ isOpen, onClose }: ActionPaletteProps) {
+  const page = useActionPage()
+  const choose = (action: NamedAction, state: ActionState) => {
+    // The action may open a dialog or move the focus, so this dialog has to be closed before.
+    flushSync(onClose)
+    perform(action, state, page)
+  }
+  return (
+    <Dialog title="Actions" isOpen={isOpen} onClose={onClose}>
+      <Search onChoose={choose} />
+    </Dialog>
+  )
+}
+
+interface SearchProps {
+  readonly onChoose: (action: NamedAction, state: ActionState) => void
+}
+
+/** A text field above the actions that match. The focus stays in the field, arrows move through the list. */
+function Search({ onChoose }: SearchProps) {
+  const { clusterStore, debugStore, viewStore } = useStores()
+  const world = useFrameStore(clusterStore, (state) => state.world, 500)
+  const selection = useFrameStore(viewStore, (state) => state.selection)
+  const isPresenting = useFrameStore(viewStore, (state) => state.route.isPresenting)
+  const debug = useFrameStore(debugStore, debugPart)
+  const breakpoints = useFrameStore(debugStore, (state) => state.breakpoints)
+  const [text, setText] = useState(typedAhead)
+  const [at, setAt] = useState(0)
+  const id = useId()
+  const state = { world, selection, isPresenting, ...debug }
+  const found = filterActions(paletteActions(state, breakpoints), text)
+  const summary = found.length === 0 ? 'No match' : count(found.length, 'action')
+  useSpoken(summary)
+  const place = Math.min(at, found.length - 1)
+
+  function onKeyDown(event: KeyboardEvent): void {
+    if (event.nativeEvent.isComposing) return
+    const chosen = found[place]
+    const to = { ArrowDown: place + 1, ArrowUp: place - 1 }[event.key]
+    if (to !== undefined) setAt((to + found.length) % Math.max(1, found.length))
+    else if (event.key === 'Enter' && chosen !== undefined) onChoose(chosen, state)
+    else return
+    event.preventDefault()
+  }
+
+  return (
+    <>
+      <input
+        // The browser focuses the element with this attribute, which React does not write.
+        ref={(field) => field?.setAttribute('autofocus', '')}
+        className={styles.field}
+        role="combobox"
+        aria-label="Search actions"
+        aria-expanded={found.length > 0}
+        aria-controls={`${id}-list`}
+        aria-activedescendant={place < 0 ? undefined : `${id}-${place}`}
+        aria-autocomplete="list"
+        autoComplete="off"
+        spellCheck={false}
+        placeholder="crash S2, next milestone, theme …"
+        value={text}
+        onChange={({ target }) => {
+          setText(target.value)
+          setAt(0)
+        }}
+        onKeyDown={onKeyDown}
+      />
+      <Matches id={id} found={found} place={place} onChoose={(action) => onChoose(action, state)} />
+      {found.length === 0 && <p className="muted">{summary}</p>}
+    </>
+  )
+}
+
+interface MatchesProps {
+  /** The prefix of the ids of the list and of its options. */
+  readonly id: string
+  readonly found: readonly NamedAction[]
+  /** The index of the selected action. */
+  readonly place: number
+  readonly onChoose: (action: NamedAction) => void
+}
+
+function Matches({ id, found, place, onChoose }: MatchesProps) {
+  const list = useRef<HTMLUListElement>(null)
+  useEffect(() => {
+    list.current?.children[place]?.scrollIntoView({ block: 'nearest' })
+  }, [place])
+  return (
+    <ul ref={list} id={`${id}-list`} className={styles.list} role="listbox" aria-label="Actions">
+      {found.map((action, i) => (
+        <li
+          key={`${action.label} ${i}`}
+          id={`${id}-${i}`}
+          role="option"
+          aria-selected={i === place}
+          onClick={() => onChoose(action)}
+        >
+          <span>{action.label}</span>
+          {action.key !== undefined && <kbd>{action.key.shown}</kbd>}
+        </li>
+      ))}
+    </ul>
+  )
+}

@@ -1,0 +1,142 @@
+import { useEffect, useState } from 'react'
+
+import {
+  deleteCluster,
+  keptClusters,
+  type KeptCluster,
+} from '../../../runtime/adapters/kept-clusters'
+import { nameSite } from '../../../runtime/adapters/site-indexeddb'
+import { sizeText } from '../../../playground/debug/recording/shared-run'
+import { reasonOf } from '../../../core/lib/reason-of'
+import { Dialog } from '../../parts/Dialog'
+import { Problem } from '../../parts/Section'
+import { useSpoken } from '../../parts/use-spoken'
+import styles from './ClustersDialog.module.css'
+
+interface ClustersDialogProps {
+  readonly isOpen: boolean
+  readonly onClose: () => void
+}
+
+/**
+ * Lists the clusters that this site has stored in the browser. Each can be opened, or deleted with all its
+ * data.
+ */
+export function ClustersDialog({ isOpen, onClose }: ClustersDialogProps) {
+  return (
+    <Dialog title="Saved clusters" isOpen={isOpen} onClose={onClose}>
+      <Clusters />
+    </Dialog>
+  )
+}
+
+interface Found {
+  readonly site: string
+  readonly clusters: readonly KeptCluster[]
+  /** One sentence about the clusters, or empty. */
+  readonly said: string
+}
+
+async function look(said = ''): Promise<Found> {
+  const site = await nameSite(new URL('.', location.href).pathname)
+  const clusters = site === null ? [] : await keptClusters(site)
+  const why =
+    site === null
+      ? 'This browser or frame does not let the page store anything.'
+      : 'This browser cannot list its databases.'
+  const isKnown = site !== null && clusters !== null
+  return { site: site ?? '', clusters: clusters ?? [], said: isKnown ? said : why }
+}
+
+function Clusters() {
+  const [{ site, clusters, said }, setFound] = useState<Found>({
+    site: '',
+    clusters: [],
+    said: 'Loading…',
+  })
+  const [problem, setProblem] = useState<string | null>(null)
+  useSpoken(said)
+  useEffect(() => {
+    look().then(setFound, (error: unknown) => setProblem(reasonOf(error)))
+  }, [])
+
+  async function remove(name: string): Promise<void> {
+    try {
+      const isDeleted = await deleteCluster(site, name)
+      const told = isDeleted
+        ? `${name} was deleted.`
+        : `${name} is open in another tab. Close that tab first.`
+      setFound(await look(told))
+    } catch (error) {
+      setProblem(reasonOf(error))
+    }
+  }
+
+  return (
+    <>
+      {clusters !== null && clusters.length > 0 && (
+        <table className={styles.table}>
+          <thead>
+            <tr>
+              <th scope="col">Name</th>
+              <th scope="col">Size</th>
+              <th scope="col">Last opened</th>
+              <th>
+                <span className="vh">Actions</span>
+              </th>
+            </tr>
+          </thead>
+          <tbody>
+            {clusters.map((cluster) => (
+              <Row key={cluster.name} cluster={cluster} onDelete={() => remove(cluster.name)} />
+            ))}
+          </tbody>
+        </table>
+      )}
+      <p className={styles.said}>{said}</p>
+      <Problem text={problem} />
+    </>
+  )
+}
+
+interface RowProps {
+  readonly cluster: KeptCluster
+  readonly onDelete: () => Promise<void>
+}
+
+function Row({ cluster: { name, bytes, usedAt }, onDelete }: RowProps) {
+  const [isSure, setSure] = useState(false)
+  const address = new URL(location.href)
+  const isThis = (address.searchParams.get('cluster') ?? 'main') === name
+  address.searchParams.set('cluster', name)
+  address.hash = ''
+  const when = usedAt === null ? 'unknown' : new Date(usedAt).toLocaleString()
+  return (
+    <tr>
+      <th scope="row">{name}</th>
+      <td>{sizeText(bytes)}</td>
+      <td>{when}</td>
+      <td className={styles.actions}>
+        {isThis ? (
+          'Open on this page'
+        ) : (
+          <>
+            <a className="btn" href={address.href} target="_blank" rel="noreferrer">
+              Open
+            </a>
+            <button
+              type="button"
+              className="btn"
+              onClick={() => {
+                setSure(!isSure)
+                if (isSure) void onDelete()
+              }}
+            >
+              {isSure ? 'Delete all its data' : 'Delete…'}
+            </button>
+          </>
+        )}
+      </td>
+    </tr>
+  )
+}

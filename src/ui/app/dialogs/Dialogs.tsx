@@ -1,0 +1,67 @@
+import { useState, type ComponentType } from 'react'
+
+import { Dialog, type DialogName } from '../../parts/Dialog'
+import { Region, lazy } from '../../parts/Region'
+import { useTypedAhead } from './typed-ahead'
+
+interface DialogProps {
+  readonly isOpen: boolean
+  readonly onClose: () => void
+}
+
+/** Each is loaded when it is first opened. */
+const parts: Readonly<Record<DialogName, ComponentType<DialogProps>>> = {
+  clusters: lazy(async () => ({ default: (await import('./ClustersDialog')).ClustersDialog })),
+  commands: lazy(async () => ({
+    default: (await import('./ActionPalette')).ActionPalette,
+  })),
+  help: lazy(async () => ({ default: (await import('./HelpDialog')).HelpDialog })),
+  history: lazy(async () => ({ default: (await import('../sharing/OpenRun')).HistoryFileDialog })),
+  http: lazy(async () => ({
+    default: (await import('../../playground/http/HttpDialog')).HttpDialog,
+  })),
+  newCluster: lazy(async () => ({
+    default: (await import('./NewClusterDialog')).NewClusterDialog,
+  })),
+  options: lazy(async () => ({ default: (await import('./OptionsDialog')).OptionsDialog })),
+  real: lazy(async () => ({ default: (await import('./RealDialog')).RealDialog })),
+  rules: lazy(async () => ({ default: (await import('./OptionsDialog')).RulesDialog })),
+  share: lazy(async () => ({ default: (await import('../sharing/ShareDialog')).ShareDialog })),
+  voters: lazy(async () => ({ default: (await import('./VotersDialog')).VotersDialog })),
+}
+
+interface DialogsProps {
+  readonly open: DialogName | null
+  readonly onClose: (name: DialogName) => void
+}
+
+/**
+ * The page's dialogs. One that has been open stays in the page, closed, so that the browser can restore the
+ * focus.
+ */
+export function Dialogs({ open, onClose }: DialogsProps) {
+  const [known, setKnown] = useState<readonly DialogName[]>([])
+  useTypedAhead(open !== null)
+  if (open !== null && !known.includes(open)) setKnown([...known, open])
+  return (
+    <>
+      {known.map((name) => {
+        const Part = parts[name]
+        const shown = { isOpen: open === name, onClose: () => onClose(name) }
+        return (
+          <Region
+            key={name}
+            name="This dialog"
+            around={(failure) => (
+              <Dialog title="Not available" {...shown}>
+                {failure}
+              </Dialog>
+            )}
+          >
+            <Part {...shown} />
+          </Region>
+        )
+      })}
+    </>
+  )
+}

@@ -1,0 +1,121 @@
+import { useId, type MouseEvent } from 'react'
+
+import { capital, count } from '../../../core/explain/words'
+import { allRules, type Rules } from '../../../core/raft/index'
+import { ruleGroups, ruleNames, ruleWords, type RuleName } from '../../../core/raft/rule-table'
+import { navigate } from '../../../playground/store/navigate'
+import { ruleLink } from '../../../playground/store/route'
+import type { Request } from '../../../core/world/request'
+import styles from '../../parts/Dialog.module.css'
+import { Problem } from '../../parts/Section'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { useRequest } from '../../parts/use-request'
+
+/** Every rule of Raft that can be switched off, to see what goes wrong without it. */
+export function RuleList() {
+  const { clusterStore } = useStores()
+  const { send, problem } = useRequest()
+  const rules = useFrameStore(clusterStore, ({ world }) => world?.rules ?? allRules)
+  const off = ruleNames.filter((name) => !rules[name])
+  return (
+    <>
+      <p className={styles.text}>
+        If you turn a rule off, all servers break it from now on. The page keeps checking the
+        invariants, and pauses when one is violated. {offText(rules)}{' '}
+        {off.length > 0 && (
+          <button
+            type="button"
+            className={styles.inline}
+            onClick={() =>
+              send(...off.map((rule): Request => ({ type: 'setRule', rule, isOn: true })))
+            }
+          >
+            All on
+          </button>
+        )}
+      </p>
+      <Problem text={problem} />
+      <div className={styles.columns}>
+        {ruleGroups.map((group) => {
+          const names = ruleNames.filter((name) => ruleWords[name].group === group)
+          return (
+            <section key={group}>
+              <h3>
+                {capital(group)}
+                <span>{groupText(names, rules)}</span>
+              </h3>
+              {names.map((name) => (
+                <RuleRow
+                  key={name}
+                  name={name}
+                  isOn={rules[name] === true}
+                  onChange={(isOn) => send({ type: 'setRule', rule: name, isOn })}
+                />
+              ))}
+            </section>
+          )
+        })}
+      </div>
+    </>
+  )
+}
+
+interface RuleRowProps {
+  readonly name: RuleName
+  readonly isOn: boolean
+  readonly onChange: (isOn: boolean) => void
+  /** Called when the user follows the link to the rule’s run. */
+}
+
+function RuleRow({ name, isOn, onChange }: RuleRowProps) {
+  const { viewStore } = useStores()
+  const id = useId()
+  const { text, section, protects } = ruleWords[name]
+  const href = ruleLink(name)
+  const onFollow = (event: MouseEvent) => {
+    if (event.ctrlKey || event.metaKey || event.shiftKey) return
+    // The link takes over the dialog's history entry, and opens anew if it is the current address.
+    event.preventDefault()
+    navigate(viewStore, { page: 'link', kind: 'rule', link: href })
+  }
+  return (
+    <div className={styles.setting} data-type="rule" data-off={!isOn}>
+      <input
+        id={id}
+        type="checkbox"
+        role="switch"
+        aria-describedby={`${id}-help`}
+        checked={isOn}
+        onChange={(event) => onChange(event.target.checked)}
+      />
+      <label htmlFor={id}>{text}</label>
+      <p>
+        <span id={`${id}-help`}>
+          {section} · {protects === 'liveness' ? 'progress' : protects}
+        </span>
+        {' · '}
+        <a
+          href={href}
+          className={styles.inline}
+          aria-label={`Show what breaks without: ${text}`}
+          onClick={onFollow}
+        >
+          Show&nbsp;what&nbsp;breaks
+        </a>
+      </p>
+    </div>
+  )
+}
+
+function offText(rules: Rules): string {
+  const off = ruleNames.filter((name) => !rules[name]).length
+  return off === 0
+    ? `All ${ruleNames.length} rules are on.`
+    : `${count(off, 'rule is', 'rules are')} off.`
+}
+
+function groupText(names: readonly RuleName[], rules: Rules): string {
+  const off = names.filter((name) => !rules[name]).length
+  return off === 0 ? 'all on' : `${off} of ${names.length} off`
+}

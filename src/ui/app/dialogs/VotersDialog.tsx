@@ -1,0 +1,180 @@
+import { useState, type SubmitEvent } from 'react'
+
+import { count } from '../../../core/explain/words'
+import { isJoint, type Configuration, type ServerId } from '../../../core/raft/index'
+import {
+  configurationIn,
+  serversOf,
+  standingOf,
+  majorityOf,
+  type Standing,
+} from '../../../core/world/queries'
+import { Dialog } from '../../parts/Dialog'
+import styles from '../../parts/Dialog.module.css'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { useRequest } from '../../parts/use-request'
+
+interface VotersDialogProps {
+  readonly isOpen: boolean
+  readonly onClose: () => void
+}
+
+const words: Readonly<Record<Standing, string>> = {
+  voter: 'voter',
+  learner: 'learner',
+  outside: 'not a member',
+}
+
+function standingText(configuration: Configuration, id: ServerId): string {
+  const isLeaving = isJoint(configuration) && !configuration.voters.includes(id)
+  const standing = standingOf(configuration, id)
+  return isLeaving && standing === 'voter' ? 'voter until the change is complete' : words[standing]
+}
+
+/** Lets the user choose the voters, and how the cluster changes to them. */
+export function VotersDialog({ isOpen, onClose }: VotersDialogProps) {
+  return (
+    <Dialog title="Change voters" isOpen={isOpen} onClose={onClose}>
+      <VotersForm onClose={onClose} />
+    </Dialog>
+  )
+}
+
+function VotersForm({ onClose }: Pick<VotersDialogProps, 'onClose'>) {
+  const { clusterStore } = useStores()
+  const { send: ask } = useRequest('notice')
+  const world = useFrameStore(clusterStore, (state) => state.world, 200)
+  const configuration = world === null ? null : configurationIn(world)
+  const [before] = useState(configuration?.voters ?? [])
+  const [chosen, setChosen] = useState<readonly string[]>(before)
+  const [picked, setPicked] = useState<How | null>(null)
+  const servers = serversOf(world)
+  const voters = servers.filter((id) => chosen.includes(id))
+  const change = changeOf(before, voters)
+  const how = picked ?? change.how
+  const onSubmit = (event: SubmitEvent) => {
+    event.preventDefault()
+    ask({ type: 'changeVoters', server: null, how, voters })
+    onClose()
+  }
+  return (
+    <form onSubmit={onSubmit}>
+      <VotersField
+        servers={servers}
+        configuration={configuration}
+        chosen={chosen}
+        onChoose={setChosen}
+      />
+      <HowField how={how} onPick={setPicked} />
+      <p className={styles.text} role="note">
+        {configuration !== null && isJoint(configuration)
+          ? 'Another change is in progress, so a new one will be refused. '
+          : ''}
+        {change.sentence}{' '}
+        {how === 'single' &&
+          change.moves > 1 &&
+          'This changes several voters, so one at a time will be refused.'}
+      </p>
+      <div className={styles.row}>
+        <button
+          type="submit"
+          className="btn ink"
+          disabled={change.moves === 0 || voters.length === 0}
+        >
+          Change
+        </button>
+        <button type="button" className="btn" onClick={onClose}>
+          Cancel
+        </button>
+      </div>
+    </form>
+  )
+}
+
+interface VotersFieldProps {
+  readonly servers: readonly ServerId[]
+  readonly configuration: Configuration | null
+  readonly chosen: readonly string[]
+  readonly onChoose: (voters: readonly string[]) => void
+}
+
+function VotersField({ servers, configuration, chosen, onChoose }: VotersFieldProps) {
+  return (
+    <fieldset className={styles.set}>
+      <legend>New voters</legend>
+      {servers.map((id) => (
+        <label key={id}>
+          <input
+            type="checkbox"
+            checked={chosen.includes(id)}
+            onChange={(event) =>
+              onChoose(
+                event.target.checked ? [...chosen, id] : chosen.filter((other) => other !== id),
+              )
+            }
+          />
+          <b>{id}</b> {configuration === null ? '' : standingText(configuration, id)}
+        </label>
+      ))}
+    </fieldset>
+  )
+}
+
+interface HowFieldProps {
+  readonly how: How
+  readonly onPick: (how: How) => void
+}
+
+function HowField({ how, onPick }: HowFieldProps) {
+  return (
+    <fieldset className={styles.set}>
+      <legend>Method</legend>
+      <label>
+        <input type="radio" name="how" checked={how === 'joint'} onChange={() => onPick('joint')} />
+        <b>Joint consensus</b> any number of servers; until it is complete, the old and the new
+        majority must agree (§6)
+      </label>
+      <label>
+        <input
+          type="radio"
+          name="how"
+          checked={how === 'single'}
+          onChange={() => onPick('single')}
+        />
+        <b>One at a time</b> adds or removes one voter, so that majorities overlap (thesis §4.1)
+      </label>
+    </fieldset>
+  )
+}
+
+type How = 'single' | 'joint'
+
+/** A change from the current voters to the chosen ones. */
+export interface VotersChange {
+  /** The number of voters added or removed. */
+  readonly moves: number
+  /** The kind of membership change that this number needs. */
+  readonly how: How
+  readonly sentence: string
+}
+
+export function changeOf(before: readonly string[], after: readonly string[]): VotersChange {
+  const coming = after.filter((id) => !before.includes(id))
+  const going = before.filter((id) => !after.includes(id))
+  const moves = coming.length + going.length
+  const how = moves > 1 ? 'joint' : 'single'
+  if (after.length === 0) return { moves, how, sentence: 'Choose at least one voter.' }
+  if (moves === 0) return { moves, how, sentence: 'These are the current voters.' }
+  const parts = [
+    ...(coming.length > 0 ? [`adds ${coming.join(' ')}`] : []),
+    ...(going.length > 0 ? [`removes ${going.join(' ')}`] : []),
+  ]
+  const now = `${majorityOf(before.length)} of ${before.length}`
+  const then = `${majorityOf(after.length)} of ${count(after.length, 'voter')}`
+  return {
+    moves,
+    how,
+    sentence: `This ${parts.join(' and ')}. A majority is ${now} now, and ${then} afterwards.`,
+  }
+}

@@ -1,0 +1,90 @@
+import { describe, expect, it } from 'vitest'
+
+import type { SetBreakpoint } from '../../../playground/debug/breakpoints/breakpoint'
+import { serverId } from '../../../core/raft/index'
+import { sampleWorld } from '../../../core/world/testing/sample-world'
+import { actions, type Action, type ActionState } from '../../actions/actions'
+import { filterActions, paletteActions } from './palette-actions'
+
+const breakpoints: readonly SetBreakpoint[] = [
+  { id: 1, breakpoint: { type: 'term', above: 4 }, isOn: true },
+]
+const present: ActionState = {
+  world: sampleWorld(),
+  selection: { type: 'server', server: serverId('S1') },
+  isPast: false,
+  isAway: false,
+  isBusy: false,
+  branches: 1,
+  isPresenting: false,
+}
+const words = (state: ActionState, text = '') =>
+  filterActions(paletteActions(state, breakpoints), text).map(({ label }) => label)
+
+describe('what can be done, by name', () => {
+  it.each<{ text: string; expected: readonly string[]; why: string }>([
+    { text: 'crash s2', expected: ['Crash S2'], why: 'a server that runs can crash' },
+    { text: 's4 re', expected: ['Restart S4', 'Remove S4'], why: 'one that is down can start' },
+    { text: 'theme dark', expected: ['Theme: dark'], why: 'in any order of words' },
+    {
+      text: 'mile',
+      expected: ['Next milestone', 'Previous milestone'],
+      why: 'by a part of a word',
+    },
+    { text: 'until', expected: ['Run until a term exceeds 4'], why: 'breakpoints are run to' },
+    { text: 'fork', expected: [], why: 'the present needs no fork' },
+    { text: 'nothing like that', expected: [], why: 'and nothing else' },
+  ])('$text: $why', ({ text, expected }) => {
+    expect(words(present, text)).toEqual(expected)
+  })
+
+  it('puts what begins with the word before what only holds it', () => {
+    const found = words(present, 'lin')
+    expect(found).toEqual(['Lesson: Linearizable reads', 'Heal all links'])
+    expect(words(present, 'li')[0]).toBe('Theme: light')
+  })
+
+  it('has the ways out of the past only there, and a stop only while something runs', () => {
+    expect(words({ ...present, isPast: true }, 'fork')).toEqual(['Fork here'])
+    expect(words({ ...present, isPast: true })).toContain('Back to the present')
+    expect(words({ ...present, isAway: true }, 'my')).toEqual(['Back to my cluster'])
+    expect(words({ ...present, isBusy: true })).toContain('Stop running')
+    expect(words({ ...present, isBusy: true }, 'until')).toEqual([])
+    expect(words({ ...present, branches: 2 })).toContain('Next branch')
+  })
+
+  it('moves a server to the other side of a partition', () => {
+    const cuts = ['S2', 'S3', 'S4', 'S5'].flatMap((id) => [`S1>${id}`, `${id}>S1`])
+    const world = { ...sampleWorld(), links: { ...sampleWorld().links, cuts } }
+    expect(words({ ...present, world }, 'other side s2')).toEqual(['Move S2 to the other side'])
+    expect(words(present, 'other side')).toEqual([])
+  })
+
+  it('without a world there is still the page', () => {
+    expect(words({ ...present, world: null }, 's1')).toEqual([])
+    expect(words({ ...present, world: null })).toContain('Help and keys')
+  })
+
+  it('names each action once, and shows every key but those that act on the selection or a lesson, or switch the view', () => {
+    const all = paletteActions({ ...present, isPast: true, branches: 2 }, breakpoints)
+    expect(new Set(all.map(({ label }) => label)).size).toBe(all.length)
+    const elsewhere: readonly Action[] = [
+      actions.selectServer,
+      actions.crashOrRestart,
+      actions.timeOut,
+      actions.changeSide,
+      actions.popOut,
+      actions.cutOrHeal,
+      actions.deliver,
+      actions.drop,
+      actions.view,
+      actions.nextStep,
+      actions.previousStep,
+      actions.toggleMotion,
+    ]
+    const keys = Object.values<Action>(actions).filter((each) => !elsewhere.includes(each))
+    expect(all.flatMap(({ key }) => key?.shown ?? []).toSorted()).toEqual(
+      keys.flatMap(({ key }) => key?.shown ?? []).toSorted(),
+    )
+  })
+})

@@ -1,0 +1,99 @@
+import { useState, type MouseEvent, type ReactNode } from 'react'
+
+import { Icon } from '../../parts/Icon'
+import { useMedia } from '../../parts/use-media'
+import { Slide, type SlideContent } from '../../picture/slide/Slide'
+import { SafetyVerdict } from '../../picture/verdicts/Verdicts'
+import styles from './Embed.module.css'
+import type { EmbedOptions } from './embed-options'
+import { useCommands, useRest, type FramePlayer } from './use-frame'
+
+const smallFrame = '(max-height: 299px)'
+
+/** A small frame shows one of these at a time. The picture has a sentence below it, or the moves of a puzzle. */
+type Page = 'Picture' | 'Question' | 'Goal' | 'Moves' | 'Logs'
+
+interface FramePanelProps {
+  readonly options: EmbedOptions
+  readonly player: FramePlayer
+  readonly content: SlideContent
+  /** The pages of a small frame, besides the logs. */
+  readonly pages: readonly Page[]
+  /** The state and effect of the play button, where they differ from the player's. */
+  readonly button?: { readonly isPlaying: boolean; readonly toggle: () => void } | undefined
+  /** The buttons that lead on. */
+  readonly children: ReactNode
+}
+
+/** A slide that obeys the page around the frame. */
+export function FramePanel({ options, player, content, pages, button, children }: FramePanelProps) {
+  const stayPaused = useRest(player)
+  const pause = () => {
+    stayPaused()
+    player.pause()
+  }
+  useCommands({ ...player, pause })
+  const hasRoom = useMedia('(min-width: 560px) and (min-height: 400px), (min-height: 560px)')
+  const wanted = options.view === 'auto' ? content.view : options.view
+  const isSmall = useMedia(smallFrame)
+  const fitsBoth = !isSmall && (hasRoom || options.view === 'both')
+  const all: readonly Page[] = [
+    ...(isSmall ? pages : (['Picture'] as const)),
+    ...(wanted === 'both' && !fitsBoth ? (['Logs'] as const) : []),
+  ]
+  const { shown, following, turn } = usePages(player.step, options.hasControls ? all : [])
+  function view(): SlideContent['view'] & string {
+    if (content.view === 'none') return 'none'
+    if (shown === 'Logs' || wanted === 'logs') return 'logs'
+    return wanted === 'both' && fitsBoth ? 'both' : 'ring'
+  }
+  const verdict = <div className={styles.verdict}>{content.still == null && <SafetyVerdict />}</div>
+  const { isPlaying, toggle } = button ?? {
+    isPlaying: player.isPlaying,
+    toggle: () => (player.isPlaying ? player.pause() : player.play()),
+  }
+  const playLabel = isPlaying ? 'Pause' : 'Play'
+  return (
+    <Slide {...content} size="frame" view={view()} page={shown} bar={verdict}>
+      {options.hasControls ? (
+        <>
+          {children}
+          {following !== undefined && (
+            <button type="button" className={`btn ${styles.turn}`} onClick={turn}>
+              {following === 'Moves' ? 'Picture' : following}
+            </button>
+          )}
+          {!pages.includes('Goal') && (
+            <button
+              type="button"
+              className={`btn ${styles.play}`}
+              aria-label={playLabel}
+              title={playLabel}
+              data-pauses={button !== undefined}
+              onClick={toggle}
+            >
+              <Icon name={isPlaying ? 'pause' : 'play'} />
+            </button>
+          )}
+          <a className={styles.open} href="./" target="_blank" rel="noopener" onClick={leave}>
+            Open <span>in the playground</span>
+          </a>
+        </>
+      ) : null}
+    </Slide>
+  )
+}
+
+/** The page that is shown and the one that follows, unless there is room for everything. */
+function usePages(step: number, pages: readonly Page[]) {
+  const [turned, setTurned] = useState({ step, times: 0 })
+  const times = turned.step === step ? turned.times : 0
+  const turn = () => setTurned({ step, times: (times + 1) % pages.length })
+  if (pages.length <= 1) return { turn }
+  return { shown: pages[times], following: pages[(times + 1) % pages.length], turn }
+}
+
+/** Makes the link lead to what is shown, in the whole page. */
+function leave({ currentTarget }: MouseEvent<HTMLAnchorElement>): void {
+  currentTarget.href = `./${location.hash}`
+}

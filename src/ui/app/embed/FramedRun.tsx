@@ -1,0 +1,90 @@
+import { grouped } from '../../../core/explain/words'
+import { leaderOf } from '../../../core/world/queries'
+import { crashOrRestart } from '../../actions/actions'
+import { hasEntries } from '../../course/lesson/use-lesson-slide'
+import { headlineOf } from '../../picture/stage/stage-words'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { useRequest } from '../../parts/use-request'
+import { useShownSentence } from '../../controls/time/shown-sentence'
+import { usePlayback } from '../../actions/playback/use-playback'
+import { useReplay } from '../../controls/time/use-replay'
+import { useShown } from '../../actions/playback/use-shown'
+import { FramePanel } from './FramePanel'
+import type { EmbedOptions } from './embed-options'
+import type { FramePlayer } from './use-frame'
+
+/** What happens in a recorded run, or in a cluster that runs. */
+export function FramedRun({ options }: { readonly options: EmbedOptions }) {
+  const { cluster, clusterStore, viewStore } = useStores()
+  const playback = usePlayback()
+  useReplay(playback)
+  const isLive = useFrameStore(viewStore, ({ route }) => route.page === 'sandbox')
+  const { event, last, isPast } = useShown(100)
+  const sentence = useShownSentence().text
+  const headline = useFrameStore(clusterStore, ({ world }) => headlineOf(world).sentence)
+  const text = isLive ? headline : sentence
+  const { run, send: ask } = useRequest('notice')
+  const { state, isReplaying, stopReplay, send } = playback
+  const replay = async () => {
+    const { moment } = cluster.state()
+    if (moment === null || moment.isEnd) await cluster.move('start')
+    send({ type: 'toggle' })
+  }
+  const player: FramePlayer = {
+    step: event,
+    steps: last,
+    text,
+    isPlaying: isLive && !isPast ? state !== 'paused' : isReplaying,
+    goTo: (step) => run(() => cluster.goTo(step)),
+    next: () => run(() => cluster.move('next')),
+    previous: () => run(() => cluster.move('previous')),
+    play: () => (isLive ? ask({ type: 'play' }) : run(replay)),
+    pause: () => (isLive ? ask({ type: 'pause' }) : stopReplay()),
+  }
+  const hasLogs = useFrameStore(clusterStore, ({ world }) => hasEntries(world))
+  const content = { text: <p>{text}</p>, view: hasLogs ? 'both' : 'ring' } as const
+  return (
+    <FramePanel options={options} player={player} content={content} pages={['Picture']}>
+      {isLive ? (
+        <Crash />
+      ) : (
+        <>
+          <button type="button" className="btn" disabled={event <= 1} onClick={player.previous}>
+            Back
+          </button>
+          <button type="button" className="btn ink" disabled={event >= last} onClick={player.next}>
+            Next
+          </button>
+        </>
+      )}
+      <span>{isLive ? 'Nothing is saved' : `${grouped(event)} of ${grouped(last)}`}</span>
+    </FramePanel>
+  )
+}
+
+/** Crashes the leader, or the server that the reader has selected. A crashed one is restarted. */
+function Crash() {
+  const { clusterStore, viewStore } = useStores()
+  const { send: ask } = useRequest('notice')
+  const selection = useFrameStore(viewStore, (state) => state.selection)
+  const target = useFrameStore(clusterStore, ({ world }) => {
+    if (world === null) return null
+    if (selection?.type === 'server') return selection.server
+    const crashed = Object.values(world.servers).find(({ status }) => status === 'down')
+    return crashed?.id ?? leaderOf(world)
+  })
+  const request = useFrameStore(clusterStore, ({ world }) =>
+    world === null || target === null ? null : crashOrRestart(world, target),
+  )
+  return (
+    <button
+      type="button"
+      className="btn ink"
+      disabled={request === null}
+      onClick={() => request !== null && ask(request)}
+    >
+      {request?.type === 'restart' ? 'Restart' : 'Crash'} {target}
+    </button>
+  )
+}

@@ -1,0 +1,24 @@
+import type { Theme } from '../../../playground/store/selection-store'
+
+/** What a frame shows besides its sentences. auto: the logs as well, if there is room for them. */
+type FrameView = 'ring' | 'logs' | 'both' | 'auto'
+
+/** The parameters of `?embed`. The lesson, scenario or run is in the fragment, as in every other address. */
+export interface EmbedOptions {
+  readonly view: FrameView
+  readonly hasControls: boolean
+  readonly theme: Theme
+}
+
+/** Reads the parameters of an address. A value that isn't known counts as missing. */
+export function embedOptions({ searchParams }: URL): EmbedOptions {
+  return {
+    view: oneOf(['ring', 'logs', 'both'], searchParams.get('view')) ?? 'auto',
+    hasControls: searchParams.get('controls') !== 'off',
+    theme: oneOf(['light', 'dark'], searchParams.get('theme')) ?? 'auto',
+  }
+}
+
+function oneOf<T extends string>(values: readonly T[], given: string | null): T | undefined {
+  return values.find((value) => value === given)
+}

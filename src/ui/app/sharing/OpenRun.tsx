@@ -1,0 +1,91 @@
+import { useEffect, useEffectEvent, useState, useSyncExternalStore } from 'react'
+
+import { lazy } from '../../parts/Region'
+import { useSpoken } from '../../parts/use-spoken'
+import styles from './OpenRun.module.css'
+import { historyFileStore } from './history-file'
+import { openAnyFile } from './open-any-file'
+import { useOpenRun } from '../../playground/sharing/use-open-run'
+
+const HistoryDialog = lazy(async () => ({
+  default: (await import('../../picture/history/HistoryDialog')).HistoryDialog,
+}))
+
+/** Opens files that are dropped on the page. Shows something only while one is dragged over it or is being opened. */
+export function OpenRun() {
+  const { opening, open } = useOpenRun(openAnyFile)
+  useSpoken(opening === null ? '' : `Opening ${opening.name}`)
+  const isOver = useDroppedFile((file) => void open(file))
+
+  return (
+    <>
+      {isOver && (
+        <div className={styles.drop}>
+          <p>
+            Drop a run (.raftrun.json or .svg), a scenario (.raft), a Raft (.js), a history or a
+            trace to open it.
+          </p>
+        </div>
+      )}
+      {opening !== null && (
+        <p className={styles.opening}>
+          Opening {opening.name}
+          <span aria-hidden="true">: {Math.round(opening.done * 100)} %</span>
+        </p>
+      )}
+    </>
+  )
+}
+
+interface HistoryFileDialogProps {
+  readonly isOpen: boolean
+  readonly onClose: () => void
+}
+
+/** The history that was opened last. A reload forgets its file. */
+export function HistoryFileDialog({ isOpen, onClose }: HistoryFileDialogProps) {
+  const { file } = useSyncExternalStore(historyFileStore.subscribe, historyFileStore.getState)
+  useEffect(() => {
+    if (isOpen && file === null) onClose()
+  }, [isOpen, file, onClose])
+  return isOpen && file !== null && <HistoryDialog file={file} onClose={onClose} />
+}
+
+/** Whether files are dragged over the page. Calls back with a file that is dropped. */
+function useDroppedFile(open: (file: File) => void): boolean {
+  const [isOver, setIsOver] = useState(false)
+  const onDrop = useEffectEvent((file: File | undefined) => {
+    setIsOver(false)
+    if (file !== undefined) open(file)
+  })
+  useEffect(() => {
+    const over = (event: DragEvent) => {
+      if (!hasFiles(event)) return
+      event.preventDefault()
+      setIsOver(true)
+    }
+    // `dragleave` also fires between elements of the page. Without a related target, the pointer has left the
+    // page.
+    const leave = (event: DragEvent) => {
+      if (event.relatedTarget === null) setIsOver(false)
+    }
+    const drop = (event: DragEvent) => {
+      if (!hasFiles(event)) return
+      event.preventDefault()
+      onDrop(event.dataTransfer?.files[0])
+    }
+    addEventListener('dragover', over)
+    addEventListener('dragleave', leave)
+    addEventListener('drop', drop)
+    return () => {
+      removeEventListener('dragover', over)
+      removeEventListener('dragleave', leave)
+      removeEventListener('drop', drop)
+    }
+  }, [])
+  return isOver
+}
+
+function hasFiles({ dataTransfer }: DragEvent): boolean {
+  return dataTransfer?.types.includes('Files') === true
+}

@@ -1,0 +1,120 @@
+import { useId, useState, useEffect } from 'react'
+
+import { maxLinkLength } from '../../../playground/debug/recording/run-link'
+import { sizeText } from '../../../playground/debug/recording/shared-run'
+import { shareAsLink } from '../../../playground/debug/sharing/share-run'
+import { longest, withWords } from '../../../playground/debug/sharing/scenario-link'
+import { EmbedCode } from '../../playground/sharing/EmbedCode'
+import { CopyLink } from '../../parts/CopyLink'
+import { Problem } from '../../parts/Section'
+import { useStores } from '../../parts/stores'
+import { problemText, useRequest } from '../../parts/use-request'
+import { useSpoken } from '../../parts/use-spoken'
+import styles from './ShareDialog.module.css'
+import { eventsIn, sharedFrom, type Extent, type Shown } from '../../playground/sharing/shared-from'
+
+interface ShareLinkRowProps {
+  readonly shown: Shown
+  readonly extent: Extent
+}
+
+/** The link with its length and a button that copies it. If the link is very long, it suggests other ways. */
+export function ShareLinkRow({ shown, extent }: ShareLinkRowProps) {
+  const made = useShareLink(shown, extent)
+  useSpoken(stateWords(made))
+  switch (made.type) {
+    case 'making':
+      return (
+        <p className={styles.state}>
+          Writing the link<span aria-hidden="true">: {Math.round(made.done * 100)} %</span>
+        </p>
+      )
+    case 'failed':
+      return <Problem text={made.problem} />
+    case 'made': {
+      const { link } = made
+      if (link !== null) return <Link key={link} link={link} />
+      return <p className={styles.state}>{stateWords(made)}</p>
+    }
+  }
+}
+
+/** The text in place of a missing link. */
+function stateWords(made: ShareLink): string {
+  if (made.type === 'making') return 'Creating the link…'
+  if (made.type === 'failed') return ''
+  if (made.link !== null) return 'The link is ready.'
+  return 'This run is too long for a link. Share its last part, or download it and drop the file on this page to open it.'
+}
+
+function Link({ link: bare }: { readonly link: string }) {
+  const id = useId()
+  const [words, setWords] = useState({ title: '', note: '' })
+  const link = withWords(bare, words)
+  const { run, problem } = useRequest()
+  return (
+    <div className={styles.link}>
+      <label htmlFor={id}>Link to this moment</label>
+      <div className={styles.row}>
+        <input id={id} readOnly value={link} onFocus={(event) => event.target.select()} />
+        <CopyLink link={link} className="btn ink" attempt={run} />
+      </div>
+      <p className={styles.length}>
+        {link.length > maxLinkLength
+          ? `${sizeText(link.length)}: some programs cut off links that are so long. The last part of the run is shorter, and a file always works.`
+          : `${link.length} characters. Nothing is sent to a server: the run is in the link itself.`}
+      </p>
+      <Problem text={problem} />
+      <div className={styles.row}>
+        {(['title', 'note'] as const).map((name) => (
+          <input
+            key={name}
+            aria-label={`${name === 'title' ? 'Title' : 'Note'} for the reader`}
+            placeholder={name === 'title' ? 'Title (optional)' : 'Note (optional)'}
+            maxLength={longest[name]}
+            value={words[name]}
+            onChange={({ target }) => setWords({ ...words, [name]: target.value })}
+          />
+        ))}
+      </div>
+      <details className={styles.fold}>
+        <summary>Embed in a page</summary>
+        <EmbedCode fragment={new URL(link).hash} />
+      </details>
+    </div>
+  )
+}
+
+/** The state of the link. */
+type ShareLink =
+  | { readonly type: 'making'; readonly done: number }
+  /** `link` is null if it would be too long to use. */
+  | { readonly type: 'made'; readonly link: string | null }
+  | { readonly type: 'failed'; readonly problem: string }
+
+/** A longer run is not even read: at four bytes an event, its link would be too long. */
+const maxEvents = 20_000
+
+/** Creates the link again whenever what is shared changes. */
+function useShareLink(shown: Shown, extent: Extent): ShareLink {
+  const stores = useStores()
+  const [made, setMade] = useState<{ readonly of: Extent; readonly link: ShareLink } | null>(null)
+  useEffect(() => {
+    let isWanted = true
+    const say = (link: ShareLink) => {
+      if (isWanted) setMade({ of: extent, link })
+    }
+    const make = async () => {
+      if (eventsIn(shown, extent) > maxEvents) return say({ type: 'made', link: null })
+      const run = await sharedFrom(stores, shown, extent)
+      const fragment = await shareAsLink(run, (done) => say({ type: 'making', done }))
+      const page = `${location.origin}${location.pathname}`
+      say({ type: 'made', link: fragment === null ? null : `${page}${fragment}` })
+    }
+    make().catch((error: unknown) => say({ type: 'failed', problem: problemText(error) }))
+    return () => {
+      isWanted = false
+    }
+  }, [stores, shown, extent])
+  return made?.of === extent ? made.link : { type: 'making', done: 0 }
+}

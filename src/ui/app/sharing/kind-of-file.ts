@@ -1,0 +1,33 @@
+import { readTextStart, withoutFence } from '../../../runtime/adapters/decode-text'
+import { RequestError } from '../../../core/lib/request-error'
+import { linkInPicture } from '../../../playground/debug/sharing/share-run'
+import { fragmentIn, kindOfInput, sniffLength, wrongInput } from '../../../core/lib/input-kind'
+import { reasonOf } from '../../../core/lib/reason-of'
+
+interface FileKind {
+  readonly kind: 'run' | 'scenario' | 'history' | 'trace'
+  /** The fragment, if the file holds a link. */
+  readonly link?: string | undefined
+}
+
+/** How the page opens a file. The name counts only if the content doesn't tell. Rejects a file that is of no use. */
+export async function kindOfFile(file: File): Promise<FileKind> {
+  const start = await readTextStart(file, sniffLength).then(withoutFence, (error: unknown) => {
+    throw new RequestError(reasonOf(error))
+  })
+  const kind = kindOfInput(start)
+  if (kind === 'history' || kind === 'trace') return { kind }
+  if (kind === 'scenario') return { kind, link: fragmentIn(start) }
+  if (kind === 'run') {
+    const link = await linkInPicture(file)
+    return link === null ? { kind, link: fragmentIn(start) } : { kind: 'scenario', link }
+  }
+  if (/\.raft(\.txt)?$/i.test(file.name)) return { kind: 'scenario' }
+  if (/\.raftrun\.json$/i.test(file.name)) return { kind: 'run' }
+  const refusal = wrongInput(kind, [])
+  if (refusal !== null) throw new RequestError(refusal)
+  if (/\.edn$/i.test(file.name)) return { kind: 'history' }
+  // A trace may follow any amount of other output.
+  const end = await readTextStart(file.slice(-sniffLength), sniffLength).catch(() => '')
+  return { kind: kindOfInput(end) === 'trace' ? 'trace' : 'run' }
+}

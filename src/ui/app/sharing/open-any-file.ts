@@ -1,0 +1,26 @@
+import { navigate } from '../../../playground/store/navigate'
+import { debugPage } from '../../../playground/store/route'
+import type { Stores } from '../../parts/stores'
+import { openHistoryFile } from './history-file'
+import { openRunFile } from '../../playground/sharing/show-run'
+
+/** Opens a run, a scenario, a trace, a history or the workshop's code. Rejects with the reason if it can't. */
+export async function openAnyFile(
+  file: File,
+  stores: Stores,
+  onProgress: (done: number) => void,
+): Promise<void> {
+  const { viewStore } = stores
+  if (/\.[cm]?js$/iu.test(file.name))
+    return (await import('../../workshop/tasks')).openCodeFile(file, viewStore)
+  const { kind, link } = await (await import('./kind-of-file')).kindOfFile(file)
+  if (kind === 'trace')
+    return (await import('../../judge/trace-source')).openTraceFile(file, viewStore)
+  if (kind === 'history') return openHistoryFile(file, viewStore)
+  if (link !== undefined) return navigate(viewStore, { page: 'link', kind, link })
+  if (kind === 'scenario') {
+    await (await import('../../../playground/store/scenario-store')).openScenarioFile(file)
+    return navigate(viewStore, debugPage('scenario'))
+  }
+  return openRunFile(file, stores, onProgress)
+}

@@ -1,0 +1,83 @@
+import { RequestError } from '../../../core/lib/request-error'
+import { wordsIn } from '../../../playground/debug/sharing/scenario-link'
+import { addNotice } from '../../../playground/store/cluster-store'
+import { navigate } from '../../../playground/store/navigate'
+import { debugPage, fieldOf, type LinkPage, type Page } from '../../../playground/store/route'
+import type { Stores } from '../../parts/stores'
+import { openScenarioLink } from './open-scenario'
+import { showRun } from '../../playground/sharing/show-run'
+import { openAnyFile } from './open-any-file'
+
+/**
+ * Makes the run of a link ready, then shows its page. The user's own cluster waits meanwhile. Rejects with a sentence
+ * if the link is broken. `onProgress` gets a number from 0 to 1.
+ */
+export async function openLink(
+  route: LinkPage,
+  stores: Stores,
+  onProgress: (done: number) => void,
+): Promise<void> {
+  const { cluster, clusterStore, viewStore } = stores
+  const { title, note } = wordsIn(route.link)
+  const words = [title, note].filter((text) => text !== null).join(': ')
+  if (words !== '') addNotice(clusterStore, words, 'info')
+  const page = await load(route, stores, onProgress)
+  const { route: now, dialog } = viewStore.getState()
+  if (now.page === 'link' && now.link === route.link) {
+    navigate(viewStore, page)
+    // The file may have been a history.
+    viewStore.setState({ dialog })
+  }
+  // The user has gone elsewhere meanwhile.
+  else if (now.page !== 'link' && now.page !== 'lesson') await cluster.backToOwn()
+}
+
+async function load(
+  { kind, link }: LinkPage,
+  stores: Stores,
+  onProgress: (done: number) => void,
+): Promise<Page> {
+  switch (kind) {
+    case 'rule': {
+      const { openRuleRun } = await import('./open-rule-run')
+      await openRuleRun(/^\w*/u.exec(fieldOf(link, 'rule') ?? '')?.[0] ?? '', stores)
+      return debugPage('branches', link)
+    }
+    case 'file':
+      await openAnyFile(await fetchFile(fieldOf(link, 'file') ?? ''), stores, onProgress)
+      return debugPage('next', link)
+    case 'scenario':
+      return openScenarioLink(link, stores)
+    case 'chaos':
+      await (await import('../../playground/chaos/start-chaos')).openChaosLink(link, stores)
+      // Without the link, because a reload or the Back button must not start it again.
+      return { page: 'sandbox' }
+    case 'run': {
+      const { openLink: readLink } = await import('../../../playground/debug/sharing/share-run')
+      // The run is read, then folded. Each takes about half of the time.
+      const opened = await readLink(link, (done) => onProgress(done / 2))
+      if (opened === null) throw new RequestError('This link contains no run.')
+      const unwatch = stores.cluster.watch(({ work }) => {
+        if (work?.of != null) onProgress((1 + work.done / work.of) / 2)
+      })
+      await showRun(opened, stores).finally(unwatch)
+      return debugPage('next', link)
+    }
+  }
+}
+
+async function fetchFile(address: string): Promise<File> {
+  const url = new URL(address, location.href)
+  if (url.origin !== location.origin)
+    throw new RequestError(
+      'A link can only open a file on this site. Download the file and drop it here.',
+    )
+  const name = url.pathname.replace(/^.*\//u, '')
+  const response = await fetch(url, { cache: 'no-store' }).catch(() => null)
+  // Some hosts answer every unknown address with their page.
+  if (response?.ok !== true || response.headers.get('content-type')?.includes('html') === true)
+    throw new RequestError(
+      `${name || 'The file'} could not be loaded from this site. If you have the file, drop it here.`,
+    )
+  return new File([await response.blob()], name)
+}

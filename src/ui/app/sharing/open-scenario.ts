@@ -1,0 +1,52 @@
+import { RequestError } from '../../../core/lib/request-error'
+import { parseScenarioLink } from '../../../playground/debug/sharing/scenario-link'
+import { parseScenario } from '../../../runtime/scenario/language/parse'
+import { isTooLong } from '../../../runtime/scenario/language/words'
+import { isLesson } from '../../../course/lesson/lesson'
+import { withSavedAnswers } from '../../../playground/store/address'
+import { addNotice } from '../../../playground/store/cluster-store'
+import { debugPage, lessonPage, parseStepLabel, type Page } from '../../../playground/store/route'
+import { scenarioRunStore } from '../../../playground/store/scenario-run-store'
+import { openScenario, tooLong } from '../../../playground/store/scenario-store'
+import { until } from '../../../playground/store/until'
+import type { Stores } from '../../parts/stores'
+
+/**
+ * Opens a link to a scenario, and returns its page. One with sentences is a lesson, and any other one runs beside its
+ * text.
+ */
+export async function openScenarioLink(fragment: string, stores: Stores): Promise<Page> {
+  const link = parseScenarioLink(fragment)
+  if (link === null) throw new RequestError('This link contains no scenario.')
+  const { cluster, clusterStore } = stores
+  const { text, step, whole } = link
+  if (isTooLong(text)) throw new RequestError(tooLong)
+  const parsed = parseScenario(text)
+  if (parsed.type === 'ok' && isLesson(parsed.scenario))
+    return withSavedAnswers(lessonPage(whole, parseStepLabel(step)))
+  openScenario(text, 'linked')
+  const page = debugPage('scenario', fragment)
+  if (parsed.type === 'bad') {
+    const [{ line, column, sentence } = { line: 1, column: 1, sentence: '' }] = parsed.errors
+    addNotice(
+      clusterStore,
+      `The scenario of this link has an error in line ${line}, column ${column}: ${shortened(sentence)}`,
+    )
+    return page
+  }
+  const { clearScenarioRun, runScenarioHere } =
+    await import('../../playground/scenarios/scenario-run')
+  clearScenarioRun()
+  const before = cluster.state().live
+  runScenarioHere('run', { parsed: parsed.scenario, text }, cluster)
+  // The scenario's own cluster replaces the user's.
+  await until(scenarioRunStore, ({ run, branch, problem }) => {
+    return problem !== null || (run !== null && (branch !== before || run.status !== 'running'))
+  })
+  return page
+}
+
+/** Without most of a long list of words. The editor offers all of them. */
+function shortened(sentence: string): string {
+  return sentence.replace(/((?:[^,]+, ){3})(?:[^,]+, ){3,}not/u, '$1…, not')
+}

@@ -1,0 +1,144 @@
+import {
+  fieldsOf,
+  operationTypes,
+  type FieldKind,
+  type Operation,
+  type OperationType,
+} from '../../../core/kv/operation'
+import { spellings } from '../../../core/kv/spelling'
+import { findName, invisible } from '../../../core/lib/find-name'
+import { nearWord } from '../../../core/lib/near-word'
+import { serverId, type ReadMode, type ServerId } from '../../../core/raft/index'
+
+/** The parsed command, or one sentence that says what is wrong with the line. */
+export type ParsedCommand =
+  | {
+      readonly type: 'command'
+      readonly operation: Operation
+      readonly server: ServerId | null
+      /** How a `get` is answered. Null uses the cluster's option. */
+      readonly mode: ReadMode | null
+    }
+  | { readonly type: 'problem'; readonly text: string }
+
+/** The commands, as the help shows them. */
+export const commandForms = Object.values(spellings).map(
+  ({ word, example }) => `${word} ${example}`,
+)
+
+const forms = `${commandForms.join(', ')}. End it with @S1 to ask only S1.`
+
+/** The words that begin a command. */
+export const commandWords = Object.values(spellings).map(({ word }) => word)
+
+/**
+ * Parses a line such as `put x 7`. Words are separated by spaces, or quoted. `@S2` sends the command to that
+ * server only. A `get` may end with a read mode. In `cas`, an unquoted `-` means “absent”. The cluster checks
+ * the limits of keys and values.
+ */
+export function parseCommand(line: string): ParsedCommand {
+  const words = splitWords(line)
+  if (words === null) return problem('A closing quote is missing.')
+  const pins = words.filter(isPin)
+  const [verb, ...given] = words.filter((word) => !isPin(word))
+  if (verb === undefined) return problem(`Type a command: ${forms}`)
+  if (pins.length > 1) return problem('Name only one server, as in: put x 7 @S1')
+  const mode = verb.text.toLowerCase() === 'get' ? modeOf(given) : null
+  if (mode === undefined) return problem(unknownMode)
+  const rest = mode === null ? given : given.slice(0, -1)
+  const operation = parseOperation(verb.text.toLowerCase(), rest)
+  if (typeof operation === 'string') return problem(operation)
+  const pin = pins[0]?.text.slice(1).toUpperCase()
+  return { type: 'command', operation, server: pin === undefined ? null : serverId(pin), mode }
+}
+
+const modes: readonly ReadMode[] = ['log', 'readIndex', 'lease', 'local']
+const unknownMode = 'The read mode is log, readindex, lease or local, as in: get x local @S1'
+
+/** The read mode after a `get`'s key, or undefined if that word is not one. */
+function modeOf([, second]: readonly Word[]): ReadMode | null | undefined {
+  return second === undefined ? null : findName(second.text.replace(/^mode=/i, ''), modes)
+}
+
+interface Word {
+  readonly text: string
+  readonly isQuoted: boolean
+}
+
+/** Other words for the same, beside an operation's full name. */
+const synonyms: ReadonlyMap<string, OperationType> = new Map([
+  ['set', 'put'],
+  ['inc', 'increment'],
+])
+
+function parseOperation(verb: string, given: readonly Word[]): Operation | string {
+  const isMeant = (each: OperationType) => each === verb || spellings[each].word === verb
+  const type = operationTypes.find(isMeant) ?? synonyms.get(verb)
+  if (type === undefined) {
+    const near = nearWord(verb, commandWords)
+    const advice = near === null ? `Try ${forms}` : `Did you mean ${near}?`
+    return `Unknown command “${verb}”. ${advice}`
+  }
+  const fields = fieldsOf(type)
+  const [first, ...words] = withoutEquals(given, fields.length)
+  const least = fields.filter(([, kind]) => kind !== 'amount').length
+  if (first === undefined || words.length < least || words.length > fields.length) {
+    const { takes, example } = spellings[type]
+    const quotes = least > 0 ? '. Put quotes around spaces.' : ''
+    // `put x 7 S1`, `put x 7 to S1`, `put x 7 @ S1`.
+    const isAddressed =
+      words.length > fields.length && /^(@.*|S\d+)$/i.test(words.at(-1)?.text ?? '')
+    const advice = isAddressed ? '. End it with @S1 to ask only S1.' : quotes
+    return `${verb} takes ${takes}: ${verb} ${example}${advice}`
+  }
+  const values = fields.map(([, kind], i) => valueOf(words[i], kind))
+  if (values.includes(undefined)) return `${verb} needs a whole number, not “${words[0]?.text}”.`
+  const named = fields.map(([name], i) => [name, values[i]])
+  return { type, key: first.text, ...Object.fromEntries(named) }
+}
+
+/** Reads `x=1` and `x = 1`, as scenarios and the page write them, as `x 1`. In `put a=b 1`, the key stays `a=b`. */
+function withoutEquals(words: readonly Word[], fields: number): readonly Word[] {
+  const [key, second, ...rest] = words
+  if (key === undefined || fields === 0) return words
+  if (second?.text === '=' && !second.isQuoted && rest.length === fields) return [key, ...rest]
+  const parts = /^([^=]+)=(.+)$/s.exec(key.text)
+  if (parts === null || key.isQuoted || words.length !== fields) return words
+  return [...parts.slice(1).map((text) => ({ text, isQuoted: false })), ...words.slice(1)]
+}
+
+/** Undefined where an amount is no whole number. */
+function valueOf(word: Word | undefined, kind: FieldKind): string | number | null | undefined {
+  if (word === undefined) return 1
+  if (kind === 'text') return word.text
+  if (kind === 'textOrAbsent') return expectedOf(word)
+  return /^[+-]?\d{1,15}$/.test(word.text) ? Number(word.text) : undefined
+}
+
+function expectedOf(word: Word): string | null {
+  return word.text === '-' && !word.isQuoted ? null : word.text
+}
+
+function isPin(word: Word): boolean {
+  return !word.isQuoted && /^@S\d+$/i.test(word.text)
+}
+
+/** Null if a quote is not closed. Inside quotes, a backslash escapes the next character. */
+function splitWords(line: string): readonly Word[] | null {
+  const words: Word[] = []
+  const pattern =
+    /\s*(?:"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|[“„]([^”“]*)[”“]|‘(.*?)’(?!\S)|([^\s"'=][^\s=]*)=(?=["“])|([^\s"'“„‘]\S*))/gy
+  let end = 0
+  for (const match of line.matchAll(pattern)) {
+    const [all, double, single, curly, curlySingle, key, plain] = match
+    const quoted = (double ?? single)?.replace(/\\(.)/g, '$1') ?? curly ?? curlySingle
+    const text = quoted ?? (key ?? plain ?? '').replaceAll(invisible, '')
+    if (quoted !== undefined || text !== '') words.push({ text, isQuoted: quoted !== undefined })
+    end = match.index + all.length
+  }
+  return line.slice(end).trim() === '' ? words : null
+}
+
+function problem(text: string): ParsedCommand {
+  return { type: 'problem', text }
+}

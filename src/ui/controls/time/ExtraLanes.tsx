@@ -1,0 +1,31 @@
+import type { ComponentType } from 'react'
+import { createStore } from 'zustand/vanilla'
+
+import { useFrameStore } from '../../parts/use-frame-store'
+import type { View } from './timeline-view'
+
+/** `xOf(view, width, event)` is where the timeline draws an event. */
+export interface LaneProps {
+  readonly view: View
+  readonly width: number
+}
+
+const lanes = createStore<Readonly<Record<string, ComponentType<LaneProps>>>>(() => ({}))
+
+/** Adds a lane above the timeline, on the same axis. It renders nothing while it has nothing to show. */
+export function addLane(name: string, Lane: ComponentType<LaneProps>): void {
+  lanes.setState({ [name]: Lane })
+}
+
+/** The lanes that lazily loaded parts have added. `left` is where the axis begins, in pixels. */
+export function ExtraLanes({ view, width, left }: LaneProps & { readonly left: number }) {
+  const all = useFrameStore(lanes, (state) => state)
+  if (width === 0) return null
+  return (
+    <div style={{ marginLeft: left, maxWidth: width }}>
+      {Object.entries(all).map(([name, Lane]) => (
+        <Lane key={name} view={view} width={width} />
+      ))}
+    </div>
+  )
+}

@@ -1,0 +1,109 @@
+import { useEffect, useEffectEvent } from 'react'
+
+import { countThrough } from '../../../playground/debug/timeline/event-list'
+import { atOf, eventAt } from '../../../playground/debug/timeline/milestones'
+import type { Timeline } from '../../../playground/debug/timeline/timeline-data'
+import { at } from '../../../core/lib/persistent-list'
+import { addNotice } from '../../../playground/store/cluster-store'
+import { shownBranch } from '../../../playground/store/debug-store'
+import { useStores } from '../../parts/stores'
+import { useMedia } from '../../parts/use-media'
+import { problemText } from '../../parts/use-request'
+import type { Playback } from '../../actions/playback/use-playback'
+import { lastEvent } from '../../actions/playback/use-shown'
+
+/** How often the screen changes at most with reduced motion, in milliseconds. */
+const calmMs = 250
+
+/** Plays the past at the chosen speed, until its end or until the user goes elsewhere. */
+export function useReplay({ isReplaying, perMille, stopReplay }: Playback): void {
+  const { cluster, clusterStore, debugStore } = useStores()
+  const isCalm = useMedia('(prefers-reduced-motion: reduce)')
+  const speed = useEffectEvent(() => ({ perMille, restMs: isCalm ? calmMs : 0 }))
+  const stop = useEffectEvent(stopReplay)
+  useEffect(() => {
+    if (!isReplaying) return
+    let frame = 0
+    let last = performance.now()
+    let pace: Pace | null = null
+    let isGoing = false
+    const tick = (now: number) => {
+      frame = requestAnimationFrame(tick)
+      const { moment } = debugStore.getState()
+      const { perMille: rate, restMs } = speed()
+      if (isGoing || now - last < restMs) return
+      const isMoved = pace !== null && moment?.event !== pace.event
+      if (moment === null || moment.isEnd || isMoved) {
+        stop()
+        return
+      }
+      const { timeline } = shownBranch(debugStore.getState())
+      const before: Pace = pace ?? { event: moment.event, at: moment.world.at, stood: 0 }
+      const next = paceOn(before, timeline, now - last, rate)
+      last = now
+      pace = next
+      if (next.event === moment.event) return
+      isGoing = true
+      cluster
+        .goTo(Math.min(next.event, lastEvent(debugStore.getState())))
+        .catch((error: unknown) => {
+          addNotice(clusterStore, problemText(error))
+          stop()
+        })
+        .finally(() => {
+          isGoing = false
+        })
+    }
+    frame = requestAnimationFrame(tick)
+    return () => cancelAnimationFrame(frame)
+  }, [isReplaying, cluster, clusterStore, debugStore])
+}
+
+/** The position of a replay: an event, and the world time, which also advances between events. */
+export interface Pace {
+  readonly event: number
+  /** World time in microseconds. */
+  readonly at: number
+  /** How long the replay has shown this event of a stretch in which time was stopped, in real milliseconds. */
+  readonly stood: number
+}
+
+/** The number of consecutive events with the same time that count as a stretch in which time was stopped. */
+const leastStanding = 4
+/** How long each event of such a stretch is shown, in milliseconds. */
+const stepMs = 250
+/** The most samples that are searched for a stretch in which time was stopped. */
+const mostSamples = 512
+
+/**
+ * Advances a replay by some real milliseconds. Where time was stopped and the user moved event by event, the
+ * replay does so too.
+ */
+export function paceOn(before: Pace, timeline: Timeline, realMs: number, perMille: number): Pace {
+  const time = atOf(timeline, before.event)
+  const inTie = eventAt(timeline, time) - before.event
+  const isStanding = before.stood > 0 ? inTie > 0 : inTie >= leastStanding
+  if (isStanding) {
+    const stood = before.stood + realMs
+    if (stood < stepMs) return { ...before, stood }
+    // Not 0, because the rest of the stretch may be shorter than `leastStanding`.
+    return { event: before.event + 1, at: time, stood: 1 }
+  }
+  const now = Math.max(before.at, time) + realMs * perMille
+  const event = Math.max(before.event, eventAt(timeline, now))
+  const standing = firstStanding(timeline, before.event, event)
+  if (standing === null) return { event, at: now, stood: 0 }
+  return { event: standing, at: atOf(timeline, standing), stood: 0 }
+}
+
+/** The first event after `after` where time was stopped, up to another event. Null if time ran all along. */
+function firstStanding({ samples }: Timeline, after: number, until: number): number | null {
+  const first = countThrough(samples, after)
+  for (let i = first; i < first + mostSamples; i++) {
+    const sample = at(samples, i)
+    if (sample === undefined || sample.event > until) return null
+    const later = at(samples, i + leastStanding)
+    if (later?.at === sample.at) return sample.event
+  }
+  return null
+}

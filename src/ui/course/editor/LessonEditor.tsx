@@ -1,0 +1,208 @@
+import type { EditorView } from '@codemirror/view'
+import { useEffect, useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react'
+import { createStore } from 'zustand/vanilla'
+
+import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
+import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
+import { count } from '../../../core/explain/words'
+import { digest } from '../../../core/lib/digest'
+import type { ScenarioError } from '../../../runtime/scenario/language/reading'
+import { parseLesson, type Lesson } from '../../../course/lesson/lesson'
+import { emptyHeader } from '../../../runtime/scenario/run/first-world'
+import { navigate } from '../../../playground/store/navigate'
+import {
+  firstPosition,
+  isLinked,
+  lessonPage,
+  type StepLabel,
+} from '../../../playground/store/route'
+import {
+  editScenario,
+  openScenario,
+  resumeDraft,
+  scenarioStore,
+} from '../../../playground/store/scenario-store'
+import { goToPlace } from '../../parts/editor/text-editor'
+import { PuzzleButtons } from '../lesson/Puzzle'
+import { StepButtons } from '../lesson/StepButtons'
+import { lessonText } from '../../playground/sharing/lesson-text'
+import { positionOf, type PositionStore } from '../lesson/position'
+import { useLessonSlide } from '../lesson/use-lesson-slide'
+import { usePlayer } from '../lesson/use-player'
+import { Region } from '../../parts/Region'
+import { StoresContext, openStores, useStores } from '../../parts/stores'
+import { Slide } from '../../picture/slide/Slide'
+import styles from './LessonEditor.module.css'
+import { ScenarioEditor } from '../../playground/scenarios/ScenarioEditor'
+import { ScenarioFiles } from '../../playground/scenarios/ScenarioFiles'
+import { ScenarioHelp } from '../../playground/scenarios/ScenarioHelp'
+import { Complaints } from '../../playground/scenarios/ScenarioResults'
+
+interface LessonEditorProps {
+  readonly name: string | null
+  readonly step: StepLabel | null
+}
+
+/** The text of a lesson beside a preview of the step that is being written. Without a name, the editor's last text. */
+export function LessonEditor({ name, step }: LessonEditorProps) {
+  const { viewStore } = useStores()
+  const [editor, setEditor] = useState<EditorView | null>(null)
+  const { text } = useSyncExternalStore(scenarioStore.subscribe, scenarioStore.getState)
+  const original = useOriginal(name)
+  const [position] = useState(() => createStore(() => firstPosition))
+  const { valid, errors } = useParsed(text, editor, position, step)
+  function close(): void {
+    const { learn } = viewStore.getState().lastPages
+    // The lesson that was open has the teacher's answers.
+    const isOpen = learn.page === 'lesson' && learn.name === name
+    navigate(viewStore, isOpen ? learn : lessonPage(name, step))
+  }
+  return (
+    <main className={styles.page}>
+      <div className={styles.bar}>
+        <button type="button" className="btn" onClick={close}>
+          Close the editor
+        </button>
+        <h1>Edit a lesson</h1>
+        {original !== null && original.text !== text && (
+          <button
+            type="button"
+            className="btn"
+            onClick={() => openScenario(original.text, original.name)}
+          >
+            Show the original
+          </button>
+        )}
+        <button
+          type="button"
+          className="btn ink"
+          disabled={valid?.text !== text}
+          onClick={() => navigate(viewStore, lessonPage(scenarioLink(text)))}
+        >
+          Play as a lesson
+        </button>
+      </div>
+      <div className={styles.source}>
+        <ScenarioFiles />
+        <ScenarioEditor
+          editor={editor}
+          onOpen={setEditor}
+          text={text}
+          onEdit={editScenario}
+          mistakes={errors}
+          next={null}
+        />
+        <p id="scenario-state" className="kicker" role="status">
+          {errors.length === 0
+            ? 'The preview shows the step that you type in.'
+            : `The text has ${count(errors.length, 'error')}. The preview waits.`}
+        </p>
+        <Complaints
+          title="Errors in the text"
+          complaints={errors}
+          onGo={(line, column) => editor && goToPlace(editor, line, column)}
+        />
+        <ScenarioHelp />
+      </div>
+      <section className={styles.preview} aria-label="Preview">
+        <Region key={valid?.text} name="The preview">
+          {valid !== null && <Preview lesson={valid.lesson} position={position} />}
+        </Region>
+      </section>
+    </main>
+  )
+}
+
+/** Puts the user's draft of a lesson into the editor, or else the lesson. Returns the lesson as it is published. */
+function useOriginal(name: string | null): { readonly name: string; readonly text: string } | null {
+  const original = useMemo(() => {
+    const text = name === null ? undefined : lessonText(name)
+    if (name === null || text === undefined) return null
+    return { name: isLinked(name) ? `lesson-${Math.abs(digest(text)).toString(36)}` : name, text }
+  }, [name])
+  useLayoutEffect(() => {
+    if (original !== null) resumeDraft(original)
+  }, [original])
+  return original
+}
+
+interface Parsed {
+  /** The latest text without errors. */
+  readonly valid: { readonly text: string; readonly lesson: Lesson } | null
+  readonly errors: readonly ScenarioError[]
+}
+
+const debounceMs = 250
+
+/** Parses the text when the typing pauses, and moves the preview from the step `first` to the one at the caret. */
+function useParsed(
+  text: string,
+  editor: EditorView | null,
+  position: PositionStore,
+  first: StepLabel | null,
+): Parsed {
+  const hasBegun = useRef(false)
+  const [parsed, setParsed] = useState<Parsed>({ valid: null, errors: [] })
+  useEffect(() => {
+    const timer = setTimeout(() => {
+      const lesson = parseLesson(text)
+      if (!('steps' in lesson)) return setParsed(({ valid }) => ({ valid, errors: lesson }))
+      const shown = hasBegun.current ? position.getState().step : positionOf(lesson, first)
+      const step = editor?.hasFocus === true ? stepAtCaret(lesson, editor) : shown
+      hasBegun.current = true
+      position.setState({ ...firstPosition, step: Math.min(step, lesson.steps.length) })
+      setParsed({ valid: { text, lesson }, errors: [] })
+    }, debounceMs)
+    return () => clearTimeout(timer)
+  }, [text, editor, position, first])
+  return parsed
+}
+
+/** Words belong to the step of the last `say`. What any other line does is seen at the next one. */
+function stepAtCaret({ scenario }: Lesson, { state }: EditorView): number {
+  const caret = state.doc.lineAt(state.selection.main.head).number
+  const types = scenario.lines.flatMap(({ number, statement }) =>
+    number <= caret && statement !== null ? [statement.type] : [],
+  )
+  const isInWords = [
+    'say',
+    'step',
+    'show',
+    'hide',
+    'look',
+    'ask',
+    'pick',
+    'right',
+    'wrong',
+  ].includes(types.at(-1) ?? '')
+  return Math.max(1, types.filter((type) => type === 'say').length + (isInWords ? 0 : 1))
+}
+
+interface PreviewProps {
+  readonly lesson: Lesson
+  readonly position: PositionStore
+}
+
+/** Runs on a simulated cluster, which starts at once. */
+function Preview(props: PreviewProps) {
+  const [stores] = useState(() => openStores(openSimulatedCluster(emptyHeader), {}))
+  return (
+    <StoresContext value={stores}>
+      <PreviewSlide {...props} />
+    </StoresContext>
+  )
+}
+
+function PreviewSlide({ lesson, position }: PreviewProps) {
+  const player = usePlayer(lesson, position)
+  const { content, puzzle } = useLessonSlide(player)
+  return (
+    <Slide {...content} size="page">
+      {puzzle === null ? (
+        <StepButtons player={player} onNext={() => player.next() || player.reveal()} />
+      ) : (
+        <PuzzleButtons player={player} puzzle={puzzle} />
+      )}
+    </Slide>
+  )
+}

@@ -1,0 +1,159 @@
+import { useEffect, useRef, type ReactNode } from 'react'
+
+import { count } from '../../../core/explain/words'
+import { courseText, readLesson } from '../../../course/lesson/course'
+import type { ExamQuestion } from '../../../course/lesson/exam'
+import type { Answer } from '../../../course/lesson/lesson'
+import { navigate } from '../../../playground/store/navigate'
+import { formatRoute, lessonPage } from '../../../playground/store/route'
+import { printSheet } from '../lesson/PracticeSheet'
+import { Menu } from '../../controls/header/Header'
+import { CopyLink } from '../../parts/CopyLink'
+import { Icon } from '../../parts/Icon'
+import { useOpenLesson, useStores } from '../../parts/stores'
+import { useRequest } from '../../parts/use-request'
+import slideStyles from '../../playground/present/SlidePage.module.css'
+import styles from './Exam.module.css'
+import { newSeed } from './use-responses'
+
+interface ExamOverviewProps {
+  readonly seed: number
+  readonly questions: readonly ExamQuestion[]
+  /** The answer to each question, or null. */
+  readonly given: readonly (Answer | null)[]
+  readonly goTo: (number: number) => void
+  readonly onClear: () => void
+}
+
+/** What the test is, and once it is begun, the score and what to repeat. */
+export function ExamOverview({ seed, questions, given, goTo, onClear }: ExamOverviewProps) {
+  const { viewStore } = useStores()
+  const open = given.filter((answer) => answer === null).length
+  const score = given.filter((answer) => answer?.isRight === true).length
+  const isBegun = open < questions.length
+  const heading = useRef<HTMLHeadingElement>(null)
+  useEffect(() => heading.current?.focus(), [])
+  const another = () => navigate(viewStore, { page: 'exam', seed: newSeed(), step: null })
+  return (
+    <main className={styles.page}>
+      <ExamBar title={`Test ${seed}`} />
+      <div className={styles.middle}>
+        <h2 ref={heading} tabIndex={-1}>
+          {isBegun ? `${score} of ${questions.length} right` : 'The final test'}
+        </h2>
+        <p>
+          {isBegun
+            ? resultWords(open, questions.length - open - score)
+            : `${questions.length} questions from all seven chapters, in about ten minutes. Only your first answer counts, and it is explained at once. Your answers stay in this browser.`}
+        </p>
+        <div className={styles.buttons}>
+          {open > 0 && (
+            <button type="button" className="btn ink" onClick={() => goTo(given.indexOf(null) + 1)}>
+              {isBegun ? 'Continue' : 'Start'}
+            </button>
+          )}
+          <button type="button" className={open > 0 ? 'btn' : 'btn ink'} onClick={another}>
+            Another test
+          </button>
+          {open === 0 && <LessonLink name="workshop">Next: write your own Raft</LessonLink>}
+        </div>
+        {isBegun && <Results {...{ seed, questions, given }} />}
+        <ForTeachers seed={seed} questions={questions}>
+          {isBegun && (
+            <button type="button" className="btn" onClick={onClear}>
+              Delete these answers
+            </button>
+          )}
+        </ForTeachers>
+      </div>
+    </main>
+  )
+}
+
+function resultWords(open: number, wrong: number): string {
+  if (open > 0) return `${count(open, 'question is', 'questions are')} still open.`
+  return wrong === 0
+    ? 'There is nothing to repeat.'
+    : 'Each mistake below leads to what you should repeat.'
+}
+
+export function ExamBar({ title }: { readonly title: string }) {
+  const openLesson = useOpenLesson()
+  return (
+    <div className={slideStyles.bar}>
+      <button type="button" onClick={() => openLesson(null)}>
+        <span aria-hidden="true">←</span> All lessons
+      </button>
+      <h1>{title}</h1>
+      <Menu />
+    </div>
+  )
+}
+
+function Results({
+  seed,
+  questions,
+  given,
+}: Pick<ExamOverviewProps, 'seed' | 'questions' | 'given'>) {
+  return (
+    <ol className={styles.results} aria-label="Your answers">
+      {questions.map(({ name, lesson, teaching }, i) => {
+        const isRight = given[i]?.isRight
+        const state = isRight === undefined ? 'Open' : isRight ? 'Right' : 'Wrong'
+        return (
+          <li key={name} data-state={state}>
+            <span role="img" aria-label={state}>
+              {isRight !== undefined && <Icon name={isRight ? 'ok' : 'bad'} />}
+            </span>
+            <a href={formatRoute({ page: 'exam', seed, step: i + 1 })}>
+              {i + 1}. {lesson.goal === null ? lesson.title : 'One rule is changed: what fails?'}
+            </a>
+            {isRight === false && (
+              <p>
+                <LessonLink name={teaching}>
+                  {teaching === name ? 'Break it' : 'Repeat'}: {titleOf(teaching)}
+                </LessonLink>
+                {teaching !== name && <LessonLink name={name}>Run it, and practise</LessonLink>}
+              </p>
+            )}
+          </li>
+        )
+      })}
+    </ol>
+  )
+}
+
+function titleOf(name: string): string {
+  return readLesson({ name, text: courseText(name) ?? '' }).title
+}
+
+function LessonLink({ name, children }: { readonly name: string; readonly children: ReactNode }) {
+  return <a href={formatRoute(lessonPage(name))}>{children}</a>
+}
+
+function ForTeachers(
+  props: Pick<ExamOverviewProps, 'seed' | 'questions'> & { readonly children: ReactNode },
+) {
+  const { seed, questions, children } = props
+  const { run } = useRequest('notice')
+  const link = location.origin + location.pathname + formatRoute({ page: 'exam', seed, step: null })
+  return (
+    <section className={styles.teachers}>
+      <h3>For a class</h3>
+      <p>
+        The link gives everybody these questions. On paper, the answer key has pages of its own.
+      </p>
+      <div className={styles.buttons}>
+        <CopyLink link={link} className="btn" attempt={run} />
+        <button
+          type="button"
+          className="btn"
+          onClick={() => run(() => printSheet(`Raft, test ${seed}`, questions))}
+        >
+          Print
+        </button>
+        {children}
+      </div>
+    </section>
+  )
+}

@@ -1,0 +1,52 @@
+import { useEffect, useMemo, useState } from 'react'
+
+import { answerTo, examQuestions } from '../../../course/lesson/exam'
+import { addNotice } from '../../../playground/store/cluster-store'
+import { navigate } from '../../../playground/store/navigate'
+import { ending, type ExamRoute } from '../../../playground/store/route'
+import { useStores } from '../../parts/stores'
+import { ExamOverview } from './ExamOverview'
+import { ExamSlide } from './ExamSlide'
+import { ownSeed, useResponses } from './use-responses'
+
+/** The final test: its first page, a question, or the result. It leaves the page's servers alone. */
+export function ExamPage({ route }: { readonly route: ExamRoute }) {
+  const seed = useMemo(() => route.seed ?? ownSeed(), [route.seed])
+  return <Exam key={seed} seed={seed} step={route.step} />
+}
+
+function Exam({ seed, step }: { readonly seed: number; readonly step: ExamRoute['step'] }) {
+  const { viewStore, clusterStore } = useStores()
+  const [questions] = useState(() => examQuestions(seed))
+  const { responses, respond, clear } = useResponses(seed)
+  const given = questions.map((each) => answerTo(each, responses))
+  const isComplete = !given.includes(null)
+  useEffect(() => {
+    const { lessonsDone } = viewStore.getState()
+    if (isComplete) viewStore.setState({ lessonsDone: [...new Set([...lessonsDone, 'test'])] })
+  }, [viewStore, isComplete])
+  const asked = typeof step === 'number' ? questions[step - 1] : undefined
+  const isUnknown = asked === undefined && step !== null && step !== ending
+  useEffect(() => {
+    if (isUnknown)
+      addNotice(clusterStore, `The test has no question “${step}”: it has ${questions.length}.`)
+  }, [clusterStore, isUnknown, step, questions])
+  const goTo = (number: number) =>
+    navigate(viewStore, {
+      page: 'exam',
+      seed,
+      step: number > questions.length ? ending : number || null,
+    })
+  if (asked === undefined || typeof step !== 'number')
+    return <ExamOverview {...{ seed, questions, given, goTo }} onClear={clear} />
+  return (
+    <ExamSlide
+      asked={asked}
+      number={step}
+      count={questions.length}
+      given={given[step - 1] ?? null}
+      onAnswer={(answer) => respond(asked.name, answer)}
+      goTo={goTo}
+    />
+  )
+}

@@ -1,0 +1,102 @@
+import { useEffect, useState } from 'react'
+
+import type { ExamQuestion } from '../../../course/lesson/exam'
+import type { Answer, Lesson } from '../../../course/lesson/lesson'
+import { select } from '../../../playground/store/selection-store'
+import { QuestionForm } from '../lesson/QuestionForm'
+import { rehearse, type RehearsedStep } from '../lesson/rehearsal'
+import { StepText } from '../lesson/use-lesson-slide'
+import { Problem } from '../../parts/Section'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { problemText } from '../../parts/use-request'
+import { Slide } from '../../picture/slide/Slide'
+import slideStyles from '../../playground/present/SlidePage.module.css'
+import { specOf } from '../../picture/slide/picture-spec'
+import { ExamBar } from './ExamOverview'
+
+interface ExamSlideProps {
+  readonly asked: ExamQuestion
+  /** Counted from 1. */
+  readonly number: number
+  readonly count: number
+  readonly given: Answer | null
+  readonly onAnswer: (answer: Answer) => void
+  /** 0 is the first page, and the result follows the last question. */
+  readonly goTo: (number: number) => void
+}
+
+/** One question over its still picture. It closes with the first answer. */
+export function ExamSlide({ asked, number, count, given, onAnswer, goTo }: ExamSlideProps) {
+  const { name, lesson, question } = asked
+  const isPresenting = useFrameStore(useStores().viewStore, ({ route }) => route.isPresenting)
+  const { picture, problem } = useFirstPicture(lesson)
+  const text = lesson.steps[0]?.say.text ?? ''
+  const still = picture?.stores ?? null
+  const next = () => goTo(number + 1)
+  return (
+    <main className={slideStyles.page}>
+      <Slide
+        size={isPresenting ? 'hall' : 'page'}
+        bar={<ExamBar title={`Test, question ${number} of ${count}`} />}
+        {...(still === null ? { view: 'none' } : { still })}
+        spec={specOf(lesson, 0)}
+        progress={number / count}
+        text={
+          <>
+            <StepText text={text} isBusy={still === null} onEnter={next}>
+              {text}
+            </StepText>
+            <Problem text={problem} />
+          </>
+        }
+        task={
+          <QuestionForm
+            key={name}
+            question={question}
+            chosen={given}
+            state={given !== null ? 'closed' : still === null ? 'waiting' : 'open'}
+            still={still}
+            onAnswer={onAnswer}
+          />
+        }
+      >
+        <button type="button" className="btn" onClick={() => goTo(number - 1)}>
+          Back
+        </button>
+        <button
+          type="button"
+          className={given === null ? 'btn' : 'btn ink'}
+          data-next
+          onClick={next}
+        >
+          {given === null ? 'Skip for now' : number === count ? 'See the result' : 'Next'}
+        </button>
+        {given === null && <span>One try</span>}
+      </Slide>
+    </main>
+  )
+}
+
+interface FirstPicture {
+  readonly picture: RehearsedStep | null
+  readonly problem: string | null
+}
+
+function useFirstPicture(lesson: Lesson): FirstPicture {
+  const { viewStore } = useStores()
+  const [loaded, setLoaded] = useState<FirstPicture & { readonly lesson: Lesson }>()
+  useEffect(() => {
+    let isStale = false
+    select(viewStore, null)
+    rehearse(lesson)(0).then(
+      (picture) => isStale || setLoaded({ lesson, picture, problem: null }),
+      (error: unknown) =>
+        isStale || setLoaded({ lesson, picture: null, problem: problemText(error) }),
+    )
+    return () => {
+      isStale = true
+    }
+  }, [viewStore, lesson])
+  return loaded?.lesson === lesson ? loaded : { picture: null, problem: null }
+}

@@ -1,0 +1,212 @@
+import { queueOf } from '../../../runtime/cluster/paused'
+import type { Debugger } from '../../../playground/debug/debugger'
+import { count } from '../../../core/explain/words'
+import type { Goal, Lesson } from '../../../course/lesson/lesson'
+import {
+  boardMessages,
+  messageLabel,
+  messageMoves,
+  serverMoves,
+  type BoardMove,
+} from '../../../course/lesson/puzzle-moves'
+import { solutionLink } from '../../../course/lesson/puzzle-solution'
+import type { ClusterStore } from '../../../playground/store/cluster-store'
+import { isLinked } from '../../../playground/store/route'
+import { select, type Selection } from '../../../playground/store/selection-store'
+import { nextEvents, whyNotDelivered, type NextEvent } from '../../../core/world/next-events'
+import { evaluatePredicate } from '../../../core/world/predicate/predicate-holds'
+import type { Request } from '../../../core/world/request'
+import type { World } from '../../../core/world/world'
+import { useForeseen } from '../../playground/debugger/use-foreseen'
+import { CopyLink } from '../../parts/CopyLink'
+import { Problem } from '../../parts/Section'
+import { drawnRole, roleWord } from '../../parts/server-view'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { useRequest } from '../../parts/use-request'
+import { useSpoken } from '../../parts/use-spoken'
+import type { PuzzleState } from './Puzzle'
+import styles from './Puzzle.module.css'
+import { Question } from './Question'
+import { rest, restBefore, restMs } from './pace'
+
+interface BoardProps {
+  readonly lesson: Lesson
+  readonly puzzle: PuzzleState
+}
+
+/** What the learner can do in a puzzle, or how it has ended. */
+export function Board({ lesson, puzzle }: BoardProps) {
+  const { clusterStore } = useStores()
+  const world = useFrameStore(clusterStore, (state) => state.world)
+  const { goal, state, moves, obstacle, codes, player } = puzzle
+  const question = lesson.steps[0]?.question ?? null
+  const enough = moves > goal.par ? `; ${goal.par} are enough` : ''
+  const title = state === 'solved' ? `Solved in ${count(moves, 'move')}${enough}. ` : ''
+  const why = state === 'solved' ? (lesson.steps.at(-1)?.say.text ?? '') : (obstacle ?? '')
+  useSpoken(title + why)
+  if (state === 'predicting') return question && <Question player={player} question={question} />
+  if (state === 'loading' || world === null) return null
+  if (state === 'open') return <Moves lesson={lesson} goal={goal} world={world} />
+  return (
+    <>
+      <p className={styles.outcome} data-solved={state === 'solved'}>
+        <b>{title}</b>
+        {why}
+      </p>
+      {codes !== null && <SolutionLink codes={codes} />}
+    </>
+  )
+}
+
+/** Only the course's own puzzles have such a link: its reader must know what was asked. */
+function SolutionLink({ codes }: { readonly codes: readonly string[] }) {
+  const { viewStore } = useStores()
+  const { run } = useRequest('notice')
+  const name = useFrameStore(viewStore, ({ route }) =>
+    route.page === 'lesson' ? route.name : null,
+  )
+  if (name === null || isLinked(name)) return null
+  const link = new URL(solutionLink(name, codes), location.origin + location.pathname).href
+  return (
+    <p className={styles.share}>
+      <CopyLink link={link} className="btn" attempt={run} />
+      <span>
+        <a href={link} target="_blank" rel="noreferrer">
+          Your solution
+        </a>{' '}
+        is a link that checks itself.
+      </span>
+    </p>
+  )
+}
+
+/** A server or a message, and what can be done to it. */
+interface Piece {
+  readonly selection: Selection
+  readonly label: string
+  readonly moves: readonly BoardMove[]
+}
+
+interface MovesProps {
+  readonly lesson: Lesson
+  readonly goal: Goal
+  readonly world: World
+}
+
+/** The actions of the server or message that is selected, in the picture or in the list. */
+function Moves({ lesson, goal, world }: MovesProps) {
+  const { cluster, clusterStore, viewStore } = useStores()
+  const selected = useFrameStore(viewStore, ({ selection }) => JSON.stringify(selection))
+  const { run, isBusy, problem } = useRequest()
+  const messages = boardMessages(world)
+  const pieces = piecesIn(world, lesson)
+  const piece = pieces.find(({ selection }) => JSON.stringify(selection) === selected)
+  async function move(request: Request): Promise<void> {
+    const { live } = cluster.state()
+    await restBefore(request, 0)
+    // The learner may have left the puzzle meanwhile.
+    if (cluster.state().live === live) await cluster.request(request)
+  }
+  return (
+    <div className={styles.board}>
+      <select
+        aria-label="Server or message"
+        value={piece === undefined ? '' : selected}
+        onChange={({ target }) =>
+          select(viewStore, pieces[target.selectedIndex - 1]?.selection ?? null)
+        }
+      >
+        <option value="">Choose a server or message…</option>
+        {pieces.map(({ selection, label }) => (
+          <option key={JSON.stringify(selection)} value={JSON.stringify(selection)}>
+            {label}
+          </option>
+        ))}
+      </select>
+      <button
+        type="button"
+        className="btn"
+        disabled={messages.length === 0}
+        aria-disabled={isBusy}
+        onClick={() => isBusy || run(() => deliverAll(cluster, clusterStore, goal))}
+      >
+        Deliver everything{messages.length > 0 && ` (${messages.length})`}
+      </button>
+      <div className={styles.selected}>
+        {piece?.moves.map(({ label, request }, i) => (
+          <button
+            key={i}
+            type="button"
+            className="btn"
+            disabled={request === null}
+            aria-disabled={isBusy}
+            onClick={() => isBusy || request === null || run(() => move(request))}
+          >
+            {label}
+          </button>
+        ))}
+        {piece === undefined ? (
+          <p>{howToPlay}</p>
+        ) : (
+          <Foreseen selection={piece.selection} world={world} />
+        )}
+      </div>
+      <Problem text={problem} />
+    </div>
+  )
+}
+
+const howToPlay =
+  'Time stands still. Select a server or a message in the picture, then choose what happens to it. Several messages in a row are one move.'
+
+function piecesIn(world: World, lesson: Lesson): readonly Piece[] {
+  const servers = Object.values(world.servers).map((slot): Piece => ({
+    selection: { type: 'server', server: slot.id },
+    label: `${slot.id}, ${roleWord({ status: slot.status, role: drawnRole(world, slot) })}`,
+    moves: serverMoves(slot, world, lesson),
+  }))
+  const messages = boardMessages(world).map((flying): Piece => ({
+    selection: { type: 'message', id: flying.id },
+    label: messageLabel(flying),
+    moves: messageMoves(flying, world),
+  }))
+  return [...servers, ...messages]
+}
+
+/** What would happen next to the thing that is selected. */
+function Foreseen({ selection, world }: { readonly selection: Selection; readonly world: World }) {
+  const choice = nextEvents(world).find(({ id, kind, peer }) =>
+    selection.type === 'server'
+      ? kind !== 'message' && peer === selection.server
+      : selection.type === 'message' && id === selection.id,
+  )
+  return choice === undefined ? null : <ForeseenOf choice={choice} world={world} />
+}
+
+function ForeseenOf({ choice, world }: { readonly choice: NextEvent; readonly world: World }) {
+  return <p>{useForeseen(choice, world)?.replace('If it runs', 'If its timer runs') ?? ' '}</p>
+}
+
+/** Delivers the oldest message until none is left, the goal is reached, or the learner goes elsewhere. */
+async function deliverAll(
+  cluster: Debugger,
+  { getState }: ClusterStore,
+  goal: Goal,
+): Promise<void> {
+  let last = -1
+  let branch: string | null = null
+  for (;;) {
+    const { world } = getState()
+    // Going back in time leads to an earlier event. The first delivery may begin a branch.
+    if (world === null || world.count <= last) return
+    if (branch !== null && cluster.state().live !== branch) return
+    if (evaluatePredicate(goal.condition, world).holds) return
+    const next = queueOf(world).find((flying) => whyNotDelivered(flying, world) === null)
+    if (next === undefined) return
+    last = world.count
+    await cluster.request({ type: 'deliver', message: next.id })
+    branch ??= cluster.state().live
+    await rest(restMs.delivery)
+  }
+}

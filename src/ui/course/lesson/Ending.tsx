@@ -1,0 +1,132 @@
+import type { ReactNode } from 'react'
+
+import { count } from '../../../core/explain/words'
+import { chapters } from '../../../course/lesson/course'
+import type { Lesson } from '../../../course/lesson/lesson'
+import { addNotice } from '../../../playground/store/cluster-store'
+import { navigate, setPresenting } from '../../../playground/store/navigate'
+import { leaderOf } from '../../../core/world/queries'
+import type { World } from '../../../core/world/world'
+import { Source } from './Source'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { useRequest } from '../../parts/use-request'
+import styles from './Lesson.module.css'
+import type { LessonPlayer } from './lesson-player'
+import { StepText } from './use-lesson-slide'
+import { usePlayerState } from './use-player'
+
+interface EndingTextProps {
+  readonly player: LessonPlayer
+  readonly isBusy: boolean
+  readonly onEnter: () => void
+}
+
+/** The closing slide: what is left to answer, and where to read more. */
+export function EndingText({ player, isBusy, onEnter }: EndingTextProps) {
+  const { viewStore } = useStores()
+  const isPresenting = useFrameStore(viewStore, (state) => state.route.isPresenting)
+  const { lesson } = player
+  const { title, source } = lesson
+  const open = unsolvedSteps(lesson, usePlayerState(player).solved)
+  const questions = unsolvedSteps(lesson, []).length
+  const [firstOpen] = open
+  return (
+    <>
+      <StepText text={`The end. ${title}`} isBusy={isBusy} onEnter={onEnter}>
+        <b>The end.</b> That was “{title}”.
+      </StepText>
+      <p className={styles.result}>
+        {questions > 0 && !isPresenting && (
+          <span>
+            You solved {questions - open.length} of {count(questions, 'question')}.{' '}
+            {firstOpen !== undefined && (
+              <button type="button" onClick={() => player.goTo(firstOpen)}>
+                Go to an open question
+              </button>
+            )}
+          </span>
+        )}
+        {source !== '' && (
+          <span>
+            Read more: <Source text={source} />
+          </span>
+        )}
+      </p>
+    </>
+  )
+}
+
+/** What to remember from the chapter that this lesson closes; null if it closes none. Puzzles may still follow. */
+export function chapterSummary(name: string): ReactNode {
+  const chapter = chapters.find(
+    ({ files }) => files.findLast(({ text }) => !/^goal /mu.test(text))?.name === name,
+  )
+  if (chapter === undefined || chapter.summary.length === 0) return null
+  return (
+    <div className={styles.summary}>
+      <h2>To remember from this chapter</h2>
+      <ul>
+        {chapter.summary.map((line) => (
+          <li key={line}>{line}</li>
+        ))}
+      </ul>
+    </div>
+  )
+}
+
+/** The steps, counted from 1, whose question has not been answered correctly. */
+export function unsolvedSteps({ steps }: Lesson, solved: readonly number[]): readonly number[] {
+  return steps.flatMap(({ question }, i) =>
+    question === null || solved.includes(i + 1) ? [] : [i + 1],
+  )
+}
+
+interface EndingButtonsProps {
+  readonly player: LessonPlayer
+  /** Undefined if no lesson follows. */
+  readonly label: string | undefined
+  readonly onNext: () => void
+}
+
+export function EndingButtons({ player, label = 'More lessons', onNext }: EndingButtonsProps) {
+  const { clusterStore, viewStore } = useStores()
+  const { send: ask } = useRequest('notice')
+  const { phase } = usePlayerState(player)
+  function tryIt(): void {
+    const { world } = clusterStore.getState()
+    if (player.lesson.goal !== null || world === null) return player.goTo(1)
+    navigate(viewStore, { page: 'sandbox' })
+    setPresenting(viewStore, false)
+    viewStore.setState({ selection: null })
+    addNotice(clusterStore, `Your turn, with the lesson’s servers. ${taskIn(world)}`, 'info')
+    ask({ type: 'play' })
+  }
+  return (
+    <>
+      <button type="button" className="btn" onClick={() => player.previous()}>
+        Back
+      </button>
+      <button type="button" className="btn ink" data-next onClick={onNext}>
+        {label}
+      </button>
+      <button type="button" className="btn" disabled={phase !== 'ready'} onClick={tryIt}>
+        Try it yourself
+      </button>
+    </>
+  )
+}
+
+/** Something worth trying with the servers as a lesson leaves them. */
+function taskIn(world: World): string {
+  const servers = Object.values(world.servers)
+  const crashed = servers.find(({ status }) => status === 'down')
+  if (crashed !== undefined)
+    return `Send “put x 7”, then restart ${crashed.id}. When does its log get the write?`
+  if (world.links.cuts.length > 0)
+    return 'Send “put x 7”, then heal the network. Which logs change, and when?'
+  if (servers.length < 3)
+    return 'Send “put x 7”, crash a server, then send “get x”. What brings the answer?'
+  const first = leaderOf(world) === null ? 'Wait for a leader, send' : 'Send'
+  return `${first} “put x 7”, then crash the leader. Who takes over, and does “get x” still find 7?`
+}

@@ -1,0 +1,38 @@
+import { useState } from 'react'
+
+import { glossary } from '../../../course/lesson/glossary'
+import { Dialog } from '../../parts/Dialog'
+import styles from './Glossary.module.css'
+import { Source } from './Source'
+
+/** A button that opens all words of the course. */
+export function GlossaryButton({ className = 'btn' }: { readonly className?: string | undefined }) {
+  const [isOpen, setIsOpen] = useState(false)
+  return (
+    <>
+      <button type="button" className={className} onClick={() => setIsOpen(true)}>
+        Glossary
+      </button>
+      <Dialog title="Glossary" isOpen={isOpen} onClose={() => setIsOpen(false)}>
+        <GlossaryList />
+      </Dialog>
+    </>
+  )
+}
+
+function GlossaryList() {
+  return (
+    <dl className={styles.list}>
+      {glossary
+        .toSorted((a, b) => a.word.localeCompare(b.word, 'en'))
+        .map(({ word, meaning, source }) => (
+          <div key={word}>
+            <dt>{word}</dt>
+            <dd>
+              {meaning} <Source text={source} />
+            </dd>
+          </div>
+        ))}
+    </dl>
+  )
+}

@@ -1,0 +1,137 @@
+import { useEffect, useMemo } from 'react'
+
+import { chapterAfter, lessonAfter, progressName, readLesson } from '../../../course/lesson/course'
+import type { Lesson } from '../../../course/lesson/lesson'
+import { practiceOf } from '../../../course/practice/practice'
+import { ending, isLinked } from '../../../playground/store/route'
+import { GlossaryButton } from './Glossary'
+import { useOpenLesson, useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { SlidePage } from '../../playground/present/SlidePage'
+import { EndingButtons, EndingText, chapterSummary, unsolvedSteps } from './Ending'
+import { PuzzleButtons } from './Puzzle'
+import { StepButtons } from './StepButtons'
+import { TeachMenu } from './TeachMenu'
+import type { LessonPlayer } from './lesson-player'
+import { lessonText } from '../../playground/sharing/lesson-text'
+import { usePosition } from './position'
+import { returnToOwnAfterLessons } from './return-to-own'
+import { useLessonSlide } from './use-lesson-slide'
+import { usePlayer, usePlayerState } from './use-player'
+
+/** A lesson or a puzzle on the page's servers. */
+export function LessonPage({ name }: { readonly name: string }) {
+  const lesson = useLesson(name)
+  if (lesson !== null) return <PlayedLesson key={name} name={name} lesson={lesson} />
+  const text = <p>There is no lesson “{name}”.</p>
+  return <SlidePage title="Lesson not found" exit={<AllLessons />} view="none" text={text} />
+}
+
+/** Null if there is no such lesson. */
+export function useLesson(name: string | null): Lesson | null {
+  return useMemo(() => {
+    const text = name === null ? undefined : lessonText(name)
+    return name === null || text === undefined ? null : readLesson({ name, text })
+  }, [name])
+}
+
+function AllLessons() {
+  const openLesson = useOpenLesson()
+  return (
+    <button type="button" onClick={() => openLesson(null)}>
+      <span aria-hidden="true">←</span> All lessons
+    </button>
+  )
+}
+
+function PlayedLesson({ name, lesson }: { readonly name: string; readonly lesson: Lesson }) {
+  const stores = useStores()
+  const openLesson = useOpenLesson()
+  const isPresenting = useFrameStore(stores.viewStore, (state) => state.route.isPresenting)
+  const position = usePosition(name, lesson)
+  const player = usePlayer(lesson, position)
+  const { step, solved, phase } = usePlayerState(player)
+  const after = wayOn(name, player, openLesson)
+  function next(): void {
+    const { isPresenting: isInHall } = stores.viewStore.getState().route
+    const { step: now } = position.getState()
+    if (now === ending) return openLesson(lessonAfter(name)?.name ?? null)
+    // A key must not give a puzzle's solution away.
+    if (lesson.goal !== null && now === 1 && !isInHall) return
+    // In a lecture hall, the first press shows the answer and the next one goes on.
+    if (isInHall && player.reveal()) return
+    if (!player.next() && !player.reveal()) after.go()
+  }
+  const { content, puzzle } = useLessonSlide(player, next)
+  const isRead = step >= lesson.steps.length && unsolvedSteps(lesson, solved).length === 0
+  useDoneMark(name, lesson.goal === null ? isRead : puzzle?.state === 'solved')
+  useEffect(() => returnToOwnAfterLessons(stores), [stores])
+  const closing = step === ending && {
+    text: <EndingText player={player} isBusy={phase !== 'ready'} onEnter={next} />,
+    task: chapterSummary(name),
+  }
+  const toggleMotion = () => player.toggleMotion()
+  const skipLabel = practiceOf(name) === null ? 'Just show me' : 'Show me'
+  return (
+    <SlidePage
+      {...content}
+      {...closing}
+      title={lesson.title}
+      exit={<AllLessons />}
+      tools={
+        <>
+          <GlossaryButton className="" />
+          <TeachMenu name={name} lesson={lesson} />
+        </>
+      }
+      keys={{ next, previous: puzzle?.undo ?? (() => player.previous()), toggleMotion }}
+    >
+      {step === ending ? (
+        <EndingButtons player={player} label={lessonAfter(name)?.label} onNext={next} />
+      ) : puzzle !== null ? (
+        <PuzzleButtons player={player} puzzle={puzzle} after={lessonAfter(name)} />
+      ) : (
+        <StepButtons
+          player={player}
+          onNext={next}
+          skipLabel={isPresenting ? 'Show the answer' : skipLabel}
+          lastLabel={after.label}
+        >
+          {step > 1 && <NextChapter name={name} />}
+        </StepButtons>
+      )}
+    </SlidePage>
+  )
+}
+
+/** Practice has no end, so this is the way on from it. */
+function NextChapter({ name }: { readonly name: string }) {
+  const openLesson = useOpenLesson()
+  const next = practiceOf(name) === null ? undefined : chapterAfter(name)
+  if (next === undefined) return null
+  return (
+    <button type="button" className="btn" onClick={() => openLesson(next.name)}>
+      {next.label}
+    </button>
+  )
+}
+
+/** What follows the last step. */
+function wayOn(
+  name: string,
+  player: LessonPlayer,
+  openLesson: (name: string) => void,
+): { label: string; go: () => void } {
+  const another = practiceOf(name) === null ? undefined : lessonAfter(name)
+  if (another !== undefined) return { label: another.label, go: () => openLesson(another.name) }
+  return { label: 'Finish', go: () => player.position.setState({ step: ending }) }
+}
+
+function useDoneMark(name: string, isDone: boolean): void {
+  const { viewStore } = useStores()
+  useEffect(() => {
+    if (!isDone || isLinked(name)) return
+    const { lessonsDone } = viewStore.getState()
+    viewStore.setState({ lessonsDone: [...new Set([...lessonsDone, progressName(name)])] })
+  }, [viewStore, isDone, name])
+}

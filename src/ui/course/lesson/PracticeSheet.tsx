@@ -1,0 +1,169 @@
+import { entriesBetween, firstIndex, lastIndex } from '../../../core/raft/index'
+import { courseText, readLesson } from '../../../course/lesson/course'
+import type { Lesson, LessonStep, Question } from '../../../course/lesson/lesson'
+import { practiceName, practiceOf, practiceTitle } from '../../../course/practice/practice'
+import { lessonMoments } from '../../../runtime/scenario/run/lesson-moments'
+import { formatRoute, lessonPage } from '../../../playground/store/route'
+import { logOf } from '../../../core/world/queries'
+import type { World } from '../../../core/world/world'
+import { AnswerText, Reasons } from './QuestionReasons'
+import { tintOf } from '../../parts/server-view'
+import { showAside } from '../../picture/slide/still'
+import styles from './PracticeSheet.module.css'
+
+const questionsPerSheet = 6
+const letters = 'abcdefghijklmnop'
+
+/** A lesson whose first step asks a question, and its name in addresses. */
+interface Asking {
+  readonly name: string
+  readonly lesson: Lesson
+}
+
+interface SheetQuestion extends Question {
+  readonly name: string
+  readonly step: LessonStep
+  /** Null if the question is about a rule, not about these servers. */
+  readonly world: World | null
+}
+
+/** Prints a practice question and those of the next seeds. */
+export async function printPractice(first: string): Promise<void> {
+  const practice = practiceOf(first)
+  if (practice === null) throw new Error(`${first} is no practice question.`)
+  const { kind, seed } = practice
+  const lessons = Array.from({ length: questionsPerSheet }, (_, i) => {
+    const name = practiceName({ kind, seed: seed + i })
+    return { name, lesson: readLesson({ name, text: courseText(name) ?? '' }) }
+  })
+  await printSheet(`Raft, sheet ${seed}: ${practiceTitle(kind)}`, lessons)
+}
+
+/** Prints the first question of each lesson. The answer key begins on a page of its own. */
+export async function printSheet(title: string, lessons: readonly Asking[]): Promise<void> {
+  const questions = await Promise.all(lessons.map(sheetQuestion))
+  const { remove } = await showAside(
+    styles.sheet,
+    <>
+      <Questions title={title} questions={questions} />
+      <AnswerKey title={title} questions={questions} />
+    </>,
+  )
+  addEventListener('afterprint', remove, { once: true })
+  print()
+}
+
+async function sheetQuestion({ name, lesson }: Asking): Promise<SheetQuestion> {
+  const [step] = lesson.steps
+  if (step?.question == null) throw new Error(`${name} asks nothing.`)
+  const [world = null] = lesson.goal === null ? await lessonMoments(lesson.scenario, 1) : []
+  return { ...step.question, name, step, world }
+}
+
+interface SheetProps {
+  readonly title: string
+  readonly questions: readonly SheetQuestion[]
+}
+
+function Questions({ title, questions }: SheetProps) {
+  return (
+    <section aria-label="Questions">
+      <h1>{title}</h1>
+      <p className={styles.name}>Name:</p>
+      {questions.map(({ name, step, text, isBuilt, answers, world }, i) => (
+        <article key={name} className={styles.question}>
+          <p>
+            <b>{i + 1}.</b> {step.say.text} <b>{text}</b> {isBuilt && 'Mark all that apply.'}
+          </p>
+          {world !== null && <ServerTable world={world} parts={step.parts} />}
+          <ol data-built={isBuilt}>
+            {answers.map((answer, place) => (
+              <li key={place}>
+                ({letters[place]}) <AnswerText answer={answer} among={answers} />
+              </li>
+            ))}
+          </ol>
+        </article>
+      ))}
+    </section>
+  )
+}
+
+function AnswerKey({ title, questions }: SheetProps) {
+  return (
+    <section aria-label="Answer key" className={styles.key}>
+      <h1>Answer key</h1>
+      <p>{title}</p>
+      {questions.map(({ name, answers }, i) => (
+        <div key={name}>
+          <b>
+            {i + 1}.
+            {answers.map(
+              (answer, place) =>
+                answer.isRight && (
+                  <span key={place}>
+                    {' '}
+                    ({letters[place]}) <AnswerText answer={answer} among={answers} />
+                  </span>
+                ),
+            )}
+          </b>
+          <Reasons answers={answers} />
+          <small>{location.origin + location.pathname + formatRoute(lessonPage(name))}</small>
+        </div>
+      ))}
+    </section>
+  )
+}
+
+function ServerTable({
+  world,
+  parts,
+}: {
+  readonly world: World
+  readonly parts: LessonStep['parts']
+}) {
+  const slots = Object.values(world.servers)
+  const length = Math.max(...slots.map((slot) => lastIndex(logOf(slot))))
+  const hasTerms = parts.has('terms')
+  return (
+    <table>
+      {length > 0 && <caption>Each box is a log entry with its term, below its index.</caption>}
+      <thead>
+        <tr>
+          <th>Server</th>
+          {hasTerms && <th>Term</th>}
+          {hasTerms && <th>Vote</th>}
+          {Array.from({ length }, (_, i) => (
+            <th key={i}>{i + 1}</th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {slots.map(({ id, server, disk }) => {
+          const { currentTerm, votedFor, log } = server?.raft ?? disk
+          return (
+            <tr key={id}>
+              <th>
+                {id}{' '}
+                {server === null ? 'crashed' : parts.has('roles') ? server.raft.role.type : 'runs'}
+              </th>
+              {hasTerms && <td>{currentTerm}</td>}
+              {hasTerms && <td>{votedFor ?? 'none'}</td>}
+              {log.baseIndex > 0 && (
+                <td colSpan={log.baseIndex} data-tint={0}>
+                  snapshot
+                </td>
+              )}
+              {entriesBetween(log, firstIndex(log), lastIndex(log)).map(({ term }, i) => (
+                <td key={i} data-tint={tintOf(term)}>
+                  {term}
+                </td>
+              ))}
+            </tr>
+          )
+        })}
+      </tbody>
+    </table>
+  )
+}

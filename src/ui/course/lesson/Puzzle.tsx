@@ -1,0 +1,127 @@
+import { useState } from 'react'
+
+import { count } from '../../../core/explain/words'
+import type { Goal } from '../../../course/lesson/lesson'
+import { isBreakIt } from '../../../course/lesson/puzzle'
+import { select } from '../../../playground/store/selection-store'
+import { useOpenLesson, useStores } from '../../parts/stores'
+import { useRequest } from '../../parts/use-request'
+import styles from './Puzzle.module.css'
+import type { LessonPlayer } from './lesson-player'
+import { usePlayerState } from './use-player'
+import { useProgress } from './use-progress'
+
+export interface PuzzleState {
+  readonly goal: Goal
+  /** predicting: its question comes before the board. elsewhere: the page shows another run than the puzzle's. */
+  readonly state: 'predicting' | 'loading' | 'elsewhere' | 'open' | 'solved' | 'lost'
+  readonly moves: number
+  /** Why the learner can't go on; null if they can. */
+  readonly obstacle: string | null
+  /** The number of hints that were asked for. */
+  readonly hints: number
+  /** The moves of a solution, for its link; null if there is none. */
+  readonly codes: readonly string[] | null
+  readonly player: LessonPlayer
+  readonly showBoard: () => void
+  readonly showHint: () => void
+  readonly undo: () => void
+}
+
+/** The learner's attempt at a puzzle. Null in a lesson, and while a solution is shown. */
+export function usePuzzle(player: LessonPlayer): PuzzleState | null {
+  const { cluster, viewStore } = useStores()
+  const { run } = useRequest('notice')
+  const { index, phase, text, moves: saved } = usePlayerState(player)
+  const goal = index === 0 && text !== '' ? player.lesson.goal : null
+  const progress = useProgress(player, phase === 'ready' ? goal : null)
+  const [hints, setHints] = useState(0)
+  const [hasBoard, setHasBoard] = useState(!isBreakIt(player.lesson))
+  // Moves outlast a reload, and a solution has given the prediction away.
+  if (!hasBoard && (saved.length > 0 || index > 0)) setHasBoard(true)
+  if (goal === null) return null
+  const showHint = () => setHints(hints + 1)
+  const actions = { showHint, showBoard: () => setHasBoard(true), undo: () => {} }
+  const idle = { ...actions, goal, player, hints, moves: 0, obstacle: null, codes: null }
+  if (!hasBoard) return { ...idle, state: 'predicting' }
+  if (progress === null) return { ...idle, state: 'loading' }
+  if (progress === 'elsewhere') {
+    const obstacle = 'The page shows another cluster now. Start again to go on with the puzzle.'
+    return { ...idle, state: 'elsewhere', obstacle }
+  }
+  const { moves, before, lost, isReached, codes } = progress
+  return {
+    ...idle,
+    state: lost !== null ? 'lost' : isReached ? 'solved' : 'open',
+    moves,
+    codes,
+    obstacle: lost === null ? null : `${lost} Undo, or start again.`,
+    undo() {
+      if (before === null) return
+      // What is selected may not have been there yet.
+      select(viewStore, null)
+      run(() => cluster.goTo(before))
+    },
+  }
+}
+
+/** The goal, the moves so far, and the latest hint. */
+export function GoalStatus({ puzzle }: { readonly puzzle: PuzzleState }) {
+  const { goal, state, moves, hints } = puzzle
+  if (state === 'predicting') return null
+  const hint = state === 'solved' ? undefined : goal.hints[hints - 1]
+  return (
+    <section className={styles.goal} aria-label="Goal">
+      <p>
+        <b>Your goal: {goal.text}</b>
+      </p>
+      <p className={styles.note}>
+        {state === 'solved'
+          ? 'Reached.'
+          : `${moves} of ${count(goal.mostMoves, 'move')} used · can be done in ${goal.par}`}
+      </p>
+      <p className={styles.hint} aria-live="polite">
+        {hint !== undefined && `Hint: ${hint}`}
+      </p>
+    </section>
+  )
+}
+
+interface PuzzleButtonsProps {
+  readonly player: LessonPlayer
+  readonly puzzle: PuzzleState
+  /** What follows the puzzle in the course. */
+  readonly after?: { readonly name: string; readonly label: string } | undefined
+}
+
+/** The ways back, and the way on: hints one by one, then a solution. */
+export function PuzzleButtons({ player, puzzle, after }: PuzzleButtonsProps) {
+  const openLesson = useOpenLesson()
+  const { chosen } = usePlayerState(player)
+  const { goal, state, moves, hints, showHint, showBoard, undo } = puzzle
+  if (state === 'predicting')
+    return (
+      <button type="button" className={chosen === null ? 'btn' : 'btn ink'} onClick={showBoard}>
+        {chosen === null ? 'Skip the prediction' : 'Build the run'}
+      </button>
+    )
+  const hasHint = hints < goal.hints.length && state !== 'solved'
+  return (
+    <>
+      <button type="button" className="btn" disabled={moves === 0} onClick={undo}>
+        Undo
+      </button>
+      <button type="button" className={`btn ${styles.again}`} onClick={() => player.restart()}>
+        Start again
+      </button>
+      <button type="button" className="btn" onClick={hasHint ? showHint : () => player.goTo(2)}>
+        {!hasHint ? 'Show a solution' : hints === 0 ? 'Hint' : 'Another hint'}
+      </button>
+      {state === 'solved' && after !== undefined && (
+        <button type="button" className="btn ink" data-next onClick={() => openLesson(after.name)}>
+          {after.label}
+        </button>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,23 @@
+import type { Question as LessonQuestion } from '../../../course/lesson/lesson'
+import { isMoving, type LessonPlayer } from './lesson-player'
+import { QuestionForm } from './QuestionForm'
+import { usePlayerState } from './use-player'
+
+interface QuestionProps {
+  readonly player: LessonPlayer
+  readonly question: LessonQuestion
+}
+
+/** The question of a lesson's step, once the picture stands still. It is open until its right answer is known. */
+export function Question({ player, question }: QuestionProps) {
+  const { chosen, isAsking, phase, still } = usePlayerState(player)
+  return (
+    <QuestionForm
+      question={question}
+      chosen={chosen}
+      state={isMoving({ phase }) ? 'waiting' : isAsking ? 'open' : 'closed'}
+      still={still}
+      onAnswer={(answer) => player.answer(answer)}
+    />
+  )
+}

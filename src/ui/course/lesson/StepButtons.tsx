@@ -1,0 +1,86 @@
+import type { ReactNode } from 'react'
+
+import { Icon } from '../../parts/Icon'
+import { isMoving, type LessonPlayer } from './lesson-player'
+import { usePlayerState } from './use-player'
+
+interface StepButtonsProps {
+  readonly player: LessonPlayer
+  readonly onNext: () => void
+  /** The label of Next while a question is open. */
+  readonly skipLabel?: string
+  /** The label of Next at the last step, if it leads anywhere. */
+  readonly lastLabel?: string
+  /** Whether another button pauses, so that the motion's button only replays. */
+  readonly hasOwnPause?: boolean
+  readonly children?: ReactNode
+}
+
+/** Back, Next, pause or replay, and the number of the step. */
+export function StepButtons(props: StepButtonsProps) {
+  const { player, onNext, skipLabel = 'Just show me', lastLabel } = props
+  const { index, phase, problem, isAsking } = usePlayerState(player)
+  const { steps, goal } = player.lesson
+  const isLast = index === steps.length - 1
+  function label(): string | undefined {
+    if (problem !== null) return 'Try again'
+    if (isAsking) return isMoving({ phase }) ? 'Skip ahead' : skipLabel
+    return isLast ? lastLabel : 'Next'
+  }
+  return (
+    <>
+      <button
+        type="button"
+        className="btn"
+        disabled={index === 0}
+        onClick={() => player.previous()}
+      >
+        Back
+      </button>
+      <button
+        type="button"
+        className={isAsking ? 'btn' : 'btn ink'}
+        data-next
+        disabled={label() === undefined}
+        onClick={onNext}
+      >
+        {label() ?? 'Next'}
+      </button>
+      <MotionButton player={player} onlyReplays={props.hasOwnPause === true} />
+      {props.children}
+      <span>
+        {goal === null
+          ? `${index + 1} of ${steps.length}`
+          : `Solution, ${index} of ${steps.length - 1}`}
+      </span>
+    </>
+  )
+}
+
+const motionLabels = { pause: 'Pause', play: 'Continue', replay: 'Replay' } as const
+
+/** Pauses a step while it moves, and replays it afterwards. */
+function MotionButton({
+  player,
+  onlyReplays,
+}: {
+  readonly player: LessonPlayer
+  readonly onlyReplays: boolean
+}) {
+  const { phase, hasMotion, isPaused } = usePlayerState(player)
+  const action =
+    onlyReplays || !hasMotion || !isMoving({ phase }) ? 'replay' : isPaused ? 'play' : 'pause'
+  const label = motionLabels[action]
+  return (
+    <button
+      type="button"
+      className="btn"
+      aria-label={label}
+      title={onlyReplays ? label : `${label} (K)`}
+      disabled={!hasMotion}
+      onClick={() => (onlyReplays ? player.replay() : player.toggleMotion())}
+    >
+      <Icon name={action} />
+    </button>
+  )
+}

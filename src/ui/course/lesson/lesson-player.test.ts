@@ -1,0 +1,183 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { createStore } from 'zustand/vanilla'
+
+import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
+import { serverId } from '../../../core/raft/index'
+import { readLesson } from '../../../course/lesson/course'
+import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
+import { firstPosition, type LessonPosition } from '../../../playground/store/route'
+import { openStores } from '../../parts/stores'
+import { LessonPlayer } from './lesson-player'
+
+const text = `cluster S1 S2 S3
+mark start
+say "Three servers."
+timeout S1
+say "S1 is in term {S1.term}."
+settle
+say "S1 leads."
+ask "Who voted?"
+right "All" "Yes."
+wrong "None" "No."
+fork start
+timeout S2
+say "S2 is first."
+`
+
+beforeEach(() => void vi.stubGlobal('matchMedia', () => ({ matches: true })))
+afterEach(() => void vi.unstubAllGlobals())
+
+/** `screens` lists each phase with its text and the terms of the servers at that time. */
+function play(position: Partial<LessonPosition> = {}, lesson = text) {
+  const { cluster, clusterStore } = openStores(openSimulatedCluster(scenarioHeader), {})
+  const player = new LessonPlayer(
+    readLesson({ name: 'test', text: lesson }),
+    createStore(() => ({ ...firstPosition, ...position })),
+  )
+  const screens: string[] = []
+  player.playback.subscribe((shown) => {
+    const servers = Object.values(clusterStore.getState().world?.servers ?? {})
+    const terms = servers.map(({ server }) => server?.raft.currentTerm).join('')
+    const screen = `${shown.phase} ${terms} ${shown.problem ?? shown.text}`
+    if (screen !== screens.at(-1)) screens.push(screen)
+  })
+  player.attach(cluster)
+  const until = (screen: string) =>
+    expect.poll(() => screens.at(-1), { interval: 1 }).toContain(screen)
+  const events = () => clusterStore.getState().world?.count
+  return { player, screens, until, events }
+}
+
+it('loses no Next that comes before the servers have started', async () => {
+  const { player, until } = play()
+  player.next()
+  player.next()
+  await until('ready 111 S1 leads.')
+})
+
+it('shows a sentence with its final values before its motion, also the second time', async () => {
+  const { player, screens, until } = play()
+  for (let round = 0; round < 2; round++) {
+    await until('ready 000')
+    screens.length = 0
+    player.next()
+    await until('ready 100')
+    expect(screens).toEqual(['moving 000 S1 is in term 1.', 'ready 100 S1 is in term 1.'])
+    player.previous()
+  }
+  await until('ready 000')
+})
+
+it('announces a rewind, then shows the state that it goes back to', async () => {
+  const { player, screens, until } = play({ step: 3 })
+  await until('ready 111')
+  player.next()
+  await until('ready 010')
+  expect(screens.slice(-3, -1)).toEqual(['covered 111 S2 is first.', 'moving 000 S2 is first.'])
+})
+
+it('counts a right answer, but not a wrong or a revealed one', async () => {
+  const { player, until } = play({ step: 3 })
+  await until('ready')
+  const { answers = [] } = player.openQuestion() ?? {}
+  for (const answer of answers) if (!answer.isRight) player.answer(answer)
+  expect(player.reveal()).toBe(true)
+  expect(player.position.getState().solved).toEqual([])
+  for (const answer of answers) player.answer(answer)
+  expect(player.position.getState().solved).toEqual([3])
+})
+
+it('repeats saved moves, until the learner starts again', async () => {
+  const { player, until } = play({
+    moves: [{ type: 'timeout', server: serverId('S3'), timer: 'election' }],
+  })
+  await until('ready 001')
+  player.restart()
+  await until('ready 000')
+})
+
+it('names the line of an expectation that fails, and can go back from it', async () => {
+  const { player, until } = play({ step: 3 }, text.replace('settle', 'expect leader=S2'))
+  await until('Line 6 of the lesson')
+  player.previous()
+  await until('ready 100 S1 is in term 1.')
+})
+
+const skipping = text.replace('settle', 'deliver RV\nskip "Both vote."\nsettle')
+
+it('runs skipped lines behind a banner, also the second time', async () => {
+  const { player, screens, until } = play({ step: 2 }, skipping)
+  const banners = new Set<string | null>()
+  player.playback.subscribe(({ banner }) => banners.add(banner))
+  for (let round = 0; round < 2; round++) {
+    await until('ready 100')
+    player.next()
+    await until('ready 111')
+    expect(screens.slice(-3, -1)).toEqual(['covered 100 S1 leads.', 'moving 111 S1 leads.'])
+    player.previous()
+  }
+  expect([...banners]).toEqual([null, 'Skipped: Both vote.'])
+})
+
+describe('in real time', () => {
+  beforeEach(() => {
+    vi.stubGlobal('matchMedia', () => ({ matches: false }))
+    vi.useFakeTimers()
+  })
+  afterEach(() => void vi.useRealTimers())
+  const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms)
+
+  it.each([100, 1500, 2300])('nothing happens in a pause that begins after %d ms', async (ms) => {
+    const { player, screens, events } = play({ step: 2 }, skipping)
+    await pass(100)
+    player.next()
+    await pass(ms)
+    player.toggleMotion()
+    const paused = [events(), screens.at(-1)]
+    await pass(60_000)
+    expect([events(), screens.at(-1)]).toEqual(paused)
+    expect(player.playback.getState().isPaused).toBe(true)
+    player.toggleMotion()
+    await pass(60_000)
+    expect(screens.at(-1)).toBe('ready 111 S1 leads.')
+  })
+
+  it('goes on from a pause to another step', async () => {
+    const { player, screens } = play({ step: 2 })
+    await pass(100)
+    player.next()
+    await pass(100)
+    player.setPaused(true)
+    player.previous()
+    await pass(100)
+    expect(screens.at(-1)).toBe('ready 100 S1 is in term 1.')
+    expect(player.playback.getState().isPaused).toBe(false)
+  })
+
+  it('replays a step that a link has opened, also with reduced motion, and keeps its answer', async () => {
+    vi.stubGlobal('matchMedia', () => ({ matches: true }))
+    const { player, screens, events } = play({ step: 3 })
+    await pass(100)
+    const end = events() ?? 0
+    player.reveal()
+    player.toggleMotion()
+    await pass(100)
+    expect(player.playback.getState()).toMatchObject({ phase: 'moving', still: null })
+    expect(events()).toBeLessThan(end)
+    await pass(60_000)
+    expect([screens.at(-1), events()]).toEqual(['ready 111 S1 leads.', end])
+    expect(player.openQuestion()).toBeNull()
+  })
+
+  it('does not wait in a step without events', async () => {
+    const { player } = play({}, 'cluster S1\nsay "A."\nopt prevote=true\nsay "B."')
+    await pass(100)
+    player.next()
+    await pass(100)
+    expect(player.playback.getState()).toMatchObject({
+      text: 'B.',
+      phase: 'ready',
+      hasMotion: false,
+    })
+  })
+})

@@ -1,0 +1,243 @@
+import { createStore, type StoreApi } from 'zustand/vanilla'
+
+import { createTaskQueue, type TaskQueue } from '../../../runtime/cluster/task-queue'
+import type { Debugger } from '../../../playground/debug/debugger'
+import type { Answer, Lesson, Question } from '../../../course/lesson/lesson'
+import { ending } from '../../../playground/store/route'
+import type { Stores } from '../../parts/stores'
+import { problemText } from '../../parts/use-request'
+import { bannerOf, startLessonRun, type LessonRun, type Pacer } from './lesson-run'
+import { MotionClock, bannerMs, restBefore, restMs } from './pace'
+import type { PositionStore } from './position'
+import { rehearse } from './rehearsal'
+
+/** What is on the screen. It follows the position. */
+export interface Playback {
+  /** The step that `text` belongs to, counted from 0. */
+  readonly index: number
+  readonly text: string
+  /** loading: the servers catch up with the step, unseen. covered: they rewind or skip, behind `banner`. */
+  readonly phase: 'loading' | 'covered' | 'moving' | 'ready'
+  readonly banner: string | null
+  /** Whether the step has anything to play, and whether that is paused. */
+  readonly hasMotion: boolean
+  readonly isPaused: boolean
+  /** A rehearsed picture that is shown while the servers are elsewhere. */
+  readonly still: Stores | null
+  /** The answer whose reason is shown. */
+  readonly chosen: Answer | null
+  readonly problem: string | null
+}
+
+/** Makes sentences and servers follow a position in a lesson. The position may change at any time. */
+export class LessonPlayer {
+  readonly lesson: Lesson
+  readonly position: PositionStore
+  readonly playback: StoreApi<Playback> = createStore<Playback>(() => nothingShown)
+  private readonly rehearsed: ReturnType<typeof rehearse>
+  /** Null while the player is not attached. */
+  private live: { readonly cluster: Debugger; readonly run: LessonRun } | null = null
+  /** The clock of the latest call of `show`. Those of earlier calls are hurried. */
+  private clock: MotionClock | null = null
+
+  constructor(lesson: Lesson, position: PositionStore) {
+    this.lesson = lesson
+    this.position = position
+    this.rehearsed = rehearse(lesson)
+  }
+
+  /** Plays on a cluster from now on. Returns a function that stops it. */
+  attach(cluster: Debugger): () => void {
+    const run = startLessonRun(this.lesson, cluster)
+    this.live = { cluster, run }
+    let index = this.index()
+    const unsubscribe = this.position.subscribe(() => {
+      if (index === this.index()) return
+      index = this.index()
+      this.restart()
+    })
+    void this.show()
+    return () => {
+      unsubscribe()
+      run.close()
+      this.live = null
+      this.supersede(null)
+    }
+  }
+
+  /** Goes to a step, counted from 1. */
+  goTo(step: number): void {
+    if (step >= 1 && step <= this.lesson.steps.length) this.position.setState({ step })
+  }
+
+  /** Goes on. A question is not passed unseen: the motion before it is finished instead. Returns false at the last step. */
+  next(): boolean {
+    const index = this.index()
+    const playback = this.playback.getState()
+    if (playback.problem !== null) this.restart()
+    else if (isMoving(playback) && this.openQuestion() !== null) void this.show()
+    else if (index === this.lesson.steps.length - 1) return false
+    else this.goTo(index + 2)
+    return true
+  }
+
+  previous(): void {
+    this.goTo(this.index() + (this.position.getState().step === ending ? 1 : 0))
+  }
+
+  /** Does nothing unless the picture moves. Any other step, and a replay, end the pause. */
+  setPaused(isPaused: boolean): void {
+    if (!isMoving(this.playback.getState())) return
+    this.clock?.setPaused(isPaused)
+    this.playback.setState({ isPaused })
+  }
+
+  /** Plays the motion of the step from its beginning. */
+  replay(): void {
+    const { hasMotion, index } = this.playback.getState()
+    if (hasMotion && index === this.index()) void this.show(true)
+  }
+
+  /** Pauses, goes on after a pause, or replays a motion that has ended. */
+  toggleMotion(): void {
+    const playback = this.playback.getState()
+    if (isMoving(playback)) this.setPaused(!playback.isPaused)
+    else this.replay()
+  }
+
+  answer(chosen: Answer): void {
+    const step = this.playback.getState().index + 1
+    const { solved } = this.position.getState()
+    this.playback.setState({ chosen })
+    if (chosen.isRight && !solved.includes(step))
+      this.position.setState({ solved: [...solved, step] })
+  }
+
+  /** Shows the right answer without counting it. Returns false if no open question is on the screen. */
+  reveal(): boolean {
+    const chosen = this.openQuestion()?.answers.find(({ isRight }) => isRight)
+    if (chosen === undefined || isMoving(this.playback.getState())) return false
+    this.playback.setState({ chosen })
+    return true
+  }
+
+  /** The question of the step that is shown, until its right answer is known. */
+  openQuestion(): Question | null {
+    const { index, chosen } = this.playback.getState()
+    const isSolved = chosen?.isRight === true || this.position.getState().solved.includes(index + 1)
+    return isSolved ? null : (this.lesson.steps[index]?.question ?? null)
+  }
+
+  /** Shows the step anew, without the learner's moves. */
+  restart(): void {
+    this.position.setState({ moves: [] })
+    void this.show()
+  }
+
+  /** The picture that a puzzle begins with; null before it was shown. */
+  firstPicture(): ReturnType<LessonRun['picture']> {
+    return this.live?.run.picture(0) ?? null
+  }
+
+  private index(): number {
+    return Math.min(this.position.getState().step, this.lesson.steps.length) - 1
+  }
+
+  private supersede(clock: MotionClock | null): void {
+    this.clock?.hurry()
+    this.clock = clock
+  }
+
+  /** Shows the sentences of the position at once, then brings the servers there. */
+  private async show(isReplay = false): Promise<void> {
+    const clock = new MotionClock(isReplay)
+    this.supersede(clock)
+    const index = this.index()
+    const isLatest = () => this.clock === clock
+    const set = (change: Partial<Playback>) => {
+      if (isLatest()) this.playback.setState(change)
+    }
+    try {
+      const start = await this.startOf(index, isReplay)
+      // A pause may have come meanwhile, for the motion before.
+      clock.setPaused(false)
+      set(start)
+      if (this.live === null) return
+      const { cluster, run } = this.live
+      const uncovered = clock.rest(start.banner === null ? 0 : bannerMs(start.banner))
+      let events = 0
+      const pacer: Pacer = {
+        async begin() {
+          await uncovered
+          set({ phase: 'moving', banner: null, still: null })
+        },
+        async before(request) {
+          if (events === 0) await clock.rest(restMs.sentence)
+          await restBefore(request, events++, clock)
+        },
+      }
+      await lessonQueue(cluster).run(async () => {
+        // The page's cluster may still be opening.
+        if (run.picture(0) === null) await cluster.caughtUp()
+        if (!isLatest()) return
+        const text = await run.show(index, isMoving(start) ? pacer : undefined)
+        for (const move of this.position.getState().moves)
+          if (isLatest()) await cluster.request(move)
+        // The last event has happened, so there is nothing left to pause.
+        clock.setPaused(false)
+        set({ ...atRest, text, still: null })
+      })
+    } catch (error) {
+      set({ ...atRest, index, problem: problemText(error) })
+    }
+  }
+
+  /** What is shown of a step before the servers move. Only the step after the shown one, and a replay, are played. */
+  private async startOf(index: number, isReplay: boolean): Promise<Playback> {
+    const { text, stores, hasMotion } = await this.rehearsed(index)
+    const before = this.playback.getState()
+    const isSolved = this.position.getState().solved.includes(index + 1)
+    const { answers = [] } = this.lesson.steps[index]?.question ?? {}
+    const chosen = isReplay
+      ? before.chosen
+      : (answers.find(({ isRight }) => isRight && isSolved) ?? null)
+    const start = { ...atRest, index, text, chosen, hasMotion, problem: null }
+    const isReady = before.phase === 'ready'
+    if (!isReplay && (before.text === '' || index !== before.index + 1)) {
+      const isRecorded = isReady && this.live?.run.picture(index) != null
+      return { ...start, phase: 'loading', still: isRecorded ? null : stores }
+    }
+    const { stores: still } = await this.rehearsed(index - 1)
+    const banner = bannerOf(this.lesson, index)
+    return banner === null
+      ? { ...start, phase: 'moving', still: isReady && !isReplay ? null : still }
+      : { ...start, phase: 'covered', banner, still }
+  }
+}
+
+const atRest = { phase: 'ready', banner: null, isPaused: false } as const
+
+const nothingShown: Playback = {
+  index: 0,
+  text: '',
+  phase: 'loading',
+  banner: null,
+  hasMotion: false,
+  isPaused: false,
+  still: null,
+  chosen: null,
+  problem: null,
+}
+
+export function isMoving({ phase }: Pick<Playback, 'phase'>): boolean {
+  return phase === 'moving' || phase === 'covered'
+}
+
+const queues = new WeakMap<Debugger, TaskQueue>()
+
+/** Lessons use a cluster one after the other: one that was closed may still be loading its servers. */
+export function lessonQueue(cluster: Debugger): TaskQueue {
+  const queue = queues.get(cluster) ?? createTaskQueue()
+  queues.set(cluster, queue)
+  return queue
+}

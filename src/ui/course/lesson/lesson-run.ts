@@ -1,0 +1,196 @@
+import type { Cluster } from '../../../runtime/cluster/cluster'
+import { RequestError } from '../../../core/lib/request-error'
+import type { Debugger } from '../../../playground/debug/debugger'
+import type { ScenarioLine } from '../../../runtime/scenario/language/syntax'
+import { linesTo, movesPicture, type Lesson } from '../../../course/lesson/lesson'
+import { startScenario, type RunningScenario } from '../../../runtime/scenario/run/run'
+import type { Request } from '../../../core/world/request'
+import type { World } from '../../../core/world/world'
+
+/** A lesson on a cluster. Steps are counted from 0. */
+export interface LessonRun {
+  /**
+   * Shows the picture of a step and resolves with its sentences. With a pacer, the motion that leads to it can be
+   * watched. Rejects if a line can't be carried out, or if an expectation doesn't hold.
+   */
+  show(step: number, pacer?: Pacer): Promise<string>
+  /** Null if the step was not reached yet. */
+  picture(step: number): Picture | null
+  /** Leaves the cluster as it is. A step that is being played rejects. */
+  close(): void
+}
+
+/** Slows the motion of a step down. */
+export interface Pacer {
+  /** Awaited when the cluster shows the state that the motion starts from: after the step's last `fork` or `skip`. */
+  begin(): Promise<void>
+  before(request: Request): Promise<void>
+}
+
+interface Point {
+  readonly branch: string
+  readonly event: number
+}
+
+/** A request, and the point at which it was made. */
+interface Keyframe extends Point {
+  readonly request: Request
+}
+
+/** A picture that was reached, so that the learner can go back to it. */
+export interface Picture extends Point {
+  readonly world: World | null
+  readonly text: string
+  /** The motion that led to it. */
+  readonly keyframes: readonly Keyframe[]
+}
+
+interface Run {
+  readonly lesson: Lesson
+  readonly cluster: Debugger
+  scenario: RunningScenario | null
+  pictures: Picture[]
+  /** The motion that is being played. */
+  motion: { readonly keyframes: Keyframe[]; readonly pacer: Pacer | undefined } | null
+  isClosed: boolean
+}
+
+export function startLessonRun(lesson: Lesson, cluster: Debugger): LessonRun {
+  const run: Run = { lesson, cluster, scenario: null, pictures: [], motion: null, isClosed: false }
+  return {
+    show: (step, pacer) =>
+      show(run, step, pacer).catch((error: unknown) => {
+        reset(run)
+        throw error
+      }),
+    picture: (step) => run.pictures[step] ?? null,
+    close() {
+      run.isClosed = true
+      run.scenario?.end()
+    },
+  }
+}
+
+/** Whether the way to a step goes back in time, to try another ending. */
+export function isRewind({ steps }: Lesson, step: number): boolean {
+  return steps[step - 1]?.lines.some(isFork) === true
+}
+
+/** The words that cover the picture while the way to a step is taken unseen; null if all of it is played. */
+export function bannerOf(lesson: Lesson, step: number): string | null {
+  const skip = lesson.steps[step]?.skip ?? null
+  if (!isRewind(lesson, step)) return skip && `Skipped: ${skip}`
+  return `↺ Back in time${skip === null ? ', for another ending' : `. ${skip}`}`
+}
+
+function isFork({ statement }: ScenarioLine): boolean {
+  return statement?.type === 'fork'
+}
+
+async function show(run: Run, step: number, pacer: Pacer | undefined): Promise<string> {
+  const { cluster } = run
+  if (!areKept(cluster, run.pictures)) reset(run)
+  const known = run.pictures[step]
+  if (known !== undefined) {
+    if (pacer !== undefined) await replay(run, known, pacer)
+    if (await isAsLeft(cluster, known)) await showPresent(cluster)
+    else await cluster.goTo(known.event, known.branch)
+    return known.text
+  }
+  const last = run.pictures.at(-1)
+  // The learner may have changed the cluster since the last picture.
+  if (last !== undefined && !(await isAsLeft(cluster, last))) reset(run)
+  await showPresent(cluster)
+  while (run.pictures.length < step) await playNext(run, undefined)
+  const { text } = await playNext(run, pacer)
+  await showPresent(cluster)
+  return text
+}
+
+async function playNext(run: Run, pacer: Pacer | undefined): Promise<Picture> {
+  const { lesson, cluster, pictures } = run
+  const next = lesson.steps[pictures.length]
+  if (next === undefined) throw new RequestError('The lesson has no such step.')
+  const scenario = (run.scenario ??= startScenario(lesson.scenario, pacedCluster(run)))
+  const take = async (lines: readonly ScenarioLine[]) => {
+    for (const line of lines) {
+      throwIfClosed(run)
+      const [failure] = (await scenario.take(line)).failures
+      if (failure !== undefined)
+        throw new RequestError(`Line ${failure.line} of the lesson: ${failure.sentence}`)
+    }
+  }
+  const { unseen, played } = linesTo(lesson, pictures.length)
+  const keyframes: Keyframe[] = []
+  run.motion = null
+  await take(unseen)
+  await pacer?.begin()
+  run.motion = { keyframes, pacer }
+  await take(played)
+  const text = scenario.say(next.say)
+  const picture = { ...present(cluster), world: scenario.world(), text, keyframes }
+  pictures.push(picture)
+  return picture
+}
+
+/** Shows the motion of a step again, from its recording. */
+async function replay(run: Run, { keyframes }: Picture, pacer: Pacer): Promise<void> {
+  if (keyframes.length === 0) await pacer.begin()
+  for (const [i, { event, branch, request }] of keyframes.entries()) {
+    await run.cluster.goTo(event, branch)
+    if (i === 0) await pacer.begin()
+    await pacer.before(request)
+    throwIfClosed(run)
+  }
+}
+
+function pacedCluster(run: Run): Cluster {
+  const { cluster } = run
+  return {
+    ...cluster,
+    async request(request) {
+      const motion = movesPicture(request) ? run.motion : null
+      motion?.keyframes.push({ ...present(cluster), request })
+      await motion?.pacer?.before(request)
+      throwIfClosed(run)
+      await showPresent(cluster)
+      return cluster.request(request)
+    },
+  }
+}
+
+function throwIfClosed({ isClosed }: Run): void {
+  if (isClosed) throw new RequestError('The lesson was closed.')
+}
+
+function reset(run: Run): void {
+  run.scenario?.end()
+  run.scenario = null
+  run.pictures = []
+}
+
+/** The learner may look at the past, and the page stops where a rule is broken. */
+async function showPresent(cluster: Debugger): Promise<void> {
+  if (cluster.state().moment !== null) await cluster.backToPresent()
+}
+
+function present(cluster: Debugger): Point {
+  const { live, branches } = cluster.state()
+  return { branch: live, event: branches.find(({ id }) => id === live)?.length ?? 0 }
+}
+
+/** A new cluster takes the old branches with it. */
+function areKept(cluster: Debugger, pictures: readonly Picture[]): boolean {
+  const { branches } = cluster.state()
+  return pictures.every(({ branch }) => branches.some(({ id }) => id === branch))
+}
+
+/** Whether the servers are still as in a picture. The recorder adds hashes without any change. */
+async function isAsLeft(cluster: Debugger, { branch, event }: Picture): Promise<boolean> {
+  const { live, branches } = cluster.state()
+  const now = branches.find(({ id }) => id === branch)
+  if (live !== branch || now === undefined) return false
+  if (now.length === event) return true
+  const since = await cluster.events(event + 1, now.length, branch)
+  return since.every(({ record }) => record.type === 'hash')
+}

@@ -1,0 +1,85 @@
+import { useEffect, useMemo, useSyncExternalStore } from 'react'
+
+import { findStep, stepLabel, type Lesson } from '../../../course/lesson/lesson'
+import { addNotice } from '../../../playground/store/cluster-store'
+import { withPage } from '../../../playground/store/navigate'
+import {
+  ending,
+  firstPosition,
+  type LessonPage,
+  type LessonPosition,
+  type StepLabel,
+} from '../../../playground/store/route'
+import type { ViewStore } from '../../../playground/store/selection-store'
+import { useStores } from '../../parts/stores'
+
+/** A player's view of the step. The editor's preview has a store of its own. */
+export interface PositionStore {
+  readonly getState: () => LessonPosition
+  readonly setState: (change: Partial<LessonPosition>) => void
+  readonly subscribe: (listener: () => void) => () => void
+}
+
+/** The position in the lesson of the page's address. Says so if the lesson lacks the step that the address names. */
+export function usePosition(name: string, lesson: Lesson): PositionStore {
+  const { clusterStore, viewStore } = useStores()
+  const position = useMemo(() => positionIn(viewStore, name, lesson), [viewStore, name, lesson])
+  const label = useSyncExternalStore(
+    viewStore.subscribe,
+    () => openPage(viewStore, name)?.step ?? null,
+  )
+  useEffect(() => {
+    if (label === null || label === ending || findStep(lesson, label) !== null) return
+    addNotice(
+      clusterStore,
+      typeof label === 'number'
+        ? `This lesson has no step ${label}: its last one is ${lesson.steps.length}.`
+        : `This lesson has no step “${label}”, so it begins with its first one.`,
+    )
+    position.setState({ step: positionOf(lesson, label) })
+  }, [clusterStore, position, lesson, label])
+  return position
+}
+
+/**
+ * The route of one lesson as a position. It stands still once another page is open, because the old lesson's player
+ * lives until the next render and must not act on the new one's step.
+ */
+export function positionIn(view: ViewStore, name: string, lesson: Lesson): PositionStore {
+  let last: { page: LessonPage | null; position: LessonPosition } = {
+    page: null,
+    position: firstPosition,
+  }
+  return {
+    getState() {
+      const page = openPage(view, name)
+      if (page === null || page === last.page) return last.position
+      const solved = page.solved.flatMap((label) => findStep(lesson, label) ?? [])
+      last = { page, position: { step: positionOf(lesson, page.step), solved, moves: page.moves } }
+      return last.position
+    },
+    setState({ step, solved, moves }) {
+      const page = openPage(view, name)
+      if (page === null) return
+      const changed = {
+        ...page,
+        step: step === undefined ? page.step : step === 1 ? null : stepLabel(lesson, step),
+        solved: solved?.map((each) => stepLabel(lesson, each)) ?? page.solved,
+        moves: moves ?? page.moves,
+      }
+      view.setState((state) => withPage(state, changed))
+    },
+    subscribe: view.subscribe,
+  }
+}
+
+/** The position that an address leads to. An unknown name leads to the first step, and an unknown number to the last. */
+export function positionOf(lesson: Lesson, label: StepLabel | null): number {
+  if (label === null || label === ending) return label ?? 1
+  return findStep(lesson, label) ?? (typeof label === 'number' ? lesson.steps.length : 1)
+}
+
+function openPage(view: ViewStore, name: string): LessonPage | null {
+  const { route } = view.getState()
+  return route.page === 'lesson' && route.name === name ? route : null
+}

@@ -1,0 +1,22 @@
+import { expect, it } from 'vitest'
+
+import { historyOf } from '../../../judge/linearizability/client-history'
+import { explainHistory } from '../../../judge/linearizability/explain-history'
+import { readRecentHistory } from '../../../playground/debug/verdicts/recent-history'
+import { parseLesson } from '../../../course/lesson/lesson'
+import { shownBranch } from '../../../playground/store/debug-store'
+import { rehearse } from './rehearsal'
+
+it('judges a rehearsed history from the values that the lesson declares', async () => {
+  const lesson = parseLesson(
+    'cluster S1\nnode S1 role=leader term=1 vote=S1 log=1:x~1 commit=1\nready\nput A x=2 @S1\nsay "Done."',
+  )
+  if (!('steps' in lesson)) throw new Error(JSON.stringify(lesson))
+  const { cluster } = (await rehearse(lesson)(0)).stores
+  const branch = shownBranch(cluster.state())
+  const { history } = await readRecentHistory(cluster, branch, branch.length, null)
+  expect(explainHistory(historyOf(history))).toMatchObject({
+    verdict: 'linearizable',
+    operations: [{ client: 'A' }],
+  })
+})

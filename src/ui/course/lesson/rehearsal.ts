@@ -1,0 +1,39 @@
+import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
+import type { Lesson } from '../../../course/lesson/lesson'
+import { emptyHeader } from '../../../runtime/scenario/run/first-world'
+import { openStores, type Stores } from '../../parts/stores'
+import { stillOf } from '../../picture/slide/still'
+import { startLessonRun } from './lesson-run'
+import { selectionOf } from './targets'
+
+/** The sentences of a step, and stores that draw its picture and never change. */
+export interface RehearsedStep {
+  readonly text: string
+  readonly stores: Stores
+  /** Whether any event is played on the way to it. */
+  readonly hasMotion: boolean
+}
+
+/**
+ * Plays a lesson on a simulated cluster, as far as it is asked for. So a step's sentences, whose values such as
+ * `{S1.term}` are those after its motion, are known before the page's servers move. Steps are counted from 0.
+ */
+export function rehearse(lesson: Lesson): (step: number) => Promise<RehearsedStep> {
+  const stores = openStores(openSimulatedCluster(emptyHeader), {})
+  const run = startLessonRun(lesson, stores.cluster)
+  const cache: Promise<RehearsedStep>[] = []
+  const stepAt = (step: number): Promise<RehearsedStep> => (cache[step] ??= play(step))
+  async function play(step: number): Promise<RehearsedStep> {
+    if (step > 0) await stepAt(step - 1)
+    const text = await run.show(step)
+    const { question = null, look = null } = lesson.steps[step] ?? {}
+    const { world } = stores.clusterStore.getState()
+    const hasMotion = (run.picture(step)?.keyframes.length ?? 0) > 0
+    return {
+      text,
+      hasMotion,
+      stores: stillOf(stores, selectionOf(question === null ? look : null, world)),
+    }
+  }
+  return stepAt
+}

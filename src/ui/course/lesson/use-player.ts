@@ -1,0 +1,37 @@
+import { useEffect, useLayoutEffect, useMemo, useSyncExternalStore } from 'react'
+
+import type { Lesson } from '../../../course/lesson/lesson'
+import type { LessonPosition } from '../../../playground/store/route'
+import { select } from '../../../playground/store/selection-store'
+import { useStores } from '../../parts/stores'
+import { LessonPlayer, type Playback } from './lesson-player'
+import type { PositionStore } from './position'
+import { selectionOf } from './targets'
+
+/** Plays a lesson on the cluster of the stores, and highlights what each step speaks of. */
+export function usePlayer(lesson: Lesson, position: PositionStore): LessonPlayer {
+  const { cluster, clusterStore, viewStore } = useStores()
+  const player = useMemo(() => new LessonPlayer(lesson, position), [lesson, position])
+  useLayoutEffect(() => player.attach(cluster), [player, cluster])
+  const { index, phase, isAsking } = usePlayerState(player)
+  // The highlight could give the answer away.
+  const look = isAsking || phase !== 'ready' ? null : (lesson.steps[index]?.look ?? null)
+  useEffect(() => {
+    select(viewStore, selectionOf(look, clusterStore.getState().world))
+  }, [clusterStore, viewStore, look, index])
+  return player
+}
+
+interface PlayerState extends Playback, LessonPosition {
+  /** Whether the step's question waits for the right answer. */
+  readonly isAsking: boolean
+}
+
+export function usePlayerState(player: LessonPlayer): PlayerState {
+  const { playback, position } = player
+  return {
+    ...useSyncExternalStore(position.subscribe, position.getState),
+    ...useSyncExternalStore(playback.subscribe, playback.getState),
+    isAsking: player.openQuestion() !== null,
+  }
+}

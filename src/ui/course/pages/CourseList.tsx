@@ -1,0 +1,247 @@
+import { useMemo, type ReactNode } from 'react'
+
+import {
+  chapters,
+  kindOf,
+  progressName,
+  readLesson,
+  type Chapter,
+  type LessonFile,
+} from '../../../course/lesson/course'
+import type { Lesson } from '../../../course/lesson/lesson'
+import { practiceName, practiceTitle, type Practice } from '../../../course/practice/practice'
+import { useOpenLesson, useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import styles from './CourseList.module.css'
+import { GlossaryButton } from '../lesson/Glossary'
+import { DoneMark, LessonCard } from './LessonCard'
+
+interface NamedLesson extends Lesson {
+  readonly name: string
+}
+
+interface ParsedChapter extends Chapter {
+  readonly lessons: readonly NamedLesson[]
+  readonly extraLessons: readonly NamedLesson[]
+}
+
+/** The course in chapters. `children` stand beside the button that starts it. */
+export function CourseList({ children }: { readonly children?: ReactNode }) {
+  const { viewStore } = useStores()
+  const openLesson = useOpenLesson()
+  const done = useFrameStore(viewStore, (state) => state.lessonsDone)
+  const parsed = useMemo(() => chapters.map(parseChapter), [])
+  const core = parsed
+    .flatMap(({ isCore, lessons }) => (isCore ? lessons : []))
+    .filter(({ goal }) => goal === null)
+  const finished = core.filter(({ name }) => done.includes(name)).length
+  const next = [...core.map(({ name }) => name), 'test'].find((name) => !done.includes(name))
+  const sections = (isCore: boolean) =>
+    parsed.map(
+      (chapter, i) =>
+        chapter.isCore === isCore && (
+          <ChapterSection key={i} chapter={chapter} number={i + 1} done={done} next={next} />
+        ),
+    )
+  return (
+    <div className={styles.course}>
+      <h1>Learn how Raft works</h1>
+      <p className={styles.intro}>
+        Raft lets several computers act as one that doesn’t fail when one of them does. The numbered
+        chapters start from nothing, and take about two hours with their puzzles and the test. You
+        predict what happens, then watch real servers do it.
+      </p>
+      <div className={styles.actions}>
+        {next !== undefined && (
+          <button type="button" className="btn ink" onClick={() => openLesson(next)}>
+            {finished === 0 ? 'Start the course' : 'Continue the course'}
+          </button>
+        )}
+        <GlossaryButton />
+        {children}
+        {finished > 0 && (
+          <span>
+            {finished} of {core.length} lessons finished
+          </span>
+        )}
+      </div>
+      <p className={styles.links}>
+        To look things up: <a href="#/learn/figure-2">Figure 2: all the rules</a>
+        <a href="#/learn/all">The whole course as one page</a>
+      </p>
+      {sections(true)}
+      <PageSection {...finalPages} done={done} />
+      {sections(false)}
+      <PageSection {...workshopPages} done={done} />
+    </div>
+  )
+}
+
+function parseChapter(chapter: Chapter): ParsedChapter {
+  const parse = (file: LessonFile) => ({ ...readLesson(file), name: file.name })
+  return { ...chapter, lessons: chapter.files.map(parse), extraLessons: chapter.extras.map(parse) }
+}
+
+interface ChapterSectionProps {
+  readonly chapter: ParsedChapter
+  readonly number: number
+  readonly done: readonly string[]
+  readonly next: string | undefined
+}
+
+function ChapterSection({ chapter, number, done, next }: ChapterSectionProps) {
+  const openLesson = useOpenLesson()
+  const { title, about, isCore, lessons, extraLessons, practice, summary } = chapter
+  return (
+    <section className={styles.chapter} aria-label={title}>
+      <h2>
+        <span>{isCore ? `${number}.` : 'Optional:'}</span> {title}
+      </h2>
+      <p>{about}</p>
+      <ol className={styles.cards}>
+        {lessons.map((lesson) => (
+          <LessonCard
+            key={lesson.name}
+            name={lesson.name}
+            title={lesson.title}
+            about={lesson.about}
+            note={`${kindOf(lesson)} · ${lesson.minutes} min`}
+            isDone={done.includes(lesson.name)}
+            isNext={lesson.name === next}
+            onOpen={() => openLesson(lesson.name)}
+          />
+        ))}
+        {practice !== null && <PracticeCard kind={practice} done={done} />}
+      </ol>
+      {extraLessons.length > 0 && (
+        <p className={styles.links}>
+          If you want more:
+          {extraLessons.map((lesson) => (
+            <span key={lesson.name}>
+              <a href={`#/learn/${lesson.name}`}>
+                {kindOf(lesson)}: {lesson.title}
+              </a>{' '}
+              {done.includes(lesson.name) && <DoneMark />}
+            </span>
+          ))}
+        </p>
+      )}
+      {summary.length > 0 && (
+        <details className={styles.summary}>
+          <summary>What to remember from chapter {number}</summary>
+          <ul>
+            {summary.map((point) => (
+              <li key={point}>{point}</li>
+            ))}
+          </ul>
+        </details>
+      )}
+    </section>
+  )
+}
+
+/** Parts of the course that are pages of their own. `name` is in the address, and in stored progress. */
+interface Pages {
+  readonly prefix: string
+  readonly title: string
+  readonly about: string
+  readonly pages: readonly Record<'name' | 'note' | 'title' | 'about', string>[]
+}
+
+const finalPages: Pages = {
+  prefix: 'The end of the core:',
+  title: 'Test yourself',
+  about: 'Can you say what each rule is for?',
+  pages: [
+    {
+      name: 'test',
+      note: 'Test · 10 min',
+      title: 'The test',
+      about: 'Questions from all chapters, with a score and what to repeat.',
+    },
+    {
+      name: 'figure-2',
+      note: 'To look up',
+      title: 'Figure 2',
+      about: 'All of Raft on one page, and what goes wrong without each line.',
+    },
+  ],
+}
+
+const workshopPages: Pages = {
+  prefix: 'For programmers:',
+  title: 'The workshop',
+  about: 'Write Raft in JavaScript, and have it tested in this page.',
+  pages: [
+    {
+      name: 'workshop/fix',
+      note: 'Code',
+      title: 'Fix this Raft',
+      about: 'A short Raft with one wrong line, beside the run that breaks it.',
+    },
+    {
+      name: 'workshop/write',
+      note: 'Code',
+      title: 'Write your own',
+      about: 'Four stages, from an empty file.',
+    },
+    {
+      name: 'workshop/what-if',
+      note: 'Code',
+      title: 'What if?',
+      about: 'Change any line of a correct Raft, and see what breaks.',
+    },
+  ],
+}
+
+function PageSection({
+  prefix,
+  title,
+  about,
+  pages,
+  done,
+}: Pages & { readonly done: readonly string[] }) {
+  return (
+    <section className={styles.chapter} aria-label={title}>
+      <h2>
+        <span>{prefix}</span> {title}
+      </h2>
+      <p>{about}</p>
+      <ol className={styles.cards}>
+        {pages.map((page) => (
+          <li key={page.name}>
+            <a className={styles.card} href={`#/learn/${page.name}`}>
+              <span className={styles.note}>
+                {page.note}
+                {done.includes(page.name) && <DoneMark />}
+              </span>
+              <strong>{page.title}</strong>
+              <span>{page.about}</span>
+            </a>
+          </li>
+        ))}
+      </ol>
+    </section>
+  )
+}
+
+function PracticeCard({
+  kind,
+  done,
+}: {
+  readonly kind: Practice['kind']
+  readonly done: readonly string[]
+}) {
+  const openLesson = useOpenLesson()
+  const example = practiceName({ kind, seed: 2 })
+  return (
+    <LessonCard
+      name={example}
+      title={practiceTitle(kind)}
+      about="A new question each time, as many as you like."
+      note="Practice"
+      isDone={done.includes(progressName(example))}
+      onOpen={() => openLesson(practiceName({ kind, seed: Math.ceil(Math.random() * 9999) }))}
+    />
+  )
+}

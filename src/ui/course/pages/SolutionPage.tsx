@@ -1,0 +1,92 @@
+import { useEffect, useState } from 'react'
+
+import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
+import { count } from '../../../core/explain/words'
+import { reasonOf } from '../../../core/lib/reason-of'
+import type { Lesson } from '../../../course/lesson/lesson'
+import { judgeSolution, type SolutionVerdict } from '../../../course/lesson/puzzle-solution'
+import { emptyHeader } from '../../../runtime/scenario/run/first-world'
+import type { World } from '../../../core/world/world'
+import { Icon } from '../../parts/Icon'
+import { StoresContext, openStores, type Stores } from '../../parts/stores'
+import { SlidePicture } from '../../picture/slide/SlidePicture'
+import { specOf } from '../../picture/slide/picture-spec'
+import { stillOf } from '../../picture/slide/still'
+import { ReadingPage } from './ReadingPage'
+import styles from './SolutionPage.module.css'
+
+/** Replays and judges the link of a solution. It uses neither the page's servers nor its progress. */
+export function SolutionPage({ link }: { readonly link: string }) {
+  const [verdict, setVerdict] = useState<SolutionVerdict | null>(null)
+  useEffect(() => {
+    judgeSolution(link).then(setVerdict, (error: unknown) =>
+      setVerdict({ type: 'unreadable', why: reasonOf(error) }),
+    )
+  }, [link])
+  if (verdict?.type === 'replayed') return <Replayed verdict={verdict} />
+  return (
+    <ReadingPage
+      title={verdict === null ? 'Checking the solution…' : 'This solution can’t be checked'}
+    >
+      {verdict !== null && <p role="alert">{verdict.why}</p>}
+    </ReadingPage>
+  )
+}
+
+function Replayed({
+  verdict,
+}: {
+  readonly verdict: Extract<SolutionVerdict, { type: 'replayed' }>
+}) {
+  const { name, lesson, goal, moments, failure, moves } = verdict
+  const [shown, setShown] = useState(moments.length - 1)
+  const world = moments[shown]?.world
+  return (
+    <ReadingPage title={`Moves for “${lesson.title}”`}>
+      <p className={styles.verdict} data-solved={failure === null} role="status">
+        <Icon name={failure === null ? 'ok' : 'bad'} />{' '}
+        {failure === null
+          ? `Solved in ${count(moves, 'move')}. It can be done in ${goal.par}.`
+          : `Not solved. ${failure}`}
+      </p>
+      <p>
+        {lesson.steps[0]?.say.text} <b>The goal: {goal.text}</b>
+      </p>
+      <div className={styles.replay}>
+        <div className={styles.picture}>{world && <Picture world={world} lesson={lesson} />}</div>
+        <ol start={0} aria-label="Moves">
+          {moments.map(({ label }, i) => (
+            <li key={i}>
+              <button type="button" aria-pressed={i === shown} onClick={() => setShown(i)}>
+                {label}
+              </button>
+            </li>
+          ))}
+        </ol>
+      </div>
+      <p className={styles.note}>
+        This page has just played these moves on the real Raft code. The link doesn’t say who made
+        them, or with what help. <a href={`#/learn/${name}`}>Try the puzzle yourself</a>
+      </p>
+    </ReadingPage>
+  )
+}
+
+function Picture({ world, lesson }: { readonly world: World; readonly lesson: Lesson }) {
+  const [still, setStill] = useState<Stores | null>(null)
+  useEffect(() => {
+    let isStale = false
+    const stores = openStores(openSimulatedCluster(emptyHeader), {})
+    void stores.cluster.load(world).then(() => isStale || setStill(stillOf(stores, null)))
+    return () => {
+      isStale = true
+    }
+  }, [world])
+  if (still === null) return null
+  // A picture's animation is bound to the stores that it began with.
+  return (
+    <StoresContext key={still.clusterStore.getState().world?.count} value={still}>
+      <SlidePicture spec={specOf(lesson, 0)} />
+    </StoresContext>
+  )
+}

@@ -1,0 +1,202 @@
+import { useEffect, useLayoutEffect, useMemo, useRef, useState, type RefObject } from 'react'
+
+import { chapters, readLesson, type Chapter, type LessonFile } from '../../../course/lesson/course'
+import { glossary } from '../../../course/lesson/glossary'
+import { stepLabel, type Lesson } from '../../../course/lesson/lesson'
+import { formatRoute, lessonPage } from '../../../playground/store/route'
+import { ReadingPage } from './ReadingPage'
+import { Source } from '../lesson/Source'
+import type { Stores } from '../../parts/stores'
+import { StepPicture, StepWords } from '../lesson/Handout'
+import styles from './WholeCourse.module.css'
+import { rehearse } from '../lesson/rehearsal'
+
+/** The handouts of all lessons as one page. All words are there for the browser's search; pictures only near the view. */
+export function WholeCourse() {
+  const page = useLastScroll()
+  const goTo = (title: string) => {
+    const heading = page.current?.querySelector<HTMLElement>(`[data-title="${CSS.escape(title)}"]`)
+    heading?.focus({ preventScroll: true })
+    heading?.scrollIntoView()
+  }
+  return (
+    <ReadingPage title="The whole course as one page">
+      <p>
+        Every lesson, with the answers to its questions. Search it with your browser. The number of
+        a step opens it in its lesson, where it moves.
+      </p>
+      <nav className={styles.contents} aria-label="Chapters">
+        {[...chapters.map(({ title }) => title), 'Glossary'].map((title) => (
+          <button key={title} type="button" className="btn" onClick={() => goTo(title)}>
+            {title}
+          </button>
+        ))}
+      </nav>
+      <div ref={page} className={styles.course}>
+        {chapters.map((chapter) => (
+          <ChapterText key={chapter.title} chapter={chapter} />
+        ))}
+        <h2 tabIndex={-1} data-title="Glossary">
+          Glossary
+        </h2>
+        {glossary.map(({ word, meaning }) => (
+          <p key={word}>
+            <b>{word}</b>: {meaning}
+          </p>
+        ))}
+      </div>
+    </ReadingPage>
+  )
+}
+
+let lastScrollTop = 0
+
+/** A reader who comes back from a lesson finds their place again. */
+function useLastScroll(): RefObject<HTMLDivElement | null> {
+  const element = useRef<HTMLDivElement>(null)
+  useLayoutEffect(() => {
+    const scroller = element.current?.closest('main')
+    if (scroller == null) return
+    scroller.scrollTop = lastScrollTop
+    return () => {
+      lastScrollTop = scroller.scrollTop
+    }
+  }, [])
+  return element
+}
+
+function ChapterText({
+  chapter: { title, about, files, extras, summary },
+}: {
+  readonly chapter: Chapter
+}) {
+  return (
+    <>
+      <h2 tabIndex={-1} data-title={title}>
+        {title}
+      </h2>
+      <p>{about}</p>
+      {[...files, ...extras].map((file) => (
+        <LessonText key={file.name} file={file} />
+      ))}
+      {summary.length > 0 && <h3>To remember from this chapter</h3>}
+      {summary.map((line) => (
+        <p key={line}>{line}</p>
+      ))}
+    </>
+  )
+}
+
+type Rehearsal = ReturnType<typeof rehearse>
+
+function LessonText({ file }: { readonly file: LessonFile }) {
+  const { lesson, stepAt } = useMemo(() => openLesson(file), [file])
+  const sentences = useSentences(lesson, stepAt)
+  const steps = lesson.steps.map(({ say }, i) => (
+    <div key={i} className={styles.step}>
+      <a
+        href={formatRoute(lessonPage(file.name, stepLabel(lesson, i + 1)))}
+        aria-label={`Step ${i + 1} of ${lesson.title}`}
+      >
+        {i + 1}
+      </a>
+      <StepWords
+        lesson={lesson}
+        index={i}
+        text={sentences?.[i] ?? say.text.replaceAll(/\{.*?\}/gu, '…')}
+        isAnswered
+      />
+      <LazyPicture lesson={lesson} index={i} stepAt={stepAt} />
+    </div>
+  ))
+  return (
+    <article aria-busy={sentences === null}>
+      <h3>
+        <a href={formatRoute(lessonPage(file.name))}>{lesson.title}</a>
+      </h3>
+      <p>
+        {lesson.about} <Source text={lesson.source} />
+      </p>
+      {lesson.goal === null ? steps : steps[0]}
+      {lesson.goal !== null && (
+        <details>
+          <summary>Hints and a solution</summary>
+          {lesson.goal.hints.map((hint) => (
+            <p key={hint}>Hint: {hint}</p>
+          ))}
+          {steps.slice(1)}
+        </details>
+      )}
+    </article>
+  )
+}
+
+/** No cluster is opened until a step is asked for. */
+function openLesson(file: LessonFile): { lesson: Lesson; stepAt: Rehearsal } {
+  const lesson = readLesson(file)
+  let rehearsal: Rehearsal | undefined
+  return { lesson, stepAt: (step) => (rehearsal ??= rehearse(lesson))(step) }
+}
+
+let sentenceQueue: Promise<unknown> = Promise.resolve()
+
+/** Null until values such as `{S1.term}` are known. Lessons run for them one by one, so the page stays responsive. */
+function useSentences(lesson: Lesson, stepAt: Rehearsal): readonly string[] | null {
+  const [sentences, setSentences] = useState(() =>
+    lesson.steps.some(({ say }) => say.values.length > 0)
+      ? null
+      : lesson.steps.map(({ say }) => say.text),
+  )
+  useEffect(() => {
+    if (sentences !== null) return
+    let isGone = false
+    sentenceQueue = sentenceQueue.then(async () => {
+      if (isGone) return
+      await new Promise((resolve) => setTimeout(resolve))
+      const texts = lesson.steps.map(async ({ say }, i) =>
+        say.values.length > 0 ? (await stepAt(i)).text : say.text,
+      )
+      setSentences(await Promise.all(texts))
+    })
+    return () => {
+      isGone = true
+    }
+  }, [lesson, stepAt, sentences])
+  return sentences
+}
+
+interface LazyPictureProps {
+  readonly lesson: Lesson
+  readonly index: number
+  readonly stepAt: Rehearsal
+}
+
+/** A box of fixed size, which holds its picture only while it is near the view. */
+function LazyPicture({ lesson, index, stepAt }: LazyPictureProps) {
+  const box = useRef<HTMLDivElement>(null)
+  const [isNear, setNear] = useState(false)
+  const [stores, setStores] = useState<Stores | null>(null)
+  useEffect(() => {
+    if (box.current === null) return
+    const observer = new IntersectionObserver(
+      (entries) => setNear(entries.at(-1)?.isIntersecting === true),
+      {
+        root: box.current.closest('main'),
+        rootMargin: '50% 0px',
+      },
+    )
+    observer.observe(box.current)
+    return () => observer.disconnect()
+  }, [])
+  useEffect(() => {
+    if (isNear) void stepAt(index).then((step) => setStores(step.stores))
+  }, [isNear, stepAt, index])
+  const parts = lesson.steps[index]?.parts
+  const hasSliders = parts?.has('timing') === true
+  const isTall = hasSliders || parts?.has('fields') === true || parts?.has('history') === true
+  return (
+    <div ref={box} className={styles.picture} data-tall-picture={isTall} inert={!hasSliders}>
+      {isNear && stores !== null && <StepPicture lesson={lesson} index={index} stores={stores} />}
+    </div>
+  )
+}

@@ -1,0 +1,182 @@
+import { useState } from 'react'
+
+import { observedEntry, unobserved, type ObservedServer } from '../../judge/trace-run/trace-run'
+import { clip, commandText, shortNames } from '../../judge/trace-run/trace-words'
+import { variablesOf } from '../picture/logs/LogGrid'
+import logStyles from '../picture/logs/LogGrid.module.css'
+import { LogCell } from '../picture/logs/LogRow'
+import { logLayout, widthOfLogs } from '../picture/logs/log-layout'
+import { fitText } from '../picture/logs/log-texts'
+import { RoleGlyph } from '../parts/RoleGlyph'
+import { useMedia } from '../parts/use-media'
+import { useSize } from '../parts/use-size'
+import { MoveButton } from '../picture/space-time/SpaceTimeTools'
+import styles from './Trace.module.css'
+import { isStated, type Cursor, type CursorProps } from './use-cursor'
+
+const commandLength = 7
+
+/** The entries that the servers have sent or acknowledged, around the index that the current message is about. */
+export function TraceLogs({ cursor }: CursorProps) {
+  const { run, step, goTo } = cursor
+  const [box, size] = useSize<HTMLElement>()
+  const { layout, names, servers, indexes, focus, onEarlier, onLater } = useColumns(
+    cursor,
+    size?.width ?? 0,
+  )
+
+  function goToEntry(target: EventTarget): void {
+    const { server = '', column } =
+      (target instanceof Element && target.closest('td')?.dataset) || {}
+    const entry = observedEntry(step.servers.get(server) ?? unobserved, Number(column))
+    if (entry !== null) goTo(entry.line)
+  }
+
+  return (
+    <section
+      ref={box}
+      className={`${logStyles.logs} ${styles.logs}`}
+      style={variablesOf(layout)}
+      data-form={layout.form}
+      data-mark={step.message?.request ? step.mark : null}
+      tabIndex={0}
+      aria-label="Logs"
+    >
+      <div className={logStyles.bar}>
+        <h2>Logs</h2>
+        <p className={logStyles.readout}>
+          {isStated(step) ? 'solid: up to that server’s commitIndex' : 'as sent or acknowledged'}
+        </p>
+        <MoveButton name="Earlier entries" sign="‹" onMove={onEarlier} />
+        <MoveButton name="Later entries" sign="›" onMove={onLater} />
+      </div>
+      <div className={logStyles.scroll}>
+        <table
+          className={logStyles.table}
+          style={{ width: widthOfLogs(layout, indexes.length) }}
+          role="grid"
+          aria-label="Logs of all servers, one column an index"
+          onClick={({ target }) => goToEntry(target)}
+        >
+          <Axis indexes={indexes} />
+          <tbody>
+            {run.servers.map((name, i) => (
+              <Row
+                key={name}
+                name={name}
+                short={names[i] ?? ''}
+                server={servers[i] ?? unobserved}
+                indexes={indexes}
+                focus={name === (step.message?.request ?? step.message)?.to ? focus : null}
+              />
+            ))}
+          </tbody>
+        </table>
+      </div>
+      {!isStated(step) && (
+        <p className={styles.legend}>
+          ? unknown · solid: this leader says it is committed · dashed: not known to be · outlined:
+          prevLogIndex
+        </p>
+      )}
+    </section>
+  )
+}
+
+interface RowProps {
+  readonly name: string
+  readonly short: string
+  readonly server: ObservedServer
+  readonly indexes: readonly number[]
+  readonly focus: number | null
+}
+
+function Row({ name, short, server, indexes, focus }: RowProps) {
+  return (
+    <tr data-known={server.log !== null && 'stated' in server.log}>
+      <th scope="row" title={name}>
+        <span>
+          <RoleGlyph role={server.role ?? 'outside'} />
+          {short}
+        </span>
+      </th>
+      {indexes.map((index) => {
+        const entry = observedEntry(server, index)
+        const isCommitted = entry !== null && server.commit !== null && index <= server.commit
+        const command = clip(commandText(entry?.command ?? ''), 60)
+        const known =
+          entry === null
+            ? server.log !== null && 'stated' in server.log && index > server.log.through
+              ? 'no entry'
+              : 'unknown'
+            : `term ${entry.term}, ${command || 'command unknown'}, from line ${entry.line}`
+        return (
+          <LogCell
+            key={index}
+            id={name}
+            column={index}
+            term={entry?.term ?? null}
+            state={isCommitted ? 'committed' : 'stored'}
+            seal={isCommitted ? 'known' : 'none'}
+            command={fitText(command || '?', commandLength)}
+            isSnapshotEnd={false}
+            isSelected={index === focus}
+            matchOf={null}
+            nextOf={null}
+            label={`${name}, index ${index}, ${known}${isCommitted ? ', announced as committed' : ''}`}
+          />
+        )
+      })}
+    </tr>
+  )
+}
+
+function Axis({ indexes }: Pick<RowProps, 'indexes'>) {
+  return (
+    <thead>
+      <tr className={logStyles.indexes}>
+        <th scope="col">index</th>
+        {indexes.map((index) => (
+          <th key={index} scope="col">
+            {index}
+          </th>
+        ))}
+      </tr>
+    </thead>
+  )
+}
+
+/** The columns that fit. They follow the cursor, until the user pages. */
+function useColumns({ run, step }: Cursor, width: number) {
+  const [paged, setPaged] = useState({ step, by: 0 })
+  const isFlat = useMedia('(max-height: 879px)') || run.servers.length > 5
+  const servers = run.servers.map((name) => step.servers.get(name) ?? unobserved)
+  const names = shortNames(run.servers, 6)
+  const content = (step.message?.request ?? step.message)?.content
+  const focus = content?.type === 'AppendEntries' ? content.prevLogIndex : null
+  // One more column shows that any log may be longer.
+  const end =
+    Math.max(run.firstIndex - 1, focus ?? -1, ...servers.map(({ log }) => log?.through ?? -1)) + 1
+  const lengths = {
+    commandLength,
+    termLength: String(Math.max(...servers.map(({ term }) => term ?? 0))).length,
+    valuesLength: 0,
+    votersLength: 0,
+    indexLength: String(end).length,
+  }
+  const layout = logLayout(
+    { ...lengths, rows: 0, columns: 0 },
+    isFlat ? 'inline' : 'stacked',
+    44 + 9 * Math.max(...names.map(({ length }) => length)),
+  )
+  const columns = Math.max(1, Math.floor((width - 40 - layout.head) / layout.pitch))
+  // A finding may be about one entry in the middle of a long request.
+  const finding = step.mark === 'forbidden' ? run.verdict.finding : null
+  const by = paged.step === step ? paged.by : 0
+  const clamp = (index: number) => Math.max(run.firstIndex, Math.min(end - columns + 1, index))
+  const first = clamp(clamp((finding?.index ?? focus ?? end) - Math.floor(columns / 3)) + by)
+  const indexes = Array.from({ length: columns }, (_, i) => first + i)
+  const onEarlier = first <= run.firstIndex ? null : () => setPaged({ step, by: by - columns })
+  const onLater = first + columns > end ? null : () => setPaged({ step, by: by + columns })
+  return { layout, names, servers, indexes, focus, onEarlier, onLater }
+}

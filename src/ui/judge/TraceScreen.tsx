@@ -1,0 +1,160 @@
+import { useEffect, useState, type ReactNode } from 'react'
+
+import type { ExplainedHistory } from '../../judge/linearizability/explain-history'
+import { explainInWorker } from '../../runtime/cluster/live/checker-thread'
+import { noHistory } from '../../judge/trace-run/trace-result'
+import type { TraceRun, TraceStep } from '../../judge/trace-run/trace-run'
+import { reasonOf } from '../../core/lib/reason-of'
+import historyStyles from '../picture/history/History.module.css'
+import { HistoryPanel } from '../picture/history/HistoryPanel'
+import screenStyles from '../playground/screen/Screen.module.css'
+import { Region } from '../parts/Region'
+import { Tabs } from '../parts/Tabs'
+import { useFrame } from '../parts/use-media'
+import { LinePanel } from './LinePanel'
+import styles from './Trace.module.css'
+import { TraceLogs } from './TraceLogs'
+import { TraceRing } from './TraceRing'
+import { TraceSpaceTime } from './TraceSpaceTime'
+import { TraceTimeBar } from './TraceTimeBar'
+import { VerdictPanel, type MappingProps } from './VerdictPanel'
+import { saveTraceView, savedTraceView, type TraceView } from './trace-source'
+import { useCursor, useCursorKeys } from './use-cursor'
+
+interface TraceScreenProps extends MappingProps {
+  readonly run: TraceRun
+  readonly first: TraceStep
+  readonly hasKeys: boolean
+}
+
+/** Arranges the views of a trace as `Screen` does those of a cluster. It opens at the first error, or else at the end. */
+export function TraceScreen({ run, first, hasKeys, ...mapping }: TraceScreenProps) {
+  const history = useExplained(run)
+  const wrongAt = history?.operations[history.contradiction.at(-1) ?? -1]?.response?.at
+  const forbidden = run.steps.find(({ mark }) => mark === 'forbidden')
+  const wrong = run.steps.find(({ event }) => event === wrongAt)
+  const unreadable = run.steps.find(({ isUnreadable }) => isUnreadable)
+  const cursor = useCursor(run, forbidden ?? wrong ?? unreadable ?? run.steps.at(-1) ?? first)
+  useCursorKeys(cursor, hasKeys)
+  const isWide = useFrame() === 'wide'
+  const [chosen, setChosen] = useState(() => savedTraceView().stage)
+  const stage = chosen ?? (forbidden === undefined && wrongAt !== undefined ? 'history' : 'space')
+  function choose(next: TraceView['stage']): void {
+    saveTraceView({ stage: next })
+    setChosen(next)
+  }
+  const panels = {
+    verdict: <VerdictPanel cursor={cursor} history={history} wrongAt={wrong?.event} {...mapping} />,
+    logs: run.servers.length > 0 && <TraceLogs cursor={cursor} />,
+    line: <LinePanel cursor={cursor} />,
+  }
+  return (
+    <>
+      {isWide && (
+        <aside className={styles.left} aria-label="Verdict">
+          {panels.verdict}
+        </aside>
+      )}
+      <main className={`${screenStyles.main} ${styles.main}`}>
+        <div className={screenStyles.switch} role="group" aria-label="View">
+          {views.map(([id, words]) => (
+            <button key={id} type="button" aria-pressed={id === stage} onClick={() => choose(id)}>
+              {words}
+            </button>
+          ))}
+        </div>
+        <Region key={stage} name="This view">
+          {stage === 'ring' && <TraceRing cursor={cursor} />}
+          {stage === 'space' && <TraceSpaceTime cursor={cursor} />}
+          {stage === 'history' && (
+            <div className={historyStyles.view}>
+              {history === null ? (
+                'Checking the answers…'
+              ) : (
+                <HistoryPanel
+                  history={history}
+                  moment={cursor.step.event}
+                  errorAt={wrong?.event}
+                  onJump={cursor.goTo}
+                />
+              )}
+            </div>
+          )}
+        </Region>
+        {isWide && panels.logs}
+      </main>
+      {isWide ? (
+        <aside className={styles.right} aria-label="Line">
+          {panels.line}
+        </aside>
+      ) : (
+        <Tabbed panels={panels} />
+      )}
+      <TraceTimeBar cursor={cursor} />
+    </>
+  )
+}
+
+const views = [
+  ['ring', 'Ring'],
+  ['space', 'Space-time'],
+  ['history', 'History'],
+] as const
+
+const tabs = [
+  { id: 'verdict', words: 'Verdict' },
+  { id: 'logs', words: 'Logs' },
+  { id: 'line', words: 'Line' },
+] as const
+
+type Tab = (typeof tabs)[number]['id']
+
+function Tabbed({ panels }: { readonly panels: Readonly<Record<Tab, ReactNode>> }) {
+  const [tab, setTab] = useState<Tab>('verdict')
+  return (
+    <aside aria-label="Panels" style={{ display: 'contents' }}>
+      <Tabs
+        name="tab"
+        label="Panels"
+        className={screenStyles.tabs}
+        tabs={tabs}
+        chosen={tab}
+        onChoose={setTab}
+      />
+      <div
+        id="tab-panel"
+        role="tabpanel"
+        tabIndex={0}
+        aria-labelledby={`tab-${tab}`}
+        className={screenStyles.panel}
+      >
+        {/* Hidden and not removed, so that a half-written mapping stays. */}
+        {tabs.map(({ id }) => (
+          <div
+            key={id}
+            hidden={id !== tab}
+            className={id === 'logs' ? undefined : screenStyles.padded}
+          >
+            {panels[id]}
+          </div>
+        ))}
+      </div>
+    </aside>
+  )
+}
+
+/** Null while the check runs. */
+function useExplained({ clients }: TraceRun): ExplainedHistory | null {
+  const isEmpty = clients.operations.length === 0
+  const [history, setHistory] = useState(isEmpty ? noHistory : null)
+  useEffect(() => {
+    if (isEmpty) return
+    explainInWorker(clients.operations, clients.unread).then(
+      (explained) =>
+        setHistory({ ...explained, notes: [...(explained.notes ?? []), ...(clients.notes ?? [])] }),
+      (error: unknown) =>
+        setHistory({ ...noHistory, verdict: 'unknown', sentence: `Not known: ${reasonOf(error)}` }),
+    )
+  }, [clients, isEmpty])
+  return history
+}

@@ -1,8 +1,0 @@
-import { parseScenarioLink } from '../../debug/sharing/scenario-link'
-import { courseText } from '../../scenario/lesson/course'
-import { replacedLessons } from '../../store/route'
-
-/** The text of a lesson of the page, or of the one in a link. */
-export function lessonText(name: string): string | undefined {
-  return parseScenarioLink(name)?.text ?? courseText(replacedLessons.get(name) ?? name)
-}

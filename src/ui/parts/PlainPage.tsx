@@ -1,0 +1,36 @@
+import { Logo } from './Icon'
+import styles from './PlainPage.module.css'
+
+/** A link to continue with. */
+export interface Way {
+  readonly words: string
+  readonly address: string
+  /** Whether the link opens a tab of its own. */
+  readonly isNewTab?: boolean
+}
+
+interface PlainPageProps {
+  readonly title: string
+  readonly text: string
+  readonly way: Way | null
+}
+
+/** The page that explains why nothing can run here, such as another tab that has it open. */
+export function PlainPage({ title, text, way }: PlainPageProps) {
+  return (
+    <main className={styles.page}>
+      <Logo />
+      <h1>{title}</h1>
+      <p>{text}</p>
+      {way !== null && (
+        <a
+          className={styles.way}
+          href={way.address}
+          target={way.isNewTab === true ? '_blank' : undefined}
+        >
+          {way.words}
+        </a>
+      )}
+    </main>
+  )
+}

@@ -1,0 +1,22 @@
+import { useEffect } from 'react'
+
+import type { Theme } from '../../playground/store/selection-store'
+import { useStores } from './stores'
+import { useFrameStore } from './use-frame-store'
+
+export const themeWords: Readonly<Record<Theme, string>> = {
+  auto: 'system',
+  light: 'light',
+  dark: 'dark',
+}
+
+/** Applies the chosen theme to the page. */
+export function useTheme(): void {
+  const { viewStore } = useStores()
+  const theme = useFrameStore(viewStore, (state) => state.theme)
+  useEffect(() => {
+    const { dataset } = document.documentElement
+    if (theme === 'auto') delete dataset['theme']
+    else dataset['theme'] = theme
+  }, [theme])
+}

@@ -1,0 +1,233 @@
+import type { Client, ClientResult } from '../../../core/client/client'
+import type { Debugger } from '../../../playground/debug/debugger'
+import { between, countThrough } from '../../../playground/debug/timeline/event-list'
+import type { Timeline } from '../../../playground/debug/timeline/timeline-data'
+import { decodeCommand } from '../../../core/kv/command'
+import type { Operation } from '../../../core/kv/operation'
+import { slice, type List } from '../../../core/lib/persistent-list'
+import {
+  entriesBetween,
+  lastIndex,
+  logIndex,
+  type Log,
+  type LogIndex,
+  type ServerId,
+} from '../../../core/raft/index'
+import { addressOf } from '../../../core/server/messages'
+import { committedLog } from '../../../core/world/committed'
+import { logOf } from '../../../core/world/queries'
+import type { World } from '../../../core/world/world'
+
+/** A command of one of the run's clients, and what had happened to it at some moment. */
+export interface SentCommand {
+  /** Its client and serial number. */
+  readonly id: string
+  readonly client: string
+  readonly serial: number
+  readonly operation: Operation
+  readonly submittedAt: number
+  /** The only server to ask; null for any. */
+  readonly pinned: ServerId | null
+  /** Null if it had to wait for a session, or if its beginning is not in the run. */
+  readonly firstAsked: ServerId | null
+  /** Null while the client waits. */
+  readonly end: CommandEnd | null
+  /** An entry of it that was overwritten, if possible by the server that was asked first. */
+  readonly replaced: EntryPlace | null
+}
+
+export interface CommandEnd {
+  readonly result: ClientResult
+  /** The server whose answer ended it; null if the client gave up. */
+  readonly server: ServerId | null
+  readonly at: number
+  /** Its first committed entry at that time. */
+  readonly index: LogIndex | null
+}
+
+export interface EntryPlace {
+  readonly server: ServerId
+  readonly index: LogIndex
+}
+
+type Run = Pick<Debugger, 'state' | 'events' | 'worldAt'>
+type Found = Omit<SentCommand, 'firstAsked' | 'replaced'>
+
+/** One branch of a run, with what was read of it before. Events never change, so the cache is never wrong. */
+interface Source {
+  readonly run: Run
+  readonly branch: string
+  readonly cache: Map<string, Promise<unknown>>
+}
+
+const maxCached = 500
+/** Two for each server of the largest cluster. */
+const maxTruncations = 18
+/** A client has at most so many pending commands, so their entries are this near to the end of a log. */
+const searchedEntries = 1024
+
+/**
+ * Returns a function that reads the last commands up to a world of a branch, newest first. It keeps no list of its own:
+ * the timeline says at which events commands began and ended, and the worlds around them say the rest.
+ */
+export function commandReader(run: Run) {
+  const cache: Source['cache'] = new Map()
+  return async (branch: string, world: World, most: number): Promise<readonly SentCommand[]> => {
+    const timeline = run.state().branches.find(({ id }) => id === branch)?.timeline
+    if (timeline === undefined) return []
+    if (cache.size > maxCached) cache.clear()
+    return readCommands({ run, branch, cache }, timeline, world, most)
+  }
+}
+
+async function readCommands(source: Source, timeline: Timeline, world: World, most: number) {
+  const lastEvents = (events: List<number>) => {
+    const end = countThrough(events, world.count)
+    return slice(events, Math.max(0, end - most), end)
+  }
+  const starts = await readEach(source, 'start', startsAt, lastEvents(timeline.asked))
+  const ended = await readEach(source, 'end', endsAt, lastEvents(timeline.answered))
+  const waiting = Object.values(world.clients).flatMap((client) => waitingOf(client).slice(-most))
+  const found = new Map([...ended, ...waiting].map((command) => [command.id, command]))
+  for (const start of starts.slice(-most)) {
+    if (found.has(start.id)) continue
+    const search = () => findEnd(source, start, world.count)
+    const command = await cached(source, `end of ${start.id}`, search)
+    if (command !== undefined) found.set(command.id, command)
+  }
+  const newest = [...found.values()]
+    .toSorted((a, b) => b.submittedAt - a.submittedAt || b.serial - a.serial)
+    .slice(0, most)
+  const truncations = between(timeline.marks, starts[0]?.event ?? world.count, world.count)
+    .filter(({ type }) => type === 'truncation')
+    .map(({ event }) => event)
+  const removed = await readEach(source, 'removed', removedAt, truncations.slice(0, maxTruncations))
+  return newest.map((command): SentCommand => {
+    const firstAsked = starts.find(({ id }) => id === command.id)?.server ?? null
+    const places = removed.filter(({ id }) => id === command.id).map(({ place }) => place)
+    const replaced = places.find(({ server }) => server === firstAsked) ?? places[0] ?? null
+    return { ...command, firstAsked, replaced }
+  })
+}
+
+function cached<T>({ branch, cache }: Source, name: string, read: () => Promise<T>): Promise<T> {
+  const key = `${branch} ${name}`
+  if (!cache.has(key)) cache.set(key, read())
+  return cache.get(key) as Promise<T>
+}
+
+/** Leaves out the events that are no longer stored. */
+async function readEach<T>(
+  source: Source,
+  kind: string,
+  read: (source: Source, event: number) => Promise<readonly T[]>,
+  events: readonly number[],
+): Promise<readonly T[]> {
+  const found = events.map((event) =>
+    cached(source, `${kind} ${event}`, () => read(source, event).catch(() => [])),
+  )
+  return (await Promise.all(found)).flat()
+}
+
+function commandId(client: string, serial: number): string {
+  return `${client}/${serial}`
+}
+
+function waitingOf({ id: client, pending }: Client): readonly Found[] {
+  return pending.map(({ serial, operation, submittedAt, pinned }) => {
+    const id = commandId(client, serial)
+    return { id, client, serial, operation, submittedAt, pinned, end: null }
+  })
+}
+
+interface Start {
+  readonly id: string
+  readonly client: string
+  readonly serial: number
+  readonly event: number
+  readonly server: ServerId | null
+}
+
+async function startsAt({ run, branch }: Source, event: number): Promise<readonly Start[]> {
+  const [before, after] = [await run.worldAt(event - 1, branch), await run.worldAt(event, branch)]
+  return Object.values(after.clients).flatMap(({ id: client, pending }) =>
+    pending
+      .filter(({ serial }) => serial >= (before.clients[client]?.nextSerial ?? 0))
+      .map(({ serial, lastAsked: server }) => {
+        return { id: commandId(client, serial), client, serial, event, server }
+      }),
+  )
+}
+
+async function endsAt({ run, branch }: Source, event: number): Promise<readonly Found[]> {
+  const [step] = await run.events(event, event, branch)
+  if (step?.record.type !== 'clientStep') return []
+  const { settled, taken, world } = step.applied
+  const client = (await run.worldAt(event - 1, branch)).clients[step.record.client]
+  return (client === undefined ? [] : waitingOf(client)).flatMap((command) => {
+    const result = settled.find(({ serial }) => serial === command.serial)?.result
+    if (result === undefined) return []
+    const answers = taken
+      .map(({ message }) => message)
+      .filter((message) => message.type === 'ClientResponse')
+      .filter(({ serial }) => serial === command.serial)
+    const answer = answers.find(({ outcome }) => outcome.type === 'done') ?? answers.at(-1)
+    const index = committedIndexOf(world, command.id)
+    return { ...command, end: { result, server: answer?.from ?? null, at: world.at, index } }
+  })
+}
+
+/** The timeline lacks the events that a page skipped while it was behind, so this bisects the worlds. */
+async function findEnd(source: Source, start: Start, last: number): Promise<Found | undefined> {
+  let [waiting, ended] = [start.event, last]
+  try {
+    while (ended - waiting > 1) {
+      const middle = Math.floor((waiting + ended) / 2)
+      const client = (await source.run.worldAt(middle, source.branch)).clients[start.client]
+      if (client?.pending.some(({ serial }) => serial === start.serial)) waiting = middle
+      else ended = middle
+    }
+    return (await endsAt(source, ended)).find(({ id }) => id === start.id)
+  } catch {
+    // Its events are no longer stored.
+    return undefined
+  }
+}
+
+/** The commands whose entries a server overwrote at this event. */
+async function removedAt({ run, branch }: Source, event: number) {
+  const [step] = await run.events(event, event, branch)
+  if (step?.record.type !== 'step') return []
+  const { server } = step.record
+  const before = (await run.worldAt(event - 1, branch)).servers[server]
+  const after = step.applied.world.servers[server]
+  if (before === undefined || after === undefined) return []
+  const truncation = step.applied.decisions.find((decision) => decision.type === 'truncated')
+  return [...commandsIn(logOf(before))]
+    .filter(([, index]) => index >= (truncation?.fromIndex ?? Infinity))
+    .map(([id, index]) => ({ id, place: { server, index } }))
+}
+
+/** The index of a command's first entry, if that is committed. */
+export function committedIndexOf(world: World, id: string): LogIndex | null {
+  const index = commandsIn(committedLog(world)).get(id)
+  return index !== undefined && index <= world.committed.index ? index : null
+}
+
+const indexCache = new WeakMap<Log, ReadonlyMap<string, LogIndex>>()
+
+/** The index of each recent command in a log, by its id. A retry adds a later entry, which is not executed. */
+export function commandsIn(log: Log): ReadonlyMap<string, LogIndex> {
+  const known = indexCache.get(log)
+  if (known !== undefined) return known
+  const found = new Map<string, LogIndex>()
+  const first = Math.max(log.baseIndex, lastIndex(log) - searchedEntries) + 1
+  for (const [i, entry] of entriesBetween(log, logIndex(first), lastIndex(log)).entries()) {
+    const command = entry.type === 'command' ? decodeCommand(entry.command) : null
+    if (command?.type !== 'operation') continue
+    const id = commandId(addressOf(command.client), command.serial)
+    if (!found.has(id)) found.set(id, logIndex(first + i))
+  }
+  indexCache.set(log, found)
+  return found
+}

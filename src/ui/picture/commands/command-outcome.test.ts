@@ -1,0 +1,187 @@
+import { describe, expect, it } from 'vitest'
+
+import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
+import { emptyList } from '../../../core/lib/persistent-list'
+import { serverId } from '../../../core/raft/index'
+import { leaderOf } from '../../../core/world/queries'
+import type { Request } from '../../../core/world/request'
+import { plainHeader } from '../../../core/world/testing/header'
+import { parseCommand } from '../../controls/command-bar/parse-command'
+import { openStores } from '../../parts/stores'
+import { lastRequestOf } from '../stage/client-requests'
+import { clientTexts } from '../stage/client-texts'
+import { commandReader } from './command-history'
+import { commandRow } from './command-outcome'
+
+const [S1, S2, S3] = [serverId('S1'), serverId('S2'), serverId('S3')]
+
+/** Three servers led by S1, after `put x 1` was committed at index 3. */
+async function sandbox(header = plainHeader) {
+  const { cluster, clusterStore } = openStores(openSimulatedCluster(header), {})
+  const read = commandReader(cluster)
+  const world = () => clusterStore.getState().world!
+  const rows = async (reader = read) =>
+    (await reader(cluster.state().shown, world(), 8)).map((each) => commandRow(each, world()))
+  const texts = async () =>
+    (await rows()).map(({ command, target, outcome }) =>
+      `${command} ${target} | ${outcome}`.replace(/, [\d.]+ ms/, ''),
+    )
+  const stepUntil = async (isThere: () => boolean | Promise<boolean>) => {
+    for (let left = 5000; !(await isThere()); left--) {
+      if (left === 0) throw new Error(`Not reached: ${(await texts()).join('; ')}`)
+      await cluster.request({ type: 'step' })
+    }
+  }
+  const until = (text: string) => stepUntil(async () => (await texts()).join().includes(text))
+  const send = async (line: string) => {
+    const parsed = parseCommand(line)
+    if (parsed.type === 'problem') throw new Error(parsed.text)
+    const { operation, server, mode } = parsed
+    const { count } = world()
+    cluster.request({ ...operation, server, mode, as: null }).catch(() => {})
+    await expect.poll(() => world().count, { timeout: 60_000, interval: 1 }).not.toBe(count)
+  }
+  const ask = (request: Request) => cluster.request(request)
+  /** Cuts S1 off, and lets S3 lead the others. */
+  const split = async () => {
+    await ask({ type: 'partition', groups: [[S1], [S2, S3]] })
+    await ask({ type: 'timeout', server: S3, timer: 'election' })
+    await stepUntil(() => leaderOf(world()) === S3)
+  }
+  await ask({ type: 'timeout', server: S1, timer: 'election' })
+  await send('put x 1')
+  await until('committed at index 3')
+  return { cluster, clusterStore, world, rows, texts, stepUntil, until, send, ask, split }
+}
+
+const first = 'put x = 1 to any server | S1: committed at index 3'
+const heal = { type: 'heal', from: null, to: null } as const
+
+describe('a put on each side of a partition', () => {
+  async function bothSides() {
+    const page = await sandbox()
+    await page.split()
+    await page.send('put x 2 @S1')
+    await page.send('put x 3 @S3')
+    await page.until('S3: committed')
+    return page
+  }
+  const waitsAndCommits = [
+    'put x = 3 to S3 | S3: committed at index 5',
+    'put x = 2 to S1 | waiting: S1 reaches 1 of 3 and needs 2',
+    first,
+  ]
+
+  it('waits on the minority and commits on the majority', async () => {
+    const { texts, rows, clusterStore, world } = await bothSides()
+    expect(await texts()).toEqual(waitsAndCommits)
+    expect((await rows()).map(({ selection }) => selection)).toEqual([
+      { type: 'entry', server: S3, index: 5 },
+      { type: 'entry', server: S1, index: 4 },
+      { type: 'entry', server: S1, index: 3 },
+    ])
+    const [client = ''] = Object.keys(world().clients)
+    expect(clientTexts(lastRequestOf(clusterStore.getState(), client))).toMatchObject({
+      request: 'put x=3',
+      answer: 'S3: done',
+    })
+  })
+
+  it('is replaced after the heal, but not in the past or in a fork of it', async () => {
+    const { cluster, world, texts, ask, until } = await bothSides()
+    const before = world().count
+    await ask(heal)
+    await until('replaced: S1 overwrote its entry at index 4. The client still waits')
+    await until(
+      'replaced: S1 overwrote its entry at index 4. For the client, the outcome is unknown',
+    )
+    await cluster.goTo(before)
+    expect(await texts()).toEqual(waitsAndCommits)
+    await cluster.fork()
+    expect(await texts()).toEqual(waitsAndCommits)
+    await cluster.goTo(1)
+    expect(await texts()).toEqual([])
+  })
+
+  it('ends as unknown if the partition stays', async () => {
+    const { until, texts } = await bothSides()
+    await until('unknown')
+    expect((await texts())[1]).toBe(
+      'put x = 2 to S1 | unknown: no answer in time. Its entry at index 4 is not committed',
+    )
+  })
+})
+
+it('names the server that was asked, even if its follower overwrote the entry first', async () => {
+  const [S4, S5] = [serverId('S4'), serverId('S5')]
+  const { ask, send, until, stepUntil, world } = await sandbox({
+    ...plainHeader,
+    servers: [S1, S2, S3, S4, S5],
+  })
+  await ask({
+    type: 'partition',
+    groups: [
+      [S1, S2],
+      [S3, S4, S5],
+    ],
+  })
+  await send('put x 2 @S1')
+  await stepUntil(() => leaderOf(world()) !== S1)
+  await ask({ type: 'partition', groups: [[S1], [S2, S3, S4, S5]] })
+  await until('S2 overwrote')
+  await ask(heal)
+  await until('replaced: S1 overwrote its entry at index 4')
+})
+
+it('a put to any server says that the old leader had it first, and who answered', async () => {
+  const { split, send, until, texts, ask } = await sandbox()
+  await split()
+  await send('put x 2')
+  expect((await texts())[0]).toContain('waiting: S1 reaches 1 of 3')
+  await until('S3: committed')
+  const detour = 'put x = 2 to any server | S3: committed at index 5. It went to S1 first'
+  expect((await texts())[0]).toBe(detour)
+  await ask(heal)
+  await until('overwrote')
+  expect((await texts())[0]).toBe(`${detour}. S1 overwrote its entry at index 4`)
+})
+
+it.each([
+  ['put x 2 @S2', 'redirected: S2 does not lead, and names S1'],
+  ['get x readindex', 'S1: x = 1, by ReadIndex'],
+  ['get x log', 'S1: x = 1, committed at index 4'],
+  ['get x local @S1', 'S1: x = 1, which may be old'],
+  ['cas x 5 6', 'S1: x holds 1: nothing was changed, committed at index 4'],
+])('%s ends as %s', async (line, outcome) => {
+  const { send, stepUntil, rows, texts } = await sandbox()
+  await send(line)
+  await stepUntil(async () => (await rows())[0]?.state !== 'waiting')
+  expect((await texts())[0]?.split(' | ')[1]).toBe(outcome)
+})
+
+it('a put says each thing that it waits for', async () => {
+  const { send, stepUntil, rows } = await sandbox()
+  const seen = new Set<string | undefined>()
+  await send('put x 2')
+  await stepUntil(async () => {
+    const [row] = await rows()
+    if (row?.state === 'waiting') seen.add(row.outcome.replace('. Step on, or press Play', ''))
+    return row?.state === 'done'
+  })
+  expect([...seen].filter((text) => !/[23] of 3/.test(text ?? ''))).toEqual([
+    'waiting: sent to S1',
+    'waiting: index 4 of S1 is in 1 of 3 logs',
+    'waiting: no answer yet, though index 4 is committed',
+  ])
+})
+
+it('finds an answer that the page skipped while it was behind', async () => {
+  const { cluster, rows } = await sandbox()
+  const state = cluster.state()
+  const branches = state.branches.map((branch) => ({
+    ...branch,
+    timeline: { ...branch.timeline, answered: emptyList<number>() },
+  }))
+  const behind = commandReader({ ...cluster, state: () => ({ ...state, branches }) })
+  expect(await rows(behind)).toEqual(await rows())
+})

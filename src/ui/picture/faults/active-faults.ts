@@ -1,0 +1,194 @@
+import type { DiskChange } from '../../../playground/debug/debugger'
+import { isBetweenServers, sidesText } from '../../../core/explain/network-words'
+import { count, peerName } from '../../../core/explain/words'
+import { entries } from '../../../core/lib/persistent-map'
+import {
+  defaultLinkRule,
+  faultsOf,
+  type LinkRule,
+  type LinkRules,
+} from '../../../core/server/links'
+import type { Peer } from '../../../core/server/messages'
+import { partitionOf } from '../../../core/world/partition'
+import type { LinkChoice, Request } from '../../../core/world/request'
+import type { ServerSlot, World } from '../../../core/world/world'
+
+/** Something that is wrong with the cluster until the user ends it. */
+export interface ActiveFault {
+  readonly label: string
+  /** What ending it is called. */
+  readonly verb: string
+  /** The requests that end it, and no other fault. */
+  readonly requests: readonly Request[]
+}
+
+/** Every fault of a world. Slow and full disks are not part of a world, so they come from the debugger. */
+export function activeFaults(world: World, disks: readonly DiskChange[]): readonly ActiveFault[] {
+  return [
+    ...cutFaults(world),
+    ...ruleFaults(world.links),
+    ...Object.values(world.servers).flatMap((slot) => serverFaults(world, slot, disks)),
+    ...heldFaults(world),
+  ]
+}
+
+/** The requests that end all faults of links: cuts, loss, copies and delay. Empty if there is none. */
+export function healAll({ links }: World): readonly Request[] {
+  const general = generalFaults(links).flatMap(({ requests }) => requests)
+  const hasOwnFault = Object.values(links.single).some(isFaulty)
+  if (links.cuts.length === 0 && general.length === 0 && !hasOwnFault) return []
+  return [
+    ...(links.cuts.length === 0 ? [] : [healCuts]),
+    ...general,
+    ...Object.keys(links.single).map(resetLink),
+  ]
+}
+
+/** The faults of a rule in words: `50 % dropped`. A delay is a fault if it can be longer than usual. */
+export function ruleWords(rule: LinkRule): readonly string[] {
+  const { delayMinMs: min, delayMaxMs: max } = rule
+  const shares = faultsOf(rule).filter(({ percent }) => percent > 0)
+  const delay = isSlow(rule) ? [`${min === max ? max : `${min}–${max}`} ms delay`] : []
+  return [...shares.map(({ word, percent }) => `${percent} % ${word}`), ...delay]
+}
+
+/** How a running server's disk behaves in this world. */
+export function diskState(world: World, slot: ServerSlot, disks: readonly DiskChange[]) {
+  const change = disks.findLast(
+    ({ request, run, incarnation, event }) =>
+      request.server === slot.id &&
+      run === world.header.run &&
+      incarnation === slot.incarnation &&
+      event <= world.count,
+  )
+  const { delayMs = 0, isFull = false } = (slot.server === null ? null : change?.request) ?? {}
+  return { delayMs, isFull }
+}
+
+/** `disk full`, `disk +200 ms`; null for a disk that works. */
+export function diskWords({ delayMs, isFull }: ReturnType<typeof diskState>): string | null {
+  if (isFull) return 'disk full'
+  return delayMs > 0 ? `disk +${delayMs} ms` : null
+}
+
+const healCuts: Request = { type: 'heal', from: null, to: null }
+/** More cut links than these are one fault. */
+const maxNamedCuts = 4
+
+function cutFaults(world: World): readonly ActiveFault[] {
+  const { cuts } = world.links
+  const heal = (label: string, keys: readonly string[]) =>
+    fault(
+      label,
+      'Heal',
+      ...(keys.length === cuts.length
+        ? [healCuts]
+        : keys.map((key): Request => ({ type: 'heal', ...endsOf(key) }))),
+    )
+  const sides = partitionOf(world)
+  const others = sides.length === 0 ? cuts : cuts.filter((key) => !isBetweenServers(key))
+  const links = byLink(others, () => true)
+  return [
+    ...(sides.length === 0
+      ? []
+      : [heal(`partition ${sidesText(sides)}`, cuts.filter(isBetweenServers))]),
+    ...(links.length > maxNamedCuts
+      ? [heal(`${links.length} links cut`, others)]
+      : links.map(({ name, keys }) => heal(`${name} cut`, keys))),
+  ]
+}
+
+function ruleFaults(links: LinkRules): readonly ActiveFault[] {
+  const wordsOf = (key: string) => ruleWords(links.single[key] ?? defaultLinkRule).join(', ')
+  const faulty = Object.keys(links.single).filter((key) => wordsOf(key) !== '')
+  const own = byLink(faulty, (there, back) => wordsOf(there) === wordsOf(back)).map(
+    ({ name, keys }) => fault(`${name}: ${wordsOf(keys[0])}`, 'Heal', ...keys.map(resetLink)),
+  )
+  return [...generalFaults(links), ...own]
+}
+
+function generalFaults(links: LinkRules): readonly ActiveFault[] {
+  const names = { servers: 'between servers', clients: 'to clients' }
+  return (['servers', 'clients'] as const)
+    .filter((type) => isFaulty(links[type]))
+    .map((type) => {
+      const rule = links[type]
+      // A network that was made faster stays so.
+      const healed = isSlow(rule) ? null : { ...rule, lossPercent: 0, duplicatePercent: 0 }
+      const label = `${ruleWords(rule).join(', ')} ${names[type]}`
+      return fault(label, 'Heal', { type: 'link', which: { type }, rule: healed })
+    })
+}
+
+function serverFaults(
+  world: World,
+  slot: ServerSlot,
+  disks: readonly DiskChange[],
+): readonly ActiveFault[] {
+  const { id: server, status, clock } = slot
+  if (status === 'down' || status === 'refused') {
+    const label = `${server} ${status === 'down' ? 'crashed' : 'can’t start'}`
+    return [fault(label, 'Restart', { type: 'restart', server })]
+  }
+  const disk = diskWords(diskState(world, slot, disks))
+  const rate = clock.ratePerMille / 1000
+  return [
+    status === 'frozen' && fault(`${server} frozen`, 'Thaw', { type: 'thaw', server }),
+    rate !== 1 &&
+      fault(`${server} clock ${rate}×`, 'Reset', { type: 'skewClock', server, rate: 1 }),
+    disk !== null &&
+      fault(`${server} ${disk}`, 'Reset', { type: 'disk', server, delayMs: 0, isFull: false }),
+  ].filter((found) => found !== false)
+}
+
+function heldFaults(world: World): readonly ActiveFault[] {
+  const releases: Request[] = []
+  for (const [, { id, isHeld }] of entries(world.inFlight))
+    if (isHeld) releases.push({ type: 'release', message: id })
+  return [
+    releases.length > 0 &&
+      fault(`${count(releases.length, 'message')} held`, 'Release', ...releases),
+    world.disk === 'hand' &&
+      fault('disk writes held', 'Release', { type: 'setDisk', disk: 'auto' }),
+  ].filter((found) => found !== false)
+}
+
+interface NamedLink {
+  readonly name: string
+  readonly keys: readonly [string, ...string[]]
+}
+
+/** Joins the two directions of a link to `S2–S5` if they are alike. A single direction is `S2 → S5`. */
+function byLink(
+  keys: readonly string[],
+  areAlike: (there: string, back: string) => boolean,
+): readonly NamedLink[] {
+  return keys.flatMap((key): NamedLink[] => {
+    const { from, to } = endsOf(key)
+    const back = `${to}>${from}`
+    if (!keys.includes(back) || !areAlike(key, back))
+      return [{ name: `${peerName(from)} → ${peerName(to)}`, keys: [key] }]
+    return from < to ? [{ name: `${peerName(from)}–${peerName(to)}`, keys: [key, back] }] : []
+  })
+}
+
+function endsOf(key: string): Omit<Extract<LinkChoice, { readonly type: 'one' }>, 'type'> {
+  const [from, to] = key.split('>') as [Peer, Peer]
+  return { from, to }
+}
+
+function resetLink(key: string): Request {
+  return { type: 'link', which: { type: 'one', ...endsOf(key) }, rule: null }
+}
+
+function isSlow({ delayMaxMs }: LinkRule): boolean {
+  return delayMaxMs > defaultLinkRule.delayMaxMs
+}
+
+function isFaulty(rule: LinkRule): boolean {
+  return ruleWords(rule).length > 0
+}
+
+function fault(label: string, verb: string, ...requests: readonly Request[]): ActiveFault {
+  return { label, verb, requests }
+}

@@ -1,0 +1,127 @@
+import { endOf } from '../../../judge/linearizability/contradiction'
+import type { ExplainedHistory } from '../../../judge/linearizability/explain-history'
+import { initialClient, type HistoryOperation } from '../../../judge/linearizability/history'
+import type { Band } from './history-bands'
+
+export type HistoryFilter = 'all' | 'contradiction' | `key:${string}`
+
+/** A history on an axis of columns: one for each call, answer, and end of a band. Only their order matters. */
+export interface Chart {
+  /** The position in the history of each column. */
+  readonly positions: readonly number[]
+  /** Both by their first column. */
+  readonly bars: readonly Bar[]
+  readonly bands: readonly Band[]
+  /** The column to show at first: that of the wrong answer, or the last. */
+  readonly focus: number
+  /** The only key of a Jepsen register needs no name. */
+  readonly isRegister: boolean
+}
+
+export interface Bar {
+  readonly index: number
+  readonly source: HistoryOperation
+  readonly isContradicting: boolean
+  start: number
+  /** Infinite without an answer. */
+  end: number
+  /** Where it takes effect in one legal order. */
+  point: number | null
+}
+
+export function chartOf(
+  history: ExplainedHistory,
+  given: readonly Band[],
+  filter: HistoryFilter,
+): Chart {
+  const contradiction = new Set(history.contradiction)
+  const byIndex = history.operations.map((source, index): Bar | null => {
+    const isContradicting = contradiction.has(index)
+    const isShown =
+      filter === 'contradiction'
+        ? isContradicting
+        : filter === 'all'
+          ? isContradicting || source.client !== initialClient
+          : source.operation.key === filter.slice('key:'.length)
+    if (!isShown) return null
+    return {
+      index,
+      source,
+      isContradicting,
+      start: source.invokedAt,
+      end: endOf(source),
+      point: null,
+    }
+  })
+  const bars = byIndex.filter((bar) => bar !== null).sort(byStart)
+  const bands = filter === 'contradiction' ? [] : given.map((band) => ({ ...band })).sort(byStart)
+  const spans = [...bands, ...bars]
+  const instants = new Set<object>(bands.filter(({ start, end }) => start === end))
+  // The sort is stable, so calls come before answers at the same position: they overlap.
+  const edges = (['start', 'end'] as const)
+    .flatMap((side) => spans.map((span) => ({ span, side, at: span[side] })))
+    .filter(({ at }) => Number.isFinite(at))
+    .sort((a, b) => a.at - b.at)
+  const positions: number[] = []
+  for (const { span, side, at } of edges) {
+    if ('source' in span || positions.at(-1) !== at) positions.push(at)
+    span[side] = side === 'end' && instants.has(span) ? span.start : positions.length - 1
+  }
+  for (const order of history.orders) placePoints(order.flatMap((index) => byIndex[index] ?? []))
+  const focus = byIndex[history.contradiction.at(-1) ?? -1]?.end ?? positions.length - 1
+  return { positions, bars, bands, focus, isRegister: history.isRegister === true }
+}
+
+function byStart(a: { readonly start: number }, b: { readonly start: number }): number {
+  return a.start === b.start ? 0 : a.start - b.start
+}
+
+/** Each point lies midway between the earliest and the latest column that the order allows. */
+function placePoints(order: readonly Bar[]): void {
+  let earliest = 0
+  const ranges = order.map((bar) => ({ bar, from: (earliest = Math.max(earliest, bar.start)) }))
+  const ties = new Map<number, Bar[]>()
+  let latest = Infinity
+  for (const { bar, from } of ranges.reverse()) {
+    latest = Math.min(latest, bar.end)
+    if (latest === Infinity) latest = from + 1
+    const tied = ties.get((from + latest) / 2) ?? []
+    ties.set((from + latest) / 2, tied)
+    tied.push(bar)
+  }
+  // Different middles are at least half a column apart.
+  for (const [middle, tied] of ties)
+    for (const [i, bar] of tied.entries()) bar.point = middle + 0.25 - (i + 0.5) / tied.length / 2
+}
+
+/** The widest filter with which the whole contradiction fits into so many columns. */
+export function defaultFilter(
+  { operations, contradiction }: ExplainedHistory,
+  bands: readonly Band[],
+  columns: number,
+): HistoryFilter {
+  const [first, last] = [contradiction[0], contradiction.at(-1)].map((i) => operations[i ?? -1])
+  if (first === undefined || last === undefined) return 'all'
+  const isInside = (at: number) => at >= first.invokedAt && at <= endOf(last)
+  const inside = operations.filter((each) => isInside(each.invokedAt) || isInside(endOf(each)))
+  const room =
+    columns - new Set(bands.flatMap(({ start, end }) => [start, end]).filter(isInside)).size
+  if (2 * inside.length < room) return 'all'
+  const { key } = last.operation
+  const ofKey = inside.filter(({ operation }) => operation.key === key)
+  return 2 * ofKey.length < room ? `key:${key}` : 'contradiction'
+}
+
+/**
+ * A long history opens as an overview, in which faults and waiting calls stand out. A short one, or one with a
+ * contradiction, opens with labels that can be read. `columns` fit at that size.
+ */
+export function defaultZoom({ positions, bars }: Chart, columns: number): number {
+  const isLong = positions.length > 8 * columns
+  return isLong && !bars.some((bar) => bar.isContradicting) ? 1 / 8 : 1
+}
+
+/** The first of so many columns that end just after `focus`. */
+export function firstColumn({ positions }: Chart, columns: number, focus: number): number {
+  return Math.max(0, Math.min(positions.length, focus + 1 + Math.floor(columns / 10)) - columns)
+}

@@ -1,0 +1,108 @@
+import { useEffect, useState } from 'react'
+
+import { historyOf, historyUntil } from '../../../judge/linearizability/client-history'
+import type { ExplainedHistory } from '../../../judge/linearizability/explain-history'
+import { flatHistory } from '../../../judge/linearizability/history'
+import { explainInWorker } from '../../../runtime/cluster/live/checker-thread'
+import { afterMs } from '../../../runtime/cluster/task-queue'
+import type { Debugger } from '../../../playground/debug/debugger'
+import { firstEventOf } from '../../../playground/debug/recording/shared-run'
+import {
+  readRecentHistory,
+  startOf,
+  type RecentHistory,
+} from '../../../playground/debug/verdicts/recent-history'
+import { reasonOf } from '../../../core/lib/reason-of'
+import type { World } from '../../../core/world/world'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { bandsOf, type Band } from './history-bands'
+import { diverged } from './history-svg'
+
+interface BranchHistory {
+  readonly branch: string
+  readonly history: ExplainedHistory
+  readonly bands: readonly Band[]
+  /** The events that it covers, in words; null if these are all. */
+  readonly range: string | null
+}
+
+type Extent = 'branch' | 'upToMoment'
+
+const restMs = 200
+
+/** The judged history of the branch that is shown, or of the one that led to `until`; null until it is read. */
+export function useHistory(extent: Extent, until: World | null = null): BranchHistory | null {
+  const { cluster, debugStore } = useStores()
+  const shown = useFrameStore(debugStore, (state) => until?.header.run ?? state.shown)
+  const [result, setResult] = useState<BranchHistory | null>(null)
+  useEffect(() => {
+    const read = createReader(cluster, extent, until)
+    const loop = { isDirty: false, isRunning: false, isStopped: false }
+    async function refresh(): Promise<void> {
+      loop.isRunning = true
+      while (loop.isDirty && !loop.isStopped) {
+        loop.isDirty = false
+        setResult(await read())
+        await afterMs(restMs)
+      }
+      loop.isRunning = false
+    }
+    const unsubscribe = cluster.watch(() => {
+      loop.isDirty = true
+      if (!loop.isRunning) void refresh()
+    })
+    return () => {
+      loop.isStopped = true
+      unsubscribe()
+    }
+  }, [cluster, extent, until])
+  return result?.branch === shown ? result : null
+}
+
+/** Each call reads only new events, and searches again only if they concern a client. */
+function createReader(
+  cluster: Debugger,
+  extent: Extent,
+  still: World | null,
+): () => Promise<BranchHistory | null> {
+  let recent: RecentHistory | null = null
+  let cache: { readonly key: unknown; readonly history: ExplainedHistory } | null = null
+  return async () => {
+    const { branches, moment, ...state } = cluster.state()
+    const shown = still?.header.run ?? state.shown
+    const branch = branches.find(({ id }) => id === shown)
+    if (branch === undefined) return null
+    try {
+      const focus = still?.count ?? moment?.event ?? branch.length
+      recent = await readRecentHistory(cluster, branch, focus, recent)
+      const [from, until] = [startOf(recent), extent === 'branch' ? recent.cursor : focus]
+      const clients = historyUntil(recent.history, until)
+      if (cache === null || cache.key !== clients.last)
+        cache = {
+          key: clients.last,
+          history: await explainInWorker(flatHistory(historyOf(clients))),
+        }
+      const isWhole = from === firstEventOf(branch.header) && until >= branch.length
+      return {
+        branch: shown,
+        history: branch.divergence === null ? cache.history : { ...cache.history, ...diverged },
+        bands: bandsOf(branch.timeline, from, until),
+        range: isWhole
+          ? null
+          : `Only events ${from + 1} to ${until}. The timeline leads to others.`,
+      }
+    } catch (error) {
+      recent = null
+      const sentence = `Not known: ${reasonOf(error)}`
+      const history: ExplainedHistory = {
+        verdict: 'unknown',
+        sentence,
+        operations: [],
+        orders: [],
+        contradiction: [],
+      }
+      return { branch: shown, history, bands: [], range: null }
+    }
+  }
+}

@@ -1,0 +1,83 @@
+import { messageName } from '../../../core/explain/messages'
+import { serverId } from '../../../core/raft/index'
+import { isCut, isServer } from '../../../core/server/links'
+import type { Message } from '../../../core/server/messages'
+import type { ClusterState } from '../../../playground/store/cluster-store'
+import type { InFlight, World } from '../../../core/world/world'
+
+/** How much of a message is drawn: the shape with arrow and tail, the shape alone, or nothing. */
+export type Detail = 'full' | 'body' | 'none'
+
+/** The speed of the picture. A past moment stands still, though its world has the speed of that time. */
+export function shownPerMille({ world, present }: Pick<ClusterState, 'world' | 'present'>): number {
+  return present === null ? (world?.perMille ?? 0) : 0
+}
+
+/** Depends on how long the flight takes on the screen, because a short one would only flicker. */
+export function detailOf(flight: InFlight, perMille: number): Detail {
+  if (perMille === 0) return 'full'
+  const screenMs = (flight.due - flight.sentAt) / perMille
+  if (screenMs >= 250) return 'full'
+  return screenMs >= 100 ? 'body' : 'none'
+}
+
+/** The part of its way that a message has gone, 0 to 1. A message that waits at its receiver stays at 1. */
+export function partGone(flight: InFlight, now: number): number {
+  const length = flight.due - flight.sentAt
+  if (length <= 0) return 1
+  return Math.min(1, Math.max(0, (now - flight.sentAt) / length))
+}
+
+/** Whether the message's receiver is down, so that it will be lost. */
+export function isDead({ to }: InFlight, world: World): boolean {
+  return isServer(to) && world.servers[serverId(to)]?.server === null
+}
+
+/** Whether the message has reached a cut or a server that is down, where it will be lost. */
+export function isSwallowed(flight: InFlight, world: World, part: number): boolean {
+  return (
+    (part > 0.46 && isCut(world.links, flight.from, flight.to)) ||
+    (part >= 1 && isDead(flight, world))
+  )
+}
+
+/** The name beside a message. It has to fit between two servers. */
+export function labelOf(message: Message): string {
+  return messageName(message).replace('acknowledgement', 'ack')
+}
+
+/** The most messages that are drawn at the same time. */
+const maxBodies = 40
+
+/** The messages to draw. If there are too many, heartbeats and their responses are left out first. */
+export function chooseFlights(flights: readonly InFlight[], most = maxBodies): readonly InFlight[] {
+  const inOrder = flights.toSorted((a, b) => a.sentAt - b.sentAt || a.place - b.place)
+  if (inOrder.length <= most) return inOrder
+  const telling = inOrder.toSorted((a, b) => weight(a.message) - weight(b.message))
+  const kept = new Set(telling.slice(0, most))
+  return inOrder.filter((flight) => kept.has(flight))
+}
+
+function weight(message: Message): number {
+  switch (message.type) {
+    case 'PreVote':
+    case 'PreVoteResponse':
+    case 'RequestVote':
+    case 'RequestVoteResponse':
+    case 'TimeoutNow':
+      return 0
+    case 'InstallSnapshot':
+    case 'InstallSnapshotResponse':
+      return 1
+    case 'AppendEntries':
+      return message.entries.length > 0 ? 1 : 4
+    case 'AppendEntriesResponse':
+      return message.success ? 4 : 1
+    case 'ReadIndex':
+    case 'ReadIndexResponse':
+    case 'ClientRequest':
+    case 'ClientRead':
+    case 'ClientResponse':
+      return 2
+  }
+}

@@ -1,0 +1,25 @@
+import { createContext, useContext } from 'react'
+
+import type { Side } from '../../../core/world/partition'
+import type { FrameLoop } from './frame-loop'
+import type { StageLayout } from './stage-layout'
+
+/** The context that all parts of one stage share. */
+interface StageShared {
+  /** Whether the picture has to speak for itself: it names votes and messages. */
+  readonly isOnSlide: boolean
+  readonly layout: StageLayout
+  readonly loop: FrameLoop
+  /** The link whose button has the focus, such as `S1-S2`. */
+  readonly focusedLink: string | null
+  /** The sides of the network while it is partitioned. */
+  readonly sides: readonly Side[]
+}
+
+export const StageContext = createContext<StageShared | null>(null)
+
+export function useStage(): StageShared {
+  const stage = useContext(StageContext)
+  if (stage === null) throw new Error('useStage outside a stage')
+  return stage
+}

@@ -1,0 +1,66 @@
+import { useEffect, useState } from 'react'
+
+import { entries } from '../../../core/lib/persistent-map'
+import { isCut } from '../../../core/server/links'
+import { useStores } from '../../parts/stores'
+import styles from './BusyLinks.module.css'
+import { peerOf } from './Links'
+import { detailOf, shownPerMille } from '../layout/detail'
+import { pathOf } from '../layout/lane'
+import { useStage } from '../layout/stage-context'
+
+/**
+ * At high speeds single messages would only flicker. Instead, a link that carried one in the last second is
+ * drawn thicker.
+ */
+export function BusyLinks() {
+  const { layout } = useStage()
+  const busy = useBusyLinks()
+  return (
+    <svg className={styles.layer} aria-hidden="true">
+      {busy.map((key) => {
+        const [a = '', b = ''] = key.split('>')
+        const line = layout.line(peerOf(a), peerOf(b))
+        return line === null ? null : <path key={key} className={styles.busy} d={pathOf(line)} />
+      })}
+    </svg>
+  )
+}
+
+const lookEveryMs = 100
+const staysMs = 1000
+
+/** The links as `S1>S2`, with the names in alphabetical order. */
+function useBusyLinks(): readonly string[] {
+  const { clusterStore } = useStores()
+  const [busy, setBusy] = useState<readonly string[]>([])
+  useEffect(() => {
+    const lastSeen = new Map<string, number>()
+    let timer: ReturnType<typeof setTimeout> | undefined
+    const lookSoon = () => (timer ??= setTimeout(look, lookEveryMs))
+    const look = () => {
+      timer = undefined
+      const { world } = clusterStore.getState()
+      if (world === null) return
+      const now = performance.now()
+      for (const [, flight] of entries(world.inFlight)) {
+        const { from, to } = flight
+        const isDrawn = detailOf(flight, shownPerMille(clusterStore.getState())) !== 'none'
+        if (!flight.isStray && !isDrawn && !isCut(world.links, from, to))
+          lastSeen.set(from < to ? `${from}>${to}` : `${to}>${from}`, now)
+      }
+      for (const [key, seen] of lastSeen) if (now - seen > staysMs) lastSeen.delete(key)
+      const keys = [...lastSeen.keys()].toSorted()
+      setBusy((old) => (old.join() === keys.join() ? old : keys))
+      // Some link will go back to its normal width, even if nothing happens.
+      if ([...lastSeen.values()].some((seen) => seen < now)) lookSoon()
+    }
+    lookSoon()
+    const unsubscribe = clusterStore.subscribe(lookSoon)
+    return () => {
+      unsubscribe()
+      clearTimeout(timer)
+    }
+  }, [clusterStore])
+  return busy
+}

@@ -1,0 +1,40 @@
+import type { ServerSlot } from '../../../core/world/world'
+import styles from './LogGrid.module.css'
+import { valueTexts } from './log-texts'
+
+/** The state machine at the end of a server's log. A value's key is its text, so that a new one lights up. */
+export function LogValues({ slot, room }: { readonly slot: ServerSlot; readonly room: number }) {
+  const { id, server } = slot
+  const texts = server === null ? null : valueTexts(server, room)
+  const none = texts === null ? 'down' : 'empty'
+  return (
+    <td
+      role="gridcell"
+      className={styles.values}
+      aria-label={`Values of ${id}: ${texts?.join(', ') || none}`}
+      data-row={id}
+      data-values={id}
+    >
+      <div>
+        {texts?.length ? (
+          [...new Set(texts)].map((text) => <span key={text}>{text}</span>)
+        ) : (
+          <small>{none}</small>
+        )}
+      </div>
+    </td>
+  )
+}
+
+/** Lines beside a log: the voters of its last configuration, or the server's sessions. */
+export function LogNotes({ lines }: { readonly lines: readonly string[] }) {
+  return (
+    <td role="gridcell" className={styles.voters}>
+      <div>
+        {lines.map((line) => (
+          <span key={line}>{line}</span>
+        ))}
+      </div>
+    </td>
+  )
+}

@@ -1,0 +1,102 @@
+import { describeEntry } from '../../../core/explain/operation-words'
+import { entryAt, lastIndex, logIndex, termAt, type ServerId } from '../../../core/raft/index'
+import { countText, neededText } from '../../../core/world/queries'
+import type { World } from '../../../core/world/world'
+import {
+  cellOf,
+  disksOf,
+  logsView,
+  rowView,
+  storedOn,
+  type LogsView,
+  type RowView,
+  type Stored,
+} from './log-view'
+
+/** One entry in words, for the line above the logs and for the inspector. */
+export interface EntryWords {
+  readonly term: number | null
+  readonly command: string
+  /** Whether the entry is committed, and why. */
+  readonly fate: string
+  /** How many voters have the entry on disk, such as `3 of 5`. Empty if there is no entry. */
+  readonly stored: string
+}
+
+export function entryWords(world: World, id: ServerId, index: number): EntryWords {
+  const view = logsView(world)
+  const row = rowView(world, id)
+  const entry = entryAt(row.log, logIndex(index))
+  if (entry === undefined) {
+    const isCut = index > 0 && index <= row.log.baseIndex
+    return {
+      term: null,
+      command: isCut ? snapshotText(row) : 'no entry',
+      fate: isCut ? `committed; compacted at ${id}` : `${id}’s log ends at ${lastIndex(row.log)}`,
+      stored: '',
+    }
+  }
+  const stored = storedOn(disksOf(world), view, index, entry.term)
+  const cell = cellOf(row, view, index, stored.isQuorum)
+  const onDisk = disksOf(world)[id] ?? row.log
+  const isDurable = termAt(onDisk, logIndex(index)) === entry.term
+  const words = {
+    term: entry.term,
+    command: describeEntry(entry),
+    stored: storedText(view, stored),
+  }
+  switch (cell?.state) {
+    case 'applied':
+      return { ...words, fate: 'committed and applied' }
+    case 'committed':
+      return { ...words, fate: committed(id, cell.seal === 'known', row.status === 'down') }
+    case 'majority':
+    case 'stored': {
+      const fate = cell.differs
+        ? overwritten(view, index)
+        : index <= view.commitIndex
+          ? 'not committed: another entry is committed at this index'
+          : notCommitted(world, view, stored, entry.term)
+      return { ...words, fate: isDurable ? fate : `not on disk yet; ${fate}` }
+    }
+    case 'snapshot':
+    case undefined:
+      return { ...words, fate: '' }
+  }
+}
+
+/** `snapshot through 120, term 3`. */
+function snapshotText({
+  snapshotIndex,
+  snapshotTerm,
+}: Pick<RowView, 'snapshotIndex' | 'snapshotTerm'>): string {
+  return `snapshot through ${snapshotIndex}, term ${snapshotTerm}`
+}
+
+function committed(id: string, isKnown: boolean, isDown: boolean): string {
+  if (isKnown) return 'committed, not applied yet'
+  return isDown
+    ? 'committed; on the disk of a crashed server'
+    : `committed, ${id} does not know yet`
+}
+
+function overwritten(view: LogsView, index: number): string {
+  return index <= lastIndex(view.reference)
+    ? `not committed: ${view.leader} has another entry here`
+    : `not committed: ${view.leader} does not have it`
+}
+
+function storedText({ configuration }: LogsView, { on }: Stored): string {
+  return countText(configuration, (_half, place) => on[place] ?? 0)
+}
+
+function notCommitted(world: World, view: LogsView, stored: Stored, term: number): string {
+  const { leader, configuration } = view
+  const on = `stored on ${storedText(view, stored)}, not committed`
+  if (leader === null) return `${on}: there is no leader`
+  if (!stored.isQuorum) return `${on}: needs ${neededText(configuration)}`
+  const leaderTerm = world.servers[leader]?.server?.raft.currentTerm ?? term
+  return term < leaderTerm
+    ? `${on}: it will be committed with the first entry of term ${leaderTerm} (§5.4.2)`
+    : `${on}: ${leader} does not know of the majority yet`
+}

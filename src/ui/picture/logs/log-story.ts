@@ -1,0 +1,59 @@
+import { decodeCommand } from '../../../core/kv/command'
+import {
+  entryAt,
+  firstIndex,
+  lastIndex,
+  logIndex,
+  termAt,
+  type Log,
+} from '../../../core/raft/index'
+import { commandText } from './log-texts'
+
+/**
+ * The first index at which two logs have entries of different terms, or null. A log that is only shorter has no
+ * conflict. By Log Matching (§5.3) two logs never agree again after one, so it is found by binary search.
+ */
+export function firstConflict(logs: readonly Log[]): number | null {
+  const [longest] = logs.toSorted((a, b) => lastIndex(b) - lastIndex(a))
+  if (longest === undefined) return null
+  const conflicts = logs.flatMap((log) => {
+    const differs = (index: number) =>
+      termAt(log, logIndex(index)) !== termAt(longest, logIndex(index))
+    let low = Math.max(firstIndex(log), firstIndex(longest))
+    let high: number = lastIndex(log)
+    if (low > high || !differs(high)) return []
+    while (low < high) {
+      const middle = Math.floor((low + high) / 2)
+      if (differs(middle)) high = middle
+      else low = middle + 1
+    }
+    return [low]
+  })
+  return conflicts.length === 0 ? null : Math.min(...conflicts)
+}
+
+/** How many entries before the drawn ones are read for a first attempt, so that a log's length doesn't matter. */
+const lookBack = 128
+
+/**
+ * The retries among a log's entries at these ascending indexes, each with the index of an earlier attempt: the
+ * same command with the same session and serial number (§8).
+ */
+export function retriesIn(log: Log, indexes: readonly number[]): ReadonlyMap<number, number> {
+  const attempts = new Map<string, number>()
+  const retries = new Map<number, number>()
+  let next: number = firstIndex(log)
+  for (const wanted of indexes) {
+    const last = Math.min(wanted, lastIndex(log))
+    for (next = Math.max(next, wanted - lookBack); next <= last; next++) {
+      const entry = entryAt(log, logIndex(next))
+      const command = entry?.type === 'command' ? decodeCommand(entry.command) : null
+      if (entry === undefined || command === null) continue
+      const key = `${command.client} ${command.serial} ${commandText(entry)}`
+      const earlier = attempts.get(key)
+      if (earlier === undefined) attempts.set(key, next)
+      else retries.set(next, earlier)
+    }
+  }
+  return retries
+}

@@ -1,0 +1,297 @@
+import {
+  configurationOf,
+  emptyLog,
+  entryAt,
+  firstIndex,
+  hasQuorum,
+  lastIndex,
+  logIndex,
+  termAt,
+  type Configuration,
+  type Log,
+  type ServerId,
+  type Term,
+} from '../../../core/raft/index'
+import { committedLog } from '../../../core/world/committed'
+import { diskOf } from '../../../core/world/disk-of'
+import {
+  halvesOf,
+  leaderOf,
+  logOf,
+  membersOf,
+  mostUpToDate,
+  serversOf,
+} from '../../../core/world/queries'
+import type { ServerSlot, World } from '../../../core/world/world'
+import { drawnRole, type DrawnRole } from '../../parts/server-view'
+
+/** What all rows of the log grid have in common. If no field changes, nothing is drawn again. */
+export interface LogsView {
+  readonly servers: readonly ServerId[]
+  /** The configuration whose majority commits entries. */
+  readonly configuration: Configuration
+  /** The leader of the highest term, or null. */
+  readonly leader: ServerId | null
+  /**
+   * The server whose log the other logs are compared with: the leader, else the one with the most up-to-date
+   * log.
+   */
+  readonly referenceOf: ServerId | null
+  readonly reference: Log
+  /** The log of a server that has every committed entry. */
+  readonly committed: Log
+  readonly commitIndex: number
+  readonly isEmpty: boolean
+  /** The leader whose matchIndex and nextIndex are marked, or null. */
+  readonly marked: ServerId | null
+  /** Whether a row shows only what its own server knows, and nothing that takes a look at all servers. */
+  readonly isLocal: boolean
+  /**
+   * The first index that is drawn. It is 1, or if every log has been compacted, the last entry that all of them
+   * have compacted, which stands for those before it.
+   */
+  readonly start: number
+  /** The last index that is drawn: the end of the longest log, or the largest nextIndex. */
+  readonly end: number
+}
+
+/** One row: a server's log, and the indexes that the server knows. */
+export interface RowView {
+  readonly id: ServerId
+  readonly log: Log
+  /** The index of the server's snapshot, or 0 without one. The log may still have some of the entries before it. */
+  readonly snapshotIndex: number
+  readonly snapshotTerm: number
+  readonly commitIndex: number
+  readonly lastApplied: number
+  readonly status: ServerSlot['status']
+  readonly role: DrawnRole
+  /** The leader's matchIndex for this server. Null for the leader itself, or if there is no leader. */
+  readonly matchIndex: number | null
+  readonly nextIndex: number | null
+}
+
+export type CellState = 'snapshot' | 'stored' | 'majority' | 'committed' | 'applied'
+
+export interface Cell {
+  readonly term: Term
+  readonly state: CellState
+  /**
+   * Whether the entry is committed. known: yes, and this server knows it; unknown: yes, but only other servers
+   * know it.
+   */
+  readonly seal: 'none' | 'known' | 'unknown'
+  /** Whether the leader's log has another entry at this index, or none. */
+  readonly differs: boolean
+}
+
+/** The shortest time between two drawings of the logs, in milliseconds. Faster changes can't be read. */
+export const logRestMs = 100
+
+/** The most columns that are kept for the contents of a snapshot. */
+const snapshotColumns = 6
+
+const noLogs: LogsView = {
+  servers: [],
+  configuration: configurationOf([]),
+  leader: null,
+  referenceOf: null,
+  reference: emptyLog,
+  committed: emptyLog,
+  commitIndex: 0,
+  isEmpty: true,
+  marked: null,
+  isLocal: false,
+  start: 1,
+  end: 0,
+}
+
+interface LogsOptions extends Partial<Pick<LogsView, 'isLocal'>> {
+  /** Whose matchIndex and nextIndex are marked: true for the leader of the highest term. */
+  readonly showsProgress?: boolean | ServerId
+  /** The only server that has a row. */
+  readonly only?: ServerId | undefined
+  /** Whether some of the indexes that all logs have compacted keep their columns. */
+  readonly keepsCompacted?: boolean
+}
+
+export function logsView(
+  world: World | null,
+  { only, showsProgress = true, isLocal = false, keepsCompacted = false }: LogsOptions = {},
+): LogsView {
+  if (world === null) return noLogs
+  const leader = leaderOf(world)
+  const referenceOf = leader ?? mostUpToDate(world)
+  let base = Infinity
+  let end = 0
+  for (const slot of Object.values(world.servers)) {
+    const log = logOf(slot)
+    end = Math.max(end, lastIndex(log))
+    if (lastIndex(log) > 0) base = Math.min(base, log.baseIndex)
+  }
+  const marked = showsProgress === true ? leader : showsProgress || null
+  for (const { nextIndex } of Object.values(progressOf(world, marked)))
+    end = Math.max(end, nextIndex)
+  const reference = referenceOf === null ? undefined : world.servers[referenceOf]
+  return {
+    servers: steadily(only === undefined ? serversOf(world) : [only]),
+    configuration: membersOf(world).configuration,
+    leader,
+    referenceOf,
+    reference: reference === undefined ? emptyLog : logOf(reference),
+    committed: committedLog(world),
+    commitIndex: world.committed.index,
+    isEmpty: base === Infinity,
+    marked,
+    isLocal,
+    start: base === Infinity ? 1 : Math.max(1, keepsCompacted ? base - snapshotColumns + 1 : base),
+    end,
+  }
+}
+
+const listsOf = new Map<string, readonly ServerId[]>()
+
+/** Returns the same array for equal lists, so that React sees no change. */
+function steadily(servers: readonly ServerId[]): readonly ServerId[] {
+  const name = servers.join()
+  const known = listsOf.get(name)
+  if (known !== undefined) return known
+  listsOf.set(name, servers)
+  return servers
+}
+
+/** `leader` is the one whose matchIndex and nextIndex are wanted, by default that of the highest term. */
+export function rowView(world: World | null, id: ServerId, leader?: ServerId | null): RowView {
+  const slot = world?.servers[id]
+  if (world === null || slot === undefined) return emptyRow(id)
+  const { server, status } = slot
+  const raft = server?.raft
+  const snapshot = raft === undefined ? diskOf(slot).snapshot : raft.snapshot
+  const progress = progressOf(world, leader === undefined ? leaderOf(world) : leader)[id]
+  return {
+    id,
+    log: logOf(slot),
+    snapshotIndex: snapshot?.lastIncludedIndex ?? 0,
+    snapshotTerm: snapshot?.lastIncludedTerm ?? 0,
+    commitIndex: raft?.commitIndex ?? snapshot?.lastIncludedIndex ?? 0,
+    lastApplied: server?.lastApplied ?? 0,
+    status,
+    role: drawnRole(world, slot),
+    matchIndex: progress?.matchIndex ?? null,
+    nextIndex: progress?.nextIndex ?? null,
+  }
+}
+
+/** How to draw a server's entry at an index, or null if its log has none there. */
+export function cellOf(
+  row: RowView,
+  view: LogsView,
+  index: number,
+  isOnQuorum: boolean,
+): Cell | null {
+  if (index > 0 && index <= row.log.baseIndex) {
+    return { term: row.log.baseTerm, state: 'snapshot', seal: 'known', differs: false }
+  }
+  const entry = entryAt(row.log, logIndex(index))
+  if (entry === undefined) return null
+  const isKnown = index <= row.commitIndex
+  // A crashed server knows nothing, but its disk has lost nothing.
+  const isSeenFromOutside = !view.isLocal || row.status === 'down'
+  const isCommitted =
+    isKnown ||
+    (isSeenFromOutside && index <= view.commitIndex && holds(view.committed, index, entry.term))
+  return {
+    term: entry.term,
+    state: stateOf(index <= row.lastApplied, isCommitted, isOnQuorum && !view.isLocal),
+    seal: isKnown ? 'known' : isCommitted && !view.isLocal ? 'unknown' : 'none',
+    differs: !view.isLocal && view.leader !== null && !holds(view.reference, index, entry.term),
+  }
+}
+
+/** The log on each server's disk. */
+export type Disks = Readonly<Record<string, Log>>
+
+/** The number of voters that have an entry on disk, and whether they are a majority. */
+export interface Stored {
+  /** One number, or during joint consensus two: one for the old and one for the new voters. */
+  readonly on: readonly number[]
+  readonly isQuorum: boolean
+}
+
+export function storedOn(
+  disks: Disks,
+  { configuration }: Pick<LogsView, 'configuration'>,
+  index: number,
+  term: Term,
+): Stored {
+  const isOn = (id: ServerId) => {
+    const log = disks[id]
+    return log !== undefined && holds(log, index, term)
+  }
+  return {
+    on: halvesOf(configuration).map(({ voters }) => voters.filter(isOn).length),
+    isQuorum: configuration.voters.length > 0 && hasQuorum(configuration, isOn),
+  }
+}
+
+export function disksOf(world: World | null): Disks {
+  if (world === null) return {}
+  return Object.fromEntries(Object.values(world.servers).map((slot) => [slot.id, diskOf(slot).log]))
+}
+
+/** Whether the log has this entry. A compacted entry counts, because it is committed and so the same everywhere. */
+function holds(log: Log, index: number, term: Term): boolean {
+  return index <= log.baseIndex || termAt(log, logIndex(index)) === term
+}
+
+/** Consecutive entries of one term. `first` and `last` are included. */
+export interface TermRun {
+  readonly term: Term
+  readonly first: number
+  readonly last: number
+}
+
+/** The terms of a log, in order. Terms never decrease along a log, so each end is found by binary search. */
+export function termRuns(log: Log): readonly TermRun[] {
+  const runs: TermRun[] = []
+  for (let first: number = firstIndex(log); first <= lastIndex(log);) {
+    const term = termAt(log, logIndex(first))
+    if (term === null) break
+    let low = first
+    let high: number = lastIndex(log)
+    while (low < high) {
+      const middle = Math.ceil((low + high) / 2)
+      if (termAt(log, logIndex(middle)) === term) low = middle
+      else high = middle - 1
+    }
+    runs.push({ term, first, last: low })
+    first = low + 1
+  }
+  return runs
+}
+
+function progressOf(world: World, leader: ServerId | null) {
+  const role = leader === null ? undefined : world.servers[leader]?.server?.raft.role
+  return role?.type === 'leader' ? role.progress : {}
+}
+
+function stateOf(isApplied: boolean, isCommitted: boolean, isOnQuorum: boolean): CellState {
+  if (isApplied) return 'applied'
+  if (isCommitted) return 'committed'
+  return isOnQuorum ? 'majority' : 'stored'
+}
+
+function emptyRow(id: ServerId): RowView {
+  return {
+    id,
+    log: emptyLog,
+    snapshotIndex: 0,
+    snapshotTerm: 0,
+    commitIndex: 0,
+    lastApplied: 0,
+    status: 'starting',
+    role: 'down',
+    matchIndex: null,
+    nextIndex: null,
+  }
+}

@@ -1,0 +1,190 @@
+import { useEffect, useLayoutEffect, useRef, useState, type RefObject } from 'react'
+import { createPortal } from 'react-dom'
+
+import { messageTitle } from '../../../core/explain/messages'
+import { peerName } from '../../../core/explain/words'
+import { get } from '../../../core/lib/persistent-map'
+import type { MessageId } from '../../../core/server/messages'
+import { select } from '../../../playground/store/selection-store'
+import type { InFlight } from '../../../core/world/world'
+import { useStage } from '../layout/stage-context'
+import { Icon } from '../../parts/Icon'
+import { usePicture } from '../../parts/picture-context'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { useRequest } from '../../parts/use-request'
+import { MessageBody } from './MessageBody'
+import styles from './MessageCard.module.css'
+import { cardStore } from './card-store'
+import { dropMessage } from './catch-message'
+import { receiverOf, type Receiver } from './comparison'
+import { flightAt } from './looked-at'
+import { placeCard, type Obstacle } from './place-card'
+import { useCatching } from './use-catching'
+
+interface MessageCardProps {
+  /** The stage's layer of messages. */
+  readonly layer: HTMLElement
+  readonly flights: readonly InFlight[]
+}
+
+/** Lets the user catch a message on the stage, and shows the card of the selected one. */
+export function MessageCard({ layer, flights }: MessageCardProps) {
+  const { viewStore, clusterStore } = useStores()
+  const { look, parts } = usePicture()
+  const { isOnSlide } = useStage()
+  // Lessons and the introduction follow a script, puzzles have their own moves, and a framed recording is only read.
+  const canDrop = useFrameStore(viewStore, ({ route: { page, isPresenting } }) => {
+    return page === 'sandbox' || (page === 'debug' && (isPresenting || !isOnSlide))
+  })
+  const id = useFrameStore(viewStore, ({ selection }) =>
+    selection?.type === 'message' ? selection.id : null,
+  )
+  // The message that a lesson looks at has the card of the part `fields`, or none.
+  const lookedAt = useFrameStore(clusterStore, ({ world }) => world && flightAt(look, world)?.id)
+  useCatching(canDrop ? layer : null, flights)
+  // A picture that is drawn for paper or a file has no card.
+  if (id === null || layer.closest('[inert]') !== null) return null
+  if (id === lookedAt || !parts.has('terms')) return null
+  return <Selected key={id} id={id} layer={layer} canDrop={canDrop} />
+}
+
+interface SelectedProps {
+  readonly id: MessageId
+  readonly layer: HTMLElement
+  readonly canDrop: boolean
+}
+
+/** The card closes when its message is gone, unless time is running: then the user had no chance to read it. */
+function Selected({ id, layer, canDrop }: SelectedProps) {
+  const world = useFrameStore(useStores().clusterStore, (state) => state.world)
+  const flying = world === null ? undefined : get(world.inFlight, id)
+  const [kept, setKept] = useState(flying)
+  const flight = flying ?? (world?.perMille === 0 ? undefined : kept)
+  if (flight !== kept) setKept(flight)
+  if (world === null || flight === undefined) return null
+  return createPortal(
+    <Card
+      flight={flight}
+      receiver={flying === undefined ? null : receiverOf(flying, world)}
+      isGone={flying === undefined}
+      layer={layer}
+      canDrop={canDrop}
+    />,
+    document.body,
+  )
+}
+
+interface CardProps extends Omit<SelectedProps, 'id'> {
+  readonly flight: InFlight
+  readonly receiver: Receiver | null
+  readonly isGone: boolean
+}
+
+function Card({ flight, receiver, isGone, layer, canDrop }: CardProps) {
+  const stores = useStores()
+  const { run } = useRequest('notice')
+  const card = useRef<HTMLElement>(null)
+  const { id, from, to, message } = flight
+  usePlace(card, layer, flight)
+  useKeyboardFocus(card, layer)
+  useEffect(() => {
+    cardStore.setState({ id })
+    return () => cardStore.setState({ id: null })
+  }, [id])
+  const close = () => select(stores.viewStore, null)
+  const drop = () => run(() => dropMessage(stores, id))
+  return (
+    <section ref={card} className={styles.card} aria-label="Selected message" tabIndex={-1}>
+      <div className={styles.head}>
+        <p>
+          <b>{messageTitle(message)}</b>{' '}
+          <span>
+            {peerName(from)} → {peerName(to)}
+          </span>
+          {isGone && ', no longer in flight'}
+        </p>
+        {canDrop && !isGone && (
+          <button type="button" className="btn" aria-label="Drop this message" onClick={drop}>
+            Drop
+          </button>
+        )}
+        <button type="button" className={styles.close} aria-label="Close the card" onClick={close}>
+          <Icon name="close" />
+        </button>
+      </div>
+      <MessageBody message={message} receiver={receiver} />
+    </section>
+  )
+}
+
+const selectedMessage = '[data-selected=true] button'
+
+/** If the message was selected with a key, the focus moves to the card, and afterwards back to the stage. */
+function useKeyboardFocus(card: RefObject<HTMLElement | null>, layer: HTMLElement): void {
+  useLayoutEffect(() => {
+    const { current } = card
+    const opener = layer.querySelector<HTMLElement>(':focus-visible')
+    if (opener !== null) current?.focus({ preventScroll: true })
+    return () => {
+      if (!current?.contains(document.activeElement)) return
+      const next = opener?.isConnected ? opener : layer.querySelector('ul')
+      next?.focus({ preventScroll: true })
+    }
+  }, [card, layer])
+}
+
+/** Puts the card beside its message. It doesn't follow one that moves, or its buttons could not be hit. */
+function usePlace(
+  card: RefObject<HTMLElement | null>,
+  layer: HTMLElement,
+  { from, to }: InFlight,
+): void {
+  const { layout, isOnSlide } = useStage()
+  const pausedAt = useFrameStore(useStores().clusterStore, ({ world }) =>
+    world?.perMille === 0 ? world.at : null,
+  )
+  useEffect(() => {
+    const { current } = card
+    const stage = layer.closest('[role=group]')
+    if (current === null || stage === null) return
+    const zoom = isOnSlide ? stage.clientWidth / layout.size.width : 1
+    current.style.setProperty('--scale', String(Math.min(1.8, Math.max(1, zoom * 0.85))))
+    const place = () => {
+      const ends = `[data-server="${CSS.escape(from)}"], [data-server="${CSS.escape(to)}"]`
+      const message = boxesOf(layer, selectedMessage, 20_000, 10)
+      const servers = boxesOf(stage, ends, 3000, 8)
+      const others = boxesOf(stage, '[data-server], [data-side], [data-message] button', 60, 0)
+      const controls = boxesOf(document, '#root :is(.btn, input, select)', 60, 0)
+      const words = boxesOf(document, '[aria-label="What happens"]', 4000, 0)
+      // A negative cost draws the card onto the stage.
+      const room = boxesOf(stage, ':scope > *', -500, 0).slice(0, 1)
+      const near = message[0] ?? servers[0] ?? stage.getBoundingClientRect()
+      const { clientWidth: width, clientHeight: height } = document.documentElement
+      const { x, y } = placeCard(
+        current.getBoundingClientRect(),
+        { x: near.x + near.width / 2, y: near.y + near.height / 2 },
+        [...message, ...servers, ...others, ...controls, ...words, ...room],
+        { width, height },
+      )
+      current.style.setProperty('translate', `${x}px ${y}px`)
+    }
+    place()
+    const observer = new ResizeObserver(place)
+    observer.observe(current)
+    addEventListener('resize', place)
+    addEventListener('scroll', place)
+    return () => {
+      observer.disconnect()
+      removeEventListener('resize', place)
+      removeEventListener('scroll', place)
+    }
+  }, [card, layer, layout, isOnSlide, from, to, pausedAt])
+}
+
+function boxesOf(root: ParentNode, selector: string, cost: number, room: number): Obstacle[] {
+  return [...root.querySelectorAll(selector)].map((element) => {
+    const { x, y, width, height } = element.getBoundingClientRect()
+    return { x: x - room, y: y - room, width: width + 2 * room, height: height + 2 * room, cost }
+  })
+}

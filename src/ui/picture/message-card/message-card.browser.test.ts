@@ -1,0 +1,77 @@
+import { createElement } from 'react'
+import { createRoot, type Root } from 'react-dom/client'
+import { afterEach, beforeEach, expect, it } from 'vitest'
+import { page } from 'vitest/browser'
+
+import { patiently } from '../../../core/lib/testing/patiently'
+import { createStillCluster } from '../../../playground/store/still-cluster'
+import type { Request } from '../../../core/world/request'
+import { sampleMessages } from '../../../core/world/testing/sample-messages'
+import { sampleWorld } from '../../../core/world/testing/sample-world'
+import { App } from '../../app/App'
+import '../../parts/base.css'
+import '../../parts/tokens.css'
+import { StoresContext, openStores } from '../../parts/stores'
+
+let root: Root
+const asked: Request[] = []
+
+beforeEach(async () => {
+  await page.viewport(1280, 720)
+  const still = createStillCluster(sampleWorld())
+  const request = (each: Request) => {
+    asked.push(each)
+    return still.request(each)
+  }
+  root = createRoot(document.body.appendChild(document.createElement('div')))
+  const stores = openStores({ ...still, request }, {})
+  root.render(createElement(StoresContext, { value: stores }, createElement(App)))
+})
+
+afterEach(() => {
+  root.unmount()
+  document.body.replaceChildren()
+  asked.length = 0
+})
+
+function find(selector: string): HTMLElement {
+  const element = document.querySelector<HTMLElement>(selector)
+  if (element === null) throw new Error(`There is no ${selector}.`)
+  return element
+}
+
+/** Clicks where the AppendEntries to S5 was a moment ago. */
+function clickBehindMessage(): void {
+  const message = find('[aria-label^="AppendEntries, S1 to S5"]').getBoundingClientRect()
+  const at = { clientX: message.right + 8, clientY: message.top - 16, bubbles: true, detail: 1 }
+  const ground = find('[aria-label=Servers]')
+  for (const type of ['pointerdown', 'pointerup', 'click'])
+    ground.dispatchEvent(new PointerEvent(type, at))
+}
+
+it('a click behind a moving message pauses and opens its card, and Drop plays on', async () => {
+  // The card's code is loaded after the stage.
+  await patiently(() => {
+    if (asked.length === 0) clickBehindMessage()
+    expect(asked).toEqual([{ type: 'pause' }])
+  })
+  const card = () => find('[aria-label="Selected message"]')
+  await patiently(() => expect(card().textContent).toContain('Match: S5 has term 2 at index 8'))
+  await patiently(() => expect(document.body.textContent).toContain('Progress'))
+  await patiently(() => expect(document.body.textContent.match(/prevLogTerm/g)).toHaveLength(1))
+
+  for (const [width, height] of [
+    [844, 390],
+    [390, 844],
+  ] as const) {
+    await page.viewport(width, height)
+    await patiently(() => {
+      const { left, top, right, bottom } = card().getBoundingClientRect()
+      expect(Math.min(left, top, width - right, height - bottom)).toBeGreaterThan(0)
+    })
+  }
+
+  find('[aria-label="Drop this message"]').click()
+  const drop = { type: 'drop', message: sampleMessages()[0]?.id }
+  await patiently(() => expect(asked.slice(1)).toEqual([drop, { type: 'play' }]))
+})

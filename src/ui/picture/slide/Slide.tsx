@@ -1,0 +1,81 @@
+import { useMemo, type ReactNode } from 'react'
+
+import { PictureContext, usualSpec, type PictureSpec } from '../../parts/picture-context'
+import { StoresContext, useStores, type Stores } from '../../parts/stores'
+import { BrokenRules } from '../verdicts/Verdicts'
+import styles from './Slide.module.css'
+import { SlidePicture, type PictureView } from './SlidePicture'
+
+/** What a slide says and shows. */
+export interface SlideContent {
+  readonly text: ReactNode
+  /** What the reader is to do: a question, or the moves of a puzzle. */
+  readonly task?: ReactNode
+  readonly view?: PictureView
+  /** What a lesson's step wants of the picture. */
+  readonly spec?: PictureSpec
+  readonly isMoving?: boolean
+  /** The chart of the part `futures`. */
+  readonly futures?: ReactNode
+  /** A picture to show instead of the cluster's. */
+  readonly still?: Stores | null
+  /** Words that cover the picture. */
+  readonly banner?: string | null
+  /** From 0 to 1. */
+  readonly progress?: number
+}
+
+interface SlideProps extends SlideContent {
+  /** page: fills its box; hall: the same in larger letters; frame: grows with its text. */
+  readonly size: 'page' | 'hall' | 'frame'
+  readonly bar?: ReactNode
+  /** What a frame shows if it has only room for one thing. */
+  readonly page?: string | undefined
+  /** The buttons that lead on. */
+  readonly children?: ReactNode
+}
+
+/** The layout of lessons, puzzles, the introduction, Present and frames: a large picture, one text, and a way on. */
+export function Slide(props: SlideProps) {
+  const { size, bar, page, text, task, view, still, banner, progress = 0, children } = props
+  const { spec = usualSpec, isMoving, futures } = props
+  const stores = useStores()
+  const pictured = useMemo(
+    () => (still == null ? stores : { ...still, viewStore: stores.viewStore }),
+    [still, stores],
+  )
+  return (
+    <div className={styles.box} data-size={size} data-page={page}>
+      <div className={styles.slide} data-task={task != null}>
+        <PictureContext value={spec}>{bar}</PictureContext>
+        <div className={styles.picture} data-covered={banner != null}>
+          {/* A picture's animation is bound to the stores that it began with. */}
+          <StoresContext key={keyOf(still)} value={pictured}>
+            <SlidePicture {...{ spec, view, isMoving, futures }} isLive={still == null} />
+          </StoresContext>
+          {banner != null && <p className={styles.banner}>{banner}</p>}
+        </div>
+        <section className={styles.panel} aria-label="What happens">
+          <span className={styles.progress} style={{ scale: `${progress} 1` }} />
+          <div className={styles.words}>
+            <div className={styles.text}>
+              {text}
+              {still == null && view !== 'none' && spec.parts.has('verdict') && <BrokenRules />}
+            </div>
+            {task != null && <div className={styles.task}>{task}</div>}
+          </div>
+          {children != null && (
+            <nav className={styles.steps} aria-label="Steps">
+              {children}
+            </nav>
+          )}
+        </section>
+      </div>
+    </div>
+  )
+}
+
+function keyOf(still: Stores | null | undefined): string {
+  const world = still?.clusterStore.getState().world
+  return world == null ? 'live' : `${world.header.run} ${world.count}`
+}

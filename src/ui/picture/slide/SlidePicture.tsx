@@ -1,0 +1,106 @@
+import type { ReactNode } from 'react'
+
+import { LogGrid } from '../logs/LogGrid'
+import { Region, lazy } from '../../parts/Region'
+import {
+  PictureContext,
+  usualSpec,
+  type Parts,
+  type PictureSpec,
+} from '../../parts/picture-context'
+import { PictureKey } from '../stage/PictureKey'
+import { SlideStage } from '../stage/SlideStage'
+import styles from './SlidePicture.module.css'
+
+const SlideHistory = lazy(async () => ({
+  default: (await import('../history/SlideHistory')).SlideHistory,
+}))
+
+const SlideMessage = lazy(async () => ({
+  default: (await import('../message-card/SlideMessage')).SlideMessage,
+}))
+
+const ElectionTiming = lazy(async () => ({
+  default: (await import('../timing/ElectionTiming')).ElectionTiming,
+}))
+
+export type PictureView = 'ring' | 'logs' | 'both' | 'none'
+
+interface SlidePictureProps {
+  readonly spec?: PictureSpec | undefined
+  /** By default, as the spec says. */
+  readonly view?: PictureView | undefined
+  /** Whether the stores follow a cluster, and are not those of a still. */
+  readonly isLive?: boolean
+  /** Whether the step's motion is being played. */
+  readonly isMoving?: boolean | undefined
+  /** The chart of the part `futures`. */
+  readonly futures?: ReactNode
+}
+
+/** The servers and their logs, as large as their box allows: side by side, or in an upright box one above the other. */
+export function SlidePicture(props: SlidePictureProps) {
+  const { spec = usualSpec, view = viewOf(spec.parts), isLive = false, isMoving = false } = props
+  if (view === 'none') return null
+  if (spec.parts.has('timing'))
+    return (
+      <div className={styles.picture} data-slide>
+        <Region name="The timing of elections">
+          <ElectionTiming />
+        </Region>
+      </div>
+    )
+  const inset = insetOf(spec)
+  return (
+    <PictureContext value={spec}>
+      <div className={styles.box} data-slide data-terms={spec.parts.has('terms')}>
+        <div className={styles.picture} data-view={view} data-inset={inset}>
+          {view !== 'logs' && (
+            <div className={styles.ring}>
+              <Region name="The servers">
+                <SlideStage />
+              </Region>
+            </div>
+          )}
+          {view !== 'ring' && (
+            <div className={styles.logs}>
+              <Region name="The logs">
+                <LogGrid size="slide" showsTerms={view === 'logs' || inset === 'fields'} />
+              </Region>
+            </div>
+          )}
+          {inset !== undefined && (
+            <div className={styles.inset}>
+              <Region name={insetNames[inset]} isSmall>
+                {inset === 'fields' && <SlideMessage isMoving={isMoving} />}
+                {inset === 'history' && <SlideHistory isLive={isLive} />}
+                {inset === 'futures' && props.futures}
+              </Region>
+            </div>
+          )}
+        </div>
+        <div className={styles.key}>
+          <PictureKey view={view} />
+        </div>
+      </div>
+    </PictureContext>
+  )
+}
+
+/** A picture can't be empty: without logs there is a ring. */
+export function viewOf(parts: Parts): PictureView {
+  if (!parts.has('logs')) return 'ring'
+  return parts.has('ring') ? 'both' : 'logs'
+}
+
+const insetNames = {
+  fields: 'The message',
+  history: 'The history',
+  futures: 'The fate of the entry',
+}
+
+/** There is room for one. */
+function insetOf({ parts, look }: PictureSpec): keyof typeof insetNames | undefined {
+  if (parts.has('fields') && look?.type === 'message') return 'fields'
+  return (['history', 'futures'] as const).find((part) => parts.has(part))
+}

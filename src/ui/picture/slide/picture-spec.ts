@@ -1,0 +1,17 @@
+import { serversOf, type Lesson } from '../../../course/lesson/lesson'
+import { usualSpec, type PictureSpec } from '../../parts/picture-context'
+
+/** The picture of a lesson's step, counted from 0. By default, its question is open. */
+export function specOf(lesson: Lesson, index: number, isAsking = true): PictureSpec {
+  const step = lesson.steps[index]
+  if (step === undefined) return usualSpec
+  const declared = serversOf(lesson.scenario).flatMap(({ log }) => log)
+  const isBare = declared.every(({ put }) => put === null)
+  return {
+    parts: step.parts,
+    look: step.look,
+    isAsking: isAsking && step.question !== null,
+    hasWrites: lesson.scenario.lines.some(({ statement }) => statement?.type === 'write'),
+    bareTerm: isBare ? Math.max(0, ...declared.map(({ term }) => term)) : 0,
+  }
+}

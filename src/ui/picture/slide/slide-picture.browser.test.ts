@@ -1,0 +1,54 @@
+import { createElement } from 'react'
+import { expect, it, onTestFinished } from 'vitest'
+
+import { parseLesson } from '../../../course/lesson/lesson'
+import { rehearse } from '../../course/lesson/rehearsal'
+import '../../parts/tokens.css'
+import { StoresContext } from '../../parts/stores'
+import { SlidePicture } from './SlidePicture'
+import styles from './SlidePicture.module.css'
+import { specOf } from './picture-spec'
+import { showAside } from './still'
+
+const start = 'cluster S1 S2 S3; timeout S1; settle; put A x=1 @S1'
+
+/** The first picture of a lesson as it is drawn for paper, with its text and all accessible names. */
+async function draw(lines: string) {
+  const lesson = parseLesson(`${start}; ${lines}`.replaceAll('; ', '\n'))
+  if (!('steps' in lesson)) throw new Error(JSON.stringify(lesson))
+  const rehearsed = rehearse(lesson)
+  await rehearsed(lesson.steps.length - 1)
+  const picture = createElement(SlidePicture, { spec: specOf(lesson, 0) })
+  const { element, remove } = await showAside(
+    styles.file,
+    createElement(StoresContext, { value: (await rehearsed(0)).stores }, picture),
+  )
+  onTestFinished(remove)
+  // Text that is not displayed is left out of `innerText`.
+  const names = [...element.querySelectorAll('[aria-label]')].map(({ ariaLabel }) => ariaLabel)
+  return [element.innerText, ...names].join('\n')
+}
+
+const taught = [/leader/u, /term/u, /timer/u, /commit/u, /Link/u, /Values/u, /AppendEntries/u]
+
+it('draws and names only the parts that are on', async () => {
+  const usual = await draw('say "Look."')
+  expect(taught.filter((word) => !word.test(usual))).toEqual([])
+  const bare = await draw('say "Look."; hide roles terms timers commit links values')
+  expect(taught.filter((word) => word.test(bare))).toEqual([])
+  expect(bare).toContain('S1, index 1')
+})
+
+it('draws a message’s card without the ring, and gives no answer away', async () => {
+  const card = 'say "Look."; look AE S1>S2; show fields; hide ring'
+  expect(await draw(card)).toMatch(/prevLogIndex.*S2 would store index 1/su)
+  const asked = await draw(`${card}; ask "Well?"; right "Yes" "It is."; wrong "No" "It is."`)
+  expect(asked).toContain('prevLogIndex')
+  expect(asked).not.toMatch(/would|Match/u)
+})
+
+it('draws the history up to its own step', async () => {
+  const text = await draw('settle; say "Look."; show history; put B y=2 @S1; settle; say "Later."')
+  expect(text).toContain('From call to answer')
+  expect(text).not.toContain('y=2')
+})

@@ -1,0 +1,65 @@
+import type { ReactNode } from 'react'
+import { flushSync } from 'react-dom'
+import { createRoot } from 'react-dom/client'
+import { createStore } from 'zustand/vanilla'
+
+import { createViewStore, type Selection } from '../../../playground/store/selection-store'
+import { StoresContext, type Stores } from '../../parts/stores'
+import { SlidePicture } from './SlidePicture'
+import styles from './SlidePicture.module.css'
+import { svgOf } from './svg-of'
+
+/** Everything that draws the moment that is shown now. It doesn't change any more. */
+export function stillOf(stores: Stores, selection: Selection | null): Stores {
+  const shown = stores.clusterStore.getState()
+  const at = stores.cluster.worldNow()
+  return {
+    ...stores,
+    cluster: { ...stores.cluster, worldNow: () => at },
+    clusterStore: createStore(() => shown),
+    viewStore: createViewStore({ selection }),
+  }
+}
+
+/**
+ * Shows pictures beside the screen in the light theme, and resolves when they are drawn, with a function that removes them. They have a
+ * root of their own, since the page may arrange itself anew, for example for the width of paper.
+ */
+export async function showAside(
+  className: string | undefined,
+  pictures: ReactNode,
+): Promise<{ readonly element: HTMLElement; readonly remove: () => void }> {
+  const element = document.createElement('div')
+  element.className = className ?? ''
+  element.dataset['theme'] = 'light'
+  element.inert = true
+  document.body.append(element)
+  const root = createRoot(element)
+  flushSync(() => root.render(pictures))
+  // They measure themselves first.
+  const isDrawn =
+    ':has([data-server][data-role], [data-view=logs] [data-head], [data-timing] [aria-busy=false], [role=alert])'
+  const lacksInset = '[data-inset]:not([data-inset=futures], :has([data-ready], [role=alert]))'
+  do await new Promise(requestAnimationFrame)
+  while (element.querySelector(`[data-slide]:not(${isDrawn}), ${lacksInset}`) !== null)
+  const remove = () => {
+    root.unmount()
+    element.remove()
+  }
+  return { element, remove }
+}
+
+/** The servers and their logs as an SVG file. */
+export async function pictureOf(still: Stores): Promise<string> {
+  const { element, remove } = await showAside(
+    styles.file,
+    <StoresContext value={still}>
+      <SlidePicture />
+    </StoresContext>,
+  )
+  try {
+    return svgOf(element)
+  } finally {
+    remove()
+  }
+}

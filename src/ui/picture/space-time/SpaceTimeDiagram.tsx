@@ -1,0 +1,174 @@
+import { memo, useMemo, type KeyboardEvent, type MouseEvent } from 'react'
+
+import type { MessageId } from '../../../core/server/messages'
+import type { RecordedStep } from '../../../core/world/recorded-step'
+import styles from './SpaceTime.module.css'
+import {
+  SpaceTimeLanes,
+  SpaceTimeLabels,
+  SpaceTimeLines,
+  SpaceTimePoints,
+} from './SpaceTimeDrawing'
+import type { Diagram } from './space-time'
+import type { Lit } from './space-time-cone'
+import { placeLabels } from './space-time-labels'
+import { columnsOf, layOut, type View, type At, type Layout } from './space-time-layout'
+
+const Lanes = memo(SpaceTimeLanes)
+const Lines = memo(SpaceTimeLines)
+const Points = memo(SpaceTimePoints)
+const Labels = memo(SpaceTimeLabels)
+
+export interface Picking {
+  readonly onEvent: (event: number) => void
+  readonly onMessage: (id: MessageId) => void
+  readonly onNothing: () => void
+  readonly onGo: (event: number) => void
+  /** Called when the user moves beyond the first or the last visible event. */
+  readonly onEdge: (way: number) => void
+}
+
+interface DiagramProps {
+  readonly model: Diagram
+  readonly steps: readonly RecordedStep[]
+  readonly view: View
+  readonly lit: Lit | null
+  /** The number of the shown event. */
+  readonly moment: number
+  readonly picking: Picking
+}
+
+/**
+ * Draws lanes, events and messages as one picture of some hundred elements. Lines of a kind share one path, so
+ * a click is matched to the nearest event or message by its position.
+ */
+export function SpaceTimeDiagram({ model, steps, view, lit, moment, picking }: DiagramProps) {
+  const { width, height } = view
+  const drawn = useMemo(() => {
+    const layout = layOut(model, view, lit)
+    const labels = placeLabels(layout, view, lit)
+    return { layout, labels }
+  }, [model, view, lit])
+  const { layout, labels } = drawn
+  const { begin, end, isDown } = layout
+
+  function hitOf(event: MouseEvent<SVGSVGElement>) {
+    const box = event.currentTarget.getBoundingClientRect()
+    const reach = matchMedia('(pointer: coarse)').matches ? 22 : 12
+    return hitAt(layout, event.clientX - box.left, event.clientY - box.top, reach)
+  }
+
+  function onClick(event: MouseEvent<SVGSVGElement>) {
+    const hit = hitOf(event)
+    if (hit === null) picking.onNothing()
+    else if (hit.type === 'line') picking.onMessage(hit.id)
+    else picking.onEvent(hit.event)
+  }
+
+  function onDoubleClick(event: MouseEvent<SVGSVGElement>) {
+    const hit = hitOf(event)
+    if (hit?.type === 'point') picking.onGo(hit.event)
+  }
+
+  return (
+    <svg
+      className={styles.diagram}
+      width={width}
+      height={height}
+      data-lit={lit !== null}
+      onClick={onClick}
+      onDoubleClick={onDoubleClick}
+    >
+      <defs>
+        <clipPath id="space-time-plot">
+          {isDown ? (
+            <rect x="0" y={begin} width={width} height={end - begin} />
+          ) : (
+            <rect x={begin} y="0" width={end - begin} height={height} />
+          )}
+        </clipPath>
+      </defs>
+      <Lanes layout={layout} lit={lit} />
+      <g aria-hidden="true" clipPath="url(#space-time-plot)">
+        <Lines layout={layout} />
+      </g>
+      <Playhead layout={layout} view={view} column={columnsOf(model.points)(moment)} />
+      <g
+        role="listbox"
+        aria-label="Events in order"
+        aria-orientation={isDown ? 'vertical' : 'horizontal'}
+        onKeyDown={(event) => moveInList(event, picking)}
+      >
+        <Points layout={layout} steps={steps} focused={lit?.last ?? moment} />
+      </g>
+      <Labels labels={labels} />
+    </svg>
+  )
+}
+
+interface PlayheadProps {
+  readonly layout: Layout
+  readonly view: View
+  /** The column of the shown event. */
+  readonly column: number
+}
+
+function Playhead({ layout, view, column }: PlayheadProps) {
+  const { begin, end, isDown, pitch } = layout
+  const at = begin + (column - view.from + 0.5) * pitch
+  if (at < begin || at > end) return null
+  const across = `M${at} 36V${view.height - 8}`
+  const down = `M${begin - 4} ${at}H${view.width - 4}`
+  return <path className={styles.head} d={isDown ? down : across} />
+}
+
+/** The list of events is one tab stop. Arrow keys move within it. */
+function moveInList(event: KeyboardEvent<SVGGElement>, picking: Picking): void {
+  const to = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }[event.key]
+  const points = [...event.currentTarget.querySelectorAll<SVGElement>('[role=option]')]
+  const at = points.findIndex((point) => point === document.activeElement)
+  const named = points[at]?.dataset.event
+  const next = to === undefined ? undefined : points[at + to]
+  if (next !== undefined) next.focus()
+  else if (to !== undefined) picking.onEdge(to)
+  else if (event.key === 'Home') points[0]?.focus()
+  else if (event.key === 'End') points.at(-1)?.focus()
+  else if ((event.key === 'Enter' || event.key === ' ') && named !== undefined) {
+    const chosen = Number(named)
+    if (points[at]?.ariaSelected === 'true') picking.onGo(chosen)
+    else picking.onEvent(chosen)
+  } else return
+  event.preventDefault()
+  event.stopPropagation()
+}
+
+/** What was clicked. An event takes precedence over a message. */
+type Hit =
+  | { readonly type: 'point'; readonly event: number }
+  | { readonly type: 'line'; readonly id: MessageId }
+
+/** Finds the nearest event or message within `reach` pixels, because both are too thin to hit exactly. */
+function hitAt(layout: Layout, x: number, y: number, reach: number): Hit | null {
+  const at = layout.isDown ? { t: y, u: x } : { t: x, u: y }
+  const point = nearest(layout.points, ({ t, u }) => Math.hypot(t - at.t, u - at.u), reach)
+  if (point !== null) return { type: 'point', event: point.point.event }
+  const line = nearest(layout.lines, ({ from, to }) => distance(at, from, to), reach * 0.75)
+  return line === null ? null : { type: 'line', id: line.line.id }
+}
+
+function nearest<T>(things: readonly T[], far: (thing: T) => number, reach: number): T | null {
+  let [best, shortest]: [T | null, number] = [null, reach]
+  for (const thing of things) {
+    const its = far(thing)
+    if (its < shortest) [best, shortest] = [thing, its]
+  }
+  return best
+}
+
+/** The distance of a point from a line segment. */
+function distance(at: At, from: At, to: At): number {
+  const [dt, du] = [to.t - from.t, to.u - from.u]
+  const along = ((at.t - from.t) * dt + (at.u - from.u) * du) / Math.max(1, dt * dt + du * du)
+  const k = Math.min(1, Math.max(0, along))
+  return Math.hypot(at.t - from.t - k * dt, at.u - from.u - k * du)
+}

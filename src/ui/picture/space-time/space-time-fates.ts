@@ -1,0 +1,146 @@
+import { entries, get } from '../../../core/lib/persistent-map'
+import { isServer } from '../../../core/server/links'
+import { originOf, type Message, type MessageId, type Peer } from '../../../core/server/messages'
+import type { DiscardReason } from '../../../core/server/report'
+import type { RecordedStep } from '../../../core/world/recorded-step'
+import type { InFlight, World } from '../../../core/world/world'
+
+/** What happened to a message, as far as the given steps show it. */
+type Fate =
+  | { readonly type: 'delivered'; readonly event: number }
+  /** Received too late: its term was over, or its sender had crashed. */
+  | { readonly type: 'late'; readonly event: number; readonly because: 'oldTerm' | 'senderDied' }
+  /** Lost when it was sent, or in a later event. Null if no event recorded the loss. */
+  | {
+      readonly type: 'dropped'
+      readonly event: number | null
+      readonly because: DiscardReason | 'lost' | 'nobody'
+    }
+  | { readonly type: 'onItsWay' }
+  | { readonly type: 'held' }
+
+/** One message, from when it was sent. */
+export interface Sending {
+  readonly id: MessageId
+  readonly message: Message
+  readonly from: Peer
+  readonly to: Peer
+  /** null: sent before the given steps. */
+  readonly event: number | null
+  /** Whether the user made this copy of a message. */
+  readonly isByHand: boolean
+  /** Whether it is a heartbeat, or a successful response to nothing but heartbeats. */
+  readonly isHeartbeat: boolean
+  readonly fate: Fate
+}
+
+/** All messages that were sent, received or lost in these steps, in the order of sending. */
+export function sendingsOf(steps: readonly RecordedStep[]): readonly Sending[] {
+  const book: Book = { sendings: new Map(), fates: new Map() }
+  let before: World | null = null
+  for (const step of steps) {
+    noteTaken(book, step, before)
+    noteSent(book, step)
+    before = step.applied.world
+  }
+  const end = before
+  if (end === null) return []
+  // Adds messages that have been held since before the first step, because no step mentions them.
+  for (const [, flying] of entries(end.inFlight)) if (flying.isHeld) begin(book, flying, null)
+  return [...book.sendings.values()].map((sending) => {
+    return { ...sending, fate: book.fates.get(sending.id) ?? atTheEnd(sending, end) }
+  })
+}
+
+interface Book {
+  readonly sendings: Map<MessageId, Omit<Sending, 'fate'>>
+  readonly fates: Map<MessageId, Fate>
+}
+
+function noteTaken(book: Book, { record, applied, event }: RecordedStep, before: World | null) {
+  const slot = record.type === 'step' ? before?.servers[record.server] : undefined
+  let term = slot?.server?.raft.currentTerm ?? 0
+  for (const flying of applied.taken) {
+    begin(book, flying, null)
+    const fate: Fate =
+      record.type === 'discard'
+        ? { type: 'dropped', event, because: record.reason }
+        : arrival(flying, event, term, applied.world)
+    book.fates.set(flying.id, fate)
+    term = Math.max(term, heardIn(flying.message))
+  }
+}
+
+function noteSent(book: Book, { record, applied, event }: RecordedStep) {
+  const beats = beatsOf(applied.taken)
+  for (const flying of applied.sent) begin(book, flying, event, beats)
+  for (const flying of applied.lost) {
+    begin(book, flying, event, beats)
+    book.fates.set(flying.id, { type: 'dropped', event, because: 'lost' })
+  }
+  if (record.type !== 'duplicate') return
+  const copy = get(applied.world.inFlight, record.copy)
+  if (copy !== undefined) begin(book, copy, event, null)
+}
+
+/**
+ * `beats` are the servers from which the sending step received only heartbeats. Null if no step sent the
+ * message.
+ */
+function begin(
+  { sendings }: Book,
+  { id, message, from, to }: InFlight,
+  event: number | null,
+  beats: ReadonlySet<Peer> | null = null,
+) {
+  if (sendings.has(id)) return
+  const isByHand = event !== null && beats === null
+  const isHeartbeat = isBeatOrAnswer(message, beats)
+  sendings.set(id, { id, message, from, to, event, isByHand, isHeartbeat })
+}
+
+/** Whether a received message was still relevant. `term` is the receiver's term at that time. */
+function arrival(flying: InFlight, event: number, term: number, world: World): Fate {
+  const { id, message } = flying
+  const { sender, incarnation } = originOf(id)
+  const slot = isServer(sender) ? world.servers[sender] : undefined
+  const hasDied = slot !== undefined && (slot.server === null || slot.incarnation !== incarnation)
+  if ('term' in message && message.term < term) return { type: 'late', event, because: 'oldTerm' }
+  return hasDied ? { type: 'late', event, because: 'senderDied' } : { type: 'delivered', event }
+}
+
+/**
+ * What happened to a message that no step received. If it is no longer in flight, its receiver was down or
+ * missing.
+ */
+function atTheEnd({ id, to }: Pick<Sending, 'id' | 'to'>, world: World): Fate {
+  const flying = get(world.inFlight, id)
+  if (flying === undefined)
+    return { type: 'dropped', event: null, because: isServer(to) ? 'down' : 'nobody' }
+  if (flying.isHeld) return { type: 'held' }
+  return flying.isStray ? { type: 'dropped', event: null, because: 'down' } : { type: 'onItsWay' }
+}
+
+/**
+ * The term that the receiver has at least, after reading the message. The term of a pre-vote doesn't count,
+ * because no server has entered it yet (thesis §9.6).
+ */
+function heardIn(message: Message): number {
+  const isAsked = message.type === 'PreVote' || message.type === 'PreVoteResponse'
+  return 'term' in message && !isAsked ? message.term : 0
+}
+
+/** The servers that sent this step a heartbeat and no entries. */
+function beatsOf(taken: readonly InFlight[]): ReadonlySet<Peer> {
+  const appends = taken.filter(({ message }) => message.type === 'AppendEntries')
+  const full = appends.filter(({ message }) => !isBeatOrAnswer(message, null))
+  const busy = new Set(full.map(({ from }) => from))
+  return new Set(appends.map(({ from }) => from).filter((from) => !busy.has(from)))
+}
+
+/** A successful response counts as a heartbeat if it answers nothing but heartbeats. */
+function isBeatOrAnswer(message: Message, beats: ReadonlySet<Peer> | null): boolean {
+  if (message.type === 'AppendEntries') return message.entries.length === 0
+  const isAnswer = message.type === 'AppendEntriesResponse' && message.success
+  return isAnswer && beats !== null && beats.has(message.to)
+}

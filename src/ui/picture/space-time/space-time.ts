@@ -1,0 +1,241 @@
+import type { Role } from '../../../core/raft/index'
+import { isServer } from '../../../core/server/links'
+import type { Peer } from '../../../core/server/messages'
+import type { RecordedStep } from '../../../core/world/recorded-step'
+import type { World } from '../../../core/world/world'
+import { processOf } from './causality'
+import { sendingsOf, type Sending } from './space-time-fates'
+import { labelOf, type Label } from './space-time-words'
+
+/**
+ * A part of a run as a space-time diagram: a lane for each client and server, a point for each event, a line
+ * for each message. The points are evenly spaced in the order of events, so distances don't show time.
+ */
+export interface SpaceTime<Line extends DrawnLine = MessageLine> {
+  /** The clients, the servers, and last the page, if it changed anything. */
+  readonly lanes: readonly Lane[]
+  /** In the order of events. A point's index is its column. */
+  readonly points: readonly Point[]
+  readonly lines: readonly Line[]
+  /** The first event of this part, even if it has no point. */
+  readonly first: number
+  readonly last: number
+}
+
+/** What the drawing needs. A foreign trace has this much, but none of our messages. */
+export type Diagram = SpaceTime<DrawnLine>
+
+export interface DrawnLine extends Pick<
+  MessageLine,
+  'id' | 'fate' | 'fromLane' | 'toLane' | 'sent' | 'received'
+> {
+  /** Given for a trace, where the verdict decides it and not the selection. */
+  readonly standing?: Standing
+}
+
+export type Standing = 'plain' | 'picked' | 'past' | 'future' | 'far' | 'proof' | 'forbidden'
+
+export interface Lane {
+  /** A server's or client's id, or `page`. */
+  readonly id: string
+  /** By default it is made from the id. */
+  readonly name?: string
+  readonly kind: 'client' | 'server' | 'page'
+  /** The server's states over time. Empty for clients and the page. */
+  readonly stretches: readonly LaneStretch[]
+}
+
+/** A server's role and term from an event on. */
+export interface LaneStretch {
+  readonly event: number
+  readonly role: Role['type'] | 'down'
+  readonly term: number
+}
+
+export interface Point {
+  /** The first of its events, which identifies the point. */
+  readonly event: number
+  /** Several events, if none of them sent or received a message or was notable. */
+  readonly events: readonly number[]
+  /** The id of its lane. */
+  readonly lane: string
+  readonly kind: 'step' | 'crash' | 'boot' | 'page'
+  readonly label: Label | null
+  /** The accessible name and the standing, for a point of a trace. */
+  readonly name?: string
+  readonly standing?: Standing
+}
+
+/** A message between two points. An end is null if it is outside this part of the run. */
+export interface MessageLine extends Omit<Sending, 'event' | 'isByHand'> {
+  readonly fromLane: string
+  readonly toLane: string
+  readonly sent: number | null
+  readonly received: number | null
+}
+
+export interface SpaceTimeOptions {
+  /** `withoutHeartbeats` leaves out heartbeats, their responses, and events that have nothing else. */
+  readonly filter: 'all' | 'withoutHeartbeats'
+  /** Points whose events are shown one by one, identified by their first event. */
+  readonly expanded: ReadonlySet<number>
+}
+
+const pageLane = 'page'
+
+export function spaceTimeOf(steps: readonly RecordedStep[], options: SpaceTimeOptions): SpaceTime {
+  const sendings = sendingsOf(steps)
+  const shown = shownOf(steps, sendings, options.filter)
+  const lines = sendings.filter((each) => isShown(each, shown, options.filter)).map(lineOf)
+  for (const { sent } of lines) if (sent !== null) shown.add(sent)
+  const touched = new Set(lines.flatMap(({ sent, received }) => [sent, received]))
+  const singles = steps.filter(({ event }) => shown.has(event)).map(pointOf)
+  const points = collapse(singles, touched, options.expanded)
+  const [first, last] = [steps[0]?.event ?? 0, steps.at(-1)?.event ?? 0]
+  return { lanes: lanesOf(steps, points, lines), points, lines, first, last }
+}
+
+/** The lane of an event, or null for an event without a point, such as a lost message, which has a line. */
+function laneOf({ record }: RecordedStep): string | null {
+  if (record.type === 'discard' || record.type === 'hash') return null
+  return processOf(record) ?? pageLane
+}
+
+/** The events that get a point: all that belong to a lane, or only those that matter. */
+function shownOf(
+  steps: readonly RecordedStep[],
+  sendings: readonly Sending[],
+  filter: SpaceTimeOptions['filter'],
+): Set<number> {
+  const talking = new Set<number | null>()
+  for (const { isHeartbeat, event, fate } of sendings) {
+    if (isHeartbeat) continue
+    talking.add(event)
+    if (fate.type === 'delivered' || fate.type === 'late') talking.add(fate.event)
+  }
+  return new Set(
+    steps
+      .filter((step) => laneOf(step) !== null)
+      .filter((step) => filter === 'all' || talking.has(step.event) || isWorthAPoint(step))
+      .map(({ event }) => event),
+  )
+}
+
+function isWorthAPoint({ record, applied }: RecordedStep): boolean {
+  if (record.type === 'clientStep')
+    return applied.settled.length > 0 || record.inputs.some(({ type }) => type === 'submit')
+  return record.type === 'step'
+    ? applied.decisions.some(({ type }) => !quiet.has(type))
+    : !passing.has(record.type)
+}
+
+/** The decisions of a heartbeat that changes nothing. */
+const quiet: ReadonlySet<string> = new Set([
+  'heartbeatAccepted',
+  'stored',
+  'answerIgnored',
+  'quorumChecked',
+  'readConfirmed',
+])
+
+/** Records about passing time, which change nothing else. */
+const passing: ReadonlySet<string> = new Set(['clientBoot', 'speed', 'advance'])
+
+/** Heartbeats are shown if their receipt mattered. */
+function isShown(
+  { isHeartbeat, fate }: Sending,
+  shown: ReadonlySet<number>,
+  filter: SpaceTimeOptions['filter'],
+): boolean {
+  if (filter === 'all' || !isHeartbeat) return true
+  return (fate.type === 'delivered' || fate.type === 'late') && shown.has(fate.event)
+}
+
+function lineOf({ event, isByHand, ...sending }: Sending): MessageLine {
+  const { from, to, fate } = sending
+  const isReceived = fate.type === 'delivered' || fate.type === 'late'
+  const received = isReceived ? fate.event : null
+  return { ...sending, fromLane: isByHand ? pageLane : from, toLane: to, sent: event, received }
+}
+
+function pointOf(step: RecordedStep): Point {
+  const { record, event } = step
+  const lane = laneOf(step) ?? pageLane
+  const isFault = record.type === 'crash' || record.type === 'boot'
+  const kind = isFault ? record.type : lane === pageLane ? 'page' : 'step'
+  return { event, events: [event], lane, kind, label: labelOf(step) }
+}
+
+/**
+ * Merges consecutive events of a lane into one point if they neither send nor receive messages, nor are
+ * notable.
+ */
+function collapse(
+  points: readonly Point[],
+  touched: ReadonlySet<number | null>,
+  expanded: ReadonlySet<number>,
+): readonly Point[] {
+  const runs = new Map<string, Point>()
+  const kept = new Map<number, Point>()
+  for (const point of points) {
+    const { lane, event } = point
+    const isLocal = point.kind === 'step' && point.label === null && !touched.has(event)
+    const run = runs.get(lane)
+    if (isLocal && run !== undefined && !expanded.has(run.event)) {
+      const longer = { ...run, events: [...run.events, event] }
+      runs.set(lane, longer)
+      kept.set(run.event, longer)
+      continue
+    }
+    kept.set(event, point)
+    if (!isLocal) runs.delete(lane)
+    else if (run === undefined) runs.set(lane, point)
+  }
+  return [...kept.values()]
+}
+
+function lanesOf(
+  steps: readonly RecordedStep[],
+  points: readonly Point[],
+  lines: readonly MessageLine[],
+): readonly Lane[] {
+  const last = steps.at(-1)?.applied.world
+  if (last === undefined) return []
+  const ends: readonly string[] = lines.flatMap(({ fromLane, toLane }) => [fromLane, toLane])
+  const used = new Set([...ends, ...points.map(({ lane }) => lane)])
+  const peers: readonly Peer[] = Object.values(last.servers).map(({ id }) => id)
+  const clients = Object.values(last.clients).map(({ id }) => id)
+  const strangers = [...used].filter((id) => !isIn(last, id) && id !== pageLane)
+  return [
+    ...[...clients.filter((id) => used.has(id)), ...strangers]
+      .toSorted(byName)
+      .map((id): Lane => ({ id, kind: 'client', stretches: [] })),
+    ...peers
+      .toSorted(byName)
+      .map((id): Lane => ({ id, kind: 'server', stretches: stretchesOf(steps, id) })),
+    ...(used.has(pageLane) ? [{ id: pageLane, kind: 'page', stretches: [] } as const] : []),
+  ]
+}
+
+function isIn({ servers, clients }: World, id: string): boolean {
+  return id in servers || id in clients
+}
+
+const byName = (a: string, b: string) => a.localeCompare(b, 'en', { numeric: true })
+
+/** A server's role and term after each event that changed them. */
+function stretchesOf(steps: readonly RecordedStep[], id: Peer): Lane['stretches'] {
+  const stretches: LaneStretch[] = []
+  for (const { record, applied, event } of steps) {
+    const isFirst = stretches.length === 0
+    if (!isFirst && !('server' in record && record.server === id)) continue
+    const slot = isServer(id) ? applied.world.servers[id] : undefined
+    if (slot === undefined) continue
+    const raft = slot.server?.raft
+    const role = raft?.role.type ?? 'down'
+    const term = raft?.currentTerm ?? slot.disk.currentTerm
+    const before = stretches.at(-1)
+    if (before?.role !== role || before.term !== term) stretches.push({ event, role, term })
+  }
+  return stretches
+}

@@ -1,0 +1,222 @@
+import { useEffect, useRef, useState, useEffectEvent } from 'react'
+
+import {
+  acrossQuiet,
+  lastMarkedEvent,
+  nearestShownEvent,
+} from '../../../playground/debug/timeline/quiet'
+import { shownBranch } from '../../../playground/store/debug-store'
+import type { RecordedStep } from '../../../core/world/recorded-step'
+import { useStores } from '../../parts/stores'
+import { useFrameStore, usePolled } from '../../parts/use-frame-store'
+import type { Diagram } from './space-time'
+import { columnsOf } from './space-time-layout'
+
+/** The shown moment, and the first and last event of the branch. */
+interface BranchPosition {
+  readonly branch: string
+  /** The event at which the diagram opens: the shown moment, or the nearest event that is more than a heartbeat. */
+  readonly news: number
+  /** The last event that was more than a heartbeat. */
+  readonly latest: number
+  /** Skips heartbeats: returns the other end of the quiet stretch beside an event. */
+  readonly across: (event: number, way: -1 | 1) => number
+  /** The shown event of the past, or null in the present. */
+  readonly moment: number | null
+  readonly first: number
+  readonly last: number
+}
+
+/** Updates only a few times a second while the cluster runs, so that the diagram doesn't flicker. */
+export function usePlace(): BranchPosition {
+  const { clusterStore, debugStore } = useStores()
+  const shown = useFrameStore(debugStore, (state) => {
+    const { id, length, earliest, timeline } = shownBranch(state)
+    const moment = state.moment?.event ?? null
+    const news = Math.max(earliest + 1, nearestShownEvent(timeline, moment ?? timeline.last.event))
+    return {
+      branch: id,
+      moment,
+      news,
+      latest: lastMarkedEvent(timeline),
+      first: earliest + 1,
+      length,
+    }
+  })
+  const present = usePolled(() => clusterStore.getState().world?.count ?? 0, restMs)
+  const { moment, length } = shown
+  const last = moment === null ? present : length
+  const across = (event: number, way: -1 | 1) =>
+    acrossQuiet(shownBranch(debugStore.getState()).timeline, event, way)
+  return { ...shown, last, across }
+}
+
+const restMs = 350
+
+/**
+ * Reads `span` events of a branch around `centre`, as far as they exist. Returns the old ones until the new
+ * ones have been read.
+ */
+export function useSpaceWindow(
+  { branch, first, last }: BranchPosition,
+  centre: number,
+  span: number,
+): readonly RecordedStep[] {
+  const { cluster } = useStores()
+  const [steps, setSteps] = useState<readonly RecordedStep[]>([])
+  const held = useRef<{ readonly branch: string; readonly steps: readonly RecordedStep[] } | null>(
+    null,
+  )
+  // The range moves by a quarter at a time, so that small moves read nothing.
+  const quarter = Math.floor(span / 4)
+  const middle = Math.ceil(centre / quarter) * quarter
+  const to = Math.min(last, middle + quarter)
+  const from = Math.max(first, to - span + 1)
+  useEffect(() => {
+    let isWanted = true
+    const old = held.current?.branch === branch ? held.current.steps : []
+    const [begin, end] = [old[0]?.event ?? Infinity, old.at(-1)?.event ?? -1]
+    const goesOn = begin <= from && end >= from && end <= to
+    const show = (read: readonly RecordedStep[]) => {
+      if (!isWanted) return
+      const kept = goesOn ? old.filter(({ event }) => event >= from) : []
+      const all = [...kept, ...read]
+      held.current = { branch, steps: all }
+      setSteps(all)
+    }
+    const wanted = goesOn ? end + 1 : from
+    if (wanted > to) show([])
+    else cluster.events(wanted, to, branch).then(show, () => undefined)
+    return () => {
+      isWanted = false
+    }
+  }, [cluster, branch, from, to])
+  return steps
+}
+
+/** How many pixels of scrolling move the diagram by one event. */
+const notch = 12
+
+/**
+ * Scrolls the diagram by wheel or touch, one event at a time, and keeps the page from scrolling. Touch goes in
+ * the opposite direction, because the finger drags the picture.
+ */
+export function usePan(
+  element: { readonly current: HTMLElement | null },
+  isDown: boolean,
+  roll: (events: number) => void,
+): void {
+  const rest = useRef(0)
+  const finger = useRef<number | null>(null)
+
+  function add(pixels: number): void {
+    rest.current += pixels
+    const events = Math.trunc(rest.current / notch)
+    if (events === 0) return
+    rest.current -= events * notch
+    roll(events)
+  }
+
+  const onWheel = useEffectEvent((event: WheelEvent) => {
+    const { scrollHeight = 0, clientHeight = 0 } = element.current ?? {}
+    const scrollsLanes =
+      scrollHeight > clientHeight && Math.abs(event.deltaY) > Math.abs(event.deltaX)
+    if (event.ctrlKey || scrollsLanes) return
+    event.preventDefault()
+    add(Math.abs(event.deltaX) > Math.abs(event.deltaY) ? event.deltaX : event.deltaY)
+  })
+  const onPointer = useEffectEvent((event: PointerEvent) => {
+    if (event.pointerType !== 'touch') return
+    const at = isDown ? event.clientY : event.clientX
+    const before = finger.current
+    finger.current = event.type === 'pointerdown' || event.type === 'pointermove' ? at : null
+    if (event.type === 'pointermove' && before !== null) add(before - at)
+  })
+  useEffect(() => {
+    const { current } = element
+    if (current === null) return
+    const wheel = (event: WheelEvent) => onWheel(event)
+    const pointer = (event: PointerEvent) => onPointer(event)
+    const names = ['pointerdown', 'pointermove', 'pointerup', 'pointercancel'] as const
+    current.addEventListener('wheel', wheel, { passive: false })
+    for (const name of names) current.addEventListener(name, pointer)
+    return () => {
+      current.removeEventListener('wheel', wheel)
+      for (const name of names) current.removeEventListener(name, pointer)
+    }
+  }, [element])
+}
+
+/** The numbers of visible events at each zoom. */
+const zooms = [16, 24, 32, 44, 60, 84, 116, 150]
+/** The least width of an event in pixels, unless the user has zoomed out. */
+const leastPitch = 11.5
+
+/** The event in the middle of the diagram, and the number of visible events. */
+export interface SpaceView {
+  readonly centre: number
+  readonly columns: number
+  /** Half of them, but at least one: how far a press of a button moves. */
+  readonly half: number
+  /** The first visible column. */
+  readonly from: (model: Diagram) => number
+  /** Stops following the newest events. */
+  readonly stay: (model: Diagram) => void
+  /** Moves by a number of columns. At the end, the view follows the newest events again. */
+  readonly move: (model: Diagram, by: number) => void
+  readonly zoom: (by: number) => void
+  readonly canZoom: (by: number) => boolean
+}
+
+/** Follows the shown moment or the newest events, until the user scrolls or zooms. */
+export function useSpaceView(
+  { branch, moment, news, across }: Pick<BranchPosition, 'branch' | 'moment' | 'news' | 'across'>,
+  length: number,
+): SpaceView {
+  const [chosen, setZoom] = useState<number | null>(null)
+  const fitting = zooms.findLastIndex((columns) => columns * leastPitch <= length)
+  const zoom = chosen ?? Math.min(4, Math.max(0, fitting))
+  const [looked, setLooked] = useState<{ readonly at: string; readonly middle: number } | null>(
+    null,
+  )
+  const key = `${branch} ${moment ?? 'present'}`
+  const middle = looked?.at === key ? looked.middle : null
+  const columns = zooms[zoom] ?? 44
+  const centre = middle ?? news
+
+  function from({ points }: Diagram): number {
+    const newest = Math.max(0, points.length - columns)
+    const column = Math.floor(columnsOf(points)(centre))
+    const wished =
+      middle !== null
+        ? column - Math.floor(columns / 2)
+        : moment === null
+          ? newest
+          : // By quarters, so that a step on moves the moment and not the picture.
+            Math.round((column - columns * 0.62) / (columns / 4)) * Math.floor(columns / 4)
+    return Math.min(newest, Math.max(0, wished))
+  }
+
+  function look(model: Diagram, by: number): void {
+    const column = Math.round(from(model) + columns / 2 + by)
+    const { points } = model
+    if (moment === null && column + columns / 2 > points.length && by > 0) return setLooked(null)
+    const point = points[Math.min(points.length - 1, Math.max(0, column))]
+    if (point === undefined) return
+    // No event of note may be near the edge, so this skips quiet stretches.
+    const way = column <= 0 ? -1 : column >= points.length - 1 ? 1 : null
+    const isEdge = way !== null && by !== 0
+    setLooked({ at: key, middle: isEdge ? across(point.event, way) : point.event })
+  }
+
+  return {
+    centre,
+    columns,
+    half: Math.max(1, Math.floor(columns / 2)),
+    from,
+    stay: (model) => look(model, 0),
+    move: look,
+    zoom: (by) => setZoom(zoom + by),
+    canZoom: (by) => zooms[zoom + by] !== undefined,
+  }
+}

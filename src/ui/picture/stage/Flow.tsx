@@ -1,0 +1,83 @@
+import { ReactFlow, ViewportPortal } from '@xyflow/react'
+import '@xyflow/react/dist/base.css'
+import { useMemo, type TouchEvent } from 'react'
+
+import { select } from '../../../playground/store/selection-store'
+import { useStores } from '../../parts/stores'
+import { BusyLinks } from '../links/BusyLinks'
+import { ClientNode, RequestLines } from './ClientNode'
+import { Flights } from '../links/Flights'
+import { Halves } from './Halves'
+import { Links } from '../links/Links'
+import { SelectionBar } from './SelectionBar'
+import { ServerNode } from './ServerNode'
+import { SideNode } from './SideNode'
+import styles from './Stage.module.css'
+import { StageLabels } from './StageLabels'
+import { StageTools } from './StageTools'
+import { flowNodes } from './flow-nodes'
+import { useStage } from '../layout/stage-context'
+import { useMoving } from './use-moving'
+
+const nodeTypes = { server: ServerNode, client: ClientNode, side: SideNode }
+
+/** Up to this many pixels, a press is a click and not a drag. */
+const clickDistance = 4
+
+/** The stage in React Flow, which drags, zooms and pans it. Without zoom, all of it is in view. */
+export function Flow() {
+  const { viewStore } = useStores()
+  const { layout } = useStage()
+  const { sides, handlers } = useMoving()
+  const nodes = useMemo(() => flowNodes(layout, sides), [layout, sides])
+  const { width, height } = layout.size
+  return (
+    <ReactFlow
+      nodes={nodes}
+      nodeTypes={nodeTypes}
+      {...handlers}
+      onPaneClick={() => select(viewStore, null)}
+      onTouchStartCapture={leaveToPage}
+      nodesDraggable={false}
+      nodeDragThreshold={clickDistance}
+      nodeClickDistance={clickDistance}
+      paneClickDistance={clickDistance}
+      minZoom={1}
+      maxZoom={4}
+      translateExtent={[
+        [0, 0],
+        [width, height],
+      ]}
+      // The wheel alone scrolls the page.
+      zoomOnScroll={false}
+      preventScrolling={false}
+      zoomOnDoubleClick={false}
+      // The page has keys and an order of focus of its own.
+      elementsSelectable={false}
+      nodesFocusable={false}
+      disableKeyboardA11y
+      selectionKeyCode={null}
+      panActivationKeyCode={null}
+    >
+      <ViewportPortal>
+        <div className={styles.below}>
+          <BusyLinks />
+          <Links />
+          <Halves />
+          <RequestLines />
+          <StageLabels />
+        </div>
+        <Flights />
+        <SelectionBar />
+      </ViewportPortal>
+      <StageTools />
+    </ReactFlow>
+  )
+}
+
+/** One finger scrolls the page, unless it is on a server. Two fingers zoom and pan the stage. */
+function leaveToPage(event: TouchEvent): void {
+  const { target, touches } = event
+  const isOnServer = target instanceof Element && target.closest('[data-server]') !== null
+  if (touches.length === 1 && !isOnServer) event.stopPropagation()
+}

@@ -1,0 +1,74 @@
+import { useRef } from 'react'
+
+import { select } from '../../../playground/store/selection-store'
+import { rove } from '../../parts/roving'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { linkState } from '../links/LinkLine'
+import styles from './Stage.module.css'
+import { faultLines } from './link-marks'
+import type { Link } from '../layout/stage-layout'
+
+interface LinkListProps {
+  readonly links: readonly Link[]
+  readonly onFocus: (link: string | null) => void
+}
+
+/** The links as a list of buttons, for keyboards and screen readers. */
+export function LinkList({ links, onFocus }: LinkListProps) {
+  const list = useRef<HTMLUListElement>(null)
+  return (
+    <ul
+      ref={list}
+      className={styles.links}
+      aria-label="Links"
+      onKeyDown={(event) => rove(event, list.current)}
+      onBlur={() => onFocus(null)}
+    >
+      {links.map((link, i) => (
+        <LinkButton key={`${link.a}-${link.b}`} link={link} isFirst={i === 0} onFocus={onFocus} />
+      ))}
+    </ul>
+  )
+}
+
+interface LinkButtonProps {
+  readonly link: Link
+  readonly isFirst: boolean
+  readonly onFocus: (link: string) => void
+}
+
+function LinkButton({ link: { a, b }, isFirst, onFocus }: LinkButtonProps) {
+  const { clusterStore, viewStore } = useStores()
+  const state = useFrameStore(clusterStore, ({ world }) => linkState(world, a, b, false))
+  const faults = useFrameStore(clusterStore, ({ world }) =>
+    world === null ? [] : faultLines(world, a, b),
+  )
+  const isSelected = useFrameStore(viewStore, ({ selection }) => {
+    return selection?.type === 'link' && selection.a === a && selection.b === b
+  })
+  const said = {
+    none: '',
+    ok: '',
+    off: '',
+    cut: ', cut',
+    there: `, cut from ${a} to ${b}`,
+    back: `, cut from ${b} to ${a}`,
+  }
+  return (
+    <li>
+      <button
+        type="button"
+        className={styles.linkButton}
+        tabIndex={isFirst ? 0 : -1}
+        aria-pressed={isSelected}
+        onFocus={() => onFocus(`${a}-${b}`)}
+        onClick={() => select(viewStore, isSelected ? null : { type: 'link', a, b })}
+      >
+        Link {a}–{b}
+        {said[state]}
+        {faults.map((words) => `, ${words}`).join('')}
+      </button>
+    </li>
+  )
+}

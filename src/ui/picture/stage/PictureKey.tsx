@@ -1,0 +1,127 @@
+import { messageName } from '../../../core/explain/messages'
+import { entries } from '../../../core/lib/persistent-map'
+import type { PicturePart } from '../../../runtime/scenario/language/picture-parts'
+import type { Message } from '../../../core/server/messages'
+import { partitionOf } from '../../../core/world/partition'
+import type { World } from '../../../core/world/world'
+import { maxTags, slideName } from '../links/tag'
+import { retriesIn } from '../logs/log-story'
+import { cellOf, logsView, rowView, type LogsView } from '../logs/log-view'
+import { useSelectedLeader } from '../logs/use-logs'
+import { MarkGlyph, type MarkKind } from '../../parts/MarkGlyph'
+import { MessageGlyph } from '../../parts/MessageGlyph'
+import { usePicture, type Parts } from '../../parts/picture-context'
+import { leaseLeft } from '../../parts/server-view'
+import { useStores } from '../../parts/stores'
+import { usePolled } from '../../parts/use-frame-store'
+import { HalvesLegend } from './Halves'
+import styles from './PictureKey.module.css'
+
+interface PictureKeyProps {
+  /** What a slide has room for. Absent outside slides. */
+  readonly view?: 'ring' | 'logs' | 'both'
+}
+
+interface Shown {
+  readonly marks: ReadonlySet<MarkKind>
+  /** One message of each kind by its name, and when it was last seen. */
+  readonly messages: ReadonlyMap<string, { readonly message: Message; readonly at: number }>
+}
+
+/** How long a kind of message stays in the legend after the last one has arrived, while time runs. */
+const lingerMs = 6000
+
+/** Each mark with its words, and the parts of the picture without which it is not drawn. */
+const markWords: readonly (readonly [MarkKind, string, ...PicturePart[]])[] = [
+  ['timer', 'election timer', 'ring', 'timers'],
+  ['lease', 'lease', 'ring'],
+  ['term', 'entry of term 1', 'logs', 'terms'],
+  ['snapshot', 'in a snapshot', 'logs'],
+  ['committed', 'committed', 'logs', 'commit'],
+  ['unknown', 'committed, not known here', 'logs', 'commit'],
+  ['stored', 'not known committed', 'logs', 'commit'],
+  ['retry', 'retry', 'logs'],
+  ['matchIndex', 'matchIndex', 'logs'],
+  ['nextIndex', 'nextIndex', 'logs'],
+  ['cut', 'cut link', 'ring', 'links'],
+]
+
+/** The marks that are drawn, with their words. */
+export function legendOf(marks: ReadonlySet<MarkKind>, parts: Parts) {
+  return markWords
+    .filter(([kind, , ...needed]) => marks.has(kind) && needed.every((part) => parts.has(part)))
+    .filter(([kind]) => kind !== 'snapshot' || !parts.has('snapshot'))
+    .map(([kind, words]) => ({ kind, words }))
+}
+
+/** The legend: explains the shapes that are in the picture now and have no words beside them. */
+export function PictureKey({ view: room }: PictureKeyProps) {
+  const isOnSlide = room !== undefined
+  const spec = usePicture()
+  const parts = new Set(spec.parts).add('ring').add('logs')
+  if (spec.onlyCommands === true) parts.delete('terms')
+  if (room === 'ring') parts.delete('logs')
+  if (room === 'logs') parts.delete('ring')
+  const leader = useSelectedLeader()
+  const { clusterStore } = useStores()
+  const { marks, messages } = usePolled<Shown>((before) => {
+    const { world } = clusterStore.getState()
+    if (world === null) return { marks: new Set(), messages: new Map() }
+    const now = performance.now()
+    const earlier = world.perMille === 0 ? [] : [...(before?.messages ?? [])]
+    const seen = new Map(earlier.filter(([, { at }]) => now - at < lingerMs))
+    const flights = [...entries(world.inFlight)].filter(([, { isStray }]) => !isStray)
+    const areNamed = isOnSlide && world.perMille === 0 && flights.length <= maxTags
+    for (const [, { message }] of areNamed || room === 'logs' ? [] : flights)
+      seen.set((isOnSlide ? slideName : messageName)(message), { message, at: now })
+    const view = logsView(world, {
+      showsProgress: isOnSlide ? parts.has('indexes') : (leader ?? false),
+      isLocal: isOnSlide,
+    })
+    return { marks: marksIn(world, view, parts.has('lease')), messages: seen }
+  }, 300)
+  return (
+    <ul className={styles.key} aria-label="Legend">
+      {legendOf(marks, parts).map(({ kind, words }) => (
+        <li key={kind}>
+          <MarkGlyph kind={kind} />
+          {words}
+        </li>
+      ))}
+      {isOnSlide && parts.has('ring') && parts.has('members') && <HalvesLegend />}
+      {[...messages].map(([name, { message }]) => (
+        <li key={name}>
+          <svg width="22" height="18" viewBox="-16 -13 32 26" aria-hidden="true">
+            <MessageGlyph message={message} />
+          </svg>
+          {name}
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+const sealMarks = { none: 'stored', known: 'committed', unknown: 'unknown' } as const
+const lastColumns = 16
+
+export function marksIn(world: World, view: LogsView, hasLease = false): ReadonlySet<MarkKind> {
+  const marks = new Set<MarkKind>()
+  for (const id of view.servers) {
+    const row = rowView(world, id, view.marked)
+    const isRetryMarked = !view.isLocal || world.rules.executeOnce
+    if (isRetryMarked && retriesIn(row.log, [view.end]).size > 0) marks.add('retry')
+    if (row.role === 'follower' || row.role === 'candidate') marks.add('timer')
+    const slot = world.servers[id]
+    if (hasLease && slot && (leaseLeft(slot, world.at) ?? 0) > 0) marks.add('lease')
+    if (row.matchIndex !== null) marks.add('matchIndex').add('nextIndex')
+    for (let index = Math.max(view.start, view.end - lastColumns); index <= view.end; index++) {
+      const cell = cellOf(row, view, index, false)
+      if (cell?.state === 'snapshot') marks.add('snapshot')
+      else if (cell !== null) marks.add('term')
+      if (cell?.state === 'stored' || (cell?.state !== 'snapshot' && cell && cell.seal !== 'none'))
+        marks.add(sealMarks[cell.seal])
+    }
+  }
+  if (world.links.cuts.length > 0 && partitionOf(world).length === 0) marks.add('cut')
+  return marks
+}

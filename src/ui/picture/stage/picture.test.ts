@@ -1,0 +1,89 @@
+import { describe, expect, it } from 'vitest'
+
+import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
+import { serverId } from '../../../core/raft/index'
+import { parseScenario } from '../../../runtime/scenario/language/parse'
+import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
+import { runScenario } from '../../../runtime/scenario/run/run'
+import { textLengths, valueTexts, voterTexts } from '../logs/log-texts'
+import { serverView } from '../../parts/server-view'
+import { openStores } from '../../parts/stores'
+import { activeClients, lastRequestOf } from './client-requests'
+import { clientTexts } from './client-texts'
+
+/** The page's stores after S1 was elected and these lines have run. */
+async function after(lines: string) {
+  const { cluster, clusterStore } = openStores(openSimulatedCluster(scenarioHeader), {})
+  const parsed = parseScenario(
+    `cluster S1 S2 S3; timeout S1; settle; ${lines}`.replaceAll('; ', '\n'),
+  )
+  if (!('scenario' in parsed)) throw new Error(JSON.stringify(parsed))
+  expect((await runScenario(parsed.scenario, cluster)).failures).toEqual([])
+  const { world } = clusterStore.getState()
+  const cards = () => {
+    const state = clusterStore.getState()
+    return activeClients(state).map((id) => {
+      const { request, answer } = clientTexts(lastRequestOf(state, id))
+      return `${id} ${request}, ${answer}`
+    })
+  }
+  return { cluster, world, slots: Object.values(world?.servers ?? {}), cards }
+}
+
+describe('the clients on the stage', () => {
+  it.each([
+    ['hb S1', []],
+    [
+      'mark a; put A x=1 @S1; mark b; fork a; put B x=2 @S1; fork b; settle',
+      ['A put x=1, S1: done'],
+    ],
+    ['put A x=1 @S1', ['A put x=1, waits for S1']],
+    ['put A x=1 @S2', ['A put x=1, S2: ask S1']],
+    ['put A x=1 @S1; crash S1', ['A put x=1, S1: no answer']],
+    ['get A x @S2 mode=local', ['A get x, S2: no x']],
+    [
+      'put A x=1 @S1; settle; get B x @S1 mode=readindex; settle',
+      ['A put x=1, S1: done', 'B get x, S1: x=1'],
+    ],
+    ['put A x=1 @S1; mark m; settle; put B x=2 @S1; fork m', ['A put x=1, waits for S1']],
+    ['put A x=1 @S1; mark m; settle; fork m; put B x=2 @S1; fork m', ['A put x=1, waits for S1']],
+  ])('after %s', async (lines, cards) => {
+    expect((await after(lines)).cards()).toEqual(cards)
+  })
+
+  it('are those of the moment that is shown', async () => {
+    const asked = (await after('put A x=1 @S1')).world?.count ?? 0
+    const { cluster, cards } = await after('put A x=1 @S1; settle; put B x=2 @S1')
+    await cluster.goTo(asked)
+    expect(cards()).toEqual(['A put x=1, waits for S1'])
+  })
+
+  it('leave with their scenario', async () => {
+    const { cluster, cards } = await after('put A x=1 @S1')
+    await cluster.backToOwn()
+    expect(cards()).toEqual([])
+  })
+})
+
+it.each([
+  ['put A x=1 @S1', ['', '', '']],
+  ['put A x=1 @S1; settle; crash S3; restart S3; hb S1; deliver AE S1>S2', ['x=1', 'x=1', '']],
+  [
+    'part S1,S2|S3; put A a=1 @S1; put B b=2 @S1; put C d=3 @S1; put D c=4 @S1; settle; hb S1; settle',
+    ['c=4 d=3 …', 'c=4 d=3 …', ''],
+  ],
+])('each row has the values that its server has applied after %s', async (lines, values) => {
+  const { slots } = await after(lines)
+  expect(slots.map(({ server }) => server && valueTexts(server, 11).join(' '))).toEqual(values)
+})
+
+it('each row has its own lists of voters while they differ', async () => {
+  expect(textLengths((await after('hb S1')).world, 11).votersLength).toBe(0)
+  const { world, slots } = await after('put A x=1 @S1; settle; joint S1 S1,S2')
+  expect(textLengths(world, 11).votersLength).toBe('old S1 S2 S3'.length)
+  expect(slots.map(voterTexts)).toEqual([['old S1 S2 S3', 'new S1 S2'], ['S1 S2 S3'], ['S1 S2 S3']])
+})
+
+it('a leader’s tally includes the votes after the majority', async () => {
+  expect(serverView((await after('hb S1')).world, serverId('S1'))?.tally).toBe('3 of 3')
+})

@@ -1,0 +1,193 @@
+import { count, counts } from '../../../core/explain/words'
+import {
+  hasQuorum,
+  isJoint,
+  term,
+  votersOf,
+  type ServerId,
+  type Term,
+} from '../../../core/raft/index'
+import { isCut } from '../../../core/server/links'
+import { isLinked, isWhole, sidesOf } from '../../../core/world/partition'
+import {
+  configurationIn,
+  countText,
+  halvesOf,
+  leaderOf,
+  placedOf,
+  quorumText,
+  serversOf,
+  standingOf,
+} from '../../../core/world/queries'
+import type { ServerSlot, World } from '../../../core/world/world'
+
+/** The headline above the stage: who leads, and what is wrong with the cluster. At most two sentences. */
+export interface Headline {
+  readonly sentence: string
+  readonly detail: string
+}
+
+export function headlineOf(world: World | null): Headline {
+  if (world === null) return { sentence: 'The servers are starting.', detail: '' }
+  return {
+    sentence: leadership(world),
+    detail: [upOf(world), membersNote(world), cutsOf(world)].filter(Boolean).join(', '),
+  }
+}
+
+function leadership(world: World): string {
+  const leaders = leadersOf(world)
+  if (leaders.length > 1) return severalLeaders(world, leaders)
+  const leader = leaderOf(world)
+  const configuration = configurationIn(world)
+  const voters = votersOf(configuration)
+  const up = voters.filter((id) => world.servers[id]?.server != null)
+  const isUp = (id: ServerId) => up.includes(id)
+  if (leader !== null) {
+    const term = world.servers[leader]?.server?.raft.currentTerm ?? 0
+    if (world.servers[leader]?.status === 'frozen')
+      return `${leader} leads term ${term} but is frozen.`
+    const isHeard = (id: ServerId) => isUp(id) && (id === leader || isLinked(world, leader, id))
+    const heard = countText(configuration, (half) => half.voters.filter(isHeard).length)
+    return hasQuorum(configuration, isHeard)
+      ? `${leader} leads term ${term}.`
+      : `${leader} leads term ${term} but reaches ${heard}.`
+  }
+  if (voters.every((id) => world.servers[id]?.status === 'starting'))
+    return 'The servers are starting.'
+  if (!hasQuorum(configuration, isUp))
+    return `No leader: ${quorumText(configuration)} must be running.`
+  const having = (role: string) =>
+    up.filter((id) => world.servers[id]?.server?.raft.role.type === role)
+  const split = splitVoteIn(world)
+  if (split !== null) {
+    const names = split.candidates.map(({ id }) => id)
+    return `No leader: ${listed(names)} split the votes of term ${split.term}.`
+  }
+  const candidates = having('candidate')
+  if (candidates.length > 0) {
+    return `No leader. ${listed(candidates)} ${candidates.length === 1 ? 'asks' : 'ask'} for votes.`
+  }
+  const probing = having('preCandidate')
+  if (probing.length === 0) return 'No leader. Writes have to wait.'
+  return `No leader. ${listed(probing)} ${probing.length === 1 ? 'asks' : 'ask'} for pre-votes.`
+}
+
+/** All servers that take themselves for the leader, the latest term first. */
+function leadersOf({ servers }: World): readonly ServerSlot[] {
+  return Object.values(servers)
+    .filter(({ server }) => server?.raft.role.type === 'leader')
+    .toSorted((a, b) => termOf(b) - termOf(a))
+}
+
+/** The leader of an older term may not know of the newer one yet. Only one of them can commit entries. */
+function severalLeaders(world: World, leaders: readonly ServerSlot[]): string {
+  let hasMajority = false
+  const parts = leaders.map((leader) => {
+    const said = `${leader.id} in term ${termOf(leader)}`
+    if (leader.status === 'frozen') return `${said}, frozen`
+    const isFollowing = ({ id, server }: ServerSlot) =>
+      server !== null && termOf({ server }) <= termOf(leader) && isLinked(world, leader.id, id)
+    const followers = Object.values(world.servers).filter(isFollowing)
+    const isIn = (id: ServerId) => id === leader.id || followers.some((each) => each.id === id)
+    const { configuration } = placedOf(leader)
+    if (hasQuorum(configuration, isIn)) {
+      hasMajority = true
+      return `${said} with a majority`
+    }
+    return `${said} without${hasMajority ? '' : ' a majority'}`
+  })
+  return `${counts[leaders.length] ?? leaders.length} leaders: ${parts.join(', ')}.`
+}
+
+function termOf({ server }: Pick<ServerSlot, 'server'>): number {
+  return server?.raft.currentTerm ?? 0
+}
+
+/** `S1`, `S1 and S2`, `S1, S2 and S3`. */
+export function listed(names: readonly string[]): string {
+  const last = names.at(-1) ?? ''
+  return names.length < 2 ? last : `${names.slice(0, -1).join(', ')} and ${last}`
+}
+
+/** Both majorities during joint consensus, else the learners. */
+function membersNote(world: World): string {
+  const configuration = configurationIn(world)
+  if (isJoint(configuration)) {
+    return halvesOf(configuration)
+      .map(({ name, needed, voters }) => `${name} majority ${needed} of ${voters.length}`)
+      .join(', ')
+  }
+  const learners = serversOf(world).filter((id) => standingOf(configuration, id) === 'learner')
+  if (learners.length === 0) return ''
+  return `${listed(learners)} ${learners.length === 1 ? 'is a learner' : 'are learners'}`
+}
+
+function upOf(world: World): string {
+  const ids = serversOf(world)
+  const withStatus = (status: string) => ids.filter((id) => world.servers[id]?.status === status)
+  const frozen = withStatus('frozen')
+  const up = withStatus('up').length + frozen.length
+  const said = up === ids.length && up > 1 ? `all ${up} running` : `${up} of ${ids.length} running`
+  return frozen.length === 0 ? said : `${said}, ${frozen.join(' ')} frozen`
+}
+
+/** Describes the cut links: the sides if they form a partition, else each link. */
+function cutsOf(world: World): string {
+  const ids = serversOf(world)
+  const cuts: string[] = []
+  ids.forEach((a, i) => {
+    for (const b of ids.slice(i + 1)) {
+      const there = isCut(world.links, a, b)
+      const back = isCut(world.links, b, a)
+      if (there && back) cuts.push(`${a}–${b} cut`)
+      else if (there || back) cuts.push(there ? `${a}→${b} cut` : `${b}→${a} cut`)
+    }
+  })
+  const sides = sidesOf(world)
+  if (sides.length > 1 && sides.every((side) => isWhole(world, side))) {
+    return `partitioned: ${sides.map((side) => side.join(' ')).join(' | ')}`
+  }
+  return cuts.length <= 2 ? cuts.join(', ') : count(cuts.length, 'link is', 'links are') + ' cut'
+}
+
+/** An election that no candidate can win any more. */
+export interface SplitVote {
+  readonly term: Term
+  /** The candidates with their numbers of votes. */
+  readonly candidates: readonly { readonly id: ServerId; readonly votes: number }[]
+}
+
+/**
+ * The split vote of the latest term: several candidates have votes, and none can still reach a majority (§5.2).
+ * Null while a candidate can still win, and for a term that had a leader, even if that leader has crashed.
+ */
+export function splitVoteIn(world: World): SplitVote | null {
+  const slots = Object.values(world.servers)
+  const stateOf = ({ server, disk }: ServerSlot) => server?.raft ?? disk
+  const latest = term(Math.max(...slots.map((slot) => stateOf(slot).currentTerm)))
+  const votes = new Map(
+    slots.map((slot) => {
+      const { currentTerm, votedFor } = stateOf(slot)
+      return [slot.id, currentTerm === latest ? votedFor : null] as const
+    }),
+  )
+  const candidates = slots.filter(({ id }) => votes.get(id) === id)
+  const canWin = (candidate: ServerSlot) => {
+    const mayVote = ({ id, server }: ServerSlot) =>
+      votes.get(id) === null && server !== null && candidate.server !== null
+    const counted = slots.filter((slot) => votes.get(slot.id) === candidate.id || mayVote(slot))
+    return hasQuorum(placedOf(candidate).configuration, (id) =>
+      counted.some((slot) => slot.id === id),
+    )
+  }
+  if (candidates.length < 2 || candidates.some(canWin)) return null
+  return {
+    term: latest,
+    candidates: candidates.map((candidate) => {
+      const voters = votersOf(placedOf(candidate).configuration)
+      const { id } = candidate
+      return { id, votes: voters.filter((voter) => votes.get(voter) === id).length }
+    }),
+  }
+}

@@ -1,0 +1,55 @@
+import { useEffect, useRef, useState } from 'react'
+
+import { openFateThreads, type FateThreads } from '../../../runtime/cluster/live/fate-threads'
+import type { Election, Timing } from '../../../runtime/sim/fate/elections'
+import { problemText } from '../../parts/use-request'
+
+/** The runs with the seeds from 1 on, as far as they have come. */
+export interface Sample {
+  readonly timing: Timing
+  readonly elections: readonly Election[]
+  readonly isComplete: boolean
+  readonly problem: string | null
+}
+
+const maxRuns = 1000
+/** Runs without a winner are long, so there are fewer of them. */
+const maxBatches = 100
+
+/**
+ * Runs elections in batches, until there are enough. Until the first batch is back, the last sample stays. The worker
+ * ends with the component.
+ */
+export function useElections(timing: Timing): Sample | null {
+  const [sample, setSample] = useState<Sample | null>(null)
+  const current = useRef<FateThreads>(null)
+  useEffect(() => (current.current = openFateThreads(1)).close, [])
+  useEffect(() => {
+    const threads = current.current
+    if (threads === null) return
+    const loop = { isStale: false }
+    async function refine({ run }: FateThreads): Promise<void> {
+      let elections: readonly Election[] = []
+      for (let batches = 1, isComplete = false; !isComplete; batches++) {
+        const firstSeed = elections.length + 1
+        const batch = await run((worker) => worker.sampleElections(timing, firstSeed))
+        if (loop.isStale) return
+        elections = [...elections, ...batch].slice(0, maxRuns)
+        isComplete = elections.length === maxRuns || batches === maxBatches
+        setSample({ timing, elections, isComplete, problem: null })
+      }
+    }
+    // A drag passes many values in a frame. Only the last one is worth a batch.
+    const frame = requestAnimationFrame(() => {
+      refine(threads).catch((error: unknown) => {
+        if (loop.isStale) return
+        setSample({ timing, elections: [], isComplete: true, problem: problemText(error) })
+      })
+    })
+    return () => {
+      loop.isStale = true
+      cancelAnimationFrame(frame)
+    }
+  }, [timing])
+  return sample
+}

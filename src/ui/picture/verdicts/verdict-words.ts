@@ -1,0 +1,137 @@
+import type { Invariant } from '../../../core/invariants/checker'
+import type { Audit } from '../../../runtime/cluster/cluster'
+import type { Branch } from '../../../playground/debug/debugger'
+import type { ClientVerdict } from '../../../playground/debug/verdicts/watch-clients'
+import { count } from '../../../core/explain/words'
+
+export interface VerdictWords {
+  /** open: not checked yet. */
+  readonly state: 'ok' | 'bad' | 'unknown' | 'open'
+  readonly text: string
+  readonly detail: string
+  /** The event of the first error; null if there is none. */
+  readonly event: number | null
+}
+
+/** One verdict on the servers' invariants and on what clients saw. */
+export function safetyWords(
+  violations: Audit['violations'],
+  { wrong, unknown, progress }: ClientVerdict,
+  isDiverged: boolean,
+): VerdictWords {
+  const [[violation], [answer]] = [violations, wrong]
+  if (isDiverged) {
+    const found =
+      violation === undefined ? answer?.sentence : `${violation.invariant}: ${violation.detail}`
+    return {
+      state: 'unknown',
+      text: 'safety not known',
+      detail: divergedSentence(found),
+      event: null,
+    }
+  }
+  if (violation !== undefined) {
+    const text = `${count(invariantsOf(violations).length, 'invariant')} broken`
+    if (answer !== undefined && answer.event < violation.event)
+      return { state: 'bad', text, detail: answer.sentence, event: answer.event }
+    const { invariant, detail, event } = violation
+    return { state: 'bad', text, detail: `${invariant}: ${detail}`, event }
+  }
+  if (answer !== undefined) {
+    const text = answer.operation.type === 'get' ? 'a read was wrong' : 'an answer was wrong'
+    return { state: 'bad', text, detail: answer.sentence, event: answer.event }
+  }
+  if (unknown !== null)
+    return { state: 'unknown', text: 'safety not known', detail: unknown, event: null }
+  if (progress === 'behind') {
+    const detail = 'The answers to clients are still being checked.'
+    return { state: 'open', text: 'checking…', detail, event: null }
+  }
+  const detail = 'The servers kept every invariant, and the answers to clients are linearizable.'
+  return { state: 'ok', text: 'invariants hold', detail, event: null }
+}
+
+/** The same verdict in the words of the course, where only the five of Figure 3 are safety properties. */
+export function slideWords(
+  violations: Audit['violations'],
+  clients: ClientVerdict,
+  isDiverged: boolean,
+): VerdictWords {
+  const words = safetyWords(violations, clients, isDiverged)
+  if (words.state === 'ok') {
+    const detail = 'All five safety properties hold, and every answer to a client is right.'
+    return { ...words, text: 'safety properties hold', detail }
+  }
+  if (words.state !== 'bad') return words
+  const { properties, faults } = sortOut(violations)
+  if (properties.length > 0)
+    return {
+      ...words,
+      text: `${count(properties.length, 'safety property', 'safety properties')} broken`,
+    }
+  const [answer] = clients.wrong
+  if (answer === undefined) return { ...words, text: faults[0] ?? words.text }
+  const text = answer.operation.type === 'get' ? 'a read was stale' : 'an answer was wrong'
+  return { ...words, text, detail: answer.sentence }
+}
+
+/** The safety properties that `slideWords` counts, by name. Without one, the other faults. Empty if there is none. */
+export function brokenWords(violations: Audit['violations']): string {
+  const { properties, faults } = sortOut(violations)
+  if (properties.length > 0) return `Broken: ${properties.join(', ')}`
+  return faults.length === 0 ? '' : `Went wrong: ${faults.join('; ')}`
+}
+
+/** What has happened if an invariant is broken. Null for the safety properties, which are known by name. */
+const faultWords = new Map(
+  Object.entries({
+    'Election Safety': null,
+    'Leader Append-Only': null,
+    'Log Matching': null,
+    'Leader Completeness': null,
+    'State Machine Safety': null,
+    Durability: 'a promise was not on disk',
+    'Terms and Votes': 'a term or vote was forgotten',
+    'Exactly Once': 'a command ran twice',
+    'Configuration Overlap': 'majorities need not overlap',
+    Linearizability: 'an answer was wrong',
+  } satisfies Record<Invariant, string | null>),
+)
+
+function sortOut(violations: Audit['violations']) {
+  const names = invariantsOf(violations)
+  const properties = names.filter((name) => faultWords.get(name) === null)
+  const others = names.filter((name) => !properties.includes(name))
+  return { properties, faults: others.map((name) => faultWords.get(name) ?? name) }
+}
+
+function invariantsOf(violations: Audit['violations']): readonly string[] {
+  return [...new Set(violations.map(({ invariant }) => invariant))]
+}
+
+/** What the checks find in a replay that differs may never have happened in the run. */
+export function divergedSentence(found: string | undefined): string {
+  const sentence = 'Not known: the checks ran on a replay that differs from the run.'
+  return found === undefined ? sentence : `${sentence} In the replay: ${found}`
+}
+
+/** Whether replaying the recording gives the servers' states. `audit` is that of the branch, if its servers run. */
+export function replayWords(
+  { divergence, isCompared }: Pick<Branch, 'divergence' | 'isCompared'>,
+  audit: Pick<Audit, 'divergence' | 'hashesCompared'> | null,
+): VerdictWords {
+  const why = divergence?.sentence ?? audit?.divergence ?? null
+  if (why !== null) return { state: 'bad', text: 'replay differs', detail: why, event: null }
+  if (audit === null ? !isCompared : audit.hashesCompared === 0) {
+    const detail = 'No state of the replay has been compared with the run.'
+    return {
+      state: 'open',
+      text: `replay not checked${audit === null ? '' : ' yet'}`,
+      detail,
+      event: null,
+    }
+  }
+  const hashes = audit === null ? '' : `: ${count(audit.hashesCompared, 'hash', 'hashes')}`
+  const detail = 'Replaying the recording gives the same states as the servers had.'
+  return { state: 'ok', text: `replay matches${hashes}`, detail, event: null }
+}

@@ -1,0 +1,168 @@
+import { memo, useCallback, useState } from 'react'
+
+import { describeStep } from '../../../core/explain/sentences'
+import { grouped } from '../../../core/explain/words'
+import { select } from '../../../playground/store/selection-store'
+import type { RecordedStep } from '../../../core/world/recorded-step'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { useRequest } from '../../parts/use-request'
+import { Diamond } from './CompareStates'
+import styles from './CompareView.module.css'
+import { countWords, sideOf } from './compare-words'
+import { maxCompared, type ComparedRow } from './differences'
+import type { Compared } from './use-comparison'
+
+interface CompareEventsProps {
+  readonly compared: Compared
+  readonly names: { readonly a: string; readonly b: string }
+  readonly side: 'a' | 'b' | 'both'
+}
+
+/** Rows drawn at first, and added by each press of the button below them. */
+const page = 150
+
+/** Every event since the two branches parted. Events that are not in both are marked. */
+export function CompareEvents({ compared, names, side }: CompareEventsProps) {
+  const { cluster, viewStore, debugStore } = useStores()
+  const { run: going } = useRequest('notice')
+  const [isFiltered, setFiltered] = useState(false)
+  const [most, setMost] = useState(page)
+  const here = useFrameStore(debugStore, ({ moment }) =>
+    moment === null ? '' : `${moment.branch} ${moment.event}`,
+  )
+  const { a, b, parting, comparison } = compared
+  const { isCut } = comparison
+  const rows = comparison.rows.filter((row) => !isFiltered || row.type !== 'both')
+  const cut = [isCut.a ? names.a : '', isCut.b ? names.b : ''].filter((name) => name !== '')
+  /** Fixes the compared pair first, because showing another branch would change it. */
+  const go = useCallback(
+    (event: number, branch: string) => {
+      viewStore.setState({ compared: { a, b } })
+      select(viewStore, { type: 'event', event })
+      going(() => cluster.goTo(event, branch))
+    },
+    [cluster, viewStore, going, a, b],
+  )
+  return (
+    <section className={styles.events} aria-labelledby="compared-events">
+      <div className={styles.top}>
+        <h2 id="compared-events">Events of both branches</h2>
+        <button
+          type="button"
+          className={styles.filter}
+          aria-pressed={isFiltered}
+          onClick={() => setFiltered(!isFiltered)}
+        >
+          Differences only
+        </button>
+      </div>
+      <p className={styles.note} role="note">
+        {parting === null
+          ? 'They have no events in common. '
+          : `They split after event ${parting.event}. `}
+        {countWords(comparison, names.a, names.b)}
+        {cut.length > 0 &&
+          ` Only the first ${grouped(maxCompared)} events of ${cut.join(' and ')} are compared.`}
+      </p>
+      {parting !== null && (
+        <button type="button" className={styles.parting} onClick={() => go(parting.event, a)}>
+          <span className={styles.number}>{parting.event}</span>
+          <span>{describeStep(parting)} Here they part.</span>
+        </button>
+      )}
+      <table data-side={side} aria-labelledby="compared-events">
+        <thead>
+          <tr>
+            <th scope="col">{names.a}</th>
+            <th scope="col">{names.b}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {rows.slice(0, most).map((row) => (
+            <Row key={keyOf(row)} row={row} a={a} b={b} names={names} here={here} onGo={go} />
+          ))}
+        </tbody>
+      </table>
+      {rows.length > most && (
+        <button type="button" className={styles.filter} onClick={() => setMost(most + page)}>
+          Show {Math.min(page, rows.length - most)} more
+        </button>
+      )}
+    </section>
+  )
+}
+
+interface RowProps {
+  readonly row: ComparedRow
+  readonly a: string
+  readonly b: string
+  readonly names: { readonly a: string; readonly b: string }
+  readonly here: string
+  readonly onGo: (event: number, branch: string) => void
+}
+
+function Row({ row, a, b, names, here, onGo }: RowProps) {
+  return (
+    <tr data-row={row.type}>
+      {(['a', 'b'] as const).map((side) => {
+        const step = sideOf(row, side)
+        const branch = side === 'a' ? a : b
+        return (
+          <td key={side} data-side={side} data-empty={step === null}>
+            {step === null ? (
+              <span className={styles.none}>not in {names[side]}</span>
+            ) : (
+              <EventButton
+                step={step}
+                type={row.type}
+                name={row.type === 'both' ? 'both' : names[side]}
+                isHere={here === `${branch} ${step.event}`}
+                branch={branch}
+                onGo={onGo}
+              />
+            )}
+          </td>
+        )
+      })}
+    </tr>
+  )
+}
+
+interface EventButtonProps {
+  readonly step: RecordedStep
+  readonly type: ComparedRow['type']
+  /** The branch's name, shown where the columns are stacked. */
+  readonly name: string
+  readonly isHere: boolean
+  readonly branch: string
+  readonly onGo: (event: number, branch: string) => void
+}
+
+/** Memoized, because a growing branch has hundreds of these. */
+const EventButton = memo(function EventButton(props: EventButtonProps) {
+  const { step, type, name, isHere, branch, onGo } = props
+  return (
+    <button
+      type="button"
+      data-event={step.event}
+      aria-current={isHere ? 'step' : undefined}
+      onClick={() => onGo(step.event, branch)}
+    >
+      <span className={styles.number}>
+        {step.event}
+        <small className={styles.whose}>{name}</small>
+      </span>
+      <span>
+        {type !== 'both' && <Diamond />}
+        {describeStep(step)}
+        {type === 'differs' && <small> different result</small>}
+        {(type === 'onlyA' || type === 'onlyB') && <small> only here</small>}
+      </span>
+    </button>
+  )
+})
+
+function keyOf(row: ComparedRow): string {
+  return `${sideOf(row, 'a')?.event ?? ''} ${sideOf(row, 'b')?.event ?? ''}`
+}

@@ -1,0 +1,175 @@
+import { Fragment, useState } from 'react'
+
+import type { Log } from '../../../core/raft/index'
+import { Icon } from '../../parts/Icon'
+import { tintOf } from '../../parts/server-view'
+import styles from './CompareView.module.css'
+import { columnsOf, termsOf, cellsOf } from './compare-words'
+import type { FieldPair, ServerDifference } from './differences-state'
+import type { Compared } from './use-comparison'
+
+interface CompareStatesProps {
+  readonly compared: Compared
+  readonly names: { readonly a: string; readonly b: string }
+}
+
+/** Each server's state at the end of both branches: the logs entry by entry, and the fields that differ. */
+export function CompareStates({ compared, names }: CompareStatesProps) {
+  const { states, ends } = compared
+  const [isOpen, setOpen] = useState(true)
+  const differing = states.filter(({ isSame }) => !isSame).length
+  const summary =
+    differing === 0 ? 'no differences' : `${differing} of ${states.length} servers differ`
+  return (
+    <details
+      className={styles.states}
+      open={isOpen}
+      onToggle={(event) => setOpen(event.currentTarget.open)}
+    >
+      <summary>
+        <h2>At the end</h2> <span>{summary}</span>
+      </summary>
+      <table aria-label="States at the end">
+        <thead>
+          <tr>
+            <th scope="col">
+              <span className="vh">server</span>
+            </th>
+            <th scope="col" data-side="a">
+              {names.a} <small>after event {ends.a}</small>
+            </th>
+            <th scope="col" data-side="b">
+              {names.b} <small>after event {ends.b}</small>
+            </th>
+          </tr>
+        </thead>
+        <tbody>
+          {states.map((state) => (
+            <tr key={state.server} data-server={state.server} data-same={state.isSame}>
+              <th scope="row">
+                {!state.isSame && <Diamond />}
+                {state.server}
+              </th>
+              <Side state={state} side="a" name={names.a} />
+              <Side state={state} side="b" name={names.b} />
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </details>
+  )
+}
+
+interface SideProps {
+  readonly state: ServerDifference
+  readonly side: 'a' | 'b'
+  /** The branch's name. */
+  readonly name: string
+}
+
+function Side({ state, side, name }: SideProps) {
+  const { server, fields, logs, values } = state
+  const [mine, other] = side === 'a' ? [logs.a, logs.b] : [logs.b, logs.a]
+  const field = (name: FieldPair['name']) => {
+    const found = fields.find((each) => each.name === name)
+    return { text: found?.[side] ?? '–', differs: found?.isSame === false }
+  }
+  const commit = field('commitIndex')
+  const term = field('currentTerm')
+  const shown = [
+    { words: 'vote', ...field('votedFor') },
+    { words: 'commit', ...commit },
+    { words: 'applied', ...field('lastApplied') },
+    { words: 'incoming', ...field('incoming messages') },
+  ]
+  return (
+    <td data-side={side} data-name={name} data-log={mine === null ? undefined : termsOf(mine)}>
+      <div className={styles.fields}>
+        <span data-differs={field('role').differs}>{field('role').text}</span>
+        <span data-differs={term.differs}>
+          <span className="chip" data-tint={tintOf(Number(term.text) || 0)}>
+            term {term.text}
+          </span>
+        </span>
+        {shown
+          .filter(({ words, differs }) => differs || words === 'commit')
+          .map(({ words, text, differs }) => (
+            <span key={words} data-differs={differs}>
+              {words} {text}
+            </span>
+          ))}
+      </div>
+      {mine !== null && (
+        <CompareLog
+          server={server}
+          mine={mine}
+          other={other}
+          columns={columnsOf(state)}
+          committed={state.committed[side]}
+        />
+      )}
+      {values.length > 0 && (
+        <p className={styles.values}>
+          {values.slice(0, 6).map(({ key, ...found }, i) => (
+            <Fragment key={key}>
+              {i > 0 && ', '}
+              <span data-differs>
+                {key}={found[side] ?? '–'}
+              </span>
+            </Fragment>
+          ))}
+          {values.length > 6 && ` and ${values.length - 6} more`}
+        </p>
+      )}
+    </td>
+  )
+}
+
+/** Marks a difference, everywhere in this view. */
+export function Diamond() {
+  return (
+    <span className={styles.diamond} role="img" aria-label="differs">
+      <Icon name="differs" />
+    </span>
+  )
+}
+
+interface CompareLogProps {
+  readonly server: string
+  readonly mine: Log
+  readonly other: Log | null
+  readonly columns: readonly number[]
+  /** The index of the last committed entry. */
+  readonly committed: number
+}
+
+/** One log in small, aligned with the one beside it. A diamond marks the entries that differ. */
+function CompareLog({ server, mine, other, columns, committed }: CompareLogProps) {
+  const cells = cellsOf(server, mine, other, columns, committed)
+  const [first] = cells
+  return (
+    <ol className={styles.log} aria-label={`Log of ${server}`}>
+      {first !== undefined && first.index > 1 && (
+        <li className={styles.more}>
+          <span aria-hidden="true">…{first.index}</span>
+          <span className="vh">from index {first.index}</span>
+        </li>
+      )}
+      {cells.map(({ index, term, isCommitted, isCut, differs, label }) => (
+        <li key={index} data-differs={differs}>
+          <span
+            className={styles.cell}
+            data-tint={term === null ? undefined : tintOf(term)}
+            data-state={
+              isCut ? 'cut' : term === null ? 'none' : isCommitted ? 'committed' : 'stored'
+            }
+            title={label}
+          >
+            <span aria-hidden="true">{term}</span>
+            <span className="vh">{label}</span>
+          </span>
+        </li>
+      ))}
+    </ol>
+  )
+}

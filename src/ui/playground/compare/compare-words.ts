@@ -1,0 +1,92 @@
+import { describeEntry } from '../../../core/explain/operation-words'
+import { count } from '../../../core/explain/words'
+import { digest } from '../../../core/lib/digest'
+import {
+  entriesBetween,
+  entryAt,
+  firstIndex,
+  lastIndex,
+  logIndex,
+  type Log,
+} from '../../../core/raft/index'
+import type { RecordedStep } from '../../../core/world/recorded-step'
+import type { ComparedRow, Comparison } from './differences'
+import type { ServerDifference } from './differences-state'
+
+/** One log entry, drawn beside the entry at the same index of the other log. */
+export interface ComparedCell {
+  readonly index: number
+  /** null: the log has no entry here. */
+  readonly term: number | null
+  readonly isCommitted: boolean
+  /** Whether a snapshot has replaced the entry. */
+  readonly isCut: boolean
+  readonly differs: boolean
+  readonly label: string
+}
+
+/** The most columns that are drawn. */
+const mostColumns = 9
+
+/** The indexes to draw: around the first entry that differs, or else the end of the logs. */
+export function columnsOf({ logs, log }: ServerDifference): readonly number[] {
+  const last = Math.max(
+    logs.a === null ? 0 : lastIndex(logs.a),
+    logs.b === null ? 0 : lastIndex(logs.b),
+  )
+  const newest = Math.max(1, last - mostColumns + 1)
+  const first = log === null ? newest : Math.min(newest, Math.max(1, log.index - 3))
+  return Array.from({ length: Math.min(mostColumns, last - first + 1) }, (_, i) => first + i)
+}
+
+/** The cells of one log. Entries up to `committed` are committed. */
+export function cellsOf(
+  server: string,
+  mine: Log,
+  other: Log | null,
+  columns: readonly number[],
+  committed: number,
+): readonly ComparedCell[] {
+  return columns.map((index) => {
+    const entry = entryAt(mine, logIndex(index)) ?? null
+    const theirs = other === null ? null : (entryAt(other, logIndex(index)) ?? null)
+    const isCut = index <= mine.baseIndex
+    const isOtherCut = other !== null && index <= other.baseIndex
+    const differs = !isCut && !isOtherCut && digest(entry) !== digest(theirs)
+    const isCommitted = isCut || index <= committed
+    const what = isCut
+      ? 'in the snapshot'
+      : entry === null
+        ? 'no entry'
+        : `term ${entry.term}, ${describeEntry(entry)}, ${isCommitted ? 'committed' : 'stored'}`
+    const label = `${server}, index ${index}: ${what}${differs ? ', differs' : ''}`
+    return { index, term: entry?.term ?? null, isCommitted, isCut, differs, label }
+  })
+}
+
+/** The terms of the newest entries, such as `1,2,4`, for tests and tools. */
+export function termsOf(log: Log): string {
+  const from = logIndex(Math.max(firstIndex(log), lastIndex(log) - 19))
+  return entriesBetween(log, from, lastIndex(log))
+    .map((entry) => entry.term)
+    .join(',')
+}
+
+/** `12 events are the same, 3 differ, 14 are only in main, 20 only in fork 1.` */
+export function countWords({ counts }: Comparison, a: string, b: string): string {
+  const { both, differs, onlyA, onlyB } = counts
+  if (differs + onlyA + onlyB === 0) return `${count(both, 'event')} in both, no differences.`
+  const parts = [
+    `${count(both, 'event')} in both`,
+    `${differs} ${differs === 1 ? 'differs' : 'differ'}`,
+    `${onlyA} only in ${a}`,
+    `${onlyB} only in ${b}`,
+  ]
+  return `${parts.join(', ')}.`
+}
+
+/** The row as one branch has it, or null if the event is not in that branch. */
+export function sideOf(row: ComparedRow, side: 'a' | 'b'): RecordedStep | null {
+  if (side === 'a') return 'a' in row ? row.a : null
+  return 'b' in row ? row.b : null
+}

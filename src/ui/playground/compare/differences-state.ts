@@ -1,0 +1,154 @@
+import { commonPrefix } from '../../../core/lib/common-prefix'
+import { digest } from '../../../core/lib/digest'
+import { entries, get, type PersistentMap } from '../../../core/lib/persistent-map'
+import {
+  entryAt,
+  firstIndex,
+  lastIndex,
+  logIndex,
+  type Entry,
+  type Log,
+  type LogIndex,
+  type ServerId,
+} from '../../../core/raft/index'
+import { committedThrough } from '../../../core/world/committed'
+import { diskOf } from '../../../core/world/disk-of'
+import type { ServerSlot, World } from '../../../core/world/world'
+import { drawnRole, roleWord } from '../../parts/server-view'
+
+/** One server's state in two worlds. */
+export interface ServerDifference {
+  readonly server: ServerId
+  /** All fields, equal or not, always in the same order. */
+  readonly fields: readonly FieldPair[]
+  readonly logs: { readonly a: Log | null; readonly b: Log | null }
+  /** How far each log is committed, even if the server is down or doesn't know it. */
+  readonly committed: { readonly a: number; readonly b: number }
+  /** Where the logs begin to differ, or null if they are equal. */
+  readonly log: LogDifference | null
+  /** The keys whose values differ in the two key-value stores, in order. */
+  readonly values: readonly ValueDifference[]
+  readonly isSame: boolean
+}
+
+export interface FieldPair {
+  readonly name:
+    'role' | 'currentTerm' | 'votedFor' | 'commitIndex' | 'lastApplied' | 'incoming messages'
+  /** The value as text, or a dash if there is none. */
+  readonly a: string
+  readonly b: string
+  readonly isSame: boolean
+}
+
+interface LogDifference {
+  readonly index: LogIndex
+  /** null: the log has no entry at this index. */
+  readonly a: Entry | null
+  readonly b: Entry | null
+}
+
+interface ValueDifference {
+  readonly key: string
+  readonly a: string | null
+  readonly b: string | null
+}
+
+/** The most keys listed for one server. */
+const maxValues = 50
+
+/** Every server that is in either world, with the differences of its state. */
+export function stateDifferences(a: World, b: World): readonly ServerDifference[] {
+  const ids = new Set(
+    [...Object.values(a.servers), ...Object.values(b.servers)].map(({ id }) => id),
+  )
+  const waiting = { a: countsByReceiver(a), b: countsByReceiver(b) }
+  return [...ids].map((server) => {
+    const [one, other] = [a.servers[server] ?? null, b.servers[server] ?? null]
+    const toOne = String(waiting.a.get(server) ?? 0)
+    const toOther = String(waiting.b.get(server) ?? 0)
+    const fields = [
+      ...pairsOf(textsOf(a, one), textsOf(b, other)),
+      pairOf('incoming messages', toOne, toOther),
+    ]
+    const logs = { a: one && logOf(one), b: other && logOf(other) }
+    const committed = { a: committedIn(a, logs.a), b: committedIn(b, logs.b) }
+    const log = logDifference(logs.a, logs.b)
+    const values = valueDifferences(valuesOf(one), valuesOf(other))
+    const isSame = log === null && values.length === 0 && fields.every((field) => field.isSame)
+    return { server, fields, logs, committed, log, values, isSame }
+  })
+}
+
+function committedIn(world: World, log: Log | null): number {
+  return log === null ? 0 : committedThrough(world, log)
+}
+
+type Texts = ReturnType<typeof textsOf>
+
+function pairsOf(one: Texts, other: Texts): readonly FieldPair[] {
+  const names = ['role', 'currentTerm', 'votedFor', 'commitIndex', 'lastApplied'] as const
+  return names.map((name) => pairOf(name, one[name], other[name]))
+}
+
+function pairOf(name: FieldPair['name'], a: string, b: string): FieldPair {
+  return { name, a, b, isSame: a === b }
+}
+
+const none = '–'
+
+/** A server that is down has lost what was only in memory. Its term, vote and log are on its disk. */
+function textsOf(world: World, slot: ServerSlot | null) {
+  const raft = slot?.server?.raft
+  const stored = raft ?? (slot === null ? undefined : diskOf(slot))
+  return {
+    role: slot === null ? none : roleWord({ status: slot.status, role: drawnRole(world, slot) }),
+    currentTerm: String(stored?.currentTerm ?? none),
+    votedFor: stored?.votedFor ?? none,
+    commitIndex: String(raft?.commitIndex ?? none),
+    lastApplied: String(slot?.server?.lastApplied ?? none),
+  }
+}
+
+function logOf(slot: ServerSlot): Log {
+  return slot.server?.raft.log ?? diskOf(slot).log
+}
+
+/** Skips entries that either log has compacted: they are committed, so they are equal. */
+function logDifference(a: Log | null, b: Log | null): LogDifference | null {
+  if (a === null || b === null) return null
+  const isOneList = a.baseIndex === b.baseIndex
+  const shared = isOneList ? commonPrefix(a.entries, b.entries) : 0
+  const first = Math.max(firstIndex(a), firstIndex(b)) + shared
+  const last = Math.max(lastIndex(a), lastIndex(b))
+  for (let index = logIndex(first); index <= last; index = logIndex(index + 1)) {
+    const [one, other] = [entryAt(a, index) ?? null, entryAt(b, index) ?? null]
+    if (digest(one) !== digest(other)) return { index, a: one, b: other }
+  }
+  return null
+}
+
+function valuesOf(slot: ServerSlot | null): PersistentMap<string> | null {
+  return slot?.server?.store.values ?? null
+}
+
+/** Empty if a server is down, because it has no store then. */
+function valueDifferences(
+  a: PersistentMap<string> | null,
+  b: PersistentMap<string> | null,
+): readonly ValueDifference[] {
+  if (a === null || b === null || a.digest === b.digest) return []
+  const keys = new Set([...entries(a), ...entries(b)].map(([key]) => key))
+  const found: ValueDifference[] = []
+  for (const key of [...keys].toSorted()) {
+    const [one, other] = [get(a, key) ?? null, get(b, key) ?? null]
+    if (one !== other) found.push({ key, a: one, b: other })
+    if (found.length === maxValues) break
+  }
+  return found
+}
+
+function countsByReceiver({ inFlight }: World): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>()
+  for (const [, { to }] of entries(inFlight)) counts.set(to, (counts.get(to) ?? 0) + 1)
+  return counts
+}

@@ -1,0 +1,57 @@
+import { lineOf } from '../../../playground/debug/branches/branch-relations'
+import type { DebugState } from '../../../playground/debug/debugger'
+import { shownBranch } from '../../../playground/store/debug-store'
+import { Icon } from '../../parts/Icon'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { useRequest } from '../../parts/use-request'
+import styles from './BranchesSection.module.css'
+
+/** The shown branch with its ancestors and its forks in one line. Each is a button that shows that branch. */
+export function BranchStrip() {
+  const { cluster, debugStore } = useStores()
+  const { run: go } = useRequest('notice')
+  const stations = useFrameStore(debugStore, stationsOf)
+  const shown = useFrameStore(debugStore, (state) => state.shown)
+  const name = useFrameStore(debugStore, (state) => shownBranch(state).name)
+  if (stations.length < 2) return name
+  const show = (id: string) => {
+    const { branches, live } = debugStore.getState()
+    const length = branches.find((branch) => branch.id === id)?.length ?? 0
+    go(() => (id === live ? cluster.backToPresent() : cluster.goTo(length, id)))
+  }
+  return (
+    <nav aria-label="Branches" className={styles.strip}>
+      <span className={styles.fork}>
+        <Icon name="fork" />
+      </span>
+      <ol className={styles.strip}>
+        {stations.map((station) => {
+          const [id = '', name = '', event = ''] = station.split('\n')
+          return (
+            <li key={id}>
+              <button
+                type="button"
+                aria-current={id === shown ? 'true' : undefined}
+                title={event === '' ? name : `${name}, from event ${event}`}
+                onClick={() => show(id)}
+              >
+                {name}
+              </button>
+            </li>
+          )
+        })}
+      </ol>
+    </nav>
+  )
+}
+
+/** Each branch as text, `id name event` on three lines, so that equal lists compare as equal. */
+function stationsOf({ branches, shown }: DebugState): readonly string[] {
+  const way = lineOf(branches, shown).map(({ branch }) => branch)
+  const on = branches.filter(({ parent }) => parent?.branch === shown).map(({ id }) => id)
+  return [...way.toReversed(), ...on].map((id) => {
+    const branch = branches.find((each) => each.id === id)
+    return `${id}\n${branch?.name ?? ''}\n${branch?.parent?.event ?? ''}`
+  })
+}

@@ -1,0 +1,204 @@
+import { useRef, useState, type KeyboardEvent } from 'react'
+import { flushSync } from 'react-dom'
+
+import { treeOf, type BranchNode } from '../../../playground/debug/branches/branch-relations'
+import { count } from '../../../core/explain/words'
+import controls from '../../parts/Controls.module.css'
+import { Section } from '../../parts/Section'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { useRequest } from '../../parts/use-request'
+import { BranchActions, BranchName } from './BranchActions'
+import styles from './BranchesSection.module.css'
+import { KeptBranches, KeptLimit } from './KeptBranches'
+
+/** How often the lengths of branches are updated, in milliseconds. */
+const restMs = 500
+
+/** The tree of branches, with the actions for each. */
+export function BranchesSection() {
+  const { cluster, debugStore } = useStores()
+  const list = useRef<HTMLUListElement>(null)
+  const [chosen, setChosen] = useState<string | null>(null)
+  const [renamed, setRenamed] = useState<string | null>(null)
+  const { run: go } = useRequest('notice')
+  const branches = useFrameStore(debugStore, (state) => state.branches, restMs)
+  const shown = useFrameStore(debugStore, (state) => state.shown)
+  const live = useFrameStore(debugStore, (state) => state.live)
+  const earliest = branches.find(({ id }) => id === shown)?.earliest ?? 0
+
+  /** Moves the focus back to the branch after its renaming. */
+  function endNaming(id: string, isByKey: boolean): void {
+    if (!isByKey) return setRenamed(null)
+    flushSync(() => setRenamed(null))
+    list.current?.querySelector<HTMLElement>(`[data-branch="${CSS.escape(id)}"] > button`)?.focus()
+  }
+
+  const tree: Tree = {
+    open: branches.some(({ id }) => id === chosen) ? chosen : shown,
+    renamed,
+    shown,
+    live,
+    onOpen: setChosen,
+    onRename: setRenamed,
+    onRenamed: endNaming,
+  }
+  return (
+    <div className={styles.branches}>
+      <Section title="Branches" note={count(branches.length, 'branch', 'branches')}>
+        <ul
+          ref={list}
+          className={styles.tree}
+          aria-label="Branches"
+          onKeyDown={(event) => roveBranches(event, list.current)}
+        >
+          {treeOf(branches).map((node) => (
+            <BranchItem key={node.branch.id} node={node} tree={tree} />
+          ))}
+          <KeptBranches />
+        </ul>
+        <KeptLimit />
+      </Section>
+      <div className={controls.row}>
+        <button
+          type="button"
+          className={controls.small}
+          onClick={() => go(() => cluster.goTo(earliest))}
+        >
+          Reset to start
+        </button>
+      </div>
+      {branches.length === 1 && (
+        <p className="kicker">
+          You can safely go back: if you do something at an earlier moment, a new branch starts, and
+          this one is kept.
+        </p>
+      )}
+      <ReplayReportSection />
+    </div>
+  )
+}
+
+/** What all branches of the tree have in common: which of them is open, renamed, shown and live. */
+interface Tree {
+  readonly open: string | null
+  readonly renamed: string | null
+  readonly shown: string
+  readonly live: string
+  readonly onOpen: (id: string) => void
+  readonly onRename: (id: string) => void
+  readonly onRenamed: (id: string, isByKey: boolean) => void
+}
+
+/** A branch, and below it the branches that were forked from it. */
+function BranchItem({ node, tree }: { readonly node: BranchNode; readonly tree: Tree }) {
+  const { id, name, divergence } = node.branch
+  return (
+    <li data-branch={id}>
+      {id === tree.renamed ? (
+        <BranchName id={id} name={name} onDone={(isByKey) => tree.onRenamed(id, isByKey)} />
+      ) : (
+        <BranchButton branch={node.branch} tree={tree} />
+      )}
+      {divergence !== null && (
+        <p className={styles.problem}>
+          From event {divergence.event} on the recording and what is computed from it part:{' '}
+          {divergence.sentence}.
+        </p>
+      )}
+      {id === tree.open && (
+        <BranchActions
+          id={id}
+          shown={tree.shown}
+          live={tree.live}
+          onRename={() => tree.onRename(id)}
+        />
+      )}
+      {node.children.length > 0 && (
+        <ul>
+          {node.children.map((child) => (
+            <BranchItem key={child.branch.id} node={child} tree={tree} />
+          ))}
+        </ul>
+      )}
+    </li>
+  )
+}
+
+interface BranchButtonProps {
+  readonly branch: BranchNode['branch']
+  readonly tree: Tree
+}
+
+/** Opens the actions of a branch. A double-click or F2 renames it. */
+function BranchButton({ branch, tree }: BranchButtonProps) {
+  const { id, name, parent, length } = branch
+  const from = parent === null ? '' : `from event ${parent.event}, `
+  return (
+    <button
+      type="button"
+      className={styles.branch}
+      tabIndex={id === tree.open ? 0 : -1}
+      aria-expanded={id === tree.open}
+      aria-keyshortcuts="F2"
+      data-shown={id === tree.shown}
+      onClick={() => tree.onOpen(id)}
+      onFocus={() => tree.onOpen(id)}
+      onDoubleClick={() => tree.onRename(id)}
+      onKeyDown={({ key }) => {
+        if (key === 'F2') tree.onRename(id)
+      }}
+    >
+      <span className={styles.dot} data-live={id === tree.live} aria-hidden="true" />
+      <b>{name}</b>
+      <span>
+        {from}
+        {count(length, 'event')}
+      </span>
+      {id === tree.shown && <em>shown</em>}
+      {id === tree.live && <em>live</em>}
+    </button>
+  )
+}
+
+/** The up and down keys move between branches, and skip their action buttons. */
+function roveBranches(event: KeyboardEvent, list: HTMLElement | null): void {
+  if (list === null) return
+  const buttons = [...list.querySelectorAll<HTMLElement>('[data-branch] > button')]
+  const at = buttons.findIndex((button) => button === document.activeElement)
+  const places: Readonly<Record<string, number>> = {
+    ArrowDown: at + 1,
+    ArrowUp: at - 1,
+    Home: 0,
+    End: buttons.length - 1,
+  }
+  const to = places[event.key]
+  if (at < 0 || to === undefined) return
+  event.preventDefault()
+  event.stopPropagation()
+  buttons[to]?.focus()
+}
+
+/** The result of replaying a run without one of its inputs. Empty if there was no such replay. */
+function ReplayReportSection() {
+  const { debugStore } = useStores()
+  const report = useFrameStore(debugStore, (state) => state.report)
+  if (report === null) return null
+  const { without, replayed, skipped } = report
+  return (
+    <Section title="Replay" note={`${replayed} done, ${skipped.length} skipped`}>
+      <p className={styles.without}>{without}</p>
+      {skipped.length > 0 && (
+        <>
+          <p className="kicker">No longer possible:</p>
+          <ol className={styles.skipped}>
+            {skipped.map((sentence, i) => (
+              // The same sentence may occur twice.
+              <li key={`${i} ${sentence}`}>{sentence}</li>
+            ))}
+          </ol>
+        </>
+      )}
+    </Section>
+  )
+}

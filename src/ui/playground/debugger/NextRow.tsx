@@ -1,0 +1,123 @@
+import { fromMs } from '../../../core/raft/index'
+import type { NextEvent } from '../../../core/world/next-events'
+import type { Request } from '../../../core/world/request'
+import type { World } from '../../../core/world/world'
+import { MessageGlyph } from '../../parts/MessageGlyph'
+import { RoleGlyph } from '../../parts/RoleGlyph'
+import { NextActions, type NextActionsProps } from './NextActions'
+import styles from './NextSection.module.css'
+import { eventWords, untilWords } from './next-words'
+
+interface NextRowProps extends NextActionsProps {
+  /** Whether this is the event that a step would take. */
+  readonly isNext: boolean
+  readonly isOpen: boolean
+  readonly onOpen: () => void
+}
+
+/** One possible event. If it is selected, its actions are shown below it. */
+export function NextRow({ choice, world, isNext, isOpen, onOpen, act }: NextRowProps) {
+  const { kind, blocked, at } = choice
+  const isStoppingPlace = kind === 'server'
+  const words = eventWords(choice, world)
+  const until = untilWords(at, world.at)
+  const spoken = [words, ...(isStoppingPlace ? [] : [blocked ?? spokenUntil(until)])]
+  return (
+    <li
+      className={styles.row}
+      data-open={isOpen}
+      data-blocked={blocked !== null}
+      data-rest={isStoppingPlace}
+    >
+      <button
+        type="button"
+        aria-expanded={isOpen}
+        aria-label={`${spoken.join(', ')}${isNext ? ', the next step' : ''}`}
+        onClick={onOpen}
+      >
+        <NextGlyph choice={choice} world={world} />
+        <span className={styles.words}>
+          {words}
+          {blocked !== null && !isStoppingPlace && !isOpen && <small>{blocked}</small>}
+        </span>
+        {isNext && <span className={styles.step}>step</span>}
+        {!isStoppingPlace && <span className={styles.until}>{until}</span>}
+      </button>
+      {isOpen && <NextActions choice={choice} world={world} act={act} />}
+    </li>
+  )
+}
+
+function spokenUntil(until: string): string {
+  return until === 'now' ? until : `in ${until.slice(1)} milliseconds`
+}
+
+const ways: readonly { readonly disk: World['disk']; readonly words: string }[] = [
+  { disk: 'auto', words: 'automatic' },
+  { disk: 'hand', words: 'manual' },
+]
+
+/** Chooses whether disk writes complete by themselves, or wait until the user completes them. */
+export function DiskSwitch({
+  disk,
+  send,
+}: {
+  readonly disk: World['disk']
+  readonly send: (request: Request) => void
+}) {
+  return (
+    <div className={styles.disks} role="group" aria-label="Disk writes">
+      <span aria-hidden="true">Disk writes</span>
+      {ways.map((way) => (
+        <button
+          key={way.disk}
+          type="button"
+          aria-pressed={disk === way.disk}
+          onClick={() => {
+            if (disk !== way.disk) send({ type: 'setDisk', disk: way.disk })
+          }}
+        >
+          {way.words}
+        </button>
+      ))}
+    </div>
+  )
+}
+
+/** Waits of this length or more are drawn as a full circle. */
+const wholeCircle = fromMs(300)
+
+/** A symbol for the event: the message's shape, the timer's arc, a disk, a client, or a server. */
+function NextGlyph({ choice, world }: { readonly choice: NextEvent; readonly world: World }) {
+  const { kind, flying, at } = choice
+  if (kind === 'server') return <RoleGlyph role="down" />
+  return (
+    <svg className={styles.glyph} viewBox="-17 -12 34 24" aria-hidden="true">
+      {flying !== null && <MessageGlyph message={flying.message} />}
+      {kind === 'timer' && <Arc part={(at - world.at) / wholeCircle} />}
+      {kind === 'write' && (
+        <path className={styles.disk} d="M-8-6c0-4 16-4 16 0v12c0 4-16 4-16 0zm0 0c0 4 16 4 16 0" />
+      )}
+      {kind === 'client' && (
+        <rect className={styles.disk} x="-8" y="-8" width="16" height="16" rx="3" />
+      )}
+    </svg>
+  )
+}
+
+/** The remaining time, clockwise from the top. */
+function Arc({ part }: { readonly part: number }) {
+  const left = Math.min(1, Math.max(0.02, part))
+  return (
+    <>
+      <circle className={styles.track} r="8" />
+      <circle
+        className={styles.arc}
+        r="8"
+        pathLength="1"
+        strokeDasharray={`${left.toFixed(3)} 1`}
+        transform="rotate(-90)"
+      />
+    </>
+  )
+}

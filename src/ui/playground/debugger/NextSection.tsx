@@ -1,0 +1,166 @@
+import { useEffect, useMemo, useRef, useState } from 'react'
+
+import { count } from '../../../core/explain/words'
+import { isServer } from '../../../core/server/links'
+import { select, type Selection } from '../../../playground/store/selection-store'
+import { nextEvents, type NextEvent } from '../../../core/world/next-events'
+import type { Request } from '../../../core/world/request'
+import type { World } from '../../../core/world/world'
+import { Problem } from '../../parts/Section'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { useRequest } from '../../parts/use-request'
+import { isPast as isPastShown } from '../../actions/playback/use-shown'
+import { NextRow, DiskSwitch } from './NextRow'
+import styles from './NextSection.module.css'
+
+/** Rows shown at first, and added by each press of the button. Nine servers and a client have up to about 80. */
+const page = 60
+
+/** What can happen next at the shown moment, in the order of due times, with the actions for each event. */
+export function NextSection() {
+  const { clusterStore, debugStore } = useStores()
+  const isPast = useFrameStore(debugStore, isPastShown)
+  const world = useFrameStore(clusterStore, ({ world: shown, present }) =>
+    present !== null || shown?.perMille === 0 ? shown : null,
+  )
+  const { send, problem } = useRequest()
+  return (
+    <section className={styles.next} aria-labelledby="next-title">
+      <div className={styles.head}>
+        <h2 id="next-title">Next events</h2>
+        {world !== null && <span aria-hidden="true">ms</span>}
+      </div>
+      {world === null ? (
+        <>
+          <p className={styles.say}>Pause the cluster to run its events one by one.</p>
+          <button type="button" className="btn" onClick={() => send({ type: 'pause' })}>
+            Pause
+          </button>
+        </>
+      ) : (
+        <NextList world={world} isPast={isPast} send={send} />
+      )}
+      <Problem text={problem} />
+    </section>
+  )
+}
+
+interface NextListProps {
+  readonly world: World
+  readonly isPast: boolean
+  readonly send: (request: Request) => void
+}
+
+function NextList({ world, isPast, send }: NextListProps) {
+  const { viewStore } = useStores()
+  // An automatic write completes with the event that began it, and is no choice.
+  const all = useMemo(
+    () => nextEvents(world).filter(({ kind }) => kind !== 'write' || world.disk === 'hand'),
+    [world],
+  )
+  const [isLostShown, setLostShown] = useState(false)
+  const lost = all.filter((choice) => isToCrashedServer(choice, world))
+  const others = all.filter((choice) => !lost.includes(choice))
+  const choices = isLostShown ? [...others, ...lost] : others
+  const next = others.find(({ blocked }) => blocked === null) ?? null
+  const selection = useFrameStore(viewStore, (state) => state.selection)
+  const [chosen, setChosen] = useState<string | null>(null)
+  const [most, setMost] = useState(page)
+  const has = (id: string | null) => choices.some((choice) => choice.id === id)
+  const pointed = selection?.type === 'message' && has(selection.id) ? selection.id : null
+  const opened = pointed ?? (has(chosen) ? chosen : (next?.id ?? null))
+  const { list, act } = useKeptFocus(world, send)
+
+  const open = (choice: NextEvent) => {
+    setChosen(choice.id)
+    const { phoneTab } = viewStore.getState()
+    select(viewStore, selectionOf(choice))
+    // Keeps the phone on this panel: selecting something would open the Inspect panel otherwise.
+    viewStore.setState({ phoneTab })
+  }
+
+  return (
+    <>
+      {/* Always one line, so that going back doesn't move the buttons below. */}
+      <p className={styles.line}>
+        {next === null
+          ? 'Nothing happens until you do something.'
+          : isPast
+            ? 'Acting here starts a new branch.'
+            : 'Step runs the first event.'}
+      </p>
+      <ol ref={list} className={styles.list} aria-label="Next events">
+        {choices.slice(0, most).map((choice) => (
+          <NextRow
+            key={choice.id}
+            choice={choice}
+            world={world}
+            isNext={choice === next}
+            isOpen={choice.id === opened}
+            onOpen={() => open(choice)}
+            act={act}
+          />
+        ))}
+      </ol>
+      {choices.length > most && (
+        <button type="button" className={styles.quiet} onClick={() => setMost(most + page)}>
+          Show {Math.min(page, choices.length - most)} more
+        </button>
+      )}
+      {lost.length > 0 && <LostToggle lost={lost} isOpen={isLostShown} onToggle={setLostShown} />}
+      <div className={styles.foot}>
+        <DiskSwitch disk={world.disk} send={send} />
+      </div>
+    </>
+  )
+}
+
+interface LostToggleProps {
+  readonly lost: readonly NextEvent[]
+  readonly isOpen: boolean
+  readonly onToggle: (isOpen: boolean) => void
+}
+
+/** Shows or hides the messages to crashed servers. The user can hold one until its receiver restarts. */
+function LostToggle({ lost, isOpen, onToggle }: LostToggleProps) {
+  const servers = [...new Set(lost.map(({ peer }) => peer))].toSorted().join(', ')
+  return (
+    <button
+      type="button"
+      className={styles.quiet}
+      aria-expanded={isOpen}
+      onClick={() => onToggle(!isOpen)}
+    >
+      {count(lost.length, 'message')} to crashed {servers}
+    </button>
+  )
+}
+
+/** An event that has happened leaves the list and takes the focus with it. Moves the focus to the next open row. */
+function useKeptFocus(world: World, send: NextListProps['send']) {
+  const list = useRef<HTMLOListElement>(null)
+  const hasActed = useRef(false)
+  useEffect(() => {
+    const isLost = document.activeElement === null || document.activeElement === document.body
+    if (!hasActed.current || !isLost) return
+    hasActed.current = false
+    const row = list.current?.querySelector('[aria-expanded="true"]')
+    const first = row?.parentElement?.querySelector<HTMLElement>('.ink:not(:disabled)')
+    ;(first ?? list.current?.querySelector<HTMLElement>('button'))?.focus()
+  }, [world])
+  const act = (request: Request) => {
+    hasActed.current = true
+    send(request)
+  }
+  return { list, act }
+}
+
+function isToCrashedServer({ flying }: NextEvent, { servers }: World): boolean {
+  return flying !== null && isServer(flying.to) && servers[flying.to]?.server === null
+}
+
+function selectionOf({ peer, flying }: NextEvent): Selection {
+  if (flying !== null) return { type: 'message', id: flying.id }
+  return isServer(peer) ? { type: 'server', server: peer } : { type: 'client', client: peer }
+}

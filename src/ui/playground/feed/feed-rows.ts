@@ -1,0 +1,118 @@
+import type { RecordedStep } from '../../../runtime/cluster/cluster'
+import { sentencesOf } from '../../../core/explain/sentences'
+import type { Peer } from '../../../core/server/messages'
+import type { Selection } from '../../../playground/store/selection-store'
+import type { About, Sentence } from '../../../core/world/recorded-step'
+
+export interface FeedRow {
+  readonly key: string
+  readonly event: number
+  readonly sentence: Sentence
+  /** The number of older sentences of the same kind that are merged into this one. */
+  readonly more: number
+  /** Set if the row stands for the events from `from` to its own, and can be opened. */
+  readonly group?: {
+    readonly from: number
+    readonly label: string
+    readonly isOpen: boolean
+    readonly toggle: () => void
+  }
+  /** Whether it belongs to the open group above it. */
+  readonly isNested?: boolean
+}
+
+const cache = new WeakMap<RecordedStep, readonly Sentence[]>()
+
+/** The sentences that pass the filter, newest first. Consecutive equal ones are merged into one row. */
+export function feedRows(
+  recent: readonly RecordedStep[],
+  isWanted: (sentence: Sentence) => boolean,
+  most: number,
+): readonly FeedRow[] {
+  const rows: FeedRow[] = []
+  for (let i = recent.length - 1; i >= 0 && rows.length < most; i--) {
+    const step = recent[i]
+    if (step === undefined) continue
+    const sentences = sentencesIn(step)
+    for (let k = sentences.length - 1; k >= 0; k--) {
+      const sentence = sentences[k]
+      if (sentence === undefined || !isWanted(sentence)) continue
+      const newer = rows.at(-1)
+      if (newer !== undefined && repeats(newer.sentence, sentence)) {
+        rows[rows.length - 1] = { ...newer, more: newer.more + 1 }
+        continue
+      }
+      rows.push({ key: `${step.event}.${k}`, event: step.event, sentence, more: 0 })
+    }
+  }
+  return rows
+}
+
+/** The row of the shown event, else the closed group that contains it, else the last row before it. */
+export function currentRow(rows: readonly FeedRow[], cursor: number): FeedRow | undefined {
+  const beginOf = ({ event, group }: FeedRow) => (group?.isOpen === false ? group.from : event)
+  return rows.find(({ event }) => event === cursor) ?? rows.find((row) => beginOf(row) <= cursor)
+}
+
+/** Returns a filter for sentences about the selection. */
+export function isAbout(selection: Selection): (sentence: Sentence) => boolean {
+  switch (selection.type) {
+    case 'server':
+      return (sentence) => sentence.subject === selection.server
+    case 'client':
+      return ({ about }) => about?.type === 'client' && about.client === selection.client
+    case 'link':
+      return ({ about }) => about?.type === 'link' && isOn(about, selection)
+    case 'entry':
+      return ({ about }) => about?.type === 'entry' && about.index === selection.index
+    case 'message':
+    case 'event':
+      return () => false
+  }
+}
+
+export function isSelected(about: About | null, selection: Selection | null): boolean {
+  if (about === null || selection === null || about.type !== selection.type) return false
+  switch (about.type) {
+    case 'server':
+      return selection.type === 'server' && about.server === selection.server
+    case 'client':
+      return selection.type === 'client' && about.client === selection.client
+    case 'entry':
+      return (
+        selection.type === 'entry' &&
+        about.server === selection.server &&
+        about.index === selection.index
+      )
+    case 'link':
+      return selection.type === 'link' && isOn(about, selection)
+  }
+}
+
+interface Ends {
+  readonly a: Peer
+  readonly b: Peer
+}
+
+/** Whether both are the same link, in either direction. */
+function isOn(one: Ends, other: Ends): boolean {
+  return (one.a === other.a && one.b === other.b) || (one.a === other.b && one.b === other.a)
+}
+
+function repeats(newer: Sentence, sentence: Sentence): boolean {
+  if (
+    sentence.kind === 'other' ||
+    newer.kind !== sentence.kind ||
+    newer.subject !== sentence.subject
+  )
+    return false
+  return sentence.kind === 'commit' || newer.text === sentence.text
+}
+
+function sentencesIn(step: RecordedStep): readonly Sentence[] {
+  const known = cache.get(step)
+  if (known !== undefined) return known
+  const made = sentencesOf(step)
+  cache.set(step, made)
+  return made
+}

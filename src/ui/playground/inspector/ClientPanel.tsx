@@ -1,0 +1,80 @@
+import { describeOperation } from '../../../core/explain/operation-words'
+import { peerName } from '../../../core/explain/words'
+import panel from '../../parts/Panel.module.css'
+import { Section, Fields, PanelHead } from '../../parts/Section'
+import { useStores } from '../../parts/stores'
+import { useFrameStore, usePolled } from '../../parts/use-frame-store'
+import { lastRequestOf } from '../../picture/stage/client-requests'
+import { clientTexts } from '../../picture/stage/client-texts'
+
+const most = 12
+
+/** One client: the server that it takes for the leader, and its pending commands. */
+export function ClientPanel({ id }: { readonly id: string }) {
+  const { cluster, clusterStore } = useStores()
+  const world = usePolled(() => clusterStore.getState().world, 120)
+  const client = world?.clients[id]
+  if (client === undefined) return <ScenarioClient id={id} />
+  const now = cluster.worldNow()
+  const { pending } = client
+  return (
+    <>
+      <PanelHead title={peerName(id)}>
+        <span>client</span>
+      </PanelHead>
+      <p className={panel.why}>
+        {client.leaderHint === null
+          ? 'It knows no leader, so it asks one server after another.'
+          : `It believes that ${client.leaderHint} is the leader, and asks it first.`}
+      </p>
+      <Section title="Session">
+        <Fields
+          of={[
+            ['name', id],
+            ['next serial', client.nextSerial],
+            ['leader hint', client.leaderHint ?? 'none'],
+          ]}
+        />
+      </Section>
+      <Section title="Pending requests" note={pending.length}>
+        {pending.length === 0 && <p className={panel.note}>Nothing.</p>}
+        <table className={panel.table}>
+          <tbody>
+            {pending.slice(0, most).map((one) => (
+              <tr key={one.serial}>
+                <td className={panel.number}>{one.serial}</td>
+                <td>{describeOperation(one.operation)}</td>
+                <td>
+                  {one.askedOf === null ? 'will retry' : `asked ${one.askedOf}`}
+                  {one.attempts > 1 && `, ${one.attempts} times`}
+                </td>
+                <td className={panel.end}>{Math.round((now - one.submittedAt) / 1000)} ms</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+        {pending.length > most && <p className={panel.note}>and {pending.length - most} more</p>}
+      </Section>
+    </>
+  )
+}
+
+/** A scenario's client has no state besides its last request. */
+function ScenarioClient({ id }: { readonly id: string }) {
+  const { clusterStore } = useStores()
+  const last = useFrameStore(clusterStore, (state) => lastRequestOf(state, id))
+  if (last === null) return <PanelHead title={peerName(id)}>no longer exists</PanelHead>
+  const { request, answer } = clientTexts(last)
+  return (
+    <>
+      <PanelHead title={peerName(id)}>client</PanelHead>
+      <Fields
+        of={[
+          ['last request', request],
+          ['serial', last.serial],
+          ['answer', answer],
+        ]}
+      />
+    </>
+  )
+}

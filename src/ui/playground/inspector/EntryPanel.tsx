@@ -1,0 +1,136 @@
+import { describeConfiguration } from '../../../core/explain/member-words'
+import { peerName } from '../../../core/explain/words'
+import { decodeCommand } from '../../../core/kv/command'
+import {
+  entryAt,
+  lastIndex,
+  termAt,
+  type Entry,
+  type LogIndex,
+  type ServerId,
+} from '../../../core/raft/index'
+import { select } from '../../../playground/store/selection-store'
+import { committedThrough } from '../../../core/world/committed'
+import { diskOf } from '../../../core/world/disk-of'
+import { logOf, serversOf } from '../../../core/world/queries'
+import type { World } from '../../../core/world/world'
+import { entryWords } from '../../picture/logs/entry-words'
+import panel from '../../parts/Panel.module.css'
+import { Section, Fields, PanelHead } from '../../parts/Section'
+import { tintOf } from '../../parts/server-view'
+import { useStores } from '../../parts/stores'
+import { usePolled } from '../../parts/use-frame-store'
+import { useRequest } from '../../parts/use-request'
+
+/** One log entry: its command and client, which servers have it, and whether it can still be lost. */
+export function EntryPanel({
+  server,
+  index,
+}: {
+  readonly server: ServerId
+  readonly index: LogIndex
+}) {
+  const { cluster, clusterStore, viewStore } = useStores()
+  const { run } = useRequest('notice')
+  const world = usePolled(() => clusterStore.getState().world, 120)
+  const slot = world?.servers[server]
+  if (world === null || slot === undefined) return <PanelHead title={`Index ${index}`} />
+  const entry = entryAt(logOf(slot), index)
+  const words = entryWords(world, server, index)
+  const askFate = async ({ term }: Entry) =>
+    (await import('../fate/FateLane')).showFate(cluster, { index, term }, world.count)
+  return (
+    <>
+      <PanelHead title={`Index ${index}`}>
+        <span>at {server}</span>
+        {entry !== undefined && (
+          <span className="chip" data-tint={tintOf(entry.term)}>
+            term {entry.term}
+          </span>
+        )}
+      </PanelHead>
+      <div className={panel.actions}>
+        <button
+          type="button"
+          className="btn"
+          onClick={() => select(viewStore, { type: 'server', server })}
+        >
+          Show {server}
+        </button>
+        {entry !== undefined && (
+          <button type="button" className="btn" onClick={() => run(() => askFate(entry))}>
+            Will it survive?
+          </button>
+        )}
+      </div>
+      <p className={panel.why}>{sentenceOf(words.fate)}</p>
+      {entry !== undefined && (
+        <>
+          <Section title="Entry">
+            <Fields of={[['command', words.command], ['term', entry.term], ...askedBy(entry)]} />
+          </Section>
+          <Section title="On disk" note={`on ${words.stored}`}>
+            <table className={panel.table}>
+              <tbody>
+                {serversOf(world).map((id) => (
+                  <tr key={id}>
+                    <th scope="row">{id}</th>
+                    <td>{placeAt(world, id, index, entry)}</td>
+                  </tr>
+                ))}
+              </tbody>
+            </table>
+          </Section>
+        </>
+      )}
+    </>
+  )
+}
+
+function askedBy(entry: Entry): readonly (readonly [string, string | number])[] {
+  if (entry.type === 'noop') return [['created by', 'the leader, when it was elected (§8)']]
+  if (entry.type === 'configuration') {
+    return [['configuration', describeConfiguration(entry.configuration)]]
+  }
+  const command = decodeCommand(entry.command)
+  if (command === null) return []
+  if (command.type === 'register') {
+    const { client } = command
+    return [
+      [
+        'opens',
+        `a session for ${peerName(client)}, so that its commands are executed only once (§8)`,
+      ],
+    ]
+  }
+  return [
+    ['client', peerName(command.client)],
+    ['serial', command.serial],
+  ]
+}
+
+function placeAt(world: World, id: ServerId, index: LogIndex, entry: Entry): string {
+  const slot = world.servers[id]
+  if (slot === undefined) return ''
+  const isDown = slot.server === null
+  const { log, snapshot } = diskOf(slot)
+  if (index <= log.baseIndex)
+    return `in its snapshot, through ${snapshot?.lastIncludedIndex ?? log.baseIndex}`
+  const onDisk = entryAt(log, index)
+  if (onDisk?.term === entry.term)
+    return isDown
+      ? 'stored; the server has crashed'
+      : knownTo(slot.server?.raft.commitIndex ?? 0, index, committedThrough(world, log))
+  if (termAt(logOf(slot), index) === entry.term) return 'in memory, not yet on disk'
+  if (onDisk !== undefined) return `has an entry of term ${onDisk.term} instead`
+  return `missing: its log ends at ${lastIndex(log)}`
+}
+
+function knownTo(commitIndex: number, index: number, committed: number): string {
+  if (index <= commitIndex) return 'stored, committed'
+  return index <= committed ? 'stored; does not know yet that it is committed' : 'stored'
+}
+
+function sentenceOf(text: string): string {
+  return `${text.slice(0, 1).toUpperCase()}${text.slice(1)}.`
+}

@@ -1,0 +1,213 @@
+import { useState } from 'react'
+
+import { RequestError } from '../../../core/lib/request-error'
+import { figure2 } from '../../../core/explain/figure-2/figure-2'
+import { messageName } from '../../../core/explain/messages'
+import { allSentencesOf } from '../../../core/explain/sentences'
+import { serverOf, stateChanges, type Change } from '../../../core/explain/state-changes'
+import { peerName } from '../../../core/explain/words'
+import type { ServerId } from '../../../core/raft/index'
+import type { MessageId } from '../../../core/server/messages'
+import { shownBranch } from '../../../playground/store/debug-store'
+import { select } from '../../../playground/store/selection-store'
+import type { InFlight } from '../../../core/world/world'
+import { MessageBody } from '../../picture/message-card/MessageBody'
+import panel from '../../parts/Panel.module.css'
+import { Section, PanelHead, Problem } from '../../parts/Section'
+import { tintOf } from '../../parts/server-view'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { useRequest } from '../../parts/use-request'
+import { EventActions } from './EventActions'
+import styles from './EventPanel.module.css'
+import { WhySection } from './WhySection'
+import { findArrival } from './find-message'
+import { useEvent, useGoToEvent, type SeenEvent } from './use-event'
+
+/** The most messages whose fields are shown. The others are counted. */
+const mostMessages = 3
+
+/**
+ * One event: what happened, the rules that decided it, the changed state, its cause, and the messages that it
+ * sent.
+ */
+export function EventPanel({ event }: { readonly event: number }) {
+  const { debugStore } = useStores()
+  const read = useEvent(event)
+  const [last, setLast] = useState(read)
+  if (read !== undefined && read !== last) setLast(read)
+  const seen = read === undefined ? last : read
+  const earliest = useFrameStore(debugStore, (state) => shownBranch(state).earliest)
+  if (seen === undefined || seen === null) {
+    const isForgotten = event < earliest
+    return (
+      <>
+        <PanelHead title={`Event ${event}`} />
+        <p className={panel.why}>
+          {seen === undefined
+            ? 'Loading…'
+            : isForgotten
+              ? `This event is no longer stored. The first stored one is event ${earliest}.`
+              : 'This branch has no such event.'}
+        </p>
+      </>
+    )
+  }
+  return <Told event={seen.step.event} seen={seen} />
+}
+
+function Told({ event, seen }: { readonly event: number; readonly seen: SeenEvent }) {
+  const { step, before } = seen
+  const { applied } = step
+  const id = serverOf(step)
+  const term = id === null ? undefined : applied.world.servers[id]?.server?.raft.currentTerm
+  const more = applied.taken.length - mostMessages
+  return (
+    <>
+      <PanelHead title={`Event ${event}`}>
+        <span>at {ms(applied.world.at)} ms</span>
+        {id !== null && term !== undefined && (
+          <span className="chip" data-tint={tintOf(term)}>
+            {id} in term {term}
+          </span>
+        )}
+      </PanelHead>
+      <Sentences seen={seen} />
+      <EventActions event={event} seen={seen} />
+      <WhySection boxes={figure2(step, before)} />
+      {applied.taken.slice(0, mostMessages).map(({ id: message, message: content }) => (
+        <Section key={message} title={messageTitle(content)} note={content.type}>
+          <MessageBody message={content} receiver={null} />
+        </Section>
+      ))}
+      {more > 0 && <p className={panel.note}>And {more} more messages in the same step.</p>}
+      <ChangesSection changes={stateChanges(step, before)} isKnown={before !== null} server={id} />
+      <SentSection event={event} sent={applied.sent} lost={applied.lost} />
+      {applied.divergence !== null && <p className={panel.problem}>{applied.divergence}</p>}
+    </>
+  )
+}
+
+/** The event's sentences. A click on one selects what it is about. */
+function Sentences({ seen: { step } }: { readonly seen: SeenEvent }) {
+  const { viewStore } = useStores()
+  return (
+    <ul className={styles.sentences}>
+      {allSentencesOf(step).map(({ subject, text, section, about }, i) => {
+        const content = (
+          <>
+            <b>{subject}</b> {text}. {section !== null && <small>{section}</small>}
+          </>
+        )
+        return (
+          <li key={`${i} ${text}`}>
+            {about === null ? (
+              content
+            ) : (
+              <button type="button" onClick={() => select(viewStore, about)}>
+                {content}
+              </button>
+            )}
+          </li>
+        )
+      })}
+    </ul>
+  )
+}
+
+function messageTitle(content: Parameters<typeof messageName>[0]): string {
+  const name = messageName(content)
+  return `${name.slice(0, 1).toUpperCase()}${name.slice(1)} from ${peerName(content.from)}`
+}
+
+function ms(at: number): string {
+  return (at / 1000).toLocaleString('en', { maximumFractionDigits: 1 })
+}
+
+interface ChangesSectionProps {
+  readonly changes: readonly Change[]
+  /** Whether the state before the event is known. */
+  readonly isKnown: boolean
+  readonly server: ServerId | null
+}
+
+/** The fields of the server that the event changed, as before → after. */
+function ChangesSection({ changes, isKnown, server }: ChangesSectionProps) {
+  if (server === null) return null
+  return (
+    <Section title="Changes" note={`at ${server}`}>
+      {changes.length === 0 ? (
+        <p className={panel.note}>
+          {isKnown
+            ? 'No change in the state of Figure 2.'
+            : 'The state before this event is no longer stored.'}
+        </p>
+      ) : (
+        <table className={styles.changes}>
+          <tbody>
+            {changes.map(({ name, before, after }) => (
+              <tr key={name}>
+                <th scope="row">{name}</th>
+                <td>
+                  <del>{before}</del> <span aria-label="becomes">→</span> <ins>{after}</ins>
+                </td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+    </Section>
+  )
+}
+
+interface SentSectionProps {
+  readonly event: number
+  readonly sent: readonly InFlight[]
+  readonly lost: readonly InFlight[]
+}
+
+/** The messages that the event sent. Each can be selected, or followed to its arrival. */
+function SentSection({ event, sent, lost }: SentSectionProps) {
+  const { cluster, viewStore } = useStores()
+  const { run, problem } = useRequest()
+  const goToEvent = useGoToEvent()
+  if (sent.length + lost.length === 0) return null
+  const follow = async (id: MessageId) => {
+    const { length } = shownBranch(cluster.state())
+    const found = await findArrival(cluster, id, event + 1, length)
+    if (found === null) throw new RequestError('The arrival was not found.')
+    await goToEvent(found.event)
+  }
+  return (
+    <Section title="Sent" note={`${sent.length + lost.length}`}>
+      {sent.map((flying) => (
+        <div key={flying.id} className={styles.row}>
+          <button
+            type="button"
+            onClick={() => select(viewStore, { type: 'message', id: flying.id })}
+          >
+            {nameOf(flying)}
+          </button>
+          <button
+            type="button"
+            className={styles.go}
+            aria-label={`Go to the arrival of ${nameOf(flying)}`}
+            onClick={() => run(() => follow(flying.id))}
+          >
+            Go to arrival
+          </button>
+        </div>
+      ))}
+      {lost.map((flying) => (
+        <p key={flying.id} className={styles.row}>
+          {nameOf(flying)} <span>lost on its link</span>
+        </p>
+      ))}
+      <Problem text={problem} />
+    </Section>
+  )
+}
+
+function nameOf({ message, to }: InFlight): string {
+  return `${messageName(message)} to ${peerName(to)}`
+}

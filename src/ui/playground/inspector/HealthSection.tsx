@@ -1,0 +1,155 @@
+import { createContext, useContext } from 'react'
+
+import { count, grouped } from '../../../core/explain/words'
+import type { ServerId } from '../../../core/raft/index'
+import type { Health } from '../../../playground/store/health'
+import type { HealthStore } from '../../../playground/store/health-store'
+import { quantile, type Latencies } from '../../../playground/store/latencies'
+import controls from '../../parts/Controls.module.css'
+import panel from '../../parts/Panel.module.css'
+import { Section, Fields } from '../../parts/Section'
+import { usePolled } from '../../parts/use-frame-store'
+
+/** The server's metrics. */
+export function HealthSection({ id }: { readonly id: ServerId }) {
+  const health = useHealth(id)
+  if (health === null) return null
+  const rows = messageRows(health)
+  const total = rows.reduce((sum, [, sent, received]) => sum + sent + received, 0)
+  return (
+    <>
+      <Section title="Health" note="since this screen opened">
+        <Fields of={healthFields(health)} />
+      </Section>
+      <details className={controls.folded}>
+        <summary>
+          Messages <span>{grouped(total)}</span>
+        </summary>
+        <table className={panel.table}>
+          <thead>
+            <tr>
+              <th scope="col">type</th>
+              <th scope="col" className={panel.end}>
+                sent
+              </th>
+              <th scope="col" className={panel.end}>
+                received
+              </th>
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map(([type, sent, received]) => (
+              <tr key={type}>
+                <td>{type}</td>
+                <td className={`${panel.number} ${panel.end}`}>{grouped(sent)}</td>
+                <td className={`${panel.number} ${panel.end}`}>{grouped(received)}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </details>
+    </>
+  )
+}
+
+type Field = readonly [string, string]
+
+/** A server's metrics in words, without those that are zero. */
+export function healthFields(health: Health): readonly Field[] {
+  const { elections, won, preVotes, timeouts, stepDowns, quorumsLost, snapshots } = health
+  const reads = Object.entries(health.reads).filter(([, n]) => n > 0)
+  const fields: readonly (Field | null)[] = [
+    ['crashes', some([health.crashes, 'crash', 'crashes'], [health.restarts, 'restart'])],
+    [
+      'elections',
+      some(
+        [timeouts, 'timeout'],
+        [preVotes, 'pre-vote'],
+        [elections, 'candidacy', 'candidacies'],
+        [won, 'won', 'won'],
+      ),
+    ],
+    [
+      'terms',
+      some(
+        [health.termChanges, 'new term'],
+        [health.leaderChanges, 'change of leader', 'changes of leader'],
+      ),
+    ],
+    stepDowns === 0
+      ? null
+      : [
+          'stepped down',
+          `${count(stepDowns, 'time')}${quorumsLost === 0 ? '' : `, ${quorumsLost} without a quorum`}`,
+        ],
+    [
+      'entries',
+      some([health.appended, 'appended', 'appended'], [health.truncated, 'removed', 'removed']),
+    ],
+    [
+      'committed',
+      some(
+        [health.committed, 'entry', 'entries'],
+        [health.executed, 'command executed', 'commands executed'],
+      ),
+    ],
+    latencyField('commit latency', health.commitLatency),
+    latencyField('write latency', health.writeLatency),
+    reads.length === 0 ? null : ['reads', reads.map(([mode, n]) => `${n} ${mode}`).join(', ')],
+    refusals(health),
+    snapshots.taken + snapshots.sentPieces + snapshots.installed === 0
+      ? null
+      : [
+          'snapshots',
+          some(
+            [snapshots.taken, 'taken', 'taken'],
+            [snapshots.sentPieces, 'piece sent', 'pieces sent'],
+            [snapshots.installed, 'installed', 'installed'],
+          ),
+        ],
+  ]
+  return fields.filter((field) => field !== null)
+}
+
+/** The number of messages by type, the most frequent first. */
+export function messageRows(health: Health): readonly (readonly [string, number, number])[] {
+  const types = new Set([...Object.keys(health.sent), ...Object.keys(health.received)])
+  const sent: Readonly<Record<string, number>> = health.sent
+  const received: Readonly<Record<string, number>> = health.received
+  return [...types]
+    .map((type) => [type, sent[type] ?? 0, received[type] ?? 0] as const)
+    .toSorted(([, a, b], [, c, d]) => c + d - (a + b))
+}
+
+function refusals({ refusedAppends, refusedClients }: Health): Field | null {
+  if (refusedAppends + refusedClients === 0) return null
+  return [
+    'refused',
+    some([refusedAppends, 'AppendEntries', 'AppendEntries'], [refusedClients, 'client']),
+  ]
+}
+
+function latencyField(name: string, latencies: Latencies): Field | null {
+  const [median, slow] = [quantile(latencies, 0.5), quantile(latencies, 0.99)]
+  if (median === null || slow === null) return null
+  return [name, `median ${ms(median)}, p99 ${ms(slow)}`]
+}
+
+function ms(micros: number): string {
+  const value = micros / 1000
+  return `${value < 10 ? value.toFixed(1) : Math.round(value)} ms`
+}
+
+/** `2 crashes, 1 restart`, or `none` if all are 0. */
+function some(...parts: readonly (readonly [number, string, string?])[]): string {
+  const said = parts.filter(([n]) => n > 0).map(([n, one, many]) => count(n, one, many))
+  return said.length === 0 ? 'none' : said.join(', ')
+}
+
+export const HealthContext = createContext<HealthStore | null>(null)
+
+/** A server's metrics, updated slowly enough to be read. Null before the server's first record. */
+function useHealth(id: ServerId): Health | null {
+  const store = useContext(HealthContext)
+  return usePolled(() => store?.getState()[id] ?? null, 250)
+}

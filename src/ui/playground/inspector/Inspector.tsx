@@ -1,0 +1,56 @@
+import type { Selection } from '../../../playground/store/selection-store'
+import { EventsAt } from '../feed/EventsAt'
+import { Feed } from '../feed/Feed'
+import panel from '../../parts/Panel.module.css'
+import { Region, lazy } from '../../parts/Region'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+
+/** Loaded when first needed, because nothing can be selected before the page is shown. */
+const ClientPanel = lazy(async () => ({ default: (await import('./ClientPanel')).ClientPanel }))
+const EntryPanel = lazy(async () => ({ default: (await import('./EntryPanel')).EntryPanel }))
+const EventPanel = lazy(async () => ({ default: (await import('./EventPanel')).EventPanel }))
+const LinkPanel = lazy(async () => ({ default: (await import('./LinkPanel')).LinkPanel }))
+const MessagePanel = lazy(async () => ({ default: (await import('./MessagePanel')).MessagePanel }))
+const ServerPanel = lazy(async () => ({ default: (await import('./ServerPanel')).ServerPanel }))
+
+/** Shows what is selected, or the list of events if nothing is. */
+export function Inspector() {
+  const { clusterStore, viewStore } = useStores()
+  const selection = useFrameStore(viewStore, (state) => state.selection)
+  const hasWorld = useFrameStore(clusterStore, (state) => state.world !== null)
+  if (selection === null || !hasWorld) return <Feed />
+  return (
+    <div className={panel.panel}>
+      <Region key={keyOf(selection)} name="The selection">
+        <Selected selection={selection} />
+      </Region>
+      <EventsAt key={`events ${JSON.stringify(selection)}`} selection={selection} />
+    </div>
+  )
+}
+
+function Selected({ selection }: { readonly selection: Selection }) {
+  switch (selection.type) {
+    case 'server':
+      return <ServerPanel id={selection.server} />
+    case 'link':
+      return <LinkPanel a={selection.a} b={selection.b} />
+    case 'message':
+      return <MessagePanel id={selection.id} />
+    case 'entry':
+      return <EntryPanel server={selection.server} index={selection.index} />
+    case 'client':
+      return <ClientPanel id={selection.client} />
+    case 'event':
+      return <EventPanel event={selection.event} />
+  }
+}
+
+/**
+ * Different keys reset the panel for each selection, so that it never shows the previous one's data. All events
+ * share a key: the panel keeps an event until the next one has been read, which avoids flicker.
+ */
+function keyOf(selection: Selection): string {
+  return selection.type === 'event' ? 'event' : JSON.stringify(selection)
+}

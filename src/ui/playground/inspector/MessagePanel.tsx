@@ -1,0 +1,199 @@
+import { useEffect, useState } from 'react'
+
+import { figure2 } from '../../../core/explain/figure-2/figure-2'
+import { messageName, termOf } from '../../../core/explain/messages'
+import { describeStep } from '../../../core/explain/sentences'
+import { capital, peerName } from '../../../core/explain/words'
+import { get } from '../../../core/lib/persistent-map'
+import type { MessageId } from '../../../core/server/messages'
+import { shownBranch } from '../../../playground/store/debug-store'
+import { select } from '../../../playground/store/selection-store'
+import type { RecordedStep } from '../../../core/world/recorded-step'
+import type { InFlight } from '../../../core/world/world'
+import { MessageBody } from '../../picture/message-card/MessageBody'
+import { cardStore } from '../../picture/message-card/card-store'
+import { receiverOf } from '../../picture/message-card/comparison'
+import panel from '../../parts/Panel.module.css'
+import { Section, PanelHead, Problem } from '../../parts/Section'
+import { tintOf } from '../../parts/server-view'
+import { useStores } from '../../parts/stores'
+import { usePolled, useFrameStore } from '../../parts/use-frame-store'
+import { useRequest } from '../../parts/use-request'
+import styles from './EventPanel.module.css'
+import { WhySection } from './WhySection'
+import { findLatestArrival, isArrivalOf } from './find-message'
+import { useEvent } from './use-event'
+
+/**
+ * One message: its progress, what the user can do with it, and its fields unless its card shows them. After it has arrived or was lost,
+ * the panel shows what happened to it, and why.
+ */
+export function MessagePanel({ id }: { readonly id: MessageId }) {
+  const { known: flying, isGone, now } = useKnown(id)
+  const hasCard = useFrameStore(cardStore, (card) => card.id === id)
+  const receiver = useFrameStore(useStores().clusterStore, ({ world }) =>
+    isGone || flying === null || world === null ? null : receiverOf(flying, world),
+  )
+  const arrival = useArrival(id, isGone)
+  const known = flying ?? arrival?.applied.taken.find((taken) => taken.id === id) ?? null
+  if (known === null) {
+    return (
+      <>
+        <PanelHead title="Message" />
+        <p className={panel.why}>
+          {arrival === undefined
+            ? 'The message is no longer in flight. Looking for its arrival…'
+            : 'The message is no longer in flight, and its arrival is no longer stored.'}
+        </p>
+      </>
+    )
+  }
+  const { message, from, to, sentAt, due } = known
+  const term = termOf(message)
+  const way = due > sentAt ? Math.max(0, Math.min(1, (now - sentAt) / (due - sentAt))) : 1
+  return (
+    <>
+      <PanelHead title={capital(messageName(message))}>
+        <span>
+          {peerName(from)} to {peerName(to)}
+        </span>
+        {term !== null && (
+          <span className="chip" data-tint={tintOf(term)}>
+            term {term}
+          </span>
+        )}
+      </PanelHead>
+      <MessageActions known={known} isGone={isGone} />
+      <Section
+        title="Progress"
+        note={isGone && arrival != null ? 'gone' : placeOf(known, isGone, now)}
+      >
+        <div className={panel.bar} aria-hidden="true">
+          <i style={{ width: `${isGone ? 100 : way * 100}%` }} />
+        </div>
+      </Section>
+      {!hasCard && (
+        <Section title="Fields" note={message.type}>
+          <MessageBody message={message} receiver={receiver} />
+        </Section>
+      )}
+      {isGone && arrival != null && <ArrivalSection arrival={arrival} />}
+      <p className={panel.real}>message {id}</p>
+    </>
+  )
+}
+
+interface Known {
+  /** The message as it was last seen on its way, or null if it was gone before. */
+  readonly known: InFlight | null
+  readonly isGone: boolean
+  readonly now: number
+}
+
+function useKnown(id: MessageId): Known {
+  const { cluster, clusterStore } = useStores()
+  return usePolled((before: Known | null): Known => {
+    const world = clusterStore.getState().world
+    const found = world === null ? undefined : get(world.inFlight, id)
+    const isGone = found === undefined
+    return { known: found ?? before?.known ?? null, isGone, now: cluster.worldNow() }
+  }, 60)
+}
+
+interface MessageActionsProps {
+  readonly known: InFlight
+  readonly isGone: boolean
+}
+
+function MessageActions({ known, isGone }: MessageActionsProps) {
+  const { send, problem } = useRequest()
+  return (
+    <>
+      <div className={panel.actions}>
+        {verbsOf(known).map((verb) => (
+          <button
+            key={verb}
+            type="button"
+            className="btn"
+            disabled={isGone || (verb === 'deliver' && known.isHeld)}
+            onClick={() => send({ type: verb, message: known.id })}
+          >
+            {capital(verb)}
+          </button>
+        ))}
+      </div>
+      <Problem text={problem} />
+    </>
+  )
+}
+
+/** The actions for a message in flight. */
+function verbsOf({ isHeld }: InFlight): readonly Verb[] {
+  return ['deliver', 'drop', isHeld ? 'release' : 'hold', 'duplicate']
+}
+
+type Verb = 'deliver' | 'drop' | 'release' | 'hold' | 'duplicate'
+
+function placeOf({ sentAt, due, isStray, isHeld }: InFlight, isGone: boolean, now: number): string {
+  if (isGone) return 'received or lost'
+  if (isStray) return 'lost: its receiver has crashed'
+  if (isHeld) return 'held until it is released'
+  if (now >= due) return 'waiting at its receiver'
+  return `${ms(now - sentAt)} of ${ms(due - sentAt)} ms`
+}
+
+function ms(micros: number): string {
+  return (Math.max(0, micros) / 1000).toFixed(1)
+}
+
+/** The event in which the message arrived, and the rules that were applied. */
+function ArrivalSection({ arrival }: { readonly arrival: RecordedStep }) {
+  const { viewStore } = useStores()
+  const { event } = arrival
+  const seen = useEvent(event)
+  return (
+    <>
+      <Section title="Arrival" note={`event ${event}`}>
+        <div className={styles.row}>
+          <button type="button" onClick={() => select(viewStore, { type: 'event', event })}>
+            {describeStep(arrival)}
+          </button>
+        </div>
+      </Section>
+      {seen != null && <WhySection boxes={figure2(seen.step, seen.before)} />}
+    </>
+  )
+}
+
+/**
+ * The event in which a message was received or lost. It is searched among the latest events, then further back.
+ * Undefined during the search, null if the event is not found.
+ */
+function useArrival(id: MessageId, isGone: boolean): RecordedStep | null | undefined {
+  const { cluster, clusterStore, debugStore } = useStores()
+  const branch = useFrameStore(debugStore, (state) => state.shown)
+  const [found, setFound] = useState<Found | null>(null)
+  useEffect(() => {
+    if (!isGone) return
+    let isWanted = true
+    const settle = (step: RecordedStep | null) => {
+      if (isWanted) setFound({ branch, step })
+    }
+    const { recent } = clusterStore.getState()
+    const late = recent.findLast((step) => isArrivalOf(step, id))
+    const { length } = shownBranch(cluster.state())
+    const found =
+      late === undefined ? findLatestArrival(cluster, id, length) : Promise.resolve(late)
+    found.then(settle, () => settle(null))
+    return () => {
+      isWanted = false
+    }
+  }, [branch, cluster, clusterStore, id, isGone])
+  if (!isGone) return null
+  return found?.branch === branch ? found.step : undefined
+}
+
+interface Found {
+  readonly branch: string
+  readonly step: RecordedStep | null
+}

@@ -1,0 +1,266 @@
+import { useMemo } from 'react'
+
+import { count, grouped, quoted } from '../../../core/explain/words'
+import { entries, type PersistentMap } from '../../../core/lib/persistent-map'
+import {
+  leaseEnd,
+  isJoint,
+  votersOf,
+  type Leader,
+  type Progress,
+  type RaftNode,
+  type Configuration,
+  type ServerId,
+} from '../../../core/raft/index'
+import { isCut } from '../../../core/server/links'
+import type { Message } from '../../../core/server/messages'
+import { committedThrough } from '../../../core/world/committed'
+import { halvesOf, logOf, placedOf, standingOf, neededText } from '../../../core/world/queries'
+import type { ServerSlot, World } from '../../../core/world/world'
+import panel from '../../parts/Panel.module.css'
+import { Section, Fields } from '../../parts/Section'
+
+interface LeaderSectionProps {
+  readonly raft: RaftNode
+  readonly role: Leader
+  /** The time of the server's own clock, in microseconds. */
+  readonly own: number
+}
+
+/**
+ * What the leader knows of the other servers (Figure 2, volatile state on leaders), its lease, and its pending
+ * reads.
+ */
+export function LeaderSection({ raft, role, own }: LeaderSectionProps) {
+  const others = Object.entries(role.progress)
+  return (
+    <>
+      <Section title="As leader" note="its view of the others">
+        {others.length === 0 && <p className={panel.note}>There are no other servers.</p>}
+        {others.length > 0 && (
+          <table className={panel.table}>
+            <thead>
+              <tr>
+                <th scope="col">server</th>
+                <th scope="col">match</th>
+                <th scope="col">next</th>
+                <th scope="col">state</th>
+              </tr>
+            </thead>
+            <tbody>
+              {others.map(([id, progress]) => (
+                <tr key={id}>
+                  <th scope="row">{id}</th>
+                  <td className={panel.number}>{progress.matchIndex}</td>
+                  <td className={panel.number}>{progress.nextIndex}</td>
+                  <td>{stateText(progress, raft)}</td>
+                </tr>
+              ))}
+            </tbody>
+          </table>
+        )}
+      </Section>
+      <Section title="Leadership" note={`round ${role.round}`}>
+        <Fields of={fieldsOf(raft, role, own)} />
+      </Section>
+    </>
+  )
+}
+
+function stateText(
+  { state, isPaused, inflight, snapshotOffset }: Progress,
+  raft: RaftNode,
+): string {
+  switch (state) {
+    case 'probe':
+      return isPaused ? 'probe, waiting for an answer' : 'probe'
+    case 'replicate':
+      return inflight.length === 0
+        ? 'replicate'
+        : `replicate, ${inflight.length} of ${raft.options.maxInflight} in flight`
+    case 'snapshot': {
+      const length = raft.snapshot?.data.length ?? 0
+      const part = length === 0 ? 0 : Math.floor((100 * snapshotOffset) / length)
+      return `snapshot, ${part} % sent`
+    }
+  }
+}
+
+function fieldsOf(
+  raft: RaftNode,
+  role: Leader,
+  own: number,
+): readonly (readonly [string, string])[] {
+  const { transfer, promoting, reads } = role
+  const unconfirmed = reads.filter(({ readIndex }) => readIndex === null).length
+  return [
+    ['lease', leaseText(raft, role, own)],
+    [
+      'pending reads',
+      reads.length === 0
+        ? 'none'
+        : `${count(reads.length, 'waits', 'wait')} for a round${unconfirmed === 0 ? '' : ', no entry of this term is committed'}`,
+    ],
+    [
+      'transfer',
+      transfer === null
+        ? 'none'
+        : `to ${transfer.to}, ${transfer.isSent ? 'TimeoutNow sent' : 'until its log is complete'}, timeout in ${ms(transfer.deadline - own)}`,
+    ],
+    ...(promoting === null ? [] : [['promoting', `${promoting}, once it has caught up`] as const]),
+    ...(raft.uncommittedBytes === 0
+      ? []
+      : [['uncommitted', `${grouped(raft.uncommittedBytes)} B`] as const]),
+    ['quorum check', `in ${ms(role.quorumCheckDeadline - own)}`],
+  ]
+}
+
+function leaseText(raft: RaftNode, role: Leader, own: number): string {
+  const end = leaseEnd(raft, role)
+  if (end === null) return 'none yet: no quorum has answered'
+  if (role.isSuccessorAsked) return 'ended by a leadership transfer'
+  return end > own ? `for ${ms(end - own)} more` : 'ended: no quorum has answered recently'
+}
+
+function ms(micros: number): string {
+  return `${Math.max(0, Math.round(micros / 1000))} ms`
+}
+
+const standingWords = {
+  voter: 'a voter',
+  learner: 'a learner, without a vote',
+  outside: 'not a member',
+}
+
+/** The members according to this server's log. A configuration applies as soon as it is in the log (§6). */
+export function ConfigurationSection({
+  world,
+  slot,
+}: {
+  readonly world: World
+  readonly slot: ServerSlot
+}) {
+  const { id } = slot
+  const { index, configuration } = placedOf(slot)
+  const isCommitted = index <= committedThrough(world, logOf(slot))
+  const taught = [...configuration.learners, ...configuration.learnersNext]
+  return (
+    <Section title="Configuration" note={placeText(index, isCommitted)}>
+      <Fields
+        of={[
+          ...halvesOf(configuration).map(
+            ({ name, voters, needed }) =>
+              [
+                isJoint(configuration) ? `${name} voters` : 'voters',
+                voters.length === 0
+                  ? 'nobody'
+                  : `${voters.join(' ')}, majority ${needed} of ${voters.length}`,
+              ] as const,
+          ),
+          ...(taught.length === 0 ? [] : [['learners', taught.join(' ')] as const]),
+          ['this server', standingWords[standingOf(configuration, id)]],
+        ]}
+      />
+    </Section>
+  )
+}
+
+function placeText(index: number, isCommitted: boolean): string {
+  if (index === 0) return 'initial'
+  return `index ${index}, ${isCommitted ? 'committed' : 'not committed'}`
+}
+
+const most = 20
+
+/** The state machine: the values of this server's key-value store after `lastApplied`. */
+export function ValuesSection({ values }: { readonly values: PersistentMap<string> }) {
+  const shown = useMemo(() => {
+    const some: (readonly [string, string])[] = []
+    for (const entry of entries(values)) {
+      if (some.length >= 1000) break
+      some.push(entry)
+    }
+    return some.sort(([a], [b]) => a.localeCompare(b, 'en', { numeric: true })).slice(0, most)
+  }, [values])
+  return (
+    <Section title="Values" note={count(values.size, 'key')}>
+      {values.size === 0 && <p className={panel.note}>No values yet.</p>}
+      <div className={panel.scroll} tabIndex={0} role="group" aria-label="Values">
+        <Fields of={shown.map(([key, value]) => [quoted(key), quoted(value)])} />
+      </div>
+      {values.size > most && (
+        <p className={panel.note}>and {count(values.size - most, 'more key', 'more keys')}</p>
+      )}
+    </Section>
+  )
+}
+
+interface VotesSectionProps {
+  readonly world: World
+  readonly id: ServerId
+  readonly title: string
+  readonly configuration: Configuration
+  readonly votes: Readonly<Record<ServerId, boolean>>
+}
+
+/** The votes of a candidate: granted, refused, or why there is no answer yet. */
+export function VotesSection({ world, id, title, configuration, votes }: VotesSectionProps) {
+  const voters = votersOf(configuration)
+  const granted = voters.filter((voter) => votes[voter] === true).length
+  return (
+    <Section
+      title={title}
+      note={`${granted} of ${voters.length}, needs ${neededText(configuration)}`}
+    >
+      <table className={panel.table}>
+        <tbody>
+          {voters.map((voter) => (
+            <tr key={voter}>
+              <th scope="row">{voter}</th>
+              <td>
+                <Ballot answer={votes[voter]} />
+              </td>
+              <td>{answerOf(world, id, voter, votes[voter])}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </Section>
+  )
+}
+
+function Ballot({ answer }: { readonly answer: boolean | undefined }) {
+  return (
+    <svg width="14" height="14" viewBox="-7 -7 14 14" aria-hidden="true">
+      {answer === false ? (
+        <path className={panel.ballot} data-answer="no" d="M-4-4l8 8m0-8l-8 8" />
+      ) : (
+        <circle className={panel.ballot} data-answer={answer === true ? 'yes' : 'none'} r="4.5" />
+      )}
+    </svg>
+  )
+}
+
+function answerOf(world: World, id: ServerId, voter: ServerId, answer: boolean | undefined) {
+  if (voter === id) return 'its own vote'
+  if (answer === true) return 'granted'
+  if (answer === false) return 'refused'
+  if (world.servers[voter]?.status === 'frozen') return 'no answer yet: it is frozen'
+  if (world.servers[voter]?.status !== 'up') return 'no answer yet: it has crashed'
+  if (isCut(world.links, id, voter) || isCut(world.links, voter, id))
+    return 'no answer yet: the link is cut'
+  for (const [, { message, from, to }] of entries(world.inFlight)) {
+    if (isAsking(message) && from === id && to === voter)
+      return 'no answer yet: the request is in flight'
+    if (isAnswering(message) && from === voter && to === id) return 'its answer is in flight'
+  }
+  return 'no answer yet'
+}
+
+function isAsking({ type }: Message): boolean {
+  return type === 'RequestVote' || type === 'PreVote'
+}
+
+function isAnswering({ type }: Message): boolean {
+  return type === 'RequestVoteResponse' || type === 'PreVoteResponse'
+}

@@ -1,0 +1,91 @@
+import type { ReactNode } from 'react'
+
+import type { LineState, RuleBox, RuleLine } from '../../../core/explain/figure-2/rule-box'
+import { Icon } from '../../parts/Icon'
+import { Section } from '../../parts/Section'
+import styles from './WhySection.module.css'
+
+/** If there are more boxes than this, those without a decision are collapsed. */
+const glance = 4
+
+/** The lines of Figure 2 that were executed, with the values of their conditions. */
+export function WhySection({ boxes }: { readonly boxes: readonly RuleBox[] }) {
+  if (boxes.length === 0) return null
+  const isDeciding = ({ lines }: RuleBox) => lines.some(({ decides }) => decides)
+  const isLong = boxes.length > glance && boxes.some(isDeciding)
+  const shown = isLong ? boxes.filter(isDeciding) : boxes
+  const folded = isLong ? boxes.filter((box) => !isDeciding(box)) : []
+  return (
+    <Section title="Why" note="the rules that applied">
+      {shown.map((box, i) => (
+        <Box key={`${box.title} ${i}`} box={box} />
+      ))}
+      {folded.length > 0 && (
+        <details className={styles.more}>
+          <summary>
+            {folded.length} {folded.length === 1 ? 'box that decided' : 'boxes that decided'}{' '}
+            nothing
+          </summary>
+          {folded.map((box, i) => (
+            <Box key={`${box.title} ${i}`} box={box} />
+          ))}
+        </details>
+      )}
+      <p className={styles.source}>
+        Our wording of the rules in Ongaro and Ousterhout’s{' '}
+        <a href="https://raft.github.io/raft.pdf" target="_blank" rel="noreferrer">
+          Raft paper
+        </a>{' '}
+        (2014) and Ongaro’s thesis.
+      </p>
+    </Section>
+  )
+}
+
+function Box({ box }: { readonly box: RuleBox }) {
+  const { title, source, about, lines } = box
+  return (
+    <section className={styles.box} aria-label={`${title}, ${source}`}>
+      <h4>
+        {title} <span>{about ?? source}</span>
+      </h4>
+      {about !== null && <p className={styles.source}>{source}</p>}
+      <ol>
+        {lines.map((line, i) => (
+          <RuleRow key={`${line.rule} ${i}`} line={line} />
+        ))}
+      </ol>
+    </section>
+  )
+}
+
+function RuleRow({ line }: { readonly line: RuleLine }) {
+  const { text, section, state, evaluated, decides } = line
+  return (
+    <li data-state={state} data-decides={decides}>
+      <p>
+        {decides && <span className="vh">Deciding rule: </span>}
+        {text} {section !== null && <small>({section})</small>}
+      </p>
+      <p className={styles.evaluated}>
+        {signs[state]}
+        <span className="vh">{words[state]}. </span>
+        {evaluated ?? words[state]}
+      </p>
+    </li>
+  )
+}
+
+const signs: Readonly<Record<LineState, ReactNode>> = {
+  true: <Icon name="ok" />,
+  false: <Icon name="bad" />,
+  done: <b aria-hidden="true">•</b>,
+  notReached: <b aria-hidden="true">–</b>,
+}
+
+const words: Readonly<Record<LineState, string>> = {
+  true: 'true',
+  false: 'false',
+  done: 'done',
+  notReached: 'not reached',
+}

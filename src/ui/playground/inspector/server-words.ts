@@ -1,0 +1,125 @@
+import { count } from '../../../core/explain/words'
+import {
+  hasQuorum,
+  isVoter,
+  lastIndex,
+  members,
+  runningTimers,
+  votersOf,
+  type Configuration,
+  type RaftNode,
+  type ServerId,
+} from '../../../core/raft/index'
+import { isCut } from '../../../core/server/links'
+import { membersOf, neededText, placedOf, standingOf } from '../../../core/world/queries'
+import type { ServerSlot, World } from '../../../core/world/world'
+
+/** Explains a server's state in one or two sentences. */
+export function serverWhy(world: World, slot: ServerSlot): string {
+  const { server, disk, failure, status } = slot
+  if (status === 'refused') return failure ?? 'It does not start.'
+  if (status === 'starting') return 'The server is reading its disk.'
+  if (server === null) {
+    const reason = failure === null ? '' : `${failure} `
+    const size = count(lastIndex(disk.log) - disk.log.baseIndex, 'entry', 'entries')
+    return `${reason}The server has crashed. Its disk has term ${disk.currentTerm} and ${size}.`
+  }
+  if (server.failure !== null) return `It stopped: ${server.failure}`
+  if (status === 'frozen')
+    return 'The server is suspended, and messages wait in its inbox. To the others it looks crashed.'
+  return roleWhy(world, server.raft, placedOf(slot).configuration)
+}
+
+function roleWhy(world: World, raft: RaftNode, configuration: Configuration): string {
+  const { role, currentTerm } = raft
+  const voters = votersOf(configuration)
+  switch (role.type) {
+    case 'leader':
+      return leaderWhy(world, raft, configuration)
+    case 'preCandidate': {
+      const votes = Object.values(role.votes).filter((granted) => granted).length
+      return `Before it starts term ${currentTerm + 1}, it asks whether it could win: ${votes} of ${voters.length} say yes, and it needs ${neededText(configuration)}.`
+    }
+    case 'candidate': {
+      const votes = Object.values(role.votes).filter((granted) => granted).length
+      return `It asks for votes. It has ${votes} of ${voters.length} and needs ${neededText(configuration)}.`
+    }
+    case 'follower':
+      return followerWhy(world, raft, role.leaderId, configuration)
+  }
+}
+
+function followerWhy(
+  world: World,
+  { id, currentTerm }: RaftNode,
+  leaderId: ServerId | null,
+  configuration: Configuration,
+): string {
+  // A follower remembers its leader after that has stopped sending to it.
+  const leader = leaderId === null ? undefined : world.servers[leaderId]?.server?.raft.role
+  const isServed =
+    leaderId !== null &&
+    leader?.type === 'leader' &&
+    id in leader.progress &&
+    !isCut(world.links, leaderId, id)
+  if (!isVoter(configuration, id)) {
+    if (!members(configuration).includes(id)) {
+      return isServed
+        ? `It is not a member according to its own log, but ${leaderId} sends it entries.`
+        : 'It is not a member, and no leader sends it entries. It waits to be added.'
+    }
+    return isServed
+      ? `It is a learner: ${leaderId} sends it the log, but it has no vote.`
+      : 'It is a learner: it receives the log but has no vote. It hears from no leader.'
+  }
+  const current = membersOf(world)
+  if (!isServed && current.isCommitted && standingOf(current.configuration, id) === 'outside')
+    return 'It was removed, but its own log does not say so. When its election timer ends, it asks for votes.'
+  return leaderId === null
+    ? `It has not heard from a leader in term ${currentTerm}. When its election timer ends, it asks for votes.`
+    : `It follows ${leaderId}. If it hears nothing until its election timer ends, it asks for votes.`
+}
+
+function leaderWhy(world: World, raft: RaftNode, configuration: Configuration): string {
+  const { id, role, currentTerm } = raft
+  const voters = votersOf(configuration)
+  const rival = voters.find(
+    (other) => (world.servers[other]?.server?.raft.currentTerm ?? 0) > currentTerm,
+  )
+  if (rival !== undefined) {
+    return `It leads term ${currentTerm}, but ${rival} is in a later term. It will step down as soon as it learns of that.`
+  }
+  if (role.type === 'leader' && role.transfer !== null) {
+    const { to, isSent } = role.transfer
+    return isSent
+      ? `It has asked ${to} to campaign at once, and accepts no commands until the election is over.`
+      : `It transfers its leadership to ${to} once ${to} has the complete log. Until then, it accepts no commands.`
+  }
+  const isUp = (other: ServerId) => other === id || isReachable(world, id, other)
+  const up = voters.filter(isUp).length
+  const leads = isVoter(configuration, id)
+    ? 'It leads'
+    : 'It leads until its own removal is committed'
+  return hasQuorum(configuration, isUp)
+    ? `${leads}, and reaches ${up} of ${voters.length} servers.`
+    : `${leads}, but reaches ${up} of ${voters.length} servers and needs ${neededText(configuration)}, so it can’t commit anything.`
+}
+
+function isReachable(world: World, from: ServerId, to: ServerId): boolean {
+  const status = world.servers[to]?.status
+  const { links } = world
+  return status === 'up' && !isCut(links, from, to) && !isCut(links, to, from)
+}
+
+/** How much of its election timeout has passed at `own`, the time of its own clock. */
+export function electionTimerText(raft: RaftNode, own: number): string {
+  const { role } = raft
+  if (role.type === 'leader' || !runningTimers(raft).some(({ timer }) => timer === 'election'))
+    return 'not running'
+  const left = Math.max(0, role.electionDeadline - own)
+  return `${ms(role.electionTimeout - left)} of ${ms(role.electionTimeout)}`
+}
+
+export function ms(micros: number): string {
+  return `${Math.max(0, Math.round(micros / 1000))} ms`
+}

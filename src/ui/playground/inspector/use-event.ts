@@ -1,0 +1,71 @@
+import { useEffect, useState } from 'react'
+
+import type { Debugger } from '../../../playground/debug/debugger'
+import { shownBranch } from '../../../playground/store/debug-store'
+import { select } from '../../../playground/store/selection-store'
+import { newWorld } from '../../../core/world/new-world'
+import type { RecordedStep } from '../../../core/world/recorded-step'
+import type { World } from '../../../core/world/world'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+
+/** An event of the shown branch, and the world before it. */
+export interface SeenEvent {
+  readonly step: RecordedStep
+  /** null if that world is not stored. */
+  readonly before: World | null
+}
+
+/** Undefined while the event is being read, null if there is no such event. */
+export function useEvent(event: number | null): SeenEvent | null | undefined {
+  const { cluster, debugStore } = useStores()
+  const branch = useFrameStore(debugStore, (state) => state.shown)
+  // Reads again once the branch has grown to this event.
+  const isThere = useFrameStore(debugStore, (state) => (event ?? 0) <= shownBranch(state).length)
+  const key = event === null ? null : `${branch} ${event} ${isThere}`
+  const [read, setRead] = useState<Read | null>(null)
+  useEffect(() => {
+    if (event === null || key === null) return
+    let isWanted = true
+    const settle = (seen: SeenEvent | null) => {
+      if (isWanted) setRead({ key, seen })
+    }
+    readEvent(cluster, event).then(settle, () => settle(null))
+    return () => {
+      isWanted = false
+    }
+  }, [cluster, event, key])
+  if (event === null) return null
+  return read?.key === key ? read.seen : undefined
+}
+
+interface Read {
+  readonly key: string
+  readonly seen: SeenEvent | null
+}
+
+async function readEvent(
+  cluster: Pick<Debugger, 'events' | 'state'>,
+  event: number,
+): Promise<SeenEvent | null> {
+  const steps = await cluster.events(Math.max(1, event - 1), event)
+  const step = steps.find((each) => each.event === event)
+  if (step === undefined) return null
+  const earlier = steps.find((each) => each.event === event - 1)
+  return { step, before: earlier?.applied.world ?? firstWorld(cluster, event) }
+}
+
+/** The world at the beginning of a branch, for its first event. */
+function firstWorld(cluster: Pick<Debugger, 'state'>, event: number): World | null {
+  const first = newWorld(shownBranch(cluster.state()).header)
+  return first.count === event - 1 ? first : null
+}
+
+/** Goes to an event and selects it, so that the whole screen shows it. */
+export function useGoToEvent(): (event: number) => Promise<void> {
+  const { cluster, viewStore } = useStores()
+  return async (event) => {
+    await cluster.goTo(event)
+    select(viewStore, { type: 'event', event })
+  }
+}

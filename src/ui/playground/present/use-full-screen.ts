@@ -1,0 +1,24 @@
+import { useEffect } from 'react'
+
+import { setPresenting } from '../../../playground/store/navigate'
+import { useStores } from '../../parts/stores'
+
+/** Fills the screen while the user presents. The browser handles Esc itself then, and that ends Present too. */
+export function useFullScreen(isPresenting: boolean): void {
+  const { viewStore } = useStores()
+  useEffect(() => {
+    if (!isPresenting) return
+    const ignore = () => {}
+    const onChange = () => {
+      if (document.fullscreenElement === null) setPresenting(viewStore, false)
+    }
+    // Phones may not have it. Refused if no key or button was pressed, as after opening a link.
+    const page: Partial<Pick<Element, 'requestFullscreen'>> = document.documentElement
+    page.requestFullscreen?.().catch(ignore)
+    document.addEventListener('fullscreenchange', onChange)
+    return () => {
+      document.removeEventListener('fullscreenchange', onChange)
+      if (document.fullscreenElement != null) document.exitFullscreen().catch(ignore)
+    }
+  }, [isPresenting, viewStore])
+}

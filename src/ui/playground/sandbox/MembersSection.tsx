@@ -1,0 +1,88 @@
+import { count } from '../../../core/explain/words'
+import { isJoint, type ServerId } from '../../../core/raft/index'
+import {
+  halvesOf,
+  membersOf,
+  serversOf,
+  standingOf,
+  type Members,
+  type Standing,
+} from '../../../core/world/queries'
+import styles from '../../parts/Controls.module.css'
+import { useDialogs } from '../../parts/Dialog'
+import { Problem } from '../../parts/Section'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { useRequest } from '../../parts/use-request'
+
+/** The most servers of a cluster. */
+const most = 9
+
+/** The voters, and buttons that change the membership. A single server is promoted or removed in the inspector. */
+export function MembersSection() {
+  const { clusterStore } = useStores()
+  const open = useDialogs()
+  const { send, problem } = useRequest()
+  const members = useFrameStore(clusterStore, ({ world }) =>
+    world === null ? null : membersOf(world),
+  )
+  const servers = useFrameStore(clusterStore, ({ world }) => serversOf(world))
+  if (members === null) return null
+  const isFull = servers.length >= most
+  return (
+    <>
+      <h4>Members: {noteOf(members)}</h4>
+      <p className={styles.say}>{sentenceOf(members, servers)}</p>
+      <div className={styles.row} style={{ marginTop: 6 }}>
+        <button
+          type="button"
+          className={styles.small}
+          disabled={isFull}
+          title="Starts a server that becomes a voter once it has caught up"
+          onClick={() => send({ type: 'addServer', as: 'voter' })}
+        >
+          Add server
+        </button>
+        <button
+          type="button"
+          className={styles.small}
+          disabled={isFull}
+          title="Starts a server that receives the log but has no vote"
+          onClick={() => send({ type: 'addServer', as: 'learner' })}
+        >
+          Add learner
+        </button>
+        <button type="button" className={styles.small} onClick={() => open('voters')}>
+          Change voters…
+        </button>
+      </div>
+      <Problem text={problem} />
+    </>
+  )
+}
+
+function noteOf({ configuration, isCommitted }: Members): string {
+  const { voters, learners } = configuration
+  const all = [
+    count(voters.length, 'voter'),
+    ...(learners.length === 0 ? [] : [count(learners.length, 'learner')]),
+  ].join(', ')
+  if (isJoint(configuration)) return 'joint consensus'
+  return isCommitted ? all : `${all}, not committed`
+}
+
+function sentenceOf({ configuration }: Members, servers: readonly ServerId[]): string {
+  const deciding = halvesOf(configuration).map(({ name, voters, needed }) => {
+    const title = name === 'voters' ? 'Voters' : name === 'old' ? 'Old' : 'New'
+    return `${title} ${voters.join(' ')}: majority ${needed} of ${voters.length}.`
+  })
+  const having = (standing: Standing) =>
+    servers.filter((id) => standingOf(configuration, id) === standing)
+  const learners = having('learner')
+  const outside = having('outside')
+  return [
+    ...deciding,
+    ...(learners.length === 0 ? [] : [`Learners: ${learners.join(' ')}.`]),
+    ...(outside.length === 0 ? [] : [`Not members: ${outside.join(' ')}.`]),
+  ].join(' ')
+}

@@ -1,0 +1,207 @@
+import { useState } from 'react'
+
+import type { ServerId } from '../../../core/raft/index'
+import { isCut } from '../../../core/server/links'
+import { leaderOf, serversOf } from '../../../core/world/queries'
+import type { World } from '../../../core/world/world'
+import { healAll } from '../../picture/faults/active-faults'
+import { endFault } from '../../picture/faults/use-faults'
+import styles from '../../parts/Controls.module.css'
+import { Section, Problem } from '../../parts/Section'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { useRequest } from '../../parts/use-request'
+
+/** The usual partition, and while a link has a fault, the button that heals all. */
+export function PartitionSection() {
+  const { cluster, clusterStore } = useStores()
+  const { send, run, problem } = useRequest()
+  const servers = useFrameStore(clusterStore, ({ world }) => serversOf(world))
+  const leader = useFrameStore(clusterStore, ({ world }) =>
+    world === null ? null : leaderOf(world),
+  )
+  const hasFaults = useFrameStore(
+    clusterStore,
+    ({ world }) => world !== null && healAll(world).length > 0,
+  )
+  const heal = () => {
+    const { world } = clusterStore.getState()
+    if (world !== null) run(() => endFault(cluster, healAll(world), world.perMille > 0))
+  }
+  if (servers.length < 2) return null
+  const groups = groupsOf(servers, halves(servers, leader)) ?? []
+  return (
+    <Section title="Partition">
+      <div className={styles.presets}>
+        <button
+          type="button"
+          className={styles.small}
+          title="Splits the servers in two, with the leader on the smaller side"
+          onClick={() => send({ type: 'partition', groups })}
+        >
+          Halves
+        </button>
+        {hasFaults && (
+          <button
+            type="button"
+            className={styles.small}
+            title="Ends all faults of links"
+            onClick={heal}
+          >
+            Heal all
+          </button>
+        )}
+      </div>
+      <Problem text={problem} />
+    </Section>
+  )
+}
+
+/** Any partition in two: the user chooses a side for each server, then applies it. */
+export function SideChooser() {
+  const { clusterStore } = useStores()
+  const { send, problem } = useRequest()
+  /** The user's choice before it is applied. Null shows the current partition. */
+  const [chosen, setChosen] = useState<Sides | null>(null)
+  const servers = useFrameStore(clusterStore, ({ world }) => serversOf(world))
+  const now = useFrameStore(clusterStore, ({ world }) => (world === null ? {} : sidesNow(world)))
+  const leader = useFrameStore(clusterStore, ({ world }) => world && leaderOf(world))
+  if (servers.length < 2) return null
+  const current = chosen ?? now
+  const groups = groupsOf(servers, current)
+  const apply = (wanted: Sides) => {
+    send({ type: 'partition', groups: groupsOf(servers, wanted) ?? [] })
+    setChosen(null)
+  }
+  return (
+    <>
+      <h4>Choose sides</h4>
+      <SideTable
+        servers={servers}
+        chosen={current}
+        onChoose={(id, side) => setChosen({ ...current, [id]: side })}
+      />
+      <div className={styles.row}>
+        <button
+          type="button"
+          className={styles.small}
+          disabled={groups === null}
+          onClick={() => apply(current)}
+        >
+          Apply partition
+        </button>
+        <button
+          type="button"
+          className={styles.small}
+          onClick={() => apply(leaderAlone(servers, leader))}
+        >
+          Leader alone
+        </button>
+      </div>
+      <Problem text={problem} />
+    </>
+  )
+}
+
+interface SideTableProps {
+  readonly servers: readonly ServerId[]
+  readonly chosen: Sides
+  readonly onChoose: (id: ServerId, side: Side) => void
+}
+
+function SideTable({ servers, chosen, onChoose }: SideTableProps) {
+  return (
+    <table className={styles.sides}>
+      <thead>
+        <tr>
+          <th scope="col">
+            <span className="vh">side</span>
+          </th>
+          {servers.map((id) => (
+            <th key={id} scope="col">
+              {id}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {sides.map((side) => (
+          <tr key={side}>
+            <th scope="row">{side === 'free' ? 'all links' : `side ${side}`}</th>
+            {servers.map((id) => (
+              <td key={id}>
+                <label>
+                  <input
+                    type="radio"
+                    name={`side-${id}`}
+                    aria-label={`${id} ${side === 'free' ? 'keeps all links' : `on side ${side}`}`}
+                    checked={chosen[id] === side}
+                    onChange={() => onChoose(id, side)}
+                  />
+                </label>
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  )
+}
+
+/** A server's side. A free server keeps all its links. */
+type Side = 'A' | 'B' | 'free'
+/** Has no side for a server whose cut links are not those of a partition in two. */
+type Sides = Readonly<Partial<Record<ServerId, Side>>>
+
+const sides: readonly Side[] = ['A', 'B', 'free']
+
+/** Separates the leader from all others, or the first server if there is no leader. */
+export function leaderAlone(servers: readonly ServerId[], leader: ServerId | null): Sides {
+  const alone = leader ?? servers[0]
+  return sidesBy(servers, (id) => (id === alone ? 'A' : 'B'))
+}
+
+/** Puts the leader on the smaller side, so that the other side can elect a new one. */
+export function halves(servers: readonly ServerId[], leader: ServerId | null): Sides {
+  const ordered = leader === null ? servers : [leader, ...servers.filter((id) => id !== leader)]
+  const minority = new Set(ordered.slice(0, Math.floor(servers.length / 2)))
+  return sidesBy(servers, (id) => (minority.has(id) ? 'A' : 'B'))
+}
+
+/** The groups for the partition request, or null while one side is empty. */
+export function groupsOf(
+  servers: readonly ServerId[],
+  chosen: Sides,
+): readonly (readonly ServerId[])[] | null {
+  const of = (side: Side) => servers.filter((id) => chosen[id] === side)
+  const groups = [of('A'), of('B')]
+  return groups.every((group) => group.length > 0) ? groups : null
+}
+
+/** The sides that correspond to the links that are cut now. */
+export function sidesNow(world: World): Sides {
+  const servers = serversOf(world)
+  const isCutOff = (a: ServerId, b: ServerId) =>
+    isCut(world.links, a, b) && isCut(world.links, b, a)
+  const hasCuts = (id: ServerId) =>
+    servers.some((other) => isCut(world.links, id, other) || isCut(world.links, other, id))
+  const [first] = servers.filter(hasCuts)
+  const [second] = first === undefined ? [] : servers.filter((id) => isCutOff(first, id))
+  const sideOf = (id: ServerId): Side | undefined => {
+    if (!hasCuts(id)) return 'free'
+    if (first !== undefined && isCutOff(first, id)) return 'B'
+    return second !== undefined && isCutOff(second, id) ? 'A' : undefined
+  }
+  const found = new Map(servers.map((id) => [id, sideOf(id)]))
+  const isApart = (a: ServerId, b: ServerId) =>
+    found.get(a) !== 'free' && found.get(b) !== 'free' && found.get(a) !== found.get(b)
+  const isPartition = servers.every((a) =>
+    servers.every((b) => a === b || isCut(world.links, a, b) === isApart(a, b)),
+  )
+  const stands = [...found].filter(([, side]) => isPartition || side === 'free')
+  return Object.fromEntries(stands)
+}
+
+function sidesBy(servers: readonly ServerId[], sideOf: (id: ServerId) => Side): Sides {
+  return Object.fromEntries(servers.map((id) => [id, sideOf(id)]))
+}

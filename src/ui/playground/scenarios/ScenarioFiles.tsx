@@ -1,0 +1,156 @@
+import { useRef, useState } from 'react'
+
+import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
+import { writtenRun } from '../../../playground/debug/sharing/written-run'
+import { count } from '../../../core/explain/words'
+import { linesOf } from '../../../runtime/scenario/language/words'
+import { chapters, lessonFiles, readLesson } from '../../../course/lesson/course'
+import {
+  allDrafts,
+  openDraft,
+  openScenario,
+  openScenarioFile,
+  scenarioStore,
+  type Draft,
+} from '../../../playground/store/scenario-store'
+import controls from '../../parts/Controls.module.css'
+import { CopyLink } from '../../parts/CopyLink'
+import { Problem } from '../../parts/Section'
+import { saveFile } from '../../parts/save-file'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { useRequest } from '../../parts/use-request'
+import styles from './Scenario.module.css'
+
+/** Buttons that load a scenario from the shown run, from a file or from the examples, and one that saves it. */
+export function ScenarioFiles() {
+  const name = useFrameStore(scenarioStore, (state) => state.name)
+  const text = useFrameStore(scenarioStore, (state) => state.text)
+  const drafts = useFrameStore(scenarioStore, allDrafts)
+  const [latest] = drafts
+  const { run: attempt, problem } = useRequest()
+
+  return (
+    <>
+      <div className={controls.row}>
+        <Examples drafts={drafts} />
+        <OpenFile attempt={attempt} />
+        <button
+          type="button"
+          className={controls.small}
+          onClick={() => saveFile(new Blob([text], { type: 'text/plain' }), `${name}.raft`)}
+        >
+          Save
+        </button>
+        <CopyLink
+          link={new URL(scenarioLink(text), location.href).href}
+          className={controls.small}
+          attempt={attempt}
+        />
+        <WriteRun attempt={attempt} />
+        {latest !== undefined && (
+          <button type="button" className={controls.small} onClick={() => openDraft(latest)}>
+            My draft of {latest.name}
+          </button>
+        )}
+      </div>
+      <Problem text={problem} />
+    </>
+  )
+}
+
+interface Attempting {
+  /** Does something, and shows why it failed. */
+  readonly attempt: (what: () => Promise<void>) => void
+}
+
+function Examples({ drafts }: { readonly drafts: readonly Draft[] }) {
+  return (
+    <select
+      className={`${controls.select} ${styles.examples}`}
+      aria-label="Open an example"
+      value=""
+      onChange={({ currentTarget: { value } }) => {
+        const draft = drafts[Number(value)]
+        const lesson = lessonFiles.find(({ name }) => name === value)
+        if (draft !== undefined) openDraft(draft)
+        else if (lesson !== undefined) openScenario(lesson.text, lesson.name)
+      }}
+    >
+      <option value="" disabled>
+        Examples
+      </option>
+      {chapters.map(({ title, files }) => (
+        <optgroup key={title} label={title}>
+          {files.map((file) => (
+            <option key={file.name} value={file.name}>
+              {readLesson(file).title}
+            </option>
+          ))}
+        </optgroup>
+      ))}
+      {drafts.length > 0 && (
+        <optgroup label="Your drafts">
+          {drafts.map(({ name, text }, i) => (
+            <option key={text} value={i}>
+              {name}, {count(linesOf(text).length, 'line')}
+            </option>
+          ))}
+        </optgroup>
+      )}
+    </select>
+  )
+}
+
+function OpenFile({ attempt }: Attempting) {
+  const picker = useRef<HTMLInputElement>(null)
+  return (
+    <>
+      <button type="button" className={controls.small} onClick={() => picker.current?.click()}>
+        Open…
+      </button>
+      <input
+        ref={picker}
+        type="file"
+        accept=".raft,text/plain"
+        aria-label="Open a scenario file"
+        hidden
+        onChange={({ currentTarget }) => {
+          const file = currentTarget.files?.[0]
+          if (file !== undefined) attempt(() => openScenarioFile(file))
+          currentTarget.value = ''
+        }}
+      />
+    </>
+  )
+}
+
+/** Writes the shown run down as a scenario, which takes a while if the run is long. */
+function WriteRun({ attempt }: Attempting) {
+  const { cluster } = useStores()
+  const [done, setDone] = useState<number | null>(null)
+
+  async function write(): Promise<void> {
+    setDone(0)
+    try {
+      const { text } = await writtenRun(cluster, async (part) => {
+        setDone(part)
+        await new Promise((resolve) => requestAnimationFrame(resolve))
+      })
+      openScenario(text, 'run')
+    } finally {
+      setDone(null)
+    }
+  }
+
+  return (
+    <button
+      type="button"
+      className={controls.small}
+      disabled={done !== null}
+      onClick={() => attempt(write)}
+    >
+      {done === null ? 'From this run' : `Writing ${Math.round(done * 100)} %`}
+    </button>
+  )
+}

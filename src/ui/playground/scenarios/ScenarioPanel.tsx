@@ -1,0 +1,173 @@
+import type { EditorView } from '@codemirror/view'
+import { useDeferredValue, useMemo, useState, useSyncExternalStore, type ReactNode } from 'react'
+
+import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
+import { count } from '../../../core/explain/words'
+import { parseScenario } from '../../../runtime/scenario/language/parse'
+import type { ScenarioError } from '../../../runtime/scenario/language/reading'
+import type { Scenario } from '../../../runtime/scenario/language/syntax'
+import { asLesson } from '../../../course/lesson/as-lesson'
+import { isLesson } from '../../../course/lesson/lesson'
+import type { SteppedState } from '../../../runtime/scenario/run/stepped-scenario'
+import { navigate } from '../../../playground/store/navigate'
+import { lessonPage } from '../../../playground/store/route'
+import { scenarioRunStore } from '../../../playground/store/scenario-run-store'
+import { editScenario, openScenario, scenarioStore } from '../../../playground/store/scenario-store'
+import { goToPlace } from '../../parts/editor/text-editor'
+import controls from '../../parts/Controls.module.css'
+import { Problem } from '../../parts/Section'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { useSpoken } from '../../parts/use-spoken'
+import styles from './Scenario.module.css'
+import { ScenarioEditor } from './ScenarioEditor'
+import { ScenarioFiles } from './ScenarioFiles'
+import { ScenarioHelp } from './ScenarioHelp'
+import { Complaints, Transcript } from './ScenarioResults'
+import { runScenarioHere, stopScenarioHere } from './scenario-run'
+
+/** The scenario editor. Scenarios run on the page's own servers, all at once or line by line. */
+export function ScenarioPanel() {
+  const [editor, setEditor] = useState<EditorView | null>(null)
+  // Read at once, because the editor must not get back a text that is a frame old.
+  const { text, name } = useSyncExternalStore(scenarioStore.subscribe, scenarioStore.getState)
+  const { run, next, failures, problem } = useRunOf(text)
+  const settled = useDeferredValue(text)
+  const parsed = useMemo(() => parseScenario(settled), [settled])
+  const errors = parsed.type === 'bad' ? parsed.errors : nothing
+  const mistakes = useMemo(() => [...errors, ...failures], [errors, failures])
+  const state = stateWords(run, errors.length, name)
+  useSpoken(state)
+  const go = (line: number, column: number) => {
+    if (editor !== null) goToPlace(editor, line, column)
+  }
+
+  return (
+    <div className={styles.scenario}>
+      <ScenarioFiles />
+      <ScenarioEditor
+        editor={editor}
+        onOpen={setEditor}
+        text={text}
+        onEdit={(edited) => {
+          if (run?.status === 'waiting') stopScenarioHere()
+          editScenario(edited)
+        }}
+        mistakes={mistakes}
+        next={next}
+      />
+      <RunButtons text={text} status={run?.status ?? null} canBegin={errors.length === 0}>
+        {parsed.type === 'ok' && (
+          <LessonButton scenario={parsed.scenario} text={settled} name={name} />
+        )}
+      </RunButtons>
+      <p id="scenario-state" className={styles.state} data-state={stateOf(run, errors.length)}>
+        {state}
+      </p>
+      <Complaints title="Errors in the text" complaints={errors} onGo={go} />
+      <Problem text={problem} />
+      <Complaints title="Failed expectations" complaints={failures} onGo={go} />
+      {run !== null && run.lines.length > 0 && <Transcript run={run} />}
+      <ScenarioHelp />
+    </div>
+  )
+}
+
+const nothing: readonly ScenarioError[] = []
+
+/** The run under way, or the results of the last one. Results are hidden once their text has changed. */
+function useRunOf(text: string) {
+  const { run, text: runText, problem } = useFrameStore(scenarioRunStore, (state) => state)
+  const isSame = runText === text
+  const isUnderWay = run?.status === 'waiting' || run?.status === 'running'
+  return {
+    run: isSame || isUnderWay ? run : null,
+    next: isSame ? (run?.next ?? null) : null,
+    failures: isSame ? (run?.failures ?? nothing) : nothing,
+    problem,
+  }
+}
+
+interface RunButtonsProps {
+  readonly text: string
+  readonly status: SteppedState['status'] | null
+  /** Whether the text has no errors. */
+  readonly canBegin: boolean
+  readonly children: ReactNode
+}
+
+function RunButtons({ text, status, canBegin, children }: RunButtonsProps) {
+  const { cluster } = useStores()
+  const isWaiting = status === 'waiting'
+  const isRunning = status === 'running'
+  const canGoOn = !isRunning && (canBegin || isWaiting)
+
+  function start(how: 'step' | 'run'): void {
+    const now = parseScenario(text)
+    if (now.type === 'ok') runScenarioHere(how, { parsed: now.scenario, text }, cluster)
+  }
+
+  const buttons = [
+    { words: isWaiting ? 'Continue' : 'Run', can: canGoOn, act: () => start('run') },
+    { words: 'Step', can: canGoOn, act: () => start('step') },
+    { words: 'Stop', can: isRunning || isWaiting, act: stopScenarioHere },
+  ]
+  return (
+    <div className={controls.row}>
+      {buttons.map(({ words, can, act }, i) => (
+        <button key={i} type="button" className={controls.small} disabled={!can} onClick={act}>
+          {words}
+        </button>
+      ))}
+      {children}
+    </div>
+  )
+}
+
+interface LessonButtonProps {
+  readonly scenario: Scenario
+  readonly text: string
+  readonly name: string
+}
+
+/** Shows a scenario with sentences as learners will see it. Gives one without them places for sentences. */
+function LessonButton({ scenario, text, name }: LessonButtonProps) {
+  const { viewStore } = useStores()
+  const hasSentences = isLesson(scenario)
+  function preview(): void {
+    navigate(viewStore, lessonPage(scenarioLink(text)))
+  }
+  return (
+    <button
+      type="button"
+      className={controls.small}
+      onClick={hasSentences ? preview : () => openScenario(asLesson(scenario), name)}
+    >
+      {hasSentences ? 'Play as a lesson' : 'Make it a lesson'}
+    </button>
+  )
+}
+
+function stateOf(run: SteppedState | null, errors: number): string {
+  if (run === null) return errors > 0 ? 'wrong' : 'ready'
+  return run.status === 'done' && run.failures.length > 0 ? 'failed' : run.status
+}
+
+function stateWords(run: SteppedState | null, errors: number, name: string): string {
+  const wrong = errors === 0 ? '' : `The text has ${count(errors, 'error')}.`
+  if (run === null) return wrong === '' ? `${name}: starts a new run, paused.` : wrong
+  const failures = run.failures.length
+  const held = failures === 0 ? '' : ` ${count(failures, 'expectation')} failed.`
+  switch (run.status) {
+    case 'running':
+      return 'Running.'
+    case 'waiting':
+      return `Line ${run.next} is next.${held}`
+    case 'done':
+      return failures === 0 ? 'Done: all expectations are met.' : `Done.${held}`
+    case 'failed':
+      return 'Failed: a line could not be executed.'
+    case 'stopped':
+      return `Stopped.${held} ${wrong}`.trim()
+  }
+}

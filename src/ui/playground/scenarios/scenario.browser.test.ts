@@ -1,0 +1,203 @@
+import { undo } from '@codemirror/commands'
+import { EditorView } from '@codemirror/view'
+import { createElement } from 'react'
+import { createRoot, type Root } from 'react-dom/client'
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
+import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
+import { patiently } from '../../../core/lib/testing/patiently'
+import { language } from '../../../runtime/scenario/language/language'
+import { editScenario, openScenario, scenarioStore } from '../../../playground/store/scenario-store'
+import { plainHeader } from '../../../core/world/testing/header'
+import { MoveButton } from '../../controls/time/TimeButtons'
+import { ScenarioPanel } from './ScenarioPanel'
+import '../../parts/base.css'
+import { clearScenarioRun } from './scenario-run'
+import { StoresContext, openStores, type Stores } from '../../parts/stores'
+import '../../parts/tokens.css'
+
+const text = `cluster S1 S2 S3
+ready
+timeout S1
+expect S1.term=9
+settle
+expect leader=S1
+`
+
+let root: Root
+let stores: Stores
+
+beforeEach(async () => {
+  clearScenarioRun()
+  openScenario(text, 'test.raft')
+  stores = openStores(openSimulatedCluster(plainHeader), {})
+  const element = document.createElement('div')
+  element.style.width = '288px'
+  document.body.append(element)
+  root = createRoot(element)
+  showPanel()
+  await patiently(() => expect(written()).toBe(text))
+})
+
+function showPanel(): void {
+  const next = createElement(MoveButton, { to: 'next' })
+  root.render(createElement(StoresContext, { value: stores }, createElement(ScenarioPanel), next))
+}
+
+afterEach(async () => {
+  root.unmount()
+  clearScenarioRun()
+  await stores.cluster.close()
+  document.body.replaceChildren()
+})
+
+const all = (selector: string) => [...document.querySelectorAll<HTMLElement>(selector)]
+
+/** The editor, which is in a shadow root. */
+function editor(): EditorView {
+  const [content] = inEditor('.cm-content')
+  const view = content === undefined ? null : EditorView.findFromDOM(content)
+  if (view === null) throw new Error('no editor')
+  return view
+}
+
+const inEditor = (selector: string) =>
+  all('*').flatMap(({ shadowRoot }) => [
+    ...(shadowRoot?.querySelectorAll<HTMLElement>(selector) ?? []),
+  ])
+const written = () => editor().state.doc.toString()
+const state = () => all('#scenario-state')[0]?.textContent
+const until = (words: string) => patiently(() => expect(state()).toBe(words))
+const numbers = (what: string) =>
+  inEditor(`.cm-gutterElement.${what}`).map(({ textContent }) => textContent)
+const complaints = (label: string) =>
+  all(`section[aria-label="${label}"] li`).map(({ textContent }) => textContent)
+
+function press(name: string): void {
+  const found = all('button').find(({ textContent }) => textContent === name)
+  if (!(found instanceof HTMLButtonElement) || found.disabled) throw new Error(`no ${name}`)
+  found.click()
+}
+
+describe('the scenario in the page', () => {
+  it('says by line what is wrong with its text, and leads there', async () => {
+    editScenario(text.replace('settle', 'setle'))
+    await until('The text has 1 error.')
+    expect(numbers('wrong')).toEqual(['× 5'])
+    expect(complaints('Errors in the text')[0]).toMatch(
+      /^Line 5Unknown word .*Did you mean .?settle/,
+    )
+    press('Line 5')
+    expect(editor().hasFocus).toBe(true)
+    expect(editor().state.selection.main.head).toBe(text.indexOf('settle'))
+    expect(() => press('Run')).toThrow('no Run')
+  })
+
+  it('runs on the page’s cluster, and says what did not hold', async () => {
+    press('Run')
+    await until('Done. 1 expectation failed.')
+    expect(complaints('Failed expectations')).toEqual(['Line 4Expected 9, saw 1.'])
+    expect(numbers('wrong')).toEqual(['× 4'])
+    const transcript = all('ol[aria-label^=Results] li').map(({ textContent }) => textContent)
+    expect(transcript).toHaveLength(5)
+    expect(transcript.join()).toContain('S1 leads term 1')
+    const raft = stores.clusterStore.getState().world?.servers
+    expect(Object.values(raft ?? {}).map(({ server }) => server?.raft.role.type)).toEqual([
+      'leader',
+      'follower',
+      'follower',
+    ])
+  })
+
+  it('goes line by line, the next one lit, and on to the end', async () => {
+    press('Step')
+    await until('Line 3 is next.')
+    expect(numbers('next')).toEqual(['› 3'])
+    press('Step')
+    await until('Line 4 is next.')
+    press('Continue')
+    await until('Done. 1 expectation failed.')
+    expect(numbers('next')).toEqual([])
+  })
+
+  it('goes on by its next line where the page goes on by one event', async () => {
+    press('Step')
+    await until('Line 3 is next.')
+    all('[aria-label="Next event"]')[0]?.click()
+    await until('Line 4 is next.')
+    expect(complaints('Failed expectations')).toEqual([])
+    press('Continue')
+    await until('Done. 1 expectation failed.')
+    const count = () => stores.clusterStore.getState().world?.count ?? 0
+    const before = count()
+    all('[aria-label="Next event"]')[0]?.click()
+    await patiently(() => expect(count()).toBeGreaterThan(before))
+  })
+
+  it('undoes what was typed before its panel was closed', async () => {
+    editor().dispatch({ changes: { from: 0, insert: '# mine\n' } })
+    root.render(null)
+    await patiently(() => expect(inEditor('.cm-content')).toEqual([]))
+    showPanel()
+    await patiently(() => expect(written()).toBe(`# mine\n${text}`))
+    undo(editor())
+    expect(written()).toBe(text)
+    await patiently(() => expect(scenarioStore.getState().text).toBe(text))
+  })
+
+  it('is stopped by hand, and by an edit', async () => {
+    press('Step')
+    await until('Line 3 is next.')
+    press('Stop')
+    await until('Stopped.')
+    press('Step')
+    await until('Line 3 is next.')
+    editor().dispatch({ changes: { from: text.length, insert: '# more\n' } })
+    await until('test: starts a new run, paused.')
+    expect(scenarioStore.getState().text).toBe(`${text}# more\n`)
+  })
+
+  it('writes down what was done in the run that is shown, and what it replaced comes back', async () => {
+    press('Run')
+    await until('Done. 1 expectation failed.')
+    editScenario(`${text}# mine\n`)
+    await patiently(() => press('From this run'))
+    await patiently(() => expect(written()).toContain('# What was done in a run'))
+    expect(written()).toContain('timeout S1')
+    expect(written()).toContain('expect leader=S1')
+    press('Run')
+    await until('Done: all expectations are met.')
+    press('My draft of test')
+    await patiently(() => expect(written()).toBe(`${text}# mine\n`))
+  })
+
+  it('becomes a lesson, and is played as one', async () => {
+    press('Make it a lesson')
+    await patiently(() => expect(written()).toContain('say "This is how it begins."'))
+    await patiently(() => press('Play as a lesson'))
+    expect(stores.viewStore.getState().route).toMatchObject({
+      page: 'lesson',
+      name: scenarioLink(written()),
+    })
+  })
+
+  it('tells the language, once that is asked for', async () => {
+    const titles = () => all('details h3').map(({ textContent }) => textContent)
+    expect(titles()).toEqual([])
+    all('summary')[0]?.click()
+    await patiently(() => expect(titles()).toEqual(language.map(({ title }) => title)))
+    const told = all('details')[0]?.textContent
+    for (const { line } of language.flatMap(({ lines }) => lines)) expect(told).toContain(line)
+  })
+
+  it('opens the scenarios of the page', async () => {
+    const select = document.querySelector('select')
+    if (select === null) throw new Error('no examples')
+    const setter = Object.getOwnPropertyDescriptor(HTMLSelectElement.prototype, 'value')?.set
+    setter?.call(select, 'figure-8')
+    select.dispatchEvent(new Event('change', { bubbles: true }))
+    await patiently(() => expect(written()).toContain('Figure 8: when is a write done?'))
+    press('Run')
+    await until('Done: all expectations are met.')
+  })
+})

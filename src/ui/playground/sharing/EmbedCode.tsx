@@ -1,0 +1,40 @@
+import { useState } from 'react'
+
+import { RequestError } from '../../../core/lib/request-error'
+import { Problem } from '../../parts/Section'
+import { useRequest } from '../../parts/use-request'
+import { useSpoken } from '../../parts/use-spoken'
+import styles from './EmbedCode.module.css'
+
+/** The HTML that shows a lesson or a run in another page, and a button that copies it. */
+export function EmbedCode({ fragment }: { readonly fragment: string }) {
+  const address = new URL(`?embed${fragment}`, location.href).href.replaceAll('&', '&amp;')
+  const code = `<iframe src="${address}" title="Raft playground" width="800" height="580"></iframe>`
+  const [copied, setCopied] = useState('')
+  const { run, problem } = useRequest()
+  useSpoken(copied === code ? 'Code copied' : '')
+  async function copy(): Promise<void> {
+    try {
+      await navigator.clipboard.writeText(code)
+    } catch {
+      throw new RequestError('The browser blocked copying. Select the code and copy it yourself.')
+    }
+    setCopied(code)
+  }
+  return (
+    <div className={styles.embed}>
+      <p>Paste this into the HTML of your page or course site.</p>
+      <textarea
+        aria-label="Code to embed"
+        readOnly
+        rows={4}
+        value={code}
+        onFocus={({ target }) => target.select()}
+      />
+      <button type="button" className="btn" onClick={() => run(copy)}>
+        {copied === code ? 'Code copied' : 'Copy code'}
+      </button>
+      <Problem text={problem} />
+    </div>
+  )
+}

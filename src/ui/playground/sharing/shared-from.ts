@@ -1,0 +1,121 @@
+import { firstEventOf, type SharedRun } from '../../../playground/debug/recording/shared-run'
+import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
+import {
+  ownName,
+  rolesOf,
+  sharedPair,
+  type Roles,
+} from '../../../playground/debug/sharing/shared-pair'
+import { shownBranch } from '../../../playground/store/debug-store'
+import { formatRoute } from '../../../playground/store/route'
+import { scenarioRunStore } from '../../../playground/store/scenario-run-store'
+import { worldHash } from '../../../core/world/hash'
+import type { RunHeader } from '../../../core/world/record'
+import type { World } from '../../../core/world/world'
+import { comparedPair } from '../compare/use-comparison'
+import type { Stores } from '../../parts/stores'
+
+/** What is shared: the events up to the shown moment or the last of them, the whole branch, or both compared branches. */
+export type Extent = 'moment' | 'last' | 'branch' | 'both'
+
+/** The number of events in the last part of a run. */
+export const lastPart = 100
+
+/** What was on the screen when the dialog was opened. The cluster may run on meanwhile. */
+export interface Shown {
+  readonly branch: string
+  readonly name: string
+  readonly header: RunHeader
+  readonly world: World
+  /** The number of the branch's last event. */
+  readonly length: number
+  /** The two branches in the Compare view, if it is open. */
+  readonly compared: Compared | null
+}
+
+interface Compared {
+  readonly names: readonly [string, string]
+  /** null: the branches have no event in common, so they can't be shared as one run. */
+  readonly roles: Roles | null
+}
+
+/** Null if there is no world yet. */
+export function shownNow({ debugStore, clusterStore, viewStore }: Stores): Shown | null {
+  const state = debugStore.getState()
+  const world = state.moment?.world ?? clusterStore.getState().world
+  if (world === null) return null
+  const { id, name, header, length } = shownBranch(state)
+  const { stage, compared: chosen } = viewStore.getState()
+  const pair = stage === 'compare' ? comparedPair(state, chosen) : null
+  const nameOf = (branch: string) => state.branches.find((each) => each.id === branch)?.name ?? ''
+  const compared =
+    pair === null || pair.a === pair.b
+      ? null
+      : {
+          names: [nameOf(pair.a), nameOf(pair.b)] as const,
+          roles: rolesOf(state.branches, { ...pair, shown: id, event: world.count }),
+        }
+  return { branch: id, name, header, world, length: Math.max(length, world.count), compared }
+}
+
+/** What is shared unless the user chooses something else. */
+export function firstExtent({ compared }: Shown): Extent {
+  return compared?.roles ? 'both' : 'moment'
+}
+
+export function lastEventOf({ world, length }: Shown, extent: Extent): number {
+  return extent === 'moment' || extent === 'last' ? world.count : length
+}
+
+/** The number of events that are shared. */
+export function eventsIn(shown: Shown, extent: Extent): number {
+  const roles = extent === 'both' ? shown.compared?.roles : null
+  const first = firstEventOf(shown.header)
+  if (extent === 'last') return lastPart
+  if (!roles) return lastEventOf(shown, extent) - first
+  const { main, other, parting } = roles
+  return main.length - first + other.length - parting
+}
+
+/** The event that is shown first when the link or file is opened. */
+export function momentOf(shown: Shown, extent: Extent): number {
+  return (extent === 'both' ? shown.compared?.roles?.event : null) ?? shown.world.count
+}
+
+/** Reads everything that goes into a link or a file. */
+export async function sharedFrom(
+  { cluster, debugStore, viewStore }: Stores,
+  shown: Shown,
+  extent: Extent,
+): Promise<SharedRun> {
+  const { branch, world, name } = shown
+  const { selection, stage } = viewStore.getState()
+  const { breakpoints } = debugStore.getState()
+  const view = { selection, stage, breakpoints }
+  const roles = extent === 'both' ? shown.compared?.roles : null
+  if (roles) {
+    // Leaves out the selection if the shared branches don't contain the shown moment.
+    const found = roles.event === world.count ? view : { ...view, selection: null }
+    return { ...(await sharedPair(cluster, roles)), ...found }
+  }
+  const most = extent === 'last' ? lastPart : undefined
+  const recorded = await cluster.recording(lastEventOf(shown, extent), branch, most)
+  const alone = { name: ownName({ name }), beside: null }
+  return { ...recorded, ...alone, moment: world.count, hash: worldHash(world), ...view }
+}
+
+/** The link to the lesson that is shown, or to the scenario that has run up to here. Null for any other run. */
+export async function scenarioShown(
+  { viewStore }: Stores,
+  { branch, world, length }: Shown,
+): Promise<string | null> {
+  const { route } = viewStore.getState()
+  if (route.page === 'lesson') {
+    const { lessonText } = await import('./lesson-text')
+    const text = lessonText(route.name)
+    return text === undefined ? null : formatRoute({ ...route, name: scenarioLink(text) })
+  }
+  const { text, run, branch: own } = scenarioRunStore.getState()
+  const isShown = run?.status === 'done' && own === branch && world.count === length
+  return isShown ? scenarioLink(text) : null
+}

@@ -1,0 +1,152 @@
+import { useEffect } from 'react'
+
+import { entries, type PersistentMap } from '../../../core/lib/persistent-map'
+import { lastIndex, type ServerId } from '../../../core/raft/index'
+import type { ClusterState, ClusterStore } from '../../../playground/store/cluster-store'
+import { logOf } from '../../../core/world/queries'
+import type { ServerSlot, World } from '../../../core/world/world'
+import { feedRows, isAbout } from '../feed/feed-rows'
+import { serverWhy } from '../inspector/server-words'
+import { LogGrid } from '../../picture/logs/LogGrid'
+import { Problem } from '../../parts/Section'
+import { RoleGlyph } from '../../parts/RoleGlyph'
+import { drawnRole, roleWord, tintOf } from '../../parts/server-view'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { useRequest } from '../../parts/use-request'
+import styles from './ServerWindow.module.css'
+
+/** How often the window is drawn at most, in milliseconds. */
+const restMs = 100
+
+/** One server, large enough to be read from the back of a lecture hall. */
+export function ServerWindow({ id }: { readonly id: ServerId }) {
+  const { clusterStore } = useStores()
+  const world = useFrameStore(clusterStore, (state) => state.world, restMs)
+  const slot = world?.servers[id]
+  useEffect(() => keepTitle(clusterStore, id), [clusterStore, id])
+  if (world === null || slot === undefined)
+    return (
+      <main className={styles.window}>
+        <h1>{id}</h1>
+        <p>is not in the cluster that runs now.</p>
+      </main>
+    )
+  return (
+    <main className={styles.window}>
+      <Head world={world} slot={slot} />
+      {slot.server === null ? (
+        <Crashed world={world} slot={slot} />
+      ) : (
+        <>
+          <Numbers slot={slot} />
+          <Latest id={id} />
+        </>
+      )}
+      <LogGrid size="slide" only={id} />
+      {slot.server !== null && <Values of={slot.server.store.values} />}
+    </main>
+  )
+}
+
+interface SlotProps {
+  readonly world: World
+  readonly slot: ServerSlot
+}
+
+function wordOf(world: World, slot: ServerSlot): string {
+  return roleWord({ status: slot.status, role: drawnRole(world, slot) })
+}
+
+/** Keeps the server's role in the title, also while the tab is hidden and draws nothing. */
+function keepTitle(store: ClusterStore, id: ServerId): () => void {
+  const write = ({ world }: ClusterState) => {
+    const slot = world?.servers[id]
+    const title = world === null || slot === undefined ? id : `${id} ${wordOf(world, slot)}`
+    if (document.title !== title) document.title = title
+  }
+  write(store.getState())
+  return store.subscribe(write)
+}
+
+function Head({ world, slot }: SlotProps) {
+  const term = slot.server?.raft.currentTerm ?? slot.disk.currentTerm
+  return (
+    <header className={styles.head}>
+      <RoleGlyph role={drawnRole(world, slot)} size={64} />
+      <h1>{slot.id}</h1>
+      <p>{wordOf(world, slot)}</p>
+      <span className="chip" data-tint={tintOf(term)}>
+        term {term}
+      </span>
+    </header>
+  )
+}
+
+function Crashed({ world, slot }: SlotProps) {
+  const { send, problem } = useRequest()
+  return (
+    <div className={styles.crashed}>
+      <p>{serverWhy(world, slot)}</p>
+      {slot.status !== 'starting' && (
+        <button
+          type="button"
+          className="btn ink"
+          onClick={() => send({ type: 'restart', server: slot.id })}
+        >
+          Restart
+        </button>
+      )}
+      <Problem text={problem} />
+    </div>
+  )
+}
+
+function Numbers({ slot }: { readonly slot: ServerSlot }) {
+  const raft = slot.server?.raft
+  return (
+    <dl className={styles.numbers}>
+      <div>
+        <dt>voted for</dt>
+        <dd>{raft?.votedFor ?? '–'}</dd>
+      </div>
+      <div>
+        <dt>log ends at</dt>
+        <dd>{lastIndex(logOf(slot))}</dd>
+      </div>
+      <div>
+        <dt>commit index</dt>
+        <dd>{raft?.commitIndex ?? 0}</dd>
+      </div>
+    </dl>
+  )
+}
+
+/** What the server did last. */
+function Latest({ id }: { readonly id: ServerId }) {
+  const { clusterStore } = useStores()
+  const recent = useFrameStore(clusterStore, (state) => state.recent, restMs)
+  // One step may have more sentences than that.
+  const rows = feedRows(recent, isAbout({ type: 'server', server: id }), 2).slice(0, 2)
+  return (
+    <ol className={styles.latest} aria-label="What it did last">
+      {rows.map(({ key, sentence }) => (
+        <li key={key}>{sentence.text}</li>
+      ))}
+    </ol>
+  )
+}
+
+const mostValues = 12
+
+function Values({ of }: { readonly of: PersistentMap<string> }) {
+  const some: string[] = []
+  for (const [key, value] of entries(of)) if (some.push(`${key} = ${value}`) === mostValues) break
+  return (
+    <ul className={styles.values} aria-label="Values">
+      {some.toSorted().map((value) => (
+        <li key={value}>{value}</li>
+      ))}
+    </ul>
+  )
+}
