@@ -4,36 +4,50 @@ import { fileURLToPath } from 'node:url'
 
 import { describe, expect, it } from 'vitest'
 
-/** The folders of `src` that each folder may import. Other imports between folders are not allowed. */
-const core = ['lib', 'raft', 'kv', 'server', 'client', 'world']
-const simulated = [...core, 'adapters', 'explain', 'check', 'judge', 'sim']
+const model = ['core/lib', 'core/raft', 'core/kv', 'core/server', 'core/client', 'core/world']
+const engine = ['core', 'judge', 'runtime']
+const products = [...engine, 'course', 'playground', 'workshop']
+const sharedUi = [...products, 'ui/parts', 'ui/actions', 'ui/picture', 'ui/controls']
+
+/** The folders of `src` that each folder may import. The longest name that matches a file is its layer. */
 const layers: Readonly<Record<string, readonly string[]>> = {
-  lib: [],
-  raft: ['lib'],
-  kv: ['lib'],
-  server: ['lib', 'raft', 'kv'],
-  client: ['lib', 'raft', 'kv', 'server'],
-  world: ['lib', 'raft', 'kv', 'server', 'client'],
-  adapters: core,
-  explain: core,
-  check: core,
-  judge: ['lib'],
-  sim: [...core, 'adapters', 'explain', 'check', 'judge'],
-  cluster: simulated,
-  scenario: [...simulated, 'cluster'],
-  debug: [...simulated, 'cluster', 'scenario'],
-  workshop: [...simulated, 'cluster', 'scenario', 'debug'],
-  store: [...simulated, 'cluster', 'scenario', 'debug'],
-  api: [...simulated, 'cluster', 'scenario', 'debug', 'store'],
-  ui: [...simulated, 'workshop', 'cluster', 'scenario', 'debug', 'store', 'api'],
-  bench: [...simulated, 'cluster', 'scenario', 'debug', 'store', 'api', 'ui'],
+  'core/lib': [],
+  'core/raft': ['core/lib'],
+  'core/kv': ['core/lib'],
+  'core/server': ['core/lib', 'core/raft', 'core/kv'],
+  'core/client': ['core/lib', 'core/raft', 'core/kv', 'core/server'],
+  'core/world': model,
+  'core/explain': model,
+  'core/invariants': model,
+  judge: ['core'],
+  // It judges other people's Rafts, so it must not share code with ours.
+  'judge/traces': ['core/lib'],
+  'runtime/adapters': model,
+  'runtime/sim': ['core', 'judge', 'runtime/adapters'],
+  'runtime/cluster': ['core', 'judge', 'runtime/adapters', 'runtime/sim'],
+  'runtime/scenario': engine,
+  course: engine,
+  workshop: ['core', 'judge'],
+  'playground/debug': engine,
+  'playground/store': [...engine, 'playground/debug'],
+  'playground/api': [...engine, 'playground'],
+  'ui/parts': products,
+  'ui/actions': [...products, 'ui/parts'],
+  'ui/picture': [...products, 'ui/parts', 'ui/actions'],
+  'ui/controls': sharedUi,
+  'ui/playground': sharedUi,
+  'ui/judge': [...sharedUi, 'ui/playground'],
+  'ui/course': [...sharedUi, 'ui/playground'],
+  'ui/workshop': [...sharedUi, 'ui/playground', 'ui/judge', 'ui/course'],
+  'ui/app': [...products, 'ui'],
+  bench: [...products, 'ui'],
 }
 
 /** Tests, the contracts that adapters share, and code that only those use. */
 const tests = /\.(test|contract)\.ts$|\/testing\//
 
 /** Shows the tests' sample states under `npm run dev`. It is not part of the built site. */
-const preview = 'src/ui/page/preview.tsx'
+const preview = 'src/ui/app/preview.tsx'
 
 /** The files that may import each package. Packages that are not listed may not be imported at all. */
 const packages: Readonly<Record<string, RegExp>> = {
@@ -48,36 +62,49 @@ const packages: Readonly<Record<string, RegExp>> = {
       'state',
       'view',
     ].map((part) => {
-      return [`@codemirror/${part}`, /^src\/ui\/(editor|scenarios|workshop)\//]
+      return [
+        `@codemirror/${part}`,
+        /^src\/ui\/(parts\/editor|playground\/scenarios|course\/editor|workshop)\//,
+      ]
     }),
   ),
   '@lezer/highlight': /^src\/ui\/workshop\//,
-  '@fontsource-variable/ibm-plex-sans': /^src\/ui\/page\//,
-  '@fontsource/ibm-plex-mono': /^src\/ui\/page\//,
+  '@fontsource-variable/ibm-plex-sans': /^src\/ui\/app\//,
+  '@fontsource/ibm-plex-mono': /^src\/ui\/app\//,
   '@xstate/react': /^src\/ui\//,
   '@xyflow/react': /^src\/ui\//,
   acorn: /^src\/workshop\/sandbox\//,
-  comlink: /^workers\/|^src\/cluster\/(live|windows)\//,
+  comlink: /^workers\/|^src\/runtime\/cluster\/(live|windows)\//,
   'fast-check': tests,
-  idb: /^src\/adapters\//,
+  idb: /^src\/runtime\/adapters\//,
   'parse-prometheus-text-format': tests,
   react: /^src\/(ui\/|main\.tsx$)/,
   'react-dom': /^src\/(ui\/|main\.tsx$)/,
-  valibot: /^src\/(?!lib|raft|kv|server|client)/,
+  valibot: /^src\/(?!core\/(lib|raft|kv|server|client))/,
   vitest: tests,
-  xstate: /^src\/ui\/[\w-]+\/(use-|[\w-]+\.machine)/,
-  zustand: /^src\/(store|ui)\//,
+  xstate: /^src\/ui\/.+\/(use-|[\w-]+\.machine)/,
+  zustand: /^src\/(playground\/store|ui)\//,
 }
 
 const isTest = (path: string) => tests.test(path)
 const isInFolders = (path: string, folders: readonly string[]) =>
   folders.some((folder) => path.startsWith(`src/${folder}/`))
+const deterministicFolders = [
+  'core',
+  'judge/history-formats',
+  'judge/linearizability',
+  'judge/traces',
+  'runtime/adapters',
+  'runtime/sim',
+  'runtime/scenario',
+  'course',
+]
 /** Code whose results depend only on its inputs, so that equal seeds give equal runs. */
-const isDeterministic = (path: string) =>
-  isInFolders(path, [...simulated, 'scenario']) && !isTest(path)
-const isPure = (path: string) => isDeterministic(path) && !path.startsWith('src/adapters/')
+const isDeterministic = (path: string) => isInFolders(path, deterministicFolders) && !isTest(path)
+const isPure = (path: string) => isDeterministic(path) && !path.startsWith('src/runtime/adapters/')
 /** The code that runs a scenario may await the cluster that it drives, but nothing else. */
-const mayAwait = (path: string) => /^src\/scenario\/(run|from-run\/run-)/.test(path)
+const mayAwait = (path: string) =>
+  /^src\/(runtime\/scenario\/(run|from-run\/run-)|course\/lesson\/puzzle-solution)/.test(path)
 /** End-to-end tests and the npm package run on Node, around the page. */
 const isOutside = (path: string) => /^(e2e|kit)\//.test(path)
 const isSpec = (path: string) => /^e2e\/.*\.spec\.ts$/.test(path)
@@ -128,7 +155,7 @@ const wordRules: readonly WordRule[] = [
     why: 'has a time limit under a minute, which a busy machine may need',
     pattern:
       /\btimeout(Ms)?: (\d{1,4}|[1-5]\d_?\d{3})\b|^ *\}, (\d{4}|[1-5]\d_?\d{3})\)$|\bvi\.wait(For|Until)\b/m,
-    appliesTo: (path) => isTest(path) && path !== 'src/lib/testing/patiently.ts',
+    appliesTo: (path) => isTest(path) && path !== 'src/core/lib/testing/patiently.ts',
   },
   {
     why: 'leaves tests out',
@@ -149,26 +176,26 @@ const platform: readonly {
     name: 'IndexedDB',
     pattern: /\bindexedDB\b|\bopenDB\b|\bdeleteDB\b/,
     files: [
-      'src/adapters/branches-indexeddb.ts',
-      'src/adapters/disk/database-indexeddb.ts',
-      'src/adapters/lock-indexeddb.ts',
-      'src/adapters/spill-indexeddb.ts',
+      'src/runtime/adapters/branches-indexeddb.ts',
+      'src/runtime/adapters/disk/database-indexeddb.ts',
+      'src/runtime/adapters/lock-indexeddb.ts',
+      'src/runtime/adapters/spill-indexeddb.ts',
     ],
   },
   {
     name: 'BroadcastChannel',
     pattern: /\bnew BroadcastChannel\b/,
-    files: ['src/adapters/network-broadcastchannel.ts', 'src/bench/floor.ts'],
+    files: ['src/bench/floor.ts', 'src/runtime/adapters/network-broadcastchannel.ts'],
   },
   {
     name: 'Web Locks',
     pattern: /\bnavigator\.locks\b/,
-    files: ['src/adapters/lock-web.ts'],
+    files: ['src/runtime/adapters/lock-web.ts'],
   },
   {
     name: 'local storage',
     pattern: /\blocalStorage\b/,
-    files: ['src/adapters/settings-localstorage.ts'],
+    files: ['src/runtime/adapters/settings-localstorage.ts'],
   },
 ]
 const timers = /\bset(Timeout|Interval)\(/
@@ -177,11 +204,15 @@ describe('every file keeps the rules', () => {
   const files = ['src', 'workers', 'e2e', 'kit'].flatMap(filesUnder)
 
   it('finds the files', () => {
-    expect(files.map(({ path }) => path)).toContain('src/raft/index.ts')
+    expect(files.map(({ path }) => path)).toContain('src/core/raft/index.ts')
   })
 
   it('imports and words', () => {
     expect(files.flatMap(({ path, text }) => judge(path, text))).toEqual([])
+  })
+
+  it('no two folders import each other', () => {
+    expect(foldersInCircles(files)).toEqual([])
   })
 
   it('documents name files that are there', () => {
@@ -220,84 +251,130 @@ describe('every file keeps the rules', () => {
   })
 
   it('timers are known to three adapters: world time, the patience of a report, and that of a lock', () => {
-    expect(knowing(files, timers, 'src/adapters/')).toEqual([
-      'src/adapters/clock-world.ts',
-      'src/adapters/lock-indexeddb.ts',
-      'src/adapters/reporter-port.ts',
+    expect(knowing(files, timers, 'src/runtime/adapters/')).toEqual([
+      'src/runtime/adapters/clock-world.ts',
+      'src/runtime/adapters/lock-indexeddb.ts',
+      'src/runtime/adapters/reporter-port.ts',
     ])
   })
 })
 
 describe('the rules catch what they are for', () => {
   it.each([
-    ['raft may not import world', 'src/raft/a.ts', "import { apply } from '../world/apply'"],
-    ['raft may not import kv', 'src/raft/a.ts', "import '../kv/store'"],
-    ['kv may not import raft', 'src/kv/a.ts', "export { x } from '../raft/index'"],
-    ['sim may not import cluster', 'src/sim/a.ts', "const x = import('../cluster/cluster')"],
-    ['api may not import ui', 'src/api/a.ts', "import { x } from '../ui/page/App'"],
-    ['raft may not import main', 'src/raft/a.ts', "import x from '../main'"],
-    ['enters raft beside its door', 'src/ui/a.tsx', "import { term } from '../raft/brands'"],
+    [
+      'raft may not import core/world',
+      'src/core/raft/a.ts',
+      "import { apply } from '../world/apply'",
+    ],
+    ['raft may not import core/kv', 'src/core/raft/a.ts', "import '../kv/store'"],
+    ['kv may not import core/raft', 'src/core/kv/a.ts', "export { x } from '../raft/index'"],
+    [
+      'sim may not import runtime/cluster',
+      'src/runtime/sim/a.ts',
+      "const x = import('../cluster/cluster')",
+    ],
+    [
+      'api may not import ui/app',
+      'src/playground/api/a.ts',
+      "import { x } from '../../ui/app/App'",
+    ],
+    ['raft may not import main', 'src/core/raft/a.ts', "import x from '../../main'"],
+    [
+      'judge/traces may not import core/raft',
+      'src/judge/traces/a.ts',
+      "import '../../core/raft/index'",
+    ],
+    [
+      'workshop may not import playground/debug',
+      'src/workshop/a.ts',
+      "import '../playground/debug/debugger'",
+    ],
+    [
+      'ui/picture may not import ui/course',
+      'src/ui/picture/logs/a.ts',
+      "import '../../course/lesson/pace'",
+    ],
+    ['is in no layer', 'src/ui/gadgets/a.ts', "import '../parts/Icon'"],
+    [
+      'enters raft beside its door',
+      'src/ui/app/a.tsx',
+      "import { term } from '../../core/raft/brands'",
+    ],
     [
       'imports a worker otherwise than by type',
-      'src/cluster/a.ts',
-      "import { x } from '../../workers/x.worker'",
+      'src/runtime/cluster/a.ts',
+      "import { x } from '../../../workers/x.worker'",
     ],
     [
       'imports what is there for tests',
-      'src/adapters/a.ts',
+      'src/runtime/adapters/a.ts',
       "import { x } from './testing/database-by-hand'",
     ],
     ['may not import comlink', 'src/ui/a.tsx', "import { wrap } from 'comlink'"],
-    ['may not import react', 'src/store/a.ts', "import { memo } from 'react'"],
+    ['may not import react', 'src/playground/store/a.ts', "import { memo } from 'react'"],
     ['may not import xstate', 'src/ui/Card.tsx', "import { setup } from 'xstate'"],
-    ['may not import vitest', 'src/lib/a.ts', "import { it } from 'vitest'"],
+    ['may not import vitest', 'src/core/lib/a.ts', "import { it } from 'vitest'"],
     ['may not import lodash', 'src/ui/a.tsx', "import _ from 'lodash'"],
-    ['may not import node:fs', 'src/explain/a.ts', "import { readFileSync } from 'node:fs'"],
-    ['reads a clock', 'src/raft/a.ts', 'const now = performance.now()'],
-    ['reads the date', 'src/adapters/a.ts', 'const now = Date.now()'],
-    ['draws at random', 'src/adapters/a.ts', 'const id = crypto.randomUUID()'],
-    ['draws at random', 'src/sim/a.ts', 'if (Math.random() < 0.5) drop()'],
-    ['takes a timer', 'src/world/a.ts', 'setTimeout(wake, 10)'],
-    ['waits', 'src/server/a.ts', 'await storage.write(write)'],
-    ['waits', 'src/check/a.ts', 'function all(): Promise<void> {}'],
-    ['waits', 'src/scenario/language/parse.ts', 'await text()'],
-    ['reads a clock', 'src/scenario/run/run.ts', 'const now = performance.now()'],
-    ['cluster may not import scenario', 'src/cluster/a.ts', "import { x } from '../scenario/run'"],
-    ['knows the platform', 'src/world/a.ts', "localStorage.setItem('a', 'b')"],
-    ['logs', 'src/raft/a.ts', 'console.log(term)'],
+    ['may not import node:fs', 'src/core/explain/a.ts', "import { readFileSync } from 'node:fs'"],
+    ['reads a clock', 'src/core/raft/a.ts', 'const now = performance.now()'],
+    ['reads the date', 'src/runtime/adapters/a.ts', 'const now = Date.now()'],
+    ['draws at random', 'src/runtime/adapters/a.ts', 'const id = crypto.randomUUID()'],
+    ['draws at random', 'src/runtime/sim/a.ts', 'if (Math.random() < 0.5) drop()'],
+    ['takes a timer', 'src/core/world/a.ts', 'setTimeout(wake, 10)'],
+    ['waits', 'src/core/server/a.ts', 'await storage.write(write)'],
+    ['waits', 'src/core/invariants/a.ts', 'function all(): Promise<void> {}'],
+    ['waits', 'src/runtime/scenario/language/parse.ts', 'await text()'],
+    ['reads a clock', 'src/runtime/scenario/run/run.ts', 'const now = performance.now()'],
+    [
+      'cluster may not import runtime/scenario',
+      'src/runtime/cluster/a.ts',
+      "import { x } from '../scenario/run'",
+    ],
+    ['knows the platform', 'src/core/world/a.ts', "localStorage.setItem('a', 'b')"],
+    ['logs', 'src/core/raft/a.ts', 'console.log(term)'],
     ['casts to any', 'src/ui/a.tsx', 'const x = y as any'],
     ['names an element', 'e2e/a.spec.ts', "await page.getByRole('button').click()"],
     ['waits for a time', 'e2e/pages/a.ts', 'await page.waitForTimeout(500)'],
-    ['a time limit under a minute', 'src/kv/a.test.ts', "it('works', { timeout: 5000 }, run)"],
-    ['a time limit under a minute', 'src/kv/a.test.ts', "it('works', () => {\n}, 30_000)"],
+    ['a time limit under a minute', 'src/core/kv/a.test.ts', "it('works', { timeout: 5000 }, run)"],
+    ['a time limit under a minute', 'src/core/kv/a.test.ts', "it('works', () => {\n}, 30_000)"],
     ['a time limit under a minute', 'src/ui/a.browser.test.ts', 'await vi.waitFor(isThere)'],
-    ['leaves tests out', 'src/kv/a.test.ts', "it.skip('works', () => {})"],
-    ['silences the compiler', 'src/kv/a.ts', `//${' @ts'}-ignore\n`],
+    ['leaves tests out', 'src/core/kv/a.test.ts', "it.skip('works', () => {})"],
+    ['silences the compiler', 'src/core/kv/a.ts', `//${' @ts'}-ignore\n`],
   ])('%s: %s', (expected, path, text) => {
     expect(judge(path, text).join('\n')).toContain(expected)
   })
 
   it.each([
-    ['src/server/a.ts', "import type { Term } from '../raft/index'"],
-    ['src/raft/a.ts', "import type { Term } from './brands'"],
-    ['src/main.tsx', "import { App } from './ui/page/App'"],
-    ['src/cluster/a.ts', "import type { X } from '../../workers/x.worker'"],
-    ['src/store/a.ts', "import { createStore } from 'zustand/vanilla'"],
-    ['src/kv/a.test.ts', "import { readFileSync } from 'node:fs'"],
-    ['src/raft/a.ts', '/** Not the setTimeout of a Date: see Math.random. */\nconst x = 1'],
-    ['src/raft/a.ts', "const url = 'http://a/b' // await nothing"],
-    ['src/explain/a.ts', "const sentence = 'The console waits for a Promise.'"],
-    ['src/adapters/a.ts', 'setTimeout(wake, 10)'],
-    ['src/scenario/run/run.ts', 'await cluster.request(request)'],
+    ['src/core/server/a.ts', "import type { Term } from '../raft/index'"],
+    ['src/core/raft/a.ts', "import type { Term } from './brands'"],
+    ['src/main.tsx', "import { App } from './ui/app/App'"],
+    ['src/runtime/cluster/a.ts', "import type { X } from '../../../workers/x.worker'"],
+    ['src/playground/store/a.ts', "import { createStore } from 'zustand/vanilla'"],
+    ['src/core/kv/a.test.ts', "import { readFileSync } from 'node:fs'"],
+    ['src/core/raft/a.ts', '/** Not the setTimeout of a Date: see Math.random. */\nconst x = 1'],
+    ['src/core/raft/a.ts', "const url = 'http://a/b' // await nothing"],
+    ['src/core/explain/a.ts', "const sentence = 'The console waits for a Promise.'"],
+    ['src/runtime/adapters/a.ts', 'setTimeout(wake, 10)'],
+    ['src/runtime/scenario/run/run.ts', 'await cluster.request(request)'],
     ['src/ui/a.tsx', 'const now = performance.now()'],
-    ['src/sim/a.ts', 'process.host.receive(envelopes)'],
+    ['src/runtime/sim/a.ts', 'process.host.receive(envelopes)'],
   ])('%s may hold: %s', (path, text) => {
     expect(judge(path, text)).toEqual([])
   })
 
+  it('a circle through three folders is found, also if no file is in a circle', () => {
+    const files = [
+      { path: 'src/ui/picture/a/one.ts', text: "import '../b/one'" },
+      { path: 'src/ui/picture/b/deep/two.ts', text: "import('../../c/one')" },
+      { path: 'src/ui/picture/c/two.ts', text: "import type { X } from '../a/two'" },
+      { path: 'src/ui/picture/d/one.ts', text: "import '../a/one'" },
+    ]
+    expect(foldersInCircles(files)).toEqual(['a', 'b', 'c'].map((name) => `src/ui/picture/${name}`))
+  })
+
   it('a second file that knows a platform name is found', () => {
     const files = ['a', 'b'].map((name) => ({
-      path: `src/adapters/${name}.ts`,
+      path: `src/runtime/adapters/${name}.ts`,
       text: "new BroadcastChannel('x')",
     }))
     expect(knowing(files, /\bnew BroadcastChannel\b/, 'src/')).toHaveLength(2)
@@ -364,18 +441,58 @@ function judgeImport(path: string, { from, isType }: Import): readonly string[] 
   if (/^(docs|examples)\//.test(target)) return []
   if (isTest(target) && !isTest(path) && path !== preview)
     return ['imports what is there for tests']
-  const [own, other] = [folderOf(path), folderOf(target)]
-  const isAllowed = own === null || own === other || layers[own]?.includes(other ?? '') === true
-  if (!isAllowed) return [`${own} may not import ${other ?? target.replace(/^src\//, '')}`]
-  return judgeDoor(path, from)
+  return [...judgeLayer(path, target), ...judgeDoor(path, from)]
+}
+
+function judgeLayer(path: string, target: string): readonly string[] {
+  // The files directly in `src` put the parts together.
+  if (dirname(path) === 'src') return []
+  const own = layerOf(path)
+  if (own === null) return ['is in no layer: add its folder to `layers`']
+  const allowed = [own, ...(layers[own] ?? [])]
+  // Any test may use the lessons as data, and a test of the screen may draw the whole app.
+  if (isTest(path)) allowed.push('course')
+  if (isTest(path) && own.startsWith('ui/')) allowed.push('ui')
+  if (isInFolders(target, allowed)) return []
+  return [`${own} may not import ${layerOf(target) ?? target.replace(/^src\//, '')}`]
+}
+
+/** The folders that import each other, directly or through others. Only siblings are compared. */
+function foldersInCircles(files: readonly File[]): readonly string[] {
+  const imported = new Map<string, Set<string>>()
+  for (const { path, text } of files) {
+    if (!path.startsWith('src/') || isTest(path) || path === preview) continue
+    for (const { from } of imports(text)) {
+      const siblings = from.startsWith('.') ? siblingFolders(path, join(dirname(path), from)) : null
+      if (siblings === null) continue
+      const [own, other] = siblings
+      imported.set(own, (imported.get(own) ?? new Set<string>()).add(other))
+    }
+  }
+  return [...imported.keys()].filter((folder) => {
+    const reached = new Set(imported.get(folder))
+    // The loop also visits the items that it adds.
+    for (const next of reached) for (const further of imported.get(next) ?? []) reached.add(further)
+    return reached.has(folder)
+  })
+}
+
+/** The two folders where the paths of two files part. Null if one file is in a folder above the other. */
+function siblingFolders(first: string, second: string): readonly [string, string] | null {
+  const firstParts = dirname(first).split('/')
+  const secondParts = dirname(second).split('/')
+  const depth = firstParts.findIndex((part, i) => part !== secondParts[i])
+  if (depth === -1 || depth >= secondParts.length) return null
+  return [firstParts.slice(0, depth + 1).join('/'), secondParts.slice(0, depth + 1).join('/')]
 }
 
 function judgeDoor(path: string, from: string): readonly string[] {
   const target = join(dirname(path), from)
-  const isInside = path.startsWith('src/raft/')
+  const isInside = path.startsWith('src/core/raft/')
   // The sentences of the rules would otherwise be loaded with every server.
   const isDoor =
-    ['src/raft/index', 'src/raft/rule-table'].includes(target) || !target.startsWith('src/raft')
+    ['src/core/raft/index', 'src/core/raft/rule-table'].includes(target) ||
+    !target.startsWith('src/core/raft')
   return isInside || isDoor ? [] : ['enters raft beside its door, raft/index']
 }
 
@@ -387,9 +504,9 @@ function judgePackage(path: string, from: string): readonly string[] {
   return packages[name]?.test(path) === true ? [] : [`may not import ${name}`]
 }
 
-/** The folder of `src` that a file is in, or null if it is directly in `src`. */
-function folderOf(path: string): string | null {
-  return /^src\/([^/]+)\//.exec(path)?.[1] ?? null
+function layerOf(path: string): string | null {
+  const matching = Object.keys(layers).filter((layer) => isInFolders(path, [layer]))
+  return matching.toSorted((a, b) => b.length - a.length)[0] ?? null
 }
 
 function knowing(files: readonly File[], pattern: RegExp, under: string): readonly string[] {

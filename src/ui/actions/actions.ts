@@ -1,10 +1,14 @@
 import type { Move } from '../../playground/debug/debugger'
 import type { ServerId } from '../../core/raft/index'
-import type { ViewStore } from '../../playground/store/selection-store'
 import { isCut } from '../../core/server/links'
 import type { Peer } from '../../core/server/messages'
 import { navigate, setPresenting, showDebugTab } from '../../playground/store/navigate'
-import { select, type Selection, type ViewState } from '../../playground/store/selection-store'
+import {
+  select,
+  type Selection,
+  type ViewState,
+  type ViewStore,
+} from '../../playground/store/selection-store'
 import { changeSide } from '../../core/world/partition'
 import { serversOf } from '../../core/world/queries'
 import type { Request } from '../../core/world/request'
