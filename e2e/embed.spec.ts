@@ -71,6 +71,23 @@ test('a frame works in a page with names of its own, which moves and resizes it'
   expect(article.problems).toEqual([])
 })
 
+test('a page counts through a reordered lesson by its published numbers', async ({ page }) => {
+  const article = new Article(page)
+  await article.openOwn('<raft-run src="#/learn/figure-7/4"></raft-run>')
+  const run = article.picture(1)
+  await run.expectState({ step: 4, steps: 8, position: 4, name: 'who-can-win' })
+  for (const state of [
+    { step: 5, position: 4 },
+    { step: 6, position: 5 },
+    { step: 7, position: 7 },
+    { step: 8, position: 4 },
+  ]) {
+    await run.countOnByScript()
+    await run.expectState(state)
+  }
+  expect(article.problems).toEqual([])
+})
+
 test('a small frame has room for a question, and for a puzzle that the reader plays', async ({
   page,
 }) => {

@@ -9,8 +9,24 @@
   const site = new URL('./', /** @type {HTMLScriptElement} */ (document.currentScript).src)
   const parameters = ['view', 'controls', 'theme', 'speed']
 
+  /**
+   * @typedef {object} FrameState
+   * @property {number} step the number that `goTo` takes; in a lesson, the one that the step was published with
+   * @property {number} steps the highest such number
+   * @property {number} [position] where the step stands in today's lesson, counted from 1
+   * @property {number} [positions] how many steps the lesson has today
+   * @property {string} [name] the name of the lesson's step, if it has one
+   * @property {string} text the sentences that are shown
+   * @property {boolean} isPlaying
+   * @property {number} height the pixels that the frame needs to show everything
+   */
+
   class RaftRun extends HTMLElement {
-    /** What the frame shows: {step, steps, text, isPlaying}. Null until it is loaded. A `state` event tells of changes. */
+    /**
+     * What the frame shows. Null until it is loaded. A `state` event tells of changes.
+     *
+     * @type {FrameState | null}
+     */
     state = null
     /** @type {HTMLIFrameElement | null} */
     #frame = null
@@ -45,7 +61,7 @@
     /** After `moveBefore`, the frame goes on as it was. */
     connectedMoveCallback() {}
 
-    /** @param {number | string} step a number, or the name of a lesson's step */
+    /** @param {number | string} step a number as in `state.step`, the name of a lesson's step, or `step_3` for position 3 */
     goTo(step) {
       this.#send({ raft: 'goTo', step })
     }

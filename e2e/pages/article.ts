@@ -4,6 +4,9 @@ import { expect, type FrameLocator, type Locator, type Page } from '@playwright/
 interface RaftRun extends HTMLElement {
   readonly state: {
     readonly step: number
+    readonly steps: number
+    readonly position?: number
+    readonly name?: string
     readonly text: string
     readonly isPlaying: boolean
   } | null
@@ -56,6 +59,14 @@ export class Framed {
   /** Goes on as a script of the page around the frame does. */
   async goToByScript(step: number | string): Promise<void> {
     await this.element.evaluate((element, to) => (element as RaftRun).goTo(to), step)
+  }
+
+  /** Presses the page's own Next button, which counts on from `state.step`. */
+  async countOnByScript(): Promise<void> {
+    await this.element.evaluate((element) => {
+      const run = element as RaftRun
+      run.goTo((run.state?.step ?? 0) + 1)
+    })
   }
 
   async nextByScript(): Promise<void> {

@@ -41,7 +41,8 @@ export function FramePanel({ options, player, content, pages, button, children }
     ...(isSmall ? pages : (['Picture'] as const)),
     ...(wanted === 'both' && !fitsBoth ? (['Logs'] as const) : []),
   ]
-  const { shown, following, turn } = usePages(player.step, options.hasControls ? all : [])
+  const position = player.lessonStep?.position ?? player.step
+  const { shown, following, turn } = usePages(position, options.hasControls ? all : [])
   function view(): SlideContent['view'] & string {
     if (content.view === 'none') return 'none'
     if (shown === 'Logs' || wanted === 'logs') return 'logs'

@@ -1,14 +1,18 @@
 import { useEffect, useState } from 'react'
 
-import { findStep, type Lesson } from '../../../course/lesson/lesson'
+import type { Lesson } from '../../../course/lesson/lesson'
+import { findNamedStep, numberedPositions, stepNumber } from '../../../course/lesson/step-numbers'
+import { isLinked, type StepLabel } from '../../../playground/store/route'
 import { PuzzleButtons } from '../../course/lesson/Puzzle'
 import { StepButtons } from '../../course/lesson/StepButtons'
 import { isMoving } from '../../course/lesson/lesson-player'
-import { usePosition } from '../../course/lesson/position'
+import { setStepLabel, usePosition, useStepLabel } from '../../course/lesson/position'
 import { useLessonSlide } from '../../course/lesson/use-lesson-slide'
 import { usePlayer, usePlayerState } from '../../course/lesson/use-player'
+import { useStores } from '../../parts/stores'
 import { FramePanel } from './FramePanel'
 import type { EmbedOptions } from './embed-options'
+import type { LessonStepState } from './frame-messages'
 import type { FramePlayer } from './use-frame'
 
 interface FramedLessonProps {
@@ -19,22 +23,30 @@ interface FramedLessonProps {
 
 /** A lesson or a puzzle in a frame. It can play by itself, up to the next question. */
 export function FramedLesson({ name, lesson, options }: FramedLessonProps) {
+  const { viewStore } = useStores()
   const position = usePosition(name, lesson)
   const player = usePlayer(lesson, position)
   const { step: wanted, index, text, phase, isAsking, isPaused, hasMotion } = usePlayerState(player)
   const { content, puzzle } = useLessonSlide(player)
-  const steps = lesson.steps.length
-  const step = text === '' ? Math.min(wanted, steps) : index + 1
+  const last = lesson.steps.length
+  const target = Math.min(wanted, last)
+  const shown = text === '' ? target : index + 1
+  const label = useShownLabel(name, shown === target)
+  const numbered = numberedPositions(lesson, isLinked(name) ? 'link' : 'course')
   const [isAuto, setAuto] = useState(false)
   const isWaiting = isAuto && phase === 'ready' && !isAsking
   const frame: FramePlayer = {
-    step,
-    steps,
-    name: lesson.steps[step - 1]?.name ?? null,
+    step: stepNumber(lesson, numbered, { position: shown, label }),
+    steps: numbered.length,
+    lessonStep: lessonStepAt(lesson, shown),
     text,
-    isPlaying: isAuto && step < steps,
-    findStep: (label) => findStep(lesson, label),
-    goTo: (to) => player.goTo(to),
+    isPlaying: isAuto && shown < last,
+    goTo: (number) => setStepLabel(viewStore, name, number),
+    goToNamed(stepName) {
+      const found = findNamedStep(lesson, stepName)
+      if (found !== null) player.goTo(found)
+      return found !== null
+    },
     next: () => player.goTo(position.getState().step + 1),
     previous: () => player.previous(),
     play() {
@@ -69,6 +81,22 @@ export function FramedLesson({ name, lesson, options }: FramedLessonProps) {
       <PuzzleButtons player={player} puzzle={puzzle} />
     </FramePanel>
   )
+}
+
+/**
+ * The label by which the step on the screen was opened. The address changes a moment before the screen does, and
+ * until then the frame must go on reporting the old step's number.
+ */
+function useShownLabel(name: string, hasArrived: boolean): StepLabel | null {
+  const label = useStepLabel(name)
+  const [shownLabel, setShownLabel] = useState(label)
+  if (hasArrived && shownLabel !== label) setShownLabel(label)
+  return shownLabel
+}
+
+function lessonStepAt({ steps }: Lesson, position: number): LessonStepState {
+  const name = steps[position - 1]?.name ?? null
+  return { position, positions: steps.length, ...(name !== null && { name }) }
 }
 
 /** In milliseconds. */

@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 
-/** What the page around a frame can ask of it, by `postMessage`. A step is named as in an address. */
+/** What the page around a frame can ask of it, by `postMessage`. A step is a number, or the name of a lesson's step. */
 const commandSchema = v.variant('raft', [
   v.object({
     raft: v.literal('goTo'),
@@ -14,14 +14,20 @@ const commandSchema = v.variant('raft', [
 
 type FrameCommand = v.InferOutput<typeof commandSchema>
 
+/** Where a step stands in today's lesson. */
+export interface LessonStepState {
+  /** The frame shows these two as “3 of 12”. */
+  readonly position: number
+  readonly positions: number
+  readonly name?: string
+}
+
 /** What a frame tells the page around it. */
-interface FrameState {
+interface FrameState extends Partial<LessonStepState> {
   readonly raft: 'state'
-  /** The step or event that is shown, and how many there are. */
+  /** The step or event that is shown, and how many there are. A lesson counts by its published numbers, as `goTo` does. */
   readonly step: number
   readonly steps: number
-  /** The name of a lesson's step, if it has one. */
-  readonly name?: string
   /** The sentences that are shown. */
   readonly text: string
   readonly isPlaying: boolean

@@ -1,18 +1,18 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react'
 
-import { readCommand, type FrameMessage } from './frame-messages'
+import { readCommand, type FrameMessage, type LessonStepState } from './frame-messages'
 
 /** What a frame shows: a lesson, a recorded run or a cluster that runs. Steps are counted from 1. */
 export interface FramePlayer {
   readonly step: number
   readonly steps: number
-  /** The name of a lesson's step. */
-  readonly name?: string | null
+  readonly lessonStep?: LessonStepState
   readonly text: string
   readonly isPlaying: boolean
-  /** The step that a lesson's address with this name or number opens, or null. */
-  readonly findStep?: (label: string | number) => number | null
+  /** Takes a number from 1 to `steps`. */
   goTo(step: number): void
+  /** Goes to the lesson's step that has this name, or this number outside the count. Returns false if there is none. */
+  goToNamed?(name: string | number): boolean
   next(): void
   previous(): void
   play(): void
@@ -21,7 +21,7 @@ export interface FramePlayer {
 
 /** Lets the page around the frame control it, and tells that page what is shown. */
 export function useCommands(player: FramePlayer): void {
-  const { step, steps, name, text, isPlaying } = player
+  const { step, steps, lessonStep, text, isPlaying } = player
   const height = useRef(0)
   const width = useRef(0)
   const state = useEffectEvent((): FrameMessage => {
@@ -29,7 +29,7 @@ export function useCommands(player: FramePlayer): void {
       raft: 'state',
       step,
       steps,
-      ...(name != null && { name }),
+      ...lessonStep,
       text,
       isPlaying,
       height: height.current,
@@ -42,12 +42,8 @@ export function useCommands(player: FramePlayer): void {
     if (command === null) return
     if (command.raft === 'problem') return tell(command)
     if (command.raft === 'goTo') {
-      const found = player.findStep?.(command.step) ?? command.step
-      if (typeof found === 'string')
-        return tell({ raft: 'problem', text: `There is no step “${found}”.` })
-      if (found > steps)
-        return tell({ raft: 'problem', text: `There is no step ${found}, only ${steps}.` })
-      player.goTo(found)
+      const problem = goTo(player, command.step)
+      if (problem !== null) return tell({ raft: 'problem', text: problem })
     } else if (command.raft !== 'ping' && command.raft !== 'state') player[command.raft]()
     tell(state())
   })
@@ -69,7 +65,19 @@ export function useCommands(player: FramePlayer): void {
       observer.disconnect()
     }
   }, [])
-  useEffect(() => tell(state()), [step, steps, text, isPlaying])
+  useEffect(() => tell(state()), [step, steps, lessonStep?.position, text, isPlaying])
+}
+
+/** Returns null, or a sentence that says why the player can't go there. */
+function goTo(player: FramePlayer, step: string | number): string | null {
+  if (typeof step === 'number' && step <= player.steps) {
+    player.goTo(step)
+    return null
+  }
+  if (player.goToNamed?.(step) === true) return null
+  return typeof step === 'number'
+    ? `There is no step ${step}, only ${player.steps}.`
+    : `There is no step “${step}”.`
 }
 
 /** The height of everything if the picture doesn't fill the rest of the frame. */

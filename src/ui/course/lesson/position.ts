@@ -24,10 +24,7 @@ export interface PositionStore {
 export function usePosition(name: string, lesson: Lesson): PositionStore {
   const { clusterStore, viewStore } = useStores()
   const position = useMemo(() => positionIn(viewStore, name, lesson), [viewStore, name, lesson])
-  const label = useSyncExternalStore(
-    viewStore.subscribe,
-    () => openPage(viewStore, name)?.step ?? null,
-  )
+  const label = useStepLabel(name)
   useEffect(() => {
     if (label === null || label === ending || findStep(lesson, label) !== null) return
     addNotice(
@@ -39,6 +36,18 @@ export function usePosition(name: string, lesson: Lesson): PositionStore {
     position.setState({ step: positionOf(lesson, label) })
   }, [clusterStore, position, lesson, label])
   return position
+}
+
+/** The name or number by which the page's address calls the lesson's step. */
+export function useStepLabel(name: string): StepLabel | null {
+  const { viewStore } = useStores()
+  return useSyncExternalStore(viewStore.subscribe, () => openPage(viewStore, name)?.step ?? null)
+}
+
+/** Goes to a step as an address with this label does. Unlike a position, a label tells the numbers of one step apart. */
+export function setStepLabel(view: ViewStore, name: string, step: StepLabel): void {
+  const page = openPage(view, name)
+  if (page !== null) view.setState((state) => withPage(state, { ...page, step }))
 }
 
 /**
