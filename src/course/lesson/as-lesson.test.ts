@@ -21,6 +21,7 @@ expect leader=S1`)
   expect(text.split('\n')).toEqual([
     'title "My lesson"',
     'about "What it shows."',
+    'show ring logs',
     '# What was done',
     'cluster S1 S2 S3   # three',
     'say "This is how it begins."',

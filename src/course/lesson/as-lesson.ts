@@ -1,5 +1,6 @@
 import { printLine } from '../../runtime/scenario/language/print'
 import type { Scenario, Statement } from '../../runtime/scenario/language/syntax'
+import { isLegacyText } from './legacy-pictures'
 
 /** Lines that only say what the lesson is about and how the servers begin. */
 const sceneTypes = new Set<Statement['type'] | undefined>([
@@ -27,7 +28,8 @@ const sceneTypes = new Set<Statement['type'] | undefined>([
  * Makes a lesson of a scenario, for its author to go on with: each comment becomes a sentence that is shown after
  * its line.
  */
-export function asLesson({ lines }: Scenario): string {
+export function asLesson(scenario: Scenario): string {
+  const { lines } = scenario
   const isEvent = ({ statement }: Scenario['lines'][number]) =>
     statement !== null && !sceneTypes.has(statement.type)
   const start = lines.findIndex(isEvent)
@@ -44,6 +46,8 @@ export function asLesson({ lines }: Scenario): string {
   const head = [
     ...(isMissing('title') ? ['title "My lesson"'] : []),
     ...(isMissing('about') ? ['about "What it shows."'] : []),
+    // Without a `show` line, the lesson's words would choose its picture, as they did in 0.2.0.
+    ...(isLegacyText(scenario) ? ['show ring logs'] : []),
   ]
   return [...head, ...texts, sayLine('This is how it ends'), ''].join('\n')
 }

@@ -19,6 +19,7 @@ import {
   type Target,
 } from '../../runtime/scenario/language/syntax'
 import { usualParts, type PicturePart } from '../../runtime/scenario/language/picture-parts'
+import { legacyParts } from './legacy-pictures'
 
 /** A scenario with words in it: what the learner reads, is asked, and sees between the sentences. */
 export interface Lesson extends LessonHead {
@@ -159,11 +160,11 @@ export function goalOf({ lines }: Scenario): Goal | null {
   return goal && { ...goal, lost, hints, ...counts }
 }
 
-function stepsOf({ lines }: Scenario): readonly LessonStep[] {
+function stepsOf(scenario: Scenario): readonly LessonStep[] {
   const steps: LessonStep[] = []
-  let parts = usualParts
+  let parts: ReadonlySet<PicturePart> = new Set([...usualParts, ...legacyParts(scenario)])
   let skip: string | null = null
-  for (const line of lines) {
+  for (const line of scenario.lines) {
     const { statement } = line
     const last = steps.at(-1)
     if (statement?.type === 'skip') skip = statement.text

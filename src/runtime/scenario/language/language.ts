@@ -244,6 +244,7 @@ const lessons: LanguageSection = {
     'A scenario becomes a lesson by the words in it. The lines between two `say` lines are one step, which is played when the learner goes on. `{S1.term}` in a text stands for the value at that moment; it can be any key of `expect`.',
     'The answers of a question follow it, each with its reason. The page mixes their order, unless they differ only in a number. A step has one question. An answer is a text, a log or something in the picture, which the learner can also click: a server, a link, an entry or a message in flight.',
     '`step`, `look`, `show` and `hide` stand behind the `say` line of their step. A named step keeps its address when steps are added or moved; `was` keeps the numbers in links that you have given out. `show` and `hide` last until the other one, and before the first `say` they count from the start. The parts of the picture are listed below.',
+    'A text without any `show`, `hide`, `step`, `skip` or `pick` line gets parts by itself: `tally`; `indexes` if a sentence or question says nextIndex or matchIndex; `history` if clients read or retry on up to three servers, except in a puzzle; or else `futures` if a sentence says “random futures” and the first step looks at an entry. The first of these five lines that you add switches all of this off, so add `show` for the parts that you want to keep.',
   ],
   lines: [
     { line: 'title "After the crash"', does: 'the name of the lesson' },
