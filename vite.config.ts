@@ -32,6 +32,8 @@ const browserTests = 'src/**/*.browser.test.ts'
 const stressTests = [
   'src/**/{live-reload,live-walk,live-at-once,live-debugger,stops-jump}.browser.test.ts',
 ]
+/** Tests that draw pages in Node, and use them as a person would. */
+const screenTests = 'src/**/*.screen.test.ts'
 const conformanceTests = '{src,kit}/**/*.conformance.test.ts'
 /** Tests that run clusters of real processes. `npm run check` runs them. */
 const processTests = 'kit/**/*.process.test.ts'
@@ -92,7 +94,7 @@ export default defineConfig({
           execArgv,
           setupFiles,
           include: ['{src,kit}/**/*.test.ts', 'scripts/*.test.ts'],
-          exclude: [browserTests, simulationTests, conformanceTests, processTests],
+          exclude: [browserTests, screenTests, simulationTests, conformanceTests, processTests],
         },
       },
       {
@@ -104,6 +106,19 @@ export default defineConfig({
           execArgv,
           setupFiles,
           include: [simulationTests],
+        },
+      },
+      {
+        plugins: [scriptText()],
+        test: {
+          ...patience,
+          name: 'screen',
+          css: { include: [/tokens\.css/] },
+          environment: 'happy-dom',
+          isolate: false,
+          execArgv,
+          setupFiles: ['src/ui/app/testing/screen-setup.ts'],
+          include: [screenTests],
         },
       },
       {

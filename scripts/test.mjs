@@ -27,7 +27,7 @@ const quick = [
     '--log-level=warn',
     '.',
   ]),
-  vitest(['unit', 'simulation']),
+  vitest(['unit', 'simulation', 'screen']),
   chromium,
   { ...vitest(['browser']), needs: [chromium.name] },
   build,

@@ -1,0 +1,139 @@
+import { screen, waitFor, within } from '@testing-library/dom'
+import { userEvent, type UserEvent } from '@testing-library/user-event'
+import { createElement, type ReactNode } from 'react'
+import { createRoot } from 'react-dom/client'
+import { expect, onTestFinished, vi } from 'vitest'
+
+import { serverId } from '../../../core/raft/index'
+import type { Request } from '../../../core/world/request'
+import type { World } from '../../../core/world/world'
+import { followAddress } from '../../../playground/store/address'
+import type { ViewState } from '../../../playground/store/selection-store'
+import { createStillCluster } from '../../../playground/store/still-cluster'
+import type { Cluster } from '../../../runtime/cluster/cluster'
+import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
+import { parseScenario } from '../../../runtime/scenario/language/parse'
+import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
+import { runScenario } from '../../../runtime/scenario/run/run'
+import { StoresContext, openStores, type Stores } from '../../parts/stores'
+import { App } from '../App'
+
+export { screen, waitFor, within }
+
+const fiveServers = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)
+
+interface AppOptions {
+  /** Lines of the scenario language that run before the page is drawn. Without them, five new servers wait. */
+  readonly scenario?: string
+  /** A world that never changes, instead of a simulated cluster. */
+  readonly world?: World
+  readonly view?: Partial<ViewState>
+  readonly isPhone?: boolean
+  /** What is drawn instead of the whole app. One panel draws much faster. */
+  readonly only?: ReactNode
+}
+
+export interface OpenedApp extends Stores {
+  readonly user: UserEvent
+  /** What the page has asked of the cluster. */
+  readonly requests: readonly Request[]
+  /** Presses the button, link, tab or box with this text or label, once it is there. */
+  press(name: string | RegExp, inside?: HTMLElement): Promise<void>
+  /** Removes the page, as closing its tab does. What it has stored stays until the test ends. */
+  close(): void
+}
+
+/** Draws the app at an address, over a simulated cluster whose time is paused. It is closed when the test ends. */
+export async function openApp(address: string, options: AppOptions = {}): Promise<OpenedApp> {
+  setViewport(options.isPhone === true ? { width: 390, height: 844 } : { width: 1440, height: 900 })
+  history.replaceState(null, '', `/${address}`)
+  const requests: Request[] = []
+  const stores = openStores(recording(clusterFor(options), requests), options.view ?? {})
+  if (options.scenario !== undefined) await play(options.scenario, stores.cluster)
+  requests.length = 0
+  const removeListeners = listenersOf(() => followAddress(stores.viewStore, stores.clusterStore))
+  const element = document.body.appendChild(document.createElement('div'))
+  const root = createRoot(element)
+  root.render(createElement(StoresContext, { value: stores }, options.only ?? createElement(App)))
+
+  function close(): void {
+    if (!element.isConnected) return
+    root.unmount()
+    element.remove()
+    removeListeners()
+    void stores.cluster.close()
+  }
+  onTestFinished(close)
+
+  const user = userEvent.setup({ delay: null, pointerEventsCheck: 0, skipHover: true })
+  const press: OpenedApp['press'] = async (name, inside) =>
+    user.click(await waitFor(() => enabledControl(name, inside)))
+  return { ...stores, user, requests, press, close }
+}
+
+/** The text of an element as one line, with a space between the texts of its parts. */
+export function textOf(element: Node = document.body): string {
+  if (element.nodeType === Node.TEXT_NODE) return element.textContent ?? ''
+  const parts = [...element.childNodes].map((child) =>
+    child.nodeType === Node.TEXT_NODE ? textOf(child) : ` ${textOf(child)} `,
+  )
+  return parts.join('').replaceAll(/\s+/gu, ' ').trim()
+}
+
+/** Waits until the page, or a part of it, shows this text. */
+export async function sees(text: string | RegExp, inside?: HTMLElement): Promise<void> {
+  await waitFor(() => expect(textOf(inside)).toMatch(text))
+}
+
+/** The buttons, links, tabs and boxes with this text or label. Much faster than a search by role. */
+export function controls(name: string | RegExp, inside = document.body): readonly HTMLElement[] {
+  const matches = (text: string | null) =>
+    text !== null && (typeof name === 'string' ? text === name : name.test(text))
+  return [
+    ...inside.querySelectorAll<HTMLElement>('button, a, summary, label, [role=option]'),
+  ].filter((control) => matches(control.getAttribute('aria-label')) || matches(textOf(control)))
+}
+
+function enabledControl(name: string | RegExp, inside?: HTMLElement): HTMLElement {
+  const found = controls(name, inside).find((control) => !control.matches(':disabled'))
+  if (found === undefined) throw new Error(`No control that can be pressed is called ${name}.`)
+  return found
+}
+
+function clusterFor({ world }: AppOptions): Cluster {
+  if (world !== undefined) return createStillCluster(world)
+  return openSimulatedCluster({ ...scenarioHeader, servers: fiveServers })
+}
+
+function recording(cluster: Cluster, requests: Request[]): Cluster {
+  return {
+    ...cluster,
+    request(request) {
+      requests.push(request)
+      return cluster.request(request)
+    },
+  }
+}
+
+async function play(text: string, cluster: Cluster): Promise<void> {
+  const parsed = parseScenario(text)
+  if (parsed.type === 'bad') throw new Error(JSON.stringify(parsed.errors))
+  const { failures } = await runScenario(parsed.scenario, cluster)
+  expect(failures).toEqual([])
+}
+
+/** Runs the function, and returns one that removes the listeners that it has added to the window. */
+function listenersOf(subscribe: () => void): () => void {
+  const spy = vi.spyOn(globalThis, 'addEventListener')
+  subscribe()
+  const added = [...spy.mock.calls]
+  spy.mockRestore()
+  return () => {
+    for (const [type, listener] of added) removeEventListener(type, listener)
+  }
+}
+
+function setViewport(size: { readonly width: number; readonly height: number }): void {
+  const { happyDOM } = window as unknown as { happyDOM: { setViewport(size: object): void } }
+  happyDOM.setViewport(size)
+}

@@ -1,0 +1,107 @@
+import 'fake-indexeddb/auto'
+import { configure } from '@testing-library/dom'
+import { beforeEach, vi } from 'vitest'
+import type * as Zustand from 'zustand/vanilla'
+
+import type { StartThread } from '../../../workshop/sandbox/watch-job'
+
+/*
+ * Runs before each file of screen tests. It supplies what happy-dom lacks: a layout, popovers, databases and threads.
+ * The work of the threads is real, but it is done in this thread, except for a learner's code.
+ */
+
+configure({
+  // Only there to catch a hang. A shorter time helps while a test is being written.
+  asyncUtilTimeout: Number(process.env['SCREEN_PATIENCE_MS'] ?? 60_000),
+  // The default prints the whole page at each attempt, which takes most of a test's time.
+  getElementError: (message) => new Error(message ?? ''),
+})
+
+// Nothing is laid out, so every element has the size of a laptop's stage.
+const box = { width: 900, height: 600 }
+Object.defineProperties(HTMLElement.prototype, {
+  clientWidth: { configurable: true, value: box.width },
+  clientHeight: { configurable: true, value: box.height },
+  offsetWidth: { configurable: true, value: box.width },
+  offsetHeight: { configurable: true, value: box.height },
+})
+Element.prototype.getBoundingClientRect = () => new DOMRect(0, 0, box.width, box.height)
+
+// The items of a menu are always there to be pressed.
+HTMLElement.prototype.showPopover = () => {}
+HTMLElement.prototype.hidePopover = () => {}
+
+// A browser fires `popstate` when a link or `location.replace` leads to another fragment. happy-dom doesn't.
+const firePopState = () => dispatchEvent(new PopStateEvent('popstate'))
+location.replace = (address) => {
+  history.replaceState(null, '', new URL(address, location.href))
+  firePopState()
+}
+document.onclick = ({ target }) => {
+  if (target instanceof Element && target.closest('a[href^="#"]')) queueMicrotask(firePopState)
+}
+
+vi.stubGlobal(
+  'Worker',
+  class {
+    terminate(): void {}
+  },
+)
+
+vi.mock('comlink', async () => {
+  const services = {
+    ...(await import('../../../runtime/cluster/live/checker-service')).checkerService,
+    ...(await import('../../../runtime/sim/fate/elections')),
+    ...(await import('../../../runtime/sim/fate/futures')),
+  }
+  const inNextTask =
+    (service: unknown) =>
+    async (...args: readonly unknown[]) => {
+      await new Promise(setImmediate)
+      return (service as (...args: readonly unknown[]) => unknown)(...args)
+    }
+  const remote = Object.fromEntries(
+    Object.entries(services).map(([name, service]) => [name, inNextTask(service)]),
+  )
+  return { wrap: () => remote, proxy: (value: unknown) => value }
+})
+
+vi.mock('../../../workshop/sandbox/run-in-frame', async () => {
+  const { Worker } = await import('node:worker_threads')
+  const { watchJob } = await import('../../../workshop/sandbox/watch-job')
+  const post = `const postMessage = (text) => require('node:worker_threads').parentPort.postMessage(text);`
+  const startThread: StartThread = (script, onEvent) => {
+    const worker = new Worker(post + script, { eval: true })
+      .on('message', (text: string) => onEvent({ type: 'posted', text }))
+      .on('error', (error) => onEvent({ type: 'threw', message: String(error) }))
+    return () => void worker.removeAllListeners('message').terminate()
+  }
+  return { runInFrame: watchJob.bind(null, startThread) }
+})
+
+/** Test files share their modules, so the stores of modules are reset before each test. */
+const storeResets = vi.hoisted(() => {
+  const shared = globalThis as { storeResets?: (() => void)[] }
+  return (shared.storeResets ??= [])
+})
+
+vi.mock('zustand/vanilla', async (importOriginal) => {
+  const zustand = await importOriginal<typeof Zustand>()
+  const create = <T>(initializer: Zustand.StateCreator<T>) => {
+    const store = zustand.createStore(initializer)
+    storeResets.push(() => store.setState(store.getInitialState(), true))
+    return store
+  }
+  return {
+    ...zustand,
+    createStore: <T>(initializer?: Zustand.StateCreator<T>) =>
+      initializer === undefined ? create : create(initializer),
+  }
+})
+
+beforeEach(() => {
+  for (const reset of storeResets) reset()
+  localStorage.clear()
+  sessionStorage.clear()
+  vi.stubGlobal('indexedDB', new IDBFactory())
+})
