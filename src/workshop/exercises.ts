@@ -3,7 +3,7 @@ import { raftUpTo } from './stages'
 
 /** Our Raft with one wrong line. */
 export interface Exercise {
-  /** In addresses. Like the title, it says what goes wrong, and not why. */
+  /** The id in addresses, drafts and marks, so it never changes. Like the title, it says what goes wrong, and not why. */
   readonly name: string
   readonly title: string
   readonly stage: Stage
@@ -21,13 +21,14 @@ export function withMistake(code: string, right: string, wrong: string): string 
 }
 
 const exercise = (
+  name: string,
   stage: Stage,
   seed: number,
   title: string,
   [right, wrong]: readonly [string, string],
   hint: string,
 ): Exercise => ({
-  name: title.toLowerCase().replaceAll(/\W+/g, '-'),
+  name,
   title,
   stage,
   code: withMistake(raftUpTo(stage), right, wrong),
@@ -38,6 +39,7 @@ const exercise = (
 /** In the order of the course. */
 export const exercises: readonly Exercise[] = [
   exercise(
+    'nobody-wins',
     1,
     1,
     'Nobody wins',
@@ -45,6 +47,7 @@ export const exercises: readonly Exercise[] = [
     'When do the servers start their elections? If they always do it together, each has voted for itself before it is asked.',
   ),
   exercise(
+    'a-generous-voter',
     1,
     1,
     'A generous voter',
@@ -52,6 +55,7 @@ export const exercises: readonly Exercise[] = [
     'A server has one vote in a term. It may repeat that vote, but only to the same candidate.',
   ),
   exercise(
+    'an-easy-victory',
     1,
     4,
     'An easy victory',
@@ -59,6 +63,7 @@ export const exercises: readonly Exercise[] = [
     'Any two majorities must share a server. Work out what the code takes for a majority of 3, 4 and 5.',
   ),
   exercise(
+    'a-surprise-win',
     1,
     51,
     'A surprise win',
@@ -66,6 +71,7 @@ export const exercises: readonly Exercise[] = [
     'A reply can take longer than an election. Which term was the vote given for?',
   ),
   exercise(
+    'the-old-leader-returns',
     1,
     4,
     'The old leader returns',
@@ -73,6 +79,7 @@ export const exercises: readonly Exercise[] = [
     'A server refuses every request of an older term. That is how a replaced leader finds out.',
   ),
   exercise(
+    'the-wrong-winner',
     2,
     2,
     'The wrong winner',
@@ -83,6 +90,7 @@ export const exercises: readonly Exercise[] = [
     'A longer log is not always more up to date. Something else is compared first.',
   ),
   exercise(
+    'a-follower-agrees-too-much',
     2,
     1,
     'A follower agrees too much',
@@ -90,6 +98,7 @@ export const exercises: readonly Exercise[] = [
     'Having an entry at prevLogIndex is not enough. It must be the same entry as the leader’s.',
   ),
   exercise(
+    'left-behind',
     2,
     1,
     'Left behind',
@@ -97,6 +106,7 @@ export const exercises: readonly Exercise[] = [
     'After a refusal, the leader must try an earlier place in the log than the one that was refused.',
   ),
   exercise(
+    'the-vanishing-entry',
     2,
     4,
     'The vanishing entry',
@@ -104,6 +114,7 @@ export const exercises: readonly Exercise[] = [
     'A request may arrive late or twice. A follower deletes entries only where one conflicts with the leader’s.',
   ),
   exercise(
+    'an-optimistic-leader',
     2,
     1,
     'An optimistic leader',
@@ -111,6 +122,7 @@ export const exercises: readonly Exercise[] = [
     'The leader’s log may have grown since it sent the request. A reply vouches only for what that request held.',
   ),
   exercise(
+    'a-follower-runs-ahead',
     3,
     1,
     'A follower runs ahead',
@@ -118,6 +130,7 @@ export const exercises: readonly Exercise[] = [
     'The leader may have committed more than this request brings. A follower commits only what it knows to match.',
   ),
   exercise(
+    'committed-but-not-safe',
     3,
     1,
     'Committed, but not safe',
@@ -125,6 +138,7 @@ export const exercises: readonly Exercise[] = [
     'This is Figure 8. An entry of an earlier term can be replaced even when a majority has it.',
   ),
   exercise(
+    'a-broken-promise',
     3,
     1,
     'A broken promise',
@@ -132,6 +146,7 @@ export const exercises: readonly Exercise[] = [
     'A leader can lose its office, and its entry with it. Is the command that is applied at an index the one that was asked for?',
   ),
   exercise(
+    'a-fresh-start',
     4,
     7,
     'A fresh start',
@@ -139,6 +154,7 @@ export const exercises: readonly Exercise[] = [
     'Three variables must survive a crash. Saving them is only half of that.',
   ),
   exercise(
+    'an-empty-promise',
     4,
     1,
     'An empty promise',
