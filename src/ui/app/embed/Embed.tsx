@@ -59,7 +59,7 @@ function FramedProblem({ text }: { readonly text: string }) {
   useCommands({ step: 0, steps: 0, text, isPlaying: false, ...moves })
   useEffect(() => tell({ raft: 'problem', text }), [text])
   return (
-    <section className={styles.problem} aria-label="What happens">
+    <section className={styles.problem} aria-label="What happens" data-panel="narration">
       {text}
     </section>
   )

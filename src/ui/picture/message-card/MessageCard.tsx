@@ -156,7 +156,7 @@ function usePlace(
       const servers = boxesOf(stage, ends, 3000, 8)
       const others = boxesOf(stage, '[data-server], [data-side], [data-message] button', 60, 0)
       const controls = boxesOf(document, '#root :is(.btn, input, select)', 60, 0)
-      const words = boxesOf(document, '[aria-label="What happens"]', 4000, 0)
+      const words = boxesOf(document, '[data-panel=narration]', 4000, 0)
       // A negative cost draws the card onto the stage.
       const room = boxesOf(stage, ':scope > *', -500, 0).slice(0, 1)
       const near = message[0] ?? servers[0] ?? stage.getBoundingClientRect()

@@ -55,7 +55,7 @@ export function Slide(props: SlideProps) {
           </StoresContext>
           {banner != null && <p className={styles.banner}>{banner}</p>}
         </div>
-        <section className={styles.panel} aria-label="What happens">
+        <section className={styles.panel} aria-label="What happens" data-panel="narration">
           <span className={styles.progress} style={{ scale: `${progress} 1` }} />
           <div className={styles.words}>
             <div className={styles.text}>
