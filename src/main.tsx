@@ -3,7 +3,6 @@ import { createRoot } from 'react-dom/client'
 // Before all components, so that their styles override these.
 import './ui/parts/tokens.css'
 import './ui/parts/base.css'
-import { createLocalSettings } from './runtime/adapters/settings-localstorage'
 import { keepOffline, loadRest, trustOwnScripts } from './hosting'
 import { reasonOf } from './core/lib/reason-of'
 import type { Cluster } from './runtime/cluster/cluster'
@@ -55,9 +54,8 @@ async function openClusterFirst(): Promise<void> {
   const page = isLanding ? null : preloadPage(named)
   const opened = await openCluster(address)
   if (opened.type !== 'open') return explainRefusal(opened)
-  const memory = createLocalSettings('raft-view', opened.site)
-  const route = { ...recallPage(memory, isGreeted(address)), isPresenting }
-  const stores = openStores(opened.cluster, { ...recallView(memory), route })
+  const route = { ...recallPage(opened.site, isGreeted(address)), isPresenting }
+  const stores = openStores(opened.cluster, { ...recallView(opened.site), route })
   followAddress(stores.viewStore, stores.clusterStore)
   await page
   draw(root, stores)
@@ -85,19 +83,14 @@ async function openLessonFirst(): Promise<void> {
     remove()
     return explainRefusal(opened)
   }
-  const stored = recallView(createLocalSettings('raft-view', opened.site))
-  stores.viewStore.setState(({ lessonsDone }) => ({
-    ...stored,
-    lessonsDone: [...new Set([...(stored.lessonsDone ?? []), ...lessonsDone])],
-  }))
   provide(opened.cluster)
   startServices(stores, opened)
 }
 
 /** Starts what the first picture doesn't need: saving, `window.raft`, windows for servers, and offline use. */
 function startServices(stores: Stores, opened: OpenCluster): void {
-  keepView(stores.viewStore, createLocalSettings('raft-view', opened.site))
-  keepMoved(stores.viewStore, createLocalSettings('raft-stage', opened.site), opened.name)
+  keepView(stores.viewStore, opened.site)
+  keepMoved(stores.viewStore, opened.site, opened.name)
   // The lesson editor must find the user's drafts when it opens.
   const drafts = stores.viewStore.getState().route.page === 'intro' ? null : keepScenario(opened)
   drafts?.catch(unlessKept)
@@ -192,8 +185,7 @@ type ClusterNames = Pick<OpenCluster, 'site' | 'name'>
 /** Restores the text of the scenario editor, and saves it from now on. */
 async function keepScenario({ site, name }: ClusterNames): Promise<void> {
   const store = await import('./playground/store/scenario-store')
-  const refresh = store.keepScenario(createLocalSettings('raft-scenario', site), name)
-  addEventListener('storage', refresh)
+  store.keepScenario(site, name)
 }
 
 /** Shows the branch that was open before a reload, and saves branches from now on. */

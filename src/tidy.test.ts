@@ -23,8 +23,9 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   // It judges other people's Rafts, so it must not share code with ours.
   'judge/traces': ['core/lib'],
   'runtime/adapters': model,
+  'runtime/storage': [...model, 'runtime/adapters'],
   'runtime/sim': ['core', 'judge', 'runtime/adapters'],
-  'runtime/cluster': ['core', 'judge', 'runtime/adapters', 'runtime/sim'],
+  'runtime/cluster': ['core', 'judge', 'runtime/adapters', 'runtime/sim', 'runtime/storage'],
   'runtime/scenario': engine,
   course: engine,
   workshop: ['core', 'judge'],
@@ -196,9 +197,9 @@ const platform: readonly {
     files: ['src/runtime/adapters/lock-web.ts'],
   },
   {
-    name: 'local storage',
-    pattern: /\blocalStorage\b/,
-    files: ['src/runtime/adapters/settings-localstorage.ts'],
+    name: 'local storage and session storage',
+    pattern: /\b(localStorage|sessionStorage|StorageEvent|onstorage)\b/,
+    files: ['src/runtime/adapters/web-storage.ts'],
   },
 ]
 const timers = /\bset(Timeout|Interval)\(/
@@ -251,6 +252,24 @@ describe('every file keeps the rules', () => {
 
   it.each(platform)('$name is known to no other file', ({ pattern, files: knowers }) => {
     expect(knowing(files, pattern, 'src/')).toEqual(knowers)
+  })
+
+  it('stored values are read, written and followed only through the table of keys', () => {
+    const matching = (pattern: RegExp) =>
+      files
+        .filter(({ path, text }) => path.startsWith('src/') && !isTest(path) && pattern.test(text))
+        .map(({ path }) => path)
+        .toSorted()
+    expect(matching(/\/web-storage'/)).toEqual([
+      'src/runtime/storage/keys.ts',
+      'src/runtime/storage/stored.ts',
+      // The first script has no room for the table.
+      'src/ui/app/first-run/first-frame.ts',
+    ])
+    expect(matching(/addEventListener\(\s*'storage'/)).toEqual([
+      'src/runtime/adapters/web-storage.ts',
+    ])
+    expect(matching(/\bopenStored\((?!storageKeys\.)/)).toEqual([])
   })
 
   it('timers are known to three adapters: world time, the patience of a report, and that of a lock', () => {

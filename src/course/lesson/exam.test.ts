@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import { builtAnswer } from './answers'
 import { chapters } from './course'
-import { answerTo, examQuestions, withResponse } from './exam'
+import { answerIds, answerTo, examQuestions } from './exam'
 import { answerWords, type Answer, type Question } from './lesson'
 
 const exams = Array.from({ length: 60 }, (_, seed) => examQuestions(seed))
@@ -30,7 +30,7 @@ describe('the final test', () => {
     )
   })
 
-  it.each(exam)('counts only the first answer to $name', (asked) => {
+  it.each(exam)('finds a stored answer to $name again', (asked) => {
     const { name, question } = asked
     const answer = (isRight: boolean): Answer => {
       const given = question.answers.filter((each) => each.isRight === isRight)
@@ -38,8 +38,8 @@ describe('the final test', () => {
     }
     expect(answerTo(asked, {})).toBeNull()
     for (const isRight of [true, false]) {
-      const twice = withResponse(withResponse({}, name, answer(isRight)), name, answer(!isRight))
-      expect(answerTo(asked, JSON.parse(JSON.stringify(twice)))?.isRight).toBe(isRight)
+      const responses = { [name]: answerIds(asked, answer(isRight)) }
+      expect(answerTo(asked, responses)).toEqual(answer(isRight))
     }
   })
 })

@@ -3,7 +3,8 @@ import { createRandom, type Random } from '../practice/exercise'
 import { practiceName, practiceText, type Practice } from '../practice/practice'
 import { builtAnswer } from './answers'
 import { courseText, readLesson } from './course'
-import { answerWords, type Answer, type Lesson, type Question } from './lesson'
+import type { Answer, Lesson, Question } from './lesson'
+import { findPublishedAnswer } from './published-answers'
 
 /** A question of the final test: the first step of a practice question or of a *Break it*. */
 export interface ExamQuestion {
@@ -11,12 +12,14 @@ export interface ExamQuestion {
   readonly name: string
   readonly lesson: Lesson
   readonly question: Question
+  /** An answer's id is its position in the question's text. Unlike the order on the screen, it survives rewording. */
+  readonly answersById: readonly Answer[]
   /** The name of the lesson that teaches it. */
   readonly teaching: string
 }
 
-/** For each question's name, the words of what was chosen or marked first. */
-export type Responses = Readonly<Record<string, readonly string[]>>
+/** For each question's name, the ids of what was chosen or marked. The first release of the test stored words. */
+export type Responses = Readonly<Record<string, readonly (number | string)[]>>
 
 /** The kinds in the order of the course, and the lesson of each. A class shares a seed, so the list stays as it is. */
 const topics = {
@@ -66,18 +69,29 @@ function examQuestion(name: string, text: string, teaching: string): ExamQuestio
   const lesson = readLesson({ name, text })
   const question = lesson.steps[0]?.question
   if (question == null) throw new Error(`${name} asks nothing.`)
-  return { name, lesson, question, teaching }
+  const written = lesson.scenario.lines.flatMap(({ statement }) =>
+    statement?.type === 'right' || statement?.type === 'wrong' ? [statement.answer] : [],
+  )
+  const answersById = question.answers.toSorted(
+    (a, b) => written.indexOf(a.answer) - written.indexOf(b.answer),
+  )
+  return { name, lesson, question, answersById, teaching }
 }
 
-/** The responses with one more. A question that has an answer keeps it. */
-export function withResponse(responses: Responses, name: string, answer: Answer): Responses {
-  return { [name]: (answer.marked ?? [answer]).map(answerWords), ...responses }
+/** What is stored of an answer: the ids of what was chosen or marked. */
+export function answerIds({ answersById }: ExamQuestion, answer: Answer): number[] {
+  return (answer.marked ?? [answer]).map((each) => answersById.indexOf(each))
 }
 
-/** The answer that was given; null if there is none. */
-export function answerTo({ name, question }: ExamQuestion, responses: Responses): Answer | null {
-  const words = responses[name]
-  if (words === undefined) return null
-  const given = question.answers.filter((each) => words.includes(answerWords(each)))
+/** The answer that was given. Null if there is none, or if the stored one is unknown: the question is then open. */
+export function answerTo(asked: ExamQuestion, responses: Responses): Answer | null {
+  const { name, question, answersById } = asked
+  const found = responses[name]?.map((stored) =>
+    typeof stored === 'number'
+      ? answersById[stored]
+      : findPublishedAnswer(name, answersById, stored),
+  )
+  if (found === undefined || found.includes(undefined)) return null
+  const given = question.answers.filter((each) => found.includes(each))
   return question.isBuilt ? builtAnswer(question, given) : (given[0] ?? null)
 }

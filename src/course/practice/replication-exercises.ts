@@ -70,7 +70,8 @@ export function majorityExercise(random: Random, variant: number): Exercise | nu
   }
 }
 
-const appendOutcomes = [
+/** Stored answers depend on this order. */
+export const appendOutcomes = [
   'Refuses: its log is too short',
   'Refuses: the terms don’t match',
   'Accepts: it keeps all its entries',

@@ -109,7 +109,8 @@ function runIncrements(commands: readonly Increment[]): {
   return { n: Number(get(store.values, 'n')), answer }
 }
 
-const readOutcomes = [
+/** Stored answers depend on this order. */
+export const readOutcomes = [
   'Answers, after a round of heartbeats',
   'Waits: it can’t reach a majority',
   'Waits for a commit in its own term',

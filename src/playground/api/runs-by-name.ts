@@ -1,4 +1,4 @@
-import { deleteCluster, keptClusters, type KeptCluster } from '../../runtime/adapters/kept-clusters'
+import { deleteCluster, keptClusters, type KeptCluster } from '../../runtime/storage/kept-clusters'
 import { nameSite } from '../../runtime/adapters/site-indexeddb'
 import type { HistoryOperation } from '../../judge/linearizability/history'
 import { RequestError } from '../../core/lib/request-error'

@@ -1,5 +1,3 @@
-import { createSessionValue } from '../../runtime/adapters/session-storage'
-import { createLocalSettings } from '../../runtime/adapters/settings-localstorage'
 import type { Debugger } from '../debug/debugger'
 import type { ClusterStore } from './cluster-store'
 import { startKeepingBranches } from './kept-branches-store'
@@ -23,12 +21,10 @@ export async function keepRuns(
   name: string,
   isRestored: boolean,
 ): Promise<void> {
-  const session = createSessionValue(`raft-reload/${name}`)
-  const reload = isRestored ? keepAcrossReload(cluster, viewStore, session) : null
+  const reload = isRestored ? keepAcrossReload(cluster, viewStore, name) : null
   const isLesson = () => modeOf(viewStore.getState().route) === 'learn'
-  const memory = createLocalSettings('raft-branch', '')
   // Back and Forward also work without a database.
-  const flush = await startKeepingBranches(cluster, name, memory, isLesson, reload).catch(
+  const flush = await startKeepingBranches(cluster, name, isLesson, reload).catch(
     () => async () => {},
   )
   await keepOpenBranch(cluster, viewStore, clusterStore, flush, isRestored)

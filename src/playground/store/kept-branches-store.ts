@@ -1,11 +1,12 @@
 import { createStore } from 'zustand/vanilla'
 
 import { openIndexedDbBranches, type KeptBranch } from '../../runtime/adapters/branches-indexeddb'
+import { storageKeys } from '../../runtime/storage/keys'
+import { openStored } from '../../runtime/storage/stored'
 import type { LeftRun } from '../debug/sharing/before-reload'
 import { keepBranches, keepOwnName, putBranch } from '../debug/branches/kept-branches'
 import type { Debugger } from '../debug/debugger'
 import type { KeptAcrossReload } from './reload-store'
-import type { Memory } from './view-memory'
 
 /**
  * The branches stored in the browser: those of earlier pages, and those of this page as last
@@ -30,11 +31,11 @@ export const keptBranchesStore = createStore<KeptBranches>(() => ({
 export async function startKeepingBranches(
   cluster: Debugger,
   name: string,
-  memory: Memory,
   isLesson: () => boolean,
   reload: KeptAcrossReload | null,
 ): Promise<() => Promise<void>> {
-  keepOwnName(cluster, memory.load(name), (own) => memory.save(name, own))
+  const ownName = openStored(storageKeys.branchName)
+  keepOwnName(cluster, ownName.read(name), (own) => ownName.write(name, own))
   const store = await openIndexedDbBranches(name)
   async function put(runs: readonly LeftRun[]): Promise<void> {
     for (const { text, ...kept } of runs) {

@@ -1,7 +1,7 @@
-import * as v from 'valibot'
 import { createStore } from 'zustand/vanilla'
 
-import type { SessionValue } from '../../runtime/adapters/session-storage'
+import { storageKeys } from '../../runtime/storage/keys'
+import { openStored } from '../../runtime/storage/stored'
 import { recordForReload, type LeftRun } from '../debug/sharing/before-reload'
 import type { Debugger } from '../debug/debugger'
 import { bringsItsRun } from './navigate'
@@ -9,16 +9,6 @@ import type { ViewStore } from './selection-store'
 
 /** The run that the page offers to continue after a reload. Null once the offer is taken or dismissed. */
 export const reloadStore = createStore<{ readonly offer: LeftRun | null }>(() => ({ offer: null }))
-
-const schema = v.array(
-  v.object({
-    id: v.string(),
-    name: v.string(),
-    length: v.number(),
-    at: v.number(),
-    text: v.string(),
-  }),
-)
 
 export interface KeptAcrossReload {
   /** The runs that the page before this one has left. */
@@ -34,9 +24,10 @@ export interface KeptAcrossReload {
 export function keepAcrossReload(
   cluster: Debugger,
   view: ViewStore,
-  session: SessionValue,
+  name: string,
 ): KeptAcrossReload {
-  const earlier = v.parse(v.fallback(schema, []), session.load())
+  const stored = openStored(storageKeys.runsBeforeReload)
+  const earlier = stored.read(name) ?? []
   const left = recordForReload(cluster, () => view.getState().route.page === 'intro')
   const current = () =>
     left().filter(({ id }) => id === cluster.state().own || !bringsItsRun(view.getState().route))
@@ -49,8 +40,10 @@ export function keepAcrossReload(
   })
   addEventListener('pagehide', () => {
     const runs = current()
-    if (runs.length > 0) session.save(runs)
-    else if (reloadStore.getState().offer === null) session.save(null)
+    if (runs.length === 0 && reloadStore.getState().offer !== null) return
+    // If the new runs don't fit, the next page must not offer the old ones instead.
+    stored.remove(name)
+    if (runs.length > 0) stored.write(name, runs)
   })
   return { earlier, current }
 }

@@ -1,25 +1,21 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 
-import type { Settings } from '../../runtime/adapters/settings-localstorage'
+import { stubStorage, type FakeStorage } from '../../runtime/storage/testing/fake-storage'
 
-/** The browser's storage. */
-let kept: Map<string, unknown>
-const memory: Settings = {
-  names: () => [...kept.keys()],
-  load: (name) => kept.get(name) ?? null,
-  save: (name, value) => void kept.set(name, structuredClone(value)),
-}
+let storage: FakeStorage
+const put = (cluster: string, value: unknown) =>
+  storage.local.set(`raft-scenario/${cluster}`, JSON.stringify(value))
 
 /** Reloads the page. */
 async function reload(cluster = 'main') {
   vi.resetModules()
   const page = await import('./scenario-store')
-  const refresh = page.keepScenario(memory, cluster)
-  return { ...page, refresh, state: page.scenarioStore.getState }
+  page.keepScenario('', cluster)
+  return { ...page, state: page.scenarioStore.getState }
 }
 
 beforeEach(() => {
-  kept = new Map()
+  storage = stubStorage()
 })
 
 describe('a scenario that was typed', () => {
@@ -35,7 +31,7 @@ describe('a scenario that was typed', () => {
     vi.resetModules()
     const page = await import('./scenario-store')
     page.editScenario('typed at once')
-    page.keepScenario(memory, 'main')
+    page.keepScenario('', 'main')
     const { text, drafts } = page.scenarioStore.getState()
     expect([text, ...drafts.map((draft) => draft.text)]).toEqual([
       'typed at once',
@@ -102,13 +98,21 @@ describe('a scenario that was typed', () => {
     expect((await reload('other')).state().text).not.toBe('mine')
   })
 
-  it.each([null, 'x', { text: 1 }, { name: 'a', text: 'b', isTyped: true, drafts: [{}] }])(
+  it.each([null, 'x', { text: 1 }])(
     'is not there where what was kept is damaged: %j',
     async (damaged) => {
-      kept.set('main', damaged)
+      put('main', damaged)
       expect((await reload()).state()).toMatchObject({ name: 'scenario', drafts: [] })
     },
   )
+
+  it('survives a damaged draft, and the drafts survive a damaged text', async () => {
+    const drafts = [{}, { name: 'c', text: 'd' }]
+    put('main', { name: 'a', text: 'b', isTyped: true, drafts })
+    expect((await reload()).state()).toMatchObject({ text: 'b', drafts: [{ text: 'd' }] })
+    put('main', { name: 'a', text: 1, isTyped: true, drafts })
+    expect((await reload()).state()).toMatchObject({ isTyped: false, drafts: [{ text: 'd' }] })
+  })
 })
 
 describe('the drafts of other tabs', () => {
@@ -132,21 +136,21 @@ describe('the drafts of other tabs', () => {
   it('are all listed as the last release stored them, and stay unchanged', async () => {
     for (const cluster of ['main', 'second']) {
       const drafts = Array.from({ length: 20 }, (_, i) => ({ name: 'a', text: `${cluster} ${i}` }))
-      kept.set(cluster, { name: 'b', text: cluster, isTyped: true, drafts })
+      put(cluster, { name: 'b', text: cluster, isTyped: true, drafts })
     }
-    const before = structuredClone(kept.get('second'))
+    const before = storage.local.get('raft-scenario/second')
     const { editScenario, allDrafts, state } = await reload()
     editScenario('changed')
     expect(allDrafts(state())).toHaveLength(41)
-    expect(kept.get('second')).toEqual(before)
+    expect(storage.local.get('raft-scenario/second')).toEqual(before)
   })
 
   it('appear in an open tab without a write, which would wake the other tab again', async () => {
     const first = await reload()
     const second = await reload('second')
     second.editScenario('new')
-    first.refresh()
+    storage.deliverEvents()
     expect(first.allDrafts(first.state())).toMatchObject([{ text: 'new' }])
-    expect([...kept.keys()]).toEqual(['second'])
+    expect([...storage.local.keys()]).toEqual(['raft-scenario/second'])
   })
 })

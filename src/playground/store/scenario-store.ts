@@ -1,8 +1,8 @@
-import * as v from 'valibot'
 import { createStore } from 'zustand/vanilla'
 
 import { readText } from '../../runtime/adapters/decode-text'
-import type { Settings } from '../../runtime/adapters/settings-localstorage'
+import { storageKeys } from '../../runtime/storage/keys'
+import { openStored } from '../../runtime/storage/stored'
 import { RequestError } from '../../core/lib/request-error'
 import { isTooLong, limits } from '../../runtime/scenario/language/words'
 
@@ -28,6 +28,7 @@ timeout S1
 settle
 expect leader=S1
 `
+const blank = { name: 'scenario', text: empty, isTyped: false }
 
 /**
  * The most drafts kept, and the most characters in all of them. The newest is kept whatever its
@@ -37,9 +38,7 @@ export const mostDrafts = 20
 const mostLetters = 1_000_000
 
 export const scenarioStore = createStore<ScenarioText>(() => ({
-  name: 'scenario',
-  text: empty,
-  isTyped: false,
+  ...blank,
   drafts: [],
   otherDrafts: [],
 }))
@@ -109,31 +108,37 @@ function draftsNow(): readonly Draft[] {
   return all.filter((each, i) => (letters += each.text.length) <= mostLetters || i === 0)
 }
 
-const draft = v.object({
-  name: v.string(),
-  text: v.pipe(
-    v.string(),
-    v.check((text) => !isTooLong(text)),
-  ),
-})
-const schema = v.object({
-  ...draft.entries,
-  isTyped: v.boolean(),
-  drafts: v.pipe(v.array(draft), v.maxLength(mostDrafts)),
-})
-/** The time is in milliseconds since 1970. Older versions stored none. */
-const datedSchema = v.object({ ...schema.entries, savedAt: v.fallback(v.number(), 0) })
-
 /**
  * Restores what was typed on an earlier visit, and stores everything typed from now on. If there is a new text already,
  * it stays, and the earlier one becomes a draft. Each cluster has its own key, so tabs never overwrite each other.
- * Returns a function that reads the drafts of the other tabs again.
  */
-export function keepScenario(memory: Settings, cluster: string): () => void {
-  const found = v.safeParse(schema, memory.load(cluster))
+export function keepScenario(site: string, cluster: string): void {
+  const stored = openStored(storageKeys.scenarioDrafts, site)
+
+  function load(name: string): SavedScenario | null {
+    const found = stored.read(name)
+    if (found === null) return null
+    const { text, isTyped, savedAt } = found
+    const drafts = found.drafts.filter((each) => !isTooLong(each.text))
+    if (text === null || isTooLong(text)) return { scenario: { ...blank, drafts }, savedAt }
+    return { scenario: { name: found.name, text, isTyped, drafts }, savedAt }
+  }
+
+  function loadOtherDrafts(): void {
+    const otherDrafts = stored
+      .names()
+      .flatMap((name) => (name === cluster ? [] : (load(name) ?? [])))
+      .toSorted((a, b) => b.savedAt - a.savedAt)
+      .flatMap(({ scenario: { name, text, isTyped, drafts } }) =>
+        isTyped ? [{ name, text }, ...drafts] : drafts,
+      )
+    scenarioStore.setState({ otherDrafts })
+  }
+
+  const earlier = load(cluster)
   const now = scenarioStore.getState()
-  if (found.success) {
-    scenarioStore.setState(found.output)
+  if (earlier !== null) {
+    scenarioStore.setState(earlier.scenario)
     if (now !== scenarioStore.getInitialState())
       scenarioStore.setState({
         ...now,
@@ -141,21 +146,16 @@ export function keepScenario(memory: Settings, cluster: string): () => void {
       })
   }
   scenarioStore.subscribe(({ otherDrafts, ...own }, before) => {
-    if (otherDrafts === before.otherDrafts) memory.save(cluster, { ...own, savedAt: Date.now() })
+    if (otherDrafts === before.otherDrafts) stored.write(cluster, { ...own, savedAt: Date.now() })
   })
-  const refresh = () => scenarioStore.setState({ otherDrafts: readOtherDrafts(memory, cluster) })
-  refresh()
-  return refresh
+  loadOtherDrafts()
+  stored.subscribe(loadOtherDrafts)
 }
 
-function readOtherDrafts(memory: Settings, cluster: string): readonly Draft[] {
-  return memory
-    .names()
-    .filter((name) => name !== cluster)
-    .map((name) => v.safeParse(datedSchema, memory.load(name)))
-    .flatMap((found) => (found.success ? [found.output] : []))
-    .sort((a, b) => b.savedAt - a.savedAt)
-    .flatMap(({ name, text, isTyped, drafts }) => (isTyped ? [{ name, text }, ...drafts] : drafts))
+interface SavedScenario {
+  readonly scenario: Omit<ScenarioText, 'otherDrafts'>
+  /** In milliseconds since 1970. */
+  readonly savedAt: number
 }
 
 /** The name of a file or path without folders and `.raft`. */

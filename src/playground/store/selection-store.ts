@@ -23,6 +23,10 @@ export type Theme = 'auto' | 'light' | 'dark'
 /** What a screen reader announces while the cluster runs. */
 export type Speech = 'off' | 'milestones' | 'all'
 
+/** The sections that can be folded. These ids are stored, so they never change. */
+export const foldIds = ['faults', 'settings', 'serverActions'] as const
+export type FoldId = (typeof foldIds)[number]
+
 /** A place on the stage as a part of its width and height, so that it fits every size of it. */
 export interface Spot {
   readonly x: number
@@ -43,8 +47,8 @@ export interface ViewState {
   readonly compared: { readonly a: string; readonly b: string } | null
   /** The servers that the user has moved. All others are on the ring. */
   readonly moved: Readonly<Record<string, Spot>>
-  /** The titles of the sandbox's sections that are open. */
-  readonly unfolded: readonly string[]
+  /** The folds that are open. */
+  readonly unfolded: readonly FoldId[]
   readonly phoneTab: PhoneTab
   readonly theme: Theme
   /** Whether single-key shortcuts are on. */

@@ -1,66 +1,106 @@
-import * as v from 'valibot'
-
+import { storageKeys } from '../../runtime/storage/keys'
+import { openStored } from '../../runtime/storage/stored'
 import { debugPage, modeOf, replacedLessons, type Page } from './route'
-import type { ViewState, ViewStore } from './selection-store'
+import { foldIds, type FoldId, type ViewState, type ViewStore } from './selection-store'
 
-/** The parts of the view that outlive the page. Values that cannot be read are ignored. */
-const schema = v.partial(
-  v.object({
-    theme: v.picklist(['auto', 'light', 'dark']),
-    hasKeys: v.boolean(),
-    unfolded: v.array(v.string()),
-    speech: v.picklist(['off', 'milestones', 'all']),
-    hasStarted: v.boolean(),
-    mode: v.picklist(['learn', 'sandbox', 'debug']),
-    lessonsDone: v.pipe(
-      v.array(v.string()),
-      v.transform((names) => [...new Set(names.map((each) => replacedLessons.get(each) ?? each))]),
-    ),
-  }),
-)
+const preferenceNames = ['theme', 'hasKeys', 'speech'] as const
 
-const part = v.pipe(v.number(), v.minValue(0), v.maxValue(1))
-const movedSchema = v.record(v.string(), v.object({ x: part, y: part }))
+type Preferences = Partial<Pick<ViewState, (typeof preferenceNames)[number]>>
 
-/** The store for it: the browser's local storage. */
-export interface Memory {
-  load(name: string): unknown
-  save(name: string, value: unknown): void
+/** Earlier releases stored the titles of the open folds. Some of those folds are now parts of others. */
+const foldTitles: Readonly<Record<FoldId, readonly string[]>> = {
+  faults: ['More faults', 'Network'],
+  settings: ['Settings and members', 'Settings', 'Members', 'Load'],
+  serverActions: ['More'],
 }
 
-const name = 'view'
-
-/** Reads the stored view, for `createViewStore`. */
-export function recallView(memory: Memory): Partial<ViewState> {
-  const { hasStarted: _, mode: __, ...view } = stored(memory)
-  return Object.fromEntries(Object.entries(view).filter(([, value]) => value !== undefined))
+/** Reads the parts of the view that outlive the page, for `createViewStore`. */
+export function recallView(site: string): Partial<ViewState> {
+  const view = openStored(storageKeys.view, site).read('view') ?? {}
+  const folds = openStored(storageKeys.folds, site).read('open') ?? {}
+  const progress = openStored(storageKeys.progress, site).read('done') ?? []
+  const wasOpen = (id: FoldId) => foldTitles[id].some((title) => view.unfolded?.includes(title))
+  return {
+    ...changedPreferences({}, view),
+    unfolded: foldIds.filter((id) => folds[id] ?? wasOpen(id)),
+    lessonsDone: currentNames([...progress, ...(view.lessonsDone ?? [])]),
+  }
 }
 
 /** The page for an address that names none: the introduction for a new visitor if `isGreeted`, else the last mode. */
-export function recallPage(memory: Memory, isGreeted: boolean): Page {
-  const { hasStarted = false, mode = 'sandbox' } = stored(memory)
-  if (isGreeted && !hasStarted) return { page: 'intro' }
+export function recallPage(site: string, isGreeted: boolean): Page {
+  const { hasStarted, mode = 'sandbox' } = openStored(storageKeys.view, site).read('view') ?? {}
+  if (isGreeted && hasStarted !== true) return { page: 'intro' }
   return mode === 'debug' ? debugPage() : { page: mode === 'learn' ? 'lessons' : mode }
 }
 
-function stored(memory: Memory): v.InferOutput<typeof schema> {
-  const parsed = v.safeParse(schema, memory.load(name))
-  return parsed.success ? parsed.output : {}
-}
+/**
+ * Restores the view, and stores each change of it from now on. The tab also shows the progress and the preferences that
+ * other tabs store. It keeps its own folds, so that nothing moves under the pointer.
+ */
+export function keepView(store: ViewStore, site: string): void {
+  const view = openStored(storageKeys.view, site)
+  const folds = openStored(storageKeys.folds, site)
+  const progress = openStored(storageKeys.progress, site)
+  /** True while the store takes over stored values. Writing those back would wake the other tabs again. */
+  let isLoading = false
 
-/** Stores the view from now on. Returns a function that stops it. */
-export function keepView(store: ViewStore, memory: Memory): () => void {
-  return store.subscribe(({ theme, hasKeys, speech, route, lessonsDone, unfolded }) => {
-    const [hasStarted, mode] = [route.page !== 'intro', modeOf(route)]
-    memory.save(name, { theme, hasKeys, speech, hasStarted, mode, lessonsDone, unfolded })
+  function saveProgress(names: readonly string[]): void {
+    if (names.length > 0) progress.write('done', names)
+  }
+
+  function load(): void {
+    const stored = view.read('view') ?? {}
+    // A tab of an earlier release adds its marks to the view, and may erase them there at its next click.
+    saveProgress(stored.lessonsDone ?? [])
+    const state = store.getState()
+    const lessonsDone = currentNames(progress.read('done') ?? [])
+    isLoading = true
+    store.setState({ ...changedPreferences(state, stored), lessonsDone })
+    isLoading = false
+  }
+
+  // The user may have finished a lesson before the site's name was known.
+  saveProgress(store.getState().lessonsDone)
+  store.setState({ unfolded: recallView(site).unfolded ?? [] })
+  load()
+  view.subscribe(load)
+  progress.subscribe(load)
+  store.subscribe((state, before) => {
+    if (isLoading) return
+    const { route, lessonsDone, unfolded } = state
+    const place = { hasStarted: route.page !== 'intro', mode: modeOf(route) }
+    view.write('view', { ...changedPreferences(before, state), ...place })
+    saveProgress(lessonsDone.filter((name) => !before.lessonsDone.includes(name)))
+    for (const id of foldIds) {
+      const isOpen = unfolded.includes(id)
+      if (isOpen !== before.unfolded.includes(id)) folds.write('open', { [id]: isOpen })
+    }
   })
 }
 
 /** Restores where the user has put this cluster's servers, and stores it from now on. */
-export function keepMoved(store: ViewStore, memory: Memory, cluster: string): void {
-  const found = v.safeParse(movedSchema, memory.load(cluster))
-  if (found.success) store.setState({ moved: found.output })
+export function keepMoved(store: ViewStore, site: string, cluster: string): void {
+  const positions = openStored(storageKeys.serverPositions, site)
+  const stored = positions.read(cluster)
+  if (stored !== null) store.setState({ moved: stored })
   store.subscribe(({ moved }, before) => {
-    if (moved !== before.moved) memory.save(cluster, moved)
+    if (moved !== before.moved) positions.write(cluster, moved)
   })
+}
+
+/** The preferences that `after` has, and that differ from those of `before`. */
+function changedPreferences(
+  before: Preferences,
+  after: { readonly [Name in keyof Preferences]?: Preferences[Name] | undefined },
+): Preferences {
+  const changed = preferenceNames.filter(
+    (name) => after[name] !== undefined && after[name] !== before[name],
+  )
+  return Object.fromEntries(changed.map((name) => [name, after[name]]))
+}
+
+/** The mark of a lesson that has left the course counts for its replacement. */
+function currentNames(names: readonly string[]): readonly string[] {
+  return [...new Set(names.map((name) => replacedLessons.get(name) ?? name))]
 }

@@ -1,7 +1,8 @@
 import { databaseExists, databaseName } from '../adapters/disk/database-indexeddb'
 import { tabLock, tryTabLock } from '../adapters/lock-web'
-import { createLocalSettings } from '../adapters/settings-localstorage'
 import { nameSite } from '../adapters/site-indexeddb'
+import { storageKeys } from '../storage/keys'
+import { openStored } from '../storage/stored'
 import { reasonOf } from '../../core/lib/reason-of'
 import { version } from '../../core/lib/version'
 import { paperOptions } from '../../core/raft/index'
@@ -73,28 +74,28 @@ export async function openCluster(address: URL): Promise<Opened> {
     disks === null
       ? 'Nothing is saved here, because this browser or frame blocks storage. A reload starts a new cluster.'
       : null
-  const used = createLocalSettings('raft-used', site)
-  const settings = createLocalSettings('raft', site)
+  const used = openStored(storageKeys.clusterUsedAt, site)
+  const settings = openStored(storageKeys.clusterSettings, site)
   // A cluster that was opened before and has no settings runs with the defaults of that time. The first
   // release left no mark of a visit except its databases.
   const isNew =
-    used.load(name) === null &&
-    settings.load(name) === null &&
+    used.read(name) === null &&
+    settings.read(name) === null &&
     (disks === null || !(await databaseExists(databaseName(cluster, 'S1'))))
   const first = isNew ? { ...defaultSettings, options: paperOptions } : defaultSettings
-  if (isNew) settings.save(name, first)
-  used.save(name, Date.now())
+  if (isNew) settings.write(name, first)
+  used.write(name, Date.now())
   const { perMille, isPaused, problem } = speedFrom(address.searchParams.get('speed'))
   const opened = openLiveCluster({
     cluster,
-    settings: readSettings(settings.load(name)) ?? first,
+    settings: readSettings(settings.read(name)) ?? first,
     storage: disks === null ? 'memory' : 'indexedDb',
     threads,
     disks,
     perMille,
     isPaused,
     build: version,
-    saveSettings: (changed) => settings.save(name, changed),
+    saveSettings: (changed) => settings.write(name, changed),
   })
   return { type: 'open', cluster: opened, threads, name, site, problem: problem ?? whyNotKept }
 }

@@ -6,7 +6,8 @@ import {
   type KeptBranch,
 } from '../../runtime/adapters/branches-indexeddb'
 import { readText } from '../../runtime/adapters/decode-text'
-import { createLocalSettings } from '../../runtime/adapters/settings-localstorage'
+import { storageKeys } from '../../runtime/storage/keys'
+import { openStored } from '../../runtime/storage/stored'
 import { checkTraceSize, pageLimits } from '../../judge/trace-run/read-trace'
 import sample from '../../judge/trace-run/sample.jsonl?raw'
 import { saveInEntry, savedInEntry } from '../../playground/store/address'
@@ -107,13 +108,13 @@ export function saveTraceView(change: Partial<TraceView>): void {
   saveInEntry({ trace: { ...savedTraceView(), ...change } })
 }
 
-const settings = createLocalSettings('raft-trace', '')
+const storedMapping = openStored(storageKeys.traceMapping)
 
 /** The next trace of the same program needs the same mapping. It is only offered, since the program may be another one. */
 export function lastMapping(): string {
-  return v.parse(v.fallback(v.string(), ''), settings.load('mapping'))
+  return storedMapping.read('mapping') ?? ''
 }
 
 export function rememberMapping(text: string): void {
-  if (text.trim() !== '') settings.save('mapping', text)
+  if (text.trim() !== '') storedMapping.write('mapping', text)
 }

@@ -1,27 +1,19 @@
-import * as v from 'valibot'
+import type * as v from 'valibot'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 
-import type { Settings } from '../../runtime/adapters/settings-localstorage'
+import { storageKeys } from '../../runtime/storage/keys'
+import type { workshopDraft } from '../../runtime/storage/schemas'
+import { openStored } from '../../runtime/storage/stored'
 import { digestText } from '../../core/lib/digest'
 
-const schema = v.object({
-  task: v.string(),
-  /** Null for the learner's own code. Every other draft of the task has an address of its own. */
-  id: v.nullable(v.string()),
-  /** `earlier`: the learner's own code before something replaced it. */
-  origin: v.picklist(['own', 'earlier', 'link', 'file']),
-  text: v.string(),
-  savedAt: v.number(),
-})
-
-export type Draft = Readonly<v.InferOutput<typeof schema>> & {
+export type Draft = Readonly<v.InferOutput<typeof workshopDraft>> & {
   /** False if the browser's storage is blocked or full. */
   readonly isSaved: boolean
 }
 
 type DraftContent = Pick<Draft, 'task' | 'id' | 'origin' | 'text'>
 
-/** The workshop's code. Each draft has its own key in the storage, and none is ever dropped. */
+/** The workshop's code. Each draft has its own key in the storage, and none is ever dropped. The store follows other tabs. */
 export interface Drafts {
   readonly store: StoreApi<Readonly<Record<string, Draft>>>
   /** Saves at once. What another tab has saved under this key unnoticed becomes an earlier version. */
@@ -30,34 +22,29 @@ export interface Drafts {
   add(task: string, origin: Draft['origin'], text: string): string
   /** Replaces the learner's own code, which becomes an earlier version. */
   replaceOwn(task: string, text: string): void
-  /** Reads what other tabs have saved. */
-  refresh(): void
 }
 
 export function draftKey(task: string, id: string | null): string {
   return id === null ? task : `${task}.${id}`
 }
 
-export function openDrafts(memory: Settings): Drafts {
+export function openDrafts(): Drafts {
+  const storage = openStored(storageKeys.workshopDrafts)
   const store = createStore<Readonly<Record<string, Draft>>>(() => ({}))
 
   function load(key: string): Draft | undefined {
-    const found = v.safeParse(schema, memory.load(key))
-    return found.success ? { ...found.output, isSaved: true } : undefined
+    const found = storage.read(key)
+    return found === null ? undefined : { ...found, isSaved: true }
   }
 
   function save({ task, id, origin, text }: DraftContent): void {
     const key = draftKey(task, id)
-    const [stored, known] = [load(key), store.getState()[key]]
-    if (
-      stored !== undefined &&
-      known?.isSaved !== false &&
-      ![known?.text, text].includes(stored.text)
-    )
-      add(task, 'earlier', stored.text)
+    const stored = load(key)
+    const isUnseen = stored !== undefined && stored.text !== store.getState()[key]?.text
+    if (isUnseen && stored.text !== text) add(task, 'earlier', stored.text)
     const draft = { task, id, origin, text, savedAt: Date.now() }
-    memory.save(key, draft)
-    store.setState({ [key]: { ...draft, isSaved: load(key)?.text === text } })
+    const isSaved = storage.write(key, draft)
+    store.setState({ [key]: { ...draft, isSaved } })
   }
 
   function add(task: string, origin: Draft['origin'], text: string): string {
@@ -78,12 +65,13 @@ export function openDrafts(memory: Settings): Drafts {
   }
 
   function refresh(): void {
-    for (const key of memory.names()) {
+    for (const key of storage.names()) {
       const [stored, known] = [load(key), store.getState()[key]]
       if (stored !== undefined && known?.isSaved !== false) store.setState({ [key]: stored })
     }
   }
 
   refresh()
-  return { store, save, add, replaceOwn, refresh }
+  storage.subscribe(refresh)
+  return { store, save, add, replaceOwn }
 }

@@ -1,4 +1,3 @@
-import { createLocalSettings } from '../../runtime/adapters/settings-localstorage'
 import { navigate } from '../../playground/store/navigate'
 import { formatRoute, workshopPage } from '../../playground/store/route'
 import type { ViewStore } from '../../playground/store/selection-store'
@@ -83,8 +82,7 @@ export function markDone(view: ViewStore, { name, part }: Task): void {
   view.setState({ lessonsDone: [...done] })
 }
 
-export const drafts = openDrafts(createLocalSettings('raft-workshop', ''))
-addEventListener('storage', drafts.refresh)
+export const drafts = openDrafts()
 
 /** The code in the editor. */
 export interface TaskCode extends Pick<Draft, 'id' | 'origin' | 'text'> {

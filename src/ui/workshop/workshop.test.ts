@@ -1,19 +1,10 @@
 import { describe, expect, it } from 'vitest'
 
 import { pack } from '../../runtime/adapters/compress'
-import type { Settings } from '../../runtime/adapters/settings-localstorage'
+import { stubStorage } from '../../runtime/storage/testing/fake-storage'
 import { packCode, readCodeFile, tooLong, unpackCode } from './code-transfer'
 import { openDrafts, type Drafts } from './drafts'
 import { followLine } from './follow-line'
-
-function storage(): Settings {
-  const values = new Map<string, unknown>()
-  return {
-    load: (name) => values.get(name) ?? null,
-    save: (name, value) => void values.set(name, value),
-    names: () => [...values.keys()],
-  }
-}
 
 const own = (text: string) => ({ task: 'vote', id: null, origin: 'own', text }) as const
 const contents = ({ store }: Drafts) =>
@@ -23,25 +14,26 @@ const contents = ({ store }: Drafts) =>
 
 describe('drafts', () => {
   it('a reset keeps the learner’s code, also after a reload', () => {
-    const memory = storage()
-    const drafts = openDrafts(memory)
+    stubStorage()
+    const drafts = openDrafts()
     drafts.save(own('mine'))
     drafts.replaceOwn('vote', 'ours')
-    expect(contents(openDrafts(memory))).toEqual(['earlier: mine', 'own: ours'])
+    expect(contents(openDrafts())).toEqual(['earlier: mine', 'own: ours'])
   })
 
   it('a tab that has missed another one’s edit keeps it', () => {
-    const memory = storage()
-    const [a, b] = [openDrafts(memory), openDrafts(memory)]
+    const storage = stubStorage()
+    const [a, b] = [openDrafts(), openDrafts()]
     a.save(own('a'))
     b.save(own('b'))
-    a.refresh()
+    storage.deliverEvents()
     a.save(own('b, continued'))
-    expect(contents(openDrafts(memory))).toEqual(['earlier: a', 'own: b, continued'])
+    expect(contents(openDrafts())).toEqual(['earlier: a', 'own: b, continued'])
   })
 
   it('a link is a separate draft, and opens with its own code after that draft was edited', () => {
-    const drafts = openDrafts(storage())
+    stubStorage()
+    const drafts = openDrafts()
     drafts.save(own('mine'))
     const id = drafts.add('vote', 'link', 'theirs')
     expect(drafts.add('vote', 'link', 'theirs')).toBe(id)
@@ -51,11 +43,12 @@ describe('drafts', () => {
   })
 
   it('code that a full storage refuses stays, and is known to be unsaved', () => {
-    const memory = storage()
-    openDrafts(memory).save(own('old'))
-    const drafts = openDrafts({ ...memory, save() {} })
+    const storage = stubStorage()
+    openDrafts().save(own('old'))
+    const drafts = openDrafts()
+    storage.condition = 'full'
     drafts.save(own('new'))
-    drafts.refresh()
+    storage.deliverEvents()
     expect(Object.values(drafts.store.getState())).toMatchObject([{ text: 'new', isSaved: false }])
   })
 })

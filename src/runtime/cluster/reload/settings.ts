@@ -9,11 +9,11 @@ import {
   type ServerId,
 } from '../../../core/raft/index'
 import { defaultLinks } from '../../../core/server/links'
-import { maxServers } from '../../../core/world/bounds'
 import { parentOf } from '../../../core/world/new-world'
 import * as part from '../../../core/world/option-schemas'
 import type { RunHeader } from '../../../core/world/record'
 import type { World } from '../../../core/world/world'
+import { clusterOptions, clusterRules, clusterSettings } from '../../storage/schemas'
 
 /** The settings that a reload needs besides the databases. */
 export interface ClusterSettings {
@@ -32,29 +32,14 @@ export const defaultSettings: ClusterSettings = {
   rules: allRules,
 }
 
-/** Options that older pages did not store get the defaults of a new cluster. */
-const options = v.object({
-  ...v.partial(part.options).entries,
-  ...v.pick(part.options, ['electionTimeoutMin', 'electionTimeoutMax', 'heartbeatInterval'])
-    .entries,
-})
-const rules = v.record(v.string(), v.boolean())
-
-const schema = v.object({
-  servers: v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(maxServers)),
-  spares: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(maxServers - 1)), 0),
-  options,
-  rules,
-})
-
 const noteSchema = v.object({
   living: v.nullable(
     v.object({
       disks: v.string(),
       servers: part.servers,
       spares: part.servers,
-      options,
-      rules,
+      options: clusterOptions,
+      rules: clusterRules,
     }),
   ),
   disks: v.array(v.string()),
@@ -62,7 +47,7 @@ const noteSchema = v.object({
 
 /** Reads stored settings; null if they are damaged or from an incompatible version. */
 export function readSettings(found: unknown): ClusterSettings | null {
-  const parsed = v.safeParse(schema, found)
+  const parsed = v.safeParse(clusterSettings, found)
   if (!parsed.success) return null
   const { servers, spares } = parsed.output
   const kept = optionsOf(parsed.output.options)
@@ -94,7 +79,7 @@ function restOf(text: string, beginning: string): string {
   return text.startsWith(beginning) ? text.slice(beginning.length) : ''
 }
 
-function optionsOf(found: v.InferOutput<typeof options>): RaftOptions | null {
+function optionsOf(found: v.InferOutput<typeof clusterOptions>): RaftOptions | null {
   // Brands exist only for the compiler; every number was checked.
   const kept = found as Partial<RaftOptions>
   const whole = { ...defaultRaftOptions, ...kept }

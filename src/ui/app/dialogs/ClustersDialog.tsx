@@ -4,7 +4,7 @@ import {
   deleteCluster,
   keptClusters,
   type KeptCluster,
-} from '../../../runtime/adapters/kept-clusters'
+} from '../../../runtime/storage/kept-clusters'
 import { nameSite } from '../../../runtime/adapters/site-indexeddb'
 import { sizeText } from '../../../playground/debug/recording/shared-run'
 import { reasonOf } from '../../../core/lib/reason-of'

@@ -1,4 +1,4 @@
-import { createLocalSettings } from '../../../runtime/adapters/settings-localstorage'
+import { getItem } from '../../../runtime/adapters/web-storage'
 import type { ServerId } from '../../../core/raft/index'
 import { isRouteLike, parseRoute } from '../../../playground/store/route'
 import { pathOf } from '../../picture/layout/lane'
@@ -52,12 +52,13 @@ function reduceToServers(frame: HTMLElement): void {
     grid-template: 'head' var(--head) '.' min(440px, 70dvh) / 100%`
 }
 
-/** What the browser keeps of the view. Only a database knows which of the two names the site has (`nameSite`). */
+/**
+ * What the browser keeps of the view. Only a database knows which of the two names the site has (`nameSite`). The
+ * first script must stay small, so it reads the value without `storageKeys` and its schemas.
+ */
 function keptView({ pathname }: URL): Readonly<Record<string, unknown>> {
   const folder = encodeURIComponent(pathname.replace(/[^/]*$/, ''))
-  const keptAs = (site: string) => {
-    return createLocalSettings('raft-view', site).load('view') as object | null
-  }
+  const keptAs = (site: string) => getItem('local', `raft-view/${site}view`) as object | null
   return { ...keptAs(''), ...keptAs(`${folder}/`) }
 }
 

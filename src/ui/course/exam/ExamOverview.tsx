@@ -14,7 +14,7 @@ import { useOpenLesson, useStores } from '../../parts/stores'
 import { useRequest } from '../../parts/use-request'
 import slideStyles from '../../playground/present/SlidePage.module.css'
 import styles from './Exam.module.css'
-import { newSeed } from './use-responses'
+import { newSeed } from './stored-responses'
 
 interface ExamOverviewProps {
   readonly seed: number

@@ -7,7 +7,8 @@ import { ending, type ExamRoute } from '../../../playground/store/route'
 import { useStores } from '../../parts/stores'
 import { ExamOverview } from './ExamOverview'
 import { ExamSlide } from './ExamSlide'
-import { ownSeed, useResponses } from './use-responses'
+import { ownSeed } from './stored-responses'
+import { useResponses } from './use-responses'
 
 /** The final test: its first page, a question, or the result. It leaves the page's servers alone. */
 export function ExamPage({ route }: { readonly route: ExamRoute }) {
@@ -45,7 +46,7 @@ function Exam({ seed, step }: { readonly seed: number; readonly step: ExamRoute[
       number={step}
       count={questions.length}
       given={given[step - 1] ?? null}
-      onAnswer={(answer) => respond(asked.name, answer)}
+      onAnswer={(answer) => respond(asked, answer)}
       goTo={goTo}
     />
   )

@@ -62,7 +62,7 @@ export function MoreActions({ slot, send }: Omit<ServerActionsProps, 'world'>) {
   const { clusterStore } = useStores()
   const isOut = useFrameStore(windowsStore, ({ servers }) => servers.includes(server))
   return (
-    <Fold title="More">
+    <Fold id="serverActions" title="More">
       <div className={panel.actions}>
         <Action
           words="Compact"

@@ -30,7 +30,7 @@ export function Controls() {
         <PartitionSection />
         <LossSection />
       </div>
-      <Fold title="More faults" note="chaos, delay, sides" isWanted={hasChaos}>
+      <Fold id="faults" title="More faults" note="chaos, delay, sides" isWanted={hasChaos}>
         <ChaosSection />
         <CrashButtons />
         <SideChooser />

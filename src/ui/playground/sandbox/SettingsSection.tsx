@@ -28,6 +28,7 @@ export function SettingsSection({ children }: { readonly children: ReactNode }) 
   })
   return (
     <Fold
+      id="settings"
       title="Settings and members"
       note={off === 0 ? 'all rules on' : `! ${count(off, 'rule')} off`}
     >

@@ -24,7 +24,7 @@ export function Pane({ name, title, edge, children }: PaneProps) {
   const id = useId()
   const axis = edge === 'top' ? 'height' : 'width'
   const min = minSizes[edge]
-  const fold = (folds: boolean) => setPane(name, { size, isFolded: folds })
+  const fold = (folds: boolean) => setPane(name, { isFolded: folds })
   return (
     <div
       ref={box}
@@ -59,7 +59,7 @@ export function Pane({ name, title, edge, children }: PaneProps) {
         onStep={(by) =>
           isFolded
             ? fold(by < 0)
-            : setPane(name, { size: Math.max(min, (measured?.[axis] ?? 0) + by), isFolded })
+            : setPane(name, { size: Math.max(min, (measured?.[axis] ?? 0) + by) })
         }
         onToggle={() => fold(!isFolded)}
         onReset={() => setPane(name, defaultPane)}

@@ -1,24 +1,22 @@
-import * as v from 'valibot'
 import { createStore } from 'zustand/vanilla'
 
-import { createLocalSettings } from '../../../runtime/adapters/settings-localstorage'
+import { storageKeys } from '../../../runtime/storage/keys'
+import { openStored } from '../../../runtime/storage/stored'
 
 /** The pane on the right has two widths: one beside the ring, and one beside the views that need more room. */
 export type PaneName = 'controls' | 'details' | 'narrowDetails' | 'logs'
 
-const paneSchema = v.object({
+export interface Pane {
   /** In pixels. Null: the size that the style sheet gives it. */
-  size: v.nullable(v.pipe(v.number(), v.minValue(0), v.maxValue(10_000))),
-  isFolded: v.boolean(),
-})
-
-export type Pane = v.InferOutput<typeof paneSchema>
+  readonly size: number | null
+  readonly isFolded: boolean
+}
 
 export const defaultPane: Pane = { size: null, isFolded: false }
 
-const settings = createLocalSettings('raft-panes', '')
+const stored = openStored(storageKeys.panes)
 
-/** The panes as the user left them in this browser. */
+/** The panes as the user left them in this browser. An open tab keeps its own, since its window may have another size. */
 export const panesStore = createStore<Readonly<Record<PaneName, Pane>>>(() => ({
   controls: loadPane('controls'),
   details: loadPane('details'),
@@ -26,11 +24,12 @@ export const panesStore = createStore<Readonly<Record<PaneName, Pane>>>(() => ({
   logs: loadPane('logs'),
 }))
 
-export function setPane(name: PaneName, pane: Pane): void {
-  panesStore.setState({ [name]: pane })
-  settings.save(name, pane)
+export function setPane(name: PaneName, change: Partial<Pane>): void {
+  panesStore.setState((panes) => ({ [name]: { ...panes[name], ...change } }))
+  stored.write(name, change)
 }
 
 function loadPane(name: PaneName): Pane {
-  return v.parse(v.fallback(paneSchema, defaultPane), settings.load(name))
+  const { size = defaultPane.size, isFolded = defaultPane.isFolded } = stored.read(name) ?? {}
+  return { size, isFolded }
 }

@@ -4,9 +4,10 @@ import {
   deleteNamed,
   openExisting,
   readRecords,
-} from './disk/database-indexeddb'
-import { tabLock, tryTabLock } from './lock-web'
-import { createLocalSettings } from './settings-localstorage'
+} from '../adapters/disk/database-indexeddb'
+import { tabLock, tryTabLock } from '../adapters/lock-web'
+import { storageKeys } from './keys'
+import { openStored } from './stored'
 
 /** A cluster whose servers have databases in this browser. */
 export interface KeptCluster {
@@ -22,7 +23,7 @@ export async function keptClusters(site: string): Promise<readonly KeptCluster[]
   const databases = await databaseNames()
   if (databases === null) return null
   const start = `raft/${site}`
-  const used = createLocalSettings('raft-used', site)
+  const used = openStored(storageKeys.clusterUsedAt, site)
   // The names of other sites contain a % here.
   const isServer = /^[\w-]+\/(\w+\/)?S[1-9]$/
   const own = databases.filter(
@@ -31,11 +32,10 @@ export async function keptClusters(site: string): Promise<readonly KeptCluster[]
   const nameOf = (database: string) => database.slice(start.length).split('/')[0] ?? ''
   const found = [...new Set(own.map(nameOf))].map(async (name) => {
     const sizes = await Promise.all(own.filter((each) => nameOf(each) === name).map(bytesIn))
-    const usedAt = used.load(name)
     return {
       name,
       bytes: sizes.reduce((sum, each) => sum + each, 0),
-      usedAt: typeof usedAt === 'number' ? usedAt : null,
+      usedAt: used.read(name),
     }
   })
   const all = await Promise.all(found)
@@ -54,8 +54,10 @@ export async function deleteCluster(site: string, name: string): Promise<boolean
   const databases = (await databaseNames()) ?? []
   const own = databases.filter((each) => each.startsWith(databaseName(cluster, '')))
   await deleteNamed(own.filter((each) => each !== lock))
-  for (const prefix of ['raft', 'raft-used', 'raft-stage', 'raft-branch'])
-    createLocalSettings(prefix, site).save(name, null)
+  openStored(storageKeys.clusterSettings, site).remove(name)
+  openStored(storageKeys.clusterUsedAt, site).remove(name)
+  openStored(storageKeys.serverPositions, site).remove(name)
+  openStored(storageKeys.branchName, site).remove(name)
   release()
   // Without Web Locks, the lock is a database as well.
   await deleteNamed(own.filter((each) => each === lock))

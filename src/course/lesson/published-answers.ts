@@ -1,0 +1,65 @@
+import { appendOutcomes } from '../practice/replication-exercises'
+import { readOutcomes } from '../practice/service-exercises'
+import { answerWords, type Answer } from './lesson'
+
+/*
+ * The first release of the test stored the words of an answer instead of its id. The sentences in this file are those
+ * words. They stay as they are when an answer is reworded.
+ */
+
+/** The answer that had these words; undefined if none had. `answersById` are those of the question with this name. */
+export function findPublishedAnswer(
+  name: string,
+  answersById: readonly Answer[],
+  words: string,
+): Answer | undefined {
+  const published = breakItAnswers.get(name)
+  if (published !== undefined) return answersById[published.indexOf(words)]
+  const outcome = outcomes.get(words)
+  if (outcome !== undefined) return answersById.find(({ answer }) => answer === outcome)
+  // All other answers of a question differ in their numbers: `S1 and S3`, `Entry 2 of S1`, `n is 5, and A gets 3`.
+  const numbers = numbersIn(words)
+  if (numbers === undefined) return undefined
+  return answersById.find((answer) => numbersIn(answerWords(answer)) === numbers)
+}
+
+function numbersIn(words: string): string | undefined {
+  return words.match(/\d+/gu)?.join(' ')
+}
+
+/** Today's words for each published sentence of a generated question. */
+const outcomes: ReadonlyMap<string, string> = new Map([
+  ['Refuses: its log is too short', appendOutcomes[0]],
+  ['Refuses: the terms don’t match', appendOutcomes[1]],
+  ['Accepts: it keeps all its entries', appendOutcomes[2]],
+  ['Accepts: it deletes some entries', appendOutcomes[3]],
+  ['Answers, after a round of heartbeats', readOutcomes[0]],
+  ['Waits: it can’t reach a majority', readOutcomes[1]],
+  ['Waits for a commit in its own term', readOutcomes[2]],
+  ['Sends the client on to the leader', readOutcomes[3]],
+])
+
+const twoLeaders = 'Two leaders in one term (Election Safety)'
+const leaderDeletes = 'A leader deletes entries (Leader Append-Only)'
+const logsDiffer = 'Logs end alike, but differ (Log Matching)'
+const entryLost = 'A committed entry is lost (Leader Completeness)'
+const appliedDiffer = 'Applied entries differ (State Machine Safety)'
+const onlyProgress = 'Only progress: some work may never finish'
+const nothing = 'Nothing: the cluster stays safe and working'
+
+/** The published sentences of each *Break it*, in the order of their ids. */
+const breakItAnswers: ReadonlyMap<string, readonly string[]> = new Map([
+  ['many-votes', [twoLeaders, leaderDeletes, onlyProgress, nothing]],
+  ['old-votes', [twoLeaders, leaderDeletes, onlyProgress, nothing]],
+  ['forget-vote', [twoLeaders, leaderDeletes, onlyProgress, nothing]],
+  ['fewer-copies', [entryLost, twoLeaders, onlyProgress, nothing]],
+  ['no-check', [logsDiffer, twoLeaders, onlyProgress, nothing]],
+  ['always-delete', [entryLost, twoLeaders, onlyProgress, nothing]],
+  ['trust-commit', [appliedDiffer, twoLeaders, onlyProgress, nothing]],
+  ['any-log', [entryLost, logsDiffer, onlyProgress, nothing]],
+  ['count-old-copies', [entryLost, logsDiffer, onlyProgress, nothing]],
+  ['better-log', [onlyProgress, entryLost, twoLeaders, nothing]],
+  ['vote-back', [nothing, twoLeaders, entryLost, onlyProgress]],
+  ['jump-back', [nothing, logsDiffer, entryLost, onlyProgress]],
+  ['one-by-one', [nothing, entryLost, appliedDiffer, onlyProgress]],
+])

@@ -1,0 +1,47 @@
+import { answerIds, answerTo, type ExamQuestion, type Responses } from '../../../course/lesson/exam'
+import type { Answer } from '../../../course/lesson/lesson'
+import { storageKeys } from '../../../runtime/storage/keys'
+import { openStored } from '../../../runtime/storage/stored'
+
+/** The answers to one test. They survive a reload, and all tabs share them. */
+export interface StoredResponses {
+  read(): Responses
+  /** Only the first answer counts, also if another tab has given it. */
+  respond(asked: ExamQuestion, answer: Answer): void
+  clear(): void
+  /** Calls the listener when another tab has answered or cleared a test. Returns a function that unsubscribes. */
+  subscribe(listener: () => void): () => void
+}
+
+export function openResponses(seed: number): StoredResponses {
+  const ids = openStored(storageKeys.examAnswers)
+  const words = openStored(storageKeys.examWords)
+  const name = String(seed)
+  const read = (): Responses => ({ ...words.read(name), ...ids.read(name) })
+  return {
+    read,
+    respond(asked, answer) {
+      if (answerTo(asked, read()) !== null) return
+      ids.write(name, { [asked.name]: answerIds(asked, answer) })
+      openStored(storageKeys.examSeed).write('last', seed)
+    },
+    clear() {
+      ids.remove(name)
+      words.remove(name)
+      openStored(storageKeys.examSeed).write('last', seed)
+    },
+    subscribe(listener) {
+      const subscriptions = [ids.subscribe(listener), words.subscribe(listener)]
+      return () => subscriptions.forEach((unsubscribe) => unsubscribe())
+    },
+  }
+}
+
+/** The seed of the test that was answered last, or else a new one. */
+export function ownSeed(): number {
+  return openStored(storageKeys.examSeed).read('last') ?? newSeed()
+}
+
+export function newSeed(): number {
+  return Math.ceil(Math.random() * 99_999)
+}
