@@ -39,7 +39,7 @@ test('50 events on and 50 back lead to the same state', async ({ raft, debug, vi
   await raft.openWithLeader()
   await raft.pause()
   await expect(view.playback).toHaveText('Paused')
-  // Time may have stopped between two events, where the way back doesn't stop.
+  // Time may have been paused between two events, where the way back doesn't stop.
   await debug.press('ArrowRight', 1)
   const start = await debug.where()
 
@@ -60,7 +60,7 @@ test('50 events on and 50 back lead to the same state', async ({ raft, debug, vi
   expect(end.branches).toHaveLength(1)
 })
 
-test('time stops when S2 becomes leader, and goes on from that moment', async ({
+test('time pauses when S2 becomes leader, and goes on from that moment', async ({
   raft,
   byHand,
   debug,

@@ -63,7 +63,7 @@ test('a person leaves their cluster for a fork, and comes back to it by a button
 
   await debug.backToOwn.click()
   await expect(debug.backToOwn).toBeHidden()
-  // Time was still stopped.
+  // Time was still paused.
   await raft.play()
   expect(await raft.put('z', 'after it')).toMatchObject({ type: 'done' })
   const { servers } = await raft.untilConverged()
@@ -128,7 +128,7 @@ test('the browser ends and starts again: nothing acknowledged is lost', async ({
   })
 })
 
-/** Goes on in real time. After a reload time is stopped again, so that the test can look at what the disks brought back. */
+/** Goes on in real time. After a reload time is paused again, so that the test can look at what the disks brought back. */
 async function playFromStop(raft: RaftPage): Promise<void> {
   await raft.setSpeed(1)
   await raft.play()

@@ -15,7 +15,7 @@ const fails = (assertion: Promise<unknown>, reason: string | RegExp) =>
 const elected = 'cluster S1 S2 S3\ntimeout S1\nsettle\n'
 const twoLeaders = 'cluster S1 S2 S3 S4\nopt oneVotePerTerm=false\ntimeout S1\ntimeout S4\nsettle\n'
 
-test.describe('with time stopped', () => {
+test.describe('with time paused', () => {
   test.use({ raft: { patient: true, speed: 0 } })
 
   test('matchers of states fail, with and without not', async ({ cluster }) => {

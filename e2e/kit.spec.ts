@@ -215,7 +215,7 @@ test('a recorded test begins with the values from before a reload', async ({ ano
   await expect(replay).toHold('n', '42')
 })
 
-test.describe('with time stopped', () => {
+test.describe('with time paused', () => {
   test.use({ raft: { patient: true, seed: 7, servers: 3 } })
 
   test('the votes decide', async ({ cluster }) => {

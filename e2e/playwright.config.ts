@@ -8,7 +8,7 @@ const address = `http://127.0.0.1:${port}/`
 /**
  * The end-to-end tests run on the built site (`npm run build` first), two at a time. Each has five servers that
  * share the machine's cores, so there may be another election at any time: a test takes leaders, terms and indexes
- * from a state that it waited for, or stops time. There are no retries: a test that needs one has failed.
+ * from a state that it waited for, or pauses time. There are no retries: a test that needs one has failed.
  */
 export default defineConfig({
   testDir: '.',

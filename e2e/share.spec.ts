@@ -5,7 +5,7 @@ import type { RaftPage } from './pages/raft-page'
 import { expect, test } from './pages/test'
 
 /** Opens a cluster and stops it shortly after its first leader has written something. */
-async function stoppedRun(raft: RaftPage): Promise<void> {
+async function pausedRun(raft: RaftPage): Promise<void> {
   await raft.openWithLeader()
   await raft.put('x', '1')
   await raft.pause()
@@ -18,7 +18,7 @@ test('a link copied here and opened elsewhere shows the same moment, in review, 
   view,
   share,
 }) => {
-  await stoppedRun(raft)
+  await pausedRun(raft)
   await debug.goTo(60)
   await view.server('S3').click()
   const here = await debug.where()
@@ -56,7 +56,7 @@ test('the whole branch goes along where that is wanted', async ({
   debug,
   share,
 }) => {
-  await stoppedRun(raft)
+  await pausedRun(raft)
   const { length } = await debug.where()
   await debug.goTo(40)
   await share.openDialog()
@@ -78,7 +78,7 @@ test('what is damaged, cut off, too large or foreign says so in one sentence', a
   view,
   share,
 }) => {
-  await stoppedRun(raft)
+  await pausedRun(raft)
   // On a busy machine the whole run may be too long for a link.
   await debug.goTo(60)
   const link = await share.copyLink()
@@ -116,7 +116,7 @@ test('a run is opened from its file by a button, and a scenario goes into its ed
   scenario,
   share,
 }) => {
-  await stoppedRun(raft)
+  await pausedRun(raft)
   await share.openDialog()
   const run = await share.download('Download run')
   expect((await share.download('ShiViz log')).text).toContain('S1 {"S1":1')

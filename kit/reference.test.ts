@@ -17,7 +17,7 @@ const kitParts = [
   ['`cluster`: servers', 'kit/playwright/servers.ts', 'interface ServerFinder {'],
   ['`cluster`: the whole', 'kit/playwright/cluster.ts', '    ServerFinder {'],
   [
-    '`cluster`: messages, while time is stopped',
+    '`cluster`: messages, while time is paused',
     'kit/playwright/cluster.ts',
     'interface Messages {',
   ],

@@ -2,7 +2,7 @@ import { expect, type Locator, type Page } from '@playwright/test'
 
 import type { RaftPage } from './raft-page'
 
-/** The panel in which the user, while time is stopped, chooses what happens next. */
+/** The panel in which the user, while time is paused, chooses what happens next. */
 export class ByHand {
   readonly next: Locator
   readonly stopWhen: Locator

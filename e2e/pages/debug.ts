@@ -10,7 +10,7 @@ export interface MessageFilter {
   readonly to?: readonly string[]
 }
 
-/** Controls a cluster whose time is stopped: its messages, timers and branches. */
+/** Controls a cluster whose time is paused: its messages, timers and branches. */
 export class Debug {
   readonly tree: Locator
   readonly compare: Locator

@@ -7,7 +7,7 @@ const votes = ['RequestVote', 'RequestVoteResponse'] as const
 const append = ['AppendEntries'] as const
 const appended = ['AppendEntriesResponse'] as const
 
-/** Figure 8 of the paper, event by event, on servers whose time is stopped. */
+/** Figure 8 of the paper, event by event, on servers whose time is paused. */
 export class Figure8 {
   private readonly raft: RaftPage
   private readonly debug: Debug
@@ -17,7 +17,7 @@ export class Figure8 {
     this.debug = raft.debug
   }
 
-  /** Opens a cluster that follows the paper alone, with stopped time. */
+  /** Opens a cluster that follows the paper alone, with paused time. */
   async begin(): Promise<void> {
     await this.raft.open({ speed: 0 })
     await this.raft.setOptions({

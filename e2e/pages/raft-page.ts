@@ -50,7 +50,7 @@ export class RaftPage {
   }
 
   /**
-   * Opens the page and waits until all servers run. Speed 1 is real time, and 0 is stopped time, in which no timer
+   * Opens the page and waits until all servers run. Speed 1 is real time, and 0 is paused time, in which no timer
    * fires. In real time a busy machine delays heartbeats, so the servers run as in production: with the paper's Raft,
    * each delay would cost an election.
    */
@@ -111,7 +111,7 @@ export class RaftPage {
   }
 
   /**
-   * Stops time while a server leads, and returns that leader. On a busy machine there may be another election at
+   * Pauses time while a server leads, and returns that leader. On a busy machine there may be another election at
    * any time, but not before time goes on.
    */
   async pauseWithLeader(): Promise<ServerState> {
@@ -202,7 +202,7 @@ export class RaftPage {
     return this.page.evaluate(([k, v]) => window.raft.put(k, v), [key, value] as const)
   }
 
-  /** Puts a value and returns the result, whether it succeeded or not. Also works while time is stopped. */
+  /** Puts a value and returns the result, whether it succeeded or not. Also works while time is paused. */
   askToPut(key: string, value: string, server?: string): Promise<ClientResult> {
     const wanted = [key, value, server] as const
     return this.page.evaluate(([k, v, s]) => window.raft.ask.put(k, v, s), wanted)

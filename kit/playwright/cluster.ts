@@ -27,7 +27,7 @@ import {
 } from './servers'
 import { untilReady, type Watched } from './watched'
 
-/** Messages in flight by type, such as `RequestVote`, or by id. All that match are meant. Time has to be stopped. */
+/** Messages in flight by type, such as `RequestVote`, or by id. All that match are meant. Time has to be paused. */
 export interface Messages {
   /** Delivers all messages in flight of this type, such as `RequestVote`, or the one with this id. `ends` is `{ from, to }`. Throws if there is none. */
   deliver(type: MessageType, ends?: Ends): Promise<void>
@@ -71,7 +71,7 @@ export interface Cluster
   thaw(who: Servers): Promise<void>
   /** The tab, for everything that a person can do there. */
   readonly page: Page
-  /** The same commands, but they return any outcome, and wait while time is stopped. */
+  /** The same commands, but they return any outcome, and wait while time is paused. */
   readonly ask: Commands<ClientResult>
   /** Sends any request as an object, like `raft.request`. */
   request(request: Asked): Promise<RequestResult>
@@ -80,7 +80,7 @@ export interface Cluster
   until<A>(predicate: (state: RaftState, argument: A) => boolean, argument: A): Promise<RaftState>
   /** Makes this server the leader, unless it leads already. */
   elect(server: Who): Promise<void>
-  /** Stops time and goes on step by step until a condition is true: `count(S.role == leader) > 0`. */
+  /** Pauses time and goes on step by step until a condition is true: `count(S.role == leader) > 0`. */
   stepUntil(condition: string): Promise<void>
   /**
    * Sends commands in the background. At the end of the test the cluster is healed, and each acknowledged command
@@ -94,7 +94,7 @@ export interface Cluster
   chaos(options?: ChaosOptions): Promise<ChaosResult>
   /** Reloads the page in mid-work. All threads end, and the servers start from their databases. */
   reload(): Promise<void>
-  /** Opens a link, the text of a run's file, or a scenario, and goes on from its moment. Time stands. */
+  /** Opens a link, the text of a run's file, or a scenario, and goes on from its moment. Time is paused. */
   open(source: string): Promise<void>
   /** A link to this moment, which opens in any copy of the playground. */
   address(): Promise<string>

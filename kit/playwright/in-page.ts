@@ -13,7 +13,7 @@ declare global {
 /** A command that was not committed, or of which nobody knows. */
 export class NotCommitted extends Error {
   override readonly name = 'NotCommitted'
-  /** The client's result; null if time was stopped before there was one. */
+  /** The client's result; null if time was paused before there was one. */
   readonly outcome: ClientResult | null
   /** The server to ask instead, if the answer named it. */
   readonly leader: string | null

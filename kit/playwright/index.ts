@@ -37,13 +37,13 @@ export interface ClusterOptions {
   /** How many servers it has, from 1 to 9; 5 by default. */
   readonly servers?: number
   /**
-   * Begins with a run or a scenario instead of an empty cluster, and with time stopped: a link, or the path of a
+   * Begins with a run or a scenario instead of an empty cluster, and with time paused: a link, or the path of a
    * `.raft`, `.raftrun.json` or `.svg` file from the folder of the test. The same steps then lead to the same states.
    */
   readonly run?: string
-  /** Begins with time stopped, and seeds all random choices with this number. */
+  /** Begins with time paused, and seeds all random choices with this number. */
   readonly seed?: number
-  /** World time per real time, from 0.01 to 1; 0 starts with time stopped. 1 by default. */
+  /** World time per real time, from 0.01 to 1; 0 starts with time paused. 1 by default. */
   readonly speed?: number
   /** Options of Raft, as in `window.raft.setOptions`. By default, servers whose time runs have pre-vote and
    * check quorum, as in production. */

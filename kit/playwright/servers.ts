@@ -31,7 +31,7 @@ export function serverFinderIn(page: Page, timeoutMs: number): ServerFinder {
     const leader = state.servers.find(({ id }) => hasLeader(state, { ...wanted, server: id }))
     if (leader === undefined) throw new Error('The state that was waited for has no leader.')
     const others = state.servers.filter(({ role }) => role === 'follower')
-    // While time stands, they may not have heard of the leader yet.
+    // While time is paused, they may not have heard of the leader yet.
     return { leader, follower: others.find((one) => one.leader === leader.id) ?? others[0] }
   }
 
@@ -107,7 +107,7 @@ export function hasLeader(
 ): boolean {
   const leads = ({ id, term, configuration }: ServerState) => {
     const newer = servers.filter((one) => one.term > term)
-    // While time stands, its first heartbeats are still on their way.
+    // While time is paused, its first heartbeats are still on their way.
     if (mode === 'paused' && newer.length === 0) return true
     const { voters = [], outgoing = [] } = configuration ?? {}
     const members = (half: readonly string[]) => servers.filter((one) => half.includes(one.id))

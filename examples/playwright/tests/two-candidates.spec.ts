@@ -1,6 +1,6 @@
 import { expect, test } from 'raft-playground/playwright'
 
-// Time stands, so each step leads to the same state in every browser.
+// Time is paused, so each step leads to the same state in every browser.
 test.use({ raft: { run: 'two-candidates.raft' } })
 
 test('whoever gets a third vote wins', async ({ cluster }) => {

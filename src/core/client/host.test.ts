@@ -139,7 +139,7 @@ describe('the host of a client', () => {
     expect(wire.flat().filter((sent) => 'message' in sent && !('type' in sent))).toHaveLength(20)
   })
 
-  it('stands while world time stands, but takes what a person submits', () => {
+  it('stands while world time is paused, but takes what a person submits', () => {
     const { host, submit, endTask, pass, answer, results } = setUp({ isRunning: false })
     submit()
     endTask()

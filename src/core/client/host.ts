@@ -86,7 +86,7 @@ export interface ClientHost {
   setLinks(links: LinkRules): void
   setServers(servers: readonly ServerId[]): void
   /**
-   * With false, world time stops: the client receives nothing and gives up nothing, but the user can still
+   * With false, world time pauses: the client receives nothing and gives up nothing, but the user can still
    * submit.
    */
   setRunning(isRunning: boolean): void

@@ -33,7 +33,7 @@ describe('the timers of a server', () => {
   }) // prettier-ignore
 })
 
-describe('when time goes on after it stood', () => {
+describe('when time goes on after a pause', () => {
   const late = ms(60_000)
 
   it('nobody campaigns within the shortest election timeout', () => {

@@ -50,7 +50,7 @@ export interface Host {
   freeze(): void
   thaw(): void
   /**
-   * With false, world time stops: the server receives nothing and no timer fires, except by the user's order.
+   * With false, world time pauses: the server receives nothing and no timer fires, except by the user's order.
    * When time continues, timers whose deadlines passed meanwhile are restarted.
    */
   setRunning(isRunning: boolean): void

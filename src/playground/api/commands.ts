@@ -21,7 +21,7 @@ export interface Done {
 /** A command that failed, or whose result is not known. The message says why. */
 export class CommandError extends Error {
   override readonly name = 'CommandError'
-  /** The command's result; null if time was stopped before it arrived. */
+  /** The command's result; null if time was paused before it arrived. */
   readonly outcome: ClientResult | null
   /** The server to ask instead, if the reply named it. */
   readonly leader: string | null
@@ -48,12 +48,12 @@ export function doneOrThrow(asked: CommandRequest, outcome: ClientResult, world:
 export interface AnswerOptions {
   readonly cluster: Debugger
   readonly store: ClusterStore
-  /** Whether to keep waiting while the user has stopped time. */
+  /** Whether to keep waiting while the user has paused time. */
   readonly isPatient: boolean
 }
 
 /**
- * Waits for a command's result. While time is stopped no result can arrive, so this rejects with a
+ * Waits for a command's result. While time is paused no result can arrive, so this rejects with a
  * `CommandError` instead of waiting forever. The command is still pending, and continues when time does.
  */
 export function answerInTime(
@@ -73,14 +73,14 @@ export function answerInTime(
       // Before the first event it is not known whether time is running.
       if (now === null || now.count === 0 || now.perMille > 0) return
       if (stop === null && isPatient) return
-      end(() => reject(standsStill(asked, stop?.sentence ?? null)))
+      end(() => reject(pausedError(asked, stop?.sentence ?? null)))
     }
     const unsubscribe = store.subscribe(look)
     answer.then(
       (outcome) =>
         end(() => {
-          // The command was sent to a past moment, so it is in a new branch, whose time is stopped.
-          if (outcome.type === 'accepted') reject(standsStill(asked, null))
+          // The command was sent to a past moment, so it is in a new branch, whose time is paused.
+          if (outcome.type === 'accepted') reject(pausedError(asked, null))
           else resolve(outcome)
         }),
       (error: Error) => end(() => reject(error)),
@@ -89,7 +89,7 @@ export function answerInTime(
   })
 }
 
-function standsStill(operation: Operation, sentence: string | null): CommandError {
+function pausedError(operation: Operation, sentence: string | null): CommandError {
   const why = sentence === null ? '' : `, because ${sentence}`
   const how = `raft.play() resumes it, and raft.ask.${operation.type} waits until then`
   return new CommandError(`${nameOf(operation)} has no answer. Time is paused${why}: ${how}.`, null)

@@ -23,20 +23,20 @@ export interface Whereabouts {
     readonly parent: { readonly branch: string; readonly event: number } | null
     readonly length: number
   }[]
-  /** Why a breakpoint stopped time; null if the user stopped it, or if it runs. */
+  /** Why a breakpoint paused time; null if the user paused it, or if it runs. */
   readonly stop: { readonly event: number; readonly sentence: string } | null
 }
 
 /** The debugger's functions for the console and for tests. */
 export interface DebugByName {
-  /** The event and branch that are shown, the hash of that state, all branches, and why a breakpoint stopped time. */
+  /** The event and branch that are shown, the hash of that state, all branches, and why a breakpoint paused time. */
   where(): Whereabouts
   /** Shows a branch as it was after an event. The default is the branch that is shown. */
   goTo(event: number, branch?: string): Promise<void>
   /** Moves in the branch: `next`, `previous`, `nextMilestone`, `previousMilestone`, `start` or `end`. */
   move(to: Move): Promise<void>
   /**
-   * Stops time and goes on step by step until a condition is true, such as `count(S.role == leader) > 0`. Takes
+   * Pauses time and goes on step by step until a condition is true, such as `count(S.role == leader) > 0`. Takes
    * no step if it is true already. Rejects after `timeoutMs` of real time, by default 60,000.
    */
   stepUntil(condition: string, options?: { readonly timeoutMs?: number }): Promise<void>
@@ -108,7 +108,7 @@ async function stepUntil(
   await cluster.caughtUp()
   if (holds()) return
   const stop = cluster.state().stop?.sentence
-  const why = stop === undefined ? `within ${timeoutMs} ms` : `before time was stopped: ${stop}`
+  const why = stop === undefined ? `within ${timeoutMs} ms` : `before time was paused: ${stop}`
   throw new RequestError(`${text} did not become true ${why}.`)
 }
 

@@ -66,7 +66,7 @@ export interface Actions<Answer = { readonly type: 'accepted' }> {
    * all links are as in a new cluster.
    */
   link(which: Field<'link', 'which'>, rule: Field<'link', 'rule'>): Promise<Answer>
-  /** Stops time for servers, links and clients. */
+  /** Pauses time for servers, links and clients. */
   pause(): Promise<Answer>
   /** Lets time run again. */
   play(): Promise<Answer>
@@ -107,25 +107,25 @@ export interface Actions<Answer = { readonly type: 'accepted' }> {
   setRule(rule: keyof Rules, isOn: boolean): Promise<Answer>
   /** Drops a message. `state().messages` has the ids. */
   drop(message: string): Promise<Answer>
-  /** Delivers a message now, even if it isn't due. Only while time is stopped. */
+  /** Delivers a message now, even if it isn't due. Only while time is paused. */
   deliver(message: string): Promise<Answer>
-  /** Keeps a message in flight until `release`. Only while time is stopped. */
+  /** Keeps a message in flight until `release`. Only while time is paused. */
   hold(message: string): Promise<Answer>
-  /** Lets a held message go on. Only while time is stopped. */
+  /** Lets a held message go on. Only while time is paused. */
   release(message: string): Promise<Answer>
-  /** Sends a copy of a message. Only while time is stopped. */
+  /** Sends a copy of a message. Only while time is paused. */
   duplicate(message: string): Promise<Answer>
-  /** Runs the earliest event that can happen next. Only while time is stopped. */
+  /** Runs the earliest event that can happen next. Only while time is paused. */
   step(): Promise<Answer>
-  /** Makes a client retry or give up a command that has timed out. Only while time is stopped. */
+  /** Makes a client retry or give up a command that has timed out. Only while time is paused. */
   wake(client: string): Promise<Answer>
-  /** Advances the time by this many milliseconds. No timer fires. Only while time is stopped. */
+  /** Advances the time by this many milliseconds. No timer fires. Only while time is paused. */
   advance(ms: number): Promise<Answer>
   /**
-   * Whether writes wait for `complete` (`hand`) or complete by themselves (`auto`). Only while time is stopped.
+   * Whether writes wait for `complete` (`hand`) or complete by themselves (`auto`). Only while time is paused.
    */
   setDisk(disk: Field<'setDisk', 'disk'>): Promise<Answer>
-  /** Completes the server's waiting disk write, after `setDisk('hand')`. Only while time is stopped. */
+  /** Completes the server's waiting disk write, after `setDisk('hand')`. Only while time is paused. */
   complete(server: string): Promise<Answer>
   /** Deletes the cluster and creates one with 1 to 9 servers. */
   newCluster(servers: number): Promise<Answer>

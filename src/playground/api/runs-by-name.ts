@@ -45,13 +45,13 @@ export interface RunsByName {
    */
   open(source: string): Promise<void>
   /**
-   * Runs a scenario on this page's servers, in a branch of its own. Time is stopped afterwards. Rejects with
+   * Runs a scenario on this page's servers, in a branch of its own. Time is paused afterwards. Rejects with
    * the line and the reason if a line can't be carried out or an expectation fails.
    */
   scenario(text: string): Promise<void>
   /**
    * Runs [chaos](../guide/chaos.md) in a branch of its own; the options are `seed` and `faults`. Resolves with a `verdict`
-   * (`pass`, `fail` or `unknown`), its `reason` and a `link`. Time is stopped afterwards.
+   * (`pass`, `fail` or `unknown`), its `reason` and a `link`. Time is paused afterwards.
    */
   chaos(options?: ChaosOptions): Promise<ChaosResult>
   /**

@@ -8,7 +8,7 @@ export type { ServerState } from './server-state'
 
 /** The whole cluster as plain data, under the paper's names. */
 export interface RaftState {
-  /** live: the servers run by themselves; paused: time is stopped; review: this is a past moment. */
+  /** live: the servers run by themselves; paused: time is paused; review: this is a past moment. */
   readonly mode: 'live' | 'paused' | 'review'
   /** World time in milliseconds. */
   readonly worldTime: number

@@ -21,8 +21,8 @@ function answering(result: ClientResult): RaftApi {
   return openRaft({ ...createStillCluster(sampleWorld()), request: async () => result })
 }
 
-/** A page with a leader, whose time is stopped. */
-async function stopped(): Promise<RaftApi> {
+/** A page with a leader, whose time is paused. */
+async function pausedRaft(): Promise<RaftApi> {
   const raft = openRaft(openSimulatedCluster(plainHeader))
   await raft.timeout('S1')
   while (!raft.state().servers.some(({ role }) => role === 'leader')) await raft.step()
@@ -80,9 +80,9 @@ describe('a command', () => {
   })
 })
 
-describe('while time stands', () => {
+describe('while time is paused', () => {
   it('a command rejects instead of waiting for ever, and is carried out later', async () => {
-    const raft = await stopped()
+    const raft = await pausedRaft()
     await expect(raft.put('x', '1')).rejects.toMatchObject({
       name: 'CommandError',
       message:
@@ -93,7 +93,7 @@ describe('while time stands', () => {
   })
 
   it('one that is asked waits for whoever moves time', async () => {
-    const raft = await stopped()
+    const raft = await pausedRaft()
     let result: ClientResult | null = null
     void raft.ask.put('x', '1').then((answer) => (result = answer))
     while (result === null) await raft.step()
@@ -103,7 +103,7 @@ describe('while time stands', () => {
 
 describe('a place in time that is not there', () => {
   it('is refused in words', async () => {
-    const raft = await stopped()
+    const raft = await pausedRaft()
     await expect(raft.goTo(1, 'mian')).rejects.toThrow('There is no branch mian: there are test.')
     await expect(raft.goTo(Number.NaN)).rejects.toThrow('Enter the number of an event.')
     await expect(raft.move('nxet' as 'next')).rejects.toThrow(
@@ -112,8 +112,8 @@ describe('a place in time that is not there', () => {
   })
 })
 
-it('a command by hand is accepted while time is stopped', async () => {
-  const raft = await stopped()
+it('a command by hand is accepted while time is paused', async () => {
+  const raft = await pausedRaft()
   const as = { client: 'me', serial: 1 }
   const put = { type: 'put', key: 'x', value: '1', server: serverId('S1'), mode: null, as } as const
   await expect(raft.request(put)).resolves.toEqual({ type: 'accepted' })
@@ -121,7 +121,7 @@ it('a command by hand is accepted while time is stopped', async () => {
 
 describe('a state that is waited for', () => {
   it('is given up with a sentence that says what may be in the way', async () => {
-    const raft = await stopped()
+    const raft = await pausedRaft()
     vi.useFakeTimers()
     const late = expect(raft.until(() => false)).rejects.toThrow(
       'The condition was not met within 60000 ms. Time is paused.',
@@ -132,7 +132,7 @@ describe('a state that is waited for', () => {
   })
 
   it('is not waited for by options that are unknown', async () => {
-    const raft = await stopped()
+    const raft = await pausedRaft()
     const options = { time: 1 } as object
     await expect(raft.until(() => true, options)).rejects.toThrow(
       'There is no option time: did you mean timeoutMs?',

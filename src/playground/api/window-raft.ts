@@ -27,14 +27,14 @@ import { createUntil, type Until } from './until'
  *
  * A command (`put` …) resolves once it is carried out. If that is not certain, it rejects with a
  * `CommandError`: its `message` says why, its `outcome` is the command's result, and its `leader` is the server
- * to ask instead. It also rejects while time is stopped, since no answer would come.
+ * to ask instead. It also rejects while time is paused, since no answer would come.
  */
 export interface RaftApi extends Commands<Done>, Actions, DebugByName, RunsByName {
   /** Grows when a function changes in a way that breaks its callers. */
   readonly version: 1
   /**
-   * The same commands, but they resolve with any result. They wait while the user has stopped time,
-   * and reject with a `CommandError` if a breakpoint stopped it.
+   * The same commands, but they resolve with any result. They wait while the user has paused time,
+   * and reject with a `CommandError` if a breakpoint paused it.
    */
   readonly ask: Commands<ClientResult>
   /** Resolves once the cluster's first server has started. */

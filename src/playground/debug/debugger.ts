@@ -47,7 +47,7 @@ export interface Moment {
   readonly isEnd: boolean
 }
 
-/** Why the debugger stopped time. */
+/** Why the debugger paused time. */
 export interface Stop {
   readonly event: number
   /** `S2 becomes leader`. */

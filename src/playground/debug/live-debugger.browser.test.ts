@@ -102,7 +102,7 @@ describe.each(['indexedDb', 'memory'] as const)('a debugger on real workers, %s'
     expect(await debug.verify()).toMatchObject({ divergence: null, violations: [] })
   })
 
-  it('stops time where a server becomes leader, and shows that moment', async () => {
+  it('pauses time where a server becomes leader, and shows that moment', async () => {
     debug.setBreakpoints([
       { id: 1, breakpoint: { type: 'role', server: null, role: 'leader' }, isOn: true },
     ])

@@ -135,7 +135,7 @@ it.each([1, 2])('whatever somebody does to real workers: walk %i', async (seed) 
   expect(problems).toEqual([])
 })
 
-it('an invariant that breaks stops time, and its moment is shown', async () => {
+it('an invariant that breaks pauses time, and its moment is shown', async () => {
   await debug.close()
   open(true)
   await debug.request({ type: 'pause' })
@@ -166,7 +166,7 @@ it('an invariant that breaks stops time, and its moment is shown', async () => {
   await check()
 })
 
-it('what is asked at once while time stands happens one after the other', async () => {
+it('what is asked at once while time is paused happens one after the other', async () => {
   await happen(60)
   await debug.request({ type: 'pause' })
   const before = present.count
@@ -181,14 +181,14 @@ it('what is asked at once while time stands happens one after the other', async 
   )
   expect(present.links.cuts).toHaveLength(6)
   expect(present.count).toBeGreaterThan(before + 15)
-  // Time continues and is stopped again before the page has noticed.
+  // Time continues and is paused again before the page has noticed.
   const quick = [debug.request({ type: 'play' }), debug.request({ type: 'pause' })]
   await Promise.all([...quick, debug.request({ type: 'step' })])
   expect(present.perMille).toBe(0)
   await check()
 })
 
-it('time that stands and goes on at once keeps nobody waiting', async () => {
+it('pausing time and going on at once keeps nobody waiting', async () => {
   await happen(60)
   for (let i = 0; i < 5; i++)
     await Promise.all([debug.request({ type: 'pause' }), debug.request({ type: 'play' })])

@@ -14,7 +14,7 @@ import { firstEventOf, type SharedRun } from './recording/shared-run'
 
 /**
  * Gives a cluster a past. It remembers the cluster's runs as branches, shows any moment of them,
- * continues from there, and stops time when a breakpoint is hit. Looking back never affects the
+ * continues from there, and pauses time when a breakpoint is hit. Looking back never affects the
  * servers.
  */
 export function openDebugger(cluster: Cluster): Debugger {
@@ -219,7 +219,7 @@ async function runUntil(
 ): Promise<void> {
   const { stop } = context.state()
   const moves = await loadMoves()
-  await moves.standStill()
+  await moves.ensurePaused()
   await stopper.settled()
   // Events that the page skipped may contain a hit, and come first.
   const now = context.state().stop

@@ -3,7 +3,7 @@ import type { World } from '../../core/world/world'
 
 /**
  * A cluster in which nothing happens: it shows one world, accepts every request and does nothing. For tests and
- * for looking at the screen. Its time is stopped unless a clock is given.
+ * for looking at the screen. Its time is paused unless a clock is given.
  */
 export function createStillCluster(world: World, worldNow: () => number = () => world.at): Cluster {
   const audit = {

@@ -33,7 +33,7 @@ export type Opened =
 
 /**
  * Opens the cluster that the address names with `?cluster=`, once this tab holds its lock.
- * `?speed=` sets the initial speed, where 1 is real time and 0 stops time.
+ * `?speed=` sets the initial speed, where 1 is real time and 0 pauses time.
  */
 export async function openCluster(address: URL): Promise<Opened> {
   const name = address.searchParams.get('cluster') ?? 'main'

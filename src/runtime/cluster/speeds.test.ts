@@ -13,7 +13,7 @@ it.each([
   expect(speedFrom(text)).toEqual({ perMille, isPaused: false, problem: null })
 })
 
-it('an address may ask for stopped time', () => {
+it('an address may ask for paused time', () => {
   expect(speedFrom('0')).toEqual({ perMille: 50, isPaused: true, problem: null })
 })
 
@@ -22,6 +22,6 @@ it.each(['1001', '2', '-1', '', 'fast'])('and is told what is wrong with it: %s'
     perMille: 50,
     isPaused: false,
     problem:
-      '?speed= takes a number from 0.01 to 1, where 1 is real time, or 0 to start with stopped time. The speed is 0.05 now.',
+      '?speed= takes a number from 0.01 to 1, where 1 is real time, or 0 to start with paused time. The speed is 0.05 now.',
   })
 })

@@ -18,7 +18,7 @@ export function speedFrom(text: string | null): {
   // Numbers above 1 are thousandths, as in the first release.
   const speed = Number(text) > 1 ? Number(text) / 1000 : Number(text)
   if (speed >= 0.01 && speed <= 1) return { ...first, perMille: inPerMille(speed) }
-  const problem = `?speed= takes a number from 0.01 to 1, where 1 is real time, or 0 to start with stopped time. The speed is ${firstPerMille / 1000} now.`
+  const problem = `?speed= takes a number from 0.01 to 1, where 1 is real time, or 0 to start with paused time. The speed is ${firstPerMille / 1000} now.`
   return { ...first, problem }
 }
 

@@ -51,7 +51,7 @@ export function createBranchLog(
   /** The newest events, and the world before them. */
   let tail: Segment & { readonly steps: RecordedStep[] } = { before: first, steps: [] }
   let last = first
-  /** The events just before them: users who stop time look at what has just happened. */
+  /** The events just before them: users who pause time look at what has just happened. */
   let older: Segment | null = null
   /** Most recently used first. */
   let folded: readonly Segment[] = []

@@ -210,7 +210,7 @@ describe('while it is behind', () => {
     expect((await stopped()).event).toBe(first)
   })
 
-  it('who stands somewhere else while time stands is not taken away', async () => {
+  it('who stands somewhere else while time is paused is not taken away', async () => {
     const [first = 0] = hitsOf(leads)
     const { goOn, asked } = openSlowly(2)
     setOn(leads)
@@ -225,7 +225,7 @@ describe('while it is behind', () => {
     expect(debug.state().moment?.event).toBe(0)
   })
 
-  it('who has stopped time by hand is shown what was jumped over before', async () => {
+  it('who has paused time by hand is shown what was jumped over before', async () => {
     const [first = 0] = hitsOf(leads)
     const { goOn, asked } = openSlowly()
     setOn(leads)
@@ -250,7 +250,7 @@ describe('while it is behind', () => {
     goOn()
     await running
     expect((await stopped()).event).toBe(first)
-    // Time was stopped, and nothing else happened.
+    // Time was paused, and nothing else happened.
     expect(played.world().count).toBe(end + 1)
   })
 
@@ -297,7 +297,7 @@ describe('while it is behind', () => {
 describe('an invariant that breaks in what was jumped over', () => {
   const broken = (event: number) => ({ invariant: 'Election Safety', detail: '', event })
 
-  it('stops time, and the moment is the right one', async () => {
+  it('pauses time, and the moment is the right one', async () => {
     played.tell(10)
     played.jump(200)
     played.judge([broken(77)])
@@ -305,7 +305,7 @@ describe('an invariant that breaks in what was jumped over', () => {
     expect(played.world().perMille).toBe(0)
   })
 
-  it('is shown where time was stopped by hand meanwhile', async () => {
+  it('is shown where time was paused by hand meanwhile', async () => {
     played.tell(10)
     await debug.request({ type: 'pause' })
     played.jump(0)

@@ -18,7 +18,7 @@ export interface BreakpointWatcher {
   jump(before: World, after: World): void
   /** Resolves when no events are waiting. */
   settled(): Promise<void>
-  /** Time is stopped for this event, so later ones need no check. */
+  /** Time is paused for this event, so later ones need no check. */
   cut(event: number): void
   /** Drops all waiting events. */
   forget(): void
@@ -93,7 +93,7 @@ function check({ context, stopAt }: Backlog, before: World, step: RecordedStep):
   if (hit !== null) stopAt(step.event, hit)
 }
 
-/** Time may be stopped for the event after this one. */
+/** Time may be paused for the event after this one. */
 function lastRelevantEvent(context: DebuggerContext): number {
   return (context.state().stop?.event ?? Infinity) - 1
 }

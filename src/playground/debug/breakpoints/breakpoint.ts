@@ -2,7 +2,7 @@ import type { RaftMessage, Role, ServerId } from '../../../core/raft/index'
 import { roleName } from '../../../core/explain/words'
 
 /**
- * A condition at which time stops. Null means any. To add a kind, add it here, then follow the
+ * A condition at which time pauses. Null means any. To add a kind, add it here, then follow the
  * compiler.
  */
 export type Breakpoint =

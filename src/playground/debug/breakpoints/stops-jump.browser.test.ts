@@ -132,7 +132,7 @@ async function breakElection(): Promise<void> {
 }
 
 it.each([0, 1000])(
-  'an invariant that breaks while the page is behind stops time, and that moment is shown: %i',
+  'an invariant that breaks while the page is behind pauses time, and that moment is shown: %i',
   async (perMille) => {
     open(0)
     cluster.fallBehind()
@@ -152,7 +152,7 @@ it.each([0, 1000])(
   },
 )
 
-it('an invariant that breaks while time stands is told at once', async () => {
+it('an invariant that breaks while time is paused is told at once', async () => {
   open(0)
   await breakElection()
   const { stop } = await reach((state) => state.stop !== null)

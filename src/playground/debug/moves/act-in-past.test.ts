@@ -113,7 +113,7 @@ describe('replaying without an event', () => {
   })
 })
 
-describe('several things asked at once, while time stands', () => {
+describe('several things asked at once, while time is paused', () => {
   it('happen one after the other', async () => {
     await debug.request(timeout(s1))
     await Promise.all(Array.from({ length: 12 }, () => debug.request({ type: 'step' })))

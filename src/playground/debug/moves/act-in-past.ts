@@ -117,7 +117,7 @@ async function eventOfDisks(
 /** Moves one event or one milestone, or to an end of the branch that is shown. */
 export async function move(context: DebuggerContext, travel: Travel, to: Move): Promise<void> {
   const { tree } = context
-  await travel.standStill()
+  await travel.ensurePaused()
   const { shown, moment } = context.state()
   const { earliest, length, timeline } = tree.branch(shown)
   const from = context.shownWorld().count
@@ -168,7 +168,7 @@ export async function replayWithout(
   event: number,
 ): Promise<void> {
   const { cluster, tree } = context
-  await travel.standStill()
+  await travel.ensurePaused()
   const { shown } = context.state()
   const [left, ...later] = await tree.events(shown, event, tree.branch(shown).length)
   if (left?.event !== event) throw new RequestError(`There is no event ${event}.`)

@@ -7,7 +7,7 @@ export interface Travel {
   goTo(event: number, branch?: string): Promise<void>
   backToPresent(): void
   /** From here on, world time is paused in the view. */
-  standStill(): Promise<void>
+  ensurePaused(): Promise<void>
 }
 
 /** The number of earlier events shown with a moment, if there are as many. */
@@ -56,7 +56,7 @@ export function createTravel(context: DebuggerContext): Travel {
   return {
     goTo,
     backToPresent,
-    async standStill() {
+    async ensurePaused() {
       if (context.state().moment === null && context.isRunning())
         await cluster.request({ type: 'pause' })
     },

@@ -21,7 +21,7 @@ export async function runUntil(
   const { cluster, breakpointState } = context
   const why = whyNever(breakpoint)
   if (why !== null) throw new RequestError(why)
-  await travel.standStill()
+  await travel.ensurePaused()
   await breakpointState.load()
   const disarm = breakpointState.arm(breakpoint, context.tree.last(context.live()).count)
   try {

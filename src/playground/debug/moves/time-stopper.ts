@@ -7,7 +7,7 @@ import type { SetBreakpoint } from '../breakpoints/breakpoint'
 import type { Hit } from '../breakpoints/breakpoint-state'
 import { createBreakpointWatcher } from '../breakpoints/breakpoint-watcher'
 
-/** Stops time at the earliest event that hits a breakpoint, and shows the moment after it. */
+/** Pauses time at the earliest event that hits a breakpoint, and shows the moment after it. */
 export interface TimeStopper {
   /** Another run has begun with this world. */
   begin(world: World): void
@@ -46,7 +46,7 @@ export function createTimeStopper(
     watcher.cut(event)
     context.abort()
     context.change({ stop })
-    // If the user looks at something else while time is stopped, the view stays there.
+    // If the user looks at something else while time is paused, the view stays there.
     const isElsewhere = moment !== null && moment.event !== known?.event
     // The events after a violation are evidence, and those after a pause may be the user's work. Both must stay.
     const isPresent = context.isRunning() && hit.breakpoint.type !== 'violation'

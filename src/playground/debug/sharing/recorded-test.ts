@@ -142,7 +142,7 @@ async function sourceOf(run: SharedRun, world: World): Promise<string> {
   const part = { ...run, records, stood, moment: world.count, hash: worldHash(world), beside: null }
   const source = (await shareAsLink(part)) ?? encodeRunFile(part)
   if (source.length > maxSourceLength)
-    throw new RequestError('This run is too long for a test: stop time earlier.')
+    throw new RequestError('This run is too long for a test: pause time earlier.')
   return source
 }
 

@@ -44,7 +44,7 @@ async function setUp() {
   return { cluster, leader, now, until, ask, deliverAll }
 }
 
-it('what was copied or released while time stood arrives once time goes on', async () => {
+it('what was copied or released while time was paused arrives once time goes on', async () => {
   const { cluster, now, until, ask } = await setUp()
   const isThere = ({ inFlight }: World, id: MessageId) => get(inFlight, id) !== undefined
   const [copied, held] = queueOf(now())

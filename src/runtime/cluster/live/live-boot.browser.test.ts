@@ -35,7 +35,7 @@ function waiting(): readonly InFlight[] {
   return all.filter(({ to, isStray }) => to === s2 && !isStray)
 }
 
-it('who comes up while time is stopped takes in what waited for it', async () => {
+it('who comes up while time is paused takes in what waited for it', async () => {
   await until(() => Object.values(world.servers).every(({ status }) => status === 'up'))
   await cluster.request({ type: 'crash', server: s2, fault: null })
   await until(() => waiting().length > 1)

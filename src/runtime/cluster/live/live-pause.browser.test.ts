@@ -56,7 +56,7 @@ async function pauseLate(): Promise<void> {
   expect(world.at).toBeGreaterThan(at)
 }
 
-it('once time stands all clocks show the same, whoever heard of it late', async () => {
+it('once time is paused all clocks show the same, whoever heard of it late', async () => {
   await pauseLate()
   const { at } = world
   for (const server of [s1, s2, s3])
@@ -76,7 +76,7 @@ it('and a leader is elected step by step, by a clock that never goes back', asyn
   expect(times).toEqual([...times].sort((a, b) => a - b))
 })
 
-it('who is frozen while time stands is so when that is answered', async () => {
+it('who is frozen while time is paused is so when that is answered', async () => {
   release()
   await cluster.request({ type: 'pause' })
   for (const server of [s1, s2, s3]) {

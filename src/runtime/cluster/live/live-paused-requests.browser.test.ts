@@ -30,7 +30,7 @@ function leadersIn({ servers }: World): readonly string[] {
 }
 
 /** Real workers, channels and databases, while time is paused. */
-describe('real workers while time stands', () => {
+describe('real workers while time is paused', () => {
   let cluster: Cluster
   let world: World
 
@@ -154,7 +154,7 @@ describe('real workers while time stands', () => {
     }
   })
 
-  it('do not campaign at once when time goes on after it stood for long', async () => {
+  it('do not campaign at once when time goes on after a long pause', async () => {
     await stepUntil(({ servers }) =>
       Object.values(servers).some(({ server }) => server?.raft.role.type === 'leader'),
     )

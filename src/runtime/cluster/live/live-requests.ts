@@ -51,7 +51,7 @@ export async function takeRequest(asked: Request, parts: LiveParts): Promise<Req
   if (isInTurn(request, parts.world())) return parts.queue.run(carry)
   const carried = carry()
   if (request.type !== 'pause') return carried
-  // Time stops at once. Later requests wait until all servers are aligned.
+  // Time pauses at once. Later requests wait until all servers are aligned.
   carried.catch(() => undefined)
   return parts.queue.run(() => carried)
 }

@@ -70,7 +70,7 @@ const put = (server: ServerId): Request => ({
   as: { client: 'A', serial: 1 },
 })
 
-describe('while time stands', () => {
+describe('while time is paused', () => {
   it('nothing happens but what is asked for, and its write is on the disk before the answer', async () => {
     const { ask, raft, queue, world } = setUp()
     await ask(campaign(s1))

@@ -145,7 +145,7 @@ describe('what can happen next', () => {
   })
 })
 
-describe('a client while time stands', () => {
+describe('a client while time is paused', () => {
   it('asks, is answered by hand, and its operation ends', async () => {
     const { ask, cluster, now, stepUntil } = setUp()
     await stepUntil(leads)

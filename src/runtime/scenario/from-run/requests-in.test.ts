@@ -40,7 +40,7 @@ describe('the requests that are read back from a recording', () => {
     expect(worldHash(again.world())).toBe(worldHash(lived.world()))
   })
 
-  it('are of every kind that can be asked while time stands', async () => {
+  it('are of every kind that can be asked while time is paused', async () => {
     const types = new Set<string>()
     for (const { seed } of lives) {
       const { steps } = await live(seed)

@@ -427,7 +427,7 @@ export const language: readonly LanguageSection[] = [
     title: 'A file',
     says: [
       'A scenario is plain text, usually in a file `NAME.raft`. Each line is one statement: a keyword and its arguments, separated by spaces. `#` starts a comment, and empty lines are ignored.',
-      'Time is stopped while a scenario runs, and only its lines make things happen: except during `run`, no timer fires, no message arrives and no client asks by itself. What a line causes, such as an answer or a vote, is in flight when the line ends. So a file has the same result in the simulator and on the real servers of a page.',
+      'Time is paused while a scenario runs, and only its lines make things happen: except during `run`, no timer fires, no message arrives and no client asks by itself. What a line causes, such as an answer or a vote, is in flight when the line ends. So a file has the same result in the simulator and on the real servers of a page.',
       'A scenario starts a new run. It ends after its last line, or at a line that can’t be carried out. If an expectation doesn’t hold, the page reports it, and the run continues.',
     ],
     lines: [],

@@ -20,7 +20,7 @@ export type Action = Exclude<
   }
 >
 
-/** A cluster whose time is stopped. Each request resolves when all its effects are folded. */
+/** A cluster whose time is paused. Each request resolves when all its effects are folded. */
 export interface PausedCluster {
   ask(request: Request): Promise<void>
   world(): World

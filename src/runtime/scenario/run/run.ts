@@ -45,7 +45,7 @@ export interface ScenarioGate {
 const openGate: ScenarioGate = { before: async () => true, after: () => {} }
 
 /**
- * Runs a scenario on any cluster whose time can be stopped. Each request is finished before the
+ * Runs a scenario on any cluster whose time can be paused. Each request is finished before the
  * next one. Expectations that fail are collected; a line that cannot be carried out ends the run.
  */
 export async function runScenario(
@@ -115,7 +115,7 @@ export interface RunningScenario {
 }
 
 /**
- * Runs a scenario line by line on any cluster whose time can be stopped. Each request is finished
+ * Runs a scenario line by line on any cluster whose time can be paused. Each request is finished
  * before the next one. The initial world is declared by the scenario as a whole.
  */
 export function startScenario(scenario: Scenario, cluster: Cluster): RunningScenario {

@@ -53,7 +53,7 @@ export function newExecution(first: World, watch: Execution['watch']): Execution
   return execution
 }
 
-/** Stops time, repairs links and thaws servers, since from here on the schedule alone decides what is late or lost. */
+/** Pauses time, repairs links and thaws servers, since from here on the schedule alone decides what is late or lost. */
 export function takeControl(execution: Execution): void {
   const { at, perMille, links, servers } = execution.world
   if (perMille !== 0) fold(execution, { type: 'speed', perMille: 0, at })

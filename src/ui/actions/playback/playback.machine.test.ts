@@ -76,7 +76,7 @@ describe('time as a person moves it', () => {
     expect(actor.getSnapshot().context).toEqual({ perMille: 125, asked: [] })
   })
 
-  it('remembers the speed while time stands', () => {
+  it('remembers the speed while time is paused', () => {
     const { actor, asked } = start()
     actor.send({ type: 'world', perMille: 100 })
     actor.send({ type: 'world', perMille: 0 })

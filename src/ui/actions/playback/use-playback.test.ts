@@ -5,7 +5,7 @@ import { plainHeader } from '../../../core/world/testing/header'
 import { openStores } from '../../parts/stores'
 import { startPlayback } from './use-playback'
 
-it('shows a speed that chaos or a script sets while time is stopped', async () => {
+it('shows a speed that chaos or a script sets while time is paused', async () => {
   const paused = openSimulatedCluster(plainHeader)
   const stores = openStores({ ...paused, request: async () => ({ type: 'accepted' }) }, {})
   const playback = startPlayback(stores)

@@ -216,7 +216,7 @@ export function SpeedControl() {
   )
 }
 
-/** Says whether time runs, is stopped, or the past is shown. */
+/** Says whether time runs, is paused, or the past is shown. */
 export function TimePill() {
   const { state, isReplaying } = usePlayback()
   const { isPast } = useShown()

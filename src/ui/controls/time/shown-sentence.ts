@@ -43,7 +43,7 @@ export function mainOf(recent: readonly RecordedStep[]): RecordedStep | undefine
 }
 
 /**
- * While time is stopped this is the last step, because the user caused it. While time runs there are too many,
+ * While time is paused this is the last step, because the user caused it. While time runs there are too many,
  * so it is the last notable event, with its number.
  */
 export function latestSentence({ world, recent, lately }: ClusterState): ShownSentence {

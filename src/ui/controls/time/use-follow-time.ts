@@ -19,7 +19,7 @@ export function useFollowTime(): void {
   useEffect(() => {
     const was = before.current
     before.current = shown
-    // The user has not moved if time has only just stopped.
+    // The user has not moved if time has only just been paused.
     if (shown === null || shown === was || (was === null && past === null)) return
     const { selection } = viewStore.getState()
     const isThere = (event: number) => event === debugStore.getState().moment?.event

@@ -17,7 +17,7 @@ function recorded(...ms: readonly number[]): Timeline {
 
 /** The position of a replay after each of `frames` frames that take `realMs` milliseconds. */
 function replayed(timeline: Timeline, frames: number, realMs: number, perMille: number): number[] {
-  let pace: Pace = { event: 0, at: 0, stood: 0 }
+  let pace: Pace = { event: 0, at: 0, shownMs: 0 }
   return Array.from({ length: frames }, () => {
     pace = paceOn(pace, timeline, realMs, perMille)
     return pace.event
@@ -43,7 +43,7 @@ describe('a recording is replayed', () => {
     expect(replayed(steady, 80, 16, 50).at(-1)).toBe(6)
   })
 
-  it('what was done by hand while time stood is shown event by event', () => {
+  it('what was done by hand while time was paused is shown event by event', () => {
     const byHand = recorded(0, 10, 20, 20, 20, 20, 20, 30, 40)
     const seen = replayed(byHand, 200, 25, 1000)
     expect([...new Set(seen)]).toEqual([2, 3, 4, 5, 6, 8])

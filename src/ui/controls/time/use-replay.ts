@@ -38,7 +38,7 @@ export function useReplay({ isReplaying, perMille, stopReplay }: Playback): void
         return
       }
       const { timeline } = shownBranch(debugStore.getState())
-      const before: Pace = pace ?? { event: moment.event, at: moment.world.at, stood: 0 }
+      const before: Pace = pace ?? { event: moment.event, at: moment.world.at, shownMs: 0 }
       const next = paceOn(before, timeline, now - last, rate)
       last = now
       pace = next
@@ -64,45 +64,45 @@ export interface Pace {
   readonly event: number
   /** World time in microseconds. */
   readonly at: number
-  /** How long the replay has shown this event of a stretch in which time was stopped, in real milliseconds. */
-  readonly stood: number
+  /** How long the replay has shown this event of a stretch in which time was paused, in real milliseconds. */
+  readonly shownMs: number
 }
 
-/** The number of consecutive events with the same time that count as a stretch in which time was stopped. */
-const leastStanding = 4
+/** The number of consecutive events with the same time that count as a stretch in which time was paused. */
+const minPausedEvents = 4
 /** How long each event of such a stretch is shown, in milliseconds. */
 const stepMs = 250
-/** The most samples that are searched for a stretch in which time was stopped. */
+/** The most samples that are searched for a stretch in which time was paused. */
 const mostSamples = 512
 
 /**
- * Advances a replay by some real milliseconds. Where time was stopped and the user moved event by event, the
+ * Advances a replay by some real milliseconds. Where time was paused and the user moved event by event, the
  * replay does so too.
  */
 export function paceOn(before: Pace, timeline: Timeline, realMs: number, perMille: number): Pace {
   const time = atOf(timeline, before.event)
   const inTie = eventAt(timeline, time) - before.event
-  const isStanding = before.stood > 0 ? inTie > 0 : inTie >= leastStanding
-  if (isStanding) {
-    const stood = before.stood + realMs
-    if (stood < stepMs) return { ...before, stood }
-    // Not 0, because the rest of the stretch may be shorter than `leastStanding`.
-    return { event: before.event + 1, at: time, stood: 1 }
+  const wasPaused = before.shownMs > 0 ? inTie > 0 : inTie >= minPausedEvents
+  if (wasPaused) {
+    const shownMs = before.shownMs + realMs
+    if (shownMs < stepMs) return { ...before, shownMs }
+    // Not 0, because the rest of the stretch may be shorter than `minPausedEvents`.
+    return { event: before.event + 1, at: time, shownMs: 1 }
   }
   const now = Math.max(before.at, time) + realMs * perMille
   const event = Math.max(before.event, eventAt(timeline, now))
-  const standing = firstStanding(timeline, before.event, event)
-  if (standing === null) return { event, at: now, stood: 0 }
-  return { event: standing, at: atOf(timeline, standing), stood: 0 }
+  const pauseEvent = firstPausedEvent(timeline, before.event, event)
+  if (pauseEvent === null) return { event, at: now, shownMs: 0 }
+  return { event: pauseEvent, at: atOf(timeline, pauseEvent), shownMs: 0 }
 }
 
-/** The first event after `after` where time was stopped, up to another event. Null if time ran all along. */
-function firstStanding({ samples }: Timeline, after: number, until: number): number | null {
+/** The first event after `after` where time was paused, up to another event. Null if time ran all along. */
+function firstPausedEvent({ samples }: Timeline, after: number, until: number): number | null {
   const first = countThrough(samples, after)
   for (let i = first; i < first + mostSamples; i++) {
     const sample = at(samples, i)
     if (sample === undefined || sample.event > until) return null
-    const later = at(samples, i + leastStanding)
+    const later = at(samples, i + minPausedEvents)
     if (later?.at === sample.at) return sample.event
   }
   return null

@@ -158,7 +158,7 @@ function Moves({ lesson, goal, world }: MovesProps) {
 }
 
 const howToPlay =
-  'Time stands still. Select a server or a message in the picture, then choose what happens to it. Several messages in a row are one move.'
+  'Time is paused. Select a server or a message in the picture, then choose what happens to it. Several messages in a row are one move.'
 
 function piecesIn(world: World, lesson: Lesson): readonly Piece[] {
   const servers = Object.values(world.servers).map((slot): Piece => ({

@@ -10,7 +10,7 @@ export function useDiskChanges(): readonly DiskChange[] {
   return useFrameStore(debugStore, ({ shown }) => cluster.diskChanges(shown))
 }
 
-/** Sends the requests that end a fault, in turn. If they need stopped time, it stops for just that long. */
+/** Sends the requests that end a fault, in turn. If they need paused time, it is paused for just that long. */
 export async function endFault(
   cluster: Debugger,
   requests: readonly Request[],

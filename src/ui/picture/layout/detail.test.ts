@@ -17,7 +17,7 @@ describe('how much of a message is drawn', () => {
     { perMille: 50, ms: 15, expected: 'full', why: '15 ms at 1/20 take 300 ms on the screen' },
     { perMille: 100, ms: 15, expected: 'body', why: '150 ms: a body without its arrow' },
     { perMille: 1000, ms: 15, expected: 'none', why: 'at full speed bodies would flicker' },
-    { perMille: 0, ms: 15, expected: 'full', why: 'while time stands, all is drawn' },
+    { perMille: 0, ms: 15, expected: 'full', why: 'while time is paused, all is drawn' },
     {
       perMille: 1000,
       ms: 400,

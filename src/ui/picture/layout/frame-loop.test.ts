@@ -47,7 +47,7 @@ function openStage(perMille: number) {
 
 const nothing = { frames: 0, draws: 0 }
 
-it('requests only the frames that it draws while time runs, and none after it is stopped', () => {
+it('requests only the frames that it draws while time runs, and none after it is paused', () => {
   const { second, stop } = openStage(50)
   expect(second()).toEqual({ frames: 10, draws: 10 })
   stop()

@@ -7,7 +7,7 @@ type Draw = (now: number, world: World) => void
 
 /**
  * Draws everything that moves on the stage, without React. An animation frame costs processor time even if nothing
- * changes in it, so the loop requests one only when a part is due. It sleeps while time stands or the stage is out
+ * changes in it, so the loop requests one only when a part is due. It sleeps while time is paused or the stage is out
  * of view, and wakes when the store changes.
  */
 export interface FrameLoop {

@@ -11,7 +11,7 @@ import { tagOf } from './tag'
 
 /** With reduced motion a message doesn't move. It is drawn here, before the middle. */
 const calmPart = 0.38
-/** While time is stopped on a slide, a new message is drawn this far, where it is clear which link it is on. */
+/** While time is paused on a slide, a new message is drawn this far, where it is clear which link it is on. */
 const slidePart = 0.4
 
 /** Messages are moved 30 times a second. */

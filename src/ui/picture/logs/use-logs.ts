@@ -10,7 +10,7 @@ import { logRestMs } from './log-view'
 const busyEntries = 8
 const busyRestMs = 250
 
-/** The world for the logs: at once while time stands still or the past is shown, else a few times a second. */
+/** The world for the logs: at once while time is paused or the past is shown, else a few times a second. */
 export function useLogsWorld(): { readonly world: World | null; readonly isBusy: boolean } {
   const { clusterStore, debugStore } = useStores()
   const isPaused = useFrameStore(clusterStore, ({ world }) => world?.perMille === 0)

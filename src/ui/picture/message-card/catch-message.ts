@@ -43,7 +43,7 @@ export async function dropMessage(stores: Stores, id: MessageId): Promise<void> 
   if (wasCaught) await stores.cluster.request({ type: 'play' })
 }
 
-/** Forgets the catch, and returns whether time still stands where it was paused for it. */
+/** Forgets the catch, and returns whether time is still paused where it was paused for it. */
 function letGo({ clusterStore }: Stores): boolean {
   const { caughtAt } = cardStore.getState()
   cardStore.setState({ caughtAt: null })

@@ -2,7 +2,7 @@ const durationMs = 700
 
 /**
  * Empties the arc of a server's election timer, and resolves when it is empty. Await it before a timer is fired by
- * hand: time is stopped then, so the arc would be full before and after.
+ * hand: time is paused then, so the arc would be full before and after.
  */
 export async function runOutTimer(server: string, wait: Wait = sleep): Promise<void> {
   const arcs = document.querySelectorAll(`[data-timer="${CSS.escape(server)}"]`)

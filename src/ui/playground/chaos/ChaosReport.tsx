@@ -60,7 +60,7 @@ function Progress({ progress }: { readonly progress: ChaosProgress }) {
         {isPast
           ? 'Waits until you are back in the present.'
           : isPaused
-            ? 'Waits while time is stopped.'
+            ? 'Waits while time is paused.'
             : `${grouped(acknowledged)} commands acknowledged.`}
       </p>
       <p className={controls.say}>Your own cluster is kept as it was.</p>

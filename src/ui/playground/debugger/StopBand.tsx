@@ -5,7 +5,7 @@ import { useRequest } from '../../parts/use-request'
 import styles from './StopBand.module.css'
 
 /**
- * Says why time has stopped and where the user can go from there, or else that a stop may come late. Usually
+ * Says why time has been paused and where the user can go from there, or else that a stop may come late. Usually
  * empty. Screen readers hear it from the page's announcer.
  */
 export function StopBand() {

@@ -32,7 +32,7 @@ function WithKeys() {
 
 function noDialog(): void {}
 
-/** A run of three servers whose time is stopped: S1 campaigns, wins and commits. */
+/** A run of three servers whose time is paused: S1 campaigns, wins and commits. */
 async function open(width: number, height: number): Promise<void> {
   await page.viewport(width, height)
   const element = document.createElement('div')
