@@ -5,6 +5,7 @@ import { createRoot } from 'react-dom/client'
 import { expect, onTestFinished, vi } from 'vitest'
 
 import { serverId } from '../../../core/raft/index'
+import type { RunHeader } from '../../../core/world/record'
 import type { Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
 import { followAddress } from '../../../playground/store/address'
@@ -27,8 +28,12 @@ interface AppOptions {
   readonly scenario?: string
   /** A world that never changes, instead of a simulated cluster. */
   readonly world?: World
+  /** The servers, options and links of the simulated cluster. */
+  readonly header?: RunHeader
   readonly view?: Partial<ViewState>
   readonly isPhone?: boolean
+  /** The size of a window that is neither a phone's nor a laptop's. */
+  readonly size?: { readonly width: number; readonly height: number }
   /** What is drawn instead of the whole app. One panel draws much faster. */
   readonly only?: ReactNode
 }
@@ -45,7 +50,9 @@ export interface OpenedApp extends Stores {
 
 /** Draws the app at an address, over a simulated cluster whose time is paused. It is closed when the test ends. */
 export async function openApp(address: string, options: AppOptions = {}): Promise<OpenedApp> {
-  setViewport(options.isPhone === true ? { width: 390, height: 844 } : { width: 1440, height: 900 })
+  const usual =
+    options.isPhone === true ? { width: 390, height: 844 } : { width: 1440, height: 900 }
+  setViewport(options.size ?? usual)
   history.replaceState(null, '', `/${address}`)
   const requests: Request[] = []
   const stores = openStores(recording(clusterFor(options), requests), options.view ?? {})
@@ -100,9 +107,9 @@ function enabledControl(name: string | RegExp, inside?: HTMLElement): HTMLElemen
   return found
 }
 
-function clusterFor({ world }: AppOptions): Cluster {
+function clusterFor({ world, header }: AppOptions): Cluster {
   if (world !== undefined) return createStillCluster(world)
-  return openSimulatedCluster({ ...scenarioHeader, servers: fiveServers })
+  return openSimulatedCluster(header ?? { ...scenarioHeader, servers: fiveServers })
 }
 
 function recording(cluster: Cluster, requests: Request[]): Cluster {
