@@ -35,3 +35,10 @@ export async function seesTexts(selector: string, texts: readonly unknown[]): Pr
 export async function becomes(read: () => unknown, value: unknown): Promise<void> {
   await waitFor(() => expect(read()).toEqual(value), { interval: 5 })
 }
+
+/** For each element that matches a selector, these attributes in one line. A missing attribute is a dash. */
+export function rowsOf(selector: string, ...names: readonly string[]): readonly string[] {
+  return all(selector).map((element) =>
+    names.map((name) => element.getAttribute(name) ?? '-').join(' | '),
+  )
+}

@@ -3,6 +3,7 @@ import { configure } from '@testing-library/dom'
 import { beforeEach, vi } from 'vitest'
 import type * as Zustand from 'zustand/vanilla'
 
+import type { runInFrame as RunInFrame } from '../../../workshop/sandbox/run-in-frame'
 import type { StartThread } from '../../../workshop/sandbox/watch-job'
 
 /*
@@ -76,7 +77,12 @@ vi.mock('../../../workshop/sandbox/run-in-frame', async () => {
       .on('error', (error) => onEvent({ type: 'threw', message: String(error) }))
     return () => void worker.removeAllListeners('message').terminate()
   }
-  return { runInFrame: watchJob.bind(null, startThread) }
+  // A search of 500 seeds takes seconds, so the first three stand for it.
+  const runInFrame: typeof RunInFrame = (code, job, watcher) => {
+    const { from } = job.seeds
+    return watchJob(startThread, code, { ...job, seeds: { from, to: from + 2 } }, watcher)
+  }
+  return { runInFrame }
 })
 
 /** Test files share their modules, so the stores of modules are reset before each test. */
