@@ -7,8 +7,10 @@ const patienceMs = 15_000
 /** About the height of a window's title and address. */
 const titleBar = 64
 
-export function canPopOut(server: ServerId): boolean {
-  return hasWindows && !isOut(server)
+/** Why the server can't move into a window of its own, or null if it can. */
+export function whyNoPopOut(server: ServerId): string | null {
+  if (!hasWindows) return 'This browser can’t connect windows.'
+  return isOut(server) ? `${server} has a window of its own already.` : null
 }
 
 /**

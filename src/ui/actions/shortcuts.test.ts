@@ -1,11 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
-import { serverId } from '../../core/raft/index'
-import { messageId } from '../../core/server/messages'
-import type { Selection } from '../../playground/store/selection-store'
-import { sampleWorld } from '../../core/world/testing/sample-world'
-import { actions, type Action } from './actions'
-import { actionOf, type Press } from './shortcuts'
+import { bindingOf, type Press } from './shortcuts'
 
 const nowhere: Press = {
   key: ' ',
@@ -54,60 +49,6 @@ describe('keys', () => {
     },
     { press: { key: 'q' }, expected: null, why: 'other keys are not ours' },
   ] as const)('$why', ({ press, expected }) => {
-    expect(actionOf({ ...nowhere, ...press })).toBe(expected === null ? null : actions[expected])
-  })
-
-  it('no key has two meanings', () => {
-    const all = Object.values<Action>(actions).flatMap(({ key }) => key?.codes ?? [])
-    expect(new Set(all).size).toBe(all.length)
-  })
-})
-
-/** The requests that an action sends in the sample world with this selection. */
-const requestsOf = (
-  name: 'crashOrRestart' | 'timeOut' | 'cutOrHeal' | 'deliver' | 'drop',
-  selection: Selection | null,
-) =>
-  actions[name].requests({
-    world: sampleWorld(),
-    selection,
-    isPast: false,
-    isAway: false,
-    isBusy: false,
-    branches: 1,
-    isPresenting: false,
-  })
-
-const server = (name: string): Selection => ({ type: 'server', server: serverId(name) })
-const link = (a: string, b: string): Selection => ({ type: 'link', a: serverId(a), b: serverId(b) })
-
-describe('what keys ask of the cluster', () => {
-  it.each([
-    { key: 'crashOrRestart', on: server('S1'), asks: ['crash'], why: 'C crashes one that is up' },
-    {
-      key: 'crashOrRestart',
-      on: server('S4'),
-      asks: ['restart'],
-      why: 'and restarts one that is down',
-    },
-    { key: 'timeOut', on: server('S5'), asks: ['timeout'], why: 'T fires a timer' },
-    { key: 'timeOut', on: server('S4'), asks: [], why: 'but not of one that is down' },
-    { key: 'cutOrHeal', on: link('S1', 'S2'), asks: ['cut', 'cut'], why: 'X cuts both directions' },
-    { key: 'cutOrHeal', on: link('S1', 'S3'), asks: ['heal', 'heal'], why: 'and heals a cut link' },
-    { key: 'cutOrHeal', on: server('S1'), asks: [], why: 'but nothing else' },
-    { key: 'drop', on: null, asks: [], why: 'nothing selected, nothing asked' },
-  ] as const)('$why', ({ key, on, asks }) => {
-    expect(requestsOf(key, on).map(({ type }) => type)).toEqual(asks)
-  })
-
-  it('a leader sends heartbeats when its timer is fired', () => {
-    expect(requestsOf('timeOut', server('S1'))).toEqual([
-      { type: 'timeout', server: 'S1', timer: 'heartbeat' },
-    ])
-  })
-
-  it('Delete drops the selected message', () => {
-    const id = messageId(serverId('S1'), 1, 60, 4, 0)
-    expect(requestsOf('drop', { type: 'message', id })).toEqual([{ type: 'drop', message: id }])
+    expect(bindingOf({ ...nowhere, ...press })?.id ?? null).toBe(expected)
   })
 })

@@ -1,4 +1,4 @@
-import { actions, type Action } from './actions'
+import { keyBindings, type KeyBinding } from './key-bindings'
 
 /** A key press, and where the focus was. */
 export interface Press {
@@ -16,8 +16,8 @@ export interface Press {
   readonly hasKeys: boolean
 }
 
-/** The action of a key press, or null if the focused element handles the key or no action has it. */
-export function actionOf(press: Press): Action | null {
+/** The binding of a key press, or null if the focused element handles the key or no action has it. */
+export function bindingOf(press: Press): KeyBinding | null {
   if (press.hasModifier || press.isTyping || press.isInDialog) return null
   // Space and Enter press the focused button. After a click, Space must not repeat or undo it.
   const isPressing = press.key === 'Enter' || (press.key === ' ' && !press.isPointerFocus)
@@ -25,8 +25,9 @@ export function actionOf(press: Press): Action | null {
   const plain = press.key.toLowerCase()
   if (press.ownsArrows && isMotion(plain)) return null
   const code = press.hasShift && plain.startsWith('arrow') ? `shift+${plain}` : plain
-  const found = Object.values<Action>(actions).find(({ key }) => key?.codes.includes(code)) ?? null
-  return press.hasKeys || found === actions.clear ? found : null
+  // Esc also works while single keys are switched off.
+  if (!press.hasKeys && code !== 'escape') return null
+  return keyBindings.find(({ key }) => key.codes.includes(code)) ?? null
 }
 
 function isMotion(key: string): boolean {

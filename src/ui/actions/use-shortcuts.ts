@@ -1,8 +1,11 @@
 import { useEffectEvent, useLayoutEffect } from 'react'
 
-import { isPossible, perform } from './actions'
-import { actionOf, type Press } from './shortcuts'
-import { debugPart, useActionPage } from './use-action-page'
+import { addNotice, type ClusterStore } from '../../playground/store/cluster-store'
+import { useDialogs } from '../parts/Dialog'
+import { useStores } from '../parts/stores'
+import { bindingOf, type Press } from './shortcuts'
+import { actionStateOf } from './subjects'
+import { usePerform } from './use-perform'
 
 /** What the keys through time do in a lesson. */
 export interface StepKeys {
@@ -11,13 +14,15 @@ export interface StepKeys {
   readonly toggleMotion?: () => void
 }
 
-/** Lets single keys act on the whole page, and Ctrl K open the palette. */
+/** Lets single keys act on the whole page, and Ctrl K open the palette. A key that doesn't apply says why. */
 export function useShortcuts(steps?: StepKeys): void {
-  const page = useActionPage()
+  const stores = useStores()
+  const open = useDialogs()
+  const { perform } = usePerform('notice')
   const stepKeys = useEffectEvent(() => steps)
   // Before the browser paints, so that no key is lost on a page that is already visible.
   useLayoutEffect(() => {
-    const { clusterStore, debugStore, viewStore, open } = page
+    const explain = replacingNotice(stores.clusterStore)
     const onKeyDown = (event: KeyboardEvent, isPointerFocus: boolean) => {
       if (event.key === 'k' && (event.ctrlKey || event.metaKey)) {
         event.preventDefault()
@@ -25,27 +30,43 @@ export function useShortcuts(steps?: StepKeys): void {
         return
       }
       if (event.defaultPrevented) return
-      const { selection, hasKeys, route } = viewStore.getState()
-      const { isPresenting } = route
       if (event.key === 'Escape') leaveField(targetOf(event))
-      const action = actionOf(pressOf(event, hasKeys, isPointerFocus))
-      const step = action?.inLesson && stepKeys()?.[action.inLesson]
+      const { hasKeys } = stores.viewStore.getState()
+      const binding = bindingOf(pressOf(event, hasKeys, isPointerFocus))
+      if (binding === null) return
+      const { inLesson, isQuiet = false, repeats = false } = binding.key
+      const step = inLesson && stepKeys()?.[inLesson]
       if (step !== undefined) {
         event.preventDefault()
+        explain(null)
         if (!event.repeat) step()
         return
       }
-      const { world } = clusterStore.getState()
-      if (action === null || world === null) return
-      const state = { world, selection, isPresenting, ...debugPart(debugStore.getState()) }
-      if (!isPossible(action, state)) return
+      const state = actionStateOf(stores)
+      const offer = state.world === null ? null : binding.offer(state, event.key)
+      if (offer === null) return
+      const whyNot = typeof offer === 'string' ? offer : offer.whyNot
+      if (whyNot !== null && isQuiet) return explain(null)
       event.preventDefault()
       // A key that is held down doesn't crash and restart a server in turn.
-      if (event.repeat && action.key?.repeats !== true) return
-      perform(action, state, page, event.key)
+      if (event.repeat && !repeats) return
+      // A held key that reaches the end of the run or of the speeds has done what the user wanted.
+      if (!event.repeat) explain(whyNot)
+      if (typeof offer !== 'string') perform(offer)
     }
     return listenForKeys(onKeyDown)
-  }, [page])
+  }, [stores, open, perform])
+}
+
+/** Returns a function that shows a notice in place of its last one. Null only takes the last one away. */
+function replacingNotice(store: ClusterStore): (text: string | null) => void {
+  let shown: string | null = null
+  return (text) => {
+    if (shown !== null)
+      store.setState(({ notices }) => ({ notices: notices.filter((one) => one.text !== shown) }))
+    shown = text
+    if (text !== null) addNotice(store, text)
+  }
 }
 
 /**

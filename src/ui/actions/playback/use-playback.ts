@@ -24,13 +24,17 @@ export interface Playback {
 }
 
 /** One for each page. It begins when something first shows it, because the first page doesn't. */
-const playbacks = new WeakMap<Stores, StoreApi<Playback>>()
+const playbacks = new WeakMap<Stores['clusterStore'], StoreApi<Playback>>()
 
 export function usePlayback(): Playback {
-  const stores = useStores()
-  const playback = playbacks.get(stores) ?? startPlayback(stores)
-  playbacks.set(stores, playback)
+  const playback = playbackOf(useStores())
   return useSyncExternalStore(playback.subscribe, playback.getState)
+}
+
+export function playbackOf(stores: Stores): StoreApi<Playback> {
+  const playback = playbacks.get(stores.clusterStore) ?? startPlayback(stores)
+  playbacks.set(stores.clusterStore, playback)
+  return playback
 }
 
 /** Connects the playback state machine to the cluster. */

@@ -2,14 +2,15 @@ import { useEffect, useId, useRef, useState, type KeyboardEvent } from 'react'
 import { flushSync } from 'react-dom'
 
 import { count } from '../../../core/explain/words'
-import { perform, type ActionState } from '../../actions/actions'
-import { debugPart, useActionPage } from '../../actions/use-action-page'
+import { isTimePaused } from '../../actions/paused'
+import { useTimeSubject } from '../../actions/subjects'
+import { usePerform } from '../../actions/use-perform'
 import { Dialog } from '../../parts/Dialog'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useSpoken } from '../../parts/use-spoken'
 import styles from './ActionPalette.module.css'
-import { filterActions, paletteActions, type NamedAction } from './palette-actions'
+import { filterActions, paletteActions, type NamedOffer } from './palette-actions'
 import { typedAhead } from './typed-ahead'
 
 interface ActionPaletteProps {
@@ -19,11 +20,11 @@ interface ActionPaletteProps {
 
 /** Finds any action by its name. */
 export function ActionPalette({ isOpen, onClose }: ActionPaletteProps) {
-  const page = useActionPage()
-  const choose = (action: NamedAction, state: ActionState) => {
+  const { perform } = usePerform('notice')
+  const choose = (action: NamedOffer) => {
     // The action may open a dialog or move the focus, so this dialog has to be closed before.
     flushSync(onClose)
-    perform(action, state, page)
+    perform(action)
   }
   return (
     <Dialog title="Actions" isOpen={isOpen} onClose={onClose}>
@@ -33,7 +34,7 @@ export function ActionPalette({ isOpen, onClose }: ActionPaletteProps) {
 }
 
 interface SearchProps {
-  readonly onChoose: (action: NamedAction, state: ActionState) => void
+  readonly onChoose: (action: NamedOffer) => void
 }
 
 /** A text field above the actions that match. The focus stays in the field, arrows move through the list. */
@@ -41,13 +42,13 @@ function Search({ onChoose }: SearchProps) {
   const { clusterStore, debugStore, viewStore } = useStores()
   const world = useFrameStore(clusterStore, (state) => state.world, 500)
   const selection = useFrameStore(viewStore, (state) => state.selection)
-  const isPresenting = useFrameStore(viewStore, (state) => state.route.isPresenting)
-  const debug = useFrameStore(debugStore, debugPart)
+  const isPaused = useFrameStore(clusterStore, isTimePaused)
+  const time = useTimeSubject(500)
   const breakpoints = useFrameStore(debugStore, (state) => state.breakpoints)
   const [text, setText] = useState(typedAhead)
   const [at, setAt] = useState(0)
   const id = useId()
-  const state = { world, selection, isPresenting, ...debug }
+  const state = { ...time, world, selection, isPaused }
   const found = filterActions(paletteActions(state, breakpoints), text)
   const summary = found.length === 0 ? 'No match' : count(found.length, 'action')
   useSpoken(summary)
@@ -58,7 +59,7 @@ function Search({ onChoose }: SearchProps) {
     const chosen = found[place]
     const to = { ArrowDown: place + 1, ArrowUp: place - 1 }[event.key]
     if (to !== undefined) setAt((to + found.length) % Math.max(1, found.length))
-    else if (event.key === 'Enter' && chosen !== undefined) onChoose(chosen, state)
+    else if (event.key === 'Enter' && chosen !== undefined) onChoose(chosen)
     else return
     event.preventDefault()
   }
@@ -85,7 +86,7 @@ function Search({ onChoose }: SearchProps) {
         }}
         onKeyDown={onKeyDown}
       />
-      <Matches id={id} found={found} place={place} onChoose={(action) => onChoose(action, state)} />
+      <Matches id={id} found={found} place={place} onChoose={onChoose} />
       {found.length === 0 && <p className="muted">{summary}</p>}
     </>
   )
@@ -94,10 +95,10 @@ function Search({ onChoose }: SearchProps) {
 interface MatchesProps {
   /** The prefix of the ids of the list and of its options. */
   readonly id: string
-  readonly found: readonly NamedAction[]
+  readonly found: readonly NamedOffer[]
   /** The index of the selected action. */
   readonly place: number
-  readonly onChoose: (action: NamedAction) => void
+  readonly onChoose: (action: NamedOffer) => void
 }
 
 function Matches({ id, found, place, onChoose }: MatchesProps) {
@@ -109,13 +110,13 @@ function Matches({ id, found, place, onChoose }: MatchesProps) {
     <ul ref={list} id={`${id}-list`} className={styles.list} role="listbox" aria-label="Actions">
       {found.map((action, i) => (
         <li
-          key={`${action.label} ${i}`}
+          key={`${action.searchLabel} ${i}`}
           id={`${id}-${i}`}
           role="option"
           aria-selected={i === place}
           onClick={() => onChoose(action)}
         >
-          <span>{action.label}</span>
+          <span>{action.searchLabel}</span>
           {action.key !== undefined && <kbd>{action.key.shown}</kbd>}
         </li>
       ))}

@@ -1,5 +1,6 @@
 import { navigate } from '../../../playground/store/navigate'
-import { actions, type Action } from '../../actions/actions'
+import { keyBindings } from '../../actions/key-bindings'
+import { pageActions } from '../../actions/page-actions'
 import { Dialog, useDialogs } from '../../parts/Dialog'
 import styles from '../../parts/Dialog.module.css'
 import { useStores } from '../../parts/stores'
@@ -24,7 +25,7 @@ export function HelpDialog({ isOpen, onClose }: HelpDialogProps) {
         anything to inspect it, and crash servers, cut links and drop messages as you like. No
         committed entry gets lost.{' '}
         <button type="button" className={styles.link} onClick={() => open('real')}>
-          {actions.real.label}
+          {pageActions.real.label}
         </button>
       </p>
       <p className={styles.text}>
@@ -48,12 +49,9 @@ export function HelpDialog({ isOpen, onClose }: HelpDialogProps) {
         <section>
           <h3>Keys</h3>
           <dl className={styles.keys}>
-            {Object.values<Action>(actions).map(
-              ({ label = '', key }) =>
-                key !== undefined && (
-                  <Row key={key.shown} shown={key.shown} does={key.help ?? label.toLowerCase()} />
-                ),
-            )}
+            {keyBindings.map(({ key }) => (
+              <Row key={key.shown} shown={key.shown} does={key.help} />
+            ))}
             <Row shown="↑ ↓" does="move between links or messages" />
             <Row shown="W A S D" does="move the focused server on the stage" />
             <Row shown="Ctrl K" does="search all actions" />

@@ -1,25 +1,19 @@
 import { describe, expect, it } from 'vitest'
 
 import type { SetBreakpoint } from '../../../playground/debug/breakpoints/breakpoint'
-import { serverId } from '../../../core/raft/index'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
-import { actions, type Action, type ActionState } from '../../actions/actions'
+import { keyBindings } from '../../actions/key-bindings'
+import type { ActionState } from '../../actions/subjects'
+import { sampleState, withoutLeader } from '../../actions/testing/sample-state'
 import { filterActions, paletteActions } from './palette-actions'
 
 const breakpoints: readonly SetBreakpoint[] = [
   { id: 1, breakpoint: { type: 'term', above: 4 }, isOn: true },
 ]
-const present: ActionState = {
-  world: sampleWorld(),
-  selection: { type: 'server', server: serverId('S1') },
-  isPast: false,
-  isAway: false,
-  isBusy: false,
-  branches: 1,
-  isPresenting: false,
-}
+/** The run has gone on since the shown event, so there is a next milestone. */
+const present = { ...sampleState(), event: 300 }
 const words = (state: ActionState, text = '') =>
-  filterActions(paletteActions(state, breakpoints), text).map(({ label }) => label)
+  filterActions(paletteActions(state, breakpoints), text).map(({ searchLabel }) => searchLabel)
 
 describe('what can be done, by name', () => {
   it.each<{ text: string; expected: readonly string[]; why: string }>([
@@ -65,26 +59,51 @@ describe('what can be done, by name', () => {
     expect(words({ ...present, world: null })).toContain('Help and keys')
   })
 
-  it('names each action once, and shows every key but those that act on the selection or a lesson, or switch the view', () => {
-    const all = paletteActions({ ...present, isPast: true, branches: 2 }, breakpoints)
-    expect(new Set(all.map(({ label }) => label)).size).toBe(all.length)
-    const elsewhere: readonly Action[] = [
-      actions.selectServer,
-      actions.crashOrRestart,
-      actions.timeOut,
-      actions.changeSide,
-      actions.popOut,
-      actions.cutOrHeal,
-      actions.deliver,
-      actions.drop,
-      actions.view,
-      actions.nextStep,
-      actions.previousStep,
-      actions.toggleMotion,
-    ]
-    const keys = Object.values<Action>(actions).filter((each) => !elsewhere.includes(each))
-    expect(all.flatMap(({ key }) => key?.shown ?? []).toSorted()).toEqual(
-      keys.flatMap(({ key }) => key?.shown ?? []).toSorted(),
-    )
+  it('leaves out what the buttons refuse', () => {
+    const noLeader = { ...present, world: withoutLeader() }
+    expect(words(present, 'remove s2')).toEqual(['Remove S2'])
+    expect(words(noLeader, 'remove')).toEqual([])
+    expect(words(noLeader, 'demote')).toEqual([])
+    expect(words(noLeader, 'add learner')).toEqual([])
+  })
+
+  it('has each link once', () => {
+    expect(words(present, '–')).toEqual([
+      'Cut S1 – S2',
+      'Heal S1 – S3',
+      'Cut S1 – S4',
+      'Cut S1 – S5',
+      'Cut S2 – S3',
+      'Cut S2 – S4',
+      'Cut S2 – S5',
+      'Cut S3 – S4',
+      'Cut S3 – S5',
+      'Cut S4 – S5',
+    ])
+  })
+
+  it('names each action once', () => {
+    const all = words({ ...present, isPast: true, branches: 2 })
+    expect(new Set(all).size).toBe(all.length)
+  })
+
+  it('shows every key but those that act on the selection or a lesson, or switch the view', () => {
+    const all = paletteActions({ ...present, isPast: true, branches: 2, event: 5 }, breakpoints)
+    const shown = all.map(({ key }) => key)
+    const missing = keyBindings.filter(({ key }) => !shown.includes(key)).map(({ id }) => id)
+    expect(missing).toEqual([
+      'nextStep',
+      'previousStep',
+      'toggleMotion',
+      'select',
+      'crashOrRestart',
+      'timeOut',
+      'popOut',
+      'changeSide',
+      'cutOrHeal',
+      'deliver',
+      'drop',
+      'switchView',
+    ])
   })
 })

@@ -1,77 +1,42 @@
+import { serversOf } from '../../../core/world/queries'
+import type { World } from '../../../core/world/world'
+import { lessonFiles, readLesson } from '../../../course/lesson/course'
 import {
   breakpointText,
   type SetBreakpoint,
 } from '../../../playground/debug/breakpoints/breakpoint'
-import { lessonFiles, readLesson } from '../../../course/lesson/course'
 import { navigate } from '../../../playground/store/navigate'
 import { lessonPage } from '../../../playground/store/route'
-import { select } from '../../../playground/store/selection-store'
-import { changeSide } from '../../../core/world/partition'
-import { configurationIn, standingOf } from '../../../core/world/queries'
-import type { Request } from '../../../core/world/request'
-import type { ServerSlot, World } from '../../../core/world/world'
-import {
-  actions,
-  crashOrRestart,
-  cutOrHeal,
-  isPossible,
-  timeOut,
-  type Action,
-  type ActionState,
-} from '../../actions/actions'
-import { canPopOut, popOut } from '../../actions/pop-out'
-import { healAll } from '../../picture/faults/active-faults'
+import { offerOf, offersOf, type Action, type Offer } from '../../actions/action'
+import { actions } from '../../actions/actions'
+import type { ActionState } from '../../actions/subjects'
 
-/** An action that the palette can show. */
-export type NamedAction = Action & { readonly label: string }
+/** An offer that the palette can show. */
+export type NamedOffer = Offer & { readonly searchLabel: string }
 
-/** All actions that are possible now: first for the page, then for each server, the links and the cluster. */
+/** All actions that apply now: first for time and the page, then for each server, each link and the cluster. */
 export function paletteActions(
   state: ActionState,
   breakpoints: readonly SetBreakpoint[],
-): readonly NamedAction[] {
-  const { world, isBusy } = state
+): readonly NamedOffer[] {
+  const { world, isBusy, isPaused } = state
   return [
-    ...Object.values<Action>(actions)
-      .filter(isNamed)
-      .filter((each) => isPossible(each, state)),
-    ...lessonFiles.map(
-      (file) =>
-        ({
-          label: `Lesson: ${readLesson(file).title}`,
-          run({ viewStore }) {
-            navigate(viewStore, lessonPage(file.name))
-          },
-        }) satisfies NamedAction,
-    ),
-    ...(isBusy ? [] : breakpoints).map(
-      ({ breakpoint }) =>
-        ({
-          label: `Run until ${breakpointText(breakpoint)}`,
-          run: ({ attempt, cluster }) => attempt(() => cluster.runUntil(breakpoint)),
-        }) satisfies NamedAction,
-    ),
-    ...(world === null
-      ? []
-      : [
-          ...Object.values(world.servers).flatMap((slot) => serverActions(world, slot)),
-          ...clusterActions(world),
-        ]),
-  ]
-}
-
-function isNamed(action: Action): action is NamedAction {
-  return action.label !== undefined
+    ...offersOf(actions.time, state),
+    ...offersOf(actions.page, state),
+    ...lessonOffers(),
+    ...(isBusy ? [] : breakpoints).map((breakpoint) => offerOf(runUntil, breakpoint)),
+    ...(world === null ? [] : clusterOffers(world, isPaused)),
+  ].filter(isListed)
 }
 
 /** The actions whose labels contain every typed word. Those where the words begin a word of the label come first. */
-export function filterActions(all: readonly NamedAction[], text: string): readonly NamedAction[] {
+export function filterActions(all: readonly NamedOffer[], text: string): readonly NamedOffer[] {
   const wanted = text
     .toLowerCase()
     .split(/\s+/)
     .filter((word) => word !== '')
   const found = all.flatMap((action) => {
-    const label = action.label.toLowerCase()
+    const label = action.searchLabel.toLowerCase()
     if (!wanted.every((each) => label.includes(each))) return []
     const misses = wanted.filter((each) => !` ${label}`.includes(` ${each}`)).length
     return [{ action, misses }]
@@ -79,60 +44,37 @@ export function filterActions(all: readonly NamedAction[], text: string): readon
   return found.toSorted((a, b) => a.misses - b.misses).map(({ action }) => action)
 }
 
-const asks = (label: string, ...requests: readonly Request[]): NamedAction => ({
-  label,
-  requests: () => requests,
-})
-
-function serverActions(world: World, { id: server, status, server: running }: ServerSlot) {
-  const standing = standingOf(configurationIn(world), server)
-  const isLeader = running?.raft.role.type === 'leader'
-  const all: NamedAction[] = [
-    {
-      label: `Select ${server}`,
-      run: ({ viewStore }) => select(viewStore, { type: 'server', server }),
-    },
-    asks(`${running === null ? 'Restart' : 'Crash'} ${server}`, crashOrRestart(world, server)),
-  ]
-  if (status === 'frozen') all.push(asks(`Thaw ${server}`, { type: 'thaw', server }))
-  else if (running !== null) all.push(asks(`Freeze ${server}`, { type: 'freeze', server }))
-  if (status === 'up') {
-    const label = isLeader ? `Send ${server}’s heartbeats` : `Time out ${server}`
-    all.push(asks(label, ...timeOut(world, server)))
-    all.push(asks(`Compact ${server}`, { type: 'snapshot', server }))
-    if (!isLeader && standing === 'voter')
-      all.push(asks(`Make ${server} leader`, { type: 'transfer', server: null, to: server }))
-  }
-  if (canPopOut(server))
-    all.push({
-      label: `Pop out ${server} into a window`,
-      run: ({ clusterStore }) => popOut([server], clusterStore),
-    })
-  const toOtherSide = changeSide(world, server)
-  if (toOtherSide.length > 0) all.push(asks(`Move ${server} to the other side`, ...toOtherSide))
-  if (standing === 'voter') all.push(asks(`Demote ${server}`, { type: 'demote', server }))
-  else all.push(asks(`Promote ${server}`, { type: 'promote', server }))
-  if (standing !== 'outside') all.push(asks(`Remove ${server}`, { type: 'removeServer', server }))
-  return all
+/** This is not in the table, because every page with keys would then download all lessons. */
+const openLesson: Action<(typeof lessonFiles)[number]> = {
+  label: (file) => `Lesson: ${readLesson(file).title}`,
+  run: ({ viewStore }, file) => navigate(viewStore, lessonPage(file.name)),
 }
 
-function clusterActions(world: World): readonly NamedAction[] {
-  const ids = Object.values(world.servers).map(({ id }) => id)
-  const pairs = ids.flatMap((a, i) => ids.slice(i + 1).map((b) => ({ a, b })))
-  const healing = healAll(world)
-  return [
-    asks(
-      'Heal all links',
-      ...(healing.length > 0 ? healing : [{ type: 'heal', from: null, to: null } as const]),
-    ),
-    ...pairs.map(({ a, b }) => {
-      const requests = cutOrHeal(world, a, b)
-      return asks(`${requests[0]?.type === 'heal' ? 'Heal' : 'Cut'} ${a} – ${b}`, ...requests)
-    }),
-    asks('Add server', { type: 'addServer', as: 'voter' }),
-    asks('Add learner', { type: 'addServer', as: 'learner' }),
-    world.disk === 'auto'
-      ? asks('Disk writes: manual', { type: 'setDisk', disk: 'hand' })
-      : asks('Disk writes: automatic', { type: 'setDisk', disk: 'auto' }),
+let knownLessons: readonly Offer[] | undefined
+
+/** Reading the titles parses every lesson, which is too slow to repeat for each typed letter. */
+function lessonOffers(): readonly Offer[] {
+  knownLessons ??= lessonFiles.map((file) => offerOf(openLesson, file))
+  return knownLessons
+}
+
+const runUntil: Action<SetBreakpoint> = {
+  label: ({ breakpoint }) => `Run until ${breakpointText(breakpoint)}`,
+  run: ({ cluster }, { breakpoint }) => cluster.runUntil(breakpoint),
+}
+
+function clusterOffers(world: World, isPaused: boolean): readonly Offer[] {
+  const servers = serversOf(world)
+  const links = servers.flatMap((a, i) => servers.slice(i + 1).map((b) => ({ world, a, b })))
+  const offers = [
+    ...Object.values(world.servers).flatMap((slot) => offersOf(actions.server, { world, slot })),
+    ...links.flatMap((link) => offersOf(actions.link, link)),
+    ...offersOf(actions.cluster, { world, isPaused }),
   ]
+  // Their keys act on the selection, which may be another server or link.
+  return offers.map((offer) => ({ ...offer, key: undefined }))
+}
+
+function isListed(offer: Offer): offer is NamedOffer {
+  return offer.searchLabel !== null && offer.whyNot === null
 }

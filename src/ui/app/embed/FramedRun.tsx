@@ -1,8 +1,11 @@
 import { grouped } from '../../../core/explain/words'
 import { leaderOf } from '../../../core/world/queries'
-import { crashOrRestart } from '../../actions/actions'
 import { hasEntries } from '../../course/lesson/use-lesson-slide'
 import { headlineOf } from '../../picture/stage/stage-words'
+import { offerOf } from '../../actions/action'
+import { serverActions } from '../../actions/server-actions'
+import { usePerform } from '../../actions/use-perform'
+import { useWorldOffer } from '../../actions/use-world-offer'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
@@ -66,7 +69,7 @@ export function FramedRun({ options }: { readonly options: EmbedOptions }) {
 /** Crashes the leader, or the server that the reader has selected. A crashed one is restarted. */
 function Crash() {
   const { clusterStore, viewStore } = useStores()
-  const { send: ask } = useRequest('notice')
+  const { perform } = usePerform('notice')
   const selection = useFrameStore(viewStore, (state) => state.selection)
   const target = useFrameStore(clusterStore, ({ world }) => {
     if (world === null) return null
@@ -74,17 +77,18 @@ function Crash() {
     const crashed = Object.values(world.servers).find(({ status }) => status === 'down')
     return crashed?.id ?? leaderOf(world)
   })
-  const request = useFrameStore(clusterStore, ({ world }) =>
-    world === null || target === null ? null : crashOrRestart(world, target),
-  )
+  const offer = useWorldOffer(({ world }) => {
+    const slot = target === null ? undefined : world.servers[target]
+    return slot === undefined ? null : offerOf(serverActions.crashOrRestart, { world, slot })
+  })
   return (
     <button
       type="button"
       className="btn ink"
-      disabled={request === null}
-      onClick={() => request !== null && ask(request)}
+      disabled={offer === null}
+      onClick={() => offer !== null && perform(offer)}
     >
-      {request?.type === 'restart' ? 'Restart' : 'Crash'} {target}
+      {offer?.searchLabel ?? 'Crash'}
     </button>
   )
 }

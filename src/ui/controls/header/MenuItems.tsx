@@ -1,7 +1,8 @@
-import { setPresenting } from '../../../playground/store/navigate'
 import type { Speech, Theme } from '../../../playground/store/selection-store'
-import { actions } from '../../actions/actions'
-import { useDialogs } from '../../parts/Dialog'
+import { offerOf, type Offer } from '../../actions/action'
+import { ActionButton } from '../../actions/ActionButton'
+import { pageActions } from '../../actions/page-actions'
+import { usePerform } from '../../actions/use-perform'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import styles from '../../parts/Menu.module.css'
@@ -21,7 +22,7 @@ interface MenuItemsProps {
 }
 
 export function MenuItems({ onLeave }: MenuItemsProps) {
-  const open = useDialogs()
+  const { perform } = usePerform('notice')
   const { viewStore } = useStores()
   const { theme, hasKeys, speech, hasPresent } = useFrameStore(viewStore, (state) => ({
     theme: state.theme,
@@ -30,32 +31,20 @@ export function MenuItems({ onLeave }: MenuItemsProps) {
     // A lesson has this in its own menu.
     hasPresent: state.route.page === 'sandbox' || state.route.page === 'debug',
   }))
+  const items = hasPresent ? (['present', ...dialogs] as const) : dialogs
+  const choose = (offer: Offer) => {
+    onLeave()
+    perform(offer)
+  }
   return (
     <>
-      {hasPresent && (
-        <button
-          type="button"
+      {items.map((id) => (
+        <ActionButton
+          key={id}
           className={styles.item}
-          onClick={() => {
-            onLeave()
-            setPresenting(viewStore, true)
-          }}
-        >
-          {actions.present.label}
-        </button>
-      )}
-      {dialogs.map((name) => (
-        <button
-          key={name}
-          type="button"
-          className={styles.item}
-          onClick={() => {
-            onLeave()
-            open(name)
-          }}
-        >
-          {actions[name].label}
-        </button>
+          offer={offerOf(pageActions[id], null)}
+          perform={choose}
+        />
       ))}
       <RadioGroup
         legend="Theme"

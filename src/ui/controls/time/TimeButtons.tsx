@@ -1,17 +1,16 @@
 import { useState, type ReactNode } from 'react'
 
-import { stepSpeed } from '../../../runtime/cluster/speeds'
 import type { Move } from '../../../playground/debug/debugger'
 import { grouped, speed } from '../../../core/explain/words'
-import { hasLesson, showMode } from '../../../playground/store/navigate'
-import { modeOf } from '../../../playground/store/route'
-import { actions } from '../../actions/actions'
+import { offerOf, type Action, type Offer } from '../../actions/action'
+import { ActionButton } from '../../actions/ActionButton'
+import { useTimeSubject, type TimeSubject } from '../../actions/subjects'
+import { timeActions } from '../../actions/time-actions'
+import { usePerform } from '../../actions/use-perform'
 import { Icon } from '../../parts/Icon'
-import { backToOwn, useStores } from '../../parts/stores'
-import { useFrameStore } from '../../parts/use-frame-store'
+import { useStores } from '../../parts/stores'
 import { useRequest } from '../../parts/use-request'
 import styles from './Transport.module.css'
-import { backToPresent, useMove } from '../../actions/playback/use-move'
 import { usePlayback } from '../../actions/playback/use-playback'
 import { useShown } from '../../actions/playback/use-shown'
 
@@ -19,22 +18,12 @@ type Step = Exclude<Move, 'start' | 'end'>
 
 /** Goes to the next or previous event or milestone. */
 export function MoveButton({ to }: { readonly to: Step }) {
-  const move = useMove()
-  const { event, earliest, last } = useShown(100)
-  const { label, key } = actions[to]
-  const isBack = to === 'previous' || to === 'previousMilestone'
-  const isOver = isBack ? event <= earliest : to === 'nextMilestone' && event >= last
+  const { perform } = usePerform('notice')
+  const offer = offerOf<TimeSubject>(timeActions[to], useTimeSubject())
   return (
-    <button
-      type="button"
-      className={styles.move}
-      aria-label={label}
-      title={`${label} (${key.shown})`}
-      disabled={isOver}
-      onClick={() => move(to)}
-    >
+    <ActionButton className={styles.move} offer={offer} perform={perform}>
       <TransportIcon name={to} />
-    </button>
+    </ActionButton>
   )
 }
 
@@ -79,7 +68,7 @@ export function NumberField({ label, value, onSubmit, children }: NumberFieldPro
         id="go-to-event"
         className={styles.number}
         aria-label={label}
-        title={`${label} (G)`}
+        title={`${label} (${timeActions.goToEvent.key.shown})`}
         inputMode="numeric"
         autoComplete="off"
         spellCheck={false}
@@ -99,119 +88,61 @@ export function NumberField({ label, value, onSubmit, children }: NumberFieldPro
 
 /** Plays or pauses: the cluster in the present, the recording in the past. */
 export function PlayButton() {
-  const { state, isReplaying, send } = usePlayback()
-  const { isPast } = useShown()
-  const isRunning = state === 'playing' || state === 'pausing' || state === 'waiting'
-  const isPlaying = isPast ? isReplaying : isRunning
-  const name = isPlaying ? 'Pause' : isPast ? 'Replay' : 'Play'
+  const { perform } = usePerform('notice')
+  const time = useTimeSubject(0)
   return (
-    <button
+    <ActionButton
       id="play"
-      type="button"
       className={styles.play}
-      aria-label={name}
-      title={`${name} (Space)`}
-      onClick={() => send({ type: 'toggle' })}
+      offer={offerOf(timeActions.toggle, time)}
+      perform={perform}
     >
-      <Icon name={isPlaying ? 'pause' : 'play'} />
-    </button>
+      <Icon name={time.isPlaying ? 'pause' : 'play'} />
+    </ActionButton>
   )
 }
 
-/** Buttons that lead out of the past, back to the user's own cluster, and to the first error. */
+/** Buttons that lead out of the past, back to the user's own cluster, and to the first error, while they apply. */
 export function ReviewButtons() {
-  const stores = useStores()
-  const { cluster, debugStore, viewStore } = stores
-  const { run } = useRequest('notice')
-  const { isPast, isAway, event, last, firstError } = useShown(100)
-  const hasLeftLesson = useFrameStore(
-    viewStore,
-    (view) => hasLesson(view) && modeOf(view.route) !== 'learn',
-  )
-  const isOwnLive = useFrameStore(debugStore, ({ live, own }) => live === own)
-  const isVisit = isAway && isOwnLive
+  const { perform } = usePerform('notice')
+  const time = useTimeSubject()
+  const { firstError, fork, backToPresent, backToLesson, backToOwn } = timeActions
+  const toError = offerOf(firstError, time)
+  const ways = [fork, backToPresent, backToLesson, backToOwn]
+    .map((action: Action<TimeSubject>) => offerOf(action, time))
+    .filter(({ whyNot }) => whyNot === null)
   /** Focuses the play button, because the pressed button disappears. */
-  const leave = (how: () => Promise<void>) => {
+  const leave = (offer: Offer) => {
     document.getElementById('play')?.focus()
-    run(how)
+    perform(offer)
   }
   return (
     <>
-      {firstError !== null && firstError !== event && (
-        <button
-          type="button"
-          className={styles.error}
-          title={`Event ${grouped(firstError)}`}
-          onClick={() => run(() => cluster.goTo(firstError))}
-        >
-          <Icon name="bad" /> First error
-        </button>
+      {toError.whyNot === null && (
+        <ActionButton className={styles.error} offer={toError} perform={perform}>
+          <Icon name="bad" /> {toError.label}
+        </ActionButton>
       )}
-      {isPast && (
-        <>
-          <button
-            type="button"
-            className={styles.way}
-            title="Continue from this moment in a new branch (F)"
-            onClick={() => leave(() => cluster.fork())}
-          >
-            Fork here
-          </button>
-          {/* The servers of an opened run don’t run, so its present is its end. */}
-          {(!isVisit || event < last) && (
-            <button
-              type="button"
-              className={styles.way}
-              onClick={() => leave(() => (isVisit ? cluster.move('end') : backToPresent(cluster)))}
-            >
-              Back to the present
-            </button>
-          )}
-        </>
-      )}
-      {isAway && hasLeftLesson && (
-        <button type="button" className={styles.way} onClick={() => showMode(viewStore, 'learn')}>
-          Back to the lesson
-        </button>
-      )}
-      {isAway && (
-        <button
-          type="button"
-          className={styles.way}
-          title="Your cluster continues where you left it. This run stays as a branch."
-          onClick={() => leave(() => backToOwn(stores))}
-        >
-          Back to my cluster
-        </button>
-      )}
+      {ways.map((offer) => (
+        <ActionButton key={offer.label} className={styles.way} offer={offer} perform={leave} />
+      ))}
     </>
   )
 }
 
 /** The speed of the cluster and of replays. */
 export function SpeedControl() {
-  const { perMille, send } = usePlayback()
+  const { perform } = usePerform('notice')
+  const time = useTimeSubject()
   return (
     <div className={styles.speed} role="group" aria-label="Speed">
-      <button
-        type="button"
-        aria-label="Slower"
-        title="Slower ([)"
-        disabled={stepSpeed(perMille, 'slower') === perMille}
-        onClick={() => send({ type: 'slower' })}
-      >
+      <ActionButton className="" offer={offerOf(timeActions.slower, time)} perform={perform}>
         <Icon name="slower" />
-      </button>
-      <span>{speed(perMille)}</span>
-      <button
-        type="button"
-        aria-label="Faster"
-        title="Faster (])"
-        disabled={stepSpeed(perMille, 'faster') === perMille}
-        onClick={() => send({ type: 'faster' })}
-      >
+      </ActionButton>
+      <span>{speed(time.perMille)}</span>
+      <ActionButton className="" offer={offerOf(timeActions.faster, time)} perform={perform}>
         <Icon name="faster" />
-      </button>
+      </ActionButton>
     </div>
   )
 }

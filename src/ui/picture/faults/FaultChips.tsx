@@ -3,7 +3,7 @@ import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
 import styles from './Faults.module.css'
-import { activeFaults } from './active-faults'
+import { activeFaults } from '../../actions/active-faults'
 import { endFault, useDiskChanges } from './use-faults'
 
 /** A button for each active fault, which ends it. */

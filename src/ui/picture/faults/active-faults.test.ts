@@ -9,7 +9,7 @@ import type { Request } from '../../../core/world/request'
 import { plainHeader } from '../../../core/world/testing/header'
 import { openStores } from '../../parts/stores'
 import { linkMarks } from '../stage/link-marks'
-import { activeFaults, healAll } from './active-faults'
+import { activeFaults, healAll } from '../../actions/active-faults'
 import { endFault } from './use-faults'
 
 const [S1, S2, S3] = [serverId('S1'), serverId('S2'), serverId('S3')]

@@ -8,6 +8,10 @@ import type { MessageId } from '../../../core/server/messages'
 import { select } from '../../../playground/store/selection-store'
 import type { InFlight } from '../../../core/world/world'
 import { useStage } from '../layout/stage-context'
+import { offerOf, type Offer } from '../../actions/action'
+import { ActionButton } from '../../actions/ActionButton'
+import { messageActions } from '../../actions/message-actions'
+import { isTimePaused } from '../../actions/paused'
 import { Icon } from '../../parts/Icon'
 import { usePicture } from '../../parts/picture-context'
 import { useStores } from '../../parts/stores'
@@ -16,7 +20,7 @@ import { useRequest } from '../../parts/use-request'
 import { MessageBody } from './MessageBody'
 import styles from './MessageCard.module.css'
 import { cardStore } from './card-store'
-import { dropMessage } from './catch-message'
+import { sendAndClose } from './catch-message'
 import { receiverOf, type Receiver } from './comparison'
 import { flightAt } from './looked-at'
 import { placeCard, type Obstacle } from './place-card'
@@ -57,7 +61,9 @@ interface SelectedProps {
 
 /** The card closes when its message is gone, unless time is running: then the user had no chance to read it. */
 function Selected({ id, layer, canDrop }: SelectedProps) {
-  const world = useFrameStore(useStores().clusterStore, (state) => state.world)
+  const { clusterStore } = useStores()
+  const world = useFrameStore(clusterStore, (state) => state.world)
+  const isPaused = useFrameStore(clusterStore, isTimePaused)
   const flying = world === null ? undefined : get(world.inFlight, id)
   const [kept, setKept] = useState(flying)
   const flight = flying ?? (world?.perMille === 0 ? undefined : kept)
@@ -69,19 +75,22 @@ function Selected({ id, layer, canDrop }: SelectedProps) {
       receiver={flying === undefined ? null : receiverOf(flying, world)}
       isGone={flying === undefined}
       layer={layer}
-      canDrop={canDrop}
+      drop={canDrop ? offerOf(messageActions.drop, { world, id, isPaused }) : null}
     />,
     document.body,
   )
 }
 
-interface CardProps extends Omit<SelectedProps, 'id'> {
+interface CardProps {
+  readonly layer: HTMLElement
+  /** Null on a page where messages can't be dropped. */
+  readonly drop: Offer | null
   readonly flight: InFlight
   readonly receiver: Receiver | null
   readonly isGone: boolean
 }
 
-function Card({ flight, receiver, isGone, layer, canDrop }: CardProps) {
+function Card({ flight, receiver, isGone, layer, drop }: CardProps) {
   const stores = useStores()
   const { run } = useRequest('notice')
   const card = useRef<HTMLElement>(null)
@@ -93,7 +102,6 @@ function Card({ flight, receiver, isGone, layer, canDrop }: CardProps) {
     return () => cardStore.setState({ id: null })
   }, [id])
   const close = () => select(stores.viewStore, null)
-  const drop = () => run(() => dropMessage(stores, id))
   return (
     <section ref={card} className={styles.card} aria-label="Selected message" tabIndex={-1}>
       <div className={styles.head}>
@@ -104,10 +112,12 @@ function Card({ flight, receiver, isGone, layer, canDrop }: CardProps) {
           </span>
           {isGone && ', no longer in flight'}
         </p>
-        {canDrop && !isGone && (
-          <button type="button" className="btn" aria-label="Drop this message" onClick={drop}>
-            Drop
-          </button>
+        {drop !== null && drop.whyNot === null && (
+          <ActionButton
+            aria-label={`${drop.label} this message`}
+            offer={drop}
+            perform={({ requests }) => run(() => sendAndClose(stores, requests))}
+          />
         )}
         <button type="button" className={styles.close} aria-label="Close the card" onClick={close}>
           <Icon name="close" />

@@ -6,7 +6,7 @@ import { queueOf } from '../../../runtime/cluster/paused'
 import { s1 } from '../../../core/server/testing/servers'
 import { plainHeader } from '../../../core/world/testing/header'
 import { openStores } from '../../parts/stores'
-import { catchMessage, dropMessage } from './catch-message'
+import { catchMessage, sendAndClose } from './catch-message'
 
 it('takes back the arrival of a message, so that it can be dropped in the same branch', async () => {
   const simulated = openSimulatedCluster(plainHeader)
@@ -33,7 +33,7 @@ it('takes back the arrival of a message, so that it can be dropped in the same b
   expect(viewStore.getState().selection).toEqual({ type: 'message', id })
 
   asked.length = 0
-  await dropMessage(stores, id)
+  await sendAndClose(stores, [{ type: 'drop', message: id }])
   expect(asked).toEqual(['drop', 'play'])
   expect(inFlight()).not.toContain(id)
   expect(cluster.state().branches.map(({ name }) => name)).toEqual(['main'])

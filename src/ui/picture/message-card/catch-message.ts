@@ -1,5 +1,6 @@
 import { get } from '../../../core/lib/persistent-map'
 import type { MessageId } from '../../../core/server/messages'
+import type { Request } from '../../../core/world/request'
 import { select } from '../../../playground/store/selection-store'
 import type { Stores } from '../../parts/stores'
 import { cardStore } from './card-store'
@@ -35,10 +36,10 @@ export async function catchMessage(stores: Stores, id: MessageId): Promise<void>
   })
 }
 
-/** Drops a message and closes its card. If catching it paused time, time runs again. */
-export async function dropMessage(stores: Stores, id: MessageId): Promise<void> {
+/** Sends the requests of a button on a message's card, and closes the card. If catching it paused time, time runs again. */
+export async function sendAndClose(stores: Stores, requests: readonly Request[]): Promise<void> {
   const wasCaught = letGo(stores)
-  await stores.cluster.request({ type: 'drop', message: id })
+  for (const request of requests) await stores.cluster.request(request)
   select(stores.viewStore, null)
   if (wasCaught) await stores.cluster.request({ type: 'play' })
 }

@@ -1,7 +1,13 @@
 import { serverId } from '../../../core/raft/index'
+import type { World } from '../../../core/world/world'
 import { modeOf } from '../../../playground/store/route'
 import type { Selection } from '../../../playground/store/selection-store'
 import { pointAt, type Point } from '../layout/lane'
+import { offerOf, type Offer } from '../../actions/action'
+import { ActionButton } from '../../actions/ActionButton'
+import { linkActions } from '../../actions/link-actions'
+import { isDown, serverActions } from '../../actions/server-actions'
+import { usePerform } from '../../actions/use-perform'
 import type { Size } from '../../parts/use-size'
 import { useStage } from '../layout/stage-context'
 import type { StageLayout } from '../layout/stage-layout'
@@ -9,9 +15,7 @@ import { logRestMs } from '../logs/log-view'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useIsPhone } from '../../parts/use-media'
-import { useRequest } from '../../parts/use-request'
 import styles from './StageTools.module.css'
-import { selectionActions } from './selection-actions'
 
 /** In the sandbox, buttons beside the selected server or link. */
 export function SelectionBar() {
@@ -25,13 +29,14 @@ export function SelectionBar() {
 function Buttons({ selection }: { readonly selection: Selection }) {
   const { clusterStore } = useStores()
   const { layout } = useStage()
-  const { send: ask } = useRequest('notice')
+  const { perform } = usePerform('notice')
   const isPhone = useIsPhone()
   const world = useFrameStore(clusterStore, (state) => state.world, logRestMs)
-  const actions = selectionActions(world, selection)
+  const buttons =
+    world === null ? [] : buttonsOf(world, selection).filter(({ offer }) => offer.whyNot === null)
   const anchor = anchorOf(selection, layout)
-  if (anchor === null || actions.length === 0) return null
-  const width = actions.reduce((sum, { label }) => sum + 20 + 6.5 * label.length, 0)
+  if (anchor === null || buttons.length === 0) return null
+  const width = buttons.reduce((sum, { offer }) => sum + 20 + 6.5 * offer.label.length, 0)
   const size = { width, height: isPhone ? 44 : 28 }
   const { x, y } = placeBeside(anchor, size, selection, layout)
   return (
@@ -41,18 +46,44 @@ function Buttons({ selection }: { readonly selection: Selection }) {
       role="group"
       aria-label="Selection"
     >
-      {actions.map(({ label, object, requests }, i) => (
-        <button
+      {buttons.map(({ offer, object }, i) => (
+        <ActionButton
           key={i}
-          type="button"
-          aria-label={`${label} ${object}`}
-          onClick={() => ask(...requests)}
-        >
-          {label}
-        </button>
+          className=""
+          aria-label={`${offer.label} ${object}`}
+          offer={offer}
+          perform={perform}
+        />
       ))}
     </div>
   )
+}
+
+interface BarButton {
+  readonly offer: Offer
+  /** Completes the label for screen readers. */
+  readonly object: string
+}
+
+/** The main actions for the selected server or link. The inspector has the others. */
+function buttonsOf(world: World, selection: Selection): readonly BarButton[] {
+  if (selection.type === 'link') {
+    const link = { world, a: selection.a, b: selection.b }
+    return [
+      { offer: offerOf(linkActions.cutOrHeal, link), object: 'this link' },
+      { offer: offerOf(linkActions.dropHalfOrNone, link), object: 'of its messages' },
+    ]
+  }
+  const slot = selection.type === 'server' ? world.servers[selection.server] : undefined
+  if (slot === undefined) return []
+  const server = { world, slot }
+  const crash = { offer: offerOf(serverActions.crashOrRestart, server), object: 'this server' }
+  if (isDown(slot)) return [crash]
+  return [
+    crash,
+    { offer: offerOf(serverActions.cutOffOrReconnect, server), object: 'this server' },
+    { offer: offerOf(serverActions.put, server), object: 'to this server' },
+  ]
 }
 
 function anchorOf(selection: Selection, layout: StageLayout): Point | null {

@@ -1,5 +1,5 @@
 import { useCommandTarget } from '../../actions/command-target'
-import { diskState, diskWords } from '../faults/active-faults'
+import { diskState, diskWords } from '../../actions/active-faults'
 import { useDiskChanges } from '../faults/use-faults'
 import { pathOf, pointAt, type Point } from '../layout/lane'
 import { useStage } from '../layout/stage-context'

@@ -4,7 +4,7 @@ import { isCut, linkKey, ruleOf } from '../../../core/server/links'
 import type { Peer } from '../../../core/server/messages'
 import { serversOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
-import { ruleWords } from '../faults/active-faults'
+import { ruleWords } from '../../actions/active-faults'
 import { linkState } from '../links/LinkLine'
 
 /** A link that is drawn over, with the lines of its label. */

@@ -1,7 +1,9 @@
 import { fromMs } from '../../../core/raft/index'
 import type { NextEvent } from '../../../core/world/next-events'
-import type { Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
+import { offerOf } from '../../actions/action'
+import { clusterActions } from '../../actions/cluster-actions'
+import type { Perform } from '../../actions/use-perform'
 import { MessageGlyph } from '../../parts/MessageGlyph'
 import { RoleGlyph } from '../../parts/RoleGlyph'
 import { NextActions, type NextActionsProps } from './NextActions'
@@ -52,34 +54,35 @@ function spokenUntil(until: string): string {
   return until === 'now' ? until : `in ${until.slice(1)} milliseconds`
 }
 
-const ways: readonly { readonly disk: World['disk']; readonly words: string }[] = [
-  { disk: 'auto', words: 'automatic' },
-  { disk: 'hand', words: 'manual' },
-]
+const diskActions = [
+  { disk: 'auto', action: clusterActions.automaticWrites },
+  { disk: 'hand', action: clusterActions.manualWrites },
+] as const
 
 /** Chooses whether disk writes complete by themselves, or wait until the user completes them. */
 export function DiskSwitch({
-  disk,
-  send,
+  world,
+  perform,
 }: {
-  readonly disk: World['disk']
-  readonly send: (request: Request) => void
+  readonly world: World
+  readonly perform: Perform
 }) {
   return (
     <div className={styles.disks} role="group" aria-label="Disk writes">
       <span aria-hidden="true">Disk writes</span>
-      {ways.map((way) => (
-        <button
-          key={way.disk}
-          type="button"
-          aria-pressed={disk === way.disk}
-          onClick={() => {
-            if (disk !== way.disk) send({ type: 'setDisk', disk: way.disk })
-          }}
-        >
-          {way.words}
-        </button>
-      ))}
+      {diskActions.map(({ disk, action }) => {
+        const offer = offerOf(action, { world, isPaused: true })
+        return (
+          <button
+            key={disk}
+            type="button"
+            aria-pressed={world.disk === disk}
+            onClick={() => perform(offer)}
+          >
+            {offer.label}
+          </button>
+        )
+      })}
     </div>
   )
 }

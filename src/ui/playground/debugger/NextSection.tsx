@@ -4,12 +4,12 @@ import { count } from '../../../core/explain/words'
 import { isServer } from '../../../core/server/links'
 import { select, type Selection } from '../../../playground/store/selection-store'
 import { nextEvents, type NextEvent } from '../../../core/world/next-events'
-import type { Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
+import { isTimePaused } from '../../actions/paused'
+import { usePerform, type Perform } from '../../actions/use-perform'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { useRequest } from '../../parts/use-request'
 import { isPast as isPastShown } from '../../actions/playback/use-shown'
 import { NextRow, DiskSwitch } from './NextRow'
 import styles from './NextSection.module.css'
@@ -21,10 +21,8 @@ const page = 60
 export function NextSection() {
   const { clusterStore, debugStore } = useStores()
   const isPast = useFrameStore(debugStore, isPastShown)
-  const world = useFrameStore(clusterStore, ({ world: shown, present }) =>
-    present !== null || shown?.perMille === 0 ? shown : null,
-  )
-  const { send, problem } = useRequest()
+  const world = useFrameStore(clusterStore, (state) => (isTimePaused(state) ? state.world : null))
+  const { perform, send, problem } = usePerform()
   return (
     <section className={styles.next} aria-labelledby="next-title">
       <div className={styles.head}>
@@ -39,7 +37,7 @@ export function NextSection() {
           </button>
         </>
       ) : (
-        <NextList world={world} isPast={isPast} send={send} />
+        <NextList world={world} isPast={isPast} perform={perform} />
       )}
       <Problem text={problem} />
     </section>
@@ -49,10 +47,10 @@ export function NextSection() {
 interface NextListProps {
   readonly world: World
   readonly isPast: boolean
-  readonly send: (request: Request) => void
+  readonly perform: Perform
 }
 
-function NextList({ world, isPast, send }: NextListProps) {
+function NextList({ world, isPast, perform }: NextListProps) {
   const { viewStore } = useStores()
   // An automatic write completes with the event that began it, and is no choice.
   const all = useMemo(
@@ -70,7 +68,7 @@ function NextList({ world, isPast, send }: NextListProps) {
   const has = (id: string | null) => choices.some((choice) => choice.id === id)
   const pointed = selection?.type === 'message' && has(selection.id) ? selection.id : null
   const opened = pointed ?? (has(chosen) ? chosen : (next?.id ?? null))
-  const { list, act } = useKeptFocus(world, send)
+  const { list, act } = useKeptFocus(world, perform)
 
   const open = (choice: NextEvent) => {
     setChosen(choice.id)
@@ -110,7 +108,7 @@ function NextList({ world, isPast, send }: NextListProps) {
       )}
       {lost.length > 0 && <LostToggle lost={lost} isOpen={isLostShown} onToggle={setLostShown} />}
       <div className={styles.foot}>
-        <DiskSwitch disk={world.disk} send={send} />
+        <DiskSwitch world={world} perform={perform} />
       </div>
     </>
   )
@@ -138,7 +136,7 @@ function LostToggle({ lost, isOpen, onToggle }: LostToggleProps) {
 }
 
 /** An event that has happened leaves the list and takes the focus with it. Moves the focus to the next open row. */
-function useKeptFocus(world: World, send: NextListProps['send']) {
+function useKeptFocus(world: World, perform: Perform) {
   const list = useRef<HTMLOListElement>(null)
   const hasActed = useRef(false)
   useEffect(() => {
@@ -149,9 +147,9 @@ function useKeptFocus(world: World, send: NextListProps['send']) {
     const first = row?.parentElement?.querySelector<HTMLElement>('.ink:not(:disabled)')
     ;(first ?? list.current?.querySelector<HTMLElement>('button'))?.focus()
   }, [world])
-  const act = (request: Request) => {
+  const act: Perform = (offer) => {
     hasActed.current = true
-    send(request)
+    perform(offer)
   }
   return { list, act }
 }

@@ -2,13 +2,7 @@ import { messageName } from '../../../core/explain/messages'
 import { sentencesOf } from '../../../core/explain/sentences'
 import { count, grouped, peerName, shortCommand, shortened } from '../../../core/explain/words'
 import { decodeCommand } from '../../../core/kv/command'
-import {
-  currentConfiguration,
-  votersOf,
-  type Micros,
-  type ServerId,
-  type Timer,
-} from '../../../core/raft/index'
+import { currentConfiguration, votersOf, type Micros, type Timer } from '../../../core/raft/index'
 import type { Message } from '../../../core/server/messages'
 import type { NextEvent } from '../../../core/world/next-events'
 import type { RecordedStep } from '../../../core/world/recorded-step'
@@ -108,9 +102,4 @@ function sentWords(steps: readonly RecordedStep[]): string {
 
 function withoutStop(sentence: string): string {
   return sentence.endsWith('.') ? sentence.slice(0, -1) : sentence
-}
-
-/** The server that the event happens to, or null for a client's event. */
-export function serverOf({ peer }: NextEvent, world: World): ServerId | null {
-  return Object.values(world.servers).find(({ id }) => id === peer)?.id ?? null
 }

@@ -1,20 +1,23 @@
 import { count, peerName } from '../../../core/explain/words'
 import { entries } from '../../../core/lib/persistent-map'
-import { isCut, linkKey, ruleOf, type LinkRule, type LinkRules } from '../../../core/server/links'
+import { isCut, linkKey, ruleOf, type LinkRule } from '../../../core/server/links'
 import type { Peer } from '../../../core/server/messages'
 import type { Request } from '../../../core/world/request'
 import type { InFlight, World } from '../../../core/world/world'
+import { offerOf } from '../../actions/action'
+import { ActionButton } from '../../actions/ActionButton'
+import { linkActions } from '../../actions/link-actions'
+import { usePerform, type Perform } from '../../actions/use-perform'
 import panel from '../../parts/Panel.module.css'
 import { Section, PanelHead, Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { usePolled } from '../../parts/use-frame-store'
-import { useRequest } from '../../parts/use-request'
 import { RuleDials } from '../sandbox/RuleDials'
 
 /** The link between two peers, with settings for each direction. */
 export function LinkPanel({ a, b }: { readonly a: Peer; readonly b: Peer }) {
   const { clusterStore } = useStores()
-  const { send, problem } = useRequest()
+  const { perform, send, problem } = usePerform()
   const world = usePolled(() => clusterStore.getState().world, 120)
   if (world === null) return null
   const { links } = world
@@ -29,27 +32,16 @@ export function LinkPanel({ a, b }: { readonly a: Peer; readonly b: Peer }) {
         <span>{stateOf(cuts)}</span>
       </PanelHead>
       <div className={panel.actions}>
-        <button
-          type="button"
-          className="btn"
-          disabled={cuts.every(Boolean)}
-          onClick={() => send(...both.map(([from, to]) => ({ type: 'cut' as const, from, to })))}
-        >
-          Cut both ways
-        </button>
-        <button
-          type="button"
-          className="btn"
-          disabled={!cuts.some(Boolean)}
-          onClick={() => send(...both.map(([from, to]) => ({ type: 'heal' as const, from, to })))}
-        >
-          Heal both ways
-        </button>
+        <ActionButton offer={offerOf(linkActions.cutBothWays, { world, a, b })} perform={perform} />
+        <ActionButton
+          offer={offerOf(linkActions.healBothWays, { world, a, b })}
+          perform={perform}
+        />
       </div>
       <Problem text={problem} />
       <p className={panel.why}>{inFlight(world, a, b)}</p>
       {both.map(([from, to]) => (
-        <LinkDirection key={from} from={from} to={to} links={links} send={send} />
+        <LinkDirection key={from} from={from} to={to} world={world} perform={perform} send={send} />
       ))}
     </>
   )
@@ -70,24 +62,22 @@ function inFlight(world: World, a: Peer, b: Peer): string {
 interface LinkDirectionProps {
   readonly from: Peer
   readonly to: Peer
-  readonly links: LinkRules
+  readonly world: World
+  readonly perform: Perform
   readonly send: (...requests: readonly Request[]) => void
 }
 
 /** The rules of one direction: whether it is cut, and the delay, loss and copies of its messages. */
-function LinkDirection({ from, to, links, send }: LinkDirectionProps) {
-  const cut = isCut(links, from, to)
+function LinkDirection({ from, to, world, perform, send }: LinkDirectionProps) {
+  const { links } = world
+  const cutOrHeal = offerOf(linkActions.cutOrHealOneWay, { world, a: from, b: to })
   const isOwn = linkKey(from, to) in links.single
   const which = { type: 'one', from, to } as const
   const name = `${peerName(from)} → ${peerName(to)}`
   return (
     <Section
       title={`${name}${isOwn ? ', own settings' : ''}`}
-      note={
-        <button type="button" onClick={() => send({ type: cut ? 'heal' : 'cut', from, to })}>
-          {cut ? `Heal ${name}` : `Cut ${name}`}
-        </button>
-      }
+      note={<ActionButton className="" offer={cutOrHeal} perform={perform} />}
     >
       <RuleDials
         rule={ruleOf(links, from, to)}

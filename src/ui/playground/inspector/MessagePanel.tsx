@@ -13,12 +13,16 @@ import type { InFlight } from '../../../core/world/world'
 import { MessageBody } from '../../picture/message-card/MessageBody'
 import { cardStore } from '../../picture/message-card/card-store'
 import { receiverOf } from '../../picture/message-card/comparison'
+import { offersOf } from '../../actions/action'
+import { ActionButton } from '../../actions/ActionButton'
+import { messageActions } from '../../actions/message-actions'
+import { isTimePaused } from '../../actions/paused'
+import { usePerform } from '../../actions/use-perform'
 import panel from '../../parts/Panel.module.css'
 import { Section, PanelHead, Problem } from '../../parts/Section'
 import { tintOf } from '../../parts/server-view'
 import { useStores } from '../../parts/stores'
 import { usePolled, useFrameStore } from '../../parts/use-frame-store'
-import { useRequest } from '../../parts/use-request'
 import styles from './EventPanel.module.css'
 import { WhySection } from './WhySection'
 import { findLatestArrival, isArrivalOf } from './find-message'
@@ -63,7 +67,7 @@ export function MessagePanel({ id }: { readonly id: MessageId }) {
           </span>
         )}
       </PanelHead>
-      <MessageActions known={known} isGone={isGone} />
+      <MessageActions id={id} />
       <Section
         title="Progress"
         note={isGone && arrival != null ? 'gone' : placeOf(known, isGone, now)}
@@ -100,39 +104,23 @@ function useKnown(id: MessageId): Known {
   }, 60)
 }
 
-interface MessageActionsProps {
-  readonly known: InFlight
-  readonly isGone: boolean
-}
-
-function MessageActions({ known, isGone }: MessageActionsProps) {
-  const { send, problem } = useRequest()
+function MessageActions({ id }: { readonly id: MessageId }) {
+  const { clusterStore } = useStores()
+  const { perform, problem } = usePerform()
+  const world = useFrameStore(clusterStore, (state) => state.world, 60)
+  const isPaused = useFrameStore(clusterStore, isTimePaused)
+  if (world === null) return null
   return (
     <>
       <div className={panel.actions}>
-        {verbsOf(known).map((verb) => (
-          <button
-            key={verb}
-            type="button"
-            className="btn"
-            disabled={isGone || (verb === 'deliver' && known.isHeld)}
-            onClick={() => send({ type: verb, message: known.id })}
-          >
-            {capital(verb)}
-          </button>
+        {offersOf(messageActions, { world, id, isPaused }).map((offer, place) => (
+          <ActionButton key={place} offer={offer} perform={perform} />
         ))}
       </div>
       <Problem text={problem} />
     </>
   )
 }
-
-/** The actions for a message in flight. */
-function verbsOf({ isHeld }: InFlight): readonly Verb[] {
-  return ['deliver', 'drop', isHeld ? 'release' : 'hold', 'duplicate']
-}
-
-type Verb = 'deliver' | 'drop' | 'release' | 'hold' | 'duplicate'
 
 function placeOf({ sentAt, due, isStray, isHeld }: InFlight, isGone: boolean, now: number): string {
   if (isGone) return 'received or lost'

@@ -13,13 +13,13 @@ import { windowsStore } from '../../../playground/store/cluster-store'
 import { diskOf } from '../../../core/world/disk-of'
 import { placedOf } from '../../../core/world/queries'
 import type { ServerSlot, World } from '../../../core/world/world'
+import { usePerform } from '../../actions/use-perform'
 import panel from '../../parts/Panel.module.css'
 import { RoleGlyph } from '../../parts/RoleGlyph'
 import { Section, Fields, PanelHead, Problem } from '../../parts/Section'
 import { drawnRole, roleWord, tintOf } from '../../parts/server-view'
 import { useStores } from '../../parts/stores'
 import { useFrameStore, usePolled } from '../../parts/use-frame-store'
-import { useRequest } from '../../parts/use-request'
 import { DiskSection } from './DiskSection'
 import { HealthSection } from './HealthSection'
 import { MoreActions, ServerActions } from './ServerActions'
@@ -29,7 +29,7 @@ import { electionTimerText, ms, serverWhy } from './server-words'
 /** One server: its state as in Figure 2, persistent and volatile parts apart, and its real database. */
 export function ServerPanel({ id }: { readonly id: ServerId }) {
   const { cluster, clusterStore, debugStore } = useStores()
-  const { send, problem } = useRequest()
+  const { perform, send, problem } = usePerform()
   const isPast = useFrameStore(debugStore, ({ moment }) => moment !== null)
   const isOut = useFrameStore(windowsStore, ({ servers }) => servers.includes(id))
   const world = usePolled(() => clusterStore.getState().world, 120)
@@ -43,7 +43,7 @@ export function ServerPanel({ id }: { readonly id: ServerId }) {
   return (
     <>
       <PanelHeadOf world={world} slot={slot} />
-      <ServerActions world={world} slot={slot} send={send} />
+      <ServerActions subject={{ world, slot }} perform={perform} />
       <Problem text={problem} />
       <p className={panel.why}>
         {serverWhy(world, slot)}
@@ -51,7 +51,7 @@ export function ServerPanel({ id }: { readonly id: ServerId }) {
           slot.server !== null &&
           ' It runs in a window of its own, and closing that is a crash.'}
       </p>
-      <MoreActions slot={slot} send={send} />
+      <MoreActions subject={{ world, slot }} perform={perform} send={send} />
       <VotesOf world={world} slot={slot} />
       <Section title="On disk" note="survives a crash">
         <Fields of={durableFields(slot)} />

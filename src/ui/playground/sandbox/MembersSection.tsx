@@ -8,53 +8,32 @@ import {
   type Members,
   type Standing,
 } from '../../../core/world/queries'
+import { clusterActions } from '../../actions/cluster-actions'
+import { pageActions } from '../../actions/page-actions'
+import { usePerform } from '../../actions/use-perform'
 import styles from '../../parts/Controls.module.css'
-import { useDialogs } from '../../parts/Dialog'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { useRequest } from '../../parts/use-request'
-
-/** The most servers of a cluster. */
-const most = 9
+import { ClusterButton } from './ClusterButton'
 
 /** The voters, and buttons that change the membership. A single server is promoted or removed in the inspector. */
 export function MembersSection() {
   const { clusterStore } = useStores()
-  const open = useDialogs()
-  const { send, problem } = useRequest()
+  const { perform, problem } = usePerform()
   const members = useFrameStore(clusterStore, ({ world }) =>
     world === null ? null : membersOf(world),
   )
   const servers = useFrameStore(clusterStore, ({ world }) => serversOf(world))
   if (members === null) return null
-  const isFull = servers.length >= most
   return (
     <>
       <h4>Members: {noteOf(members)}</h4>
       <p className={styles.say}>{sentenceOf(members, servers)}</p>
       <div className={styles.row} style={{ marginTop: 6 }}>
-        <button
-          type="button"
-          className={styles.small}
-          disabled={isFull}
-          title="Starts a server that becomes a voter once it has caught up"
-          onClick={() => send({ type: 'addServer', as: 'voter' })}
-        >
-          Add server
-        </button>
-        <button
-          type="button"
-          className={styles.small}
-          disabled={isFull}
-          title="Starts a server that receives the log but has no vote"
-          onClick={() => send({ type: 'addServer', as: 'learner' })}
-        >
-          Add learner
-        </button>
-        <button type="button" className={styles.small} onClick={() => open('voters')}>
-          Change voters…
-        </button>
+        <ClusterButton action={clusterActions.addServer} perform={perform} />
+        <ClusterButton action={clusterActions.addLearner} perform={perform} />
+        <ClusterButton action={pageActions.voters} perform={perform} />
       </div>
       <Problem text={problem} />
     </>

@@ -1,10 +1,13 @@
 import { useState } from 'react'
 
-import { defaultLinkRule, defaultLinks, type LinkRule } from '../../../core/server/links'
+import { defaultLinks, type LinkRule } from '../../../core/server/links'
+import { clusterActions } from '../../actions/cluster-actions'
+import { usePerform } from '../../actions/use-perform'
 import styles from '../../parts/Controls.module.css'
 import { Problem, Section } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
+import { ClusterButton } from './ClusterButton'
 import { useRequest } from '../../parts/use-request'
 import { RuleDials } from './RuleDials'
 
@@ -45,7 +48,7 @@ export function LossSection() {
 /** The delay, loss and copies of messages, for the links between servers and for those of clients. */
 export function NetworkSection() {
   const { clusterStore } = useStores()
-  const { send, problem } = useRequest()
+  const { perform, send, problem } = usePerform()
   const links = useFrameStore(clusterStore, ({ world }) => world?.links ?? defaultLinks)
   const set = (type: 'servers' | 'clients') => (rule: LinkRule) =>
     send({ type: 'link', which: { type }, rule })
@@ -56,30 +59,8 @@ export function NetworkSection() {
       <h4>Links to clients</h4>
       <RuleDials rule={links.clients} onChange={set('clients')} />
       <div className={styles.row} style={{ marginTop: 8 }}>
-        <button
-          type="button"
-          className={styles.small}
-          onClick={() => {
-            set('servers')({
-              ...defaultLinkRule,
-              lossPercent: 20,
-              duplicatePercent: 10,
-              delayMaxMs: 60,
-            })
-          }}
-        >
-          Unreliable network
-        </button>
-        <button
-          type="button"
-          className={styles.small}
-          onClick={() => {
-            set('servers')(defaultLinkRule)
-            set('clients')(defaultLinkRule)
-          }}
-        >
-          Reset to defaults
-        </button>
+        <ClusterButton action={clusterActions.unreliableNetwork} perform={perform} />
+        <ClusterButton action={clusterActions.resetNetwork} perform={perform} />
       </div>
       <Problem text={problem} />
     </>

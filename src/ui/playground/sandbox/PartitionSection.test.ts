@@ -2,10 +2,9 @@ import { describe, expect, it } from 'vitest'
 
 import { serverId } from '../../../core/raft/index'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
-import { groupsOf, halves, leaderAlone, sidesNow } from './PartitionSection'
+import { groupsOf, sidesNow } from './PartitionSection'
 
 const servers = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)
-const [, , S3] = servers
 
 function apart(some: readonly string[], others: readonly string[]): readonly string[] {
   return some.flatMap((a) => others.flatMap((b) => [`${a}>${b}`, `${b}>${a}`]))
@@ -14,22 +13,9 @@ function apart(some: readonly string[], others: readonly string[]): readonly str
 describe('sides of a partition', () => {
   it.each([
     [
-      'the leader against all',
-      leaderAlone(servers, S3 ?? null),
-      [['S3'], ['S1', 'S2', 'S4', 'S5']],
-    ],
-    [
-      'the first server where nobody leads',
-      leaderAlone(servers, null),
-      [['S1'], ['S2', 'S3', 'S4', 'S5']],
-    ],
-    [
-      'the leader in the minority',
-      halves(servers, S3 ?? null),
-      [
-        ['S1', 'S3'],
-        ['S2', 'S4', 'S5'],
-      ],
+      'both sides taken',
+      { S1: 'B', S2: 'free', S3: 'A', S4: 'B' } as const,
+      [['S3'], ['S1', 'S4']],
     ],
     ['nobody on a side', { S1: 'free', S2: 'free' } as const, null],
     ['only one side taken', { S1: 'A', S2: 'free' } as const, null],

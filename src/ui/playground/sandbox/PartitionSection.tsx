@@ -2,55 +2,27 @@ import { useState } from 'react'
 
 import type { ServerId } from '../../../core/raft/index'
 import { isCut } from '../../../core/server/links'
-import { leaderOf, serversOf } from '../../../core/world/queries'
+import { serversOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
-import { healAll } from '../../picture/faults/active-faults'
-import { endFault } from '../../picture/faults/use-faults'
+import { clusterActions } from '../../actions/cluster-actions'
+import { usePerform, type Perform } from '../../actions/use-perform'
 import styles from '../../parts/Controls.module.css'
 import { Section, Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { useRequest } from '../../parts/use-request'
+import { ClusterButton } from './ClusterButton'
 
 /** The usual partition, and while a link has a fault, the button that heals all. */
 export function PartitionSection() {
-  const { cluster, clusterStore } = useStores()
-  const { send, run, problem } = useRequest()
+  const { clusterStore } = useStores()
+  const { perform, problem } = usePerform()
   const servers = useFrameStore(clusterStore, ({ world }) => serversOf(world))
-  const leader = useFrameStore(clusterStore, ({ world }) =>
-    world === null ? null : leaderOf(world),
-  )
-  const hasFaults = useFrameStore(
-    clusterStore,
-    ({ world }) => world !== null && healAll(world).length > 0,
-  )
-  const heal = () => {
-    const { world } = clusterStore.getState()
-    if (world !== null) run(() => endFault(cluster, healAll(world), world.perMille > 0))
-  }
   if (servers.length < 2) return null
-  const groups = groupsOf(servers, halves(servers, leader)) ?? []
   return (
     <Section title="Partition">
       <div className={styles.presets}>
-        <button
-          type="button"
-          className={styles.small}
-          title="Splits the servers in two, with the leader on the smaller side"
-          onClick={() => send({ type: 'partition', groups })}
-        >
-          Halves
-        </button>
-        {hasFaults && (
-          <button
-            type="button"
-            className={styles.small}
-            title="Ends all faults of links"
-            onClick={heal}
-          >
-            Heal all
-          </button>
-        )}
+        <ClusterButton action={clusterActions.halves} perform={perform} />
+        <ClusterButton action={clusterActions.healAll} perform={perform} hides />
       </div>
       <Problem text={problem} />
     </Section>
@@ -60,17 +32,20 @@ export function PartitionSection() {
 /** Any partition in two: the user chooses a side for each server, then applies it. */
 export function SideChooser() {
   const { clusterStore } = useStores()
-  const { send, problem } = useRequest()
+  const { perform, send, problem } = usePerform()
   /** The user's choice before it is applied. Null shows the current partition. */
   const [chosen, setChosen] = useState<Sides | null>(null)
   const servers = useFrameStore(clusterStore, ({ world }) => serversOf(world))
   const now = useFrameStore(clusterStore, ({ world }) => (world === null ? {} : sidesNow(world)))
-  const leader = useFrameStore(clusterStore, ({ world }) => world && leaderOf(world))
   if (servers.length < 2) return null
   const current = chosen ?? now
   const groups = groupsOf(servers, current)
-  const apply = (wanted: Sides) => {
-    send({ type: 'partition', groups: groupsOf(servers, wanted) ?? [] })
+  const apply = () => {
+    if (groups !== null) send({ type: 'partition', groups })
+    setChosen(null)
+  }
+  const applyPreset: Perform = (offer) => {
+    perform(offer)
     setChosen(null)
   }
   return (
@@ -82,21 +57,10 @@ export function SideChooser() {
         onChoose={(id, side) => setChosen({ ...current, [id]: side })}
       />
       <div className={styles.row}>
-        <button
-          type="button"
-          className={styles.small}
-          disabled={groups === null}
-          onClick={() => apply(current)}
-        >
+        <button type="button" className={styles.small} disabled={groups === null} onClick={apply}>
           Apply partition
         </button>
-        <button
-          type="button"
-          className={styles.small}
-          onClick={() => apply(leaderAlone(servers, leader))}
-        >
-          Leader alone
-        </button>
+        <ClusterButton action={clusterActions.leaderAlone} perform={applyPreset} />
       </div>
       <Problem text={problem} />
     </>
@@ -155,19 +119,6 @@ type Sides = Readonly<Partial<Record<ServerId, Side>>>
 
 const sides: readonly Side[] = ['A', 'B', 'free']
 
-/** Separates the leader from all others, or the first server if there is no leader. */
-export function leaderAlone(servers: readonly ServerId[], leader: ServerId | null): Sides {
-  const alone = leader ?? servers[0]
-  return sidesBy(servers, (id) => (id === alone ? 'A' : 'B'))
-}
-
-/** Puts the leader on the smaller side, so that the other side can elect a new one. */
-export function halves(servers: readonly ServerId[], leader: ServerId | null): Sides {
-  const ordered = leader === null ? servers : [leader, ...servers.filter((id) => id !== leader)]
-  const minority = new Set(ordered.slice(0, Math.floor(servers.length / 2)))
-  return sidesBy(servers, (id) => (minority.has(id) ? 'A' : 'B'))
-}
-
 /** The groups for the partition request, or null while one side is empty. */
 export function groupsOf(
   servers: readonly ServerId[],
@@ -200,8 +151,4 @@ export function sidesNow(world: World): Sides {
   )
   const stands = [...found].filter(([, side]) => isPartition || side === 'free')
   return Object.fromEntries(stands)
-}
-
-function sidesBy(servers: readonly ServerId[], sideOf: (id: ServerId) => Side): Sides {
-  return Object.fromEntries(servers.map((id) => [id, sideOf(id)]))
 }

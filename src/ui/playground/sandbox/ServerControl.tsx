@@ -1,7 +1,10 @@
 import { memo } from 'react'
 
 import type { ServerId } from '../../../core/raft/index'
-import type { Request } from '../../../core/world/request'
+import { offerOf } from '../../actions/action'
+import { isDown, serverActions } from '../../actions/server-actions'
+import type { Perform } from '../../actions/use-perform'
+import { useWorldOffer } from '../../actions/use-world-offer'
 import styles from '../../parts/Controls.module.css'
 import { RoleGlyph } from '../../parts/RoleGlyph'
 import { drawnRole } from '../../parts/server-view'
@@ -10,33 +13,33 @@ import { useFrameStore } from '../../parts/use-frame-store'
 
 interface ServerControlProps {
   readonly id: ServerId
-  readonly send: (...requests: readonly Request[]) => void
+  readonly perform: Perform
 }
 
 /** Crashes a server, or restarts it if it is down. */
-export const ServerControl = memo(function ServerControl({ id, send }: ServerControlProps) {
+export const ServerControl = memo(function ServerControl({ id, perform }: ServerControlProps) {
   const { clusterStore } = useStores()
-  const { status, role } = useFrameStore(clusterStore, ({ world }) => {
-    const slot = world?.servers[id]
-    return slot === undefined || world === null
-      ? { status: 'starting' as const, role: 'down' as const }
-      : { status: slot.status, role: drawnRole(world, slot) }
+  const offer = useWorldOffer(({ world }) => {
+    const slot = world.servers[id]
+    return slot === undefined ? null : offerOf(serverActions.crashOrRestart, { world, slot })
   })
-  const isDown = status === 'down' || status === 'refused'
-  const verb = isDown ? 'Restart' : 'Crash'
+  const look = useFrameStore(clusterStore, ({ world }) => {
+    const slot = world?.servers[id]
+    if (world === null || slot === undefined) return null
+    return { isDown: isDown(slot), role: drawnRole(world, slot) }
+  })
+  if (offer === null || look === null) return null
   return (
     <button
       type="button"
       className={styles.server}
-      aria-label={`${verb} ${id}`}
-      data-down={isDown}
-      onClick={() =>
-        send(isDown ? { type: 'restart', server: id } : { type: 'crash', server: id, fault: null })
-      }
+      aria-label={`${offer.label} ${id}`}
+      data-down={look.isDown}
+      onClick={() => perform(offer)}
     >
-      <small>{verb}</small>{' '}
+      <small>{offer.label}</small>{' '}
       <b>
-        <RoleGlyph role={isDown ? 'down' : role} size={14} />
+        <RoleGlyph role={look.isDown ? 'down' : look.role} size={14} />
         {id}
       </b>
     </button>

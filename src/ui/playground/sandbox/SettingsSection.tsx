@@ -2,12 +2,13 @@ import type { ReactNode } from 'react'
 
 import { count } from '../../../core/explain/words'
 import { allRules, paperOptions, productionElections } from '../../../core/raft/index'
+import { pageActions } from '../../actions/page-actions'
+import { usePerform } from '../../actions/use-perform'
 import styles from '../../parts/Controls.module.css'
-import { useDialogs } from '../../parts/Dialog'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { useRequest } from '../../parts/use-request'
+import { ClusterButton } from './ClusterButton'
 import { KeptLine } from '../../controls/time/KeptLine'
 import { Fold } from './Fold'
 import { TimingSection } from './TimingSection'
@@ -15,8 +16,7 @@ import { TimingSection } from './TimingSection'
 /** Below its children: the kind of Raft, its timeouts, the way to options and rules, and where the cluster is stored. */
 export function SettingsSection({ children }: { readonly children: ReactNode }) {
   const { clusterStore } = useStores()
-  const { send, problem } = useRequest()
-  const open = useDialogs()
+  const { perform, send, problem } = usePerform()
   const off = useFrameStore(
     clusterStore,
     ({ world }) =>
@@ -55,12 +55,8 @@ export function SettingsSection({ children }: { readonly children: ReactNode }) 
       </p>
       <Problem text={problem} />
       <div className={styles.row} style={{ marginTop: 8 }}>
-        <button type="button" className={styles.small} onClick={() => open('options')}>
-          Options and rules…
-        </button>
-        <button type="button" className={styles.small} onClick={() => open('newCluster')}>
-          New cluster…
-        </button>
+        <ClusterButton action={pageActions.options} perform={perform} />
+        <ClusterButton action={pageActions.newCluster} perform={perform} />
       </div>
       <TimingSection />
       <StorageNote />

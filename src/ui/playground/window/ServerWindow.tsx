@@ -8,12 +8,15 @@ import type { ServerSlot, World } from '../../../core/world/world'
 import { feedRows, isAbout } from '../feed/feed-rows'
 import { serverWhy } from '../inspector/server-words'
 import { LogGrid } from '../../picture/logs/LogGrid'
+import { offerOf } from '../../actions/action'
+import { ActionButton } from '../../actions/ActionButton'
+import { isDown, serverActions } from '../../actions/server-actions'
+import { usePerform } from '../../actions/use-perform'
 import { Problem } from '../../parts/Section'
 import { RoleGlyph } from '../../parts/RoleGlyph'
 import { drawnRole, roleWord, tintOf } from '../../parts/server-view'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { useRequest } from '../../parts/use-request'
 import styles from './ServerWindow.module.css'
 
 /** How often the window is drawn at most, in milliseconds. */
@@ -84,18 +87,16 @@ function Head({ world, slot }: SlotProps) {
 }
 
 function Crashed({ world, slot }: SlotProps) {
-  const { send, problem } = useRequest()
+  const { perform, problem } = usePerform()
   return (
     <div className={styles.crashed}>
       <p>{serverWhy(world, slot)}</p>
-      {slot.status !== 'starting' && (
-        <button
-          type="button"
+      {isDown(slot) && (
+        <ActionButton
           className="btn ink"
-          onClick={() => send({ type: 'restart', server: slot.id })}
-        >
-          Restart
-        </button>
+          offer={offerOf(serverActions.crashOrRestart, { world, slot })}
+          perform={perform}
+        />
       )}
       <Problem text={problem} />
     </div>

@@ -1,17 +1,12 @@
-import type { DiskChange } from '../../../playground/debug/debugger'
-import { isBetweenServers, sidesText } from '../../../core/explain/network-words'
-import { count, peerName } from '../../../core/explain/words'
-import { entries } from '../../../core/lib/persistent-map'
-import {
-  defaultLinkRule,
-  faultsOf,
-  type LinkRule,
-  type LinkRules,
-} from '../../../core/server/links'
-import type { Peer } from '../../../core/server/messages'
-import { partitionOf } from '../../../core/world/partition'
-import type { LinkChoice, Request } from '../../../core/world/request'
-import type { ServerSlot, World } from '../../../core/world/world'
+import type { DiskChange } from '../../playground/debug/debugger'
+import { isBetweenServers, sidesText } from '../../core/explain/network-words'
+import { count, peerName } from '../../core/explain/words'
+import { entries } from '../../core/lib/persistent-map'
+import { defaultLinkRule, faultsOf, type LinkRule, type LinkRules } from '../../core/server/links'
+import type { Peer } from '../../core/server/messages'
+import { partitionOf } from '../../core/world/partition'
+import type { LinkChoice, Request } from '../../core/world/request'
+import type { ServerSlot, World } from '../../core/world/world'
 
 /** Something that is wrong with the cluster until the user ends it. */
 export interface ActiveFault {

@@ -1,0 +1,63 @@
+import { serversOf } from '../../core/world/queries'
+import { offerOf, type Action, type ActionKey, type Offer } from './action'
+import { actions } from './actions'
+import type { LinkSubject } from './link-actions'
+import type { MessageSubject } from './message-actions'
+import type { ServerSubject } from './server-actions'
+import type { ActionState } from './subjects'
+
+/** A key of the table, with the means to find its subject on the page. */
+export interface KeyBinding {
+  /** The name of its action in the table. */
+  readonly id: string
+  readonly key: ActionKey
+  /** The offer for the key's subject, or the sentence that says why there is no subject. Null is no subject and no sentence. */
+  readonly offer: (state: ActionState, pressed: string) => Offer | string | null
+}
+
+const { select, ...onSelectedServer } = actions.server
+
+/** All keys, in the order of the help. */
+export const keyBindings: readonly KeyBinding[] = [
+  ...bind(actions.time, (state: ActionState) => state),
+  ...bind({ select }, numberedServer),
+  ...bind(onSelectedServer, selectedServer),
+  ...bind(actions.link, selectedLink),
+  ...bind(actions.message, selectedMessage),
+  ...bind(actions.page, (state: ActionState) => state),
+]
+
+function bind<Subject extends object>(
+  group: Readonly<Record<string, Action<NoInfer<Subject>>>>,
+  subjectOf: (state: ActionState, pressed: string) => Subject | string | null,
+): readonly KeyBinding[] {
+  return Object.entries(group).flatMap(([id, action]) => {
+    const offer: KeyBinding['offer'] = (state, pressed) => {
+      const subject = subjectOf(state, pressed)
+      return subject === null || typeof subject === 'string' ? subject : offerOf(action, subject)
+    }
+    return action.key === undefined ? [] : [{ id, key: action.key, offer }]
+  })
+}
+
+function numberedServer({ world }: ActionState, pressed: string): ServerSubject | string {
+  const server = serversOf(world)[Number(pressed) - 1]
+  const slot = server === undefined ? undefined : world?.servers[server]
+  return world === null || slot === undefined ? `There is no server ${pressed}.` : { world, slot }
+}
+
+function selectedServer({ world, selection }: ActionState): ServerSubject | string {
+  const slot = selection?.type === 'server' ? world?.servers[selection.server] : undefined
+  return world === null || slot === undefined ? 'Select a server first.' : { world, slot }
+}
+
+function selectedLink({ world, selection }: ActionState): LinkSubject | string {
+  if (world === null || selection?.type !== 'link') return 'Select a link first.'
+  return { world, a: selection.a, b: selection.b }
+}
+
+/** Enter and Delete have other uses, so they say nothing while no message is selected. */
+function selectedMessage({ world, selection, isPaused }: ActionState): MessageSubject | null {
+  if (world === null || selection?.type !== 'message') return null
+  return { world, id: selection.id, isPaused }
+}

@@ -1,0 +1,82 @@
+import { navigate, setPresenting, showDebugTab } from '../../playground/store/navigate'
+import type { Selection, ViewState, ViewStore } from '../../playground/store/selection-store'
+import type { DialogName } from '../parts/Dialog'
+import { plainKey, type Action, type ActionPage } from './action'
+
+export interface PageSubject {
+  readonly selection: Selection | null
+  readonly isPresenting: boolean
+}
+
+/** What the user can do to the page: go elsewhere, change the view, or open a dialog. */
+export const pageActions = {
+  switchView: {
+    label: 'Switch the view',
+    // The search has each view by its name.
+    searchLabel: null,
+    key: plainKey('V', 'ring or space-time diagram'),
+    run: ({ viewStore }) =>
+      viewStore.setState(({ stage }) => ({ stage: stage === 'ring' ? 'space' : 'ring' })),
+  },
+  command: {
+    label: 'Enter a client command',
+    key: plainKey('/', 'enter a client command'),
+    run: ({ viewStore }) => focusCommandLine(viewStore),
+  },
+  present: {
+    label: 'Present',
+    key: plainKey('P', 'present on a projector'),
+    run: ({ viewStore }: ActionPage) =>
+      setPresenting(viewStore, !viewStore.getState().route.isPresenting),
+  },
+  learn: goes('Learn: all lessons', (view) => navigate(view, { page: 'lessons' })),
+  sandbox: goes('Sandbox', (view) => navigate(view, { page: 'sandbox' })),
+  debugNext: goes('Debug: next events', (view) => showDebugTab(view, 'next')),
+  debugBranches: goes('Debug: branches', (view) => showDebugTab(view, 'branches')),
+  debugScenario: goes('Debug: scenario', (view) => showDebugTab(view, 'scenario')),
+  viewRing: shows('View: ring', { stage: 'ring' }),
+  viewSpaceTime: shows('View: space-time', { stage: 'space' }),
+  viewHistory: shows('View: history', { stage: 'history' }),
+  viewCompare: shows('View: compare branches', { stage: 'compare' }),
+  themeLight: shows('Theme: light', { theme: 'light' }),
+  themeDark: shows('Theme: dark', { theme: 'dark' }),
+  themeAuto: shows('Theme: system', { theme: 'auto' }),
+  share: opens('Share, save and open…', 'share'),
+  options: opens('Options and rules…', 'options'),
+  rules: opens('Show what breaks without a rule…', 'rules'),
+  voters: opens('Change voters…', 'voters'),
+  newCluster: opens('New cluster…', 'newCluster'),
+  clusters: opens('Saved clusters…', 'clusters'),
+  http: opens('HTTP console…', 'http'),
+  help: { ...opens('Help and keys', 'help'), key: plainKey('?', 'this help') },
+  real: opens('What is real here, and what is not', 'real'),
+  clear: {
+    label: 'Clear selection',
+    key: { codes: ['escape'], shown: 'Esc', help: 'clear selection', isQuiet: true },
+    whyNot: ({ selection, isPresenting }) =>
+      selection === null && !isPresenting ? 'Nothing is selected.' : null,
+    run: ({ viewStore }, { isPresenting }) =>
+      isPresenting ? setPresenting(viewStore, false) : viewStore.setState({ selection: null }),
+  },
+} satisfies Readonly<Record<string, Action<PageSubject>>>
+
+function shows(label: string, view: Partial<ViewState>) {
+  return { label, run: ({ viewStore }: ActionPage) => viewStore.setState(view) }
+}
+
+function goes(label: string, go: (view: ViewStore) => void) {
+  return { label, run: ({ viewStore }: ActionPage) => go(viewStore) }
+}
+
+function opens(label: string, dialog: DialogName) {
+  return { label, run: ({ open }: ActionPage) => open(dialog) }
+}
+
+/** Focuses the command line, which may be in another tab. */
+function focusCommandLine(viewStore: ViewStore): void {
+  viewStore.setState({ phoneTab: 'control' })
+  const focus = () => document.getElementById('command-line')?.focus()
+  focus()
+  // A tab is drawn in the next frame.
+  requestAnimationFrame(focus)
+}

@@ -1,0 +1,195 @@
+import { grouped } from '../../core/explain/words'
+import { stepSpeed } from '../../runtime/cluster/speeds'
+import type { Move } from '../../playground/debug/debugger'
+import { showMode } from '../../playground/store/navigate'
+import { backToOwn } from '../parts/stores'
+import { plainKey, type Action, type ActionPage } from './action'
+import { backToPresent, moveThroughRun } from './playback/use-move'
+import { playbackOf } from './playback/use-playback'
+import type { TimeSubject } from './subjects'
+
+/** What the user can do to time: play it, move through the run, and change between branches. */
+export const timeActions = {
+  toggle: {
+    label: ({ isPlaying, isPast }) => (isPlaying ? 'Pause' : isPast ? 'Replay' : 'Play'),
+    searchLabel: 'Play or pause',
+    key: {
+      codes: [' ', '.'],
+      shown: 'Space or .',
+      help: 'play or pause; in a lesson, the next step',
+      inLesson: 'next',
+    },
+    run: (page) => playbackOf(page).getState().send({ type: 'toggle' }),
+  },
+  slower: {
+    label: 'Slower',
+    key: { ...plainKey('[', 'slower'), repeats: true },
+    whyNot: ({ perMille }) =>
+      stepSpeed(perMille, 'slower') === perMille ? 'This is the lowest speed.' : null,
+    run: (page) => playbackOf(page).getState().send({ type: 'slower' }),
+  },
+  faster: {
+    label: 'Faster',
+    key: { ...plainKey(']', 'faster'), repeats: true },
+    whyNot: ({ perMille }) =>
+      stepSpeed(perMille, 'faster') === perMille ? 'This is the highest speed.' : null,
+    run: (page) => playbackOf(page).getState().send({ type: 'faster' }),
+  },
+  next: {
+    label: 'Next event',
+    key: {
+      codes: ['arrowright'],
+      shown: '→',
+      help: 'next event; at the end, make it happen',
+      repeats: true,
+      inLesson: 'next',
+    },
+    run: moves('next'),
+  },
+  previous: {
+    label: 'Previous event',
+    key: {
+      codes: ['arrowleft'],
+      shown: '←',
+      help: 'previous event',
+      repeats: true,
+      inLesson: 'previous',
+    },
+    whyNot: whyNotBack,
+    run: moves('previous'),
+  },
+  nextMilestone: {
+    label: 'Next milestone',
+    key: { codes: ['shift+arrowright'], shown: 'Shift →', help: 'next milestone', repeats: true },
+    whyNot: ({ event, last }) => (event >= last ? 'This is the end of the run.' : null),
+    run: moves('nextMilestone'),
+  },
+  previousMilestone: {
+    label: 'Previous milestone',
+    key: {
+      codes: ['shift+arrowleft'],
+      shown: 'Shift ←',
+      help: 'previous milestone',
+      repeats: true,
+    },
+    whyNot: whyNotBack,
+    run: moves('previousMilestone'),
+  },
+  start: {
+    label: 'Start of the run',
+    key: plainKey('Home', 'start of the run'),
+    run: moves('start'),
+  },
+  end: { label: 'End of the run', key: plainKey('End', 'end of the run'), run: moves('end') },
+  goToEvent: {
+    label: 'Go to an event…',
+    key: plainKey('G', 'go to an event by its number'),
+    run: focusEventField,
+  },
+  firstError: {
+    label: 'First error',
+    hint: ({ firstError }) => `Event ${grouped(firstError ?? 0)}`,
+    whyNot: ({ firstError, event }) => {
+      if (firstError === null) return 'This branch has no error.'
+      return firstError === event ? 'The first error is shown.' : null
+    },
+    run: ({ cluster }, { firstError }) => cluster.goTo(firstError ?? 0),
+  },
+  fork: {
+    label: 'Fork here',
+    hint: 'Continue from this moment in a new branch',
+    key: plainKey('F', 'fork here: continue from this moment in a new branch'),
+    whyNot: ({ isPast }) => (isPast ? null : 'Go back to an earlier event first.'),
+    run: ({ cluster }) => cluster.fork(),
+  },
+  backToPresent: {
+    label: 'Back to the present',
+    // The servers of an opened run don't run, so its present is its end.
+    whyNot: ({ isPast, isVisit, event, last }) =>
+      !isPast || (isVisit && event >= last) ? 'The present is shown.' : null,
+    run: ({ cluster }, { isVisit }) => (isVisit ? cluster.move('end') : backToPresent(cluster)),
+  },
+  backToLesson: {
+    label: 'Back to the lesson',
+    whyNot: ({ isAway, hasLeftLesson }) => (isAway && hasLeftLesson ? null : 'No lesson was left.'),
+    run: ({ viewStore }) => showMode(viewStore, 'learn'),
+  },
+  backToOwn: {
+    label: 'Back to my cluster',
+    hint: 'Your cluster continues where you left it. This run stays as a branch.',
+    whyNot: ({ isAway }) => (isAway ? null : 'Your cluster is shown.'),
+    run: backToOwn,
+  },
+  nextBranch: {
+    label: 'Next branch',
+    key: plainKey('B', 'next branch'),
+    whyNot: ({ branches }) => (branches > 1 ? null : 'There is only one branch.'),
+    run: showNextBranch,
+  },
+  stopRunning: {
+    label: 'Stop running',
+    whyNot: ({ isBusy }) => (isBusy ? null : 'The debugger is not running.'),
+    run: ({ cluster }) => cluster.stopRunning(),
+  },
+  // A presenter's remote control sends Page Down and Page Up.
+  nextStep: {
+    label: 'Next step',
+    searchLabel: null,
+    key: {
+      codes: ['pagedown'],
+      shown: 'Page Down',
+      help: 'next step of the lesson',
+      isQuiet: true,
+      inLesson: 'next',
+    },
+    whyNot: whyNotPresenting,
+    run: moves('next'),
+  },
+  previousStep: {
+    label: 'Previous step',
+    searchLabel: null,
+    key: {
+      codes: ['pageup'],
+      shown: 'Page Up',
+      help: 'previous step of the lesson',
+      isQuiet: true,
+      inLesson: 'previous',
+    },
+    whyNot: whyNotPresenting,
+    run: moves('previous'),
+  },
+  /** Only a lesson can do this, through `inLesson`. */
+  toggleMotion: {
+    label: 'Pause or replay the step',
+    key: { ...plainKey('K', 'pause or replay the step of a lesson'), inLesson: 'toggleMotion' },
+    whyNot: () => 'No step of a lesson is playing.',
+    requests: () => [],
+  },
+} satisfies Readonly<Record<string, Action<TimeSubject>>>
+
+function moves(to: Move) {
+  return ({ cluster }: ActionPage) => moveThroughRun(cluster, to)
+}
+
+function whyNotBack({ event, earliest }: TimeSubject): string | null {
+  return event <= earliest ? 'There is no earlier event.' : null
+}
+
+function whyNotPresenting({ isPresenting }: TimeSubject): string | null {
+  return isPresenting ? null : 'Nothing is being presented.'
+}
+
+function focusEventField(): void {
+  const field = document.getElementById('go-to-event')
+  // On a phone the field is in a popover.
+  field?.closest<HTMLElement>('[popover]')?.showPopover()
+  field?.focus()
+}
+
+async function showNextBranch({ cluster, debugStore }: ActionPage): Promise<void> {
+  const { branches, live, shown } = debugStore.getState()
+  const place = branches.findIndex(({ id }) => id === shown)
+  const next = branches[(place + 1) % branches.length]
+  if (next === undefined) return
+  await (next.id === live ? cluster.backToPresent() : cluster.goTo(next.length, next.id))
+}
