@@ -4,10 +4,11 @@ import react from '@vitejs/plugin-react'
 import { playwright } from '@vitest/browser-playwright'
 import { defineConfig, type TestProjectConfiguration } from 'vitest/config'
 
+import { createChunkNames } from './scripts/bundles.ts'
 import { launchOptions } from './scripts/chromium.mjs'
 import { createLicenses } from './scripts/licenses.mjs'
 import { scriptText } from './scripts/script-text.mjs'
-import { chunkGroups, sitePlugins } from './scripts/site-build.ts'
+import { sitePlugins } from './scripts/site-build.ts'
 
 const licenses = createLicenses()
 const browserDependencies = [
@@ -73,9 +74,14 @@ export default defineConfig({
     // `scripts/size.mjs` checks the size.
     chunkSizeWarningLimit: 1000,
     rolldownOptions: {
-      // `chunkGroups` decides where a module goes, and the first frame is meant to take time.
+      // `scripts/bundles.ts` decides where a module goes, and the first frame is meant to take time.
       checks: { ineffectiveDynamicImport: false, bundlerTimings: false },
-      output: { codeSplitting: { groups: chunkGroups } },
+      output: {
+        codeSplitting: {
+          groups: [{ name: createChunkNames(), debugName: 'bundles' }],
+          includeDependenciesRecursively: false,
+        },
+      },
     },
   },
   test: {

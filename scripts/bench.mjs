@@ -142,9 +142,9 @@ async function commits(context, address, servers) {
 /** @returns {Promise<Report>} */
 async function size() {
   const isSmall = run('..', 'scripts/size.mjs', [dist]) === 0
-  const aim = 'at most 160 kB gzipped'
-  const measured = isSmall ? 'within the limit' : 'above the limit'
-  return { lines: [], findings: [{ what: 'initial JavaScript', measured, aim, isMet: isSmall }] }
+  const aim = 'each page within its budget'
+  const measured = isSmall ? 'within the budgets' : 'above a budget'
+  return { lines: [], findings: [{ what: 'scripts of the pages', measured, aim, isMet: isSmall }] }
 }
 
 /**

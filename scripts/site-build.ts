@@ -10,91 +10,7 @@ export function sitePlugins(): Plugin[] {
   return [firstFrame(), headOfSite, offline]
 }
 
-/** How the site's code is split into files. */
-export const chunkGroups = [
-  { name: withImports('start', 'src/main.tsx'), debugName: 'start', priority: 2 },
-  {
-    name: withImports('lesson', 'src/ui/course/lesson/LessonPage.tsx'),
-    debugName: 'lesson',
-    priority: 1,
-    includeDependenciesRecursively: false,
-  },
-  { name: featureOf, debugName: 'feature', includeDependenciesRecursively: false },
-]
-
-interface Build {
-  getModuleInfo(id: string): { readonly importedIds: readonly string[] } | null
-}
-
 const root = fileURLToPath(new URL('..', import.meta.url))
-
-/**
- * Puts a module and everything that it imports statically into one file. That compresses better than many small ones
- * and needs one request.
- */
-function withImports(name: string, entry: string): (id: string, build: Build) => string | null {
-  const modules = new Set<string>()
-  return (id, build) => {
-    // The loop also visits the items that it adds.
-    if (modules.size === 0)
-      for (const known of modules.add(join(root, entry)))
-        for (const next of build.getModuleInfo(known)?.importedIds ?? []) modules.add(next)
-    return modules.has(id) && !stateMachines.test(id) ? name : null
-  }
-}
-
-/** Folders of `src` that get a file of their own when they are loaded later. */
-const features = [
-  'api',
-  'bench',
-  'compare',
-  'debugger',
-  'dialogs',
-  'embed',
-  'fate',
-  'first-run',
-  'history',
-  'http',
-  'inspector',
-  'judge',
-  'learn',
-  'message-card',
-  'parts',
-  'scenarios',
-  'sharing',
-  'space-time',
-  'trace',
-  'window',
-]
-
-/** React Flow and its packages. */
-const reactFlow = /\/node_modules\/(@xyflow|classcat|d3-[a-z]+|zustand)\//
-
-/** xstate and what it shares with React Flow. */
-const stateMachines = /\/node_modules\/(@?xstate|use-[a-z-]+)\//
-
-/** The packages of the scenario editor. */
-const textEditor = /\/node_modules\/(@codemirror|@lezer|@marijn|crelt|style-mod|w3c-keyname)\//
-
-/** The workshop, with its editor's JavaScript mode. */
-const workshop =
-  /\/src\/(ui\/)?workshop\/|\/workers\/workshop|\/node_modules\/(acorn|[^/]+\/(lang-)?javascript)\//
-
-/**
- * Everything that is loaded later: one file for each feature, one for the rest of the screen, and one for the
- * code below it.
- */
-function featureOf(id: string): string | null {
-  if (reactFlow.test(id)) return 'react-flow'
-  if (stateMachines.test(id)) return 'xstate'
-  if (workshop.test(id)) return 'workshop'
-  if (textEditor.test(id)) return 'codemirror'
-  if (/\/src\/(scenario|debug|ui)\/rules\//.test(id)) return 'rules'
-  const path = /\/src\/(ui\/)?([\w-]+)\//.exec(id)
-  if (path === null) return null
-  const [, ui, folder = ''] = path
-  return features.includes(folder) ? folder : ui === undefined ? 'model' : 'screen'
-}
 
 /**
  * Allows only what the site does: run the scripts that stand in the page and in the workshop's frame, use the page's
@@ -209,10 +125,14 @@ const headOfSite: Plugin = {
       const inPage = sheets.filter(isNamed)
       const styles = inPage.map(textOf).join('')
       // Of the page's own script, nothing is left but the import of the app.
-      const later = [...scripts.filter(({ isEntry }) => !isEntry), ...sheets].filter(
-        // Few visitors open the workshop. The service worker keeps it for them.
-        (file) => !isNamed(file) && !file.fileName.includes('/workshop-'),
-      )
+      const lazyScripts = scripts.filter(({ isEntry }) => !isEntry)
+      const notInPage = (needed: readonly string[]) =>
+        needed.filter((file) => !html.includes(file)).map((file) => `./${file}`)
+      // Few visitors open the workshop. The service worker keeps it for them.
+      const usual = lazyScripts.filter(({ name }) => name !== 'workshop')
+      const later = notInPage(withImports(usual, scripts))
+      const lesson = lazyScripts.filter(({ name }) => name === 'lesson')
+      const lessonFiles = notInPage(withImports(lesson, scripts))
       const policy = securityPolicy(script, styles)
       const tags: HtmlTagDescriptor[] = [
         { tag: 'meta', attrs: { 'http-equiv': 'Content-Security-Policy', content: policy } },
@@ -227,10 +147,8 @@ const headOfSite: Plugin = {
           crossorigin: true,
           href: addressOf('/rolldown-runtime-'),
         }),
-        inHead('meta', {
-          name: 'later',
-          content: later.map(({ fileName }) => `./${fileName}`).join(' '),
-        }),
+        inHead('meta', { name: 'later', content: later.join(' ') }),
+        inHead('meta', { name: 'lesson-files', content: lessonFiles.join(' ') }),
         inHead('meta', { name: 'lesson-texts', content: addressOf('/lesson-texts-') }),
         inHead('script', { defer: true, src: addressOf('/first-script-') }),
         {
@@ -244,6 +162,27 @@ const headOfSite: Plugin = {
       return { html: html.replaceAll(viteTags, ''), tags }
     },
   },
+}
+
+/**
+ * The files of these scripts, of all that they import, and of their styles. Imported files come first, as they do when
+ * a part is loaded on demand, so the order of the style sheets is the same either way.
+ */
+function withImports(
+  wanted: readonly Rolldown.OutputChunk[],
+  scripts: readonly Rolldown.OutputChunk[],
+): readonly string[] {
+  const visited = new Set<Rolldown.OutputChunk>()
+  function filesOf(script: Rolldown.OutputChunk): readonly string[] {
+    if (visited.has(script)) return []
+    visited.add(script)
+    const imported = script.imports.flatMap((file) =>
+      scripts.filter(({ fileName }) => fileName === file),
+    )
+    const styles = script.viteMetadata?.importedCss ?? []
+    return [...imported.flatMap(filesOf), script.fileName, ...styles]
+  }
+  return wanted.flatMap(filesOf)
 }
 
 function inHead(tag: string, attrs: Record<string, string | boolean>): HtmlTagDescriptor {

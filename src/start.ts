@@ -72,9 +72,8 @@ function showSentence(text: string): void {
 
 /** Requests the files of a lesson's page together with the app, which would ask for them only once it runs. */
 function preloadLesson(): void {
-  for (const file of metaContent('later').split(' ')) {
-    if (/\/(lesson|xstate)-.*\.js$/.test(file)) void addLink('modulepreload', file)
-    if (/\/lesson-.*\.css$/.test(file))
-      void addLink('preload', file, { as: 'style', crossOrigin: '' })
+  for (const file of metaContent('lesson-files').split(' ')) {
+    if (file.endsWith('.js')) void addLink('modulepreload', file)
+    else void addLink('preload', file, { as: 'style', crossOrigin: '' })
   }
 }

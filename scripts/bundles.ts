@@ -1,0 +1,160 @@
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+
+/**
+ * The parts of the site that are needed together. A bundle is the files of `src` that are named here, with all that they
+ * import statically. A module that several bundles import is stored with the first of them, so the built files never
+ * import each other in a circle.
+ *
+ * New code needs no line here: the bundler gives a lazy part that is in no bundle a file of its own. `size.mjs` checks
+ * what each page then loads.
+ */
+const bundles = {
+  start: ['main.tsx'],
+  common: [
+    'ui/app/Notices.tsx',
+    'ui/picture/links/BusyLinks.tsx',
+    'ui/picture/links/Flights.tsx',
+    // These are small. Without them here, their other importers would load a lesson or the editor to get them.
+    'core/lib/xml-text.ts',
+    'playground/debug/sharing/scenario-link.ts',
+    'ui/parts/CopyLink.tsx',
+    'ui/parts/save-file.ts',
+    'ui/playground/debugger/next-words.ts',
+    'ui/playground/debugger/use-foreseen.ts',
+  ],
+  lesson: ['ui/course/lesson/LessonPage.tsx'],
+  header: ['ui/controls/header/HeaderState.tsx'],
+  learn: ['ui/course/pages/LearnPage.tsx'],
+  playback: ['ui/actions/playback/use-playback.ts'],
+  shell: [
+    'ui/app/Announcer.tsx',
+    'ui/app/first-run/use-first-run.ts',
+    'ui/app/sharing/OpenRun.tsx',
+    'ui/controls/header/MenuItems.tsx',
+  ],
+  sandbox: [
+    'ui/playground/screen/Screen.tsx',
+    'ui/picture/message-card/MessageCard.tsx',
+    'ui/playground/debugger/BranchStrip.tsx',
+    'ui/playground/debugger/RuleBand.tsx',
+    'ui/playground/debugger/StopBand.tsx',
+  ],
+  offer: ['ui/app/ReloadOffer.tsx'],
+  services: [
+    'playground/api/serve-api.ts',
+    'playground/debug/verdicts/watch-clients.ts',
+    'playground/store/keep-runs.ts',
+    'playground/store/scenario-store.ts',
+    'runtime/adapters/disk/disk-indexeddb.ts',
+    'runtime/cluster/live/checker-thread.ts',
+    'runtime/cluster/live/live-requests.ts',
+    'runtime/cluster/windows/serve-windows.ts',
+  ],
+  pictures: [
+    'ui/picture/history/HistoryDialog.tsx',
+    'ui/picture/history/SlideHistory.tsx',
+    'ui/picture/message-card/SlideMessage.tsx',
+    'ui/picture/timing/ElectionTiming.tsx',
+    'ui/playground/fate/SlideFate.tsx',
+  ],
+  debugger: [
+    'playground/debug/breakpoints/breakpoint-catch-up.ts',
+    'playground/debug/breakpoints/hits.ts',
+    'playground/debug/moves/foresee.ts',
+    'playground/debug/moves/moves.ts',
+    'playground/debug/moves/replay-without.ts',
+    'playground/debug/sharing/open-branches.ts',
+    'playground/debug/sharing/share-run.ts',
+    'ui/playground/debugger/BranchesSection.tsx',
+    'ui/playground/debugger/DebugPanel.tsx',
+    'ui/playground/debugger/NextSection.tsx',
+    'ui/playground/debugger/StopWhen.tsx',
+  ],
+  trace: ['ui/judge/TracePage.tsx'],
+  panels: [
+    'ui/picture/history/HistoryView.tsx',
+    'ui/picture/space-time/SpaceTime.tsx',
+    'ui/playground/chaos/ChaosReport.tsx',
+    'ui/playground/chaos/start-chaos.ts',
+    'ui/playground/compare/CompareView.tsx',
+    'ui/playground/fate/FateLane.tsx',
+    'ui/playground/inspector/ClientPanel.tsx',
+    'ui/playground/inspector/EntryPanel.tsx',
+    'ui/playground/inspector/EventPanel.tsx',
+    'ui/playground/inspector/LinkPanel.tsx',
+    'ui/playground/inspector/MessagePanel.tsx',
+    'ui/playground/inspector/ServerPanel.tsx',
+  ],
+  course: [
+    'ui/course/exam/ExamPage.tsx',
+    'ui/course/lesson/Handout.tsx',
+    'ui/course/lesson/PracticeSheet.tsx',
+    'ui/course/pages/Figure2Page.tsx',
+    'ui/course/pages/SolutionPage.tsx',
+    'ui/course/pages/WholeCourse.tsx',
+  ],
+  dialogs: [
+    'ui/app/dialogs/ActionPalette.tsx',
+    'ui/app/dialogs/ClustersDialog.tsx',
+    'ui/app/dialogs/HelpDialog.tsx',
+    'ui/app/dialogs/NewClusterDialog.tsx',
+    'ui/app/dialogs/OptionsDialog.tsx',
+    'ui/app/dialogs/RealDialog.tsx',
+    'ui/app/dialogs/VotersDialog.tsx',
+    'ui/app/sharing/ShareDialog.tsx',
+    'ui/playground/http/HttpDialog.tsx',
+  ],
+  editor: ['ui/course/editor/LessonEditor.tsx', 'ui/playground/scenarios/ScenarioPanel.tsx'],
+  workshop: ['ui/workshop/WorkshopPage.tsx'],
+  embed: ['ui/app/embed/open-embed.tsx'],
+} satisfies Record<string, readonly string[]>
+
+interface ModuleGraph {
+  getModuleInfo(id: string): { readonly importedIds: readonly string[] } | null
+}
+
+const src = fileURLToPath(new URL('../src', import.meta.url))
+
+/** Returns the function that names the built file of a module. It returns null for a module that is in no bundle. */
+export function createChunkNames(): (id: string, graph: ModuleGraph) => string | null {
+  let contents: readonly { name: string; modules: ReadonlySet<string> }[] | undefined
+  return (id, graph) => {
+    contents ??= Object.entries(bundles).map(([name, files]) => ({
+      name,
+      modules: withImports(files, graph),
+    }))
+    return chunkOf(contents.filter(({ modules }) => modules.has(id)).map(({ name }) => name))
+  }
+}
+
+/**
+ * The file for a module that these bundles import. Few large files compress better than many small ones, so most
+ * bundles have two: one with their own modules, and one with those that later bundles import too.
+ */
+function chunkOf(importers: readonly string[]): string | null {
+  const [first, ...others] = importers
+  if (first === undefined) return null
+  if (['start', 'common', 'header', 'playback'].includes(first)) return first
+  if (['lesson', 'learn', 'sandbox'].every((name) => importers.includes(name))) return 'common'
+  const sharers = others.filter((name) => splitFor(first).includes(name))
+  if (first === 'lesson' || sharers.length > 0) return [first, ...sharers].join('-')
+  return others.length === 0 ? first : `${first}-shared`
+}
+
+/** The later bundles that get their share of a bundle in files of its own, because they must not wait for the rest. */
+function splitFor(name: string): readonly string[] {
+  if (name === 'lesson') return ['learn', 'sandbox', 'services', 'debugger']
+  return ['services', 'pictures', 'trace']
+}
+
+function withImports(files: readonly string[], graph: ModuleGraph): ReadonlySet<string> {
+  const modules = new Set(files.map((file) => join(src, file).replaceAll('\\', '/')))
+  for (const id of modules)
+    if (graph.getModuleInfo(id) === null)
+      throw new Error(`scripts/bundles.ts names ${id}, which the site does not import.`)
+  // The loop also visits the items that it adds.
+  for (const id of modules)
+    for (const next of graph.getModuleInfo(id)?.importedIds ?? []) modules.add(next)
+  return modules
+}
