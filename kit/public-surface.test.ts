@@ -9,7 +9,7 @@ import { openRunningCluster } from '../src/runtime/cluster/testing/running-clust
 import { openDebugger } from '../src/playground/debug/open-debugger'
 import { parseScenario } from '../src/runtime/scenario/language/parse'
 import { createClusterStore } from '../src/playground/store/cluster-store'
-import { parseRoute, replacedLessons } from '../src/playground/store/route'
+import { parseRoute, replacedLessons } from '../src/route'
 import { embedOptions } from '../src/ui/app/embed/embed-options'
 import { readCommand } from '../src/ui/app/embed/frame-messages'
 import { lessonFiles, readLesson } from '../src/course/lesson/course'

@@ -1,5 +1,5 @@
 import { isBrowserSupported, tooOld } from './browser-support'
-import { parseRoute, type LessonPage } from './playground/store/route'
+import { parseRoute, type LessonPage } from './route'
 import { isOtherPage, nextFrame, showFirstFrame } from './ui/app/first-run/first-frame'
 import { showLessonFrame, type LessonTexts } from './ui/app/first-run/lesson-frame'
 

@@ -471,6 +471,8 @@ function judgeLayer(path: string, target: string): readonly string[] {
   if (dirname(path) === 'src') return []
   const own = layerOf(path)
   if (own === null) return ['is in no layer: add its folder to `layers`']
+  // Every product writes links, and the file that knows their form imports no code.
+  if (target === 'src/route' && !own.startsWith('core/')) return []
   const allowed = [own, ...(layers[own] ?? [])]
   // Any test may use the lessons as data, and a test of the screen may draw the whole app.
   if (isTest(path)) allowed.push('course')

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 
-import { kindOfInput } from '../../core/lib/input-kind'
+import { kindOfInput } from '../input-kind'
 import { explainHistory } from '../linearizability/explain-history'
 import { readHistory } from './read-history'
 

@@ -1,5 +1,5 @@
 import { CannotJudge, meantField } from '../../core/lib/cannot-judge'
-import { kindOfInput, wrongInput } from '../../core/lib/input-kind'
+import { kindOfInput, wrongInput } from '../input-kind'
 import { emptyMap } from '../../core/lib/persistent-map'
 import type { History } from '../linearizability/history'
 import { readJepsenHistory } from './jepsen-history'

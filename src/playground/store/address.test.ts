@@ -5,7 +5,7 @@ import { plainHeader } from '../../core/world/testing/header'
 import { followAddress, withSavedAnswers } from './address'
 import { createClusterStore } from './cluster-store'
 import { navigate, setPresenting } from './navigate'
-import { debugPage, lessonPage } from './route'
+import { debugPage, lessonPage } from '../../route'
 import { createViewStore } from './selection-store'
 
 afterEach(() => vi.unstubAllGlobals())

@@ -3,7 +3,7 @@ import * as v from 'valibot'
 import type { Request } from '../../core/world/request'
 import { addNotice, type ClusterStore } from './cluster-store'
 import { withPage } from './navigate'
-import { formatRoute, isRouteLike, modeOf, parseRoute, type Page } from './route'
+import { formatRoute, isRouteLike, modeOf, parseRoute, type Page } from '../../route'
 import type { DialogName, ViewState, ViewStore } from './selection-store'
 
 /**

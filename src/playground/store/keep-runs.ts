@@ -3,7 +3,7 @@ import type { ClusterStore } from './cluster-store'
 import { startKeepingBranches } from './kept-branches-store'
 import { keepOpenBranch } from './open-branch'
 import { keepAcrossReload } from './reload-store'
-import { modeOf } from './route'
+import { modeOf } from '../../route'
 import type { ViewStore } from './selection-store'
 
 interface Stores {

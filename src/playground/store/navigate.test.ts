@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 
 import { hasLesson, navigate, setPresenting, showMode } from './navigate'
-import { debugPage, lessonPage } from './route'
+import { debugPage, lessonPage } from '../../route'
 import { createViewStore } from './selection-store'
 
 it('returns to the last page of each mode, without its link', () => {

@@ -1,4 +1,4 @@
-import { debugPage, type DebugTab, type Mode, type Page } from './route'
+import { debugPage, type DebugTab, type Mode, type Page } from '../../route'
 import type { DialogName, ViewState, ViewStore } from './selection-store'
 
 /** Shows a page and closes the dialog. `followAddress` gives it an address and a history entry. */

@@ -8,7 +8,7 @@ import { savedInEntry } from './address'
 import { createClusterStore } from './cluster-store'
 import { navigate } from './navigate'
 import { keepOpenBranch } from './open-branch'
-import { debugPage, formatRoute } from './route'
+import { debugPage, formatRoute } from '../../route'
 import { scenarioRunStore } from './scenario-run-store'
 import { createViewStore } from './selection-store'
 

@@ -5,7 +5,7 @@ import { saveInEntry, savedInEntry } from './address'
 import { addNotice, type ClusterStore } from './cluster-store'
 import { keptBranchesStore } from './kept-branches-store'
 import { bringsItsRun, navigate } from './navigate'
-import { debugPage, modeOf } from './route'
+import { debugPage, modeOf } from '../../route'
 import { scenarioRunStore } from './scenario-run-store'
 import type { ViewStore } from './selection-store'
 

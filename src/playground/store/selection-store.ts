@@ -1,7 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 
 import type { StageView, Selection } from '../debug/recording/shared-run'
-import { debugPage, type Mode, type Page, type Route } from './route'
+import { debugPage, type Mode, type Page, type Route } from '../../route'
 
 export type { Selection } from '../debug/recording/shared-run'
 

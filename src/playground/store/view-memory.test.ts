@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import { stubStorage } from '../../runtime/storage/testing/fake-storage'
 import { navigate } from './navigate'
-import { debugPage } from './route'
+import { debugPage } from '../../route'
 import { createViewStore, foldIds, type ViewStore } from './selection-store'
 import { keepMoved, keepView, recallPage, recallView } from './view-memory'
 

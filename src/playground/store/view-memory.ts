@@ -1,6 +1,6 @@
 import { storageKeys } from '../../runtime/storage/keys'
 import { openStored } from '../../runtime/storage/stored'
-import { debugPage, modeOf, replacedLessons, type Page } from './route'
+import { debugPage, modeOf, replacedLessons, type Page } from '../../route'
 import { foldIds, type FoldId, type ViewState, type ViewStore } from './selection-store'
 
 const preferenceNames = ['theme', 'hasKeys', 'speech'] as const

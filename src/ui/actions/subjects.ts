@@ -1,7 +1,7 @@
 import type { World } from '../../core/world/world'
 import type { DebugState } from '../../playground/debug/debugger'
 import { hasLesson } from '../../playground/store/navigate'
-import { modeOf } from '../../playground/store/route'
+import { modeOf } from '../../route'
 import type { ViewState } from '../../playground/store/selection-store'
 import { useStores, type Stores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'

@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useState, useSyncExternalStore } from 'react'
 
 import { closeDialog } from '../../playground/store/navigate'
-import type { Page, Route } from '../../playground/store/route'
+import type { Page, Route } from '../../route'
 import type { DialogName, ViewState, ViewStore } from '../../playground/store/selection-store'
 import { Dialogs } from './dialogs/Dialogs'
 import { FirstRunPage } from './first-run/FirstRunPage'

@@ -1,5 +1,5 @@
 import { dismissNotice } from '../../playground/store/cluster-store'
-import { modeOf } from '../../playground/store/route'
+import { modeOf } from '../../route'
 import { Icon } from '../parts/Icon'
 import { Region, lazy } from '../parts/Region'
 import { useStores } from '../parts/stores'

@@ -6,7 +6,7 @@ import { pageLimits, readMapping, readTrace } from '../../judge/trace-run/read-t
 import type { TraceRun } from '../../judge/trace-run/trace-run'
 import { grouped } from '../../core/explain/words'
 import { reasonOf } from '../../core/lib/reason-of'
-import { formatRoute, type TracePage as TraceRoute } from '../../playground/store/route'
+import { formatRoute, type TracePage as TraceRoute } from '../../route'
 import headerStyles from '../controls/header/Header.module.css'
 import { Logo } from '../parts/Icon'
 import { StoresContext, useStores } from '../parts/stores'

@@ -12,7 +12,7 @@ import { checkTraceSize, pageLimits } from '../../judge/trace-run/read-trace'
 import sample from '../../judge/trace-run/sample.jsonl?raw'
 import { saveInEntry, savedInEntry } from '../../playground/store/address'
 import { navigate } from '../../playground/store/navigate'
-import type { TracePage } from '../../playground/store/route'
+import type { TracePage } from '../../route'
 import type { ViewStore } from '../../playground/store/selection-store'
 
 export interface TraceSource {

@@ -6,7 +6,7 @@ import { openDebugger } from '../../playground/debug/open-debugger'
 import { createClusterStore, type ClusterStore } from '../../playground/store/cluster-store'
 import { createDebugStore, type DebugStore } from '../../playground/store/debug-store'
 import { navigate } from '../../playground/store/navigate'
-import { lessonPage, modeOf } from '../../playground/store/route'
+import { lessonPage, modeOf } from '../../route'
 import { dropForeignSelection } from '../../playground/store/selection-of-branch'
 import {
   createViewStore,

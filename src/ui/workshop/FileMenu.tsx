@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 
 import { navigate } from '../../playground/store/navigate'
-import { formatRoute, workshopPage } from '../../playground/store/route'
+import { formatRoute, workshopPage } from '../../route'
 import menuStyles from '../parts/Menu.module.css'
 import { CopyLink } from '../parts/CopyLink'
 import { saveFile } from '../parts/save-file'

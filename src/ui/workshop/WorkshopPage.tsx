@@ -1,11 +1,7 @@
 import { useEffect, useState, type ReactNode } from 'react'
 import { useStore } from 'zustand'
 
-import {
-  formatRoute,
-  workshopPage,
-  type WorkshopPage as WorkshopRoute,
-} from '../../playground/store/route'
+import { formatRoute, workshopPage, type WorkshopPage as WorkshopRoute } from '../../route'
 import courseStyles from '../course/pages/CourseList.module.css'
 import learnStyles from '../course/pages/Learn.module.css'
 import { Icon } from '../parts/Icon'

@@ -1,5 +1,5 @@
 import { navigate } from '../../playground/store/navigate'
-import { formatRoute, workshopPage } from '../../playground/store/route'
+import { formatRoute, workshopPage } from '../../route'
 import type { ViewStore } from '../../playground/store/selection-store'
 import { exercises } from '../../workshop/exercises'
 import type { Stage } from '../../workshop/protocol'

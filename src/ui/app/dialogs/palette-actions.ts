@@ -6,7 +6,7 @@ import {
   type SetBreakpoint,
 } from '../../../playground/debug/breakpoints/breakpoint'
 import { navigate } from '../../../playground/store/navigate'
-import { lessonPage } from '../../../playground/store/route'
+import { lessonPage } from '../../../route'
 import { offerOf, offersOf, type Action, type Offer } from '../../actions/action'
 import { actions } from '../../actions/actions'
 import type { ActionState } from '../../actions/subjects'

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 
-import { modeOf, type LinkPage } from '../../../playground/store/route'
+import { modeOf, type LinkPage } from '../../../route'
 import { useLesson } from '../../course/lesson/LessonPage'
 import { Notices } from '../Notices'
 import { useTheme } from '../../parts/use-theme'

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 
 import type { Lesson } from '../../../course/lesson/lesson'
 import { findNamedStep, numberedPositions, stepNumber } from '../../../course/lesson/step-numbers'
-import { isLinked, type StepLabel } from '../../../playground/store/route'
+import { isLinked, type StepLabel } from '../../../route'
 import { PuzzleButtons } from '../../course/lesson/Puzzle'
 import { StepButtons } from '../../course/lesson/StepButtons'
 import { isMoving } from '../../course/lesson/lesson-player'

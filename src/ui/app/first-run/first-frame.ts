@@ -1,6 +1,6 @@
 import { getItem } from '../../../runtime/adapters/web-storage'
 import type { ServerId } from '../../../core/raft/index'
-import { isRouteLike, parseRoute } from '../../../playground/store/route'
+import { isRouteLike, parseRoute } from '../../../route'
 import { pathOf } from '../../picture/layout/lane'
 import { kindFor } from '../../picture/layout/ring'
 import { layoutStage } from '../../picture/layout/stage-layout'

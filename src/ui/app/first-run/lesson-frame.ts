@@ -1,4 +1,4 @@
-import type { LessonPage, StepLabel } from '../../../playground/store/route'
+import type { LessonPage, StepLabel } from '../../../route'
 
 /** The words of each lesson, by its name. The build writes them (`lesson-texts.ts`). */
 export type LessonTexts = Readonly<

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 
 import { navigate } from '../../../playground/store/navigate'
-import type { LinkPage as Link } from '../../../playground/store/route'
+import type { LinkPage as Link } from '../../../route'
 import { Logo } from '../../parts/Icon'
 import { useStores } from '../../parts/stores'
 import { problemText } from '../../parts/use-request'

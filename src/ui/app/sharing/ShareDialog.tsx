@@ -1,6 +1,6 @@
 import { useState } from 'react'
 
-import { formatRoute } from '../../../playground/store/route'
+import { formatRoute } from '../../../route'
 import { EmbedCode } from '../../playground/sharing/EmbedCode'
 import { CopyLink } from '../../parts/CopyLink'
 import { Dialog } from '../../parts/Dialog'

@@ -1,5 +1,5 @@
 import { navigate } from '../../../playground/store/navigate'
-import { debugPage } from '../../../playground/store/route'
+import { debugPage } from '../../../route'
 import type { Stores } from '../../parts/stores'
 import { openHistoryFile } from './history-file'
 import { openRunFile } from '../../playground/sharing/show-run'

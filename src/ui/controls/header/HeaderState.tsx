@@ -1,5 +1,5 @@
 import { showMode } from '../../../playground/store/navigate'
-import { modeOf, type Mode } from '../../../playground/store/route'
+import { modeOf, type Mode } from '../../../route'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { Verdicts } from '../../picture/verdicts/Verdicts'

@@ -10,12 +10,7 @@ import type { ScenarioError } from '../../../runtime/scenario/language/reading'
 import { parseLesson, type Lesson } from '../../../course/lesson/lesson'
 import { emptyHeader } from '../../../runtime/scenario/run/first-world'
 import { navigate } from '../../../playground/store/navigate'
-import {
-  firstPosition,
-  isLinked,
-  lessonPage,
-  type StepLabel,
-} from '../../../playground/store/route'
+import { firstPosition, isLinked, lessonPage, type StepLabel } from '../../../route'
 import {
   editScenario,
   openScenario,

@@ -11,7 +11,7 @@ import {
 } from '../../../course/lesson/puzzle-moves'
 import { solutionLink } from '../../../course/lesson/puzzle-solution'
 import type { ClusterStore } from '../../../playground/store/cluster-store'
-import { isLinked } from '../../../playground/store/route'
+import { isLinked } from '../../../route'
 import { select, type Selection } from '../../../playground/store/selection-store'
 import { nextEvents, whyNotDelivered, type NextEvent } from '../../../core/world/next-events'
 import { evaluatePredicate } from '../../../core/world/predicate/predicate-holds'

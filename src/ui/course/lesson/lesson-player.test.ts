@@ -5,7 +5,7 @@ import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulat
 import { serverId } from '../../../core/raft/index'
 import { readLesson } from '../../../course/lesson/course'
 import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
-import { firstPosition, type LessonPosition } from '../../../playground/store/route'
+import { firstPosition, type LessonPosition } from '../../../route'
 import { openStores } from '../../parts/stores'
 import { LessonPlayer } from './lesson-player'
 

@@ -2,13 +2,7 @@ import { expect, it } from 'vitest'
 
 import { readLesson } from '../../../course/lesson/course'
 import { navigate } from '../../../playground/store/navigate'
-import {
-  ending,
-  formatRoute,
-  lessonPage,
-  parseRoute,
-  type LessonPage,
-} from '../../../playground/store/route'
+import { ending, formatRoute, lessonPage, parseRoute, type LessonPage } from '../../../route'
 import { createViewStore } from '../../../playground/store/selection-store'
 import { positionIn } from './position'
 

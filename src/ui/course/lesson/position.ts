@@ -9,7 +9,7 @@ import {
   type LessonPage,
   type LessonPosition,
   type StepLabel,
-} from '../../../playground/store/route'
+} from '../../../route'
 import type { ViewStore } from '../../../playground/store/selection-store'
 import { useStores } from '../../parts/stores'
 

@@ -1,7 +1,7 @@
 import { useEffect, useLayoutEffect, useMemo, useSyncExternalStore } from 'react'
 
 import type { Lesson } from '../../../course/lesson/lesson'
-import type { LessonPosition } from '../../../playground/store/route'
+import type { LessonPosition } from '../../../route'
 import { select } from '../../../playground/store/selection-store'
 import { useStores } from '../../parts/stores'
 import { LessonPlayer, type Playback } from './lesson-player'

@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect, useMemo, useRef, useState, type RefObject }
 import { chapters, readLesson, type Chapter, type LessonFile } from '../../../course/lesson/course'
 import { glossary } from '../../../course/lesson/glossary'
 import { stepLabel, type Lesson } from '../../../course/lesson/lesson'
-import { formatRoute, lessonPage } from '../../../playground/store/route'
+import { formatRoute, lessonPage } from '../../../route'
 import { ReadingPage } from './ReadingPage'
 import { Source } from '../lesson/Source'
 import type { Stores } from '../../parts/stores'

@@ -1,6 +1,6 @@
 import { serverId } from '../../../core/raft/index'
 import type { World } from '../../../core/world/world'
-import { modeOf } from '../../../playground/store/route'
+import { modeOf } from '../../../route'
 import type { Selection } from '../../../playground/store/selection-store'
 import { pointAt, type Point } from '../layout/lane'
 import { offerOf, type Offer } from '../../actions/action'

@@ -1,5 +1,5 @@
 import { showDebugTab } from '../../../playground/store/navigate'
-import type { DebugTab } from '../../../playground/store/route'
+import type { DebugTab } from '../../../route'
 import { Region, lazy } from '../../parts/Region'
 import { Tabs } from '../../parts/Tabs'
 import { useStores } from '../../parts/stores'

@@ -2,7 +2,7 @@ import { useEffect } from 'react'
 
 import type { StageView } from '../../../playground/debug/recording/shared-run'
 import { healthOf } from '../../../playground/store/health-store'
-import { modeOf } from '../../../playground/store/route'
+import { modeOf } from '../../../route'
 import type { PhoneTab } from '../../../playground/store/selection-store'
 import { serversOf } from '../../../core/world/queries'
 import { CommandBar } from '../../controls/command-bar/CommandBar'

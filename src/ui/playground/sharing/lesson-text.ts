@@ -1,6 +1,6 @@
 import { parseScenarioLink } from '../../../playground/debug/sharing/scenario-link'
 import { courseText } from '../../../course/lesson/course'
-import { replacedLessons } from '../../../playground/store/route'
+import { replacedLessons } from '../../../route'
 
 /** The text of a lesson of the page, or of the one in a link. */
 export function lessonText(name: string): string | undefined {

@@ -7,7 +7,7 @@ import {
   type Roles,
 } from '../../../playground/debug/sharing/shared-pair'
 import { shownBranch } from '../../../playground/store/debug-store'
-import { formatRoute } from '../../../playground/store/route'
+import { formatRoute } from '../../../route'
 import { scenarioRunStore } from '../../../playground/store/scenario-run-store'
 import { worldHash } from '../../../core/world/hash'
 import type { RunHeader } from '../../../core/world/record'

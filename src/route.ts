@@ -1,4 +1,4 @@
-import type { Request } from '../../core/world/request'
+import type { Request } from './core/world/request'
 
 /*
  * Which page is shown, and its address. This is the only file that reads or writes the form of an address. It imports
