@@ -47,6 +47,30 @@ describe('state lines', () => {
     expect(without.verdict().result).toBe('nothing forbidden')
   })
 
+  it.each(violations)(
+    '%s is withdrawn after a message that may be an acknowledgement',
+    (_, write) => {
+      const trace = stated()
+      trace.send('c', 'a', { type: 'Gossip', epoch: 1, upTo: 2 })
+      write(trace)
+      expect(trace.verdict()).toMatchObject({
+        result: 'cannot be judged',
+        finding: null,
+        problems: [expect.stringContaining("Gossip is skipped, but may be Raft's")],
+      })
+    },
+  )
+
+  it('a finding stands after a doubt that undermines no rule', () => {
+    const trace = stated()
+    state(trace, 'b', { votedFor: null })
+    trace.add({ ev: 'recv', id: 99 })
+    expect(trace.verdict()).toMatchObject({
+      finding: { rule: 'vote-changes' },
+      problems: [expect.stringContaining('The trace has a gap')],
+    })
+  })
+
   it('every rule has a case', () => {
     expect(violations.map(([rule]) => rule)).toEqual(stateRules)
   })
