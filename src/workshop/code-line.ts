@@ -2,7 +2,8 @@ import type { Program } from './protocol'
 
 /** The innermost line of the learner's file in an error's stack. Null if the stack has none. */
 export function codeLineOf(error: unknown, { first, last }: Program): number | null {
-  const [[start], [end]] = [framesOf(first), framesOf(last)]
+  const start = framesOf(first)[0]
+  const end = framesOf(last)[0]
   if (start === undefined || end === undefined) return null
   const frame = framesOf(error).find(
     ({ file, line }) => file === start.file && line >= start.line && line < end.line,

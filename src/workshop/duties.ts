@@ -1,32 +1,33 @@
 import type { RaftMessage, State } from './learner-values'
 import { crashes, type Run, type Step } from './run'
-import type { Lack } from './schedule'
+import type { MissedGoal } from './schedule'
 
 /** A step at which a server left undone what Figure 2 asks of it. */
 export interface Omission {
   readonly step: Step
-  /** It follows the server's name. */
+  /** A sentence without its subject, which is the server's name. */
   readonly text: string
 }
 
 /**
- * Explains why a run is stuck. It is asked only after the run has failed, so it can't fail one. A correct server may
- * put off or skip many steps, so a duty counts only if it bears on what is lacking, and is left undone to the end.
+ * Explains why a run is stuck. It is called only after the run has failed, so it can't fail a run. A correct server may
+ * put off or skip many steps, so a duty counts only if the missed goal needs it, and if it is left undone to the end.
  */
-export function findOmission(run: Run, lack: Lack): Omission | null {
-  const histories = lack.connected.map((id) => {
+export function findOmission(run: Run, missed: MissedGoal): Omission | null {
+  // For each connected server, its steps since it last started.
+  const histories = missed.connected.map((id) => {
     const steps = run.steps.filter(({ move }) => move.server === id)
     return steps.slice(steps.findLastIndex(({ move }) => crashes(move)))
   })
-  if (lack.what === 'replicated' && lack.server === lack.leader) {
+  if (missed.goal === 'replicated' && missed.server === missed.leader) {
     const step = run.steps.find(
       ({ move, before }) =>
-        move.type === 'command' && move.at >= lack.from && before.role === 'leader',
+        move.type === 'command' && move.at >= missed.from && before.role === 'leader',
     )
     return step ? { step, text: 'leads, but does not append { term, command } to its log' } : null
   }
-  const context = { run, lack }
-  for (const duty of duties[lack.what]) {
+  const context = { run, missed }
+  for (const duty of duties[missed.goal]) {
     const omissions = histories.flatMap((steps) => lastingOmission(duty, steps, context) ?? [])
     const [first] = omissions.sort((a, b) => a.step.lines - b.step.lines)
     if (first !== undefined) return first
@@ -36,317 +37,371 @@ export function findOmission(run: Run, lack: Lack): Omission | null {
 
 interface Context {
   readonly run: Run
-  readonly lack: Lack
+  readonly missed: MissedGoal
 }
 
 /**
- * Looks at one step of a server, with its `earlier` ones. Returns true if it does the duty, a text or another step's
- * omission if it doesn't, and null if the duty is not due.
+ * Checks one step of a server against one duty. `earlier` gives the same server's steps before it. The result is:
+ * - `'done'` if the step does the duty
+ * - null if the step has no such duty
+ * - an omission otherwise. It may blame an earlier step, or another server's.
  */
 type Duty = (
   step: Step,
   earlier: () => readonly Step[],
   context: Context,
-) => Omission | string | true | null
+) => Omission | 'done' | null
 
-/** The first omission of an unbroken series from the first half of the calm into the second, or to the server's last step. */
+/** A duty sees at most this many earlier steps, so that the search takes linear time. */
+const maxEarlierSteps = 2000
+
+/** A follower that starts an election sooner than this after an AppendEntries is to blame. Otherwise its leader is. */
+const minElectionTimeoutMs = 100
+
+/**
+ * The first omission since the server last did the duty. It counts only if it is before the middle of the calm, and
+ * the omissions go on into the second half, or to the server's last step.
+ */
 function lastingOmission(duty: Duty, steps: readonly Step[], context: Context): Omission | null {
-  const middle = (context.lack.from + context.lack.to) / 2
+  const middle = (context.missed.from + context.missed.to) / 2
   let first: Omission | null = null
   let lasts = false
   for (const [at, step] of steps.entries()) {
-    const result = duty(step, () => steps.slice(Math.max(0, at - 2000), at), context)
-    if (result === true) first = null
-    if (result === true || result === null) continue
-    first ??= typeof result === 'string' ? { step, text: result } : result
-    lasts = step.move.at > middle || at === steps.length - 1
+    const earlier = () => steps.slice(Math.max(0, at - maxEarlierSteps), at)
+    const result = duty(step, earlier, context)
+    if (result === 'done') first = null
+    else if (result !== null) {
+      first ??= result
+      lasts = step.move.at > middle || at === steps.length - 1
+    }
   }
-  return first !== null && lasts && first.step.move.at <= middle ? first : null
+  if (first === null || !lasts) return null
+  return first.step.move.at <= middle ? first : null
 }
 
 type MessageOf<Type> = Extract<RaftMessage, { type: Type }>
 
-/** The message that a step handles, if it is of this type and not of an older term. */
-function current<Type extends RaftMessage['type']>(
-  { got, before }: Step,
+/** The message that a step handles, if it is of this type and not stale. A reply is stale if its request is. */
+function currentMessage<Type extends RaftMessage['type']>(
+  { received, before }: Step,
   type: Type,
 ): MessageOf<Type> | null {
-  const isCurrent =
-    got?.message.type === type && (got.request ?? got).message.term >= before.currentTerm
-  return isCurrent ? (got.message as MessageOf<Type>) : null
+  if (received?.message.type !== type) return null
+  const { term } = (received.request ?? received).message
+  return term >= before.currentTerm ? (received.message as MessageOf<Type>) : null
 }
 
-const sends = ({ sent }: Step, type: RaftMessage['type'], to?: string): boolean =>
-  sent.some((each) => each.message.type === type && (to ?? each.to) === each.to)
-const saysYes = ({ sent }: Step): boolean =>
-  sent.some(
-    ({ message }) =>
-      ('success' in message && message.success) ||
-      ('voteGranted' in message && message.voteGranted),
-  )
-const stands = ({ move, before, after }: Step): boolean =>
-  move.type === 'timeout' && after.currentTerm > before.currentTerm
-const fits = ({ log }: State, { prevLogIndex, prevLogTerm }: MessageOf<'AppendEntries'>): boolean =>
-  log[prevLogIndex]?.term === prevLogTerm
-const endOf = ({ prevLogIndex, entries }: MessageOf<'AppendEntries'>): number =>
-  prevLogIndex + entries.length
-const inTerm = (steps: readonly Step[], term: number): readonly Step[] =>
-  steps.filter(({ after }) => after.currentTerm === term)
-const indexOf = ({ log }: State, { command }: Lack): number =>
-  log.findIndex((entry) => entry.command?.id === command)
+function sends({ sent }: Step, type: RaftMessage['type'], to?: string): boolean {
+  return sent.some((each) => each.message.type === type && (to === undefined || each.to === to))
+}
 
-/** Some servers ignore candidates while they have a leader (§6). */
-const hasLeader = ({ before }: Step, earlier: readonly Step[]): boolean =>
-  before.role === 'leader' ||
-  inTerm(earlier, before.currentTerm).some((each) => current(each, 'AppendEntries'))
+function saysYes({ sent }: Step): boolean {
+  return sent.some(({ message }) => {
+    if (message.type === 'AppendEntriesReply') return message.success
+    return message.type === 'RequestVoteReply' && message.voteGranted
+  })
+}
 
-/** The index up to which a reply of the leader's term acknowledges. */
-function acknowledged(step: Step): number | null {
-  const request = step.got?.request?.message
-  return current(step, 'AppendEntriesReply')?.success && request?.type === 'AppendEntries'
-    ? endOf(request)
-    : null
+function isElectionStart({ move, before, after }: Step): boolean {
+  return move.type === 'timeout' && after.currentTerm > before.currentTerm
+}
+
+function hearsFromLeader(step: Step): boolean {
+  return currentMessage(step, 'AppendEntries') !== null
+}
+
+function matchesLog(request: MessageOf<'AppendEntries'>, { log }: State): boolean {
+  return log[request.prevLogIndex]?.term === request.prevLogTerm
+}
+
+function lastIndexOf({ prevLogIndex, entries }: MessageOf<'AppendEntries'>): number {
+  return prevLogIndex + entries.length
+}
+
+function stepsInTerm(steps: readonly Step[], term: number): readonly Step[] {
+  return steps.filter(({ after }) => after.currentTerm === term)
+}
+
+/** Where a log has the command of the calm, or -1. */
+function commandIndex({ log }: State, { command }: MissedGoal): number {
+  return log.findIndex((entry) => entry.command?.id === command)
+}
+
+/** A correct server may ignore candidates while it has a leader (§6). */
+function hasLeader({ before }: Step, earlier: readonly Step[]): boolean {
+  return before.role === 'leader' || stepsInTerm(earlier, before.currentTerm).some(hearsFromLeader)
+}
+
+/** If the step handles a successful reply of the current term, the index up to which that reply acknowledges. */
+function acknowledgedIndex(step: Step): number | null {
+  const request = step.received?.request?.message
+  const isSuccess = currentMessage(step, 'AppendEntriesReply')?.success === true
+  return isSuccess && request?.type === 'AppendEntries' ? lastIndexOf(request) : null
+}
+
+/** Whether a candidate's log is at least as up to date as the voter's (§5.4.1). */
+function isUpToDate(request: MessageOf<'RequestVote'>, { log }: State): boolean {
+  const lastTerm = log.at(-1)?.term ?? 0
+  if (request.lastLogTerm !== lastTerm) return request.lastLogTerm > lastTerm
+  return request.lastLogIndex >= log.length - 1
 }
 
 const adoptsTerm: Duty = (step, earlier) => {
-  const { got, before, after } = step
-  if (got === null || got.message.term <= before.currentTerm) return null
-  if (got.request !== null && got.request.message.term < before.currentTerm) return null
-  if (after.currentTerm >= got.message.term) return true
-  if (got.message.type === 'RequestVote' && hasLeader(step, earlier())) return null
-  return `stays in term ${after.currentTerm}, although the message has term ${got.message.term}`
+  const { received, before, after } = step
+  if (received === null) return null
+  const { message, request } = received
+  if (message.term <= before.currentTerm) return null
+  // A server may drop the reply to a request of an earlier term without reading it.
+  if (request !== null && request.message.term < before.currentTerm) return null
+  if (after.currentTerm >= message.term) return 'done'
+  if (message.type === 'RequestVote' && hasLeader(step, earlier())) return null
+  const text = `stays in term ${after.currentTerm}, although the message has term ${message.term}`
+  return { step, text }
 }
 
 const becomesFollower: Duty = (step) => {
-  const { got, before, after } = step
-  if (after.role === 'follower') return before.role === 'follower' ? null : true
-  const isOutranked =
-    got !== null &&
-    (after.currentTerm > before.currentTerm || current(step, 'AppendEntries') !== null)
-  return isOutranked
-    ? `stays a ${after.role}, although it hears from ${got.from} in term ${got.message.term}`
-    : null
+  const { received, before, after } = step
+  if (after.role === 'follower') return before.role === 'follower' ? null : 'done'
+  if (received === null) return null
+  const mustStepDown = after.currentTerm > before.currentTerm || hearsFromLeader(step)
+  if (!mustStepDown) return null
+  const text = `stays a ${after.role}, although it hears from ${received.from} in term ${received.message.term}`
+  return { step, text }
 }
 
-const keepsTimer: Duty = ({ hasTimer, after }) =>
-  hasTimer ||
-  (after.role === 'leader'
-    ? 'leads with no timer set, so it sends no more heartbeats'
-    : 'has no timer set, so it will never start an election')
+const keepsTimer: Duty = (step) => {
+  if (step.hasTimer) return 'done'
+  const text =
+    step.after.role === 'leader'
+      ? 'leads with no timer set, so it sends no more heartbeats'
+      : 'has no timer set, so it will never start an election'
+  return { step, text }
+}
 
 const startsElection: Duty = (step) => {
-  if (stands(step) || step.after.role === 'leader' || current(step, 'AppendEntries') !== null)
-    return true
-  // A vote restarts the wait, also where ticks count it down.
-  if (saysYes(step)) return true
-  return step.move.type === 'timeout'
-    ? 'has no leader, but does not start an election in a new term'
-    : null
+  if (isElectionStart(step)) return 'done'
+  if (step.after.role === 'leader' || hearsFromLeader(step)) return 'done'
+  // Granting a vote restarts the wait. That matters for a Raft that counts ticks, whose timer fires many times.
+  if (saysYes(step)) return 'done'
+  if (step.move.type !== 'timeout') return null
+  return { step, text: 'has no leader, but does not start an election in a new term' }
 }
 
-const asksForVotes: Duty = (step, earlier, { lack }) => {
-  if (!stands(step)) return null
-  if (step.after.role === 'follower') return 'starts an election, but does not become a candidate'
-  const election = inTerm(earlier(), step.before.currentTerm)
-  const [first] = election
-  if (first === undefined || !stands(first) || step.before.role !== 'candidate') return null
-  const unasked = lack.connected.find(
-    (id) => id !== step.move.server && !election.some((each) => sends(each, 'RequestVote', id)),
-  )
-  return (
-    unasked === undefined || {
-      step: first,
-      text: `starts an election, but does not ask ${unasked} for its vote`,
-    }
-  )
+/** A candidate may ask later, so an election is checked only when the next one starts. */
+const asksForVotes: Duty = (step, earlier, { missed }) => {
+  if (!isElectionStart(step)) return null
+  if (step.after.role === 'follower')
+    return { step, text: 'starts an election, but does not become a candidate' }
+  if (step.before.role !== 'candidate') return null
+  const lastElection = stepsInTerm(earlier(), step.before.currentTerm)
+  const [start] = lastElection
+  if (start === undefined || !isElectionStart(start)) return null
+  const wasAsked = (id: string) => lastElection.some((each) => sends(each, 'RequestVote', id))
+  const unasked = missed.connected.find((id) => id !== step.move.server && !wasAsked(id))
+  if (unasked === undefined) return 'done'
+  return { step: start, text: `starts an election, but does not ask ${unasked} for its vote` }
 }
 
 const grantsVote: Duty = (step, earlier) => {
-  const [request, { before, after, got }] = [current(step, 'RequestVote'), step]
-  if (request === null || got === null) return null
-  if (saysYes(step)) return true
+  const { before, after, received } = step
+  const request = currentMessage(step, 'RequestVote')
+  if (request === null || received === null) return null
+  if (saysYes(step)) return 'done'
   const isNewTerm = request.term > before.currentTerm
-  const lastTerm = before.log.at(-1)?.term ?? 0
-  const isUpToDate =
-    (request.lastLogTerm - lastTerm || request.lastLogIndex - (before.log.length - 1)) >= 0
-  if (!isUpToDate || !(isNewTerm || before.votedFor === null)) return null
-  if ((!isNewTerm || after.currentTerm < request.term) && hasLeader(step, earlier())) return null
+  const isFreeToVote = isNewTerm || before.votedFor === null
+  if (!isFreeToVote || !isUpToDate(request, before)) return null
+  const entersTerm = isNewTerm && after.currentTerm >= request.term
+  if (!entersTerm && hasLeader(step, earlier())) return null
   const refusal = sends(step, 'RequestVoteReply') ? 'refuses' : 'does not answer'
-  const isVoteKept = isNewTerm && after.votedFor !== null && after.votedFor === before.votedFor
-  return isVoteKept
-    ? `${refusal} ${got.from} in term ${request.term}, and still has votedFor ${after.votedFor} from term ${before.currentTerm}`
-    : `${refusal} ${got.from}, although it has not voted in term ${request.term} and ${got.from}'s log is up to date`
+  const keepsOldVote = isNewTerm && after.votedFor !== null && after.votedFor === before.votedFor
+  const text = keepsOldVote
+    ? `${refusal} ${received.from} in term ${request.term}, and still has votedFor ${after.votedFor} from term ${before.currentTerm}`
+    : `${refusal} ${received.from}, although it has not voted in term ${request.term} and ${received.from}'s log is up to date`
+  return { step, text }
 }
 
-const takesOffice: Duty = (step, earlier, { run }) => {
+/** A candidate may count its votes later, so they are checked only when its candidacy ends. */
+const becomesLeader: Duty = (step, earlier, { run }) => {
   const { before, after } = step
-  if (after.role === 'leader') return true
-  if (
-    before.role !== 'candidate' ||
-    (after.role === 'candidate' && after.currentTerm === before.currentTerm)
-  )
-    return null
+  if (after.role === 'leader') return 'done'
+  const isStillCandidate = after.role === 'candidate' && after.currentTerm === before.currentTerm
+  if (before.role !== 'candidate' || isStillCandidate) return null
   const voters = new Set([step.move.server])
-  for (const each of inTerm(earlier(), before.currentTerm)) {
-    if (each.got === null || !current(each, 'RequestVoteReply')?.voteGranted) continue
-    if (voters.add(each.got.from).size > run.ids.length / 2)
-      return {
-        step: each,
-        text: `has ${voters.size} of ${run.ids.length} votes, counting its own, but does not become the leader`,
-      }
+  for (const each of stepsInTerm(earlier(), before.currentTerm)) {
+    const isVote = currentMessage(each, 'RequestVoteReply')?.voteGranted === true
+    if (each.received === null || !isVote) continue
+    voters.add(each.received.from)
+    if (voters.size > run.ids.length / 2) {
+      const text = `has ${voters.size} of ${run.ids.length} votes, counting its own, but does not become the leader`
+      return { step: each, text }
+    }
   }
   return null
 }
 
-const leaderStays: Duty = (step) =>
-  step.before.role === 'leader' && stands(step)
-    ? 'starts an election, although it is the leader'
-    : null
+const leaderStays: Duty = (step) => {
+  if (step.before.role !== 'leader' || !isElectionStart(step)) return null
+  return { step, text: 'starts an election, although it is the leader' }
+}
 
-/** A follower that has a leader starts an election: either it has heard from it, or the leader was silent. */
-const followerWaits: Duty = (step, earlier, { run, lack }) => {
+/** If a follower starts an election although it has a leader, either its timer is wrong or the leader was silent. */
+const followerWaits: Duty = (step, earlier, { run, missed }) => {
   const { move, before, timerSetAt } = step
-  if (!stands(step) || before.role === 'leader') return null
-  const heard = inTerm(earlier(), before.currentTerm).findLast((each) =>
-    current(each, 'AppendEntries'),
+  if (!isElectionStart(step) || before.role === 'leader') return null
+  const heard = stepsInTerm(earlier(), before.currentTerm).findLast(hearsFromLeader)
+  if (heard !== undefined && timerSetAt !== null && heard.move.at > timerSetAt) {
+    const text = `hears from the leader ${heard.received?.from}, but does not restart its election timer`
+    return { step: heard, text }
+  }
+  const leaderSteps = stepsInTerm(run.steps, before.currentTerm).filter(
+    (each) => each.after.role === 'leader' && each.lines < step.lines,
   )
-  if (heard !== undefined && heard.move.at > (timerSetAt ?? Infinity))
-    return {
-      step: heard,
-      text: `hears from the leader ${heard.got?.from}, but does not restart its election timer`,
-    }
-  const reign = run.steps.filter(
-    (each) =>
-      each.after.role === 'leader' &&
-      each.after.currentTerm === before.currentTerm &&
-      each.lines < step.lines,
-  )
-  const last = reign.findLast((each) => sends(each, 'AppendEntries', move.server)) ?? reign[0]
-  if (last === undefined || !lack.connected.includes(last.move.server) || last.move.at < lack.from)
-    return null
-  const silence = Math.round(move.at - last.move.at)
-  if (silence < 100)
-    return heard === undefined
-      ? null
-      : `starts an election only ${silence} ms after the leader's last AppendEntries`
-  const text = `leads, but sends ${move.server} no AppendEntries in the next ${silence} ms, so ${move.server} starts an election`
-  return { step: last, text }
+  const lastContact =
+    leaderSteps.findLast((each) => sends(each, 'AppendEntries', move.server)) ?? leaderSteps[0]
+  if (lastContact === undefined) return null
+  // Outside the calm, the leader's messages may have been lost.
+  const isInCalm =
+    missed.connected.includes(lastContact.move.server) && lastContact.move.at >= missed.from
+  if (!isInCalm) return null
+  const silence = Math.round(move.at - lastContact.move.at)
+  if (silence >= minElectionTimeoutMs) {
+    const text = `leads, but sends ${move.server} no AppendEntries in the next ${silence} ms, so ${move.server} starts an election`
+    return { step: lastContact, text }
+  }
+  if (heard === undefined) return null
+  return {
+    step,
+    text: `starts an election only ${silence} ms after the leader's last AppendEntries`,
+  }
 }
 
 const timeoutsDiffer: Duty = (step, _, { run }) => {
-  if (!stands(step)) return null
+  if (!isElectionStart(step)) return null
   const rival = run.steps.find(
-    (each) => each !== step && each.move.at === step.move.at && stands(each),
+    (each) => each !== step && each.move.at === step.move.at && isElectionStart(each),
   )
-  return (
-    rival === undefined ||
-    `starts every election at the same moment as ${rival.move.server}, so the votes split: their timeouts don't differ`
-  )
+  if (rival === undefined) return 'done'
+  const text = `starts every election at the same moment as ${rival.move.server}, so the votes split: their timeouts don't differ`
+  return { step, text }
 }
 
-const answersLeader: Duty = (step, _, { lack }) => {
-  const [request, { before, after, got }] = [current(step, 'AppendEntries'), step]
-  if (request === null || step.move.server !== lack.server) return null
-  const { prevLogIndex, entries } = request
-  if (!fits(before, request))
-    return (
-      (sends(step, 'AppendEntriesReply') && !saysYes(step)) ||
-      `does not tell ${got?.from} that the request doesn't fit its log`
-    )
-  const lacking = entries.findIndex(
-    ({ term }, at) => after.log[prevLogIndex + 1 + at]?.term !== term,
+const answersLeader: Duty = (step, _, { missed }) => {
+  const { before, after, received } = step
+  const request = currentMessage(step, 'AppendEntries')
+  if (request === null || step.move.server !== missed.server) return null
+  if (!matchesLog(request, before)) {
+    const refuses = sends(step, 'AppendEntriesReply') && !saysYes(step)
+    if (refuses) return 'done'
+    return { step, text: `does not tell ${received?.from} that the request doesn't fit its log` }
+  }
+  if (request.entries.length === 0) return null
+  const firstIndex = request.prevLogIndex + 1
+  const offset = request.entries.findIndex(
+    ({ term }, at) => after.log[firstIndex + at]?.term !== term,
   )
-  if (lacking >= 0)
-    return `does not store entry ${prevLogIndex + 1 + lacking}, although the request fits its log`
-  return entries.length === 0 ? null : true
+  if (offset < 0) return 'done'
+  const text = `does not store entry ${firstIndex + offset}, although the request fits its log`
+  return { step, text }
 }
 
-const acknowledges: Duty = (step, _, { lack }) => {
-  const request = current(step, 'AppendEntries')
-  if (request === null || !fits(step.before, request)) return null
-  if (lack.what === 'replicated' && step.move.server !== lack.server) return null
+const acknowledges: Duty = (step, _, { missed }) => {
+  const request = currentMessage(step, 'AppendEntries')
+  if (request === null || !matchesLog(request, step.before)) return null
+  if (missed.goal === 'replicated' && step.move.server !== missed.server) return null
   // A heartbeat needs no answer.
   if (request.entries.length === 0 && !sends(step, 'AppendEntriesReply')) return null
-  return saysYes(step) || 'does not reply with success: true, although the request fits its log'
+  if (saysYes(step)) return 'done'
+  return { step, text: 'does not reply with success: true, although the request fits its log' }
 }
 
-const sendsEntries: Duty = (step, earlier, { run, lack }) => {
-  const { log } = run.servers.find(({ id }) => id === lack.server)?.state ?? step.after
-  const lacking = step.after.log.findIndex(({ term }, index) => log[index]?.term !== term)
+const sendsEntries: Duty = (step, earlier, { run, missed }) => {
+  const follower = missed.server
+  const { log } = run.servers.find(({ id }) => id === follower)?.state ?? step.after
+  // The first entry of the leader that the follower still lacks at the end of the run.
+  const needed = step.after.log.findIndex(({ term }, index) => log[index]?.term !== term)
   const requests = step.sent.flatMap(({ to, message }) =>
-    to === lack.server && message.type === 'AppendEntries' ? [message] : [],
+    to === follower && message.type === 'AppendEntries' ? [message] : [],
   )
-  if (requests.length === 0 || lacking < 0) return null
-  if (requests.some((each) => each.prevLogIndex < lacking && endOf(each) >= lacking)) return true
-  if (requests.some((each) => each.prevLogIndex < lacking))
-    return `does not send entry ${lacking}, which ${lack.server} needs next`
-  const isRefused = inTerm(earlier(), step.after.currentTerm).some(
+  if (requests.length === 0 || needed < 0) return null
+  const earlyEnough = requests.filter(({ prevLogIndex }) => prevLogIndex < needed)
+  if (earlyEnough.some((request) => lastIndexOf(request) >= needed)) return 'done'
+  if (earlyEnough.length > 0)
+    return { step, text: `does not send entry ${needed}, which ${follower} needs next` }
+  const wasRefused = stepsInTerm(earlier(), step.after.currentTerm).some(
     (each) =>
-      each.got?.from === lack.server && current(each, 'AppendEntriesReply')?.success === false,
+      each.received?.from === follower &&
+      currentMessage(each, 'AppendEntriesReply')?.success === false,
   )
-  return isRefused
-    ? `does not go back to entry ${lacking}, although ${lack.server} has refused later ones`
-    : null
+  if (!wasRefused) return null
+  const text = `does not go back to entry ${needed}, although ${follower} has refused later ones`
+  return { step, text }
 }
 
-const raisesMatchIndex: Duty = (step, _, { lack }) => {
-  const [index, from] = [acknowledged(step), step.got?.from ?? '']
+const raisesMatchIndex: Duty = (step, _, { missed }) => {
+  const index = acknowledgedIndex(step)
+  const follower = step.received?.from ?? ''
   const { role, matchIndex, commitIndex } = step.after
-  if (index === null || role !== 'leader' || commitIndex >= indexOf(step.after, lack)) return null
-  return (
-    (matchIndex[from] ?? index) >= index ||
-    `leaves matchIndex for ${from} at ${matchIndex[from]}, although ${from} has accepted up to index ${index}`
-  )
+  if (index === null || role !== 'leader') return null
+  if (commitIndex >= commandIndex(step.after, missed)) return null
+  // The learner may keep matchIndex under another name.
+  const matched = matchIndex[follower]
+  if (matched === undefined || matched >= index) return 'done'
+  const text = `leaves matchIndex for ${follower} at ${matched}, although ${follower} has accepted up to index ${index}`
+  return { step, text }
 }
 
-const commits: Duty = (step, earlier, { run, lack }) => {
-  const index = indexOf(step.after, lack)
+const commits: Duty = (step, earlier, { run, missed }) => {
+  const index = commandIndex(step.after, missed)
   if (step.after.role !== 'leader' || index < 0) return null
-  if (step.after.commitIndex >= index) return true
-  const acks = [...inTerm(earlier(), step.after.currentTerm), step].filter(
-    (each) => (acknowledged(each) ?? 0) >= index,
-  )
-  const copies = 1 + new Set(acks.map(({ got }) => got?.from)).size
-  return copies > run.ids.length / 2
-    ? `does not commit entry ${index}, although ${copies} of ${run.ids.length} servers have it`
-    : null
+  if (step.after.commitIndex >= index) return 'done'
+  const steps = [...stepsInTerm(earlier(), step.after.currentTerm), step]
+  const acks = steps.filter((each) => (acknowledgedIndex(each) ?? 0) >= index)
+  const followers = new Set(acks.map(({ received }) => received?.from))
+  const copies = followers.size + 1
+  if (copies <= run.ids.length / 2) return null
+  const text = `does not commit entry ${index}, although ${copies} of ${run.ids.length} servers have it`
+  return { step, text }
 }
 
-const announcesCommit: Duty = ({ sent, before }, _, { lack }) => {
-  const request = sent.findLast(({ to }) => to === lack.server)?.message
+const announcesCommit: Duty = (step, _, { missed }) => {
+  const { commitIndex } = step.before
+  const request = step.sent.findLast(({ to }) => to === missed.server)?.message
   if (request?.type !== 'AppendEntries') return null
-  return (
-    request.leaderCommit >= before.commitIndex ||
-    `sends leaderCommit ${request.leaderCommit}, although its commitIndex is ${before.commitIndex}`
-  )
+  if (request.leaderCommit >= commitIndex) return 'done'
+  const text = `sends leaderCommit ${request.leaderCommit}, although its commitIndex is ${commitIndex}`
+  return { step, text }
 }
 
 const followsCommit: Duty = (step) => {
-  const request = current(step, 'AppendEntries')
-  if (request === null || !fits(step.before, request)) return null
-  const [index, { commitIndex }] = [Math.min(request.leaderCommit, endOf(request)), step.after]
-  return (
-    commitIndex >= index ||
-    `leaves commitIndex at ${commitIndex}, although the leader has committed entry ${index}`
-  )
+  const request = currentMessage(step, 'AppendEntries')
+  if (request === null || !matchesLog(request, step.before)) return null
+  const index = Math.min(request.leaderCommit, lastIndexOf(request))
+  const { commitIndex } = step.after
+  if (commitIndex >= index) return 'done'
+  const text = `leaves commitIndex at ${commitIndex}, although the leader has committed entry ${index}`
+  return { step, text }
 }
 
-const applies: Duty = ({ move, after }, _, { lack }) => {
-  const index = indexOf(after, lack)
-  if (move.server !== lack.server || index < 0 || after.commitIndex < index) return null
-  return lack.what === 'applied'
-    ? `has committed entry ${index}, but does not call apply with its command`
-    : `has committed entry ${index}, but does not send { id, result } to the command's client`
+/** The missed goal already says that the server has not applied or answered, so this duty is never done. */
+const applies: Duty = (step, _, { missed }) => {
+  const { move, after } = step
+  const index = commandIndex(after, missed)
+  if (move.server !== missed.server || index < 0 || after.commitIndex < index) return null
+  const text =
+    missed.goal === 'applied'
+      ? `has committed entry ${index}, but does not call apply with its command`
+      : `has committed entry ${index}, but does not send { id, result } to the command's client`
+  return { step, text }
 }
 
-/** By what is lacking. Causes come before their effects. */
-const duties: Readonly<Record<Lack['what'], readonly Duty[]>> = {
+/** The duties that each goal needs. A cause is listed before its effects, because the first omission is reported. */
+const duties: Readonly<Record<MissedGoal['goal'], readonly Duty[]>> = {
   leader: [
     adoptsTerm,
     becomesFollower,
     asksForVotes,
     grantsVote,
-    takesOffice,
+    becomesLeader,
     leaderStays,
     followerWaits,
     keepsTimer,

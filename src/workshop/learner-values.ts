@@ -1,6 +1,6 @@
 import { isObject, type JsonObject } from '../judge/traces/trace'
 import { ellipsize } from '../core/lib/printable'
-import { type Defined, definedNames, limits, type Stage } from './protocol'
+import { type Definitions, definedNames, limits, type Stage } from './protocol'
 
 /** The learner's code has used the interface wrongly. The message says how to do it right. */
 export class Misuse extends Error {}
@@ -49,16 +49,20 @@ export const blankState: State = {
 
 /** A value as `console.log` and error messages show it, the same in every browser. */
 export function show(value: unknown, maxLength = 80): string {
-  const expand = (_: string, part: unknown): unknown =>
-    part instanceof Map ? Object.fromEntries(part) : part instanceof Set ? [...part] : part
   if (typeof value === 'function') return 'a function'
   try {
     if (value instanceof Error) return ellipsize(`${value.name}: ${value.message}`, maxLength)
     if (typeof value === 'number' || typeof value === 'bigint') return String(value)
-    return ellipsize(JSON.stringify(value, expand) ?? 'undefined', maxLength)
+    return ellipsize(JSON.stringify(value, expandCollections) ?? 'undefined', maxLength)
   } catch {
     return 'an object that contains itself'
   }
+}
+
+/** JSON would show a Map or a Set as `{}`. */
+function expandCollections(_key: string, value: unknown): unknown {
+  if (value instanceof Map) return Object.fromEntries(value)
+  return value instanceof Set ? [...value] : value
 }
 
 export function misuse(what: string, expected: string, value: unknown): never {
@@ -79,10 +83,11 @@ export function toJson(what: string, value: unknown): string {
   )
 }
 
-export const wholeNumber = (what: string, value: unknown): number =>
-  Number.isSafeInteger(value) && Number(value) >= 0
-    ? Number(value)
-    : misuse(what, 'a whole number from 0', value)
+export function wholeNumber(what: string, value: unknown): number {
+  if (typeof value !== 'number' || !Number.isSafeInteger(value) || value < 0)
+    misuse(what, 'a whole number from 0', value)
+  return value
+}
 
 function entryOf(what: string, value: unknown): Entry {
   if (!isObject(value)) misuse(what, 'an entry { term, command }', value)
@@ -106,17 +111,20 @@ export function raftMessage(sent: JsonObject): RaftMessage {
   if (names === undefined)
     misuse("The message's type", `one of ${Object.keys(fields).join(', ')}`, sent.type)
   const message: Record<string, unknown> = { type }
-  for (const name of names) {
-    const [what, value] = [`${name} in ${type}`, sent[name]]
-    if (name === 'entries')
-      message[name] = Array.isArray(value)
-        ? value.map((entry, at) => entryOf(`entries[${at}]`, entry))
-        : misuse(what, 'an array', value)
-    else if (name === 'success' || name === 'voteGranted')
-      message[name] = typeof value === 'boolean' ? value : misuse(what, 'true or false', value)
-    else message[name] = wholeNumber(what, value)
-  }
+  for (const name of names) message[name] = readField(name, `${name} in ${type}`, sent[name])
   return message as RaftMessage
+}
+
+function readField(name: string, what: string, value: unknown): unknown {
+  if (name === 'entries') {
+    if (!Array.isArray(value)) misuse(what, 'an array', value)
+    return value.map((entry, at) => entryOf(`entries[${at}]`, entry))
+  }
+  if (name === 'success' || name === 'voteGranted') {
+    if (typeof value !== 'boolean') misuse(what, 'true or false', value)
+    return value
+  }
+  return wholeNumber(what, value)
 }
 
 /** The first index at which two logs differ. */
@@ -128,7 +136,7 @@ export function firstDifference(a: readonly Entry[], b: readonly (Entry | undefi
   return index
 }
 
-/** Checks and copies what a server saves, or has in its variables. `prefix` says which in an error. */
+/** Checks and copies what a server saves, or has in its variables. An error message begins with `prefix`. */
 export function readSaved(
   values: JsonObject,
   old: Saved,
@@ -142,8 +150,8 @@ export function readSaved(
   if (!Array.isArray(log) || log[0]?.term !== 0)
     misuse(`${prefix}log`, 'an array that begins with { term: 0 }', log)
   const from = Math.max(1, firstDifference(old.log, log))
-  if (from === log.length && from === old.log.length)
-    return { currentTerm, votedFor: vote, log: old.log }
+  const isLogUnchanged = from === log.length && from === old.log.length
+  if (isLogUnchanged) return { currentTerm, votedFor: vote, log: old.log }
   const copy = old.log.slice(0, from)
   for (let index = from; index < log.length; index++) {
     const what = `${prefix}log[${index}]`
@@ -152,7 +160,7 @@ export function readSaved(
   return { currentTerm, votedFor: vote, log: copy }
 }
 
-type Name = keyof Defined
+type Name = keyof Definitions
 
 /** The stage from which each name is needed. Only a leader needs matchIndex, and it may keep it elsewhere. */
 const neededFrom: Readonly<Record<Name, readonly [stage: number, example: string]>> = {
@@ -167,22 +175,31 @@ const neededFrom: Readonly<Record<Name, readonly [stage: number, example: string
   matchIndex: [Infinity, ''],
 }
 
-/** Throws if the file lacks a name that the stage needs. Returns the others that it lacks. */
-export function missingNames(code: Defined, stage: Stage): readonly Name[] {
-  return definedNames.filter((name) => {
-    const [from, example] = neededFrom[name]
-    try {
-      if (typeof code[name] === 'function' || !name.startsWith('on')) return false
-    } catch {
-      // Reading a name that is not declared throws.
-    }
-    if (stage >= from) throw new Misuse(`The file must define ${name} at its top level: ${example}`)
-    return true
-  })
+/** Throws if the file lacks a name that the stage needs. Returns the other names that it lacks. */
+export function missingNames(code: Definitions, stage: Stage): readonly Name[] {
+  const missing = definedNames.filter((name) => !defines(code, name))
+  for (const name of missing) {
+    const [firstStage, example] = neededFrom[name]
+    if (stage >= firstStage)
+      throw new Misuse(`The file must define ${name} at its top level: ${example}`)
+  }
+  return missing
 }
 
+function defines(code: Definitions, name: Name): boolean {
+  try {
+    const value = code[name]
+    const isHandler = name.startsWith('on')
+    return !isHandler || typeof value === 'function'
+  } catch {
+    // Reading a name that is not declared throws.
+    return false
+  }
+}
+
+/** Checks and copies a server's variables. A missing one has its value from `blankState`. */
 export function readState(
-  code: Defined,
+  code: Definitions,
   missing: readonly Name[],
   old: State,
   servers: readonly string[],
@@ -196,7 +213,7 @@ export function readState(
   const table = role === 'leader' ? read('matchIndex') : null
   const matchIndex: Record<string, number> = {}
   for (const id of servers) {
-    const index: unknown = table instanceof Map ? table.get(id) : isObject(table) && table[id]
+    const index = lookUp(table, id)
     if (Number.isSafeInteger(index)) matchIndex[id] = Number(index)
   }
   const isSame = servers.every((id) => matchIndex[id] === old.matchIndex[id])
@@ -208,4 +225,10 @@ export function readState(
     commitIndex: wholeNumber('commitIndex', read('commitIndex')),
     matchIndex: isSame ? old.matchIndex : matchIndex,
   }
+}
+
+/** The learner may keep a table in a Map or in an object. */
+function lookUp(table: unknown, key: string): unknown {
+  if (table instanceof Map) return table.get(key)
+  return isObject(table) ? table[key] : undefined
 }

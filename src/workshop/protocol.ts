@@ -1,6 +1,8 @@
 /** 1 election, 2 replication, 3 commit, 4 persistence. Each stage includes those before it. */
 export type Stage = 1 | 2 | 3 | 4
 
+export const firstStageWith = { commands: 2, commits: 3, crashes: 4 } as const
+
 export const limits = {
   /** Of the learner's file. */
   codeCharacters: 100_000,
@@ -36,13 +38,13 @@ export interface Schedule {
   readonly seed: number
   readonly servers: number
   readonly moves: readonly Move[]
-  /** Which servers hear each other in the calm after the moves. Null if the run ends with the moves. */
+  /** The servers that are connected in the calm, the time without faults after the moves. Null if the run ends with the moves. */
   readonly calm: 'all' | 'majority' | null
 }
 
 /** One call of the learner's code. A loss or a partition is no move: it is a message that no move delivers. */
 export type Move = {
-  /** It stays the same when other moves are left out, and seeds `Math.random`. */
+  /** The id stays the same when shrinking leaves other moves out. It seeds `Math.random`. */
   readonly id: number
   /** Simulated milliseconds. */
   readonly at: number
@@ -56,8 +58,9 @@ export type Action =
       readonly type: 'deliver'
       readonly from: string
       readonly message: string
-      /** The id of the move that sent it, and its place among that move's like messages. */
+      /** The id of the move that sent the message. */
       readonly cause: number
+      /** Counts that move's messages of this type to this server, from 0. */
       readonly nth: number
     }
   | { readonly type: 'timeout'; readonly timer: string }
@@ -103,7 +106,7 @@ export type Outcome =
   | { readonly type: 'passed'; readonly coverage: Coverage }
   | {
       readonly type: 'failed'
-      /** Shrunk. It has the seed and the moves, and is the next job's `replay`. */
+      /** The shrunk schedule. The caller passes it to the next job as `replay`. */
       readonly schedule: Schedule
       /** JSON lines: docs/reference/traces.md. */
       readonly trace: string
@@ -117,25 +120,27 @@ export type Outcome =
 /** The engine's one entry, `runJob` in `run-job.ts`. It is synchronous, and needs neither the DOM nor Node. */
 export type RunJob = (start: Program, job: Job, report: (progress: Progress) => void) => Outcome
 
-/** What the learner's file is given. The last five replace globals that would make runs differ. */
-const givenNames = [
+/** The names that the learner's file can use. The last five replace globals that would make runs differ. */
+const apiNames = [
   ...(['me', 'peers', 'saved', 'send', 'persist', 'apply', 'setTimer', 'console'] as const),
   ...(['Math', 'Date', 'performance', 'setTimeout', 'setInterval'] as const),
 ] as const
 
-/** What the learner's file defines. */
+/** The names that the learner's file defines. */
 export const definedNames = [
   ...(['role', 'currentTerm', 'votedFor', 'log', 'commitIndex', 'matchIndex'] as const),
   ...(['onTimeout', 'onMessage', 'onCommand'] as const),
 ] as const
 
-export type Given = Readonly<Record<(typeof givenNames)[number], unknown>>
-export type Defined = Readonly<Record<(typeof definedNames)[number], unknown>>
+/** The values and functions that one server's code can use. */
+export type ServerApi = Readonly<Record<(typeof apiNames)[number], unknown>>
+/** One server's variables and handlers. */
+export type Definitions = Readonly<Record<(typeof definedNames)[number], unknown>>
 
 /** The value of the expression that `wrapSource` writes. */
 export interface Program {
   /** Runs the file's top-level code for one life of one server. The result has a getter for each name, which throws if the file lacks it. */
-  readonly boot: (given: Given) => Defined
+  readonly boot: (api: ServerApi) => Definitions
   /** Made on the file's first line and on the line after its last, so their stacks tell which frames are the file's. */
   readonly first: Error
   readonly last: Error
@@ -144,7 +149,12 @@ export interface Program {
 /** The learner's file as one JavaScript expression. It adds no line before the file's first, and one after its last. */
 export function wrapSource(code: string): string {
   const getters = definedNames.map((name) => `get ${name}() { return ${name} }`)
-  const before = `({ first: new Error(), boot: ({ ${givenNames.join(', ')} }) => (() => { 'use strict'; `
+  const before = `({ first: new Error(), boot: ({ ${apiNames.join(', ')} }) => (() => { 'use strict'; `
   const after = `;return { ${getters.join(', ')} } })(), last: new Error() })`
-  return `${before}${code.replace(/^\uFEFF?#!/, '//')}\n${after}`
+  return `${before}${withoutShebang(code)}\n${after}`
+}
+
+/** A `#!` line is only allowed at the very start of a script, so it becomes a comment. */
+export function withoutShebang(code: string): string {
+  return code.replace(/^\uFEFF?#!/, '//')
 }

@@ -16,8 +16,8 @@ export class Recorder {
     this.write({ ev: 'start', nodes, compacts: false, states: true, complete: true })
   }
 
-  /** The rule that was broken first. */
-  get broken(): string | null {
+  /** The name of the first rule that the trace violates, or null. */
+  get violatedRule(): string | null {
     return this.judge.finding?.rule ?? null
   }
 
@@ -47,10 +47,12 @@ export class Recorder {
       if (old?.[name] !== now[name]) changes[name] = now[name]
     }
     if ('log' in changes) {
+      // Index 0 is the placeholder, which a trace leaves out.
       const logFrom = old === null ? 1 : firstDifference(old.log, now.log)
       Object.assign(changes, { logFrom, log: now.log.slice(logFrom) })
     }
-    if (Object.keys(changes).length > 0)
-      this.write({ ev: 'state', node, ...(!('role' in now) && { saved: true }), ...changes })
+    if (Object.keys(changes).length === 0) return
+    const isOnDisk = !('role' in now)
+    this.write({ ev: 'state', node, ...(isOnDisk && { saved: true }), ...changes })
   }
 }

@@ -15,7 +15,14 @@ import {
   toJson,
   wholeNumber,
 } from './learner-values'
-import { type Defined, type Given, limits, type Program, type Stage } from './protocol'
+import {
+  type Definitions,
+  firstStageWith,
+  limits,
+  type Program,
+  type ServerApi,
+  type Stage,
+} from './protocol'
 import type { Recorder } from './recorder'
 
 /** A message between servers. `json` has the learner's own fields too. */
@@ -25,8 +32,9 @@ export interface Envelope {
   readonly to: string
   readonly message: RaftMessage
   readonly json: string
+  /** The request that a reply answers. */
   readonly request: Envelope | null
-  /** As in a `deliver` move. */
+  /** A `deliver` move names the message by `cause` and `nth`. */
   readonly cause: number
   readonly nth: number
   readonly at: number
@@ -40,12 +48,13 @@ export interface Host {
   readonly recorder: Recorder
   /** Counts a call with an effect outside the server. False if the server has crashed before it. */
   takesEffect(): boolean
-  send(envelope: Omit<Envelope, 'id' | 'cause' | 'nth' | 'at'>, sent: JsonObject): void
+  send(envelope: Omit<Envelope, 'id' | 'cause' | 'nth' | 'at'>): void
   answer(server: string, client: string, answer: JsonObject): void
   print(server: string, text: () => string): void
   random(): number
 }
 
+/** Stands in for `Date`, `performance`, `setTimeout` and `setInterval`. */
 function noClock(): never {
   throw new Misuse('Time is simulated here, so there is no clock. Use setTimer(name, ms)')
 }
@@ -61,13 +70,18 @@ export class Server {
   /** The ids of the commands that it has applied since its start. */
   readonly applied = new Set<unknown>()
   private readonly host: Host
-  private code: Defined | null = null
-  private missing: readonly (keyof Defined)[] = []
+  private code: Definitions | null = null
+  /** The names that the file doesn't define, and need not in this stage. */
+  private missing: readonly (keyof Definitions)[] = []
+  /** The last argument of `persist`, as JSON. */
   private disk = 'null'
+  /** Raft's part of `disk`. Null in the stages without crashes. */
   private saved: Saved | null = null
   /** The state machine has one register. */
   private value: unknown = null
+  /** The message that `onMessage` is handling. */
   private handling: Envelope | null = null
+  /** Counts the current handler's calls of the API. */
   private calls = 0
 
   constructor(id: string, host: Host) {
@@ -78,13 +92,15 @@ export class Server {
   /** Runs the file's top-level code. Like `call`, it throws what the code throws. */
   boot(): void {
     const { program, stage } = this.host
-    if (this.code === null) this.save({ currentTerm: 0, votedFor: null, log: blankState.log })
+    const isFirstStart = this.code === null
+    if (isFirstStart) this.save({ currentTerm: 0, votedFor: null, log: blankState.log })
     this.timers.clear()
     this.applied.clear()
-    this.value = this.handling = null
+    this.value = null
+    this.handling = null
     this.calls = 0
     this.state = blankState
-    this.code = program.boot(this.given())
+    this.code = program.boot(this.createApi())
     this.missing = missingNames(this.code, stage)
     this.showState(null)
   }
@@ -92,9 +108,9 @@ export class Server {
   call(
     name: 'onMessage' | 'onTimeout' | 'onCommand',
     values: readonly unknown[],
-    got: Envelope | null = null,
+    received: Envelope | null = null,
   ): unknown {
-    this.handling = got
+    this.handling = received
     this.calls = 0
     const handler = this.code?.[name] as (...values: unknown[]) => unknown
     const result = handler(...values)
@@ -103,13 +119,14 @@ export class Server {
     return result
   }
 
+  /** Reads the code's variables, and writes into the trace what differs from `old`. */
   showState(old: State | null = this.state): void {
     if (this.code === null) return
     this.state = readState(this.code, this.missing, this.state, this.host.ids)
     this.host.recorder.writeState(this.id, old, this.state)
   }
 
-  private given(): Given {
+  private createApi(): ServerApi {
     const { id, host } = this
     const counted =
       (call: (a: unknown, b: unknown) => unknown) =>
@@ -122,10 +139,8 @@ export class Server {
     const print = (...values: unknown[]): void =>
       host.print(id, () => {
         const max = limits.consoleLineCharacters
-        return ellipsize(
-          values.map((value) => (typeof value === 'string' ? value : show(value, max))).join(' '),
-          max,
-        )
+        const texts = values.map((value) => (typeof value === 'string' ? value : show(value, max)))
+        return ellipsize(texts.join(' '), max)
       })
     return {
       me: id,
@@ -147,7 +162,8 @@ export class Server {
   private send(to: unknown, value: unknown): void {
     const { id, host } = this
     const isClient = typeof to === 'string' && /^c\d+$/.test(to)
-    if (typeof to !== 'string' || to === id || !(isClient || host.ids.includes(to)))
+    const isPeer = typeof to === 'string' && to !== id && host.ids.includes(to)
+    if (!isClient && !isPeer)
       misuse('The first argument of send', "one of peers, or a command's client", to)
     const json = toJson('The message', value)
     const sent = value as JsonObject
@@ -157,16 +173,17 @@ export class Server {
       if (host.takesEffect()) host.answer(id, to, JSON.parse(json) as JsonObject)
       return
     }
-    // The commands in the trace must not change with the learner's log.
+    // Entries are copied through JSON, so that the commands in the trace don't change with the learner's log.
     const hasEntries = Array.isArray(sent.entries) && sent.entries.length > 0
     const message = raftMessage(hasEntries ? (JSON.parse(json) as JsonObject) : sent)
     const isReply = message.type.endsWith('Reply')
     const request = isReply ? this.handling : null
-    if (isReply && (`${request?.message.type}Reply` !== message.type || request?.from !== to))
+    const answersRequest = request?.from === to && message.type === `${request.message.type}Reply`
+    if (isReply && !answersRequest)
       throw new Misuse(
         `${message.type} must go to the sender of a ${message.type.replace('Reply', '')}, while onMessage handles that request`,
       )
-    if (host.takesEffect()) host.send({ from: id, to, message, json, request }, sent)
+    if (host.takesEffect()) host.send({ from: id, to, message, json, request })
   }
 
   private persist(value: unknown): void {
@@ -181,9 +198,9 @@ export class Server {
     this.save(saved)
   }
 
-  /** Before stage 4 nothing crashes, so nothing has to be saved. */
+  /** In the stages without crashes nothing has to be saved, so the judge is not shown a disk. */
   private save(saved: Saved): void {
-    if (this.host.stage < 4) return
+    if (this.host.stage < firstStageWith.crashes) return
     this.host.recorder.writeState(this.id, this.saved, saved)
     this.saved = saved
   }
@@ -206,10 +223,14 @@ export class Server {
   private setTimer(name: unknown, ms: unknown): void {
     if (name !== 'election' && name !== 'heartbeat')
       misuse("The timer's name", "'election' or 'heartbeat'", name)
-    if (typeof ms !== 'number' || !(ms >= 0))
+    if (typeof ms !== 'number' || Number.isNaN(ms) || ms < 0)
       misuse('The second argument of setTimer', 'a number of milliseconds', ms)
-    if (ms > limits.timerMs) return void this.timers.delete(name)
+    if (ms > limits.timerMs) {
+      this.timers.delete(name)
+      return
+    }
     const { now } = this.host.recorder
+    // A timer takes at least 1 ms, or a handler that sets it again would keep time from passing.
     this.timers.set(name, { at: now + Math.max(1, ms), setAt: now })
     this.longestTimer = Math.max(this.longestTimer, ms)
   }

@@ -6,6 +6,11 @@ import { replay, type Result } from './schedule'
 /** Shrinking stops after this many moves in all its runs. A limit in seconds would give other results on other machines. */
 const maxMoves = 150_000
 
+/** Pairs of moves are only tried in a schedule up to this length, because their number grows with its square. */
+const maxMovesForPairs = 40
+
+const smallestCluster = 3
+
 /** A schedule with fewer moves and servers that fails in the same way. `onRun` is called before each try. */
 export function shrink(
   setting: Setting,
@@ -13,47 +18,68 @@ export function shrink(
   onRun: () => void,
 ): Schedule {
   let best = schedule
-  let spent = 0
+  let movesSpent = 0
 
-  function accept(moves: readonly Move[], changes: Partial<Schedule> = {}): boolean {
-    if (spent > maxMoves) return false
+  /** Replays a changed schedule, and keeps it as `best` if it still fails in the same way. */
+  function tryMoves(moves: readonly Move[], changes: Partial<Schedule> = {}): boolean {
+    if (movesSpent > maxMoves) return false
     onRun()
-    const tried = replay(setting, { ...best, ...changes, moves })
-    spent += tried.run.steps.length
-    if (tried.failure === failure) best = tried.schedule
-    return tried.failure === failure
+    const result = replay(setting, { ...best, ...changes, moves })
+    movesSpent += result.run.steps.length
+    const stillFails = result.failure === failure
+    if (stillFails) best = result.schedule
+    return stillFails
   }
 
-  if (best.calm !== null) void (accept([], { servers: 3, calm: 'all' }) || accept([]))
-  for (let length = Infinity; best.moves.length < length;) {
-    length = best.moves.length
-    dropParts(() => best.moves, accept)
-    // A whole exchange may be needless although no single move of it is.
+  // A whole exchange may be needless although no single move of it is.
+  function dropExchanges(): void {
     for (const move of best.moves.toReversed()) {
       const fewer = withoutConsequences(best.moves, move)
-      if (fewer.length < best.moves.length - 1) accept(fewer)
+      const dropped = best.moves.length - fewer.length
+      if (dropped > 1) tryMoves(fewer)
     }
-    if (best.moves.length < length || length > 40) continue
-    // So may two moves of a server, such as two timeouts that keep its term level with another's.
-    for (const first of best.moves)
-      for (const second of best.moves)
-        if (
-          first.id < second.id &&
-          first.server === second.server &&
-          best.moves.some(({ id }) => id === first.id)
-        )
-          accept(best.moves.filter(({ id }) => id !== first.id && id !== second.id))
   }
+
+  // Two moves of one server may only be needless together, such as two timeouts that keep its term level with another's.
+  function dropPairs(): void {
+    for (const first of best.moves)
+      for (const second of best.moves) {
+        if (first.id >= second.id || first.server !== second.server) continue
+        const isFirstLeft = best.moves.some(({ id }) => id === first.id)
+        if (isFirstLeft)
+          tryMoves(best.moves.filter(({ id }) => id !== first.id && id !== second.id))
+      }
+  }
+
+  // A Raft that is stuck in the calm is often stuck without any faults.
+  if (best.calm !== null) {
+    const failsInSimplestRun = tryMoves([], { servers: smallestCluster, calm: 'all' })
+    if (!failsInSimplestRun) tryMoves([])
+  }
+  let lengthBefore: number
+  do {
+    lengthBefore = best.moves.length
+    dropParts(() => best.moves, tryMoves)
+    dropExchanges()
+    const hasShrunk = best.moves.length < lengthBefore
+    if (!hasShrunk && lengthBefore <= maxMovesForPairs) dropPairs()
+  } while (best.moves.length < lengthBefore)
   for (const { id, crashAfter } of best.moves)
-    if (crashAfter !== undefined)
-      accept(best.moves.map((move) => (move.id === id ? { ...move, crashAfter: undefined } : move)))
-  for (let servers = 3; servers < best.servers; servers++) accept(best.moves, { servers })
-  if (best.calm === 'majority') accept(best.moves, { calm: 'all' })
+    if (crashAfter !== undefined) tryMoves(withoutCrash(best.moves, id))
+  for (let servers = smallestCluster; servers < best.servers; servers++)
+    tryMoves(best.moves, { servers })
+  if (best.calm === 'majority') tryMoves(best.moves, { calm: 'all' })
   return best
 }
 
+/** Leaves out a move, the deliveries of the messages that it sent, and so on. */
 function withoutConsequences(moves: readonly Move[], first: Move): readonly Move[] {
-  const gone = new Set([first.id])
-  for (const move of moves) if (move.type === 'deliver' && gone.has(move.cause)) gone.add(move.id)
-  return moves.filter(({ id }) => !gone.has(id))
+  const dropped = new Set([first.id])
+  for (const move of moves)
+    if (move.type === 'deliver' && dropped.has(move.cause)) dropped.add(move.id)
+  return moves.filter(({ id }) => !dropped.has(id))
+}
+
+function withoutCrash(moves: readonly Move[], id: number): readonly Move[] {
+  return moves.map((move) => (move.id === id ? { ...move, crashAfter: undefined } : move))
 }

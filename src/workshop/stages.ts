@@ -3,7 +3,7 @@ import type { Stage } from './protocol'
 
 export interface StageInfo {
   readonly stage: Stage
-  /** In addresses. */
+  /** The stage's name in addresses. */
   readonly name: string
   readonly title: string
   readonly task: string
@@ -14,28 +14,33 @@ export interface StageInfo {
   readonly solution: string
 }
 
-/** What stands in for a constant of a later stage. */
+/** The code of earlier stages uses these constants of a later one. Until then, they have these values. */
 const standIns: Readonly<Record<string, string>> = { isUpToDate: 'true', prevLogIndex: '0' }
 
-/** Our Raft without the statements of later stages. In the file, a comment such as `// Stage 2: …` marks the next statement. */
+/** A comment such as `// Stage 2: …`, and the next statement: one line, and those that are indented further or close it. */
+const markedStatement = /^( *)\/\/ Stage (\d): (.*)\n(\1.*\n(?:\1[ }].*\n)*)/gm
+
+/** Our Raft without the statements of later stages. With `marksNext`, a TO DO takes the place of each that the next stage adds. */
 export function raftUpTo(stage: number, { marksNext = false } = {}): string {
-  const marked = /^( *)\/\/ Stage (\d): (.*)\n(\1.*\n(?:\1[ }].*\n)*)/gm
-  const cut = (text: string): string =>
-    text.replaceAll(
-      marked,
-      (_, indent: string, from: string, comment: string, statement: string) => {
-        if (Number(from) <= stage) return `${indent}// ${comment}\n${cut(statement)}`
-        const name = /^ *const (\w+) =/.exec(statement)?.[1] ?? ''
-        const standIn = name in standIns ? `${indent}const ${name} = ${standIns[name]}\n` : ''
-        return (
-          (marksNext && Number(from) === stage + 1 ? `${indent}// TO DO: ${comment}\n` : '') +
-          standIn
-        )
+  function cutLaterStages(text: string): string {
+    return text.replaceAll(
+      markedStatement,
+      (_, indent: string, digit: string, comment: string, statement: string) => {
+        const firstStage = Number(digit)
+        if (firstStage <= stage) return `${indent}// ${comment}\n${cutLaterStages(statement)}`
+        const isToDo = marksNext && firstStage === stage + 1
+        const toDo = isToDo ? `${indent}// TO DO: ${comment}\n` : ''
+        return toDo + standInFor(statement, indent)
       },
     )
-  return `${cut(source.replaceAll('\r\n', '\n'))
-    .replaceAll(/\n{3,}/g, '\n\n')
-    .trimEnd()}\n`
+  }
+  const code = cutLaterStages(source.replaceAll('\r\n', '\n'))
+  return `${code.replaceAll(/\n{3,}/g, '\n\n').trimEnd()}\n`
+}
+
+function standInFor(statement: string, indent: string): string {
+  const name = /^ *const (\w+) =/.exec(statement)?.[1] ?? ''
+  return name in standIns ? `${indent}const ${name} = ${standIns[name]}\n` : ''
 }
 
 export const correctRaft = raftUpTo(4)

@@ -18,17 +18,17 @@ export type WorkshopVerdict = { readonly title: string; readonly text: string } 
       readonly rule: string
       readonly run: TraceRun
       readonly history: ExplainedHistory
-      /** Of the step that fails. */
+      /** The event of the step that fails. */
       readonly event: number
       readonly codeLine: number | null
-      /** How many lead to that step. */
+      /** How many moves lead to that step. */
       readonly moves: number
     }
 )
 
 /**
- * The one verdict of the page and of `simulate`. That of a failure comes from its trace alone, read as the trace page
- * and `judge` read it.
+ * The verdict that both the page and `simulate` show. The verdict of a failure comes from its trace alone, so the trace
+ * page and `judge` agree with it.
  */
 export function verdictOf(outcome: Outcome): WorkshopVerdict {
   if (outcome.type === 'error') return cannotRun(outcome.message, outcome.line)
@@ -46,20 +46,18 @@ export function verdictOf(outcome: Outcome): WorkshopVerdict {
 }
 
 function verdictOfTrace(trace: string): WorkshopVerdict {
-  const reading = readTrace(trace)
-  let read = reading.next()
-  while (!read.done) read = reading.next()
-  const run = read.value
+  const run = readWholeTrace(trace)
   const { finding, result, problems } = run.verdict
   const history = run.clients.operations.length === 0 ? noHistory : explainHistory(run.clients)
-  if (!['forbidden', 'not linearizable'].includes(resultOf(result, history.verdict)))
+  const overall = resultOf(result, history.verdict)
+  if (overall !== 'forbidden' && overall !== 'not linearizable')
     return cannotRun(
       problems[0] ??
         'A run failed, but not when it was repeated. Does the code keep anything outside its own variables?',
     )
-  const wrongAt = history.operations[history.contradiction.at(-1) ?? -1]?.response?.at
+  const wrongAnswer = history.operations[history.contradiction.at(-1) ?? -1]
   const step = run.steps.find(({ mark, event }) =>
-    finding === null ? event === wrongAt : mark === 'forbidden',
+    finding === null ? event === wrongAnswer?.response?.at : mark === 'forbidden',
   )
   return {
     result: 'failed',
@@ -72,6 +70,13 @@ function verdictOfTrace(trace: string): WorkshopVerdict {
     codeLine: step?.codeLine ?? null,
     moves: step?.move ?? 0,
   }
+}
+
+function readWholeTrace(trace: string): TraceRun {
+  const reading = readTrace(trace)
+  let slice = reading.next()
+  while (!slice.done) slice = reading.next()
+  return slice.value
 }
 
 const sentence = (text: string): string => (/[.?…]$/.test(text) ? text : `${text}.`)
@@ -106,11 +111,12 @@ function describeCoverage({
   return `They had ${parts.join(', ')}. Other runs may still fail.`
 }
 
+const maxListedMoves = 40
+
 /** A verdict for a terminal, with the moves that lead to a failure. */
 export function verdictLines(verdict: WorkshopVerdict): readonly string[] {
-  const place =
-    verdict.result !== 'passed' && verdict.codeLine !== null ? ` at line ${verdict.codeLine}` : ''
   if (verdict.result === 'passed') return [`${verdict.title}. ${verdict.text}`]
+  const place = verdict.codeLine === null ? '' : ` at line ${verdict.codeLine}`
   const head = `${verdict.title}${place}: ${verdict.text}`
   if (verdict.result === 'error') return [head]
   const { finding } = verdict.run.verdict
@@ -120,7 +126,7 @@ export function verdictLines(verdict: WorkshopVerdict): readonly string[] {
     .map(({ text }, at) => `${String(at + 1).padStart(4)}  ${text}`)
   return [
     head,
-    ...(moves.length > 40 ? ['   …', ...moves.slice(-40)] : moves),
+    ...(moves.length > maxListedMoves ? ['   …', ...moves.slice(-maxListedMoves)] : moves),
     ...(rule
       ? [`Rule ${verdict.rule} (${rule.section}): ${rule.statement}`, `Usual cause: ${rule.cause}`]
       : []),

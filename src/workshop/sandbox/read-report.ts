@@ -69,7 +69,7 @@ const report = v.pipe(
   v.union([v.object({ progress }), v.object({ outcome })]),
 )
 
-/** What the engine posts. The learner's code shares its thread and could post anything; that gives null. */
+/** Reads what the engine posts. Returns null for any other text, which the learner's code could post from the same thread. */
 export function readReport(text: string): { progress: Progress } | { outcome: Outcome } | null {
   const parsed = v.safeParse(report, text)
   return parsed.success ? parsed.output : null

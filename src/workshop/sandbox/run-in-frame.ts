@@ -52,7 +52,7 @@ const startInFrame: StartThread = (script, onEvent) => {
     clearTimeout(timer)
     port1.onmessage = null
     port1.close()
-    // That ends its worker, too.
+    // Removing the frame ends its worker, too.
     frame.remove()
   }
 }
@@ -60,9 +60,10 @@ const startInFrame: StartThread = (script, onEvent) => {
 let trustedDocument: string | undefined
 
 /**
- * It is no file, because a service worker doesn't serve a sandboxed frame, which so would not work offline. It inherits
- * the page's policy, which has the hash of the inline script. The file is for hosts that forbid inline scripts. The last
- * tag counts from where it stands, and for the worker.
+ * The frame's HTML. It is not a file of the site, because a service worker doesn't serve a sandboxed frame, and the
+ * workshop must work offline. The frame inherits the page's policy, which has the hash of the inline script. The second
+ * script is the same code as a file, for hosts that forbid inline scripts. The policy in the last tag applies only to
+ * what comes after it, which includes the worker.
  */
 function frameDocument(): string {
   const html = [

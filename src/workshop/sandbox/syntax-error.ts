@@ -1,11 +1,11 @@
 import { parse } from 'acorn'
 
-import type { Outcome } from '../protocol'
+import { type Outcome, withoutShebang } from '../protocol'
 
 /** The first syntax error of a learner's file, or null. Firefox doesn't say why a worker's script fails to parse. */
 export function syntaxErrorIn(code: string): Outcome | null {
   const strict = "'use strict';"
-  const script = strict + code.replace(/^\uFEFF?#!/u, '//')
+  const script = strict + withoutShebang(code)
   try {
     parse(script, { ecmaVersion: 2024 })
     return null

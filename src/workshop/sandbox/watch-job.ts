@@ -31,14 +31,15 @@ export interface Watcher {
   readonly signal?: AbortSignal
 }
 
-/** Of one report, as JSON: a trace with its quotation marks escaped, and its moves. */
+/** The longest report as JSON. It has room for a trace with its quotation marks escaped, and for its moves. */
 export const maxReportLength = 3 * limits.traceCharacters
-/** Beyond one for each seed. */
+/** A job may send this many reports, and one more for each seed. */
 const maxReports = 1_000_000
 
 /** Time is counted in ticks, so that a computer that sleeps or stalls doesn't blame the code. */
 const tickMs = 250
-const silentTicks = { toStart: 120, first: 8, most: 128 } as const
+/** How long a thread may be silent. Code that is only slow is run again with `growth` times the patience, up to `most`. */
+const silentTicks = { toStart: 120, first: 8, growth: 4, most: 128 } as const
 
 /** Runs a learner's file in a thread, which is ended if it falls silent. Nothing that it sends is trusted. */
 export async function watchJob(
@@ -53,17 +54,21 @@ export async function watchJob(
     )
   const syntaxError = syntaxErrorIn(code)
   if (syntaxError !== null) return syntaxError
-  for (let ticks: number = silentTicks.first; ticks <= silentTicks.most; ticks *= 4) {
-    const whole = await attempt({ start, code, job, ticks, ...watcher })
-    if (whole.type !== 'silent') return whole
+  for (
+    let ticks: number = silentTicks.first;
+    ticks <= silentTicks.most;
+    ticks *= silentTicks.growth
+  ) {
+    const ending = await attempt({ start, code, job, ticks, ...watcher })
+    if (ending.type !== 'silent') return ending
     // The same run again, with a report before each handler, tells an endless loop from slow code.
-    const { seed, isReplay, passed } = whole.last
+    const { seed, isReplay, passed } = ending.last
     const replay = isReplay ? job.replay : undefined
-    const single = { ...job, seeds: { from: seed, to: seed }, replay, reportsMoves: true }
-    const closer = await attempt({ start, code, job: single, ticks, signal: watcher.signal })
-    if (closer.type === 'silent') return { type: 'endless', seed, message: loopText(closer.last) }
-    if (closer.type === 'failed') return { ...closer, passed }
-    if (closer.type !== 'passed') return closer
+    const oneSeed = { ...job, seeds: { from: seed, to: seed }, replay, reportsMoves: true }
+    const rerun = await attempt({ start, code, job: oneSeed, ticks, signal: watcher.signal })
+    if (rerun.type === 'silent') return { type: 'endless', seed, message: loopText(rerun.last) }
+    if (rerun.type === 'failed') return { ...rerun, passed }
+    if (rerun.type !== 'passed') return rerun
   }
   return failure(
     `The code is too slow: one run takes over ${(silentTicks.most * tickMs) / 1000} s.`,
@@ -98,8 +103,9 @@ function attempt({ start, code, job, ticks, onProgress, signal }: Attempt): Prom
     let reportsLeft = maxReports + job.seeds.to - job.seeds.from
     const onAbort = () => end({ type: 'stopped' })
     const timer = setInterval(() => {
-      if (--ticksLeft < 0)
-        end(last === null ? failure('The code did not start.') : { type: 'silent', last })
+      ticksLeft--
+      if (ticksLeft >= 0) return
+      end(last === null ? failure('The code did not start.') : { type: 'silent', last })
     }, tickMs)
     const stopThread = start(scriptOf(code, job), (event) => {
       if (event.type === 'blocked') return end(event)
