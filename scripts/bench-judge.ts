@@ -4,9 +4,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 
+import { hasRoomToSearch, isHeapFull } from '../kit/cli/memory'
 import { decodeStream } from '../src/runtime/adapters/decode-text'
 import { explainHistory } from '../src/judge/linearizability/explain-history'
-import { clientLimits, TraceClients } from '../src/judge/trace-run/trace-clients'
+import { TraceClients } from '../src/judge/trace-run/trace-clients'
 import { TraceJudge } from '../src/judge/traces/judge'
 import { verdictLines } from '../src/judge/traces/report'
 import { traceLimits } from '../src/judge/traces/trace'
@@ -19,7 +20,7 @@ import {
 
 /**
  * `npm run bench:judge` judges long traces, each in a process of its own, beside bare JSON.parse of their lines.
- * `npm run bench:judge -- limits` judges traces that reach the limits, each with a heap of 1 GB.
+ * `npm run bench:judge -- limits` judges traces until a heap of 1 GB is full, and must not crash.
  * `npm run bench:judge -- seeds [FIRST LAST]` judges correct runs of both fuzzers, and must find nothing.
  */
 const [mode, ...args] = process.argv.slice(2)
@@ -32,10 +33,17 @@ interface Cost {
 type Send = (src: string, dest: string, body: object, isReply?: boolean) => void
 
 const servers = Array.from({ length: traceLimits.servers }, (_, i) => `n${i}`)
-const rounds = traceLimits.messages / 2
+
+/** Every shape must fit into the heap up to this many messages. */
+const minMessages = 750_000
 
 /** Each writes the two messages of a round, in the way that makes the judge keep the most of one sort. */
 const shapes: Readonly<Record<string, (round: number, send: Send) => void>> = {
+  heartbeats(round, send) {
+    const follower = servers[1 + (round % 99)] ?? ''
+    send('n0', follower, { term: 1, prevLogIndex: 0, prevLogTerm: 0, leaderCommit: 0, entries: [] })
+    send(follower, 'n0', { term: 1, success: true }, true)
+  },
   entries(round, send) {
     const term = 1 + Math.floor(round / 4)
     const [leader = '', follower = ''] = [term, term + 1 + (round % 4)].map(
@@ -49,13 +57,13 @@ const shapes: Readonly<Record<string, (round: number, send: Send) => void>> = {
     send(follower, leader, { term, success: true }, true)
   },
   votes(round, send) {
-    const term = 1 + Math.floor((round * (traceLimits.terms - 1)) / rounds)
+    const term = 1 + Math.floor(round / 3)
     const [candidate = '', voter = ''] = [round, round + 50].map((at) => servers[at % 100])
     send(candidate, voter, { term, lastLogIndex: 0, lastLogTerm: 0 })
     send(voter, candidate, { term, voteGranted: true }, true)
   },
   clients(round, send) {
-    if (round >= clientLimits.messages / 2) return shapes.entries?.(round, send)
+    if (round % 4 > 0) return shapes.entries?.(round, send)
     const client = `c${round}`
     send(client, 'n0', { type: 'write', key: round, value: 'é€'.repeat(80) })
     send('n0', client, { type: 'write_ok' }, true)
@@ -164,13 +172,15 @@ function writeTrace(file: string, size: number, ids: string): void {
 }
 
 function judgeInChild(shape: string): void {
-  const flags = ['--max-old-space-size=1024', '--expose-gc']
+  const flags = ['--max-old-space-size=1024']
   execFileSync(process.execPath, [...flags, import.meta.filename, 'fill', shape], {
     stdio: 'inherit',
   })
 }
 
 function fill(shape: string): void {
+  const writeRound = shapes[shape]
+  if (writeRound === undefined) throw new Error(`The shapes are ${Object.keys(shapes).join(', ')}.`)
   const clients = new TraceClients()
   const judge = new TraceJudge({
     onEvent: (event, knowledge) => clients.take(event, knowledge, event.line),
@@ -184,14 +194,16 @@ function fill(shape: string): void {
     write({ ev: 'recv', id })
   }
   write({ ev: 'start', nodes: servers, membersChange: true })
-  for (let round = 0; round < rounds; round++) shapes[shape]?.(round, send)
-  globalThis.gc?.()
-  const megabytes = Math.round(process.memoryUsage().heapUsed / 1e6)
+  for (let round = 0; !isHeapFull(); round++) writeRound(round, send)
   const verdict = judge.end()
-  const history = explainHistory(clients.history(verdict))
+  const history = clients.history(verdict)
+  const answers = hasRoomToSearch(history) ? explainHistory(history).verdict : 'not searched'
+  const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage()
+  const seconds = (userCPUTime + systemCPUTime) / 1e6
   console.log(
-    `${shape}: ${count} messages, ${megabytes} MB kept. ${verdict.result}, ${history.verdict}.`,
+    `${shape}: full after ${count} messages, ${seconds.toFixed(0)} s of processor time, ${(maxRSS / 1024).toFixed(0)} MB at the peak. ${verdict.result}, ${answers}.`,
   )
+  if (count < minMessages) process.exitCode = 1
 }
 
 function judgeSeeds(first: number, last: number): void {

@@ -10,10 +10,12 @@ import type { History } from '../../src/judge/linearizability/history'
 import { describeKeys } from '../../src/judge/linearizability/linearizability-words'
 import { historyOfRun } from '../../src/playground/debug/sharing/run-history'
 import { count } from '../../src/core/explain/words'
+import { CannotJudge } from '../../src/core/lib/cannot-judge'
 import { emptyMap } from '../../src/core/lib/persistent-map'
 import { printable } from '../../src/core/lib/printable'
 import type { Command } from './command'
 import { missingHash, openRun, reportEach, type Input, type Report } from './input'
+import { hasRoomToSearch, isHeapFull, needsMoreMemory } from './memory'
 import { otherBranchOf } from './replay'
 
 export const initialOption = new Option(
@@ -73,6 +75,7 @@ function checkHistory(
   prefix: string,
   { progress }: Input,
 ): Report & { readonly json: { readonly type: string; readonly sentence: string } } {
+  if (!hasRoomToSearch(history)) throw tooLarge()
   const results = searchKeys(history, (used) => progress('searching', used))
   const { verdict: type, notes = [], ...explained } = explainKeys(history, results)
   const sentence = prefix + explained.sentence
@@ -106,8 +109,17 @@ export function historyIn(
   initial: string | undefined,
 ): History | null {
   if (kind !== 'run')
-    return readHistory(text, { initial, onProgress: (done) => progress('reading', done) })
+    return readHistory(text, {
+      initial,
+      onProgress(done) {
+        if (isHeapFull()) throw tooLarge()
+        progress('reading', done)
+      },
+    })
   if (initial !== undefined)
     throw new Error('A run has its own first values. --initial is for histories.')
   return null
 }
+
+const tooLarge = (): CannotJudge =>
+  new CannotJudge(null, `This history ${needsMoreMemory()} Or split the history by key.`)

@@ -124,7 +124,7 @@ export async function readInput(file: string): Promise<string> {
   return text
 }
 
-const maxMegabytes = 200
+const maxMegabytes = 500
 const readErrors: Readonly<Record<string, string>> = {
   ENOENT: 'There is no such file.',
   EISDIR: 'This is a folder. Name the files in it.',

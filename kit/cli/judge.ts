@@ -15,10 +15,12 @@ import { type Mapping, parseMapping } from '../../src/judge/traces/mapping'
 import { verdictJson, verdictLines } from '../../src/judge/traces/report'
 import type { Verdict } from '../../src/judge/traces/verdict'
 import { kindOfInput, sniffLength, wrongInput } from '../../src/judge/input-kind'
+import { CannotJudge } from '../../src/core/lib/cannot-judge'
 import { printable } from '../../src/core/lib/printable'
 import { reasonOf } from '../../src/core/lib/reason-of'
 import type { Command } from './command'
 import { type Input, isLink, readChunks, readInput, type Report, reportEachFile } from './input'
+import { hasRoomToSearch, isHeapFull, needsMoreMemory } from './memory'
 import { openTrace } from './open-trace'
 
 export const judge: Command<{ mapping?: string; open?: true }> = {
@@ -38,11 +40,7 @@ export const judge: Command<{ mapping?: string; open?: true }> = {
     const exitCode = await reportEachFile(files, { json }, async (file, { progress }) => {
       const { verdict, clients } = await judgeFile(file, mapping, progress)
       judged.push(file)
-      const history =
-        clients.operations.length === 0
-          ? noHistory
-          : explainHistory(clients, (used) => progress('searching', used))
-      return reportOf(verdict, history)
+      return reportOf(verdict, checkClients(clients, progress))
     })
     if (open && judged[0] !== undefined) await openTrace(judged[0], mapping?.json)
     return exitCode
@@ -55,6 +53,15 @@ const exitCodes = {
   'not linearizable': 1,
   'cannot be judged': 2,
 } as const
+
+/** `clients` is null if their history did not fit into memory. */
+function checkClients(clients: History | null, progress: Input['progress']): ExplainedHistory {
+  if (clients?.operations.length === 0) return noHistory
+  if (clients !== null && hasRoomToSearch(clients))
+    return explainHistory(clients, (used) => progress('searching', used))
+  const sentence = `Not known: the clients' history ${needsMoreMemory()}`
+  return { ...noHistory, verdict: 'unknown', sentence }
+}
 
 /** What decides the result comes first. */
 function reportOf(verdict: Verdict, history: ExplainedHistory): Report {
@@ -86,13 +93,13 @@ async function judgeFile(
   file: string,
   mapping: Mapping | undefined,
   progress: Input['progress'],
-): Promise<{ readonly verdict: Verdict; readonly clients: History }> {
+): Promise<{ readonly verdict: Verdict; readonly clients: History | null }> {
   if (isLink(file)) throw new Error('A trace must be a file. Give a link to a run to `replay`.')
   let events = 0
-  const clients = new TraceClients()
+  let clients = new TraceClients() as TraceClients | null
   const traceJudge = new TraceJudge({
     mapping,
-    onEvent: (event, knowledge) => clients.take(event, knowledge, ++events),
+    onEvent: (event, knowledge) => clients?.take(event, knowledge, ++events),
   })
   let beginning = ''
   let size: number | undefined
@@ -102,12 +109,22 @@ async function judgeFile(
     if (beginning === '' && kindOfInput(text) === 'run') refuseOtherKind(text)
     if (beginning.length < sniffLength) beginning += text
     traceJudge.write(text)
+    if (isHeapFull()) {
+      if (clients === null || clients.isEmpty) throw tooLarge(traceJudge.lines)
+      // Without the clients' history, there may still be room to find a forbidden message.
+      clients = null
+    }
     size ??= file === '-' ? 0 : statSync(file).size
     if (size > 0) progress('judging', Math.min(1, (done += text.length) / size))
   }
   const verdict = traceJudge.end()
   if (verdict.read.messages === 0) refuseOtherKind(beginning)
-  return { verdict, clients: clients.history(verdict) }
+  return { verdict, clients: clients?.history(verdict) ?? null }
+}
+
+function tooLarge(line: number): CannotJudge {
+  const advice = 'The lines before this one can be judged alone.'
+  return new CannotJudge(line, `The run up to here ${needsMoreMemory()} ${advice}`)
 }
 
 function refuseOtherKind(beginning: string): void {

@@ -7,7 +7,7 @@ import { readOwnHistory } from './own-history'
 import { hasForms, refuse, type Row, rowsInForms } from './rows'
 import { notAHistory, rowsInText } from './text-rows'
 
-export const historyLimits = { megabytes: 100, rows: 1_000_000 } as const
+export const historyLimits = { megabytes: 100 } as const
 
 export function checkHistorySize(size: number): void {
   if (size > historyLimits.megabytes * 1e6)
@@ -34,13 +34,7 @@ export function readHistory(given: string, { initial, onProgress }: Options = {}
   const notes: string[] = []
 
   function* rows(skipped: string[]): Generator<Row, undefined> {
-    let count = 0
     for (const row of hasForms(text) ? rowsInForms(text) : rowsInText(text, skipped)) {
-      if (++count > historyLimits.rows)
-        refuse(
-          row.line,
-          `A history has ${historyLimits.rows.toLocaleString('en')} lines of operations at most. Split it by key.`,
-        )
       onProgress?.(row.done)
       yield row
     }

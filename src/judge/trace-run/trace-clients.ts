@@ -6,16 +6,11 @@ import type { SendEvent, TraceEvent } from '../traces/trace'
 import type { Verdict } from '../traces/verdict'
 import { emptyMap } from '../../core/lib/persistent-map'
 
-/** Of the clients' messages in a whole file. */
-export const clientLimits = { messages: 200_000, characters: 20_000_000 } as const
-
 /** Collects what Maelstrom's clients saw in a trace, for the page and the command line alike. */
 export class TraceClients {
   private readonly runs: (readonly HistoryOperation[])[] = []
   private unread: string | undefined
   private skippedRuns = 0
-  private messages = 0
-  private characters = 0
   private knowledge: Knowledge | null = null
   /** A line or the beginning is missing. That may be a write, so the values that clients read can't be judged. */
   private isIncomplete = false
@@ -27,6 +22,10 @@ export class TraceClients {
   private readonly forwarders = new Set<string>()
   private lastAnswerTime = -Infinity
   private run = createMaelstromHistory((name) => this.isServer(name))
+
+  get isEmpty(): boolean {
+    return this.runs.length === 0 && this.clients.size === 0
+  }
 
   /** Takes an event that the judge has just taken. `at` is its position in the history. */
   take(event: TraceEvent, knowledge: Knowledge, at: number): void {
@@ -54,11 +53,6 @@ export class TraceClients {
   }
 
   private add({ sent: { src, dest }, body, line, t }: SendEvent, at: number): void {
-    this.characters += JSON.stringify([body.key, body.value, body.from, body.to]).length
-    if (++this.messages > clientLimits.messages || this.characters > clientLimits.characters) {
-      this.unread ??= `at line ${line}, the clients have more than ${clientLimits.messages.toLocaleString('en')} messages or ${clientLimits.characters.toLocaleString('en')} characters of keys and values, which is the limit.`
-      return
-    }
     this.asked = null
     const isRequest = !this.isServer(src) && body.in_reply_to === undefined
     if (isRequest) this.asked = dest
@@ -90,12 +84,7 @@ export class TraceClients {
     const isWhole = !this.isIncomplete && this.knowledge?.late !== true && !this.isOneView()
     if (operations.length > 0 && isWhole) {
       this.unread ??= unread
-      this.runs.push(
-        operations.map((each) => ({
-          ...each,
-          operation: { ...each.operation, key: each.operation.key + suffix },
-        })),
-      )
+      this.runs.push(withKeySuffix(operations, suffix))
     } else if (operations.length > 0) this.skippedRuns++
     this.run = createMaelstromHistory((name) => this.isServer(name))
     this.clients.clear()
@@ -103,4 +92,16 @@ export class TraceClients {
     this.hubs = null
     this.lastAnswerTime = -Infinity
   }
+}
+
+function withKeySuffix(
+  operations: readonly HistoryOperation[],
+  suffix: string,
+): readonly HistoryOperation[] {
+  // Most files have one run, whose history may be too large to copy.
+  if (suffix === '') return operations
+  return operations.map((each) => ({
+    ...each,
+    operation: { ...each.operation, key: each.operation.key + suffix },
+  }))
 }

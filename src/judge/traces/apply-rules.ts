@@ -1,7 +1,7 @@
 import { label } from './citations'
 import { contrast } from './json-lines'
 import type { Knowledge } from './knowledge'
-import { checkLimit, type TraceEvent } from './trace'
+import type { TraceEvent } from './trace'
 
 type ApplyEvent = Extract<TraceEvent, { ev: 'apply' }>
 
@@ -71,8 +71,7 @@ function checkSameCommand(run: Knowledge, { node, index, line, command }: ApplyE
       index,
     )
   const first = run.applied.get(index)
-  if (first?.command == null)
-    run.applied.set(index, { node, line, command: run.keepCommand(command, line) })
+  if (first?.command == null) run.applied.set(index, { node, line, command })
   else if (command !== null && command !== first.command) {
     const [now, before] = contrast(command, first.command)
     run.report.accuse(
@@ -82,5 +81,4 @@ function checkSameCommand(run: Knowledge, { node, index, line, command }: ApplyE
       index,
     )
   }
-  checkLimit('entries', run.applied.size + run.notApplied.size, line)
 }

@@ -41,7 +41,7 @@ export function deliver(run: Knowledge, transit: Transit, line: number): void {
     channelOf(server, 'vote', sent.src).isCountable = false
   if (message.kind === 'RequestVote')
     open(channelOf(server, 'vote', sent.src), transit, message.term)
-  if (isFromLeader(message)) deliverFromLeader(run, server, transit, message, line)
+  if (isFromLeader(message)) deliverFromLeader(server, transit, message, line)
   if (message.kind === 'RequestVoteReply') noteVoidVote(server, transit, line)
   for (const { term, index } of transit.credits ?? []) {
     const tally = message.kind === 'RequestVoteReply' ? server.votes : server.acks
@@ -79,7 +79,6 @@ export function endOf(message: Message): number {
 }
 
 function deliverFromLeader(
-  run: Knowledge,
   server: ServerFacts,
   transit: Transit,
   message: LeaderMessage,
@@ -101,18 +100,16 @@ function deliverFromLeader(
     return
   }
   reach.lowestPrevious = Math.min(reach.lowestPrevious, message.prevLogIndex)
-  if (server.undecided.size >= 256)
-    for (const each of server.undecided) assumeStored(run, server, each)
+  if (server.undecided.size >= 256) for (const each of server.undecided) assumeStored(server, each)
   if (transit.spans !== null) server.undecided.add(transit)
 }
 
-export function assumeStored(run: Knowledge, server: ServerFacts, request: Transit): void {
+export function assumeStored(server: ServerFacts, request: Transit): void {
   server.undecided.delete(request)
   for (const { term, last } of request.spans ?? [])
     if (term === null) server.mayHaveUpTo = Math.max(server.mayHaveUpTo, last)
     else server.mayHave.set(term, Math.max(server.mayHave.get(term) ?? -1, last))
   // What a server may have stored stays so, and another delivery adds nothing.
-  run.extraSpans -= (request.spans?.length ?? 1) - 1
   request.spans = null
 }
 

@@ -92,6 +92,11 @@ export class TraceJudge {
     return this.read.messages + this.run.counts.messages
   }
 
+  /** How many lines were read so far. */
+  get lines(): number {
+    return this.reader.lines
+  }
+
   write(text: string): void {
     this.reader.write(text)
   }

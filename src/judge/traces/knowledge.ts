@@ -1,12 +1,5 @@
 import type { StatedLog } from './stated-log'
-import {
-  checkLimit,
-  type Message,
-  type Position,
-  type RunSettings,
-  type Sent,
-  type StateChange,
-} from './trace'
+import type { Message, Position, RunSettings, Sent, StateChange } from './trace'
 import type { Citation, RuleName } from './verdict'
 
 export type { Position }
@@ -169,10 +162,6 @@ export class Knowledge {
   commitOffset = 0
   sightings = 0
   statedEntries = 0
-  /** How many spans messages keep beyond their first. */
-  extraSpans = 0
-  private commandCharacters = 0
-  readonly terms = new Set<number>()
   readonly counts = {
     messages: 0,
     whileDown: 0,
@@ -231,12 +220,6 @@ export class Knowledge {
 
   server(name: string): ServerFacts {
     return this.servers.get(name) ?? put(this.servers, name, new ServerFacts(name))
-  }
-
-  /** Counts a command that is kept against the limit. */
-  keepCommand(command: string | null, line: number): string | null {
-    checkLimit('characters of commands', (this.commandCharacters += command?.length ?? 0), line)
-    return command
   }
 
   leaderOf(term: number): string | undefined {

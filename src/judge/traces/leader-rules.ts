@@ -165,7 +165,7 @@ function checkEntry(
       index,
     )
   if (entry.command === null) {
-    entry.command = run.keepCommand(command, line)
+    entry.command = command
     entry.commandLine = line
   } else if (command !== null && command !== entry.command) {
     const [now, before] = contrast(command, entry.command)

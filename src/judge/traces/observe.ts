@@ -6,7 +6,7 @@ import type { Knowledge, ServerFacts, Span, Transit } from './knowledge'
 import { checkLeader } from './leader-rules'
 import { checkReply, checkTermKept } from './reply-rules'
 import { checkSaved, forgetUnsaved, observeState } from './state-rules'
-import { checkLimit, type Message, type SendEvent, type TraceEntry, type TraceEvent } from './trace'
+import type { Message, SendEvent, TraceEntry, TraceEvent } from './trace'
 
 /** Checks one event against what is known, and adds what it proves. */
 export function observe(run: Knowledge, event: TraceEvent): void {
@@ -65,8 +65,6 @@ function observeSend(run: Knowledge, event: SendEvent): void {
     holdingBefore: null,
   }
   run.transits[sent.serial] = transit
-  run.extraSpans += (transit.spans?.length ?? 1) - 1
-  checkLimit('changes of term between unacknowledged entries', run.extraSpans, line)
   if (message.kind === 'RequestVote' || isFromLeader(message)) {
     if (message.kind !== 'RequestVote') server.mayHave.set(message.term, Infinity)
     if (!isZombie) {
@@ -85,7 +83,6 @@ function observeSend(run: Knowledge, event: SendEvent): void {
   }
   if (!isZombie) checkSaved(run, event)
   const term = termOf(message) ?? -1
-  checkLimit('terms', run.terms.add(term).size, line)
   if (!isZombie && term > (server.highestSent?.term ?? -1)) server.highestSent = { term, line }
   if (!isZombie) count(run, message, entries)
   else if (isMarked) counts.zombies++

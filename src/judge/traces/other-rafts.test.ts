@@ -4,7 +4,7 @@ import { judgeTrace } from './judge'
 import { parseMapping } from './mapping'
 import { verdictLines } from './report'
 import { replicated, TraceBuilder } from './testing/trace-builder'
-import { isObject, type JsonObject, traceLimits } from './trace'
+import { isObject, type JsonObject } from './trace'
 
 /** a is elected, and commits two entries in two rounds. With `isEarly`, it then commits a third too early. */
 function run(isEarly = false, start: object = {}): JsonObject[] {
@@ -329,13 +329,6 @@ describe('cannot be judged', () => {
     [{ mapping: { omitZero: true } }, 'If it means "omitsZero"'],
   ])('the start line %j', (start, error) => {
     expect(() => judgeTrace(textOf(run(false, start)))).toThrow(error)
-  })
-
-  it('commands beyond their limit', () => {
-    const t = replicated()
-    const command = 'x'.repeat(traceLimits['characters of commands'] / 10)
-    for (let index = 1; index <= 10; index++) t.apply('a', index, command)
-    expect(() => t.verdict()).toThrow('Line 19: The run has more than 40,000,000 characters')
   })
 })
 

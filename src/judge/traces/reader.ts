@@ -4,6 +4,7 @@ import { eventFlag, meantEvent, readStart, timeOf, withKnownKeys } from './event
 import { integer, nameOf } from './fields'
 import { FirstIndex } from './first-index'
 import { canonicalCommand } from './json-lines'
+import { put } from './knowledge'
 import { LineReader } from './line-reader'
 import { type Mapping, parseMapping } from './mapping'
 import { readMessage } from './read-message'
@@ -216,16 +217,8 @@ export class TraceReader {
 
   /** One copy of each name, however many messages have it. */
   private intern(name: string | null): string {
-    const known = name === null ? '' : this.run.names.get(name)
-    if (known !== undefined || name === null) return known ?? ''
-    this.run.names.set(name, this.keep(name))
-    return name
-  }
-
-  private keep<T extends Id>(id: T): T {
-    if (typeof id === 'string') this.run.characters += id.length
-    checkLimit('characters of names and ids', this.run.characters, this.line)
-    return id
+    if (name === null) return ''
+    return this.run.names.get(name) ?? put(this.run.names, name, name)
   }
 
   /** Whether a snapshot with the same name and index, but more fields, went the other way. */
@@ -238,8 +231,7 @@ export class TraceReader {
     const keyOf = (...ends: string[]): string =>
       [...ends, name, message.lastIncludedIndex].join('\n')
     const fields = Object.keys(body).length
-    const key = keyOf(src, dest)
-    snapshotFields.set(snapshotFields.has(key) ? key : this.keep(key), fields)
+    snapshotFields.set(keyOf(src, dest), fields)
     return fields < (snapshotFields.get(keyOf(dest, src)) ?? 0)
   }
 
@@ -271,18 +263,15 @@ export class TraceReader {
           sent.line,
           `It has the same id as line ${earlier.line}. Give each message an id of its own, and begin each run with a start line.`,
         )
-      byId.set(this.keep(id), sent)
+      byId.set(id, sent)
     }
     if (msgId === null) return
     // A forwarded message keeps its client's number, which the server may use too.
     const pair = `${sent.src}\n${sent.dest}${sent.message.kind === 'other' ? '\nother' : ''}`
-    if (!byMsgId.has(pair)) this.keep(pair)
-    const ids = byMsgId.get(pair) ?? new Map<Id, Sent | null>()
+    const ids = byMsgId.get(pair) ?? put(byMsgId, pair, new Map<Id, Sent | null>())
     // A restarted process counts from 1 again, so a reply with a reused number may answer either request.
-    byMsgId.set(
-      pair,
-      ids.set(this.keep(msgId), ids.has(msgId) && sent.message.kind !== 'client' ? null : sent),
-    )
+    const isAmbiguous = ids.has(msgId) && sent.message.kind !== 'client'
+    ids.set(msgId, isAmbiguous ? null : sent)
   }
 
   /** Only a request of Raft's shows that its ends are servers: a reply to a client may have a term too. */
@@ -340,7 +329,6 @@ const newRun = () => ({
   hasStates: false,
   hasFixedMembers: false,
   messages: 0,
-  characters: 0,
   names: new Map<string, string>(),
   servers: new Set<string>(),
   byId: new Map<Id, Sent>(),

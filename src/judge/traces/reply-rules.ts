@@ -106,7 +106,7 @@ function checkAcceptance(
       [citeRequest(request)],
       previous.index,
     )
-  assumeStored(run, server, request)
+  assumeStored(server, request)
   // A follower may take only a part, and say so.
   const index = Math.min(endOf(append), matchIndex ?? Infinity)
   const term = run.termInLeaderLog(append.term, index)

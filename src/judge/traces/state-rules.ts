@@ -66,8 +66,8 @@ function nextLog(
     return { log: undefined, kept: Infinity }
   }
   const { log, added, kept } = replaceFrom(before, from, listed.entries, line)
-  for (const { command } of added) run.keepCommand(command, line)
-  checkLimit('entries', (run.statedEntries += added.length), line)
+  run.statedEntries += added.length
+  checkLimit('entries', run.statedEntries, line)
   return { log, kept }
 }
 

@@ -159,18 +159,17 @@ export type Message =
 
 export type MessageOf<Kind extends Message['kind']> = Extract<Message, { kind: Kind }>
 
-/** Within these, the judge needs less than 1 GB of heap. All but the first count in one run. */
+/**
+ * All but the first count in one run. They don't keep the memory small, because a message may take a hundred bytes or
+ * megabytes. The command line watches its heap instead, and the other callers limit the size of a trace.
+ */
 export const traceLimits = {
   lineLength: 16_000_000,
   servers: 100,
-  messages: 750_000,
-  terms: 100_000,
+  /** The reader keeps the ids in a Map, which holds at most 2²⁴ keys in V8. */
+  messages: 16_000_000,
   /** Counted once for each leader that sends them. */
-  entries: 500_000,
-  'changes of term between unacknowledged entries': 500_000,
-  /** Each entry's command counts once, and once more if it is applied. */
-  'characters of commands': 40_000_000,
-  'characters of names and ids': 30_000_000,
+  entries: 2_000_000,
 } as const
 
 export const isObject = (value: unknown): value is JsonObject =>
