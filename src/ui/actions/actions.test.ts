@@ -7,7 +7,7 @@ import { messageId } from '../../core/server/messages'
 import { nextEvents, type NextEvent } from '../../core/world/next-events'
 import { sampleWorld } from '../../core/world/testing/sample-world'
 import type { InFlight, World } from '../../core/world/world'
-import { offerOf, type Action, type Offer } from './action'
+import { offerOf, type Action, type ActionPage, type Offer } from './action'
 import { actions } from './actions'
 import { keyBindings } from './key-bindings'
 import { nextEventOffers } from './next-event-actions'
@@ -326,6 +326,26 @@ describe('actions on time', () => {
     [{}, 'Play'],
   ])('the play button with %j says %s', (state, label) => {
     expect(offerOf(actions.time.toggle, { ...sampleState(), ...state }).label).toBe(label)
+  })
+})
+
+describe('actions on the page', () => {
+  it.each([
+    ['share', 'Share, save and open…'],
+    ['options', 'Options and rules…'],
+    ['rules', 'Show what breaks without a rule…'],
+    ['voters', 'Change voters…'],
+    ['newCluster', 'New cluster…'],
+    ['clusters', 'Saved clusters…'],
+    ['http', 'HTTP console…'],
+    ['help', 'Help and keys'],
+    ['real', 'What is real here, and what is not'],
+  ] as const)('the dialog %s is opened by "%s"', async (dialog, label) => {
+    const opened: string[] = []
+    const page: Pick<ActionPage, 'open'> = { open: (name) => opened.push(name) }
+    const offer = offerOf(actions.page[dialog], sampleState())
+    await offer.run?.(page as ActionPage)
+    expect([offer.label, ...opened]).toEqual([label, dialog])
   })
 })
 

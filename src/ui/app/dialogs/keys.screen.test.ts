@@ -1,0 +1,221 @@
+import { fireEvent } from '@testing-library/dom'
+import { createElement, useState } from 'react'
+import { describe, expect, it } from 'vitest'
+
+import { serverId } from '../../../core/raft/index'
+import { select } from '../../../playground/store/selection-store'
+import { useShortcuts, type StepKeys } from '../../actions/use-shortcuts'
+import { DialogContext, type DialogName } from '../../parts/Dialog'
+import { openApp, screen, sees, textOf, waitFor } from '../testing/open-app'
+import { Dialogs } from './Dialogs'
+
+const ledByS1 = 'cluster S1 S2 S3\ntimeout S1\nsettle\nput c1.a x=1 @S1\nsettle'
+
+interface PageProps {
+  readonly steps: StepKeys | undefined
+}
+
+/** The keys and the dialogs, without the rest of the page. */
+function Page({ steps }: PageProps) {
+  const [open, setOpen] = useState<DialogName | null>(null)
+  const onClose = (name: DialogName) => setOpen((shown) => (shown === name ? null : shown))
+  return createElement(
+    DialogContext,
+    { value: setOpen },
+    createElement(Keys, { steps }),
+    createElement(Dialogs, { open, onClose }),
+  )
+}
+
+function Keys({ steps }: PageProps) {
+  useShortcuts(steps)
+  return createElement('input', { id: 'command-line', 'aria-label': 'Command' })
+}
+
+async function openKeys(scenario = ledByS1, steps?: StepKeys) {
+  const app = await openApp('#/sandbox', { scenario, only: createElement(Page, { steps }) })
+  await screen.findByLabelText('Command')
+  const notices = () => app.clusterStore.getState().notices.map(({ text }) => text)
+  const status = (name: string) =>
+    app.clusterStore.getState().world?.servers[serverId(name)]?.status
+  const search = async (text: string) => {
+    await app.user.keyboard('{Control>}k{/Control}')
+    const field = await screen.findByLabelText('Search actions')
+    field.focus()
+    fireEvent.change(field, { target: { value: text } })
+  }
+  return { ...app, keys: app.user.keyboard, notices, status, search }
+}
+
+const becomes = <T>(read: () => T, expected: T) => waitFor(() => expect(read()).toEqual(expected))
+const found = () => [...document.querySelectorAll('[role=option]')].map((one) => textOf(one))
+const active = () => textOf(document.querySelector('[aria-selected=true]') ?? undefined)
+
+describe('keys', () => {
+  it('a digit selects a server, C crashes and restarts it, and Esc clears the selection', async () => {
+    const { keys, status, viewStore } = await openKeys()
+    await keys('2c')
+    await becomes(() => status('S2'), 'down')
+    await keys('c')
+    await becomes(() => status('S2'), 'up')
+    await keys('{Escape}')
+    expect(viewStore.getState().selection).toBeNull()
+  })
+
+  it('a key that doesn’t apply says why, once, until the next key', async () => {
+    const { keys, notices, requests } = await openKeys(`${ledByS1}\nfreeze S2`)
+    await keys('t')
+    expect(notices()).toEqual(['Select a server first.'])
+    await keys('2tt')
+    expect(notices()).toEqual(['S2 is frozen.'])
+    expect(requests).toEqual([])
+    await keys('3t')
+    expect(notices()).toEqual([])
+    expect(requests).toEqual([{ type: 'timeout', server: 'S3', timer: 'election' }])
+  })
+
+  it.each(['Escape', 'Enter', 'Delete', 'PageDown', 'PageUp'])(
+    '%s is left to the browser while it has nothing to do',
+    async (key) => {
+      const { notices } = await openKeys()
+      const isLeftToBrowser = fireEvent.keyDown(document.body, { key })
+      expect(isLeftToBrowser).toBe(true)
+      expect(notices()).toEqual([])
+    },
+  )
+
+  it('a held X cuts a link once, and a held ] goes on', async () => {
+    const { requests, viewStore, notices } = await openKeys()
+    select(viewStore, { type: 'link', a: serverId('S1'), b: serverId('S2') })
+    fireEvent.keyDown(document.body, { key: 'x' })
+    fireEvent.keyDown(document.body, { key: 'x', repeat: true })
+    await becomes(() => requests.map(({ type }) => type), ['cut', 'cut'])
+    for (let i = 0; i < 9; i++) fireEvent.keyDown(document.body, { key: ']', repeat: true })
+    expect(notices()).toEqual([])
+    fireEvent.keyDown(document.body, { key: ']' })
+    expect(notices()).toEqual(['This is the highest speed.'])
+    fireEvent.keyDown(document.body, { key: '[' })
+    fireEvent.keyDown(document.body, { key: ']' })
+    expect(notices()).toEqual([])
+  })
+
+  it('move through the run, fork, and go to the next branch', async () => {
+    const { keys, debugStore, clusterStore } = await openKeys()
+    const shown = () => clusterStore.getState().world?.count ?? 0
+    const last = shown()
+    const moves = async (key: string, direction: 'back' | 'on') => {
+      const before = shown()
+      await keys(key)
+      await becomes(() => Math.sign(shown() - before), direction === 'back' ? -1 : 1)
+    }
+    await moves('{ArrowLeft}', 'back')
+    await moves('{Shift>}{ArrowLeft}{/Shift}', 'back')
+    await moves('{Home}', 'back')
+    await moves('{ArrowRight}', 'on')
+    await moves('{Shift>}{ArrowRight}{/Shift}', 'on')
+    await keys('{End}')
+    await becomes(shown, last)
+    await moves('{ArrowLeft}', 'back')
+    const first = debugStore.getState().shown
+    await keys('f')
+    await waitFor(() => expect(debugStore.getState().shown).not.toBe(first))
+    // The fork is the last branch, so the next one is the first.
+    await keys('b')
+    await becomes(() => debugStore.getState().shown, debugStore.getState().branches[0]?.id)
+  })
+
+  it('V switches the view, and P presents until Esc', async () => {
+    const { keys, viewStore } = await openKeys()
+    const view = () => [viewStore.getState().stage, viewStore.getState().route.isPresenting]
+    await keys('vp')
+    expect(view()).toEqual(['space', true])
+    await keys('v{Escape}')
+    expect(view()).toEqual(['ring', false])
+  })
+
+  it('/ leads into the command line, where keys are text until Esc', async () => {
+    const { keys, viewStore } = await openKeys()
+    const field = screen.getByLabelText<HTMLInputElement>('Command')
+    await keys('/2')
+    expect([field.value, viewStore.getState().selection]).toEqual(['2', null])
+    await keys('{Escape}')
+    expect(document.activeElement).not.toBe(field)
+  })
+
+  it('can be switched off', async () => {
+    const { keys, viewStore } = await openKeys()
+    viewStore.setState({ hasKeys: false })
+    await keys('2')
+    expect(viewStore.getState().selection).toBeNull()
+  })
+
+  it('step through a lesson instead of the run', async () => {
+    const pressed: string[] = []
+    const { keys, requests } = await openKeys(ledByS1, {
+      next: () => pressed.push('next'),
+      previous: () => pressed.push('previous'),
+      toggleMotion: () => pressed.push('motion'),
+    })
+    await keys(' {ArrowRight}{PageDown}{ArrowLeft}{PageUp}k')
+    fireEvent.keyDown(document.body, { key: 'ArrowRight', repeat: true })
+    expect(pressed).toEqual(['next', 'next', 'next', 'previous', 'previous', 'motion'])
+    expect(requests).toEqual([])
+  })
+
+  it('? opens the help, which lists them', async () => {
+    const { keys, press, viewStore } = await openKeys()
+    await keys('?')
+    await sees('Space or . play or pause; in a lesson, the next step [ slower ] faster')
+    await sees('C crash or restart the selected server')
+    await sees('Ctrl K search all actions')
+    await press('Show the introduction again')
+    expect(viewStore.getState().route.page).toBe('intro')
+  })
+})
+
+describe('the search', () => {
+  it('does the chosen action and closes', async () => {
+    const { keys, search, clusterStore } = await openKeys()
+    await search('cut –')
+    await becomes(found, ['Cut S1 – S2', 'Cut S1 – S3', 'Cut S2 – S3'])
+    await keys('{ArrowUp}')
+    expect(active()).toBe('Cut S2 – S3')
+    await keys('{ArrowDown}{ArrowDown}{Enter}')
+    await becomes(() => clusterStore.getState().world?.links.cuts, ['S1>S3', 'S3>S1'])
+    expect(document.querySelector('dialog[open]')).toBeNull()
+  })
+
+  it('shows an action’s key, and says if nothing matches', async () => {
+    const { search } = await openKeys()
+    await search('previous event')
+    await becomes(found, ['Previous event ←'])
+    await search('no such thing')
+    await sees('No match')
+  })
+
+  it.each([
+    ['Theme: light', { theme: 'light' }],
+    ['Theme: dark', { theme: 'dark' }],
+    ['View: space-time', { stage: 'space' }],
+    ['View: history', { stage: 'history' }],
+    ['View: compare branches', { stage: 'compare' }],
+    ['Learn: all lessons', { route: { page: 'lessons' } }],
+    ['Debug: branches', { route: { page: 'debug', tab: 'branches' } }],
+    ['Debug: scenario', { route: { page: 'debug', tab: 'scenario' } }],
+    ['Lesson: Adding a server', { route: { page: 'lesson' } }],
+    ['Select S3', { selection: { type: 'server', server: 'S3' } }],
+  ])('%s', async (name, view) => {
+    const { search, press, viewStore } = await openKeys('cluster S1 S2 S3')
+    await search(name)
+    await press(name)
+    expect(viewStore.getState()).toMatchObject(view)
+  })
+
+  it('leads back to the present', async () => {
+    const { search, press, cluster, debugStore } = await openKeys()
+    await cluster.move('start')
+    await search('back')
+    await press('Back to the present')
+    await becomes(() => debugStore.getState().moment, null)
+  })
+})
