@@ -38,13 +38,13 @@ export class Disks {
   }
 
   /** Waits until a branch with this name is stored for later visits. */
-  async untilKept(branch: string): Promise<void> {
+  async untilKept(branch: string, cluster = 'main'): Promise<void> {
     await expect
       .poll(() =>
         this.page.evaluate(
-          () =>
+          (database) =>
             new Promise<readonly string[]>((resolve, reject) => {
-              const request = indexedDB.open('raft/main/branches')
+              const request = indexedDB.open(database)
               request.onerror = () => reject(request.error ?? new Error('It does not open.'))
               request.onsuccess = () => {
                 const found: IDBRequest<{ readonly name: string }[]> = request.result
@@ -57,6 +57,7 @@ export class Disks {
                 }
               }
             }),
+          `raft/${cluster}/branches`,
         ),
       )
       .toContain(branch)

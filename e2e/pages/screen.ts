@@ -260,6 +260,12 @@ export class Screen {
     }).toPass({ intervals: [0] })
   }
 
+  async chooseDarkTheme(): Promise<void> {
+    await this.button('Menu').click()
+    await this.page.getByRole('group', { name: 'Theme' }).getByText('dark').click()
+    await this.press('Escape')
+  }
+
   /** Creates a new cluster from the menu. */
   async startOver(servers: number): Promise<void> {
     await this.button('Menu').click()

@@ -1,0 +1,145 @@
+import { Exam } from './pages/exam'
+import { Learn } from './pages/learn'
+import { Panes } from './pages/panes'
+import type { RaftPage } from './pages/raft-page'
+import { Scenario } from './pages/scenario'
+import { expect, test } from './pages/test'
+import { TracePage, sampleTrace } from './pages/trace'
+import { Workshop } from './pages/workshop'
+
+/** Goes to a page without loading the site again, so the tab still holds what it has read before. */
+async function go(tab: RaftPage, fragment: string): Promise<void> {
+  await tab.share.follow(new URL(fragment, tab.page.url()).href)
+}
+
+test('two tabs share progress, test answers and workshop drafts', async ({
+  raft: a,
+  otherTab: b,
+}) => {
+  const [learnA, learnB] = [new Learn(a.page), new Learn(b.page)]
+  const [workshopA, workshopB] = [new Workshop(a.page), new Workshop(b.page)]
+  const [examA, examB] = [new Exam(a.page), new Exam(b.page)]
+  await a.share.openAt('./?speed=0#/learn')
+  await b.share.openAt('./?speed=0&cluster=second#/learn/one-server/6')
+
+  await test.step('a lesson', async () => {
+    await learnB.answer('That x is 2').click()
+    await expect(learnB.reason).toBeVisible()
+    await learnB.next.click()
+    await learnB.expectStep('S1 restarts')
+    await learnB.next.click()
+    await expect(learnA.card('One server')).toContainText('done')
+  })
+
+  await test.step('a workshop draft and its mark', async () => {
+    for (const tab of [a, b]) await go(tab, '#/learn/workshop/a-generous-voter')
+    await expect(workshopA.headline).toHaveText('Forbidden')
+    await workshopA.prepend('// typed in A\n')
+    await expect(workshopB.code).toContainText('// typed in A')
+    await workshopA.press('Back to Workshop')
+    await workshopB.replace('votedFor !== me', 'votedFor === from')
+    await workshopB.runButton.press('Enter')
+    await expect(workshopA.main).toContainText(/done\s*A generous voter/)
+  })
+
+  await test.step('test answers, and their deletion', async () => {
+    await go(a, '#/learn/test-1')
+    await go(b, '#/learn/test-1/11')
+    await learnB.answer('Nothing: the cluster stays safe and working').click()
+    await expect(examA.score).toHaveText('1 of 12 right')
+    await a.screen.button('Delete these answers').click()
+    await expect(learnB.answer('Only progress: some work may never finish')).toBeEnabled()
+    await go(b, '#/learn/test-1/12')
+    await learnB.answer('A committed entry is lost (Leader Completeness)').click()
+    await go(b, '#/learn/test-1')
+    for (const exam of [examA, examB]) await expect(exam.score).toHaveText('1 of 12 right')
+  })
+
+  await test.step('all is there after a reload', async () => {
+    await a.page.reload()
+    await expect(examA.score).toHaveText('1 of 12 right')
+    await go(a, '#/learn')
+    await expect(learnA.card('One server')).toContainText('done')
+    await go(a, '#/learn/workshop')
+    await expect(workshopA.main).toContainText(/done\s*A generous voter/)
+    await go(a, '#/learn/workshop/a-generous-voter')
+    await expect(workshopA.code).toContainText('// typed in A')
+  })
+})
+
+test('two tabs keep each other’s theme, folds, panes, scenarios, branches and traces', async ({
+  raft: a,
+  otherTab: b,
+}) => {
+  const [panesA, panesB] = [new Panes(a.page), new Panes(b.page)]
+  const [scenarioA, scenarioB] = [new Scenario(a.page), new Scenario(b.page)]
+  const [traceA, traceB] = [new TracePage(a.page), new TracePage(b.page)]
+  await a.open({ speed: 0 })
+  await b.share.openAt('./?speed=0&cluster=second')
+  const place = await panesA.placeOf('Logs and events')
+
+  await test.step('the theme, folds and panes', async () => {
+    await b.screen.chooseDarkTheme()
+    await expect(a.screen.isDark).toBeVisible()
+    await b.screen.fold('Settings and members').click()
+    await a.screen.fold('More faults').click()
+    await panesB.drag('Logs and events', 100)
+    // Folding and unfolding must not store the size that this tab still shows.
+    await panesA.splitter('Logs and events').press('Enter')
+    await panesA.splitter('Logs and events').press('Enter')
+  })
+
+  await test.step('scenario drafts', async () => {
+    await scenarioA.show()
+    await scenarioB.show()
+    await scenarioA.replaceText('# typed in A')
+    await scenarioB.replaceText('# typed in B')
+    await scenarioA.button('My draft of scenario').click()
+    await scenarioA.expectText('# typed in B')
+    await scenarioB.expectText('# typed in B')
+  })
+
+  await test.step('kept branches', async () => {
+    for (const [tab, cluster] of [
+      [a, 'main'],
+      [b, 'second'],
+    ] as const) {
+      const { event } = await tab.debug.where()
+      await tab.crash('S2')
+      await tab.debug.goTo(event)
+      await tab.debug.forkHere.click()
+      await tab.debug.untilPresent()
+      await tab.crash('S3')
+      await tab.debug.openBranches()
+      await tab.debug.rename('fork 1', `fork of ${cluster}`)
+      await tab.disks.untilKept(`fork of ${cluster}`, cluster)
+      await tab.debug.backToOwn.click()
+    }
+  })
+
+  await test.step('traces', async () => {
+    await a.share.drop({ name: 'of-a.jsonl', text: sampleTrace })
+    await expect(traceA.verdict).toHaveText('Forbidden')
+    await b.share.drop({ name: 'of-b.jsonl', text: sampleTrace })
+    await expect(traceB.verdict).toHaveText('Forbidden')
+    await traceB.press('Close')
+  })
+
+  await test.step('all is there after a reload', async () => {
+    await a.page.reload()
+    await expect(traceA.verdict).toHaveText('Forbidden')
+    await go(a, '#/trace')
+    await expect(traceA.body).toContainText(/of-b\.jsonl.*of-a\.jsonl/)
+    await go(a, '#/sandbox')
+    await expect(a.screen.isDark).toBeVisible()
+    await expect(a.screen.button('Add server')).toBeVisible()
+    await expect(a.screen.button('Crash all')).toBeVisible()
+    await expect.poll(() => panesA.placeOf('Logs and events')).toBeCloseTo(place + 100, -1)
+    await scenarioA.show()
+    await scenarioA.button('My draft of scenario').click()
+    await scenarioA.expectText('# typed in A')
+    await a.debug.openBranches()
+    await expect(a.debug.branch('fork of main')).toBeVisible()
+    await expect(a.debug.branch('fork of second')).toHaveCount(0)
+  })
+})
