@@ -64,6 +64,12 @@ interface Attempting {
   readonly attempt: (what: () => Promise<void>) => void
 }
 
+/** Made once, because a title takes the parsing of its lesson, and the menu is drawn at each keystroke. */
+const examples = chapters.map(({ title, files }) => ({
+  title,
+  lessons: files.map((file) => ({ name: file.name, title: readLesson(file).title })),
+}))
+
 function Examples({ drafts }: { readonly drafts: readonly Draft[] }) {
   return (
     <select
@@ -80,11 +86,11 @@ function Examples({ drafts }: { readonly drafts: readonly Draft[] }) {
       <option value="" disabled>
         Examples
       </option>
-      {chapters.map(({ title, files }) => (
+      {examples.map(({ title, lessons }) => (
         <optgroup key={title} label={title}>
-          {files.map((file) => (
-            <option key={file.name} value={file.name}>
-              {readLesson(file).title}
+          {lessons.map((lesson) => (
+            <option key={lesson.name} value={lesson.name}>
+              {lesson.title}
             </option>
           ))}
         </optgroup>
