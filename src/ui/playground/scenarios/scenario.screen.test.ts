@@ -1,20 +1,19 @@
+import { currentCompletions, startCompletion } from '@codemirror/autocomplete'
 import { undo } from '@codemirror/commands'
+import { forEachDiagnostic } from '@codemirror/lint'
 import { EditorView } from '@codemirror/view'
-import { createElement } from 'react'
-import { createRoot, type Root } from 'react-dom/client'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
+import { createElement, Fragment, useState } from 'react'
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
-import { patiently } from '../../../core/lib/testing/patiently'
 import { language } from '../../../runtime/scenario/language/language'
 import { editScenario, openScenario, scenarioStore } from '../../../playground/store/scenario-store'
 import { plainHeader } from '../../../core/world/testing/header'
 import { MoveButton } from '../../controls/time/TimeButtons'
+import { lineMarks } from '../../parts/editor/editor-marks'
 import { ScenarioPanel } from './ScenarioPanel'
-import '../../parts/base.css'
 import { clearScenarioRun } from './scenario-run'
-import { StoresContext, openStores, type Stores } from '../../parts/stores'
-import '../../parts/tokens.css'
+import { openApp, waitFor, type OpenedApp } from '../../app/testing/open-app'
+import { all, becomes, one, textsOf } from '../../app/testing/read-page'
 
 const text = `cluster S1 S2 S3
 ready
@@ -24,34 +23,26 @@ settle
 expect leader=S1
 `
 
-let root: Root
-let stores: Stores
+let stores: OpenedApp
 
 beforeEach(async () => {
-  clearScenarioRun()
   openScenario(text, 'test.raft')
-  stores = openStores(openSimulatedCluster(plainHeader), {})
-  const element = document.createElement('div')
-  element.style.width = '288px'
-  document.body.append(element)
-  root = createRoot(element)
-  showPanel()
-  await patiently(() => expect(written()).toBe(text))
+  stores = await openApp('#/debug', { header: plainHeader, only: createElement(Page) })
+  onTestFinished(clearScenarioRun)
+  await waitFor(() => expect(written()).toBe(text))
 })
 
-function showPanel(): void {
-  const next = createElement(MoveButton, { to: 'next' })
-  root.render(createElement(StoresContext, { value: stores }, createElement(ScenarioPanel), next))
+/** The panel, a button that closes and opens it, and the page's button for the next event. */
+function Page() {
+  const [isOpen, setOpen] = useState(true)
+  return createElement(
+    Fragment,
+    null,
+    isOpen && createElement(ScenarioPanel),
+    createElement('button', { onClick: () => setOpen(!isOpen) }, 'Panel'),
+    createElement(MoveButton, { to: 'next' }),
+  )
 }
-
-afterEach(async () => {
-  root.unmount()
-  clearScenarioRun()
-  await stores.cluster.close()
-  document.body.replaceChildren()
-})
-
-const all = (selector: string) => [...document.querySelectorAll<HTMLElement>(selector)]
 
 /** The editor, which is in a shadow root. */
 function editor(): EditorView {
@@ -67,9 +58,17 @@ const inEditor = (selector: string) =>
   ])
 const written = () => editor().state.doc.toString()
 const state = () => all('#scenario-state')[0]?.textContent
-const until = (words: string) => patiently(() => expect(state()).toBe(words))
-const numbers = (what: string) =>
-  inEditor(`.cm-gutterElement.${what}`).map(({ textContent }) => textContent)
+const until = (words: string) => waitFor(() => expect(state()).toBe(words))
+
+/** The marked line numbers. They are read from the editor's state, because a gutter needs a layout. */
+function numbers(what: string): readonly unknown[] {
+  const { state: shown } = editor()
+  const found = []
+  for (const mark = shown.field(lineMarks).numbers.iter(); mark.value !== null; mark.next())
+    if (mark.value.elementClass.includes(what)) found.push(mark.value.toDOM?.(editor()).textContent)
+  return found
+}
+
 const complaints = (label: string) =>
   all(`section[aria-label="${label}"] li`).map(({ textContent }) => textContent)
 
@@ -93,6 +92,33 @@ describe('the scenario in the page', () => {
     expect(() => press('Run')).toThrow('no Run')
   })
 
+  it('underlines the wrong word, colours the others, and completes a word', async () => {
+    editScenario('cluster S1 S2\ntimeout S7 # who?\ncrash S')
+    await until('The text has 2 errors.')
+    const underlined: string[] = []
+    forEachDiagnostic(editor().state, (_, from, to) => underlined.push(written().slice(from, to)))
+    expect(underlined).toEqual(['S7', 'S'])
+    expect(
+      inEditor('.cm-line:first-child span').map((word) => `${word.className} ${word.textContent}`),
+    ).toEqual(['keyword cluster', 'server S1', 'server S2'])
+    editor().dispatch({ selection: { anchor: written().length } })
+    startCompletion(editor())
+    await becomes(() => currentCompletions(editor().state).map(({ label }) => label), ['S1', 'S2'])
+  })
+
+  it('opens a file, and saves the text under its name', async () => {
+    const file = new File(['cluster S1\n'], 'alone.raft')
+    await stores.user.upload((await one('[type=file]')) as HTMLInputElement, file)
+    await until('alone: starts a new run, paused.')
+    const saved = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(() => {})
+    const stored = vi.spyOn(URL, 'createObjectURL').mockReturnValue('blob:saved')
+    onTestFinished(() => void [saved.mockRestore(), stored.mockRestore()])
+    press('Save')
+    expect(saved.mock.contexts).toMatchObject([{ download: 'alone.raft', href: 'blob:saved' }])
+    const texts = stored.mock.calls.map(([blob]) => (blob as Blob).text())
+    expect(await Promise.all(texts)).toEqual(['cluster S1\n'])
+  })
+
   it('runs on the page’s cluster, and says what did not hold', async () => {
     press('Run')
     await until('Done. 1 expectation failed.')
@@ -100,6 +126,14 @@ describe('the scenario in the page', () => {
     expect(numbers('wrong')).toEqual(['× 4'])
     const transcript = all('ol[aria-label^=Results] li').map(({ textContent }) => textContent)
     expect(transcript).toHaveLength(5)
+    expect(textsOf('ol code')).toEqual([
+      'expect leader=S1',
+      'settle',
+      'expect S1.term=9',
+      'timeout S1',
+      'ready',
+    ])
+    expect(all('#scenario-state')[0]?.dataset['state']).toBe('failed')
     expect(transcript.join()).toContain('S1 leads term 1')
     const raft = stores.clusterStore.getState().world?.servers
     expect(Object.values(raft ?? {}).map(({ server }) => server?.raft.role.type)).toEqual([
@@ -131,18 +165,18 @@ describe('the scenario in the page', () => {
     const count = () => stores.clusterStore.getState().world?.count ?? 0
     const before = count()
     all('[aria-label="Next event"]')[0]?.click()
-    await patiently(() => expect(count()).toBeGreaterThan(before))
+    await waitFor(() => expect(count()).toBeGreaterThan(before))
   })
 
   it('undoes what was typed before its panel was closed', async () => {
     editor().dispatch({ changes: { from: 0, insert: '# mine\n' } })
-    root.render(null)
-    await patiently(() => expect(inEditor('.cm-content')).toEqual([]))
-    showPanel()
-    await patiently(() => expect(written()).toBe(`# mine\n${text}`))
+    press('Panel')
+    await waitFor(() => expect(inEditor('.cm-content')).toEqual([]))
+    press('Panel')
+    await waitFor(() => expect(written()).toBe(`# mine\n${text}`))
     undo(editor())
     expect(written()).toBe(text)
-    await patiently(() => expect(scenarioStore.getState().text).toBe(text))
+    await waitFor(() => expect(scenarioStore.getState().text).toBe(text))
   })
 
   it('is stopped by hand, and by an edit', async () => {
@@ -161,20 +195,20 @@ describe('the scenario in the page', () => {
     press('Run')
     await until('Done. 1 expectation failed.')
     editScenario(`${text}# mine\n`)
-    await patiently(() => press('From this run'))
-    await patiently(() => expect(written()).toContain('# What was done in a run'))
+    await waitFor(() => press('From this run'))
+    await waitFor(() => expect(written()).toContain('# What was done in a run'))
     expect(written()).toContain('timeout S1')
     expect(written()).toContain('expect leader=S1')
     press('Run')
     await until('Done: all expectations are met.')
     press('My draft of test')
-    await patiently(() => expect(written()).toBe(`${text}# mine\n`))
+    await waitFor(() => expect(written()).toBe(`${text}# mine\n`))
   })
 
   it('becomes a lesson, and is played as one', async () => {
     press('Make it a lesson')
-    await patiently(() => expect(written()).toContain('say "This is how it begins."'))
-    await patiently(() => press('Play as a lesson'))
+    await waitFor(() => expect(written()).toContain('say "This is how it begins."'))
+    await waitFor(() => press('Play as a lesson'))
     expect(stores.viewStore.getState().route).toMatchObject({
       page: 'lesson',
       name: scenarioLink(written()),
@@ -185,7 +219,7 @@ describe('the scenario in the page', () => {
     const titles = () => all('details h3').map(({ textContent }) => textContent)
     expect(titles()).toEqual([])
     all('summary')[0]?.click()
-    await patiently(() => expect(titles()).toEqual(language.map(({ title }) => title)))
+    await waitFor(() => expect(titles()).toEqual(language.map(({ title }) => title)))
     const told = all('details')[0]?.textContent
     for (const { line } of language.flatMap(({ lines }) => lines)) expect(told).toContain(line)
   })
@@ -196,7 +230,7 @@ describe('the scenario in the page', () => {
     const setter = Object.getOwnPropertyDescriptor(HTMLSelectElement.prototype, 'value')?.set
     setter?.call(select, 'figure-8')
     select.dispatchEvent(new Event('change', { bubbles: true }))
-    await patiently(() => expect(written()).toContain('Figure 8: when is a write done?'))
+    await waitFor(() => expect(written()).toContain('Figure 8: when is a write done?'))
     press('Run')
     await until('Done: all expectations are met.')
   })

@@ -1,38 +1,20 @@
 import { createElement, Fragment } from 'react'
-import { createRoot, type Root } from 'react-dom/client'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
-import { patiently } from '../../../core/lib/testing/patiently'
+import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { serverId } from '../../../core/raft/index'
-import { defaultLinks } from '../../../core/server/links'
 import { plainHeader } from '../../../core/world/testing/header'
-import '../../parts/base.css'
+import { spokenStore } from '../../../playground/store/spoken-store'
 import { StopBand } from './StopBand'
 import { StopWhen } from './StopWhen'
-import { StoresContext, openStores, type Stores } from '../../parts/stores'
-import '../../parts/tokens.css'
+import { openApp, waitFor, type OpenedApp } from '../../app/testing/open-app'
+import { all, becomes, seesTexts, textsOf } from '../../app/testing/read-page'
 
-let root: Root
-let stores: Stores
+let stores: OpenedApp
 
 beforeEach(async () => {
-  stores = openStores(openSimulatedCluster({ ...plainHeader, links: defaultLinks }), {})
-  const element = document.createElement('div')
-  element.style.width = '288px'
-  document.body.append(element)
-  root = createRoot(element)
-  const page = createElement(Fragment, null, createElement(StopWhen), createElement(StopBand))
-  root.render(createElement(StoresContext, { value: stores }, page))
-  await patiently(() => expect(listed()).toEqual(['an invariant is violated: on']))
+  const only = createElement(Fragment, null, createElement(StopWhen), createElement(StopBand))
+  stores = await openApp('#/debug', { header: plainHeader, only })
+  await waitFor(() => expect(listed()).toEqual(['an invariant is violated: on']))
 })
-
-afterEach(async () => {
-  root.unmount()
-  await stores.cluster.close()
-  document.body.replaceChildren()
-})
-
-const all = (selector: string) => [...document.querySelectorAll<HTMLElement>(selector)]
 
 function listed(): readonly string[] {
   return all('li').map((item) => {
@@ -44,14 +26,14 @@ function listed(): readonly string[] {
 /** The button with this name. */
 function button(name: string): HTMLButtonElement {
   const found = all('button').find(
-    ({ textContent, ariaLabel }) => (ariaLabel ?? textContent.trim()) === name,
+    (each) => (each.getAttribute('aria-label') ?? each.textContent.trim()) === name,
   )
   if (!(found instanceof HTMLButtonElement)) throw new Error(`no ${name}`)
   return found
 }
 
 async function press(name: string): Promise<void> {
-  const found = await patiently(() => {
+  const found = await waitFor(() => {
     const named = button(name)
     expect(named.disabled).toBe(false)
     return named
@@ -77,7 +59,7 @@ function write(label: string, text: string): void {
 }
 
 async function choose(label: string, words: string): Promise<void> {
-  const select = await patiently(() => field(label))
+  const select = await waitFor(() => field(label))
   if (!(select instanceof HTMLSelectElement)) throw new Error(`${label} is no choice`)
   const option = [...select.options].find(({ text }) => text === words)
   if (option === undefined) throw new Error(`no ${words}`)
@@ -93,20 +75,20 @@ describe('when to stop', () => {
     await press('Add…')
     await choose('Server', 'S2')
     await press('Add breakpoint')
-    await patiently(() => expect(all('form')).toEqual([]))
+    await waitFor(() => expect(all('form')).toEqual([]))
     expect(document.activeElement).toBe(button('Add…'))
     await press('Add…')
     await choose('Server', 'S2')
     await choose('When', 'a commit index reaches …')
-    await patiently(() => expect(field('Index').value).toBe(''))
+    await waitFor(() => expect(field('Index').value).toBe(''))
     await press('Add breakpoint')
-    await patiently(() =>
+    await waitFor(() =>
       expect(document.body.textContent).toContain('An index is a whole number from 1 on.'),
     )
     expect(document.activeElement).toBe(field('Index'))
     write('Index', '7')
     await press('Add breakpoint')
-    await patiently(() =>
+    await waitFor(() =>
       expect(listed()).toEqual([
         'an invariant is violated: on',
         'S2 becomes leader: on',
@@ -114,9 +96,9 @@ describe('when to stop', () => {
       ]),
     )
     all('li input')[1]?.click()
-    await patiently(() => expect(listed()[1]).toBe('S2 becomes leader: off'))
+    await waitFor(() => expect(listed()[1]).toBe('S2 becomes leader: off'))
     await press('Remove: S2’s commit index reaches 7')
-    await patiently(() =>
+    await waitFor(() =>
       expect(listed()).toEqual(['an invariant is violated: on', 'S2 becomes leader: off']),
     )
     expect(stores.debugStore.getState().breakpoints.map(({ isOn }) => isOn)).toEqual([true, false])
@@ -126,10 +108,10 @@ describe('when to stop', () => {
   it('says where a condition is wrong, and whether it holds', async () => {
     await press('Add…')
     await choose('When', 'a condition becomes true')
-    await patiently(() => field('Condition'))
+    await waitFor(() => field('Condition'))
     const told = () => all('#condition-hint')[0]?.textContent
     write('Condition', 'S1.rol == leader')
-    await patiently(() =>
+    await waitFor(() =>
       expect(told()).toBe('Column 4: there is no field “rol”; did you mean “role”?'),
     )
     const input = field('Condition')
@@ -139,13 +121,13 @@ describe('when to stop', () => {
     expect(input instanceof HTMLTextAreaElement && input.selectionStart).toBe(3)
     expect(listed()).toHaveLength(1)
     write('Condition', 'S1.role == follower')
-    await patiently(() => expect(told()).toBe('True now.'))
+    await waitFor(() => expect(told()).toBe('True now.'))
     write('Condition', 'S1.match.S2 > 3')
-    await patiently(() => expect(told()).toBe('False now: S1 does not lead and has no “match.S2”.'))
+    await waitFor(() => expect(told()).toBe('False now: S1 does not lead and has no “match.S2”.'))
     write('Condition', 'leaders == 1')
-    await patiently(() => expect(told()).toBe('False now.'))
+    await waitFor(() => expect(told()).toBe('False now.'))
     await press('Add breakpoint')
-    await patiently(() => expect(listed()[1]).toBe('leaders == 1: on'))
+    await waitFor(() => expect(listed()[1]).toBe('leaders == 1: on'))
   })
 })
 
@@ -162,9 +144,9 @@ describe('breakpoints that have not seen everything', () => {
   ])('say so: $behind behind, $unread unread', async ({ behind, unread, told }) => {
     expect(band()).toEqual([])
     stores.debugStore.setState({ behind, unread })
-    await patiently(() => expect(band()).toEqual([expect.stringMatching(told)]))
+    await waitFor(() => expect(band()).toEqual([expect.stringMatching(told)]))
     stores.debugStore.setState({ behind: 0, unread: 0 })
-    await patiently(() => expect(band()).toEqual([]))
+    await waitFor(() => expect(band()).toEqual([]))
   })
 })
 
@@ -172,13 +154,13 @@ describe('a condition from elsewhere', () => {
   it('that is none says so in the list, and can be removed', async () => {
     const breakpoint = { type: 'predicate', text: 'S1.king' } as const
     stores.cluster.setBreakpoints([{ id: 3, breakpoint, isOn: true }])
-    await patiently(() =>
+    await waitFor(() =>
       expect(all('li p').map(({ textContent }) => textContent)).toEqual([
         expect.stringMatching(/^It never holds\. Column 4: there is no field “king”/),
       ]),
     )
     await press('Remove: S1.king')
-    await patiently(() => expect(listed()).toEqual([]))
+    await waitFor(() => expect(listed()).toEqual([]))
   })
 })
 
@@ -186,7 +168,7 @@ describe('running on', () => {
   it('stops where somebody becomes leader, and the band leads there and back', async () => {
     await press('Add…')
     await press('Run until')
-    await patiently(() => expect(band()).toHaveLength(1))
+    await waitFor(() => expect(band()).toHaveLength(1))
     const [, event = '', server = ''] =
       /^Paused at event (\d+): (S\d) becomes leader\.$/.exec(band()[0] ?? '') ?? []
     const { world } = stores.clusterStore.getState()
@@ -196,20 +178,20 @@ describe('running on', () => {
 
     await stores.cluster.goTo(3)
     await press(`Show event ${event}`)
-    await patiently(() => expect(stores.debugStore.getState().moment?.event ?? null).not.toBe(3))
-    await patiently(() => expect(stores.clusterStore.getState().world?.count).toBe(Number(event)))
+    await waitFor(() => expect(stores.debugStore.getState().moment?.event ?? null).not.toBe(3))
+    await waitFor(() => expect(stores.clusterStore.getState().world?.count).toBe(Number(event)))
   })
 
   it('finds in the past what is there already', async () => {
     await press('Add…')
     await press('Run until')
-    await patiently(() => expect(band()).toHaveLength(1))
+    await waitFor(() => expect(band()).toHaveLength(1))
     for (let i = 0; i < 5; i++) await stores.cluster.move('next')
     const { event } = stores.debugStore.getState().stop ?? { event: null }
     expect(event).toBeNull()
     await stores.cluster.goTo(2)
     await press('Run until')
-    await patiently(() => expect(stores.debugStore.getState().stop).not.toBeNull())
+    await waitFor(() => expect(stores.debugStore.getState().stop).not.toBeNull())
     const { stop, moment } = stores.debugStore.getState()
     expect(moment?.event).toBe(stop?.event)
     expect(moment?.world.count).toBe(stop?.event)
@@ -219,14 +201,59 @@ describe('running on', () => {
   it('ends when it is told to', async () => {
     await press('Add…')
     await choose('When', 'a term exceeds …')
-    await patiently(() => field('Term'))
+    await waitFor(() => field('Term'))
     write('Term', '1000000')
     await press('Run until')
-    await patiently(() => expect(stores.debugStore.getState().work?.done ?? 0).toBeGreaterThan(20))
+    await waitFor(() => expect(stores.debugStore.getState().work?.done ?? 0).toBeGreaterThan(20))
     expect(document.body.textContent).toMatch(/Running on: [0-9,]+ events/)
     await press('Stop')
-    await patiently(() => expect(stores.debugStore.getState().work).toBeNull())
+    await waitFor(() => expect(stores.debugStore.getState().work).toBeNull())
     expect(stores.debugStore.getState().stop).toBeNull()
-    await patiently(() => button('Run until'))
+    await waitFor(() => button('Run until'))
+  })
+})
+
+describe('the controls of a breakpoint', () => {
+  it('offer roles, and run until a breakpoint of the list', async () => {
+    await press('Add…')
+    await choose('Server', 'S3')
+    expect(textsOf('form label, form option')).toEqual([
+      'When',
+      'a server becomes …',
+      'a term exceeds …',
+      'a message is sent',
+      'an entry is overwritten',
+      'a commit index reaches …',
+      'a condition becomes true',
+      'Server',
+      'any',
+      'S1',
+      'S2',
+      'S3',
+      'Role',
+      'follower',
+      'pre-candidate',
+      'candidate',
+      'leader',
+    ])
+    await choose(textsOf('form label').at(-1) ?? '', 'candidate')
+    await choose('Server', 'any')
+    await press('Add breakpoint')
+    await waitFor(() => expect(listed()).toHaveLength(2))
+    expect(spokenStore.getState().text).toEqual('Added: a server becomes candidate.')
+    all('li:last-child button')[0]?.click()
+    await becomes(band, ['Paused at event 9: S2 becomes candidate.'])
+    expect(textsOf('[aria-label="Paused at breakpoint"] button')).toEqual([])
+  })
+
+  it('are off while the debugger does other work, which has its own Stop', async () => {
+    const stop = vi.spyOn(stores.cluster, 'stopRunning')
+    stores.debugStore.setState({ work: { what: 'Replaying', done: 1200, of: 3000 } })
+    await seesTexts('section > p, button:disabled', [
+      'Run until',
+      'Replaying: 1,200 of 3,000 events Stop',
+    ])
+    await press('Stop')
+    expect(stop).toHaveBeenCalledOnce()
   })
 })

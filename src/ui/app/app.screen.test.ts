@@ -1,49 +1,20 @@
-import { createElement } from 'react'
-import { createRoot, type Root } from 'react-dom/client'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { patiently } from '../../core/lib/testing/patiently'
-import type { Request } from '../../core/world/request'
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { sampleWorld } from '../../core/world/testing/sample-world'
 import { serverId } from '../../core/raft/index'
 import type { ViewStore } from '../../playground/store/selection-store'
-import { createStillCluster } from '../../playground/store/still-cluster'
-import { App } from './App'
-import '../parts/base.css'
-import { StoresContext, openStores } from '../parts/stores'
-import '../parts/tokens.css'
+import { openApp, waitFor, type OpenedApp } from './testing/open-app'
+import { all } from './testing/read-page'
 
-let root: Root
+let app: OpenedApp
 let viewStore: ViewStore
-const asked: Request[] = []
 
-beforeEach(async () => {
-  const still = createStillCluster(sampleWorld())
-  const cluster = {
-    ...still,
-    request: (request: Request) => {
-      asked.push(request)
-      return still.request(request)
-    },
-  }
-  const element = document.createElement('div')
-  document.body.append(element)
-  root = createRoot(element)
-  const stores = openStores(cluster, {})
-  ;({ viewStore } = stores)
-  root.render(createElement(StoresContext, { value: stores }, createElement(App)))
-  const isThere = () => expect(all('button[data-server]')).toHaveLength(5)
-  await patiently(isThere)
-})
-
-afterEach(() => {
-  root.unmount()
-  document.body.replaceChildren()
-  asked.length = 0
-})
-
-function all(selector: string): readonly HTMLElement[] {
-  return [...document.querySelectorAll<HTMLElement>(selector)]
+async function open(): Promise<void> {
+  app = await openApp('#/sandbox', { world: sampleWorld(), isPhone: true })
+  viewStore = app.viewStore
+  await waitFor(() => expect(all('button[data-server]')).toHaveLength(5))
 }
+
+beforeEach(open)
 
 function press(key: string): void {
   document.body.dispatchEvent(
@@ -58,7 +29,7 @@ const namesIn = (list: string) =>
 
 describe('the screen', () => {
   it('has exactly one polite and one alert region', async () => {
-    await patiently(() => expect(all('[role=status]')).toHaveLength(1))
+    await waitFor(() => expect(all('[role=status]')).toHaveLength(1))
     expect(all('[role=status], [aria-live=polite], output')).toHaveLength(1)
     expect(all('[role=alert], [aria-live=assertive]')).toHaveLength(1)
   })
@@ -68,7 +39,7 @@ describe('the screen', () => {
       all('button[data-server]').map(({ dataset }) => `${dataset['server']} ${dataset['role']}`),
     ).toEqual(['S1 leader', 'S2 follower', 'S3 candidate', 'S4 down', 'S5 follower'])
     expect(namesIn('Links')).toContain('Link S1–S3, cut')
-    await patiently(() =>
+    await waitFor(() =>
       expect(namesIn('Messages in flight')).toContain('AppendEntries, S1 to S5, 4 entries'),
     )
   })
@@ -76,14 +47,14 @@ describe('the screen', () => {
   it('gives React Flow no keys: nothing on the stage but our buttons can have the focus', () => {
     const inStage = all('.react-flow [tabindex]:not(button), .react-flow [contenteditable]')
     // The list of messages takes the focus of one that arrives.
-    expect(inStage.map(({ ariaLabel }) => ariaLabel)).toEqual(['Messages in flight'])
+    expect(inStage.map((each) => each.getAttribute('aria-label'))).toEqual(['Messages in flight'])
   })
 
   it('a click on a server selects it, a second one lets it go', async () => {
     const [first] = all('button[data-server="S1"]')
     first?.click()
     expect(viewStore.getState().selection).toEqual({ type: 'server', server: 'S1' })
-    await patiently(() => expect(first?.getAttribute('aria-pressed')).toBe('true'))
+    await waitFor(() => expect(first?.getAttribute('aria-pressed')).toBe('true'))
     first?.click()
     expect(viewStore.getState().selection).toBeNull()
   })
@@ -92,16 +63,20 @@ describe('the screen', () => {
     const marksOf = (name: string) => all(`[role=grid] [title^=${name}]`)
     viewStore.setState({ phoneTab: 'logs', selection: { type: 'server', server: serverId('S1') } })
     for (const name of ['matchIndex', 'nextIndex'])
-      await patiently(() => expect(marksOf(name).length).toBeGreaterThan(0))
+      await waitFor(() => expect(marksOf(name).length).toBeGreaterThan(0))
     viewStore.setState({ selection: { type: 'server', server: serverId('S2') } })
     for (const name of ['matchIndex', 'nextIndex'])
-      await patiently(() => expect(marksOf(name)).toEqual([]))
+      await waitFor(() => expect(marksOf(name)).toEqual([]))
   })
 
   it('a small stage has no zoom button while a selection has buttons on it', async () => {
-    await patiently(() => expect(all('[data-kind=phone] [aria-label="Zoom in"]')).toHaveLength(1))
+    app.close()
+    const narrow = vi.spyOn(HTMLElement.prototype, 'clientWidth', 'get').mockReturnValue(390)
+    onTestFinished(() => narrow.mockRestore())
+    await open()
+    await waitFor(() => expect(all('[data-kind=phone] [aria-label="Zoom in"]')).toHaveLength(1))
     viewStore.setState({ selection: { type: 'server', server: serverId('S1') } })
-    await patiently(() => expect(all('[aria-label=Selection]')).toHaveLength(1))
+    await waitFor(() => expect(all('[aria-label=Selection]')).toHaveLength(1))
     expect(all('[data-kind=phone] [aria-label="Zoom in"]')).toEqual([])
   })
 
@@ -112,14 +87,14 @@ describe('the screen', () => {
     press('t')
     press('Escape')
     press('c')
-    expect(asked).toEqual([
+    expect(app.requests).toEqual([
       { type: 'restart', server: 'S4' },
       { type: 'timeout', server: 'S3', timer: 'election' },
     ])
   })
 
   it('a message stands where its flight has come to', async () => {
-    await patiently(() => expect(all('li[data-message]').length).toBeGreaterThan(0))
+    await waitFor(() => expect(all('li[data-message]').length).toBeGreaterThan(0))
     for (const flight of all('li[data-message]')) {
       expect(flight.style.transform).toMatch(/^translate\([\d.]+px, [\d.]+px\)$/)
     }

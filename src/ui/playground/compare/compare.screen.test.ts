@@ -1,57 +1,29 @@
-import { createElement } from 'react'
-import { createRoot, type Root } from 'react-dom/client'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
-import { patiently } from '../../../core/lib/testing/patiently'
+import { createElement, Fragment, type ComponentType } from 'react'
+import { describe, expect, it } from 'vitest'
 import { serverId } from '../../../core/raft/index'
-import figure8 from '../../../runtime/scenario/testing/stories/figure-8.raft?raw'
+import { plainHeader } from '../../../core/world/testing/header'
 import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
-import { parseScenario } from '../../../runtime/scenario/language/parse'
-import { runScenario } from '../../../runtime/scenario/run/run'
+import figure8 from '../../../runtime/scenario/testing/stories/figure-8.raft?raw'
 import { BranchesSection } from '../debugger/BranchesSection'
 import { BranchStrip } from '../debugger/BranchStrip'
 import { CompareView } from './CompareView'
-import '../../parts/base.css'
-import { StoresContext, openStores, type Stores } from '../../parts/stores'
-import '../../parts/tokens.css'
+import { openApp, waitFor, type OpenedApp } from '../../app/testing/open-app'
+import { all, rowsOf, textsOf } from '../../app/testing/read-page'
 
-let root: Root
-let stores: Stores
+let stores: OpenedApp
 
 /** Figure 8 in the simulator: up to (d), and up to (e) from the same mark. */
-beforeEach(async () => {
-  const cluster = openSimulatedCluster({ ...scenarioHeader, run: 'empty' })
-  stores = openStores(cluster, {})
-  const parsed = parseScenario(figure8.slice(0, figure8.indexOf('# the same')))
-  if (parsed.type === 'bad') throw new Error(JSON.stringify(parsed.errors))
-  const { failures } = await runScenario(parsed.scenario, stores.cluster)
-  expect(failures).toEqual([])
-  const element = document.createElement('div')
-  document.body.append(element)
-  root = createRoot(element)
-  root.render(
-    createElement(
-      StoresContext,
-      { value: stores },
-      createElement(BranchStrip),
-      createElement(BranchesSection),
-      createElement(CompareView),
-    ),
-  )
-})
-
-afterEach(async () => {
-  root.unmount()
-  document.body.replaceChildren()
-  await stores.cluster.close()
-})
+async function open(...drawn: readonly ComponentType[]): Promise<void> {
+  const parts = drawn.map((part) => createElement(part))
+  stores = await openApp('#/debug', {
+    header: { ...scenarioHeader, run: 'empty' },
+    scenario: figure8.slice(0, figure8.indexOf('# the same')),
+    only: createElement(Fragment, null, ...parts),
+  })
+}
 
 const view = '[aria-label="Compare"]'
 const tree = 'ul[aria-label="Branches"]'
-
-function all(selector: string): readonly HTMLElement[] {
-  return [...document.querySelectorAll<HTMLElement>(selector)]
-}
 
 async function one(selector: string, words = ''): Promise<HTMLElement> {
   const find = () => {
@@ -59,7 +31,7 @@ async function one(selector: string, words = ''): Promise<HTMLElement> {
     if (found === undefined) throw new Error(`no ${selector} with ${words}`)
     return found
   }
-  return patiently(find)
+  return waitFor(find)
 }
 
 const texts = (selector: string) => all(selector).map(({ textContent }) => textContent)
@@ -67,21 +39,54 @@ const logs = (side: string) =>
   all(`${view} td[data-side="${side}"][data-log]`).map(({ dataset }) => dataset['log'])
 const chosen = () =>
   all(`${view} select`).map((select) =>
-    select instanceof HTMLSelectElement ? select.selectedOptions[0]?.textContent : null,
+    select instanceof HTMLSelectElement ? select.options[select.selectedIndex]?.textContent : null,
   )
 
 describe('two branches side by side', () => {
   it('are the one that is shown and the one it left, with both ends of Figure 8', async () => {
+    await open(CompareView)
     await one(`${view} tr[data-row]`)
     expect(chosen()).toEqual(['fork 1', 'run 1'])
     expect(logs('a').filter((_, i) => i !== 1)).toEqual(['1,2,4', '1,2,4', '1,2,4', '1,2,4'])
     expect(logs('b')).toEqual(['1,3', '1,3', '1,3', '1,3', '1,3'])
+    expect(
+      textsOf(`${view} summary, ${view} thead, ${view} [role=note], ${view} [role=note] + button`),
+    ).toEqual([
+      'At the end 5 of 5 servers differ',
+      'server fork 1 after event 143 run 1 after event 132',
+      'They split after event 77. 13 events in both, 5 differ, 30 only in fork 1, 25 only in run 1.',
+      '77 AppendEntries from S1 to S5 is dropped by hand. Here they part.',
+      'fork 1 run 1',
+    ])
+    expect(textsOf(`${view} tr[data-server] td > :is(div, p)`)).toEqual([
+      'crashed term 4 vote S1 commit – applied –',
+      'follower term 5 vote – commit 0 applied 0',
+      'leader term 6 vote S2 commit 1',
+      'follower term 5 vote S5 commit 1',
+      'follower term 6 vote S2 commit 1',
+      'follower term 5 vote S5 commit 1',
+      'follower term 6 vote S2 commit 1',
+      'follower term 5 vote S5 commit 1',
+      'follower term 6 vote S2 commit 1 applied 1',
+      'leader term 5 vote S5 commit 0 applied 0',
+    ])
+    expect(rowsOf(`${view} tr[data-server=S1] li > [title]`, 'title', 'data-state')).toEqual([
+      'S1, index 1: term 1, no-op, committed | committed',
+      'S1, index 2: term 2, no-op, committed, differs | committed',
+      'S1, index 3: term 4, put z = 1, committed, differs | committed',
+      'S1, index 1: term 1, no-op, committed | committed',
+      'S1, index 2: term 3, put y = 1, stored, differs | stored',
+      'S1, index 3: no entry, differs | none',
+    ])
+    expect(textsOf(`${view} tr[data-row]`).slice(0, 3)).toEqual([
+      '82 fork 1 S1 sends heartbeats to S2, S3, S4, S5 as the leader (§5.2). only here not in run 1',
+      '83 fork 1 AppendEntries from S1 to S4 is dropped by hand. only here not in run 1',
+      '84 fork 1 S2 appends 1 entry from S1: its log now ends at index 3 (§5.3). only here not in run 1',
+    ])
     const words = texts(`${view} [role="note"]`)[0] ?? ''
     expect(words).toMatch(/They split after event \d+\. \d+ events in both/)
-  })
 
-  it('mark what differs by a rhombus and by a word', async () => {
-    await one(`${view} tr[data-row]`)
+    // They mark what differs by a rhombus and by a word.
     const rows = all(`${view} tr[data-row]`)
     for (const row of rows) {
       const isMarked = row.querySelector('[aria-label="differs"]') !== null
@@ -94,20 +99,20 @@ describe('two branches side by side', () => {
     expect(texts(`${view} tr[data-row="onlyA"]`)[0]).toContain('not in run 1')
     const cells = all(`${view} td[data-side="a"] li[data-differs="true"]`)
     expect(cells[0]?.textContent).toContain('S1, index 2: term 2')
-  })
 
-  it('may be narrowed to what differs', async () => {
+    // They may be narrowed to what differs.
     await one(`${view} tr[data-row="both"]`)
     ;(await one(`${view} button`, 'Differences only')).click()
-    await patiently(() => expect(all(`${view} tr[data-row="both"]`)).toEqual([]))
+    await waitFor(() => expect(all(`${view} tr[data-row="both"]`)).toEqual([]))
     expect(all(`${view} tr[data-row]`).length).toBeGreaterThan(10)
   })
 
   it('lead to their events, and stay beside each other', async () => {
+    await open(CompareView)
     const button = await one(`${view} td[data-side="b"] [data-event]`, 'S5 leads term 5')
     const event = Number(button.dataset['event'])
     button.click()
-    await patiently(() => {
+    await waitFor(() => {
       const { moment, branches } = stores.debugStore.getState()
       expect(moment?.event).toBe(event)
       expect(branches.find(({ id }) => id === moment?.branch)?.name).toBe('run 1')
@@ -117,23 +122,30 @@ describe('two branches side by side', () => {
   })
 
   it('follow what comes to the one that lives', async () => {
+    await open(CompareView)
     await one(`${view} tr[data-row]`)
     await stores.cluster.request({ type: 'crash', server: serverId('S2'), fault: null })
     await one(`${view} tr[data-row="onlyA"]`, 'S2 crashes')
-  })
 
-  it('may be swapped', async () => {
-    await one(`${view} tr[data-row]`)
+    // They may be swapped.
     ;(await one(`${view} button`, 'Swap')).click()
-    await patiently(() => expect(logs('a')).toEqual(['1,3', '1,3', '1,3', '1,3', '1,3']))
+    await waitFor(() => expect(logs('a')).toEqual(['1,3', '1,3', '1,3', '1,3', '1,3']))
   })
 })
 
 describe('the tree of branches', () => {
   it('has each under the one it left, and says which is shown and which lives', async () => {
+    await open(BranchesSection)
     await one(`${tree} [data-branch] [data-branch] button`, 'fork 1')
     const names = texts(`${tree} [data-branch] > button b`)
     expect(names).toEqual(['main', 'run 1', 'fork 1'])
+    expect(textsOf(`${tree} button`)).toEqual([
+      'main 1 event',
+      'run 1 132 events',
+      'fork 1 from event 77, 143 events shown live',
+      'Compare with run 1',
+      'Rename',
+    ])
     const fork = await one(`${tree} [data-branch] [data-branch] > button`, 'fork 1')
     expect(fork.textContent).toMatch(/from event \d+, \d+ events/)
     expect(fork.textContent).toContain('shown')
@@ -141,6 +153,7 @@ describe('the tree of branches', () => {
   })
 
   it('is walked by arrows, past the actions', async () => {
+    await open(BranchesSection)
     const first = await one(`${tree} [data-branch] > button`, 'main')
     first.focus()
     const press = (key: string) =>
@@ -148,18 +161,19 @@ describe('the tree of branches', () => {
         new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }),
       )
     press('ArrowDown')
-    await patiently(() => expect(document.activeElement?.textContent).toContain('run 1'))
+    await waitFor(() => expect(document.activeElement?.textContent).toContain('run 1'))
     press('End')
-    await patiently(() => expect(document.activeElement?.textContent).toContain('fork 1'))
+    await waitFor(() => expect(document.activeElement?.textContent).toContain('fork 1'))
   })
 
   it('shows the end of one, and lets servers go on there in a branch of its own', async () => {
+    await open(BranchesSection)
     ;(await one(`${tree} [data-branch] > button`, 'run 1')).click()
     ;(await one(`${tree} button`, 'Show end')).click()
-    await patiently(() => expect(stores.debugStore.getState().moment?.isEnd).toBe(true))
+    await waitFor(() => expect(stores.debugStore.getState().moment?.isEnd).toBe(true))
     ;(await one(`${tree} button`, 'Continue here')).click()
     await one(`${tree} [data-branch] > button`, 'fork 2')
-    await patiently(() => {
+    await waitFor(() => {
       const { branches, live, moment } = stores.debugStore.getState()
       const fork = branches.find(({ id }) => id === live)
       expect(fork?.name).toBe('fork 2')
@@ -169,6 +183,7 @@ describe('the tree of branches', () => {
   })
 
   it('puts one beside the one that is shown', async () => {
+    await open(BranchesSection, CompareView)
     ;(await one(`${tree} [data-branch] > button`, 'run 1')).click()
     ;(await one(`${tree} button`, 'Compare with fork 1')).click()
     expect(stores.viewStore.getState().stage).toBe('compare')
@@ -177,6 +192,7 @@ describe('the tree of branches', () => {
   })
 
   it('gives a branch another name by F2, and takes none that another has', async () => {
+    await open(BranchesSection, CompareView)
     const branch = `${tree} [data-branch] > button`
     const field = `${tree} input`
     const press = (element: HTMLElement, key: string) =>
@@ -190,11 +206,11 @@ describe('the tree of branches', () => {
     const run = await one(branch, 'run 1')
     run.focus()
     press(run, 'F2')
-    await patiently(() => expect(document.activeElement?.tagName).toBe('INPUT'))
+    await waitFor(() => expect(document.activeElement?.tagName).toBe('INPUT'))
     await write('(d)  S5\u202e overwrites ', 'Enter')
     await one(branch, '(d) S5 overwrites')
-    await patiently(() => expect(document.activeElement?.textContent).toContain('(d) S5'))
-    await patiently(() => expect(chosen()).toEqual(['fork 1', '(d) S5 overwrites']))
+    await waitFor(() => expect(document.activeElement?.textContent).toContain('(d) S5'))
+    await waitFor(() => expect(chosen()).toEqual(['fork 1', '(d) S5 overwrites']))
 
     press(await one(branch, 'fork 1'), 'F2')
     await write('(d) S5 overwrites', 'Enter')
@@ -208,6 +224,7 @@ describe('the tree of branches', () => {
   })
 
   it('gives it by a button too, and by leaving the field', async () => {
+    await open(BranchesSection, BranchStrip)
     ;(await one(`${tree} [data-branch] [data-branch] > button`, 'fork 1')).click()
     ;(await one(`${tree} button`, 'Rename')).click()
     const input = await one(`${tree} input`)
@@ -219,8 +236,9 @@ describe('the tree of branches', () => {
   })
 
   it('goes to the start', async () => {
+    await open(BranchesSection)
     ;(await one('button', 'Reset to start')).click()
-    await patiently(() => expect(stores.debugStore.getState().moment?.event).toBe(0))
+    await waitFor(() => expect(stores.debugStore.getState().moment?.event).toBe(0))
   })
 })
 
@@ -228,11 +246,29 @@ describe('the strip of branches', () => {
   const strip = 'nav[aria-label="Branches"]'
 
   it('is the way to the one that is shown, and goes where it is pressed', async () => {
+    await open(BranchStrip)
     await one(`${strip} [aria-current]`, 'fork 1')
     expect(texts(`${strip} button`)).toEqual(['run 1', 'fork 1'])
     ;(await one(`${strip} button`, 'run 1')).click()
     await one(`${strip} [aria-current]`, 'run 1')
     expect(stores.debugStore.getState().moment?.isEnd).toBe(true)
     expect(texts(`${strip} button`)).toEqual(['run 1', 'fork 1'])
+  })
+})
+
+describe('the choice of branches', () => {
+  it('needs two of them, and then takes either side from its menu', async () => {
+    const app = await openApp('#/debug', { header: plainHeader, only: createElement(CompareView) })
+    await one(view, 'There is only one branch.')
+    await app.cluster.request({ type: 'timeout', server: serverId('S1'), timer: 'election' })
+    await app.cluster.goTo(8)
+    await app.cluster.fork()
+    await app.user.selectOptions(await one('[aria-label="Second branch"]'), 'fork 1')
+    await waitFor(() => expect(chosen()).toEqual(['fork 1', 'fork 1']))
+    await one(`${view} summary`, 'no differences')
+    await app.user.selectOptions(await one('[aria-label="First branch"]'), 'main')
+    await waitFor(() => expect(chosen()).toEqual(['main', 'fork 1']))
+    await app.press('fork 1', await one('[aria-label="Which branch"]'))
+    expect(rowsOf('table[data-side]', 'data-side')).toEqual(['b'])
   })
 })

@@ -1,0 +1,116 @@
+import { createElement } from 'react'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
+
+import { s1, s2 } from '../../core/server/testing/servers'
+import { plainHeader } from '../../core/world/testing/header'
+import { encodeRunFile } from '../../playground/debug/recording/run-file'
+import { addNotice } from '../../playground/store/cluster-store'
+import { shownBranch } from '../../playground/store/debug-store'
+import { reloadStore } from '../../playground/store/reload-store'
+import { speak } from '../../playground/store/spoken-store'
+import { sharedFrom, shownNow, type Shown } from '../playground/sharing/shared-from'
+import { Announcer } from './Announcer'
+import { Notices } from './Notices'
+import { openApp, sees, type OpenedApp } from './testing/open-app'
+import { all, becomes, one, seesTexts } from './testing/read-page'
+
+const open = (address: string) =>
+  openApp(address, { header: plainHeader, only: createElement(Notices) })
+const violations = [{ invariant: 'Election Safety', detail: 'two leaders', event: 9 }]
+
+function setAudit({ clusterStore }: OpenedApp, divergence: string | null): void {
+  const counts = { records: 9, hashesCompared: 0, keptRecords: 9, spilledRecords: 0, earliest: 0 }
+  clusterStore.setState({ audit: { ...counts, violations, divergence } })
+}
+
+describe('notices', () => {
+  it('are the two newest, until they are dismissed', async () => {
+    const app = await open('#/sandbox')
+    for (const text of ['First.', 'Second.', 'Third.']) addNotice(app.clusterStore, text)
+    await seesTexts('p', ['Second.', 'Third.'])
+    await app.press('Dismiss: Third.')
+    await seesTexts('p', ['First.', 'Second.'])
+  })
+
+  it('raise an alarm for a violation, and rather for a replay that differs', async () => {
+    const app = await open('#/sandbox')
+    await seesTexts('[role=alert][data-empty=true]', [''])
+    setAudit(app, null)
+    await seesTexts('[role=alert]', ['Election Safety was violated at event 9: two leaders'])
+    setAudit(app, 'S1 at event 4')
+    await seesTexts('[role=alert]', ['The replay differs from the running servers: S1 at event 4'])
+  })
+
+  it.each([
+    ['#/learn', ['Of the cluster.', 'Of the page.']],
+    ['#/trace', ['Of the page.']],
+    ['#/learn/workshop', ['Of the page.']],
+  ])('at %s are %j, without alarm or offer', async (address, texts) => {
+    reloadStore.setState({ offer: { id: 'a', name: 'a', length: 1, at: 0, text: '' } })
+    const { clusterStore } = await open(address)
+    clusterStore.setState({
+      notices: [{ id: 0, kind: 'problem', text: 'Of the cluster.', server: null }],
+    })
+    addNotice(clusterStore, 'Of the page.')
+    await seesTexts('p', texts)
+    expect(all('[role=alert]')).toEqual([])
+  })
+})
+
+describe('the offer after a reload', () => {
+  it('continues the run from before it', async () => {
+    const before = await openApp('#/sandbox', { header: { ...plainHeader, run: 'old' }, only: '' })
+    await before.cluster.request({ type: 'timeout', server: s2, timer: 'election' })
+    const text = encodeRunFile(await sharedFrom(before, shownNow(before) as Shown, 'branch'))
+    before.close()
+    reloadStore.setState({ offer: { id: 'old', name: 'old', length: 9, at: 0, text } })
+    const app = await open('#/debug')
+    await app.press('Continue where I was')
+    await becomes(() => shownBranch(app.debugStore.getState()).name, 'continued')
+    expect(app.clusterStore.getState().world?.servers[s2]?.server?.raft.role.type).toBe('candidate')
+    await seesTexts('p', [])
+  })
+
+  it('can be dismissed', async () => {
+    reloadStore.setState({ offer: { id: 'old', name: 'old', length: 9, at: 0, text: '' } })
+    const app = await open('#/sandbox')
+    await sees('The reload restarted all servers from their disks.')
+    await app.press('Dismiss the offer to continue')
+    await seesTexts('p', [])
+  })
+})
+
+describe('the announcer', () => {
+  it('says the most important thing of each second', async () => {
+    const intervals = vi.spyOn(globalThis, 'setInterval')
+    onTestFinished(() => intervals.mockRestore())
+    const app = await openApp('#/sandbox', { header: plainHeader, only: createElement(Announcer) })
+    const status = await one('[role=status]')
+    const everySecond = () => intervals.mock.calls.filter(([, ms]) => ms === 1000)
+    await becomes(() => everySecond().length, 1)
+    async function nextSecondSays(text: unknown): Promise<void> {
+      for (const [tick] of everySecond()) (tick as () => void)()
+      await becomes(() => status.textContent, text)
+    }
+    await nextSecondSays('')
+    await app.cluster.request({ type: 'timeout', server: s1, timer: 'election' })
+    for (let i = 0; i < 12; i++) await app.cluster.request({ type: 'step' })
+    await nextSecondSays('S1 leads term 1 with 2 of 3 votes. And 4 more.')
+    await app.cluster.goTo(8)
+    await nextSecondSays(
+      'Event 8. S1 times out: it has not heard from a leader of term 0. S1 becomes a candidate in term 1 and votes for itself.',
+    )
+    speak('Link copied')
+    await nextSecondSays('Link copied')
+    speak('Lost.')
+    app.debugStore.setState({
+      stop: { event: 8, sentence: 'S1 wins', breakpoint: { type: 'violation' } },
+    })
+    await nextSecondSays('Paused at event 8: S1 wins.')
+    speak('Lost again.')
+    addNotice(app.clusterStore, 'The disk is full.')
+    await nextSecondSays('The disk is full.')
+    speak('Heard.')
+    await nextSecondSays('Heard.')
+  })
+})

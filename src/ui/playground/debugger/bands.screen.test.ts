@@ -1,0 +1,105 @@
+import { createElement } from 'react'
+import { describe, expect, it } from 'vitest'
+
+import { s1 } from '../../../core/server/testing/servers'
+import { plainHeader } from '../../../core/world/testing/header'
+import { shownBranch } from '../../../playground/store/debug-store'
+import { keptBranchesStore } from '../../../playground/store/kept-branches-store'
+import { ruleRunStore } from '../../../playground/store/rule-run-store'
+import { controls, openApp, sees, type OpenedApp } from '../../app/testing/open-app'
+import { becomes, seesTexts, textsOf } from '../../app/testing/read-page'
+import { BranchesSection } from './BranchesSection'
+import { RuleBand } from './RuleBand'
+
+/** S1 campaigns in `main`. `fork 1` leaves it before that, and is live. */
+async function fork({ cluster }: OpenedApp): Promise<void> {
+  await cluster.request({ type: 'timeout', server: s1, timer: 'election' })
+  await cluster.goTo(6)
+  await cluster.fork()
+}
+
+function placeOf({ debugStore }: OpenedApp): readonly unknown[] {
+  const state = debugStore.getState()
+  return [shownBranch(state).name, state.moment?.event ?? 'present']
+}
+
+describe('the band of a rule’s run', () => {
+  it('tells the outcome of the shown side, and leads to the other and to both', async () => {
+    const app = await openApp('#/debug', { header: plainHeader, only: createElement(RuleBand) })
+    await fork(app)
+    const [on = '', off = ''] = app.debugStore.getState().branches.map(({ id }) => id)
+    ruleRunStore.setState({
+      [on]: {
+        title: 'One vote',
+        on: { branch: on, event: 7, sentence: 'One leads.' },
+        off: { branch: off, event: 6, sentence: 'Two lead.' },
+      },
+    })
+    const shown = 'p, [aria-pressed=true]'
+    await seesTexts(shown, ['Without the rule “One vote”: Two lead.', 'Without the rule'])
+    await app.press('Compare')
+    await seesTexts('[aria-pressed=true]', ['Compare'])
+    expect(app.viewStore.getState()).toMatchObject({
+      stage: 'compare',
+      compared: { a: off, b: on },
+    })
+    await app.press('With the rule')
+    await seesTexts(shown, ['With the rule “One vote”: One leads.', 'With the rule'])
+    expect([app.viewStore.getState().stage, ...placeOf(app)]).toEqual(['ring', 'main', 7])
+  })
+})
+
+describe('the panel of branches', () => {
+  const open = () =>
+    openApp('#/debug', { header: plainHeader, only: createElement(BranchesSection) })
+
+  it('explains forks while there is one branch, and offers the present from the past', async () => {
+    const app = await open()
+    await sees('You can safely go back')
+    expect(textsOf('h3, li button')).toEqual([
+      'Branches 1 branch',
+      'main 7 events shown live',
+      'Rename',
+    ])
+    await fork(app)
+    await app.cluster.goTo(3)
+    await seesTexts('h3, li button, p', [
+      'Branches 2 branches',
+      'main 9 events',
+      'fork 1 from event 6, 9 events shown live',
+      'Show present',
+      'Compare with main',
+      'Rename',
+    ])
+    await app.press('Show present')
+    await becomes(() => placeOf(app), ['fork 1', 'present'])
+    await becomes(() => controls('Show present'), [])
+  })
+
+  it('lists stored branches that are not open, and says if one is gone', async () => {
+    const app = await open()
+    const { shown: id } = app.debugStore.getState()
+    const branches = [
+      { id, name: 'main', length: 6, at: 0 },
+      { id: 'old', name: 'main', length: 1200, at: 0 },
+    ]
+    keptBranchesStore.setState({ branches })
+    await seesTexts('[title=Open], ul + p', [
+      '10 branches survive a reload, named ones first, each with its last 5,000 events. Your cluster’s run is kept as “before reload”.',
+      'main (2) 1,200 events, from before',
+    ])
+    await app.press(/from before$/u)
+    await becomes(
+      () => app.clusterStore.getState().notices.map(({ text }) => text),
+      ['main (2) is no longer stored.'],
+    )
+  })
+
+  it('reports what a replay had to skip', async () => {
+    const app = await open()
+    app.debugStore.setState({
+      report: { without: 'Without the crash.', replayed: 4, skipped: ['Restart S1.'] },
+    })
+    await sees('Replay 4 done, 1 skipped Without the crash. No longer possible: Restart S1.')
+  })
+})
