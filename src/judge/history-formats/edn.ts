@@ -11,9 +11,10 @@ export class Keyword {
 /** Stands for every form that a history can't use: a symbol, character, ratio, set, or printed Java object. */
 const unused = Symbol('unused')
 
-const maxDepth = 200
-const maxFormLength = 1_000_000
+export const maxDepth = 200
+export const maxFormLength = 1_000_000
 const closers: Readonly<Record<string, string>> = { '{': '}', '[': ']', '(': ')' }
+/** A character such as `\a`, a printed Java object such as `#<…>`, or any other word. */
 const atom = /\\[^][^\s,;()[\]{}"\\]*|#<[^\n]{0,1000}?>(?=[\s,)\]}])|[^\s,;()[\]{}"\\]+/y
 const constants = new Map<string, unknown>([
   ['nil', null],
@@ -80,6 +81,7 @@ export class EdnReader {
     if (char === '"') return this.readString()
     if (char === '[' || char === '(') return this.readItems(depth)
     if (char === '{') return this.readMap(depth)
+    // Metadata comes before its form, and is skipped.
     if (char === '^') {
       this.at++
       this.readForm(depth + 1)
@@ -102,12 +104,13 @@ export class EdnReader {
   /** A record is its map, and a date its text. */
   private readTagged(tag: string, depth: number): unknown {
     const isMap = this.peek(depth + 1) === '{'
-    if (isMap && (tag === '#' || tag.startsWith('#:'))) this.readItems(depth)
-    else {
-      const value = this.readForm(depth + 1)
-      if (isMap || tag === '#inst' || tag === '#uuid') return value
+    const isSetOrNamespacedMap = isMap && (tag === '#' || tag.startsWith('#:'))
+    if (isSetOrNamespacedMap) {
+      this.readItems(depth)
+      return unused
     }
-    return unused
+    const value = this.readForm(depth + 1)
+    return isMap || tag === '#inst' || tag === '#uuid' ? value : unused
   }
 
   private readItems(depth: number): unknown[] {
@@ -127,8 +130,8 @@ export class EdnReader {
     const map: Record<string, unknown> = Object.create(null)
     for (let i = 0; i < items.length; i += 2) {
       const key = items[i]
-      const name =
-        key instanceof Keyword ? key.name : typeof key === 'string' ? key : `key ${i / 2}`
+      const text = key instanceof Keyword ? key.name : key
+      const name = typeof text === 'string' ? text : `key ${i / 2}`
       if (isOperation && name in map) this.refuse(`This operation has :${name} twice.`)
       map[name] = items[i + 1]
     }

@@ -28,16 +28,20 @@ export function readJepsenHistory(
 ): History {
   const operations = new Set<Call['pending']>()
   const calls = new Map<string, Call>()
-  const [order, unread] = [createRowOrder(), createUnreadFields()]
+  const order = createRowOrder()
+  const unread = createUnreadFields()
   let workload: Workload | null = null
-  let [count, lastLine] = [0, 0]
+  let count = 0
+  let lastLine = 0
   for (const row of rows) {
     const { line } = row
-    const place = rowLocation(row, line === lastLine ? count + 1 : null)
-    ;[count, lastLine] = [count + 1, line]
+    count++
+    const place = rowLocation(row, line === lastLine ? count : null)
+    lastLine = line
     const client = nameIn(row, 'process')
     if (client === 'nemesis' && !isAnswerOfClient(row)) continue
-    const [type, f] = [nameIn(row, 'type'), nameIn(row, 'f')]
+    const type = nameIn(row, 'type')
+    const f = nameIn(row, 'f')
     const call = calls.get(client)
     workload ??= workloadOf(row)
     const at = order.add(row, client)
@@ -89,7 +93,7 @@ function rowLocation({ line, fields: { index } }: Row, number: number | null): s
 const isAnswerOfClient = ({ fields }: Row): boolean =>
   nameOf(fields.type) === 'ok' && ['read', 'write', 'cas'].includes(nameOf(fields.f) ?? '')
 
-/** It is typed as in the file. A shell removes quotes, so other words are strings. */
+/** The user types the first value as the file would have it. A shell removes quotes, so any other word counts as a string. */
 function firstValue(typed: string | undefined, workload: Workload | null): string | null {
   if (workload === 'texts') return typed?.replace(/^"(.*)"$/s, '$1') ?? ''
   if (typed === undefined) return null
@@ -119,10 +123,8 @@ function operationOf(row: Row, workload: Workload): Operation {
   if (f === 'read' || f === 'get') return { type: 'get', key }
   const [expected, written] = f === 'cas' ? pairIn(row, argument, '[old new]') : [null, argument]
   const value = textOf(row, written, workload)
-  if (value === null)
-    return f === 'write' && written === null
-      ? { type: 'delete', key }
-      : refuse(row.line, `This ${f} needs a value.`)
+  if (f === 'write' && written === null) return { type: 'delete', key }
+  if (value === null) refuse(row.line, `This ${f} needs a value.`)
   if (f === 'cas') return { type: f, key, expected: textOf(row, expected, workload), value }
   return { type: f === 'append' ? f : 'put', key, value }
 }
@@ -133,9 +135,9 @@ function seenIn(row: Row, call: Call, workload: Workload): Observation {
   const operation = operationOf(row, workload)
   if (JSON.stringify(operation) !== JSON.stringify(call.pending.operation)) refuseOther(row, call)
   if (operation.type !== 'get') return succeeded
-  const [, given] = keyAndValue(row, workload)
-  if (given === undefined) refuse(row.line, 'This read returns no value.')
-  const value = textOf(row, given, workload) ?? (workload === 'texts' ? '' : null)
+  const [, returned] = keyAndValue(row, workload)
+  if (returned === undefined) refuse(row.line, 'This read returns no value.')
+  const value = textOf(row, returned, workload) ?? (workload === 'texts' ? '' : null)
   return { type: 'outcome', outcome: { type: 'ok', value } }
 }
 

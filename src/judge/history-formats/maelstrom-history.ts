@@ -48,7 +48,8 @@ export function createMaelstromHistory(isServer: (name: string) => boolean): Mae
       return
     }
     // Some recorders show a forwarded request under the client's name again.
-    const [requestId, text] = [JSON.stringify([client, id]), JSON.stringify(operation)]
+    const requestId = JSON.stringify([client, id])
+    const text = JSON.stringify(operation)
     const earlier = requests.get(requestId)
     if (earlier !== undefined && earlier !== text)
       cannotRead(line, 'a request with the msg_id of another request of its client')

@@ -11,6 +11,8 @@ import { refuse, type Row } from './rows'
 /** A number, or its digits as text. */
 type Time = number | string
 
+const maxUnreadNames = 20
+
 const time = v.union([
   v.pipe(v.number(), v.minValue(0), v.finite()),
   v.pipe(v.string(), v.regex(/^\d{1,40}(\.\d{1,40})?$/, 'A time is a number from 0 up.')),
@@ -58,7 +60,8 @@ export function readOwnHistory(rows: Iterable<Row>, initial: string | undefined)
   const parsed = Array.from(rows, ({ fields, line }, i) => {
     const result = v.safeParse(schema, fields)
     if (!result.success) return refuseIssue(result.issues[0], line, i + 1)
-    for (const name of unreadIn(fields, result.output)) if (unread.size < 20) unread.add(name)
+    for (const name of unreadIn(fields, result.output))
+      if (unread.size < maxUnreadNames) unread.add(name)
     return { line, each: result.output }
   })
   const positionOf = positionsOf(
@@ -108,10 +111,10 @@ function refuseIssue(issue: v.BaseIssue<unknown>, line: number, number: number):
 }
 
 /** The paths of the fields that the schema has left out. */
-function unreadIn(given: unknown, read: unknown): string[] {
-  if (typeof given !== 'object' || given === null || typeof read !== 'object' || read === null)
+function unreadIn(input: unknown, read: unknown): string[] {
+  if (typeof input !== 'object' || input === null || typeof read !== 'object' || read === null)
     return []
-  return Object.entries(given).flatMap(([name, value]) =>
+  return Object.entries(input).flatMap(([name, value]) =>
     Object.hasOwn(read, name)
       ? unreadIn(value, Reflect.get(read, name)).map((path) => `${name}.${path}`)
       : name,
@@ -130,8 +133,8 @@ function positionsOf(times: readonly Time[]): (time: Time) => number {
 const decimal = new Intl.NumberFormat('en', { useGrouping: false, maximumSignificantDigits: 21 })
 
 /** A text that sorts as the number does. */
-function sortable(given: Time): string {
-  const digits = typeof given === 'string' ? given : decimal.format(given)
+function sortable(value: Time): string {
+  const digits = typeof value === 'string' ? value : decimal.format(value)
   const [whole = '', fraction = ''] = digits.replace(/^0+/, '').split('.')
   return `${String(whole.length).padStart(3, '0')}${whole}.${fraction.replace(/0+$/, '')}`
 }

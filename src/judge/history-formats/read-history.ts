@@ -24,11 +24,12 @@ interface Options {
  * Reads a history in our own format, or one of Jepsen, Maelstrom or Porcupine as EDN, JSON, text or a log. The
  * content tells the format. Throws a CannotJudge if anything that it doesn't understand could change the verdict.
  */
-export function readHistory(given: string, { initial, onProgress }: Options = {}): History {
-  checkHistorySize(given.length)
-  const refusal = wrongInput(kindOfInput(given), ['history'])
+export function readHistory(content: string, { initial, onProgress }: Options = {}): History {
+  checkHistorySize(content.length)
+  const refusal = wrongInput(kindOfInput(content), ['history'])
   if (refusal !== null) throw new CannotJudge(null, refusal)
-  const text = given
+  // Comments at the top are blanked and not removed, so that the lines keep their numbers.
+  const text = content
     .replaceAll(/\r\n?/g, '\n')
     .replace(/^(\s*(\/\/|# ).*){1,100}/, (comments) => comments.replaceAll(/.+/g, ''))
   const notes: string[] = []

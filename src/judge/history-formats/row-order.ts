@@ -11,6 +11,17 @@ export interface RowOrder {
   end(notes: string[]): ((position: number) => number) | null
 }
 
+/** The first line of each kind that casts doubt on the order. */
+interface FirstLines {
+  /** The time is before that of the row above. */
+  back?: number
+  /** The time is before one that came no later than the same client's last row. */
+  conflict?: number
+  /** The `:index` does not grow. */
+  index?: number
+  untimed?: number
+}
+
 export const timeNames = { time: ['t', 'ts', 'timestamp', 'at', 'time_ns', 'time_ms', 'nanos'] }
 
 /**
@@ -27,22 +38,26 @@ export function createRowOrder(): RowOrder {
   let previousIndex = -Infinity
   /** A new part begins wherever time goes back. */
   let part = 0
+  /** True while each client's rows are all in one part, as in files of different clients that were joined. */
   let isJoined = true
-  const first: { back?: number; conflict?: number; index?: number; untimed?: number } = {}
+  const first: FirstLines = {}
   return {
     add({ fields, line }, client) {
       timeField ??= timeFieldOf(fields)
-      const { index, [timeField]: given = fields.time } = fields
+      const { index, [timeField]: written = fields.time } = fields
       if (typeof index === 'number' && index >= 0 && index <= previousIndex) first.index ??= line
       if (typeof index === 'number') previousIndex = index
-      const time = timeOf(given)
-      if (time === null && given != null && timeField === 'time')
+      const time = timeOf(written)
+      if (time === null && written != null && timeField === 'time')
         refuse(line, 'This time is neither a number nor a date such as 2024-03-05T10:00:00.123Z.')
       if (time === null) {
         first.untimed ??= line
         return times.push(null)
       }
-      if (time < previous) [part, first.back] = [part + 1, first.back ?? line]
+      if (time < previous) {
+        part++
+        first.back ??= line
+      }
       const last = clients.get(client)
       if (last !== undefined && last.part !== part) isJoined = false
       if (last !== undefined && time < last.latest) first.conflict ??= line
@@ -63,7 +78,8 @@ export function createRowOrder(): RowOrder {
           first.conflict ?? first.back,
           'Time goes back here, so the order of the operations is not known. Sort the lines of one run by time. If they are in their true order, remove the times.',
         )
-      if (first.index !== undefined && (first.untimed ?? first.back) !== undefined)
+      const doTimesProveOrder = first.untimed === undefined && first.back === undefined
+      if (first.index !== undefined && !doTimesProveOrder)
         refuse(
           first.index,
           'The :index does not grow here, so the order of the operations is not known. Sort the lines of one run by :index. If it means something else, remove it.',
@@ -86,31 +102,44 @@ function timeFieldOf(fields: Row['fields']): string {
 function ranksOf(times: readonly Time[]): (position: number) => number {
   const ranks = new Uint32Array(times.length)
   const timeAt = (i: number | undefined): Time => times[i ?? -1] ?? -Infinity
+  // Times may be numbers and bigints, which can be compared but not subtracted.
   const sorted = Array.from(times.keys()).sort(
     (a, b) => Number(timeAt(a) > timeAt(b)) - Number(timeAt(a) < timeAt(b)),
   )
   let rank = 0
-  for (const [n, i] of sorted.entries())
-    ranks[i] = timeAt(i) > timeAt(sorted[n - 1]) ? ++rank : rank
+  for (const [n, i] of sorted.entries()) {
+    if (timeAt(i) > timeAt(sorted[n - 1])) rank++
+    ranks[i] = rank
+  }
   return (position) => ranks[position - 1] ?? 0
 }
 
 const isoDate =
   /^(\d{4})-(\d\d)-(\d\d)[ T](\d\d):(\d\d):(\d\d)(?:[.,](\d+))?\s?(?:Z|([-+])(\d\d):?(\d\d))?$/
 
-function timeOf(given: unknown): Time | null {
-  if (typeof given === 'number' || typeof given === 'bigint') return given
-  if (typeof given !== 'string') return null
-  if (/^-?\d+$/.test(given)) return BigInt(given)
-  if (/^-?\d+\.\d+$/.test(given)) return Number(given)
-  const match = isoDate.exec(given)
-  if (match === null) return null
-  const part = (i: number): number => Number(match[i] ?? 0)
+function timeOf(written: unknown): Time | null {
+  if (typeof written === 'number' || typeof written === 'bigint') return written
+  if (typeof written !== 'string') return null
+  if (/^-?\d+$/.test(written)) return BigInt(written)
+  if (/^-?\d+\.\d+$/.test(written)) return Number(written)
+  const match = isoDate.exec(written)
+  return match === null ? null : nanosecondsOf(match)
+}
+
+/** A date in nanoseconds from an arbitrary start, because only the order matters. `Date` would round to milliseconds. */
+function nanosecondsOf(match: RegExpExecArray): bigint {
+  const [year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0] = match
+    .slice(1, 7)
+    .map(Number)
+  const [fraction = '', zoneSign, zoneHours = 0, zoneMinutes = 0] = match.slice(7)
   // Years begin in March here, so that the leap day is their last.
-  const year = part(1) - (part(2) < 3 ? 1 : 0)
-  const leapDays = Math.floor(year / 4) - Math.floor(year / 100) + Math.floor(year / 400)
-  const days = 365 * year + leapDays + Math.floor((153 * ((part(2) + 9) % 12) + 2) / 5) + part(3)
-  const zone = (match[8] === '-' ? -1 : 1) * (60 * part(9) + part(10))
-  const seconds = ((days * 24 + part(4)) * 60 + part(5) - zone) * 60 + part(6)
-  return BigInt(`${seconds}${(match[7] ?? '').padEnd(9, '0').slice(0, 9)}`)
+  const years = month < 3 ? year - 1 : year
+  const monthsSinceMarch = (month + 9) % 12
+  const leapDays = Math.floor(years / 4) - Math.floor(years / 100) + Math.floor(years / 400)
+  // From March on, every five months have 153 days.
+  const daysSinceMarch = Math.floor((153 * monthsSinceMarch + 2) / 5)
+  const days = 365 * years + leapDays + daysSinceMarch + day
+  const zone = (zoneSign === '-' ? -1 : 1) * (60 * Number(zoneHours) + Number(zoneMinutes))
+  const seconds = ((days * 24 + hour) * 60 + minute - zone) * 60 + second
+  return BigInt(`${seconds}${fraction.padEnd(9, '0').slice(0, 9)}`)
 }

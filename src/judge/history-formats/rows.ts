@@ -1,7 +1,7 @@
 import { CannotJudge } from '../../core/lib/cannot-judge'
 import { endOfString } from '../../core/lib/json'
 import { reasonOf } from '../../core/lib/reason-of'
-import { EdnReader, Keyword } from './edn'
+import { EdnReader, Keyword, maxDepth, maxFormLength } from './edn'
 
 /** One map, object, vector or line of a history file. */
 export interface Row {
@@ -29,7 +29,9 @@ export function hasForms(text: string): boolean {
     .slice(0, 100_000)
     .replaceAll(/^[ \t]*;.*/gm, '')
     .trimStart()
-  if (/^\{.*"logger_name"\s*:/.test(head)) return false
+  const isJsonLog = /^\{.*"logger_name"\s*:/.test(head)
+  if (isJsonLog) return false
+  // A map, a list, a record or a discarded form; or a vector of forms or of one row. A log line may begin with `[` too.
   return /^($|[{(]|#[\w.]+\s*\{|#_|\[\s*($|[{[(\]#]|[^\s\],]+[\s,]+["':]+(invoke|ok|fail|info)\b))/.test(
     head,
   )
@@ -41,7 +43,9 @@ export function* rowsInForms(text: string): Generator<Row> {
   const first = reader.peek()
   const listLine = reader.currentLine()
   const isList = /^[[(]\s*($|[{[(\])#;])/.test(text.slice(reader.at, reader.at + 1000))
-  const closer = !isList ? '' : first === '[' ? ']' : ')'
+  const listCloser = first === '[' ? ']' : ')'
+  // Without a list, the rows end with the text, where `peek` gives ''.
+  const closer = isList ? listCloser : ''
   if (isList) reader.at++
   for (let char = reader.peek(); char !== closer; char = reader.peek()) {
     const line = reader.currentLine()
@@ -63,7 +67,8 @@ function fieldsOf(form: unknown, line: number): Row['fields'] {
     refuse(line, 'An operation in braces was expected.')
   if (!Array.isArray(form)) return form as Row['fields']
   const [process, type, f, value, error]: readonly unknown[] = form
-  if (form.length < 4 || form.length > (nameOf(type) === 'invoke' ? 4 : 5) || nameOf(type) === null)
+  const maxLength = nameOf(type) === 'invoke' ? 4 : 5
+  if (form.length < 4 || form.length > maxLength || nameOf(type) === null)
     refuse(line, 'A row in brackets is [process type f value], with nothing else but an error.')
   return { process, type, f, value, error }
 }
@@ -71,7 +76,10 @@ function fieldsOf(form: unknown, line: number): Row['fields'] {
 /** Integers and fractions with more digits than a double keeps become strings. */
 function readJson(text: string, reader: EdnReader, line: number): unknown {
   const start = reader.at
-  let [end, depth, members] = [start, 0, 0]
+  let end = start
+  let depth = 0
+  // JSON.parse would silently keep the last of two fields with one name.
+  let members = 0
   do {
     const char = text[end]
     if (char === '"') end = endOfString(text, end)
@@ -80,8 +88,9 @@ function readJson(text: string, reader: EdnReader, line: number): unknown {
     else if (char === ':' && depth === 1) members++
     if (end < 0 || char === undefined)
       refuse(line, 'This operation is not closed. Is the file cut off?')
-    if (depth > 200) refuse(line, 'Brackets are nested more than 200 deep.')
-    if (++end - start > 1e6)
+    if (depth > maxDepth) refuse(line, `Brackets are nested more than ${maxDepth} deep.`)
+    end++
+    if (end - start > maxFormLength)
       refuse(line, 'This operation does not end within a million characters.')
   } while (depth > 0)
   reader.at = end

@@ -19,7 +19,10 @@ const rowStart = /^(\d+\s*$|(\d+|:nemesis)\s+:|\S+\t:)/
 export function* rowsInText(text: string, notes: string[]): Generator<Row> {
   const head = text.slice(0, 1_000_000).trimStart()
   const isLog = !rowPattern.test(head.slice(0, 200)) && logLevel.test(head)
-  let [rows, skipped, firstSkipped] = [0, 0, 0]
+  let rows = 0
+  let skipped = 0
+  let firstSkipped = 0
+  /** The last row has an error, whose text may go on over further lines. */
   let isInError = false
   /** The line of a log at which the operations of its test have ended. */
   let endLine: number | null = null
@@ -40,14 +43,12 @@ export function* rowsInText(text: string, notes: string[]): Generator<Row> {
     }
     if (rows > 0 && logger === 'core' && /^(Run complete|Analyzing|Running test)/.test(message))
       endLine ??= line
-    const mayBeRow = !isLog || logger === 'util' || logger === 'print'
-    const isLikeRow =
-      operationKeywords.test(message) ||
-      (mayBeRow && (operationWords.test(message) || rowStart.test(message))) ||
-      (!isLog && /^[[({].*\bprocess\b/.test(message))
+    const isLikeRow = resemblesRow(message, logger, isLog)
     const isComment = /^([;#]|\/\/|:?process\s+:?type\s+:?f\s+:?value\b)/.test(content)
     // The analysis at the end of a log may print operations again.
-    if (!isComment && endLine === null && (isLikeRow || !(isLog || isInError)))
+    const isAfterTest = endLine !== null
+    const isOtherText = !isLikeRow && (isLog || isInError)
+    if (!isComment && !isAfterTest && !isOtherText)
       refuse(line, rows === 0 && !isLikeRow ? notAHistory : notARow)
     skipped++
     firstSkipped ||= line
@@ -58,6 +59,14 @@ export function* rowsInText(text: string, notes: string[]): Generator<Row> {
     )
 }
 
+function resemblesRow(message: string, logger: string | null, isLog: boolean): boolean {
+  if (operationKeywords.test(message)) return true
+  // In a log, only these loggers print operations.
+  const mayBeRow = !isLog || logger === 'util' || logger === 'print'
+  if (mayBeRow && (operationWords.test(message) || rowStart.test(message))) return true
+  return !isLog && /^[[({].*\bprocess\b/.test(message)
+}
+
 export const notAHistory =
   "This is no history that can be read. Those are Jepsen's history.edn, history.txt and jepsen.log, the same operations as JSON, and the list of raft.history()."
 const notARow =
@@ -65,12 +74,12 @@ const notARow =
 
 /** The lines that are not blank. A hundred megabytes of them don't fit into an array. */
 function* linesOf(text: string): Generator<{ content: string; line: number; done: number }> {
-  for (let [start, line] = [0, 1]; start < text.length; line++) {
-    const end = text.indexOf('\n', start) + 1 || text.length
-    const content = text
-      .slice(start, end)
-      .replaceAll(/\p{Cc}\[[\d;]*m/gu, '')
-      .trim()
+  const colourCodes = /\p{Cc}\[[\d;]*m/gu
+  let start = 0
+  for (let line = 1; start < text.length; line++) {
+    const lineBreak = text.indexOf('\n', start)
+    const end = lineBreak < 0 ? text.length : lineBreak + 1
+    const content = text.slice(start, end).replaceAll(colourCodes, '').trim()
     if (content !== '') yield { content, line, done: end / text.length }
     start = end
   }

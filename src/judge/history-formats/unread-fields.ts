@@ -20,6 +20,8 @@ const harmless = /^(node|host|server|client|thread|worker|latency|duration|(\w+[
 const result = /^(result|output|out|ret|return|returned|response|reply|read|got|val|v)$/i
 const success = /^(result|output|ret|return|success|succeeded|ok|swapped|applied)\??$/i
 const maxNames = 20
+/** How many unread fields are tried as the key. Each costs a search. */
+const maxKeyCandidates = 4
 
 /** Watches the fields of a Jepsen history that are not read, in case they could change its verdict. */
 export interface UnreadFields {
@@ -48,7 +50,7 @@ export function createUnreadFields(): UnreadFields {
       columns ??= new Map(
         [...leaves.keys()]
           .filter(mayBeKey)
-          .slice(0, 4)
+          .slice(0, maxKeyCandidates)
           .map((path) => [path, new Map()]),
       )
       for (const [path, column] of columns) {
@@ -87,12 +89,15 @@ function leavesOf(path: string, value: unknown): (readonly [path: string, value:
   return Object.entries(value).flatMap(([key, each]) => leavesOf(`${path}.${key}`, each))
 }
 
+const isEmpty = (value: unknown): boolean => value === undefined || value === null || value === ''
+
 /** `:ok` means that an operation took effect, and its `:value` is what it read. No other field may say otherwise. */
 function checkAnswer({ fields, line }: Row, unknown: readonly string[]): void {
   const { f, value, error } = fields
   if (nameOf(f) === 'read' || nameOf(f) === 'get') {
-    const isEmpty = ((Array.isArray(value) ? value[1] : value) ?? '') === ''
-    const name = unknown.find((each) => isEmpty && result.test(each) && (fields[each] ?? '') !== '')
+    const readValue: unknown = Array.isArray(value) ? value[1] : value
+    if (!isEmpty(readValue)) return
+    const name = unknown.find((each) => result.test(each) && !isEmpty(fields[each]))
     if (name !== undefined)
       refuse(
         line,

@@ -180,7 +180,7 @@ export function requestsOf({ first, initial, localReads, last }: ClientHistory):
   return { initial: state?.store.values ?? initial, requests }
 }
 
-/** By the last server that has booted, or else the first world. Executing a long log takes a while. */
+/** Executing a long log takes a while, so the result is cached. The key is the latest boot event, or else the first world. */
 const stateCache = new WeakMap<object, InitialState>()
 
 function cachedState(first: World, log: readonly Logged[]): InitialState {
@@ -215,11 +215,9 @@ function inherit(drafts: Drafts, first: World, { store, undecided }: InitialStat
     draft.copies = Infinity
     // Without a session that remembers it, an answer may be that of an execution before the run.
     const { session } = command
-    if (
-      session !== null &&
-      (!first.rules.executeOnce || get(store.sessions, session) === undefined)
-    )
-      drafts.byId.delete(idOf(command))
+    const isRemembered =
+      session !== null && first.rules.executeOnce && get(store.sessions, session) !== undefined
+    if (session !== null && !isRemembered) drafts.byId.delete(idOf(command))
     return draft
   })
 }
@@ -253,7 +251,10 @@ function applyEvent(drafts: Drafts, event: ClientEvent, at: number): void {
     return
   }
   if (draft === undefined || draft.response !== null) return
-  if (event.type === 'sent') return void draft.copies++
+  if (event.type === 'sent') {
+    draft.copies++
+    return
+  }
   const { result } = event
   if (result.type === 'unknown') return
   if (result.type === 'done' && result.reply.type !== 'expired') {

@@ -16,7 +16,7 @@ interface Suffix {
 
 const maxWork = 600_000
 const stepsPerTrial = 2000
-/** So many anchors are tried one by one, and then ever fewer. */
+/** This many of the latest anchors are all tried. Further back, the distance between two tries doubles. */
 const nearAnchors = 12
 
 /**
@@ -42,7 +42,10 @@ export function findContradiction(history: History, stuck: HistoryOperation): Op
   let best: Operations | null = null
   for (let i = 0; budget.left > 0; i += i < nearAnchors ? 1 : i) {
     const anchor = anchors[i]
-    if (anchor === undefined || (best !== null && (best.length === 2 || i > nearAnchors))) break
+    if (anchor === undefined) break
+    // No result is shorter than an anchor and `stuck`, and far anchors are only tried if the near ones give nothing.
+    if (best?.length === 2) break
+    if (best !== null && i > nearAnchors) break
     const suffix: Suffix = {
       ...whole,
       initial: valueAfter(anchor) ?? null,
@@ -69,6 +72,7 @@ function shrink(suffix: Suffix, answers: Operations, stuck: HistoryOperation): O
   return [...kept, stuck]
 }
 
+/** Whether these answers are proven to contradict each other, if all other writes lose their answers. */
 function isIllegal({ key, initial, operations, budget }: Suffix, answers: Operations): boolean {
   const kept = new Set(answers)
   const end = answers.reduce((max, each) => Math.max(max, endOf(each)), -Infinity)

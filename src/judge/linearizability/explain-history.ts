@@ -51,8 +51,11 @@ export function searchKeys(history: History, onProgress?: (share: number) => voi
   return { orders, wrong, undecided }
 }
 
-/** So many wrong keys get a sentence each. */
+/** This many wrong keys get a sentence each. */
 const maxExplained = 10
+const maxNamedKeys = 20
+/** A sentence quotes up to this many of the answers that the wrong one contradicts. */
+const maxQuotedAnswers = 3
 
 export function explainKeys(history: History, results: KeyResults): ExplainedHistory {
   const { operations, unread, notes = [], isRegister = false } = history
@@ -71,7 +74,9 @@ export function explainKeys(history: History, results: KeyResults): ExplainedHis
   if (first !== undefined) {
     const keys = wrong.slice(1).map(({ key }) => key)
     const also =
-      keys.length > 0 ? ` There are also wrong answers about ${describeKeys(keys, 20)}.` : ''
+      keys.length > 0
+        ? ` There are also wrong answers about ${describeKeys(keys, maxNamedKeys)}.`
+        : ''
     return {
       ...explained,
       verdict: 'illegal',
@@ -96,13 +101,14 @@ export function isAnswered({ client, response }: HistoryOperation): boolean {
 }
 
 function describeContradiction(answers: readonly HistoryOperation[]): string {
-  const [last, others] = [answers.at(-1), answers.slice(0, -1)]
+  const last = answers.at(-1)
+  const others = answers.slice(0, -1)
   const [first] = others
   if (last === undefined) return ''
   if (first === undefined) return `${describeAnswer(last)}, which no order of the writes explains.`
   if (others.length === 1 && endOf(first) < last.invokedAt)
     return `${describeAnswer(last)} after ${describeAnswer(first, true)}.`
-  if (others.length > 3)
+  if (others.length > maxQuotedAnswers)
     return `${describeAnswer(last)}, which contradicts ${others.length} other answers taken together.`
   return `${describeAnswer(last)}, although ${others.map((each) => describeAnswer(each)).join(' and ')}.`
 }
@@ -129,14 +135,12 @@ function describeAnswer(each: HistoryOperation, isPremise = false): string {
   return describeFact(each, isPremise) + (place === undefined ? '' : ` (${place})`)
 }
 
-/** Of a premise, the value that it left behind is enough. */
+/** A premise is an earlier answer that the wrong one contradicts. For it, the value that it left behind is enough. */
 function describeFact(each: HistoryOperation, isPremise: boolean): string {
   const { operation, response } = each
-  const [client, key, value] = [
-    clientName(each.client),
-    describeKeys([operation.key]),
-    valueAfter(each),
-  ]
+  const client = clientName(each.client)
+  const key = describeKeys([operation.key])
+  const value = valueAfter(each)
   const show = (text: string | null): string => (text === null ? 'absent' : shorten(text) || '""')
   const seen = response === null ? '?' : describeSeen(response.seen, 'nothing')
   if (operation.type === 'cas' && response !== null) {
@@ -154,10 +158,10 @@ function describeFact(each: HistoryOperation, isPremise: boolean): string {
     if (operation.type === 'get') return `${client} read ${value === null ? 'that ' : ''}${fact}`
     if (isPremise || response?.seen.type === 'kind') return `${client} was told that ${fact}`
   }
-  const asked = describeOperation({ ...withTexts(operation, shorten), key })
+  const request = describeOperation({ ...withTexts(operation, shorten), key })
   return value !== undefined && (operation.type === 'put' || operation.type === 'delete')
-    ? `${client} was told that ${asked} replaced ${seen}`
-    : `${client} got ${seen} for ${asked}`
+    ? `${client} was told that ${request} replaced ${seen}`
+    : `${client} got ${seen} for ${request}`
 }
 
 /** The page's clients have the name of their run behind a dot. */

@@ -6,6 +6,7 @@ export interface FailureCache {
 
 /** In dead ends, of about 200 bytes each. */
 const maxSize = 1_200_000
+/** An empty map takes as much memory as this many dead ends. */
 const sizeOfMap = 3
 
 export function createFailureCache(): FailureCache {
@@ -14,7 +15,7 @@ export function createFailureCache(): FailureCache {
   return {
     count(map) {
       const before = sizes.get(map) ?? 0
-      const size = (before || sizeOfMap) + 1
+      const size = before === 0 ? sizeOfMap + 1 : before + 1
       sizes.set(map, size)
       total += size - before
       if (total <= maxSize) return

@@ -37,7 +37,7 @@ interface Replica {
   readonly store: () => Store
 }
 
-/** `booted` are the servers that had not read their disks in the first world, as they were when they had. */
+/** Some servers have not read their disks yet in the first world. `booted` has each of them right after it has. */
 export function initialStateOf(first: World, booted: readonly Server[]): InitialState {
   const slots = Object.values(first.servers)
   const running = [...slots.flatMap(({ server }) => server ?? []), ...booted]
@@ -73,7 +73,7 @@ export function initialStateOf(first: World, booted: readonly Server[]): Initial
   return { store, undecided: commands.filter((command) => command?.type === 'operation') }
 }
 
-/** `replicas` begin with the one that has applied the most. It stands in if no log holds the entry any more. */
+/** The store after the entry at a position. `replicas` begins with the one that has applied the most, whose store is used if no log has that entry any more. */
 function applyThrough(
   { index, term }: Position,
   replicas: readonly Replica[],

@@ -128,9 +128,12 @@ type Frontier = NonNullable<ReturnType<Search['events']['frontier']>>
 const maxFreeOverlap = 1024
 /** Looking at so many operations counts as one step. */
 const callsPerStep = 16
+/** A node keeps this many moves at first, and about this many times more whenever it lists them again. */
+const movesGrowth = 4
 
 function advance(search: Search, steps: number): ReturnType<KeySearch['advance']> {
-  for (search.steps += steps; search.steps > 0;) {
+  search.steps += steps
+  while (search.steps > 0) {
     const { node, farthest } = search
     const move = node.moves?.pop()
     if (move !== undefined) {
@@ -144,7 +147,7 @@ function advance(search: Search, steps: number): ReturnType<KeySearch['advance']
     if (due.source === search.unwritten) return 'illegal'
     if (open.length > maxFreeOverlap) search.steps -= open.length / callsPerStep
     if (node.stage === 'unanswered') listUnanswered(search, frontier)
-    else if (node.stage === 'answered' && (node.listed > 0 || !hasFailed(search, frontier)))
+    else if (node.stage === 'answered' && !isKnownDeadEnd(search, frontier))
       listAnswered(search, frontier)
     else {
       if (node.parent === null) return 'illegal'
@@ -154,8 +157,14 @@ function advance(search: Search, steps: number): ReturnType<KeySearch['advance']
     }
   }
   if (search.unwritten === null) return 'open'
+  // The steps did not suffice to find an earlier wrong answer, so `unwritten` is blamed.
   search.farthest = null
   return 'illegal'
+}
+
+/** The cache is asked only at a node's first visit, before any of its moves is listed. */
+function isKnownDeadEnd(search: Search, frontier: Frontier): boolean {
+  return search.node.listed === 0 && hasFailed(search, frontier)
 }
 
 function isLater(a: Answered, b: Answered): boolean {
@@ -181,7 +190,9 @@ function listAnswered({ node, model }: Search, { due, open }: Frontier): void {
     .sort((a, b) => a.call.answeredAt - b.call.answeredAt)
     .filter(({ call }) => {
       call.signature ??= JSON.stringify([call.operation, call.seen])
-      return signatures.size < signatures.add(call.signature).size
+      const isFirst = !signatures.has(call.signature)
+      signatures.add(call.signature)
+      return isFirst
     })
   keepMoves(node, bestFirst(distinct, due, model), 'unanswered')
 }
@@ -203,7 +214,7 @@ function listUnanswered(search: Search, { due, open }: Frontier): void {
  * them again if those fail.
  */
 function keepMoves(node: Node, all: readonly Move[], nextStage: Node['stage']): void {
-  const end = 4 * node.listed + 4
+  const end = movesGrowth * (node.listed + 1)
   node.moves = all.slice(node.listed, end).reverse()
   node.listed = end < all.length ? end : 0
   if (end >= all.length) node.stage = nextStage
@@ -215,7 +226,8 @@ function bestFirst(moves: readonly Move[], due: Answered, model: KeyModel): Move
   const others: Move[] = []
   for (const move of moves) {
     const helps = move.call === due || model.next(move.after, due) !== undefined
-    ;(helps ? best : others).push(move)
+    if (helps) best.push(move)
+    else others.push(move)
   }
   return best.concat(others)
 }

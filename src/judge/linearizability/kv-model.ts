@@ -58,6 +58,7 @@ export function createKeyModel(operations: readonly HistoryOperation[]): KeyMode
     },
     isForced(state, { operation, seen }, after) {
       if (after !== state) return false
+      // The call leaves the value as it is. It is forced unless it could change the value at another place in the order.
       if (definitionOf(operation).isRead || operation.type === 'cas') return true
       if (seen !== null && kindOf(seen) !== 'ok') return true
       return overwrites(operation) && (!isBlind(seen) || isUseless(state))
@@ -136,6 +137,7 @@ function visibilityIn(calls: readonly Call[]): Visibility {
   const kinds = new Set(calls.map(({ operation }) => definitionOf(operation).kind))
   const sorted = kinds.has('append') ? [...values].sort() : []
   const isSeen = (value: string) => values.has(value) || beginsOne(sorted, value)
+  // Any text will do that no client saw.
   let unseen = '?'
   for (let i = 0; isSeen(unseen); i++) unseen = `${i}?`
   // A refusal shows the length of a value, and a sum shows the numbers before it.
@@ -152,7 +154,8 @@ function visibilityIn(calls: readonly Call[]): Visibility {
 
 /** Whether one of the sorted texts begins with the prefix. */
 function beginsOne(sorted: readonly string[], prefix: string): boolean {
-  let [low, high] = [0, sorted.length]
+  let low = 0
+  let high = sorted.length
   while (low < high) {
     const middle = (low + high) >> 1
     if ((sorted[middle] ?? '') < prefix) low = middle + 1

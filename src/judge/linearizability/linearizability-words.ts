@@ -13,13 +13,13 @@ import type { Verdict } from './linearizability'
 export function violationOf(verdict: Verdict): Violation | null {
   if (verdict.type !== 'illegal') return null
   const { order, stuck } = verdict.longest
-  const last = order.slice(-mostTold)
+  const last = order.slice(-maxListed)
   const before = order.length > last.length ? `${order.length - last.length} operations, ` : ''
-  const next = stuck === null ? 'nothing' : tell(stuck)
+  const next = stuck === null ? 'nothing' : describeCall(stuck)
   const why =
     last.length === 0
       ? `${next} fits nowhere.`
-      : `After ${before}${last.map(tell).join(', ')} it is the turn of ${next}, which does not fit.`
+      : `After ${before}${last.map(describeCall).join(', ')} it is the turn of ${next}, which does not fit.`
   return {
     invariant: 'Linearizability',
     detail: `No order explains what clients saw of ${describeKeys([verdict.key])}. ${why}`,
@@ -29,7 +29,7 @@ export function violationOf(verdict: Verdict): Violation | null {
 /** A verdict of any kind in words. */
 export function describeVerdict(verdict: Verdict, { operations }: History): string {
   if (verdict.type === 'unknown')
-    return `Not known: the operations on ${describeKeys(verdict.keys, mostTold)} have too many possible orders.`
+    return `Not known: the operations on ${describeKeys(verdict.keys, maxListed)} have too many possible orders.`
   const { length } = operations.filter(({ client }) => client !== initialClient)
   return (
     violationOf(verdict)?.detail ?? `Linearizable: there is an order for all ${length} operations.`
@@ -56,9 +56,9 @@ export function describeStaleRead(verdict: Verdict): string | null {
 }
 
 /** How many of the preceding operations the sentence lists. */
-const mostTold = 4
+const maxListed = 4
 
-function tell({ client, operation, response }: HistoryOperation): string {
+function describeCall({ client, operation, response }: HistoryOperation): string {
   const seen = response === null ? '?' : describeSeen(response.seen)
   return `${shorten(client)} ${describeOperation(withTexts(operation, shorten))} → ${seen}`
 }
@@ -72,9 +72,12 @@ export function describeSeen(seen: Observation, absent = '∅'): string {
     : outcome.type
 }
 
+const shortened = { maxLength: 48, head: 16, tail: 31 } as const
+
 /** A user's text for a sentence, on one line. Appended texts differ at their ends, so the middle is left out. */
 export function shorten(text: string): string {
-  return printable(text.length <= 48 ? text : `${text.slice(0, 16)}…${text.slice(-31)}`)
+  const { maxLength, head, tail } = shortened
+  return printable(text.length <= maxLength ? text : `${text.slice(0, head)}…${text.slice(-tail)}`)
 }
 
 /** `x`, `key 7`, `keys 4, 5 and 6`. A key that is no word would be taken for a value. */

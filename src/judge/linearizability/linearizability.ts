@@ -10,7 +10,7 @@ export type Verdict =
   /** The steps were used up. These keys are undecided, and no violation was found. */
   | { readonly type: 'unknown'; readonly keys: readonly string[] }
 
-/** Some seconds, and more for a long history, which may have to be searched back to its start. */
+/** The budget of steps. It lasts some seconds, and grows for a long history, which may have to be searched back to its start. */
 function defaultSteps({ operations }: History): number {
   return 1_000_000 + 20 * operations.length
 }
@@ -65,7 +65,7 @@ const stepsPerTurn = 1000
 /** A search needs far more memory than its operations, so each is created only at its first turn. */
 function* searchesOf(history: History): Generator<KeySearch> {
   const byKey = new Map<string, HistoryOperation[]>()
-  for (const each of history.operations.filter(tells)) {
+  for (const each of history.operations.filter(isInformative)) {
     const ofKey = byKey.get(each.operation.key)
     if (ofKey === undefined) byKey.set(each.operation.key, [each])
     else ofKey.push(each)
@@ -76,6 +76,6 @@ function* searchesOf(history: History): Generator<KeySearch> {
 }
 
 /** A read without an answer carries no information. */
-function tells({ operation, response }: HistoryOperation): boolean {
+function isInformative({ operation, response }: HistoryOperation): boolean {
   return response !== null || !definitionOf(operation).isRead
 }

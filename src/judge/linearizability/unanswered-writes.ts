@@ -34,20 +34,24 @@ export function groupUnanswered(
   /** Puts that can only be of use to an answer that needs their value. They are in no list. */
   const byValue = new Map<KeyState | undefined, WriteGroup>()
   const isRegister = operations.every(needsOneValue)
-  const swapped = new Set(
-    unanswered.map(({ operation }) => operation.type === 'cas' && operation.expected),
+  const expectedBySwaps = new Set(
+    unanswered.flatMap(({ operation }) => (operation.type === 'cas' ? [operation.expected] : [])),
   )
   for (const each of unanswered.sort((a, b) => a.invokedAt - b.invokedAt)) {
     const { operation } = model.callOf(each)
     if (operation.type === 'put' && model.isUseless(operation.value)) continue
     const name = JSON.stringify(operation)
     const known = groups.get(name)
-    known?.members.push(each)
-    if (known !== undefined) continue
+    if (known !== undefined) {
+      known.members.push(each)
+      continue
+    }
     const expected = operation.type === 'cas' ? operation.expected : undefined
     const head: Link = { after: null }
-    const isByValue = isRegister && operation.type === 'put' && !swapped.has(operation.value)
-    const list = (isByValue ? undefined : lists.get(expected)) ?? { head, last: head }
+    const isByValue =
+      isRegister && operation.type === 'put' && !expectedBySwaps.has(operation.value)
+    const sharedList = isByValue ? undefined : lists.get(expected)
+    const list = sharedList ?? { head, last: head }
     const group = {
       operation,
       seen: null,
@@ -94,15 +98,19 @@ function isInvoked(operation: HistoryOperation | undefined, at: number): boolean
   return operation !== undefined && operation.invokedAt <= at
 }
 
+/** Uses the group's next member. A group without members left is taken out of its list. */
 export function takeMember(group: WriteGroup): void {
-  if (++group.used < group.members.length) return
+  group.used++
+  if (group.used < group.members.length) return
   group.before.after = group.after
   if (group.after !== null) group.after.before = group.before
 }
 
 /** Undoes the last `takeMember`. */
 export function returnMember(group: WriteGroup): void {
-  if (group.used-- < group.members.length) return
+  const wasUsedUp = group.used === group.members.length
+  group.used--
+  if (!wasUsedUp) return
   group.before.after = group
   if (group.after !== null) group.after.before = group
 }

@@ -38,9 +38,9 @@ export function findWrongAnswers(
     const history = { initial: emptyMap<string>(), operations }
     const verdict = checkLinearizability(history)
     const words = describeStaleRead(verdict) ?? describeVerdict(verdict, history)
-    const stuck = operations.find(
-      (each) => verdict.type === 'illegal' && each === verdict.longest.stuck,
-    )
+    const blamed = verdict.type === 'illegal' ? verdict.longest.stuck : null
+    // This finds the same object again, with the type that has its serial number.
+    const stuck = operations.find((each) => each === blamed)
     if (stuck?.response == null) {
       wrong.sort((a, b) => a.event - b.event)
       return { wrong, unknown: verdict.type === 'linearizable' ? null : words }
