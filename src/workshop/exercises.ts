@@ -9,7 +9,7 @@ export interface Exercise {
   readonly stage: Stage
   readonly code: string
   readonly hint: string
-  /** One that fails, and shrinks to a short run. */
+  /** A seed that fails and shrinks to a short run. */
   readonly seed: number
 }
 

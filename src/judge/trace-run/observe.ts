@@ -1,7 +1,16 @@
 import { count } from '../../core/explain/words'
 import { integer, nameOf } from '../traces/fields'
 import type { Knowledge, ServerState } from '../traces/knowledge'
-import type { JsonObject, Message, SendEvent, Sent, StateChange, TraceEvent } from '../traces/trace'
+import {
+  isReply,
+  type JsonObject,
+  type Message,
+  saysYes,
+  type SendEvent,
+  type Sent,
+  type StateChange,
+  type TraceEvent,
+} from '../traces/trace'
 import {
   unobserved,
   type Content,
@@ -37,10 +46,13 @@ export function newObservation(): Observation {
   }
 }
 
+/** Further events on one line are this far apart. It is small enough for all that fit on a line, and exact in a double. */
+const eventFraction = 2 ** -22
+
 /** Adds an event that the judge has just taken. */
 export function observe(run: Observation, traced: TraceEvent, knowledge: Knowledge): void {
   const last = run.steps.at(-1)
-  const event = Math.max(traced.line, (last?.event ?? 0) + 2 ** -22)
+  const event = Math.max(traced.line, (last?.event ?? 0) + eventFraction)
   const servers = last?.servers ?? new Map<string, ObservedServer>()
   const {
     type = 'note',
@@ -67,6 +79,7 @@ export function observe(run: Observation, traced: TraceEvent, knowledge: Knowled
   if (node === null || !run.servers.has(node)) return
   const before = servers.get(node) ?? unobserved
   const { state, saved } = knowledge.server(node)
+  // A server with state lines is shown as they say. Any other is shown as its messages prove.
   if (state !== null || saved !== null) {
     if (type === 'state' || type === 'crash' || type === 'boot')
       step.servers = new Map(servers).set(node, statedServer(state ?? saved, type === 'crash'))
@@ -90,13 +103,17 @@ export function observe(run: Observation, traced: TraceEvent, knowledge: Knowled
 function addStep({ steps, moves }: Observation, step: DraftStep): void {
   const { event, node, note } = step
   if (step.type === 'move' && moves.length === 0) {
-    const [first = event, last = event] = [steps[0]?.event, steps.at(-1)?.event]
+    const first = steps[0]?.event ?? event
+    const last = steps.at(-1)?.event ?? event
     moves.push({ text: 'The servers start', node: null, first, last })
     for (const earlier of steps) earlier.move = 0
   }
   if (step.type === 'move') moves.push({ text: note, node, first: event, last: event })
   const move = moves.at(-1)
-  if (move !== undefined) [move.last, step.move] = [event, moves.length - 1]
+  if (move !== undefined) {
+    move.last = event
+    step.move = moves.length - 1
+  }
   steps.push(step)
 }
 
@@ -242,8 +259,8 @@ function contentOf(message: Message): Content {
 }
 
 /**
- * Only what a server sends shows its state: it may ignore what it gets. Threads may send late, so a lower term or a
- * leader's RequestVote takes nothing back.
+ * Only the messages that a server sends show its state, because it may ignore those that it gets. A thread may send
+ * late, so a message of a lower term changes nothing, and a leader stays one if it sends a RequestVote of its term.
  */
 function afterSending(
   before: ObservedServer,
@@ -251,16 +268,18 @@ function afterSending(
   request: Message | undefined,
 ): ObservedServer {
   if (!('term' in message)) return before
-  const isYes =
-    ('voteGranted' in message && message.voteGranted) || ('success' in message && message.success)
-  // Some fill in the reply's term before they adopt the request's.
+  const isYes = saysYes(message)
+  // Some implementations fill in the reply's term before they adopt the request's.
   const accepted = isYes && request !== undefined && 'term' in request ? request.term : null
   const term = Math.max(message.term ?? -1, accepted ?? -1)
   if (term < (before.term ?? 0)) return before
   let { role, commit } = term === before.term ? before : unobserved
   if (message.kind === 'RequestVote') role ??= 'candidate'
-  else if (!message.kind.endsWith('Reply')) role = 'leader'
-  else if (isYes) [role, commit] = ['follower', null]
+  else if (!isReply(message)) role = 'leader'
+  else if (isYes) {
+    role = 'follower'
+    commit = null
+  }
   if ('leaderCommit' in message && message.leaderCommit !== null)
     commit = Math.max(commit ?? -1, message.leaderCommit)
   const isSame = role === before.role && term === before.term && commit === before.commit

@@ -20,6 +20,7 @@ const linesPerSlice = 200
  */
 export function* readTrace(text: string, mapping = parseMapping({})): Generator<number, TraceRun> {
   checkTraceSize(text.length)
+  // The piece after the last line end may be empty, so two more pieces are needed to see one line too many.
   const lines = text.split(/\r\n?|\n/u, pageLimits.lines + 2)
   if (lines.at(-1) === '') lines.pop()
   if (lines.length > pageLimits.lines) throw tooLarge(`${grouped(pageLimits.lines)} lines`)
@@ -29,15 +30,19 @@ export function* readTrace(text: string, mapping = parseMapping({})): Generator<
   const judge = new TraceJudge({
     mapping,
     onEvent(event, knowledge) {
-      if (event.ev === 'start') runs.push((current = newObservation()))
+      if (event.ev === 'start') {
+        current = newObservation()
+        runs.push(current)
+      }
       observe(current, event, knowledge)
       clients.take(event, knowledge, current.steps.at(-1)?.event ?? event.line)
       if (current.servers.size > pageLimits.servers) throw tooLarge(`${pageLimits.servers} servers`)
     },
   })
   for (let at = 0; at < lines.length; at += linesPerSlice) {
-    // Only a last line without its end can be half of one.
-    const end = at + linesPerSlice < lines.length || /[\r\n]$/u.test(text.slice(-1)) ? '\n' : ''
+    // The judge forgives a last line that is cut off, so it must see whether the file ends with a line end.
+    const isLastSlice = at + linesPerSlice >= lines.length
+    const end = !isLastSlice || /[\r\n]$/u.test(text.slice(-1)) ? '\n' : ''
     judge.write(lines.slice(at, at + linesPerSlice).join('\n') + end)
     yield at / lines.length
   }
@@ -48,14 +53,7 @@ export function* readTrace(text: string, mapping = parseMapping({})): Generator<
       : null
   if (refusal !== null) throw new RequestError(refusal)
   const { finding } = verdict
-  const shown =
-    runs.findLast(
-      ({ steps: [first] }) =>
-        finding !== null && first !== undefined && first.event <= finding.line,
-    ) ??
-    runs.find(({ steps }) => steps.some(({ isUnreadable }) => isUnreadable)) ??
-    runs.findLast(({ messages }) => messages.size > 0) ??
-    current
+  const shown = runToShow(runs, finding) ?? current
   if (finding !== null) markFinding(shown, finding)
   const { steps, moves, firstIndex } = shown
   const messages = [...shown.messages.values()]
@@ -73,6 +71,16 @@ export function* readTrace(text: string, mapping = parseMapping({})): Generator<
     moves,
     clients: clients.history(verdict),
   }
+}
+
+function runToShow(runs: readonly Observation[], finding: Finding | null): Observation | undefined {
+  const beginsBeforeFinding = ({ steps: [first] }: Observation): boolean =>
+    finding !== null && first !== undefined && first.event <= finding.line
+  return (
+    runs.findLast(beginsBeforeFinding) ??
+    runs.find(({ steps }) => steps.some(({ isUnreadable }) => isUnreadable)) ??
+    runs.findLast(({ messages }) => messages.size > 0)
+  )
 }
 
 export function checkTraceSize(bytes: number): void {

@@ -15,10 +15,11 @@ export class TraceClients {
   /** A line or the beginning is missing. That may be a write, so the values that clients read can't be judged. */
   private isIncomplete = false
   /** The receiver of the request that is being added. No message may have shown yet that it is a server. */
-  private asked: string | null = null
+  private requestReceiver: string | null = null
   private readonly clients = new Set<string>()
   /** The names that send or get every message of the run. */
   private hubs: readonly string[] | null = null
+  /** The servers that pass a client's operation on to another server. */
   private readonly forwarders = new Set<string>()
   private lastAnswerTime = -Infinity
   private run = createMaelstromHistory((name) => this.isServer(name))
@@ -31,6 +32,7 @@ export class TraceClients {
   take(event: TraceEvent, knowledge: Knowledge, at: number): void {
     if (event.ev === 'start') {
       this.endRun()
+      // Initial entries beyond a placeholder may have written values that the trace doesn't show.
       this.isIncomplete = (event.base ?? 0) > 1
     }
     this.knowledge = knowledge
@@ -53,11 +55,12 @@ export class TraceClients {
   }
 
   private add({ sent: { src, dest }, body, line, t }: SendEvent, at: number): void {
-    this.asked = null
+    this.requestReceiver = null
     const isRequest = !this.isServer(src) && body.in_reply_to === undefined
-    if (isRequest) this.asked = dest
+    if (isRequest) this.requestReceiver = dest
     else this.lastAnswerTime = Math.max(this.lastAnswerTime, t ?? -Infinity)
-    if (isRequest && 'key' in body && !this.clients.has(src)) {
+    const isNewClient = isRequest && 'key' in body && !this.clients.has(src)
+    if (isNewClient) {
       this.clients.add(src)
       if (t !== null && t < this.lastAnswerTime)
         this.unread ??= `at line ${line} the time goes back, as if the logs of several clients were joined. Sort the lines by time.`
@@ -67,7 +70,8 @@ export class TraceClients {
 
   private isServer(name: string): boolean {
     const { knowledge } = this
-    return name === this.asked || !!(knowledge?.members.has(name) || knowledge?.servers.has(name))
+    if (name === this.requestReceiver) return true
+    return knowledge !== null && (knowledge.members.has(name) || knowledge.servers.has(name))
   }
 
   /** Whether the run may be one server's own log, which lacks the clients of the others. */

@@ -19,46 +19,51 @@ export function checkApply(run: Knowledge, event: ApplyEvent): void {
     if (last !== null && index < last.index) server.lastApplied = null
     return
   }
-  if (last !== null && index !== last.index + 1 && !run.hasGap) {
-    const text = `${label(node)} applies index ${index} after index ${last.index}`
-    const proof = [{ line: last.line, text: `${label(node)} applies index ${last.index}` }]
-    // No-ops and configurations may never reach the state machine, but then on no server.
-    const skipped = run.applied.get(index - 1) ?? run.applied.get(last.index + 1)
-    const mayFollowSnapshot = run.late || server.mayHaveUpTo > last.index
-    if (index <= last.index) run.report.accuse('applies-out-of-order', text, proof, index)
-    else if (!mayFollowSnapshot && skipped !== undefined)
-      run.report.accuse(
-        'applies-out-of-order',
-        text,
-        [
-          ...proof,
-          { line: skipped.line, text: `${label(skipped.node)} applies an entry between the two` },
-        ],
-        index,
-      )
-    else if (!mayFollowSnapshot) {
-      run.notApplied.set(index - 1, { node, line, text })
-      run.report.remark(
-        'apply-skips',
-        `${text}. That is only right if the entries between them have no commands.`,
-      )
-    }
-  }
-  const isFirstEver =
-    last === null &&
-    run.isComplete &&
-    server.crashLine === 0 &&
-    !run.hasSnapshots &&
-    Math.max(server.mayHaveUpTo, run.base, run.placeholder) < index - 1
-  const before = isFirstEver ? run.applied.get(index - 1) : undefined
-  if (before !== undefined)
-    run.report.accuse(
-      'applies-out-of-order',
-      `${label(node)} begins to apply at index ${index}`,
-      [{ line: before.line, text: `${label(before.node)} applies index ${index - 1}` }],
-      index,
-    )
+  if (last === null) checkFirstApply(run, event)
+  else if (index !== last.index + 1 && !run.hasGap) checkJump(run, event, last)
   checkSameCommand(run, event)
+}
+
+/** The server applies another index than the one after its last. */
+function checkJump(
+  run: Knowledge,
+  { node, index, line }: ApplyEvent,
+  last: { readonly index: number; readonly line: number },
+): void {
+  const text = `${label(node)} applies index ${index} after index ${last.index}`
+  const proof = [{ line: last.line, text: `${label(node)} applies index ${last.index}` }]
+  if (index <= last.index) return run.report.accuse('applies-out-of-order', text, proof, index)
+  const mayFollowSnapshot = run.late || run.server(node).mayHaveUpTo > last.index
+  if (mayFollowSnapshot) return
+  // No-ops and configurations may never reach the state machine, but then every server must skip them.
+  const skipped = run.applied.get(index - 1) ?? run.applied.get(last.index + 1)
+  if (skipped !== undefined) {
+    proof.push({
+      line: skipped.line,
+      text: `${label(skipped.node)} applies an entry between the two`,
+    })
+    return run.report.accuse('applies-out-of-order', text, proof, index)
+  }
+  run.notApplied.set(index - 1, { node, line, text })
+  run.report.remark(
+    'apply-skips',
+    `${text}. That is only right if the entries between them have no commands.`,
+  )
+}
+
+/** A server that has never crashed and has no snapshot must begin with the first entry that has a command. */
+function checkFirstApply(run: Knowledge, { node, index }: ApplyEvent): void {
+  const server = run.server(node)
+  if (!run.isComplete || server.crashLine > 0 || run.hasSnapshots) return
+  const mayStartAfter = Math.max(server.mayHaveUpTo, run.base, run.placeholder)
+  const previous = run.applied.get(index - 1)
+  if (previous === undefined || index - 1 <= mayStartAfter) return
+  run.report.accuse(
+    'applies-out-of-order',
+    `${label(node)} begins to apply at index ${index}`,
+    [{ line: previous.line, text: `${label(previous.node)} applies index ${index - 1}` }],
+    index,
+  )
 }
 
 function checkSameCommand(run: Knowledge, { node, index, line, command }: ApplyEvent): void {

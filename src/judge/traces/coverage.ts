@@ -4,7 +4,7 @@ import type { Knowledge } from './knowledge'
 import { type LineOrder, manyMessages, oneObserver } from './line-order'
 import type { RuleName, Verdict } from './verdict'
 
-/** The rules that a run gave no chance, or only a partial one, each with the reason. */
+/** The rules that could not be applied to a run, or only to a part of it, each with the reason. */
 export function rulesNotApplied(run: Knowledge): Verdict['notApplied'] {
   const { counts } = run
   const cases: readonly (readonly [boolean, readonly RuleName[], string])[] = [
@@ -58,7 +58,7 @@ export function missingTraffic(run: Knowledge, order: LineOrder, line: number): 
   const { counts } = run
   const isLong = counts.messages >= manyMessages
   const replies = counts.matchedReplies + counts.unmatchedReplies
-  const wasAsked = [...run.servers.values()].some(({ channels }) => channels.log.size > 0)
+  const hasDeliveredAppend = [...run.servers.values()].some(({ channels }) => channels.log.size > 0)
   const undelivered = (act: string, request: string): string =>
     `a server ${act}, but no reply to ${request} is ever delivered. Record replies with their send and recv lines, or write "late": true in the start line if the beginning is missing.`
   const cases: readonly (readonly [boolean, string, Omit<Doubt, 'text'>])[] = [
@@ -93,7 +93,7 @@ export function missingTraffic(run: Knowledge, order: LineOrder, line: number): 
       { undermines: ['leads-unelected'], allowsPass: true },
     ],
     [
-      isLong && wasAsked && counts.appendRepliesDelivered === 0,
+      isLong && hasDeliveredAppend && counts.appendRepliesDelivered === 0,
       undelivered('commits', 'AppendEntries'),
       { undermines: ['commit-without-majority'], allowsPass: true },
     ],
@@ -103,27 +103,27 @@ export function missingTraffic(run: Knowledge, order: LineOrder, line: number): 
     .map(([, text, doubt]) => ({ text: `In the run from line ${line}, ${text}`, ...doubt }))
 }
 
-/** What a run shows in which nothing was committed. */
+/** From these counts on, a run without a commit gets a remark. */
+const remarkable = { leaders: 5, refusals: 10 } as const
+
+/** Remarks that may explain why a run has committed nothing. */
 export function progressRemarks(run: Knowledge): Verdict['remarks'] {
   const servers = [...run.servers.values()]
   const terms = new Set(servers.flatMap(({ candidacies }) => [...candidacies.keys()]))
   const leaderless = [...terms].filter((term) => !run.leaders.has(term)).length
-  const why =
-    run.leaders.size === 0
-      ? ': no server ever led'
-      : run.counts.entries === 0
-        ? ': no leader sent an entry'
-        : ''
+  let why = ''
+  if (run.leaders.size === 0) why = ': no server ever led'
+  else if (run.counts.entries === 0) why = ': no leader sent an entry'
   const remarks = [{ name: 'no-commit', text: `No entry was announced as committed${why}.` }]
   if (leaderless > 0)
     remarks.push({
       name: 'no-leader',
       text: `Terms with a candidate but without a leader: ${leaderless} of ${terms.size}.`,
     })
-  if (run.leaders.size >= 5)
+  if (run.leaders.size >= remarkable.leaders)
     remarks.push({ name: 'many-leaders', text: `A leader was elected ${run.leaders.size} times.` })
   for (const { name, refusals } of servers)
-    if (refusals >= 10)
+    if (refusals >= remarkable.refusals)
       remarks.push({
         name: 'refusals',
         text: `${label(name)} refused AppendEntries ${refusals} times.`,

@@ -11,6 +11,18 @@ import {
 import { kindOfName } from './spellings'
 import type { Message, Sent } from './trace'
 
+/** These bound what is kept for each server. */
+const maxKept = {
+  /** Only proofs cite these two. */
+  voidVotes: 4,
+  recentDeliveries: 64,
+  /** Beyond this, the requests count as stored, which is in the server's favour. */
+  undecidedRequests: 256,
+} as const
+
+/** A reply without an id may answer a request of one of the latest terms, up to this many. */
+const maxTermsOfReply = 8
+
 /** Notes what a delivery allows its receiver to do. A delivery never accuses. */
 export function deliver(run: Knowledge, transit: Transit, line: number): void {
   const { sent, message } = transit
@@ -40,24 +52,35 @@ export function deliver(run: Knowledge, transit: Transit, line: number): void {
   if (message.kind === 'PreVote' && kindOfName(sent.name).family !== 'preVote')
     channelOf(server, 'vote', sent.src).isCountable = false
   if (message.kind === 'RequestVote')
-    open(channelOf(server, 'vote', sent.src), transit, message.term)
+    openRequest(channelOf(server, 'vote', sent.src), transit, message.term)
   if (isFromLeader(message)) deliverFromLeader(server, transit, message, line)
   if (message.kind === 'RequestVoteReply') noteVoidVote(server, transit, line)
-  for (const { term, index } of transit.credits ?? []) {
-    const tally = message.kind === 'RequestVoteReply' ? server.votes : server.acks
-    const byServer = tally.get(term) ?? put(tally, term, new Map<string, Sighting>())
-    if (index <= (byServer.get(sent.src)?.index ?? -Infinity)) continue
-    byServer.set(sent.src, { term, index, line: sent.line })
-    if (tally === server.acks) raiseCommitBound(run, server, term)
+  countCredits(run, server, transit)
+}
+
+/** Counts a reply as a vote or as an acknowledgement for its receiver. */
+function countCredits(run: Knowledge, server: ServerFacts, reply: Transit): void {
+  const { sent, message, credits } = reply
+  const isVote = message.kind === 'RequestVoteReply'
+  const tally = isVote ? server.votes : server.acks
+  for (const { term, index } of credits ?? []) {
+    const bySender = tally.get(term) ?? put(tally, term, new Map<string, Sighting>())
+    const best = bySender.get(sent.src)
+    if (best !== undefined && index <= best.index) continue
+    bySender.set(sent.src, { term, index, line: sent.line })
+    if (!isVote) raiseCommitBound(run, server, term)
   }
 }
 
+/** Remembers a vote that must not be counted, because it is of an older term or a duplicate. */
 function noteVoidVote(server: ServerFacts, { sent, credits }: Transit, line: number): void {
   const term = credits?.at(-1)?.term
   if (term === undefined) return
   const isOld = term < (server.highestSent?.term ?? 0)
-  if (!isOld && server.votes.get(term)?.has(sent.src) !== true) return
-  if (server.voidVotes.push({ line, voter: sent.src, term }) > 4) server.voidVotes.shift()
+  const isDuplicate = server.votes.get(term)?.has(sent.src) === true
+  if (!isOld && !isDuplicate) return
+  server.voidVotes.push({ line, voter: sent.src, term })
+  if (server.voidVotes.length > maxKept.voidVotes) server.voidVotes.shift()
 }
 
 export type LeaderMessage = Extract<
@@ -84,7 +107,7 @@ function deliverFromLeader(
   message: LeaderMessage,
   line: number,
 ): void {
-  open(channelOf(server, 'log', transit.sent.src), transit, message.term)
+  openRequest(channelOf(server, 'log', transit.sent.src), transit, message.term)
   if (message.kind === 'Heartbeat') return
   const end = endOf(message)
   const reach =
@@ -92,7 +115,8 @@ function deliverFromLeader(
     put(server.delivered, message.term, { lowestPrevious: Infinity, highestEnd: -1 })
   insertSorted(server.leaderTerms, message.term)
   reach.highestEnd = Math.max(reach.highestEnd, end)
-  if (server.recent.push({ line, sentLine: transit.sent.line, end }) > 64) server.recent.shift()
+  server.recent.push({ line, sentLine: transit.sent.line, end })
+  if (server.recent.length > maxKept.recentDeliveries) server.recent.shift()
   if (message.kind === 'InstallSnapshot') {
     reach.lowestPrevious = -1
     server.commitBound = Math.max(server.commitBound, end)
@@ -100,16 +124,18 @@ function deliverFromLeader(
     return
   }
   reach.lowestPrevious = Math.min(reach.lowestPrevious, message.prevLogIndex)
-  if (server.undecided.size >= 256) for (const each of server.undecided) assumeStored(server, each)
+  if (server.undecided.size >= maxKept.undecidedRequests)
+    for (const each of server.undecided) assumeStored(server, each)
   if (transit.spans !== null) server.undecided.add(transit)
 }
 
+/** From now on, the server may have the entries of this request. */
 export function assumeStored(server: ServerFacts, request: Transit): void {
   server.undecided.delete(request)
   for (const { term, last } of request.spans ?? [])
     if (term === null) server.mayHaveUpTo = Math.max(server.mayHaveUpTo, last)
     else server.mayHave.set(term, Math.max(server.mayHave.get(term) ?? -1, last))
-  // What a server may have stored stays so, and another delivery adds nothing.
+  // Another delivery of the request adds nothing, so its spans can be freed.
   request.spans = null
 }
 
@@ -153,7 +179,7 @@ export function matchRequest(run: Knowledge, reply: Transit, named: Sent | null)
   return isVote && newest !== null && termOf(newest.message) === message.term ? newest : null
 }
 
-/** The most that a yes can mean to its receiver. */
+/** The terms in which the receiver of a yes may count it, each with the highest index that it may acknowledge. */
 export function creditsOf(
   run: Knowledge,
   reply: Transit,
@@ -165,10 +191,10 @@ export function creditsOf(
     return [
       { term: termOf(request.message) ?? 0, index: Math.max(endOf(request.message), matchIndex) },
     ]
-  // Some fill in the reply's term before they adopt the request's.
+  // Some implementations fill in the reply's term before they adopt the request's.
   const own = termOf(message) ?? 0
   const later = channelOfReply(run, reply)
-    .terms.slice(-8)
+    .terms.slice(-maxTermsOfReply)
     .filter((term) => term > own)
   const { delivered } = run.server(sent.src)
   return [own, ...later].map((term) => ({
@@ -188,13 +214,14 @@ function channelOf(server: ServerFacts, sort: 'vote' | 'log', from: string): Cha
   )
 }
 
-function open(channel: Channel, request: Transit, term: number): void {
-  channel.only = channel.open++ === 0 ? request : null
+function openRequest(channel: Channel, request: Transit, term: number): void {
+  channel.only = channel.open === 0 ? request : null
+  channel.open++
   if (term > (channel.terms.at(-1) ?? -1)) channel.newest = request
   insertSorted(channel.terms, term)
 }
 
-/** Leaves out a term that is further back than any search goes. */
+/** Adds a term to a rising list, unless the list has it, or its place is further back than any search goes. */
 function insertSorted(terms: number[], term: number): void {
   for (let at = terms.length; at >= terms.length - maxTermsBack; at--) {
     const before = terms[at - 1] ?? -Infinity

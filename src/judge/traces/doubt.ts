@@ -8,25 +8,29 @@ import { type Finding, type RuleName, stateRules } from './verdict'
 export interface Doubt {
   /** What was found, with its line, and what to do. */
   readonly text: string
-  /** Those of the message that it is about. They are listed once for each message. */
+  /** The fields of the message in doubt, as text. Several doubts about one message list them only once. */
   readonly fields?: string
-  /** The rules whose findings may be wrong because of it. */
+  /** The rules that this doubt undermines: their findings may be wrong because of it. */
   readonly undermines: readonly RuleName[] | 'all'
-  /** Findings before this line stand. */
+  /** The doubt doesn't undermine a finding before this line. */
   readonly from?: number
-  /** It could make a correct message look wrong, but hides no finding. */
+  /** True if the doubt could make a correct message look wrong, but can't hide a mistake. The trace may then pass. */
   readonly allowsPass?: boolean
-  /** The part of a mapping that would settle it. */
+  /** The part of a mapping that would settle the doubt. */
   readonly draft?: JsonObject | null
 }
 
+/** Whether a finding must be withdrawn because of a doubt. */
 export function undermines({ undermines: rules, from = 0 }: Doubt, finding: Finding): boolean {
-  // States are compared with the messages and with each other, so they rest on all that other rules do.
-  const isStateRule = rules.length > 0 && stateRules.some((rule) => rule === finding.rule)
-  return finding.line >= from && (rules === 'all' || isStateRule || rules.includes(finding.rule))
+  if (finding.line < from) return false
+  if (rules === 'all') return true
+  // The state rules compare states with everything that the messages show. So a doubt about any rule reaches them too.
+  const isAboutState = stateRules.some((rule) => rule === finding.rule)
+  if (isAboutState && rules.length > 0) return true
+  return rules.includes(finding.rule)
 }
 
-/** These count votes and acknowledgements. */
+/** The rules that count votes and acknowledgements. */
 export const countingRules: readonly RuleName[] = [
   'leads-unelected',
   'commit-without-majority',
@@ -34,13 +38,13 @@ export const countingRules: readonly RuleName[] = [
   'acks-too-much',
 ]
 
-/** These accuse a server because some message is not in the trace. */
+/** The rules that accuse a server because some message is not in the trace. */
 export const absenceRules: readonly RuleName[] = [...countingRules, 'accepts-mismatch']
 
-/** These rest on an entry that a server must still have. */
+/** The rules that rest on an entry that a server must still have. */
 export const holdingRules: readonly RuleName[] = ['vote-for-stale-log', 'forgets-entries']
 
-/** These depend on the order of the lines. */
+/** The rules that depend on the order of the lines. */
 export const orderRules: readonly RuleName[] = [
   ...absenceRules,
   ...holdingRules,
@@ -50,7 +54,7 @@ export const orderRules: readonly RuleName[] = [
   'applies-out-of-order',
 ]
 
-/** These compare indexes. */
+/** The rules that compare indexes. */
 export const indexRules: readonly RuleName[] = [
   ...absenceRules.filter((rule) => rule !== 'leads-unelected'),
   ...holdingRules,

@@ -5,7 +5,9 @@ import type { Mapping } from './mapping'
 import { type Field, normalize } from './spellings'
 import { isObject, type JsonObject, type SendEvent } from './trace'
 
-/** What is needed of a message to speak of it later. Its body may be too large to keep. */
+const maxListed = { alternatives: 6, fields: 12 } as const
+
+/** As much of a message as a later sentence about it needs. The body itself may be too large to keep. */
 export interface Excerpt {
   readonly line: number
   readonly subject: string
@@ -62,28 +64,30 @@ export function expectationOf(field: Field): { readonly type: string; readonly h
 /** The leaves that could hold a field: those whose names hint at it, or else all of the right type. */
 export function candidatesFor(field: Field, leaves: readonly Leaf[]): readonly Leaf[] {
   const { hint } = expectationOf(field)
-  const where = (test: (value: unknown) => boolean): readonly Leaf[] =>
-    leaves.filter(({ value }) => test(value))
-  const flags = where((value) => typeof value === 'boolean')
-  // Go writes an empty list as null.
-  const lists = where((value) => value === null || Array.isArray(value))
-  const typed =
-    isAnswer(field) || field === 'preVote'
-      ? flags.length > 0
-        ? flags
-        : where((value) => typeof value !== 'object' || value === null)
-      : field === 'entries' && lists.length > 0
-        ? lists
-        : leaves.flatMap(numbersIn)
+  const typed = leavesOfType(field, leaves)
   const hinted = typed.filter(({ path }) => hint.test(normalize(path)))
-  if (hinted.length > 0 || isAnswer(field)) return hinted.length > 0 ? hinted : typed
-  const other =
-    field === 'leaderCommit'
-      ? /prev|term/
-      : /term$/i.test(field)
-        ? /index|idx|commit/
-        : /term|commit/
-  return typed.filter(({ path }) => !other.test(normalize(path)))
+  if (hinted.length > 0) return hinted
+  if (isAnswer(field)) return typed
+  const otherField = namesOfOtherFields(field)
+  return typed.filter(({ path }) => !otherField.test(normalize(path)))
+}
+
+function leavesOfType(field: Field, leaves: readonly Leaf[]): readonly Leaf[] {
+  if (isAnswer(field) || field === 'preVote') {
+    const flags = leaves.filter(({ value }) => typeof value === 'boolean')
+    if (flags.length > 0) return flags
+    return leaves.filter(({ value }) => typeof value !== 'object' || value === null)
+  }
+  // Go writes an empty list as null.
+  const lists = leaves.filter(({ value }) => value === null || Array.isArray(value))
+  if (field === 'entries' && lists.length > 0) return lists
+  return leaves.flatMap(numbersIn)
+}
+
+/** A number with one of these words in its name is some other field. */
+function namesOfOtherFields(field: Field): RegExp {
+  if (field === 'leaderCommit') return /prev|term/
+  return /term$/i.test(field) ? /index|idx|commit/ : /term|commit/
 }
 
 /** A position may be a pair, such as [index, term]. */
@@ -103,7 +107,7 @@ export function draftField(
   const name = placeholder(candidates)
   const isFlag = isAnswer(field) || field === 'preVote'
   if (!isFlag || typeof candidates[0]?.value === 'boolean') return { [field]: name }
-  const seen = printable(values.slice(0, 6).map(String).join(' or '), 200)
+  const seen = printable(values.slice(0, maxListed.alternatives).map(String).join(' or '), 200)
   const isText = values.length > 0 && values.every((value) => typeof value === 'string')
   const yes = isText ? seen : `the value that means yes, such as ${seen || 1}, without quotes`
   return { [field]: { field: name, yes: `<${yes}>` } }
@@ -122,20 +126,20 @@ export function explainEntries(
       draft: { entryIndex: null },
     }
   const parts = typeof entry === 'object' && entry !== null ? Object.entries(entry) : []
-  const leaves = isObject(entry) ? leavesOf(entry).filter(({ key }) => key !== 'index') : []
   return {
     text: `${subject} has an entry whose term can't be found (entryTerm). The first entry's fields: ${listFields(parts)}.`,
-    draft: {
-      entryTerm: Array.isArray(entry)
-        ? '<position of the term, from 0>'
-        : isObject(entry)
-          ? placeholder(candidatesFor(field, leaves))
-          : '<. if the list has only the terms>',
-    },
+    draft: { entryTerm: entryTermPlaceholder(entry) },
   }
 }
 
-/** A mapping with the parts that it lacks. Null if it has them all: a completed draft is not printed again. */
+function entryTermPlaceholder(entry: unknown): string {
+  if (Array.isArray(entry)) return '<position of the term, from 0>'
+  if (!isObject(entry)) return '<. if the list has only the terms>'
+  const leaves = leavesOf(entry).filter(({ key }) => key !== 'index')
+  return placeholder(candidatesFor('entryTerm', leaves))
+}
+
+/** Adds the parts that a mapping lacks. Returns null if it has them all, so that a completed draft is not printed again. */
 export function mergeDrafts(mapping: JsonObject, parts: readonly JsonObject[]): JsonObject | null {
   let merged = mapping
   for (const { types, ...fields } of parts) {
@@ -143,27 +147,32 @@ export function mergeDrafts(mapping: JsonObject, parts: readonly JsonObject[]): 
     if (isObject(types) && Object.keys(types).some((name) => !Object.hasOwn(known, name)))
       merged = { ...merged, types: { ...known, ...types } }
     for (const [key, value] of Object.entries(fields)) {
-      const given = merged[key]
-      const lacksYes = typeof given === 'string' && isObject(value) && value.field === `<${given}>`
-      if (lacksYes) merged = { ...merged, [key]: { ...value, field: given } }
-      else if (given === undefined) merged = { ...merged, [key]: value }
+      const mapped = merged[key]
+      const lacksYes =
+        typeof mapped === 'string' && isObject(value) && value.field === `<${mapped}>`
+      if (lacksYes) merged = { ...merged, [key]: { ...value, field: mapped } }
+      else if (mapped === undefined) merged = { ...merged, [key]: value }
     }
   }
   return merged === mapping ? null : merged
 }
 
-/** Leaves that may hold a field, as opposed to saying who sent the message. */
+/** The leaves that may hold one of Raft's fields. A `t` is the time at the top of a body, but may be a term further inside. */
 export const contentOf = (body: JsonObject): readonly Leaf[] =>
   leavesOf(body).filter(({ key, path }) => !isRoutingKey(key) || (key === 't' && path !== key))
 
 function placeholder(candidates: readonly Leaf[]): string {
-  const paths = candidates.slice(0, 6).map(({ path }) => path)
+  const paths = candidates.slice(0, maxListed.alternatives).map(({ path }) => path)
   return `<${printable(paths.join(' or '), 200) || 'field'}>`
 }
 
 function listFields(fields: readonly (readonly [string, unknown])[]): string {
-  const brief = (value: unknown): string =>
-    Array.isArray(value) ? '[…]' : isObject(value) ? '{…}' : printable(JSON.stringify(value), 24)
-  const shown = fields.slice(0, 12).map(([key, value]) => `${printable(key, 40)}=${brief(value)}`)
+  function brief(value: unknown): string {
+    if (Array.isArray(value)) return '[…]'
+    return isObject(value) ? '{…}' : printable(JSON.stringify(value), 24)
+  }
+  const shown = fields
+    .slice(0, maxListed.fields)
+    .map(([key, value]) => `${printable(key, 40)}=${brief(value)}`)
   return shown.join(', ') || 'none'
 }

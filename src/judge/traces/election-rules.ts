@@ -6,7 +6,7 @@ import {
   type Position,
   type ServerFacts,
 } from './knowledge'
-import type { MessageOf, Sent } from './trace'
+import { isMoreUpToDate, type MessageOf, type Sent } from './trace'
 
 /** A server stands for election. */
 export function checkCandidacy(
@@ -99,8 +99,11 @@ export function checkElected(run: Knowledge, server: ServerFacts, term: number):
 
 /** Entries that no leader sent are a placeholder, or come from bootstrapping or an earlier run's disks. */
 function allowInitialEntries(run: Knowledge, last: Position): void {
-  if (run.leaders.size > 0 && (run.base < 0 || run.leaders.has(last.term))) return
-  if (last.index <= 1 && last.term === 1) {
+  const hasInitialEntries = run.base >= 0
+  const mayBeInitial = run.leaders.size === 0 || (hasInitialEntries && !run.leaders.has(last.term))
+  if (!mayBeInitial) return
+  const isPlaceholder = last.index <= 1 && last.term === 1
+  if (isPlaceholder) {
     run.base = last.index
     if (last.index === 0) run.origin = 0
     return
@@ -126,7 +129,7 @@ function castVote(
     candidate === voter.name
       ? `${label(voter.name)} stands in term ${term}, which is a vote for itself`
       : `${label(voter.name)} votes for ${label(candidate)} in term ${term}`
-  // Some set votedFor to the leader that they follow. That election is over, so it can do no harm.
+  // Some implementations set votedFor to the leader that they follow. That election is over, so it can do no harm.
   if (run.leaderOf(term) === node && voter.delivered.has(term))
     return run.report.remark(
       'vote-for-leader',
@@ -148,8 +151,6 @@ function holdingAhead(
 ): Holding | undefined {
   return holdingsFrom(server.holding).find(
     (held) =>
-      held.leaderTerm < term &&
-      (held.term - last.term || held.index - last.index) > 0 &&
-      run.stillHolds(server, held, held),
+      held.leaderTerm < term && isMoreUpToDate(held, last) && run.stillHolds(server, held, held),
   )
 }

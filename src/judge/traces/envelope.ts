@@ -14,6 +14,9 @@ export interface View {
   readonly hasTwoTerms: boolean
 }
 
+const maxDepth = 2
+const maxViews = 16
+
 const envelopeKey =
   /^(payload|body|args|arguments|data|message|msg|params|request|req|reply|response|resp|result|rpc|content|inner|raft|fields)$/
 
@@ -26,18 +29,18 @@ export function innerViews(outer: View, isReply: boolean, mapping: Mapping, dept
   for (const key in outer.inner) {
     const value = outer.inner[key]
     const inner = typeof value === 'string' && value.startsWith('{') ? parseObject(value) : value
-    if (!isObject(inner) || depth > 2 || views.length > 16) continue
+    if (!isObject(inner) || depth > maxDepth || views.length > maxViews) continue
     const { term } = fieldsOf(outer.body, mapping)
     const isKind = (name: string): boolean => kindOfName(meaningOf(name, mapping)).family !== null
     const innerName = typeIn(inner, mapping) ?? ''
     const name =
       [outer.name, innerName, key].find(isKind) ?? (outer.name === '' ? innerName : outer.name)
     // Beside a term, other objects are parts of the message: an entry, a position or a snapshot.
-    const isEnvelope =
-      envelopeKey.test(normalize(key)) ||
-      (term === undefined
+    const mayHoldMessage =
+      term === undefined
         ? isKind(name) || isReply || outer.name === ''
-        : isKind(key) && normalize(key) !== 'snapshot')
+        : isKind(key) && normalize(key) !== 'snapshot'
+    const isEnvelope = mayHoldMessage || envelopeKey.test(normalize(key))
     if (!isEnvelope) continue
     const { [key]: _, ...around } = outer.body
     const innerTerm = fieldsOf(inner, mapping).term
@@ -53,13 +56,15 @@ export function innerViews(outer: View, isReply: boolean, mapping: Mapping, dept
 export function messageName(event: JsonObject, body: JsonObject, mapping: Mapping): string {
   const mapped = mapping.typePath && nameOf(mappedValue(mapping.typePath, body, event))
   if (mapped !== null) return mapped
-  const [outer, inner] = [nameOf(event.type), typeIn(body, mapping)]
+  const outer = nameOf(event.type)
+  const inner = typeIn(body, mapping)
   if (outer === null || inner === null) return outer ?? inner ?? ''
   // A transport may have one name for all messages, such as Raft.Step.
   const meaning = meaningOf(inner, mapping)
   const { family, isEtcd } = kindOfName(meaning)
-  const isTelling = meaning !== inner || isEtcd || family === 'preVote'
-  return isTelling && meaningOf(outer, mapping) === outer ? inner : outer
+  const isInnerSpecific = meaning !== inner || isEtcd || family === 'preVote'
+  const isOuterMapped = meaningOf(outer, mapping) !== outer
+  return isInnerSpecific && !isOuterMapped ? inner : outer
 }
 
 function typeIn(body: JsonObject, mapping: Mapping): string | null {
@@ -94,5 +99,6 @@ const eraftpbTypes: Readonly<Partial<Record<number, string>>> = {
 /** The body of a `send` event, which may be JSON in a string. Null if it has none. */
 export function bodyOf(event: JsonObject): JsonObject | null {
   const value = event.body ?? event.payload ?? event.message ?? event.msg
-  return typeof value === 'string' ? parseObject(value) : isObject(value) ? value : null
+  if (typeof value === 'string') return parseObject(value)
+  return isObject(value) ? value : null
 }

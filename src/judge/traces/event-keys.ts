@@ -40,30 +40,30 @@ export function withKnownKeys(json: JsonObject): JsonObject {
 
 /** The settings and the mapping of a `start` line. Throws CannotJudge if one is wrong or misspelt. */
 export function readStart(json: JsonObject, line: number): RunSettings & { mapping: unknown } {
-  const wrong = (key: string, expected: string): never => {
+  const refuse = (key: string, expected: string): never => {
     throw new CannotJudge(line, `In the start line, "${key}" must be ${expected}.`)
   }
   const flag = (key: string, absent: boolean): boolean => {
     const value = json[key] ?? absent
-    return typeof value === 'boolean' ? value : wrong(key, 'true or false')
+    return typeof value === 'boolean' ? value : refuse(key, 'true or false')
   }
   refuseNearMiss(json, startKeys, line)
   const membersChange = flag('membersChange', false)
   for (const [key, value] of Object.entries(json)) {
     const isList = Array.isArray(value) && value.length > 0
     if (isList && !membersChange && /learner|nonvot|observer|^voters$/.test(normalize(key)))
-      wrong('membersChange', `true if not all servers vote, as "${key}" says`)
+      refuse('membersChange', `true if not all servers vote, as "${key}" says`)
     const isOfMapping =
       /^(omits?zero|firstindex)$/.test(normalize(key)) ||
       (key === 'types' && isObject(value)) ||
       (key !== 'preVote' && Object.hasOwn(spellings, key) && typeof value === 'string')
-    if (isOfMapping) wrong(key, 'inside "mapping"')
+    if (isOfMapping) refuse(key, 'inside "mapping"')
   }
   const listed = json.nodes ?? []
   const names: readonly unknown[] = Array.isArray(listed) ? listed : [null]
   return {
-    nodes: [...new Set(names.map((name) => nameOf(name) ?? wrong('nodes', 'a list of names')))],
-    base: json.base == null ? null : (integer(json.base) ?? wrong('base', 'an index')),
+    nodes: [...new Set(names.map((name) => nameOf(name) ?? refuse('nodes', 'a list of names')))],
+    base: json.base == null ? null : (integer(json.base) ?? refuse('base', 'an index')),
     late: flag('late', false),
     membersChange,
     compacts: flag('compacts', true),
@@ -110,5 +110,8 @@ export function timeOf(json: JsonObject): number | null {
   if (typeof value !== 'string') return typeof value === 'number' ? value : null
   if (/^\d+(\.\d+)?$/.test(value)) return Number(value)
   const parts = /^(?:\d{2}(\d\d)\D(\d\d)\D(\d\d)\D)?(\d\d):(\d\d):(\d\d(?:\.\d+)?)/.exec(value)
-  return parts?.slice(1).reduce((time, part) => time * 61 + Number(part || 0), 0) ?? null
+  if (parts === null) return null
+  // Only the order matters. Each part after the year is below 61, even a leap second, so the parts can be digits in that base.
+  const base = 61
+  return parts.slice(1).reduce((time, part) => time * base + Number(part || 0), 0)
 }

@@ -25,10 +25,11 @@ import type { Verdict } from './verdict'
 /** How one field appears in the messages that need it. */
 interface Usage {
   readonly states: Set<FieldState>
-  /** The first message that is unreadable for lack of it. */
+  /** The first message that is unreadable because it lacks the field. */
   missingIn: Excerpt | null
-  /** The first message that leaves it out, and the first that does so when 0 may be wrong. */
+  /** The first message that leaves the field out, so that it is taken as 0. */
   assumedIn: Excerpt | null
+  /** The first message that leaves it out when the run has come so far that 0 may be wrong. */
   riskedIn: Excerpt | null
   /** The first reply, for a sentence about an answer that is never a yes. */
   readonly first: Excerpt
@@ -36,10 +37,15 @@ interface Usage {
   readonly unread: Map<string, Leaf & { readonly values: Set<unknown>; readonly excerpt: Excerpt }>
   /** Paths that occur beside the field, and so are something else. */
   readonly beside: Set<string>
+  /** True while every message that leaves the field out has one of etcd's names. */
   isEtcd: boolean
 }
 
-const maxKept = 24
+/** These bound the memory, whatever names and values a trace has. */
+const maxKept = { paths: 24, doubts: 24, valuesPerPath: 6, textLength: 100, listItems: 3 } as const
+
+/** A shorter name is one letter away from too many others to suggest a typo. */
+const minLengthForTypo = 4
 
 /**
  * Follows how Raft's fields appear in a trace under one mapping. Only all messages together show whether a field that
@@ -48,6 +54,7 @@ const maxKept = 24
 export class FieldCensus {
   readonly mapping: Mapping
   private readonly usages = new Map<Field, Usage>()
+  /** Doubts about entries, and about messages of an unknown kind. */
   private readonly others = new Map<string, Doubt>()
   /** The mapping's paths and names that have not occurred, each with a doubt if a similar one has. */
   private readonly unseen = new Map<string, Doubt | null>()
@@ -71,17 +78,12 @@ export class FieldCensus {
   doubts(): Doubt[] {
     const usages = [...this.usages]
     const missing = usages.filter(([, usage]) => usage.missingIn !== null)
-    // An encoder that leaves out zeros writes none, and writes the field when it is not zero.
+    // An encoder that leaves out zeros writes none.
+    const writesZero = usages.some(([field, { states }]) => field !== 'term' && states.has('zero'))
     const mayOmitZero =
       !this.mapping.omitsZero &&
-      usages.every(([field, { states }]) => field === 'term' || !states.has('zero')) &&
-      missing.every(
-        ([field, usage]) =>
-          field !== 'term' &&
-          !usage.states.has('invalid') &&
-          suspectsOf(field, usage).length === 0 &&
-          (usage.states.has('set') || (usage.riskedIn === null && !isAnswer(field))),
-      )
+      !writesZero &&
+      missing.every(([field, usage]) => mayBeOmittedZero(field, usage))
     return [
       ...[...this.unseen.values()].filter((doubt) => doubt !== null),
       ...this.others.values(),
@@ -95,17 +97,16 @@ export class FieldCensus {
 
   /** The fields that were taken as 0 although they never occur. */
   remarks(): Verdict['remarks'] {
-    // Before any entry is sent, a candidate's log is empty.
-    const isPlain = (field: Field, { riskedIn }: Usage): boolean =>
-      isAnswer(field) || (field.startsWith('lastLog') && riskedIn === null)
-    return [...this.usages].flatMap(([field, usage]) =>
-      usage.assumedIn === null || usage.states.size > 1 || isPlain(field, usage)
-        ? []
-        : {
-            name: 'never-occurs',
-            text: `Line ${usage.assumedIn.line}: no message has ${field}, so it was taken as ${field === 'entries' ? 'empty' : '0'}.`,
-          },
-    )
+    const remarks: Verdict['remarks'][number][] = []
+    for (const [field, usage] of this.usages) {
+      const neverOccurs = usage.states.size === 1
+      if (usage.assumedIn === null || !neverOccurs) continue
+      if (isAnswer(field) || isOfEmptyLog(field, usage)) continue
+      const value = field === 'entries' ? 'empty' : '0'
+      const text = `Line ${usage.assumedIn.line}: no message has ${field}, so it was taken as ${value}.`
+      remarks.push({ name: 'never-occurs', text })
+    }
+    return remarks
   }
 
   private takeFields(event: SendEvent, reading: Reading, run: Knowledge): void {
@@ -148,22 +149,13 @@ export class FieldCensus {
   }
 
   private noteUnread(field: Field, usage: Usage, event: SendEvent, { states }: Reading): void {
-    const isOtherField = ({ key, path }: Leaf): boolean =>
-      [...this.mapping.fields].some(
-        ([other, mapped]) => other !== field && other in states && mapped.path?.join('.') === path,
-      ) ||
-      (fieldsOfKey(key).some((each) => each.field !== field && isRead(each.field, states)) &&
-        !fieldsOfKey(key).some((each) => each.field === field) &&
-        (key !== 'term' || !/prev|last/i.test(path))) ||
-      (key === 'index' && !field.endsWith('Index')) ||
-      (key === 'logterm' && !field.endsWith('Term'))
-    const leaves = contentOf(event.body).filter((leaf) => !isOtherField(leaf))
+    const leaves = contentOf(event.body).filter((leaf) => !this.isOtherField(leaf, field, states))
     // The name may be the answer, as in vote_granted.
     const { name } = event.sent
     if (isAnswer(field) && name !== '')
       leaves.push({ path: this.mapping.typePath?.join('.') ?? 'type', key: 'type', value: name })
     for (const leaf of leaves) {
-      if (!usage.unread.has(leaf.path) && usage.unread.size >= maxKept) continue
+      if (!usage.unread.has(leaf.path) && usage.unread.size >= maxKept.paths) continue
       const value = abridged(leaf.value)
       const { values } =
         usage.unread.get(leaf.path) ??
@@ -173,8 +165,22 @@ export class FieldCensus {
           values: new Set(),
           excerpt: excerptOf(event),
         })
-      if (values.size < 6 && (typeof value !== 'object' || value === null)) values.add(value)
+      if (values.size < maxKept.valuesPerPath && (typeof value !== 'object' || value === null))
+        values.add(value)
     }
+  }
+
+  /** Whether a leaf is one of the message's other fields, and so can't hold `field`. */
+  private isOtherField({ key, path }: Leaf, field: Field, states: Reading['states']): boolean {
+    for (const [other, mapped] of this.mapping.fields)
+      if (other !== field && other in states && mapped.path?.join('.') === path) return true
+    // etcd's `index` and `logTerm` stand for several fields, each of one type.
+    if (key === 'index' && !field.endsWith('Index')) return true
+    if (key === 'logterm' && !field.endsWith('Term')) return true
+    // A nested term such as `prev.term` is not the message's own term.
+    if (key === 'term' && /prev|last/i.test(path)) return false
+    const meanings = fieldsOfKey(key).map((each) => each.field)
+    return !meanings.includes(field) && meanings.some((other) => isRead(other, states))
   }
 
   /** A message with a list is probably AppendEntries. The draft then has its fields too. */
@@ -182,7 +188,7 @@ export class FieldCensus {
     const { sent, body, line } = event
     const hasList = leavesOf(body).some(({ value }) => Array.isArray(value))
     const id = `types.${sent.name}`
-    if (this.others.has(id) || this.others.size >= maxKept) return
+    if (this.others.has(id) || this.others.size >= maxKept.doubts) return
     const draft = draftType(event, this.mapping, hasList ? 'AppendEntries' : undefined)
     this.others.set(id, {
       ...about(
@@ -198,23 +204,24 @@ export class FieldCensus {
     this.takeFields(event, readMessage(sent.name, body, null, guess), run)
   }
 
+  /** Ticks off the mapping's paths and names that this message has, and looks for typos in the others. */
   private findMapped({ sent, body, reading, line }: SendEvent): void {
     const { mapping, unseen } = this
     for (const [key, doubt] of unseen) {
       const path = mapping.fields.get(key as Field)?.path
-      const wanted = path?.join('.') ?? key.slice('types.'.length)
+      const mapped = path?.join('.') ?? key.slice('types.'.length)
       const isSeen = path
         ? mappedValue(path, body, reading.body) !== undefined || path.join() === 'type'
-        : normalize(wanted) === normalize(sent.name)
+        : normalize(mapped) === normalize(sent.name)
       if (isSeen) unseen.delete(key)
-      if (isSeen || doubt !== null || wanted.length < 4) continue
+      if (isSeen || doubt !== null || mapped.length < minLengthForTypo) continue
       const names = path
         ? contentOf(body).flatMap((leaf) => (fieldsOfKey(leaf.key).length > 0 ? [] : leaf.path))
         : [sent.name].filter((name) => meaningOf(name, mapping) === name)
-      const near = nearWord(wanted, names, 1)
+      const near = nearWord(mapped, names, 1)
       if (near === null) continue
       unseen.set(key, {
-        text: `Line ${line}: the mapping has "${printable(wanted, 60)}", which never occurs. Does it mean "${printable(near, 60)}"? Correct or remove it.`,
+        text: `Line ${line}: the mapping has "${printable(mapped, 60)}", which never occurs. Does it mean "${printable(near, 60)}"? Correct or remove it.`,
         undermines: 'all',
       })
     }
@@ -223,13 +230,14 @@ export class FieldCensus {
   private explainMissing(field: Field, usage: Usage, message: Excerpt, omits: boolean): Doubt {
     const path = this.mapping.fields.get(field)?.path
     const draft = omits ? { omitsZero: true } : draftOf(field, usage)
-    const advice = omits
-      ? ' If fields that are 0 or false are left out, use omitsZero.'
-      : path
-        ? ` The mapping reads it from "${printable(path.join('.'), 60)}": check that, and the type of its value.`
-        : draft === null
-          ? ` Write it in every such message${field === 'term' || isAnswer(field) ? '' : ', as null if there is no entry'}.`
-          : ''
+    let advice = ''
+    if (omits) advice = ' If fields that are 0 or false are left out, use omitsZero.'
+    else if (path)
+      advice = ` The mapping reads it from "${printable(path.join('.'), 60)}": check that, and the type of its value.`
+    else if (draft === null) {
+      const mayBeNull = field !== 'term' && !isAnswer(field)
+      advice = ` Write it in every such message${mayBeNull ? ', as null if there is no entry' : ''}.`
+    }
     return {
       ...about(message, `has no ${field} that is ${expectationOf(field).type}.${advice}`),
       undermines: 'all',
@@ -238,7 +246,7 @@ export class FieldCensus {
     }
   }
 
-  /** A field that is left out is only 0 if it is there when it isn't 0. */
+  /** Taking a left-out field as 0 is safe only if other messages have the field when it is not 0. */
   private doubtAssumed(field: Field, usage: Usage): Doubt[] {
     const { states, assumedIn, riskedIn, first, isEtcd } = usage
     const isNamed = this.mapping.fields.has(field)
@@ -247,20 +255,22 @@ export class FieldCensus {
       undermines: 'all',
       from: assumedIn?.line ?? first.line,
     })
-    const isLogEmpty = field.startsWith('lastLog') && riskedIn === null
+    const isLogEmpty = isOfEmptyLog(field, usage)
     const { hint } = expectationOf(field)
     const suspect = suspectsOf(field, usage).find(({ key }) => !isLogEmpty || hint.test(key))
-    if (suspect !== undefined && (field !== 'entries' || isNamed || riskedIn !== null)) {
+    const mayBeHeartbeats = field === 'entries' && !isNamed && riskedIn === null
+    if (suspect !== undefined && !mayBeHeartbeats) {
       const advice = `It is not taken as 0, since ${printable(suspect.path, 60)} may hold it. Name its field in the mapping.`
       const message = usage.unread.get(suspect.path)?.excerpt ?? first
       return [{ ...doubt(message, `has no ${field}`, advice), draft: draftOf(field, usage) }]
     }
     if (isAnswer(field)) {
-      const isPlain = assumedIn === null && this.mapping.fields.get(field)?.yes === undefined
+      const isAlwaysBoolean =
+        assumedIn === null && this.mapping.fields.get(field)?.yes === undefined
+      const isEverYes = states.has('set') || states.has('implied')
+      if (isAlwaysBoolean || isEverYes) return []
       const advice = `No reply's ${field} is ever a yes. Check its field in the mapping, and the value of "yes".`
-      return isPlain || states.has('set') || states.has('implied')
-        ? []
-        : [{ ...doubt(first, 'is read as a refusal', advice), draft: draftOf(field, usage) }]
+      return [{ ...doubt(first, 'is read as a refusal', advice), draft: draftOf(field, usage) }]
     }
     if (assumedIn === null || (isEtcd && field !== 'entries')) return []
     if (states.has('zero') && field !== 'entries') {
@@ -275,6 +285,20 @@ export class FieldCensus {
   }
 }
 
+/** Before any entry is sent, a candidate's log is empty, so its lastLogIndex and lastLogTerm are rightly 0. */
+function isOfEmptyLog(field: Field, { riskedIn }: Usage): boolean {
+  return field.startsWith('lastLog') && riskedIn === null
+}
+
+/** Whether an encoder that leaves out zeros would explain why a field is missing. */
+function mayBeOmittedZero(field: Field, usage: Usage): boolean {
+  if (field === 'term' || usage.states.has('invalid')) return false
+  if (suspectsOf(field, usage).length > 0) return false
+  // Such an encoder writes the field when it is not zero.
+  if (usage.states.has('set')) return true
+  return usage.riskedIn === null && !isAnswer(field)
+}
+
 /** The rules that a wrong 0 can mislead even before an entry is acknowledged. */
 const misleads: Partial<Record<Field, Doubt['undermines']>> = {
   prevLogIndex: ['entry-differs', 'leader-rewrites', 'acks-too-much'],
@@ -284,8 +308,8 @@ const misleads: Partial<Record<Field, Doubt['undermines']>> = {
 
 /** Enough of a value to tell its type. */
 function abridged(value: unknown): unknown {
-  if (typeof value === 'string') return value.length > 100 ? '…' : value
-  return Array.isArray(value) ? value.slice(0, 3).map(integer) : value
+  if (typeof value === 'string') return value.length > maxKept.textLength ? '…' : value
+  return Array.isArray(value) ? value.slice(0, maxKept.listItems).map(integer) : value
 }
 
 const newUsage = (first: Excerpt): Usage => ({
@@ -309,20 +333,21 @@ const isRead = (field: Field, states: Reading['states']): boolean =>
 function suspectsOf(field: Field, { unread, beside, states, isEtcd }: Usage): readonly Leaf[] {
   const { hint } = expectationOf(field)
   const occurs = states.has('set') || states.has('zero')
-  const leaves = [...unread.values()].filter(
-    ({ path, key, value, values }) =>
-      !beside.has(path) &&
-      key !== 'type' &&
-      !(isEtcd && /^(snapshot\.|reject|context$|vote$|responses$)/i.test(path)) &&
-      (Array.isArray(value) || !isEtcd || [...values].some(Boolean)),
-  )
-  return candidatesFor(field, leaves).filter(({ path, value }) =>
-    isAnswer(field)
-      ? typeof value === 'boolean' || (!occurs && hint.test(normalize(path)))
-      : !occurs || hint.test(normalize(path)),
-  )
+  const leaves = [...unread.values()].filter(({ path, key, value, values }) => {
+    if (beside.has(path) || key === 'type') return false
+    if (!isEtcd) return true
+    // Every message of etcd has these fields, and others that are always zero.
+    if (/^(snapshot\.|reject|context$|vote$|responses$)/i.test(path)) return false
+    return Array.isArray(value) || [...values].some(Boolean)
+  })
+  return candidatesFor(field, leaves).filter(({ path, value }) => {
+    const isHinted = hint.test(normalize(path))
+    if (isAnswer(field)) return typeof value === 'boolean' || (!occurs && isHinted)
+    return !occurs || isHinted
+  })
 }
 
+/** The part of a mapping that would find the field, in the body or in the message's name. */
 function draftOf(field: Field, { unread, beside }: Usage): JsonObject | null {
   const leaves = [...unread.values()].filter(({ path }) => !beside.has(path))
   const inBody = candidatesFor(
@@ -333,10 +358,10 @@ function draftOf(field: Field, { unread, beside }: Usage): JsonObject | null {
     ({ key, values }) => key === 'type' && (values.size > 1 || isAnswerName([...values][0])),
   )
   const { hint } = expectationOf(field)
-  const isTelling = inBody.some(
+  const isLikelyInBody = inBody.some(
     ({ path, value }) => typeof value === 'boolean' || hint.test(normalize(path)),
   )
-  const candidates = names.length > 0 && !isTelling ? names : inBody
+  const candidates = names.length > 0 && !isLikelyInBody ? names : inBody
   if (candidates[0] === undefined) return null
   const values = [...(unread.get(candidates[0].path)?.values ?? [])]
   const likely = values.filter((value) => candidates !== names || !isRefusalName(value))

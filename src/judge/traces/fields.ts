@@ -36,8 +36,9 @@ export function valueAt(root: unknown, path: readonly string[]): unknown {
     if (Array.isArray(value)) return value[Number(step)]
     if (!isObject(value)) return undefined
     if (Object.hasOwn(value, step)) return value[step]
-    const wanted = normalize(step)
-    for (const key in value) if (wanted !== '' && normalize(key) === wanted) return value[key]
+    const normalStep = normalize(step)
+    for (const key in value)
+      if (normalStep !== '' && normalize(key) === normalStep) return value[key]
     return undefined
   }, root)
 }
@@ -51,22 +52,25 @@ export interface Leaf {
   readonly value: unknown
 }
 
-/** The first 100 leaves, down to the fourth level. A list is one leaf. */
+const maxLeaves = 100
+const maxLeafDepth = 3
+
+/** The first leaves of a body, without those that are nested too deeply. A list is one leaf. */
 export function leavesOf(body: JsonObject): readonly Leaf[] {
   const leaves: Leaf[] = []
   function visit(object: JsonObject, prefix: string, depth: number): void {
     for (const key in object) {
       const value = object[key]
-      if (leaves.length >= 100) return
+      if (leaves.length >= maxLeaves) return
       if (!isObject(value)) leaves.push({ path: prefix + key, key: normalize(key), value })
-      else if (depth < 3) visit(value, `${prefix}${key}.`, depth + 1)
+      else if (depth < maxLeafDepth) visit(value, `${prefix}${key}.`, depth + 1)
     }
   }
   visit(body, '', 0)
   return leaves
 }
 
-/** Whether a key says who, which or when, and so is none of Raft's fields. */
+/** Whether a key names a sender, a receiver, an id, a type or a time, and so is none of Raft's fields. */
 export const isRoutingKey = (key: string): boolean =>
   /^(type|inreplyto|from|to|src|dest|source|sender|leader|candidate|follower|node|peer|server|t|ts|time|timestamp)$|(msg|message|rpc|req|request|leader|candidate|follower|voter|node|peer|server|sender|store|region|group|cluster|^)(id|type)$/.test(
     key,
@@ -81,8 +85,10 @@ export function integer(value: unknown): number | null {
 /** A flag that is set or not, such as `preVote`. Null if its value says neither. */
 export function flagOf(value: unknown): boolean | null {
   if (value === undefined || value === null) return false
-  const text = typeof value === 'object' ? '?' : JSON.stringify(value)
-  return /^"?(true|1)"?$/i.test(text) ? true : /^"?(false|0|)"?$/i.test(text) ? false : null
+  if (typeof value === 'object') return null
+  const json = JSON.stringify(value)
+  if (/^"?(true|1)"?$/i.test(json)) return true
+  return /^"?(false|0|)"?$/i.test(json) ? false : null
 }
 
 export const nameOf = (value: unknown): string | null =>

@@ -2,7 +2,7 @@ import { put } from './knowledge'
 import type { Reading } from './trace'
 
 /**
- * Some write null for "no entry". That is index -1 if the first entry has index 0, and index 0 if it has 1. This finds
+ * Some implementations write null for "no entry". That is index -1 if the first entry has index 0, and index 0 if it has 1. This finds
  * out which from the messages that follow.
  */
 export class FirstIndex {
@@ -15,7 +15,7 @@ export class FirstIndex {
   /** By the term of a leader that began with an empty log: where its requests end, counted from 0 and from 1. */
   private readonly ends = new Map<number, readonly [Set<number>, Set<number>]>()
 
-  /** Positions without index 0 among them suggest 1. */
+  /** Requests that have a prevLogIndex, but never 0, suggest that entries count from 1. */
   get guess(): 0 | 1 {
     return this.hasPosition ? 1 : 0
   }
@@ -31,15 +31,18 @@ export class FirstIndex {
         const ends = this.ends.get(term) ?? put(this.ends, term, [new Set(), new Set()])
         for (const [first, each] of ends.entries()) each.add(first + entryCount - 1)
       }
-    } else if (prevLogIndex <= 0) this.value = prevLogIndex === 0 && prevLogTerm === 0 ? 1 : 0
-    else {
+    } else if (prevLogIndex <= 0) {
+      // Index 0 without a term is the place before entry 1. With a term it is an entry, and -1 is before entry 0.
+      this.value = prevLogIndex === 0 && prevLogTerm === 0 ? 1 : 0
+    } else {
       this.hasPosition = true
-      // Such a leader goes on where one of its requests has ended.
+      // A leader's request begins where an earlier one has ended. If only one way to count fits that, it is the right one.
       const ends = this.ends.get(term) ?? []
       const [fromZero, fromOne] = ends.map((each) => each.has(prevLogIndex))
       if (fromZero !== fromOne) this.value = fromOne === true ? 1 : 0
       if (entryCount > 0) for (const each of ends) each.add(prevLogIndex + entryCount)
     }
+    // If null means that nothing is committed, then 0 is an entry.
     if (states.leaderCommit === 'zero' && this.hasNullCommit) this.value = 0
     this.hasNullCommit ||= states.leaderCommit === 'null'
   }

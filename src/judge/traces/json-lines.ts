@@ -24,6 +24,7 @@ export function objectsOnLine(line: string): { objects: JsonObject[]; isDamaged:
   return { objects, isDamaged: eventPiece.test((rest + line.slice(from)).replaceAll('\0', '')) }
 }
 
+/** Text that can only be the remains of an event: its `ev` or `body` key in any quotes, its beginning, or its end. */
 const eventPiece =
   /"ev\\?"\s*:|[{,]\s?['“]?ev['”]?\s?:\s*['"“]|"body"\s*:\s*\{|^\s*\{\s*"(t"|id"|node"|\w*"?\s*$)|"(id|t)":\s*\d+\}/
 
@@ -69,12 +70,15 @@ function quoteLargeIntegers(text: string): string {
   return quoted + text.slice(from)
 }
 
+const maxCommandDepth = 50
+
 /**
  * A command as JSON with sorted keys. Null and empty values count as absent, because encoders such as Go's gob
  * turn one into the other on the way.
  */
 export function canonicalCommand(value: unknown, depth = 0): string | null {
-  if (value === undefined || value === null || value === '' || depth > 50) return null
+  if (value === undefined || value === null || value === '' || depth > maxCommandDepth) return null
+  // `quoteLargeIntegers` has made a string of this number.
   if (typeof value === 'string' && /^-?\d{16,}$/.test(value)) return value
   if (Array.isArray(value)) {
     const items = value.map((item) => canonicalCommand(item, depth + 1) ?? 'null')
@@ -89,9 +93,15 @@ export function canonicalCommand(value: unknown, depth = 0): string | null {
   return members.length === 0 ? null : ['{', members.join(','), '}'].join('')
 }
 
+/** In characters. */
+const shown = { maxSame: 80, beforeDifference: 40, maxLength: 120 } as const
+
 /** Two different commands, shortened to where they differ. */
 export function contrast(a: string, b: string): readonly string[] {
   let same = 0
   while (same < a.length && a[same] === b[same]) same++
-  return [a, b].map((text) => printable(same > 80 ? `…${text.slice(same - 40)}` : text, 120))
+  const isCut = same > shown.maxSame
+  return [a, b].map((text) =>
+    printable(isCut ? `…${text.slice(same - shown.beforeDifference)}` : text, shown.maxLength),
+  )
 }

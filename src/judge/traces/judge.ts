@@ -26,6 +26,7 @@ interface JudgeOptions {
 }
 
 const maxProblems = 8
+const maxProblemLength = 1200
 
 /**
  * Reads the traffic of any Raft, in pieces of text, and finds the first message that no correct server could
@@ -59,14 +60,16 @@ export class TraceJudge {
   private runLine = 1
   private line = 0
   private t: number | null = null
-  /** The server that acts in the current event, until it is accused: an event has one finding at most. */
+  /** The server that acts in the current event. It becomes null when it is accused, so that an event has one finding at most. */
   private actor: string | null = null
   private draft: JsonObject | null = null
+  /** Counts the lines of servers between their crash and their boot. */
   private whileDown = 0
   private isOrdered = true
   private hasMatchIndex = false
-  private stalled: Verdict['remarks'] = []
-  private assumed: Verdict['remarks'] = []
+  /** Remarks about the last run, and about fields that were taken as 0. Only a pass shows them. */
+  private runRemarks: Verdict['remarks'] = []
+  private fieldRemarks: Verdict['remarks'] = []
   private readonly problems: string[] = []
   private readonly later = new Map<RuleName, { rule: RuleName; line: number; count: number }>()
   private readonly remarks = new Map<string, { text: string; line: number; count: number }>()
@@ -129,13 +132,8 @@ export class TraceJudge {
       name,
       text: `Line ${line}${count > 1 ? ` and ${count - 1} more` : ''}: ${text}`,
     }))
-    const result =
-      finding !== null
-        ? 'forbidden'
-        : problems.length > 0
-          ? 'cannot be judged'
-          : 'nothing forbidden'
-    if (result === 'nothing forbidden') remarks.push(...this.assumed, ...this.stalled)
+    const result = this.result
+    if (result === 'nothing forbidden') remarks.push(...this.fieldRemarks, ...this.runRemarks)
     return {
       result,
       finding,
@@ -153,10 +151,15 @@ export class TraceJudge {
     }
   }
 
+  private get result(): Verdict['result'] {
+    if (this.finding !== null) return 'forbidden'
+    return this.problems.length > 0 ? 'cannot be judged' : 'nothing forbidden'
+  }
+
   private take(event: TraceEvent): void {
     this.line = event.line
     this.t = event.t
-    this.actor = event.ev === 'send' ? event.sent.src : 'node' in event ? event.node : null
+    this.actor = actorOf(event)
     if (event.ev === 'start') {
       this.endRun()
       this.run = new Knowledge(event, this.reporter)
@@ -172,7 +175,10 @@ export class TraceJudge {
     const { mapping } = this.reader
     if (kind === 'client' || kind === 'zombie') return
     if (kind === 'other') this.unknown.take(event, mapping)
-    if (kind === 'unreadable') this.isUnreadable = this.run.hasGap = true
+    if (kind === 'unreadable') {
+      this.isUnreadable = true
+      this.run.hasGap = true
+    }
     if (this.census?.mapping !== mapping) this.endMapping()
     this.census ??= new FieldCensus(mapping)
     this.census.take(event, this.run)
@@ -207,7 +213,10 @@ export class TraceJudge {
     }
   }
 
-  /** The one place where what was not understood meets the verdict. Findings before `from` are out of its reach. */
+  /**
+   * Withdraws the finding if a doubt undermines it, and reports the doubts that matter as problems. This is the only
+   * place where doubts change the verdict. A finding before line `from` belongs to an earlier run, and stays.
+   */
   private weigh(doubts: readonly Doubt[], from = 0, mapping = this.reader.mapping): void {
     const { finding, problems } = this
     const undermining = doubts.filter(
@@ -217,16 +226,17 @@ export class TraceJudge {
       this.finding = null
       this.later.clear()
     }
-    const told = [
+    const reported = [
       ...doubts.filter((doubt) => !doubt.allowsPass),
       ...undermining.filter((doubt) => doubt.allowsPass),
     ]
-    for (const [at, { text, fields }] of told.entries()) {
-      const isListed = fields === undefined || fields === told[at - 1]?.fields
-      const problem = printable(isListed ? text : `${text} Its fields: ${fields}.`, 1200)
+    for (const [at, { text, fields }] of reported.entries()) {
+      const hasNewFields = fields !== undefined && fields !== reported[at - 1]?.fields
+      const sentence = hasNewFields ? `${text} Its fields: ${fields}.` : text
+      const problem = printable(sentence, maxProblemLength)
       if (problems.length < maxProblems && !problems.includes(problem)) problems.push(problem)
     }
-    const parts = told.flatMap(({ draft }) => (draft ? [draft] : []))
+    const parts = reported.flatMap(({ draft }) => (draft ? [draft] : []))
     this.draft = mergeDrafts(this.draft ?? mapping.json, parts) ?? this.draft
   }
 
@@ -234,7 +244,7 @@ export class TraceJudge {
     const { census } = this
     if (census === null) return
     this.census = null
-    this.assumed = census.remarks()
+    this.fieldRemarks = census.remarks()
     const { guessedAt } = this.reader.firstIndex
     const doubts = census.doubts()
     if (guessedAt !== null)
@@ -255,9 +265,10 @@ export class TraceJudge {
     this.unknown = new UnknownMessages()
     this.whileDown += counts.whileDown
     read.applies += counts.applies
-    const stood = (run.servers.get(finding?.node ?? '')?.candidacies.size ?? 0) > 0
+    const accused = run.servers.get(finding?.node ?? '')
+    const wasCandidate = accused !== undefined && accused.candidacies.size > 0
     const servers = Math.max(run.members.size, run.servers.size)
-    const disorder = run.isSimulated ? [] : order.doubts(servers, stood)
+    const disorder = run.isSimulated ? [] : order.doubts(servers, wasCandidate)
     this.isOrdered &&= disorder.every(({ allowsPass }) => allowsPass)
     // A gap has been reported already, and explains why messages are missing.
     const missing = (run.isSimulated ? [] : missingTraffic(run, order, runLine)).map((doubt) =>
@@ -277,11 +288,16 @@ export class TraceJudge {
     if (committed !== undefined) read.committed = Math.max(read.committed ?? 0, committed)
     const where = read.runs > 1 ? `In the last run, from line ${this.runLine}: ` : ''
     const progress = committed === undefined ? progressRemarks(run) : []
-    this.stalled = [...progress, ...blindSpots(run)].map(({ name, text }) => ({
+    this.runRemarks = [...progress, ...blindSpots(run)].map(({ name, text }) => ({
       name,
       text: where + text,
     }))
     this.hasMatchIndex ||= counts.withMatchIndex > 0
     for (const each of rulesNotApplied(run)) this.notApplied.set(each.reason, each)
   }
+}
+
+function actorOf(event: TraceEvent): string | null {
+  if (event.ev === 'send') return event.sent.src
+  return 'node' in event ? event.node : null
 }

@@ -51,19 +51,23 @@ interface TermAt {
 export interface Transit {
   readonly sent: Sent
   readonly message: Message
+  /** True if its sender had crashed or been killed. */
   readonly isZombie: boolean
   readonly commitIndex: number | null
   spans: readonly Span[] | null
-  /** Of a reply: the terms in which it may count as a vote, or as an acknowledgement up to an index. */
+  /** For a reply that says yes: each term in which it may count, with the index up to which it may acknowledge. */
   credits: readonly Position[] | null
   deliveredLine: number | null
+  /** How many of its deliveries have not been refused. */
   unanswered: number
+  /** The highest term that the receiver had sent when the message first arrived. */
   termBefore: TermAt | null
   holdingBefore: Holding | null
 }
 
 /** Requests of one sort from one server to another, for replies without an id. */
 export interface Channel {
+  /** How many requests were delivered and not answered. */
   open: number
   /** The open request, if it is certain which one that is. */
   only: Transit | null
@@ -88,13 +92,14 @@ export class ServerFacts {
   readonly name: string
   status: 'unknown' | 'up' | 'down' = 'unknown'
   crashLine = 0
+  /** The highest terms that it has sent, had sent before its last crash, and has received. */
   highestSent: TermAt | null = null
   highestBeforeCrash: TermAt | null = null
   highestDelivered = 0
   holding: Holding | null = null
-  /** Its commitIndex can't be higher. */
+  /** An upper bound of the server's commitIndex. */
   commitBound = -1
-  /** It may have any entry up to here, from a snapshot or from entries that the trace only counts. */
+  /** The server may have any entry up to this index, from a snapshot or from entries that the trace only counts. */
   mayHaveUpTo = -1
   lastApplied: { readonly index: number; readonly line: number } | null = null
   refusals = 0
@@ -116,7 +121,7 @@ export class ServerFacts {
   readonly channels = { vote: new Map<string, Channel>(), log: new Map<string, Channel>() }
   /** The keys of `delivered`, rising. */
   readonly leaderTerms: number[] = []
-  // These are by term.
+  // The maps below are keyed by term.
   readonly delivered = new Map<number, { lowestPrevious: number; highestEnd: number }>()
   readonly votedFor = new Map<number, { readonly node: string; readonly line: number }>()
   readonly candidacies = new Map<number, Sighting>()
@@ -160,6 +165,7 @@ export class Knowledge {
   placeholder = -1
   /** 1 if indexes begin at 0 and leaderCommit may be the number of committed entries. */
   commitOffset = 0
+  /** These two count entries against `traceLimits.entries`. */
   sightings = 0
   statedEntries = 0
   readonly counts = {
@@ -208,7 +214,7 @@ export class Knowledge {
     this.late = settings.late ?? false
   }
 
-  /** Whether what isn't in the trace didn't happen. */
+  /** Whether the trace shows everything, so that a message which is not in it was not sent. */
   get isComplete(): boolean {
     return !this.late && !this.hasGap && this.members.size > 0
   }
@@ -240,6 +246,7 @@ export class Knowledge {
     return held.toSorted((a, b) => b.index - a.index)[0] ?? null
   }
 
+  /** False for the position before the first entry. */
   isEntry({ index, term }: Position): boolean {
     return term > 0 && index > (this.origin ?? -1)
   }
@@ -272,6 +279,7 @@ export class Knowledge {
     if (this.hasGap) return false
     // A leader may send an entry while it writes it (thesis §10.2.1).
     if (holding.ackLine === null && server.crashLine >= holding.line) return false
+    // A message from before the trace may have come from a later leader, unless the server is still in that term.
     if (this.hasUnknownDelivery && server.highestSent?.term !== holding.leaderTerm) return false
     for (let back = 1; back <= maxTermsBack; back++) {
       const term = server.leaderTerms.at(-back)
@@ -283,24 +291,26 @@ export class Knowledge {
     return false
   }
 
+  /** False only if the trace proves that the server can't have this entry. */
   couldHave(server: ServerFacts, position: Position): boolean {
     const { index, term } = position
     if (!this.isComplete || !this.isEntry(position)) return true
-    if (index <= Math.max(this.base, server.mayHaveUpTo, server.mayHave.get(term) ?? -1))
-      return true
-    if (server.candidacies.has(term) && !this.leaders.has(term)) return true
-    return [...server.undecided].some(({ spans }) =>
-      spans?.some(
-        (span) => (span.term ?? term) === term && span.first <= index && index <= span.last,
-      ),
-    )
+    const highestPossible = Math.max(this.base, server.mayHaveUpTo, server.mayHave.get(term) ?? -1)
+    if (index <= highestPossible) return true
+    const mayHaveLedUnseen = server.candidacies.has(term) && !this.leaders.has(term)
+    if (mayHaveLedUnseen) return true
+    const hasEntry = (span: Span): boolean =>
+      (span.term === null || span.term === term) && span.first <= index && index <= span.last
+    return [...server.undecided].some(({ spans }) => spans?.some(hasEntry))
   }
 }
+
+const maxHoldings = 8
 
 /** A holding and the few before it, latest first. */
 export function holdingsFrom(latest: Holding | null): readonly Holding[] {
   const holdings: Holding[] = []
-  for (let each = latest; each !== null && holdings.length < 8; each = each.earlier)
+  for (let each = latest; each !== null && holdings.length < maxHoldings; each = each.earlier)
     holdings.push(each)
   return holdings
 }
@@ -312,11 +322,16 @@ export function addHolding(
   ackLine: number | null,
 ): void {
   const known = server.holding
-  if (known !== null && (leaderTerm - known.leaderTerm || index - known.index) <= 0) return
+  if (known !== null) {
+    const isSameLeader = leaderTerm === known.leaderTerm
+    const isNewer = isSameLeader ? index > known.index : leaderTerm > known.leaderTerm
+    if (!isNewer) return
+  }
   const earlier = known?.leaderTerm === leaderTerm ? known.earlier : known
   server.holding = { index, term, line, leaderTerm, ackLine, earlier }
 }
 
+/** Sets a key and returns the value, for `map.get(key) ?? put(map, key, value)`. */
 export function put<K, V>(map: Map<K, V>, key: K, value: V): V {
   map.set(key, value)
   return value

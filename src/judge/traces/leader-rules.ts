@@ -55,13 +55,14 @@ export function checkLeader(
   if (run.majority === null) server.commitBound = Math.max(server.commitBound, endOf(message) + 1)
 }
 
+/** What makes the terms in a request impossible for any log, or null. */
 function flawOf(
   run: Knowledge,
   message: MessageOf<'AppendEntries'>,
   entries: readonly TraceEntry[],
 ): { readonly text: string; readonly index: number } | null {
   const { term, prevLogIndex, prevLogTerm } = message
-  const mayCountFromZero = term === 0 || run.leaders.has(0)
+  const hasTermZero = term === 0 || run.leaders.has(0)
   let before = 0
   for (let at = 0; at <= entries.length; at++) {
     const position = {
@@ -73,7 +74,8 @@ function flawOf(
     if (position.term > term) return flaw(`${entryName(position)} in a message of term ${term}`)
     if (position.term < before)
       return flaw(`${entryName(position)} after an entry of term ${before}`)
-    if (position.term === 0 && position.index > Math.max(1, run.base) && !mayCountFromZero)
+    const mayBeInitial = position.index <= Math.max(1, run.base)
+    if (position.term === 0 && !mayBeInitial && !hasTermZero)
       return flaw(
         `${at === 0 ? 'a prevLogTerm' : 'a term'} below 1 for index ${position.index}, which no entry can have`,
       )
@@ -82,11 +84,13 @@ function flawOf(
   return null
 }
 
+/** A request that begins before the first entry shows where the author's indexes start. */
 function learnIndexing(run: Knowledge, message: MessageOf<'AppendEntries'>): void {
   const { prevLogIndex, prevLogTerm, leaderCommit } = message
   if (prevLogTerm !== 0 || prevLogIndex > 1) return
   run.origin = Math.min(run.origin ?? 1, prevLogIndex)
   run.placeholder = Math.max(run.placeholder, prevLogIndex)
+  // The first leader has committed nothing yet. If its entries count from 0, a leaderCommit of 0 must be a count.
   if (run.leaders.size === 0 && prevLogIndex === -1 && leaderCommit === 0) run.commitOffset = 1
 }
 
@@ -178,25 +182,39 @@ function checkEntry(
   }
 }
 
+/** The latest commit that the leader of an earlier term has announced. */
+function lastCommitBefore(run: Knowledge, term: number): Knowledge['announcements'][number] | null {
+  for (let back = 1; back <= maxTermsBack; back++) {
+    const announcement = run.announcements.at(-back)
+    if (announcement === undefined) return null
+    if (announcement.leader.term < term) return announcement
+  }
+  return null
+}
+
+/** Leader Completeness (§5.4): a leader has every entry that was committed in an earlier term. */
 function checkHasCommitted(run: Knowledge, leader: Leader, positions: readonly Sighting[]): void {
   const { node, term } = leader
-  let back = 1
-  while (back < maxTermsBack && (run.announcements.at(-back)?.leader.term ?? -1) >= term) back++
-  const committed = run.announcements.at(-back)
-  if (committed === undefined || committed.leader.term >= term) return
+  const committed = lastCommitBefore(run, term)
+  if (committed === null) return
+  // Whether no log can have both this position and the committed one.
   const contradicts = (position: Position): boolean => {
     if (!run.isEntry(position)) return false
     const isBefore = position.index <= committed.index
     const [low, high] = isBefore ? [position, committed] : [committed, position]
-    return low.term > high.term || (run.termBefore(high, low.index) ?? low.term) !== low.term
+    if (low.term > high.term) return true
+    const termInHigh = run.termBefore(high, low.index)
+    return termInHigh !== null && termInHigh !== low.term
   }
-  const stood = run.server(node).candidacies.get(term)
-  const stoodWithout = stood !== undefined && (stood.index < committed.index || contradicts(stood))
-  const telling = positions.filter(
+  const candidacy = run.server(node).candidacies.get(term)
+  const wasElectedWithout =
+    candidacy !== undefined && (candidacy.index < committed.index || contradicts(candidacy))
+  // Comparing only these keeps the cost the same for a request with many entries.
+  const compared = positions.filter(
     ({ index }, at) => at === 0 || at === positions.length - 1 || index === committed.index,
   )
-  const conflict = stoodWithout ? undefined : telling.find(contradicts)
-  if (!stoodWithout && conflict === undefined) return
+  const conflict = wasElectedWithout ? undefined : compared.find(contradicts)
+  if (!wasElectedWithout && conflict === undefined) return
   const because = conflict === undefined ? '' : `: no log has both that and ${entryName(conflict)}`
   run.report.accuse(
     'leader-lacks-committed',
@@ -206,8 +224,8 @@ function checkHasCommitted(run: Knowledge, leader: Leader, positions: readonly S
         line: committed.line,
         text: `${label(committed.leader.node)}, leading term ${committed.leader.term}, announces that entry as committed`,
       },
-      ...(stoodWithout
-        ? [{ line: stood.line, text: `${label(node)} stands with ${logEnding(stood)}` }]
+      ...(wasElectedWithout
+        ? [{ line: candidacy.line, text: `${label(node)} stands with ${logEnding(candidacy)}` }]
         : []),
     ],
     committed.index,
@@ -219,39 +237,45 @@ function checkCommit(run: Knowledge, leader: Leader, leaderCommit: number, line:
   const commit = leaderCommit - run.commitOffset
   const { majority } = run
   // An index of 0 is only an entry where the log is known to begin there.
-  if (majority !== null && commit > run.commitBound(server) && (commit > 0 || leader.log.has(0))) {
-    const acks = [...(server.acks.get(leader.term) ?? [])].filter(([node]) => node !== leader.node)
-    const enough = acks.filter(([, { index }]) => index >= commit)
-    const isOnMajority = enough.length + 1 >= majority
-    const sent = leader.log.get(commit)
-    const unacknowledged =
-      sent === undefined || sent.line === line
-        ? []
-        : [
-            {
-              line: sent.line,
-              text: `${label(leader.node)} sends ${entryName(sent)}, and no acknowledgement arrives`,
-            },
-          ]
-    const announces = `${label(leader.node)} announces commit index ${leaderCommit} in term ${leader.term}`
-    run.report.accuse(
-      isOnMajority ? 'commit-of-older-term' : 'commit-without-majority',
-      isOnMajority
-        ? `${announces}, before a majority has acknowledged an entry of that term`
-        : `${announces}, when it knows of ${enough.length + 1} of the ${majority} copies that it needs, counting its own`,
-      acks.length === 0
-        ? unacknowledged
-        : (isOnMajority ? enough : acks).map(([node, ack]) => ({
-            line: ack.line,
-            text: `The best acknowledgement that has arrived from ${label(node)} reaches index ${ack.index}`,
-          })),
-      commit,
-    )
-  }
+  const isEntry = commit > 0 || leader.log.has(0)
+  if (majority !== null && isEntry && commit > run.commitBound(server))
+    accuseOfEarlyCommit(run, leader, { leaderCommit, majority, line })
   server.commitBound = Math.max(server.commitBound, commit)
   announce(run, leader, Math.min(commit, leader.last?.index ?? -1), line)
 }
 
+function accuseOfEarlyCommit(
+  run: Knowledge,
+  leader: Leader,
+  { leaderCommit, majority, line }: { leaderCommit: number; majority: number; line: number },
+): void {
+  const commit = leaderCommit - run.commitOffset
+  const bestAcks = run.server(leader.node).acks.get(leader.term) ?? []
+  const acks = [...bestAcks].filter(([node]) => node !== leader.node)
+  const reaching = acks.filter(([, { index }]) => index >= commit)
+  const copies = reaching.length + 1
+  const isOnMajority = copies >= majority
+  const proof = (isOnMajority ? reaching : acks).map(([node, ack]) => ({
+    line: ack.line,
+    text: `The best acknowledgement that has arrived from ${label(node)} reaches index ${ack.index}`,
+  }))
+  const sent = leader.log.get(commit)
+  if (acks.length === 0 && sent !== undefined && sent.line !== line)
+    proof.push({
+      line: sent.line,
+      text: `${label(leader.node)} sends ${entryName(sent)}, and no acknowledgement arrives`,
+    })
+  const announces = `${label(leader.node)} announces commit index ${leaderCommit} in term ${leader.term}`
+  if (isOnMajority) {
+    const text = `${announces}, before a majority has acknowledged an entry of that term`
+    run.report.accuse('commit-of-older-term', text, proof, commit)
+  } else {
+    const text = `${announces}, when it knows of ${copies} of the ${majority} copies that it needs, counting its own`
+    run.report.accuse('commit-without-majority', text, proof, commit)
+  }
+}
+
+/** Keeps the highest commit of each leader, for `checkHasCommitted`. */
 function announce(run: Knowledge, leader: Leader, index: number, line: number): void {
   const latest = run.announcements.at(-1)
   if (latest !== undefined && (index <= latest.index || leader.term < latest.leader.term)) return

@@ -7,6 +7,14 @@ import type { SendEvent, TraceEvent } from './trace'
 /** Fewer messages than this may well have gone unanswered, or have passed between two servers only. */
 export const manyMessages = 20
 
+/** Joined logs have at most one fall of the time for each server, or one in this many lines. More falls are jitter. */
+const linesPerFall = 20
+/** A fall of the time is deep if this many lines after it are all earlier than as many before it. */
+const deepFallLines = 3
+/** A run with a smaller share of delivered messages has lost most of them. */
+const minDeliveredShare = 1 / 4
+const maxGroupLength = 100
+
 export const oneObserver =
   'A trace needs the messages of all servers, in the order in which one observer saw them.'
 
@@ -15,49 +23,59 @@ export class LineOrder {
   /** The first line whose time is before that of the line above it. */
   firstFall: number | null = null
   private falls = 0
-  private lines = 0
+  private timedLines = 0
   private messages = 0
   private deliveries = 0
-  /** The last six times with their lines. */
+  /** The latest times with their lines, enough to see a deep fall. */
   private readonly recent: { readonly t: number; readonly line: number }[] = []
-  /** Where three lines in a row are all earlier than the three above them. */
+  /** The line of the first deep fall. */
   private deepFall: number | null = null
-  /** The servers that every line since the last fall is about. One server's log has one. */
+  /** The servers that take part in every line since the last fall. In one server's log, that server does. */
   private owners: readonly string[] | null = null
+  /** False once the lines between two falls have no owner. */
   private mayBeLogs = true
-  /** In the order of their first messages, with the lines of those. */
+  /** Each sender with the line of its first message, in that order. */
   private readonly senders = new Map<string, number>()
   private lastSender: string | null = null
+  /** True once a server sends again after another has sent. */
   private takeTurns = false
   private readonly ends = new Set<string>()
   /** The servers that send or get every message. */
   private hubs: readonly string[] | null = null
-  /** The highest time of each server's own lines, which one clock wrote. */
+  /** By server: the highest time of its own lines. One clock wrote those, so they can be compared. */
   private readonly latest = new Map<string, { readonly t: number; readonly line: number }>()
   private accused: { readonly node: string; readonly t: number; readonly line: number } | null =
     null
   /** A line whose time puts it on the other side of the finding. */
   private misplaced: number | null = null
 
+  /** By server: the Raft group of its first message. */
   private readonly groups = new Map<string, string>()
   private secondGroup: Doubt | null = null
 
   take(event: TraceEvent): void {
     const { t, line } = event
     const isMessage = event.ev === 'send' || event.ev === 'recv'
-    if (isMessage ? !('term' in event.sent.message) : !('node' in event)) return
+    const parties = partiesOf(event)
+    if (parties === null) return
     // Boot lines at the top belong to no server's log.
     if (this.messages === 0 && !isMessage) return
+    const { sender, receiver } = parties
     if (event.ev === 'recv') this.deliveries++
-    if (event.ev === 'send') this.takeMessage(event.sent.src, event.sent.dest, line)
-    if (event.ev === 'send' && event.body !== event.reading.body) this.takeGroup(event)
+    if (event.ev === 'send') {
+      this.takeMessage(sender, receiver, line)
+      const hasEnvelope = event.body !== event.reading.body
+      if (hasEnvelope) this.takeGroup(event)
+    }
     if (t === null) return
-    const receiver = isMessage ? event.sent.dest : 'node' in event ? event.node : ''
-    const actor = event.ev === 'send' ? event.sent.src : receiver
-    this.takeTime(t, line, [receiver, isMessage ? event.sent.src : receiver])
-    if (t >= (this.latest.get(actor)?.t ?? t)) this.latest.set(actor, { t, line })
-    const isInput = event.ev !== 'send' || this.deliveries === 0
-    if (isInput && receiver === this.accused?.node && t < this.accused.t) this.misplaced ??= line
+    this.takeTime(t, line, [receiver, sender])
+    const actor = event.ev === 'send' ? sender : receiver
+    const latest = this.latest.get(actor)
+    if (latest === undefined || t >= latest.t) this.latest.set(actor, { t, line })
+    // Without recv lines, a message reaches its receiver when it is sent.
+    const reachesReceiver = event.ev !== 'send' || this.deliveries === 0
+    const { accused } = this
+    if (reachesReceiver && receiver === accused?.node && t < accused.t) this.misplaced ??= line
   }
 
   /** The event that was just taken has the run's finding. */
@@ -67,42 +85,62 @@ export class LineOrder {
     if (t !== null && latest !== undefined && latest.t > t) this.misplaced = latest.line
   }
 
-  /** `stood` says that the accused server has asked for votes. */
-  doubts(servers: number, stood: boolean): Doubt[] {
-    const doubts = this.secondGroup === null ? [] : [this.secondGroup]
+  /** `wasCandidate` says that the accused server has asked for votes. */
+  doubts(servers: number, wasCandidate: boolean): Doubt[] {
+    const doubts = [
+      this.secondGroup,
+      this.doubtOrder(servers),
+      this.doubtOneView(servers, wasCandidate),
+    ]
+    return doubts.filter((doubt) => doubt !== null)
+  }
+
+  private doubtOrder(servers: number): Doubt | null {
     const { accused, senders, misplaced } = this
-    const isGrouped = senders.size > 1 && !this.takeTurns
-    const areLogs = this.mayBeLogs && this.falls <= Math.max(servers, this.lines / 20)
-    const joinedAt = isGrouped ? this.firstFall : areLogs ? this.deepFall : null
-    const isLong = this.messages >= manyMessages
+    const isSortedBySender = senders.size > 1 && !this.takeTurns
+    const hasFewFalls = this.falls <= Math.max(servers, this.timedLines / linesPerFall)
+    let joinedAt: number | null = null
+    if (isSortedBySender) joinedAt = this.firstFall
+    else if (this.mayBeLogs && hasFewFalls) joinedAt = this.deepFall
     if (joinedAt !== null)
-      doubts.push({
+      return {
         text: `Line ${joinedAt}: the time goes back, as if the logs of several servers were joined. ${oneObserver}`,
         undermines: orderRules,
-      })
-    else if (misplaced !== null)
-      doubts.push({
+      }
+    if (misplaced !== null)
+      return {
         text: `Line ${misplaced}: by its time, it belongs on the other side of line ${accused?.line}, and the verdict depends on that. ${oneObserver} If the lines are in that order, leave out the times.`,
         undermines: orderRules,
         allowsPass: true,
-      })
-    else if (isGrouped && this.lines === 0 && (isLong || this.deliveries === 0))
-      doubts.push({
-        text: `Line ${[...senders.values()][1]}: each server's messages follow the last one's, as if their logs were joined. ${oneObserver}`,
-        undermines: orderRules,
-        allowsPass: !isLong,
-      })
-    // A server's own log doesn't show the messages that were lost on their way to it.
-    const isMostLost = this.deliveries > 0 && this.deliveries < this.messages / 4
+      }
+    // Without times, only the order of the senders can show that logs were joined.
+    if (!isSortedBySender || this.timedLines > 0) return null
+    const isLong = this.messages >= manyMessages
+    if (!isLong && this.deliveries > 0) return null
+    const [, secondSenderLine] = senders.values()
+    return {
+      text: `Line ${secondSenderLine}: each server's messages follow the last one's, as if their logs were joined. ${oneObserver}`,
+      undermines: orderRules,
+      allowsPass: !isLong,
+    }
+  }
+
+  /** The trace may be the log of another server than the accused one. */
+  private doubtOneView(servers: number, wasCandidate: boolean): Doubt | null {
+    const { accused } = this
     const hub = this.hubs?.find((each) => each !== accused?.node)
-    const mayHide = servers > 2 && !isMostLost && (isLong || (stood && this.ends.size > 2))
-    if (hub !== undefined && mayHide)
-      doubts.push({
-        text: `Line ${accused?.line}: the verdict depends on what ${label(accused?.node ?? '')} got from other servers, but every message is from or to ${label(hub)}, as in its own log. ${oneObserver}`,
-        undermines: absenceRules,
-        allowsPass: true,
-      })
-    return doubts
+    // With two servers, the log of one has all messages.
+    if (hub === undefined || servers <= 2) return null
+    // A server's own log doesn't show the messages that were lost on their way to it.
+    const isMostLost = this.deliveries > 0 && this.deliveries < this.messages * minDeliveredShare
+    if (isMostLost) return null
+    const mayHideVotes = wasCandidate && this.ends.size > 2
+    if (this.messages < manyMessages && !mayHideVotes) return null
+    return {
+      text: `Line ${accused?.line}: the verdict depends on what ${label(accused?.node ?? '')} got from other servers, but every message is from or to ${label(hub)}, as in its own log. ${oneObserver}`,
+      undermines: absenceRules,
+      allowsPass: true,
+    }
   }
 
   /** The only server that sends, if there is just one. */
@@ -123,9 +161,10 @@ export class LineOrder {
   /** An envelope may say which of a store's Raft groups the message belongs to, as TinyKV's does. */
   private takeGroup({ sent: { src, line }, body }: SendEvent): void {
     const key = Object.keys(body).find((each) => /^(region|group|shard|range)_?id$/i.test(each))
-    const group = key === undefined ? undefined : nameOf(body[key])?.slice(0, 100)
+    const group = key === undefined ? undefined : nameOf(body[key])?.slice(0, maxGroupLength)
     if (group === undefined) return
-    if (group !== (this.groups.get(src) ?? put(this.groups, src, group)))
+    const firstGroup = this.groups.get(src) ?? put(this.groups, src, group)
+    if (group !== firstGroup)
       this.secondGroup ??= {
         text: `Line ${line}: ${label(src)} sends with a second ${key}. Give each Raft group a trace of its own.`,
         undermines: 'all',
@@ -135,18 +174,32 @@ export class LineOrder {
 
   private takeTime(t: number, line: number, ends: readonly string[]): void {
     const { recent } = this
-    this.lines++
+    this.timedLines++
     if (t < (recent.at(-1)?.t ?? t)) {
       this.falls++
       this.firstFall ??= line
       this.owners = null
     }
-    if (this.mayBeLogs) this.owners = (this.owners ?? ends).filter((each) => ends.includes(each))
-    this.mayBeLogs &&= this.owners?.length !== 0
-    if (recent.push({ t, line }) > 6) recent.shift()
-    if (this.falls === 0 || this.deepFall !== null || recent.length < 6) return
+    if (this.mayBeLogs) {
+      this.owners = (this.owners ?? ends).filter((each) => ends.includes(each))
+      this.mayBeLogs = this.owners.length > 0
+    }
+    const window = 2 * deepFallLines
+    recent.push({ t, line })
+    if (recent.length > window) recent.shift()
+    if (this.falls === 0 || this.deepFall !== null || recent.length < window) return
     const times = recent.map((each) => each.t)
-    if (Math.max(...times.slice(3)) < Math.min(...times.slice(0, 3)))
-      this.deepFall = recent[3]?.line ?? line
+    const earliestBefore = Math.min(...times.slice(0, deepFallLines))
+    const latestAfter = Math.max(...times.slice(deepFallLines))
+    if (latestAfter < earliestBefore) this.deepFall = recent[deepFallLines]?.line ?? line
   }
+}
+
+/** The two ends of one of Raft's messages. For an event at one server, that server is both. Null for other events. */
+function partiesOf(event: TraceEvent): { sender: string; receiver: string } | null {
+  if (event.ev === 'send' || event.ev === 'recv') {
+    const { src, dest, message } = event.sent
+    return 'term' in message ? { sender: src, receiver: dest } : null
+  }
+  return 'node' in event ? { sender: event.node, receiver: event.node } : null
 }

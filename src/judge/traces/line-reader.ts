@@ -3,6 +3,11 @@ import { objectsOnLine } from './json-lines'
 import { normalize } from './spellings'
 import { isObject, type JsonObject, traceLimits } from './trace'
 
+/** Events are looked for inside at most this many wrappers, such as a logger's JSON. */
+const maxDepth = 3
+/** With more unfinished lines of different streams, all are read as they are. */
+const maxPartialOutputs = 8
+
 /** What a `LineReader` finds. Lines count from 1. */
 export interface LineListener {
   event(json: JsonObject, line: number): void
@@ -19,7 +24,7 @@ export class LineReader {
   private readonly listener: LineListener
   private partialLine = ''
   private endedWithReturn = false
-  /** Only damage if an event of the same run follows: a killed process leaves half a last line. */
+  /** A line that is cut off. It counts as damage only if an event of the same run follows, because a killed process leaves half a last line. */
   private halfLine: number | null = null
   /** `go test -json` and Docker cut long lines into several records. By package or stream. */
   private readonly partialOutput = new Map<unknown, string>()
@@ -56,11 +61,12 @@ export class LineReader {
   private readText(text: string, hasNewline: boolean, depth: number): void {
     const { objects, isDamaged } = objectsOnLine(text)
     let isUsed = isDamaged || text.trim() === ''
-    for (const json of objects) isUsed = this.readObject(json, depth) || isUsed
+    for (const json of objects) if (this.readObject(json, depth)) isUsed = true
     if (!isUsed) this.listener.skip('lines of other output')
     if (!isDamaged) return
     this.reportHalfLine()
     this.halfLine = this.lines
+    // A line that ends like a whole object was not cut off by a kill, so it is damaged in any case.
     const count = (brace: string): number => text.split(brace).length
     const isClosed = count('}') > 1 && count('}') >= count('{')
     if (isClosed || (hasNewline && text.trimEnd().endsWith('}'))) this.reportHalfLine()
@@ -75,17 +81,21 @@ export class LineReader {
       this.listener.event(event, this.lines)
       return true
     }
-    if (depth > 2) return false
-    const output = 'Action' in json ? json.Output : 'stream' in json ? json.log : undefined
+    if (depth >= maxDepth) return false
+    const output = wrappedOutput(json)
     if (typeof output === 'string') {
       this.readOutput(json.Package ?? json.stream, output, depth + 1)
       return true
     }
     let isUsed = false
     for (const value of Object.values(json)) {
-      const isText = typeof value === 'string' && /"ev\\?"\s*:/i.test(value)
-      if (isText) this.readText(value, true, depth + 1)
-      isUsed = isText || (isObject(value) && 'ev' in value && this.readObject(value, 3)) || isUsed
+      if (typeof value === 'string' && /"ev\\?"\s*:/i.test(value)) {
+        this.readText(value, true, depth + 1)
+        isUsed = true
+      } else if (isObject(value) && 'ev' in value) {
+        this.readObject(value, maxDepth)
+        isUsed = true
+      }
     }
     return isUsed
   }
@@ -96,14 +106,14 @@ export class LineReader {
     checkLength(rest, this.lines)
     this.partialOutput.delete(stream)
     for (const line of lines) this.readText(line, true, depth)
-    if (this.partialOutput.size >= 8) this.endOutput()
+    if (this.partialOutput.size >= maxPartialOutputs) this.endOutput()
     if (rest !== '') this.partialOutput.set(stream, rest)
   }
 
   private endOutput(): void {
     const rests = [...this.partialOutput.values()]
     this.partialOutput.clear()
-    for (const rest of rests) this.readText(rest, false, 3)
+    for (const rest of rests) this.readText(rest, false, maxDepth)
   }
 
   private forgiveHalfLine(): void {
@@ -118,6 +128,12 @@ export class LineReader {
   }
 }
 
+/** The program's output in a record of `go test -json` or of Docker's log. */
+function wrappedOutput(json: JsonObject): unknown {
+  if ('Action' in json) return json.Output
+  return 'stream' in json ? json.log : undefined
+}
+
 /** An object without `ev` that is meant as an event. It has no name if none of its keys is `ev` in another case. */
 function eventIn(json: JsonObject): JsonObject | null {
   const keys = Object.keys(json)
@@ -130,8 +146,9 @@ function eventIn(json: JsonObject): JsonObject | null {
       /^(send|recv|crash|boot|apply|start)$/.test(json[each]),
   )
   const hasSubject = 'id' in json || 'node' in json || 'nodes' in json
-  const isEvent =
-    ('id' in json && 't' in json) || (isNamedElsewhere && hasSubject && !('level' in json))
+  const isLogRecord = 'level' in json
+  const hasIdAndTime = 'id' in json && 't' in json
+  const isEvent = hasIdAndTime || (isNamedElsewhere && hasSubject && !isLogRecord)
   return isEvent ? json : null
 }
 

@@ -25,15 +25,16 @@ interface FieldMapping {
 }
 
 /** Checks a mapping that was parsed from JSON. Throws CannotJudge with the wrong key. */
-export function parseMapping(given: unknown): Mapping {
-  if (!isObject(given))
+export function parseMapping(parsed: unknown): Mapping {
+  if (!isObject(parsed))
     throw new CannotJudge(null, 'A mapping is a JSON object, such as {"success": "ok"}.')
-  const json = Object.fromEntries(Object.entries(given).map(([key, to]) => [keyNamed(key), to]))
+  const json = Object.fromEntries(Object.entries(parsed).map(([key, to]) => [keyNamed(key), to]))
   const { type, types = {}, omitsZero = false, firstIndex = null, ...fields } = json
-  if (typeof omitsZero !== 'boolean') throw wrong('omitsZero', 'must be true or false')
+  if (typeof omitsZero !== 'boolean') throw mappingError('omitsZero', 'must be true or false')
   if (firstIndex !== null && firstIndex !== 0 && firstIndex !== 1)
-    throw wrong('firstIndex', 'must be the number 0 or 1')
-  if (!isObject(types)) throw wrong('types', 'must be an object, such as {"AE": "AppendEntries"}')
+    throw mappingError('firstIndex', 'must be the number 0 or 1')
+  if (!isObject(types))
+    throw mappingError('types', 'must be an object, such as {"AE": "AppendEntries"}')
   return {
     fields: new Map(Object.entries(fields).map(([key, to]) => [key as Field, parseField(key, to)])),
     types: new Map(Object.entries(types).map(([name, to]) => [name, parseType(name, to)])),
@@ -65,7 +66,7 @@ function keyNamed(key: string): string {
     ...Object.fromEntries(Object.entries(spellings).map(([to, names]) => [to, names.split(' ')])),
     type: ['typeField', 'typeKey', 'msgType', 'messageType', 'kind'],
   })
-  throw wrong(
+  throw mappingError(
     key,
     meant === null
       ? `is unknown. The keys are ${keys.join(', ')}`
@@ -76,13 +77,14 @@ function keyNamed(key: string): string {
 function parseField(key: string, value: unknown): FieldMapping {
   if (value === null) return { path: null }
   const { field, yes, ...rest }: JsonObject = isObject(value) ? value : { field: value }
-  if ([field, yes].some(isPlaceholder)) throw wrong(key, 'still has a <placeholder> to fill in')
+  if ([field, yes].some(isPlaceholder))
+    throw mappingError(key, 'still has a <placeholder> to fill in')
   const isAnswer = key === 'success' || key === 'voteGranted' || key === 'preVote'
   const isPath = (typeof field === 'string' && field !== '') || typeof field === 'number'
   const isYesValid = yes === undefined || (isAnswer && (yes === null || typeof yes !== 'object'))
   if (isPath && isYesValid && Object.keys(rest).length === 0)
     return { path: field === '.' ? [] : String(field).split('.'), yes }
-  throw wrong(
+  throw mappingError(
     key,
     `must be a field's name${isAnswer ? ', or like {"field": "Err", "yes": 1}' : ''}`,
   )
@@ -90,7 +92,7 @@ function parseField(key: string, value: unknown): FieldMapping {
 
 function parseType(name: string, to: unknown): string {
   if (typeof to === 'string' && !isPlaceholder(to) && kindOfName(to).family !== null) return to
-  throw wrong(
+  throw mappingError(
     `types.${name}`,
     'must be RequestVote, AppendEntries, InstallSnapshot or Heartbeat, one of them with Reply, PreVote or ignore',
   )
@@ -98,5 +100,5 @@ function parseType(name: string, to: unknown): string {
 
 const isPlaceholder = (value: unknown): boolean => typeof value === 'string' && /^<.*>$/.test(value)
 
-const wrong = (key: string, problem: string): CannotJudge =>
+const mappingError = (key: string, problem: string): CannotJudge =>
   new CannotJudge(null, `In the mapping, "${printable(key, 60)}" ${problem}.`)

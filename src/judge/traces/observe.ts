@@ -1,12 +1,12 @@
 import { checkApply } from './apply-rules'
 import { label } from './citations'
-import { deliver, isFromLeader, matchRequest, termOf } from './delivery'
+import { deliver, isFromLeader, type LeaderMessage, matchRequest, termOf } from './delivery'
 import { checkCandidacy } from './election-rules'
 import type { Knowledge, ServerFacts, Span, Transit } from './knowledge'
 import { checkLeader } from './leader-rules'
 import { checkReply, checkTermKept } from './reply-rules'
 import { checkSaved, forgetUnsaved, observeState } from './state-rules'
-import type { Message, SendEvent, TraceEntry, TraceEvent } from './trace'
+import type { Message, MessageOf, SendEvent, Sent, TraceEntry, TraceEvent } from './trace'
 
 /** Checks one event against what is known, and adds what it proves. */
 export function observe(run: Knowledge, event: TraceEvent): void {
@@ -33,7 +33,11 @@ export function observe(run: Knowledge, event: TraceEvent): void {
     case 'gap':
       return run.report.gap(event.reason)
     case 'other':
-      if (event.json.ev === 'recv') run.hasRecv = run.hasUnknownDelivery = true
+      // The reader passes on a recv as `other` if its message was sent before the trace began.
+      if (event.json.ev === 'recv') {
+        run.hasRecv = true
+        run.hasUnknownDelivery = true
+      }
       if (event.json.ev === 'state' && 'currentTerm' in event.json)
         run.report.remark(
           'states',
@@ -50,6 +54,7 @@ function observeSend(run: Knowledge, event: SendEvent): void {
   if (message.kind === 'client' || message.kind === 'unreadable') return
   const { counts } = run
   const server = run.server(sent.src)
+  // A zombie's message comes from an instance that was killed. The trace marks it, or it follows a crash line.
   const isMarked = sent.message.kind === 'zombie'
   const isZombie = isMarked || server.status === 'down'
   const transit: Transit = {
@@ -66,26 +71,20 @@ function observeSend(run: Knowledge, event: SendEvent): void {
   }
   run.transits[sent.serial] = transit
   if (message.kind === 'RequestVote' || isFromLeader(message)) {
+    // A leader may have any entry of its own term.
     if (message.kind !== 'RequestVote') server.mayHave.set(message.term, Infinity)
-    if (!isZombie) {
-      // Servers boot one after another, so the first candidate may ask some that have no boot line yet.
-      const isSettled = run.members.size > 0 && (run.leaders.size > 0 || isFromLeader(message))
-      if (isSettled && !(run.members.has(sent.src) && run.members.has(sent.dest)))
-        run.membersChange = true
-      checkTermKept(run, server, message.term, server.highestBeforeCrash)
-      if (message.kind === 'RequestVote') checkCandidacy(run, sent, message)
-      else checkLeader(run, sent, message, entries)
-    }
+    if (!isZombie) checkRequest(run, sent, message, entries)
   } else if ('term' in message) {
     const request = matchRequest(run, transit, event.request)
     if (!isZombie) counts[request === null ? 'unmatchedReplies' : 'matchedReplies']++
     checkReply(run, transit, request)
   }
-  if (!isZombie) checkSaved(run, event)
-  const term = termOf(message) ?? -1
-  if (!isZombie && term > (server.highestSent?.term ?? -1)) server.highestSent = { term, line }
-  if (!isZombie) count(run, message, entries)
-  else if (isMarked) counts.zombies++
+  if (!isZombie) {
+    checkSaved(run, event)
+    const term = termOf(message) ?? -1
+    if (term > (server.highestSent?.term ?? -1)) server.highestSent = { term, line }
+    count(run, message, entries)
+  } else if (isMarked) counts.zombies++
   else if ('term' in message) {
     counts.whileDown++
     run.report.remark(
@@ -94,6 +93,23 @@ function observeSend(run: Knowledge, event: SendEvent): void {
     )
   }
   if (!run.hasRecv) observeDelivery(run, transit, line)
+}
+
+function checkRequest(
+  run: Knowledge,
+  sent: Sent,
+  message: MessageOf<'RequestVote'> | LeaderMessage,
+  entries: readonly TraceEntry[],
+): void {
+  const server = run.server(sent.src)
+  // Servers boot one after another, so the first candidate may ask some that have no boot line yet.
+  const hasLeader = run.leaders.size > 0 || isFromLeader(message)
+  const areMembersKnown = run.members.size > 0 && hasLeader
+  const isBetweenMembers = run.members.has(sent.src) && run.members.has(sent.dest)
+  if (areMembersKnown && !isBetweenMembers) run.membersChange = true
+  checkTermKept(run, server, message.term, server.highestBeforeCrash)
+  if (message.kind === 'RequestVote') checkCandidacy(run, sent, message)
+  else checkLeader(run, sent, message, entries)
 }
 
 function count({ counts }: Knowledge, message: Message, entries: readonly TraceEntry[]): void {
@@ -125,7 +141,8 @@ function spansOf(message: Message, entries: readonly TraceEntry[]): readonly Spa
   for (const [at, { term }] of entries.entries()) {
     if (term === span.term) continue
     span.last = first + at - 1
-    spans.push((span = { term, first: first + at, last }))
+    span = { term, first: first + at, last }
+    spans.push(span)
   }
   return spans
 }
@@ -148,7 +165,8 @@ function boot(run: Knowledge, server: ServerFacts, line: number): void {
   server.status = 'up'
   server.lastApplied = null
   if (!run.members.has(server.name) && run.leaders.size > 0) {
-    run.late ||= run.members.size === 0
+    // If a leader came before the first boot line, the trace lacks its beginning.
+    if (run.members.size === 0) run.late = true
     run.membersChange = true
   }
   if (run.hasListedMembers && !run.members.has(server.name)) run.membersChange = true

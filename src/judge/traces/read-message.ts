@@ -47,20 +47,33 @@ export function readMessage(
   for (const view of innerViews(outer, request !== null && 'term' in request, mapping)) {
     const reading = readView(view, context)
     // An object that only resembles a message may be a client's value.
-    const isMere = best.message.kind === 'other' && reading.missing.includes('types')
-    if (!isMere && flawsOf(reading) < flawsOf(best)) best = reading
+    const onlyResembles = best.message.kind === 'other' && reading.missing.includes('types')
+    if (!onlyResembles && flawsOf(reading) < flawsOf(best)) best = reading
   }
   return best
 }
 
+/** The view with the lowest sum of these is taken as the message. */
+const flawWeights = {
+  notRaft: 1000,
+  unknownKind: 100,
+  missingField: 10,
+  /** A heartbeat may be an AppendEntries whose position is in an inner object. */
+  heartbeat: 5,
+  leftOutField: 1,
+} as const
+
 /** 0 for a message that has all its fields. */
 function flawsOf({ message, states, missing }: Reading): number {
-  if (message.kind === 'other') return 1000
-  let flaws = missing.includes('types') ? 100 : missing.length * 10
-  for (const field in states) if (isLeftOut(states[field as Field])) flaws++
-  if ('term' in message && message.term === null) flaws++
-  // Its position may be inside.
-  return message.kind === 'Heartbeat' ? flaws + 5 : flaws
+  if (message.kind === 'other') return flawWeights.notRaft
+  let flaws = missing.includes('types')
+    ? flawWeights.unknownKind
+    : missing.length * flawWeights.missingField
+  for (const field in states)
+    if (isLeftOut(states[field as Field])) flaws += flawWeights.leftOutField
+  if ('term' in message && message.term === null) flaws += flawWeights.leftOutField
+  if (message.kind === 'Heartbeat') flaws += flawWeights.heartbeat
+  return flaws
 }
 
 function readView(view: View, context: Context): Reading {
@@ -69,11 +82,14 @@ function readView(view: View, context: Context): Reading {
   const named = kindOfName(mappedType(name, mapping) ?? name)
   const fields = fieldsOf(body, mapping, root)
   const omitsZero = named.isEtcd || mapping.omitsZero
-  const [states, missing, entries]: [Draft['states'], string[], TraceEntry[]] = [{}, [], []]
+  const states: Draft['states'] = {}
+  const missing: string[] = []
+  const entries: TraceEntry[] = []
   // prettier-ignore
   const draft: Draft = { name, body, inner, hasTwoTerms, root, request, mapping, noEntry, fields, named, omitsZero, states, missing, entries }
   let message = readKind(draft, kindOf(draft))
-  if (hasTwoTerms && !mapping.fields.has('term') && 'term' in message) lack(draft, 'term', null)
+  if (hasTwoTerms && !mapping.fields.has('term') && 'term' in message)
+    markMissing(draft, 'term', null)
   if (message.kind === 'unreadable') missing.push('types')
   if (missing.length > 0) message = { kind: 'unreadable', missing }
   const firstEntry: unknown = Array.isArray(fields.entries) ? fields.entries[0] : undefined
@@ -115,40 +131,46 @@ function kindOf(draft: Draft): Kind {
   if (family === 'preVote' || isPreVote(draft)) return 'PreVote'
   const asRequest = family === null ? undefined : requestKinds[family]
   const asReply = asRequest === undefined ? undefined : replyKinds[asRequest]
-  const answered = request === null ? undefined : replyKinds[request.kind]
+  // The kind that a reply to `request` has.
+  const expectedReply = request === null ? undefined : replyKinds[request.kind]
   const hasPrevious = has('prevLogIndex') || has('prevLogTerm')
-  // Some use etcd's names with the paper's fields.
+  // Some implementations use etcd's names with the paper's fields.
   const hasPaperFields = hasPrevious || has('success') || typeof fields.voteGranted === 'boolean'
   if (isEtcd && !hasPaperFields) return (isReply ? asReply : asRequest) ?? 'other'
-  // Replies may carry a request's fields, and requests `in_reply_to`: the yes-or-no field comes first.
+  // A reply may repeat its request's fields, and a request may have `in_reply_to`. So a yes-or-no field counts most.
   const answers = (['voteGranted', 'success', 'reject'] as const).filter((field) =>
     isInName(draft, field) ? isYes(name, mapping.fields.get(field)?.yes) : has(field),
   )
-  const isNamedReply =
-    (isInName(draft, 'voteGranted') || isInName(draft, 'success')) &&
-    (answered !== undefined || !(isMapped || hasPrevious || has('lastLogTerm')))
+  // If the name is the answer, then a name that doesn't mean yes may be a refusal.
+  const isAnswerInName = isInName(draft, 'voteGranted') || isInName(draft, 'success')
+  const isLikeRequest = isMapped || hasPrevious || has('lastLogTerm')
+  const isNamedReply = isAnswerInName && (expectedReply !== undefined || !isLikeRequest)
   const hasAnswer =
     answers.length > 0 || (isNamedReply && family !== 'heartbeat' && !has('lastIncludedIndex'))
-  // One structure for all messages has the fields of both, and only the name can tell.
-  const isUnion = hasAnswer && has('prevLogTerm') && has('leaderCommit') && answered === undefined
-  if (isUnion && !isReply) return (isMapped || isEtcd ? asRequest : undefined) ?? 'unreadable'
-  // A reply may have its request's name. Otherwise `types` decides.
+  // An implementation with one structure for all messages writes the fields of a request and of a reply. Only the name can tell.
+  const isUnion =
+    hasAnswer && has('prevLogTerm') && has('leaderCommit') && expectedReply === undefined
+  if (isUnion && !isReply) {
+    const isNameTrusted = isMapped || isEtcd
+    return isNameTrusted && asRequest !== undefined ? asRequest : 'unreadable'
+  }
+  // The mapping's `types` calls it a request. That decides, unless it is a reply that has its request's name.
   if (isMapped && !isReply && asRequest !== undefined && request?.kind !== 'PreVote') {
-    const isAnswer = answered === asReply || (hasAnswer && !has('lastLogTerm') && !hasPrevious)
+    const isAnswer = expectedReply === asReply || (hasAnswer && !has('lastLogTerm') && !hasPrevious)
     const hasEntries = Array.isArray(fields.entries) && fields.entries.length > 0
     if (!isAnswer) return hasEntries && family === 'heartbeat' ? 'AppendEntries' : asRequest
   }
   if (hasAnswer || isReply) {
     if (request?.kind === 'PreVote') return 'PreVote'
-    if (answered !== undefined) return answered
+    if (expectedReply !== undefined) return expectedReply
     if (family === 'heartbeat' && hasAnswer) return 'AppendEntriesReply'
     if (asReply !== undefined) return asReply
     if (answers.includes('voteGranted')) return 'RequestVoteReply'
     if (!has('term')) return 'other'
     return answers.includes('success') ? 'AppendEntriesReply' : 'unreadable'
   }
-  if (answered !== undefined && (family === null || asReply === answered) && !has('prevLogTerm'))
-    return answered
+  const nameFitsReply = family === null || asReply === expectedReply
+  if (expectedReply !== undefined && nameFitsReply && !has('prevLogTerm')) return expectedReply
   return requestKindOf(draft)
 }
 
@@ -168,7 +190,7 @@ function requestKindOf({ body, fields, named: { family }, request }: Draft): Kin
   if (family === 'heartbeat') return has('term') ? 'Heartbeat' : 'other'
   if (has('lastIncludedIndex')) return 'InstallSnapshot'
   if (has('lastLogIndex') && has('lastLogTerm')) return 'RequestVote'
-  // A term and a commit index may announce a commit. With a list, they are more than that.
+  // A message with a term and a commit index may only announce a commit. If it has a list too, that may be entries.
   const isNotice = has('leaderCommit') && !Object.values(body).some(Array.isArray)
   return has('term') && !isNotice ? 'unreadable' : 'other'
 }
@@ -178,7 +200,7 @@ function isPreVote(draft: Draft): boolean {
   const { yes } = mapping.fields.get('preVote') ?? {}
   if (yes !== undefined) return isYes(fields.preVote, yes)
   const flag = flagOf(fields.preVote)
-  if (flag === null) lack(draft, 'preVote', fields.preVote)
+  if (flag === null) markMissing(draft, 'preVote', fields.preVote)
   return flag === true
 }
 
@@ -190,7 +212,7 @@ function readVoteRequest(draft: Draft): Message {
     const isNamed = typeof value === 'string' && /^(campaign)?pre.?(vote|elect)/i.test(value)
     const isFlag = /pre(vot|elect|cand)|^(is)?(pre|dryrun|probe|trial)$/.test(key)
     if (isNamed && fieldsOfKey(key).length === 0 && !key.endsWith('id')) return { kind: 'PreVote' }
-    if (isFlag && flagOf(value) !== false) lack(draft, 'preVote', value)
+    if (isFlag && flagOf(value) !== false) markMissing(draft, 'preVote', value)
   }
   return {
     kind: 'RequestVote',
@@ -264,14 +286,14 @@ function readEntries(draft: Draft, prevLogIndex: number): number {
   if (fields.entries === null) return 0
   if (!Array.isArray(fields.entries)) {
     const count = integer(fields.entries) ?? -1
-    if (count < 0) lack(draft, 'entries', fields.entries)
+    if (count < 0) markMissing(draft, 'entries', fields.entries)
     return count
   }
   const hasPrevious = states.prevLogIndex !== 'null' && !missing.includes('prevLogIndex')
   for (const entry of fields.entries) {
     const { entryTerm, entryIndex, entryCommand } = fieldsOf(entry, mapping)
     const term = integer(entryTerm)
-    // Some send the previous entry along. Counting from prevLogIndex would then misplace all of them.
+    // Some implementations send the previous entry along. Counting from prevLogIndex would then misplace all of them.
     const isShifted =
       hasPrevious &&
       entries.length === 0 &&
@@ -327,42 +349,70 @@ function readSnapshot(draft: Draft): Message {
   }
 }
 
-/** A number is no answer without a mapping: some write 0 for yes, others 1. */
-function answer(draft: Draft, field: 'success' | 'voteGranted'): boolean {
-  const { name, root, body, fields, mapping, named, omitsZero, states } = draft
-  const { path = null, yes } = mapping.fields.get(field) ?? {}
-  const say = (isAccepted: boolean): boolean => {
-    states[field] = isAccepted ? 'set' : 'zero'
-    return isAccepted
-  }
+type AnswerField = 'success' | 'voteGranted'
+
+/** Reads the yes or no of a reply. A number is no answer without a mapping: some implementations write 0 for yes, others 1. */
+function answer(draft: Draft, field: AnswerField): boolean {
+  const { path = null, yes } = draft.mapping.fields.get(field) ?? {}
   const isMapped = path !== null && yes !== undefined
-  const value = isMapped
-    ? isInName(draft, field)
-      ? name
-      : mappedValue(path, root, body)
-    : (fields[field] ?? (isInName(draft, 'success') ? undefined : fields.success))
-  if (isMapped) {
-    if (typeof value === typeof yes || value === null || (yes === null && value !== undefined))
-      return say(isYes(value, yes))
-  } else if (typeof value === 'boolean') return say(value)
-  else if (typeof fields.reject === 'boolean') return say(!fields.reject)
-  const given = isMapped ? value : (value ?? fields.reject)
-  if (given !== undefined || !omitsZero) return lack(draft, field, given)
-  const isAccepted = isMapped ? !yes : named.isEtcd || mapping.fields.has('reject')
+  return isMapped ? mappedAnswer(draft, field, path, yes) : booleanAnswer(draft, field)
+}
+
+/** The mapping says where the answer is, and which value means yes. */
+function mappedAnswer(
+  draft: Draft,
+  field: AnswerField,
+  path: readonly string[],
+  yes: unknown,
+): boolean {
+  const value = isInName(draft, field) ? draft.name : mappedValue(path, draft.root, draft.body)
+  // If null means yes, as for an error, then any other value means no.
+  const isComparable =
+    typeof value === typeof yes || value === null || (yes === null && value !== undefined)
+  if (isComparable) return markAnswer(draft, field, isYes(value, yes))
+  if (value !== undefined || !draft.omitsZero) return markMissing(draft, field, value)
+  // The encoder has left out a 0, false or '', which is a yes if the mapping says so.
+  return markLeftOutAnswer(draft, field, !yes)
+}
+
+function booleanAnswer(draft: Draft, field: AnswerField): boolean {
+  const { fields, named, mapping } = draft
+  // A vote may be answered with `success`.
+  const value = fields[field] ?? (isInName(draft, 'success') ? undefined : fields.success)
+  if (typeof value === 'boolean') return markAnswer(draft, field, value)
+  if (typeof fields.reject === 'boolean') return markAnswer(draft, field, !fields.reject)
+  const invalid = value ?? fields.reject
+  if (invalid !== undefined || !draft.omitsZero) return markMissing(draft, field, invalid)
+  // The encoder has left out a false. That is a yes if the field is `reject`.
+  return markLeftOutAnswer(draft, field, named.isEtcd || mapping.fields.has('reject'))
+}
+
+function markAnswer({ states }: Draft, field: AnswerField, isAccepted: boolean): boolean {
+  states[field] = isAccepted ? 'set' : 'zero'
+  return isAccepted
+}
+
+function markLeftOutAnswer({ states }: Draft, field: AnswerField, isAccepted: boolean): boolean {
   states[field] = isAccepted ? 'implied' : 'absent'
   return isAccepted
 }
 
+/** Reads a number that the message must have. If it has none, the field is marked as missing, and the result is 0. */
 function required(draft: Draft, field: Field, etcdName?: string): number {
   const { body, fields, omitsZero, states } = draft
-  const given = fields[field]
-  const value = given === undefined && etcdName !== undefined ? valueAt(body, [etcdName]) : given
-  if (field !== 'term' && (value === null || (value === undefined && omitsZero))) {
-    states[field] = value === null ? 'null' : 'absent'
-    return value === null && !field.endsWith('Term') ? draft.noEntry : 0
+  let value = fields[field]
+  if (value === undefined && etcdName !== undefined) value = valueAt(body, [etcdName])
+  // A position may be null or left out, but the message's own term may not.
+  if (field !== 'term' && value === null) {
+    states[field] = 'null'
+    return field.endsWith('Term') ? 0 : draft.noEntry
+  }
+  if (field !== 'term' && value === undefined && omitsZero) {
+    states[field] = 'absent'
+    return 0
   }
   const number = integer(value)
-  if (number === null) lack(draft, field, value)
+  if (number === null) markMissing(draft, field, value)
   else states[field] = number === 0 ? 'zero' : 'set'
   return number ?? 0
 }
@@ -370,7 +420,7 @@ function required(draft: Draft, field: Field, etcdName?: string): number {
 const positionTerm = (draft: Draft, field: Field): number =>
   Math.max(0, required(draft, field, 'logterm'))
 
-function lack({ states, missing }: Draft, field: Field, value: unknown): false {
+function markMissing({ states, missing }: Draft, field: Field, value: unknown): false {
   states[field] = value === undefined ? 'absent' : 'invalid'
   missing.push(field)
   return false

@@ -43,59 +43,80 @@ export function readState(
   const isKnown = (key: string): boolean =>
     Object.hasOwn(stateKeys, key) || /^(ev|t|node)$/.test(key)
   if (!Object.keys(json).every(isKnown)) refuseNearMiss(json, stateKeys, line)
-  const wrong = (key: string, expected: string): never => {
-    throw new CannotJudge(line, `In a state line, "${key}" must be ${expected}.`)
-  }
-  const count = (key: string, value = json[key]): number => {
-    const number = integer(value)
-    return number !== null && number >= 0 ? number : wrong(key, 'a whole number from 0')
-  }
-  const entryOf = (item: unknown): TraceEntry => {
-    const entry = isObject(item) ? withKnownKeys(item) : { term: item, command: null }
-    const term = integer(entry.term) ?? wrong('log', 'a list of terms, or of objects with a "term"')
-    return { term, command: canonicalCommand(entry.command) }
-  }
   const { role, votedFor, log, matchIndex, saved = false } = json
-  const change: StateChange = {
-    isSaved: typeof saved === 'boolean' ? saved : wrong('saved', 'true or false'),
-  }
-  if (role !== undefined)
-    change.role =
-      roles.find((each) => each === normalize(nameOf(role) ?? '')) ??
-      wrong('role', 'follower, candidate or leader')
-  if ('currentTerm' in json) change.currentTerm = count('currentTerm')
-  if ('commitIndex' in json) change.commitIndex = count('commitIndex')
-  if (votedFor !== undefined) {
-    const name = votedFor === null || votedFor === '' ? null : (nameOf(votedFor) ?? '?')
-    const isNone = name === null || (!servers.has(name) && /^(-1|0)$/.test(name))
-    change.votedFor = isNone
-      ? null
-      : servers.has(name)
-        ? name
-        : wrong('votedFor', 'one of the servers, or null')
-  }
+  if (typeof saved !== 'boolean') refuse(line, 'saved', 'true or false')
+  const change: StateChange = { isSaved: saved }
+  if (role !== undefined) change.role = readRole(role, line)
+  if ('currentTerm' in json) change.currentTerm = readNumber(json, 'currentTerm', line)
+  if ('commitIndex' in json) change.commitIndex = readNumber(json, 'commitIndex', line)
+  if (votedFor !== undefined) change.votedFor = readVote(votedFor, servers, line)
   if ('lastIncludedIndex' in json || 'lastIncludedTerm' in json)
-    change.lastIncluded = { index: count('lastIncludedIndex'), term: count('lastIncludedTerm') }
-  if (log !== undefined) {
-    const entries = (Array.isArray(log) ? log : log === null ? [] : [null]).map(entryOf)
-    const from = 'logFrom' in json ? count('logFrom') : null
-    // Many logs begin with a placeholder at index 0.
-    const hasPlaceholder = (from ?? change.lastIncluded?.index ?? 0) === 0 && entries[0]?.term === 0
-    if (from === 0 && !hasPlaceholder) wrong('logFrom', 'at least 1: entries count from 1')
-    change.log = {
-      from: from === 0 ? 1 : from,
-      entries: hasPlaceholder ? entries.slice(1) : entries,
+    change.lastIncluded = {
+      index: readNumber(json, 'lastIncludedIndex', line),
+      term: readNumber(json, 'lastIncludedTerm', line),
     }
-  } else if ('logFrom' in json) wrong('log', 'there if "logFrom" is')
-  if (matchIndex !== undefined) {
-    if (matchIndex !== null && typeof matchIndex !== 'object')
-      wrong('matchIndex', 'an object by server')
-    change.matchIndex = new Map(
-      Object.entries(matchIndex ?? {}).map(([peer, index]) => [
-        servers.has(peer) ? peer : wrong('matchIndex', 'an object by server'),
-        integer(index) ?? wrong('matchIndex', 'an object of whole numbers'),
-      ]),
-    )
-  }
+  if (log !== undefined) change.log = readLog(json, change.lastIncluded?.index ?? 0, line)
+  else if ('logFrom' in json) refuse(line, 'log', 'there if "logFrom" is')
+  if (matchIndex !== undefined) change.matchIndex = readMatchIndex(matchIndex, servers, line)
   return change
+}
+
+function refuse(line: number, key: string, expected: string): never {
+  throw new CannotJudge(line, `In a state line, "${key}" must be ${expected}.`)
+}
+
+function readNumber(json: JsonObject, key: string, line: number): number {
+  const number = integer(json[key])
+  if (number === null || number < 0) refuse(line, key, 'a whole number from 0')
+  return number
+}
+
+function readRole(value: unknown, line: number): (typeof roles)[number] {
+  const name = normalize(nameOf(value) ?? '')
+  return (
+    roles.find((role) => role === name) ?? refuse(line, 'role', 'follower, candidate or leader')
+  )
+}
+
+function readVote(value: unknown, servers: ReadonlySet<string>, line: number): string | null {
+  if (value === null || value === '') return null
+  const name = nameOf(value)
+  if (name !== null && servers.has(name)) return name
+  // Implementations that number their servers write these for no vote.
+  if (name === '-1' || name === '0') return null
+  return refuse(line, 'votedFor', 'one of the servers, or null')
+}
+
+function readLog(
+  json: JsonObject,
+  snapshotIndex: number,
+  line: number,
+): NonNullable<StateChange['log']> {
+  const expected = 'a list of terms, or of objects with a "term"'
+  const items = json.log ?? []
+  if (!Array.isArray(items)) refuse(line, 'log', expected)
+  const entries = items.map((item: unknown): TraceEntry => {
+    const entry = isObject(item) ? withKnownKeys(item) : { term: item, command: null }
+    const term = integer(entry.term) ?? refuse(line, 'log', expected)
+    return { term, command: canonicalCommand(entry.command) }
+  })
+  const from = 'logFrom' in json ? readNumber(json, 'logFrom', line) : null
+  // Many logs begin with a placeholder at index 0.
+  const hasPlaceholder = (from ?? snapshotIndex) === 0 && entries[0]?.term === 0
+  if (from === 0 && !hasPlaceholder) refuse(line, 'logFrom', 'at least 1: entries count from 1')
+  return { from: from === 0 ? 1 : from, entries: hasPlaceholder ? entries.slice(1) : entries }
+}
+
+function readMatchIndex(
+  table: unknown,
+  servers: ReadonlySet<string>,
+  line: number,
+): ReadonlyMap<string, number> {
+  if (typeof table !== 'object') refuse(line, 'matchIndex', 'an object by server')
+  const matchIndex = new Map<string, number>()
+  for (const [peer, value] of Object.entries(table ?? {})) {
+    if (!servers.has(peer)) refuse(line, 'matchIndex', 'an object by server')
+    matchIndex.set(peer, integer(value) ?? refuse(line, 'matchIndex', 'an object of whole numbers'))
+  }
+  return matchIndex
 }

@@ -12,6 +12,7 @@ import { readState } from './read-state'
 import { normalize } from './spellings'
 import {
   checkLimit,
+  isReply,
   type JsonObject,
   type Message,
   type ReportedRule,
@@ -35,7 +36,7 @@ export class TraceReader {
   readonly firstIndex = new FirstIndex()
   /** The `start` line's mapping, with the caller's keys over it. */
   mapping: Mapping
-  private readonly givenMapping: Mapping
+  private readonly callerMapping: Mapping
   private readonly onEvent: (event: TraceEvent) => void
   private readonly text = new LineReader({
     event: (json, line) => this.takeEvent(withKnownKeys(json), line),
@@ -45,13 +46,14 @@ export class TraceReader {
   /** The events since a null index, until the first entry's index is known. */
   private waiting: (() => void)[] = []
   private waitingCharacters = 0
-  /** Of the event that is being read. */
+  /** The line of the event that is being read. */
   private line = 0
   private run = newRun()
 
   constructor(onEvent: (event: TraceEvent) => void, mapping: Mapping = parseMapping({})) {
     this.onEvent = onEvent
-    this.mapping = this.givenMapping = mapping
+    this.callerMapping = mapping
+    this.mapping = mapping
   }
 
   get lines(): number {
@@ -85,9 +87,11 @@ export class TraceReader {
     })
   }
 
+  /** Runs `read` now, or after the events that are waiting, so that the order stays that of the lines. */
   private inTurn(read: () => void): void {
-    if (this.waiting.length === 0) read()
-    else if (this.waiting.push(read) > maxWaiting.events) this.stopWaiting()
+    if (this.waiting.length === 0) return read()
+    this.waiting.push(read)
+    if (this.waiting.length > maxWaiting.events) this.stopWaiting()
   }
 
   private lookAhead(json: JsonObject): void {
@@ -113,30 +117,13 @@ export class TraceReader {
     if (ev === 'send') return this.readSend(json, t, isZombie)
     if (isZombie) return this.skip('lines of killed instances')
     if (ev === 'start') return this.readStart(json, t)
-    if (ev === 'recv') {
-      const id = idOf(json.id)
-      if (id === null) return this.gap('recv has no id')
-      const sent = this.run.byId.get(id)
-      if (sent !== undefined) return { ev, line, t, sent }
-      if (!this.run.late) return this.gap(`recv names id ${id}, which no earlier send has`)
-      this.skip('deliveries of messages from before the beginning')
-      return { ev: 'other', line, t, json: { ...json, ev } }
-    }
+    if (ev === 'recv') return this.readRecv(json, t)
     const isState = ev === 'state' && this.run.hasStates
     const rule = ev === 'finding' ? reportedRules.find((each) => each === json.rule) : undefined
     if (isState || rule !== undefined) return this.readReport(json, t, rule)
     if (this.run.hasStates && (ev === 'move' || ev === 'console'))
       return { ev: 'other', line, t, json }
-    if (ev !== 'crash' && ev !== 'boot' && ev !== 'apply') {
-      const isKnown = this.run.byId.has(idOf(json.id) ?? '')
-      const meant = meantEvent(ev, isKnown ? { id: json.id } : json)
-      if (meant === 'send' || (bodyOf(json) !== null && 'id' in json && !isKnown))
-        return this.gap('a message, also a reply, needs "ev":"send"')
-      if (meant !== null)
-        return this.gap(`the event "${ev}" is not read. If it means "${meant}", call it that`)
-      this.skip('other events')
-      return { ev: 'other', line, t, json }
-    }
+    if (ev !== 'crash' && ev !== 'boot' && ev !== 'apply') return this.readUnknown(ev, json, t)
     const node = nameOf(json.node)
     if (node === null) return this.gap(`${ev} has no node`)
     this.addServer(node)
@@ -145,6 +132,31 @@ export class TraceReader {
     if (index === null) return this.gap('apply has no index')
     const command = canonicalCommand(json.command ?? json.cmd ?? json.op)
     return { ev, line, t, node, index, command, isSnapshot: eventFlag(json, 'snapshot', line) }
+  }
+
+  private readRecv(json: JsonObject, t: number | null): TraceEvent {
+    const { line } = this
+    const id = idOf(json.id)
+    if (id === null) return this.gap('recv has no id')
+    const sent = this.run.byId.get(id)
+    if (sent !== undefined) return { ev: 'recv', line, t, sent }
+    if (!this.run.late) return this.gap(`recv names id ${id}, which no earlier send has`)
+    this.skip('deliveries of messages from before the beginning')
+    return { ev: 'other', line, t, json: { ...json, ev: 'recv' } }
+  }
+
+  /** An event with an unknown name is skipped, unless it seems to be one of ours under another name. */
+  private readUnknown(ev: string, json: JsonObject, t: number | null): TraceEvent {
+    // With the id of an earlier message it can't be a send, even if it repeats the body.
+    const hasKnownId = this.run.byId.has(idOf(json.id) ?? '')
+    const meant = meantEvent(ev, hasKnownId ? { id: json.id } : json)
+    const isLikeSend = bodyOf(json) !== null && 'id' in json && !hasKnownId
+    if (meant === 'send' || isLikeSend)
+      return this.gap('a message, also a reply, needs "ev":"send"')
+    if (meant !== null)
+      return this.gap(`the event "${ev}" is not read. If it means "${meant}", call it that`)
+    this.skip('other events')
+    return { ev: 'other', line: this.line, t, json }
   }
 
   /** A `state` line, or a `finding` of this rule. */
@@ -164,7 +176,7 @@ export class TraceReader {
   private readStart(json: JsonObject, t: number | null): TraceEvent {
     const { mapping, ...settings } = readStart(json, this.line)
     const { nodes, late, membersChange } = settings
-    const merged = { ...parseMapping(mapping).json, ...this.givenMapping.json }
+    const merged = { ...parseMapping(mapping).json, ...this.callerMapping.json }
     if (JSON.stringify(merged) !== JSON.stringify(this.mapping.json))
       this.mapping = parseMapping(merged)
     this.run = {
@@ -180,13 +192,15 @@ export class TraceReader {
   private readSend(json: JsonObject, t: number | null, isZombie: boolean): TraceEvent | null {
     const { run, line, mapping, firstIndex } = this
     const body = bodyOf(json) ?? {}
-    const [src, dest] = [this.intern(nameOf(json.src)), this.intern(nameOf(json.dest))]
+    const src = this.intern(nameOf(json.src))
+    const dest = this.intern(nameOf(json.dest))
     const outerName = messageName(json, body, mapping)
     const request = this.requestOf(idOf(json.re), body, { src, dest, name: outerName })
-    const known = mapping.firstIndex ?? firstIndex.value
-    const noEntry = (known ?? (mapping.omitsZero ? 1 : firstIndex.guess)) - 1
+    const knownFirstIndex = mapping.firstIndex ?? firstIndex.value
+    const guessedFirstIndex = mapping.omitsZero ? 1 : firstIndex.guess
+    const noEntry = (knownFirstIndex ?? guessedFirstIndex) - 1
     const reading = readMessage(outerName, body, request?.message ?? null, mapping, noEntry)
-    if (known === null && firstIndex.guessedAt === null && hasNullIndex(reading)) {
+    if (knownFirstIndex === null && firstIndex.guessedAt === null && hasNullIndex(reading)) {
       this.waiting.push(() => this.takeEvent(json, line))
       this.lookAhead(json)
       return null
@@ -209,7 +223,8 @@ export class TraceReader {
     if (message.kind === 'other' && bodyOf(json) === null)
       this.onEvent(this.gap('the body is not a JSON object'))
     const isRaft = skippedAs === undefined || (message.kind === 'client' && 'term' in read)
-    if (isRaft && json.re && request === null && !run.late)
+    const namesUnknownRequest = Boolean(json.re) && request === null
+    if (isRaft && namesUnknownRequest && !run.late)
       this.onEvent(this.gap(`re names no earlier message from ${dest} to ${src}`))
     this.remember(sent, idOf(json.id), idOf(body.msg_id))
     return { ev: 'send', line, t, sent, request, body, reading, codeLine: integer(json.codeLine) }
@@ -221,7 +236,7 @@ export class TraceReader {
     return this.run.names.get(name) ?? put(this.run.names, name, name)
   }
 
-  /** Whether a snapshot with the same name and index, but more fields, went the other way. */
+  /** A reply to a snapshot may repeat its name and index. So this is true if such a message with more fields went the other way. */
   private mayEchoSnapshot(
     { src, dest, name, message }: Omit<Sent, 'line' | 'serial'>,
     body: JsonObject,
@@ -279,9 +294,10 @@ export class TraceReader {
     const { servers, hasFixedMembers } = this.run
     if (servers.has(src) && servers.has(dest)) return message
     const isRaft = 'term' in message && message.term !== null && request?.message.kind !== 'client'
-    const isRequest = isRaft && !message.kind.endsWith('Reply')
+    const isRequest = isRaft && !isReply(message)
     const isUnnamed = src === '' || dest === ''
-    if (isRaft && (isUnnamed || (hasFixedMembers && (isRequest || !servers.has(src))))) {
+    const involvesNonMember = hasFixedMembers && (isRequest || !servers.has(src))
+    if (isRaft && (isUnnamed || involvesNonMember)) {
       const stranger = servers.has(src) ? dest : src
       this.onEvent(
         this.gap(
@@ -290,13 +306,14 @@ export class TraceReader {
       )
       return { kind: 'client' }
     }
-    if (isRequest || (message.kind === 'PreVote' && !hasFixedMembers && !isUnnamed)) {
+    const isPreVoteOfNewServer = message.kind === 'PreVote' && !hasFixedMembers && !isUnnamed
+    if (isRequest || isPreVoteOfNewServer) {
       this.addServer(src)
       this.addServer(dest)
       return message
     }
     if (message.kind !== 'unreadable') return { kind: 'client' }
-    // With a term and Raft's name, it comes from a server that has not been seen yet.
+    // An unreadable message with a term and one of Raft's names comes from a server that has not been seen yet.
     const isFromServer =
       !servers.has(src) && !message.missing.some((key) => key === 'term' || key === 'types')
     return servers.size === 0 || isFromServer ? message : { kind: 'client' }

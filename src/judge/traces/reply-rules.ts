@@ -8,29 +8,22 @@ import {
   type ServerFacts,
   type Transit,
 } from './knowledge'
-import type { MessageOf } from './trace'
+import { type MessageOf, saysYes } from './trace'
 import type { Citation } from './verdict'
 
 /** A server answers. `request` is null if it is not certain what it answers. */
 export function checkReply(run: Knowledge, reply: Transit, request: Transit | null): void {
   const { sent, message } = reply
   const server = run.server(sent.src)
-  const isYes =
-    (message.kind === 'RequestVoteReply' && message.voteGranted) ||
-    (message.kind === 'AppendEntriesReply' && message.success)
+  const isYes = saysYes(message)
   if (isYes || message.kind === 'InstallSnapshotReply')
     reply.credits = creditsOf(run, reply, request)
   if (reply.isZombie || request?.isZombie === true) return
   if (request !== null) checkRequestTerm(run, reply, request, isYes)
   // Term 0 is a field that was never filled in.
   const term = termOf(message) ?? 0
-  if (term > 0)
-    checkTermKept(
-      run,
-      server,
-      term,
-      request === null ? server.highestBeforeCrash : request.termBefore,
-    )
+  const termBefore = request === null ? server.highestBeforeCrash : request.termBefore
+  if (term > 0) checkTermKept(run, server, term, termBefore)
   if (message.kind === 'RequestVoteReply' && isYes && request?.message.kind === 'RequestVote')
     checkVote(run, sent, request.sent, request.message)
   if (message.kind !== 'AppendEntriesReply') return
@@ -62,31 +55,31 @@ export function checkTermKept(
 
 function checkRequestTerm(run: Knowledge, reply: Transit, request: Transit, isYes: boolean): void {
   const { src, dest } = reply.sent
-  const asked = termOf(request.message)
-  if (asked === null) return
-  const own = termOf(reply.message) ?? asked
-  if (own < asked)
+  const requestTerm = termOf(request.message)
+  if (requestTerm === null) return
+  const replyTerm = termOf(reply.message) ?? requestTerm
+  if (replyTerm < requestTerm)
     run.report.remark(
       'reply-term',
-      `${label(src)} answers a request of term ${asked} with term ${own}. Figure 2 adopts the term first.`,
+      `${label(src)} answers a request of term ${requestTerm} with term ${replyTerm}. Figure 2 adopts the term first.`,
     )
-  const before =
-    request.termBefore !== null && request.termBefore.term > asked ? request.termBefore : null
-  if (!isYes || (own <= asked && before === null)) return
+  const { termBefore } = request
+  const hadSentLaterTerm = termBefore !== null && termBefore.term > requestTerm
+  const isInLaterTerm = hadSentLaterTerm || replyTerm > requestTerm
+  if (!isYes || !isInLaterTerm) return
+  const proof: Citation[] = [
+    { line: request.sent.line, text: `${label(dest)} sends the request, in term ${requestTerm}` },
+  ]
+  if (hadSentLaterTerm)
+    proof.push({
+      line: termBefore.line,
+      text: `${label(src)} sends a message of term ${termBefore.term}, before the request arrives`,
+    })
+  const reached = hadSentLaterTerm ? termBefore.term : replyTerm
   run.report.accuse(
     'accepts-older-term',
-    `${label(src)} says yes to a request of term ${asked}, although it has reached term ${before?.term ?? own}`,
-    [
-      { line: request.sent.line, text: `${label(dest)} sends the request, in term ${asked}` },
-      ...(before === null
-        ? []
-        : [
-            {
-              line: before.line,
-              text: `${label(src)} sends a message of term ${before.term}, before the request arrives`,
-            },
-          ]),
-    ],
+    `${label(src)} says yes to a request of term ${requestTerm}, although it has reached term ${reached}`,
+    proof,
   )
 }
 
@@ -128,8 +121,10 @@ function checkRefusal(
 ): void {
   const server = run.server(request.sent.dest)
   // Without recv lines, a duplicate may still arrive unseen.
-  if (--request.unanswered === 0 && run.hasRecv) server.undecided.delete(request)
+  request.unanswered--
+  if (request.unanswered === 0 && run.hasRecv) server.undecided.delete(request)
   const knownTerm = Math.max(server.highestDelivered, server.highestSent?.term ?? 0)
+  // A server rightly refuses the request of an older term, whatever its log has.
   if (reply.term !== append.term || knownTerm > append.term) return
   const previous = { index: append.prevLogIndex, term: append.prevLogTerm }
   const mayBeCompacted =
@@ -144,7 +139,7 @@ function checkRefusal(
       run.stillHolds(server, each, previous),
   )
   if (held === undefined) return
-  // Some protect their log from an overtaken request by refusing it, which is safe.
+  // Some implementations protect their log from an overtaken request by refusing it, which is safe.
   const next = endOf(append) + 1
   const isOvertaken =
     (server.delivered.get(append.term)?.highestEnd ?? -1) >= next &&

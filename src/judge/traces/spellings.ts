@@ -71,12 +71,14 @@ export const fieldsOfKey = memoize((key) =>
 export function memoize<T>(compute: (key: string) => T): (key: string) => T {
   const cache = new Map<string, T>()
   return (key) => {
-    let value = cache.get(key)
-    if (value === undefined) {
-      if (key.length > 1000) return compute(key)
-      if (cache.size >= 1000) cache.clear()
-      cache.set(key, (value = compute(key)))
-    }
+    const cached = cache.get(key)
+    if (cached !== undefined) return cached
+    // The keys come from a user's file, so the cache must stay small.
+    const max = { keyLength: 1000, keys: 1000 }
+    const value = compute(key)
+    if (key.length > max.keyLength) return value
+    if (cache.size >= max.keys) cache.clear()
+    cache.set(key, value)
     return value
   }
 }

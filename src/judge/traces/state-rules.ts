@@ -8,8 +8,23 @@ import {
   type ServerFacts,
   type ServerState,
 } from './knowledge'
-import { emptyLog, isBehind, lacks, replaceFrom, type StatedLog, termAt } from './stated-log'
-import { checkLimit, type Message, type SendEvent, type TraceEvent } from './trace'
+import {
+  emptyLog,
+  isBehind,
+  lacks,
+  lastPosition,
+  replaceFrom,
+  type StatedLog,
+  termAt,
+} from './stated-log'
+import {
+  checkLimit,
+  type Message,
+  saysYes,
+  type SendEvent,
+  type Sent,
+  type TraceEvent,
+} from './trace'
 import type { Citation } from './verdict'
 
 type StateEvent = Extract<TraceEvent, { ev: 'state' }>
@@ -79,7 +94,7 @@ function checkVoteKept(
 ): void {
   const { currentTerm: term, votedFor } = now
   if (term === undefined || term !== old.currentTerm) return
-  // Some note the leader that they follow there, and a leader grants no vote whatever it says.
+  // Some implementations keep their leader in votedFor. And a leader grants no vote, whatever its votedFor is.
   const isHarmless = now.role === 'leader' || votedFor === run.leaderOf(term)
   if (old.votedFor == null || votedFor === old.votedFor || isHarmless) return
   run.report.accuse(
@@ -89,7 +104,7 @@ function checkVoteKept(
   )
 }
 
-/** `index` is the first that may have changed. */
+/** A server may delete an entry only if it conflicts with its leader's log. `index` is the first that may have changed. */
 function checkDeletion(
   run: Knowledge,
   { name }: ServerFacts,
@@ -99,10 +114,11 @@ function checkDeletion(
 ): void {
   const term = old.log && termAt(old.log, index)
   const { currentTerm, log } = now
-  if (term === undefined || currentTerm === undefined || !log || !lacks(log, { index, term }))
-    return
+  if (term === undefined || currentTerm === undefined || log === undefined) return
+  if (!lacks(log, { index, term })) return
   const isLeader = old.role === 'leader' && old.currentTerm === currentTerm
-  if (!isLeader && term !== currentTerm && run.termInLeaderLog(currentTerm, index) !== term) return
+  const leaderHasEntry = term === currentTerm || run.termInLeaderLog(currentTerm, index) === term
+  if (!isLeader && !leaderHasEntry) return
   const entry = entryName({ index, term })
   run.report.accuse(
     'deletes-without-conflict',
@@ -120,7 +136,8 @@ function checkCommitMatched(
 ): void {
   const { commitIndex: index = 0, currentTerm = -1, log } = now
   const request = server.lastDelivered
-  if (!run.isComplete || index <= (old.commitIndex ?? index) || log === undefined) return
+  const isRaised = old.commitIndex !== undefined && index > old.commitIndex
+  if (!run.isComplete || !isRaised || log === undefined) return
   if (request?.message.kind !== 'AppendEntries' || request.message.term !== currentTerm) return
   const matched = server.delivered.get(currentTerm)?.highestEnd ?? 0
   // An entry of the current term can only have come from its leader.
@@ -148,11 +165,8 @@ function checkMatchIndex(
     const ack = server.acks.get(currentTerm)?.get(name)
     if (name === server.name || index <= Math.max(ack?.index ?? 0, run.base)) continue
     // A reply may tell more than its request asked, such as where the follower's log ends.
-    const peer: ServerState | null = run.server(name).state
-    const term = log && (termAt(log, index) ?? -1)
-    const isFalse =
-      peer?.currentTerm === currentTerm && peer.log && term && lacks(peer.log, { index, term })
-    if (server.repliesInTerm.get(name) === currentTerm && !isFalse) continue
+    const hasReplied = server.repliesInTerm.get(name) === currentTerm
+    if (hasReplied && !isKnownToLack(run.server(name).state, currentTerm, log, index)) continue
     const acknowledged = ack?.index ? `only up to index ${ack.index}` : 'no entry'
     run.report.accuse(
       'match-unproven',
@@ -163,6 +177,20 @@ function checkMatchIndex(
       index,
     )
   }
+}
+
+/** Whether a follower's own state in the leader's term shows that it lacks the leader's entry at an index. */
+function isKnownToLack(
+  follower: ServerState | null,
+  leaderTerm: number,
+  leaderLog: StatedLog | undefined,
+  index: number,
+): boolean {
+  if (follower?.currentTerm !== leaderTerm) return false
+  if (follower.log === undefined || leaderLog === undefined) return false
+  // No log matches an index that the leader itself doesn't have.
+  const term = termAt(leaderLog, index) ?? -1
+  return term !== 0 && lacks(follower.log, { index, term })
 }
 
 function checkCommitted(
@@ -183,8 +211,10 @@ function checkCommitted(
   for (let index = Math.max(from, log.base.index + 1); index <= commitIndex; index++) {
     const entry = { index, term: termAt(log, index) ?? 0 }
     const first = run.committed.get(index)
-    if (first === undefined) run.committed.set(index, { ...(newest = entry), node: name, line })
-    else if (first.term !== entry.term)
+    if (first === undefined) {
+      newest = entry
+      run.committed.set(index, { ...entry, node: name, line })
+    } else if (first.term !== entry.term)
       return run.report.accuse(
         'commits-differently',
         `${label(name)} takes ${entryName(entry)} as committed`,
@@ -208,10 +238,7 @@ function checkCommitSafe(run: Knowledge, name: string, entry: Position): void {
     const voters = logs.filter(({ log }) => !isBehind(rival.log, log))
     if (voters.length < majority) continue
     const proof = voters.map(({ node, log, line, isSaved }): Citation => {
-      const end =
-        log.last === 0
-          ? 'is empty'
-          : `ends at ${entryName({ index: log.last, term: termAt(log, log.last) ?? 0 })}`
+      const end = log.last === 0 ? 'is empty' : `ends at ${entryName(lastPosition(log))}`
       return { line, text: `The ${isSaved ? 'saved ' : ''}log of ${label(node)} ${end}` }
     })
     const votes = voters.map(({ node }) => label(node)).join(', ')
@@ -224,22 +251,25 @@ function checkCommitSafe(run: Knowledge, name: string, entry: Position): void {
   }
 }
 
-/** A server that shows its disk says yes, or sends as a leader. */
+/** A server must save its term, vote and entries before it says yes or sends as a leader. Only a trace that shows its disk can tell. */
 export function checkSaved(run: Knowledge, { sent, request }: SendEvent): void {
   const { saved } = run.server(sent.src)
   if (saved === null || run.hasGap) return
   const unsaved = unsavedPart(run, saved, sent.message, request?.message, sent.dest)
   if (unsaved === null) return
-  const act = isFromLeader(sent.message)
-    ? 'sends as a leader'
-    : sent.message.kind === 'RequestVoteReply'
-      ? `votes for ${label(sent.dest)}`
-      : `says yes to ${label(sent.dest)}`
+  const act = describePromise(sent)
   run.report.accuse('unsaved', `${label(sent.src)} ${act} before it has saved ${unsaved}`, [
     { line: saved.line, text: `This is the last that ${label(sent.src)} has saved` },
   ])
 }
 
+function describePromise({ message, dest }: Sent): string {
+  if (isFromLeader(message)) return 'sends as a leader'
+  if (message.kind === 'RequestVoteReply') return `votes for ${label(dest)}`
+  return `says yes to ${label(dest)}`
+}
+
+/** Names what the message promises and the disk lacks. Null if all of it is saved. */
 function unsavedPart(
   run: Knowledge,
   saved: ServerState,
@@ -247,29 +277,27 @@ function unsavedPart(
   request: Message | undefined,
   dest: string,
 ): string | null {
-  const isYes =
-    ('voteGranted' in message && message.voteGranted) || ('success' in message && message.success)
-  const basis = isYes ? request : isFromLeader(message) ? message : undefined
+  const isYes = saysYes(message)
+  if (!isYes && !isFromLeader(message)) return null
+  // A yes promises what its request asked for.
+  const basis = isYes ? request : message
   if (basis === undefined || !('term' in basis) || basis.term === null) return null
   const { currentTerm = Infinity, votedFor, log } = saved
   if (currentTerm < basis.term) return `term ${basis.term}`
-  // In a later term, the vote and the entries may be others again.
+  // In a later term, the server may rightly have replaced the vote and the entries.
   if (currentTerm > basis.term) return null
   if (!isYes) return votedFor === null ? 'its vote for itself' : null
   if (basis.kind === 'RequestVote')
     return votedFor !== undefined && votedFor !== dest ? 'that vote' : null
   if (basis.kind !== 'AppendEntries' || log === undefined) return null
-  const index = Math.min(
-    endOf(basis),
-    ('matchIndex' in message ? message.matchIndex : null) ?? Infinity,
-  )
+  const matchIndex = 'matchIndex' in message ? message.matchIndex : null
+  const index = Math.min(endOf(basis), matchIndex ?? Infinity)
   const term = run.termInLeaderLog(basis.term, index)
-  return log.last < index || (term !== null && lacks(log, { index, term }))
-    ? `entry ${index}`
-    : null
+  const isUnsaved = log.last < index || (term !== null && lacks(log, { index, term }))
+  return isUnsaved ? `entry ${index}` : null
 }
 
-/** What a server had not saved is lost in a crash. `checkSaved` has made sure that it promised nothing on that. */
+/** A crash loses an unsaved term, and the server's unsaved votes for itself. `checkSaved` has made sure that no promise rests on them. */
 export function forgetUnsaved(server: ServerFacts): void {
   server.state = null
   const { saved, highestSent } = server

@@ -1,4 +1,4 @@
-import type { Position, TraceEntry } from './trace'
+import { isMoreUpToDate, type Position, type TraceEntry } from './trace'
 
 /** An entry, and the `state` line that showed it first. */
 export interface StatedEntry extends TraceEntry {
@@ -26,13 +26,18 @@ export const statedEntry = (log: StatedLog, index: number): StatedEntry | undefi
 export const termAt = (log: StatedLog, index: number): number | undefined =>
   index === log.base.index ? log.base.term : statedEntry(log, index)?.term
 
-/** An index inside the snapshot counts as held. */
+/** Whether the log does not have this entry. An index inside the snapshot counts as held. */
 export const lacks = (log: StatedLog, { index, term }: Position): boolean =>
   index >= log.base.index && termAt(log, index) !== term
 
 /** Whether `log` is less up to date than `other` (§5.4.1). */
 export const isBehind = (log: StatedLog, other: StatedLog): boolean =>
-  ((termAt(log, log.last) ?? 0) - (termAt(other, other.last) ?? 0) || log.last - other.last) < 0
+  isMoreUpToDate(lastPosition(other), lastPosition(log))
+
+export const lastPosition = (log: StatedLog): Position => ({
+  index: log.last,
+  term: termAt(log, log.last) ?? 0,
+})
 
 /** The log with `entries` in place of everything from index `from`, and the entries that are new in it. */
 export function replaceFrom(
@@ -49,8 +54,9 @@ export function replaceFrom(
   const kept = from - 1 + same
   const added = entries.slice(same).map(({ term, command }) => ({ term, command, line }))
   const length = kept - log.base.index
-  const shared =
-    added.length === 0 || length === log.entries.length ? log.entries : log.entries.slice(0, length)
+  // Earlier versions of the log use the same array, so it is copied before an entry is overwritten.
+  const canShare = added.length === 0 || length === log.entries.length
+  const shared = canShare ? log.entries : log.entries.slice(0, length)
   for (const entry of added) shared.push(entry)
   return { log: { base: log.base, entries: shared, last: kept + added.length }, added, kept }
 }

@@ -2,7 +2,7 @@ import { CannotJudge } from '../../core/lib/cannot-judge'
 import type { Field } from './spellings'
 
 /**
- * The events of a trace of somebody else's Raft, with Figure 2's field names. Names of servers, terms and
+ * The events of a trace of another implementation of Raft, with Figure 2's field names. Names of servers, terms and
  * indexes are the author's own: the first entry may have index 0, 1 or 2. See docs/reference/traces.md.
  */
 export type TraceEvent = {
@@ -72,7 +72,7 @@ export interface RunSettings {
 
 /** What a `state` line says. A field that it leaves out is as before. */
 export interface StateChange {
-  /** It is about the disk. */
+  /** True if the line shows the server's disk, and not its variables. */
   isSaved: boolean
   role?: 'follower' | 'candidate' | 'leader'
   currentTerm?: number
@@ -80,7 +80,7 @@ export interface StateChange {
   commitIndex?: number
   matchIndex?: ReadonlyMap<string, number>
   lastIncluded?: Position
-  /** The entries replace everything from index `from`, or the whole log. */
+  /** The entries replace everything from index `from`. If `from` is null, they replace the whole log. */
   log?: { readonly from: number | null; readonly entries: readonly TraceEntry[] }
 }
 
@@ -133,7 +133,7 @@ export type Message =
       readonly term: number | null
       readonly success: boolean
       readonly matchIndex: number | null
-      /** The field's name, such as `index`, may also mean the end of the follower's log. */
+      /** True if `matchIndex` came from a field such as `index`, which may also mean the end of the follower's log. */
       readonly isMatchAmbiguous: boolean
     }
   | {
@@ -175,6 +175,19 @@ export const traceLimits = {
 export const isObject = (value: unknown): value is JsonObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
+/** Whether a log that ends at `a` is more up to date than one that ends at `b` (§5.4.1). */
+export function isMoreUpToDate(a: Position, b: Position): boolean {
+  return a.term === b.term ? a.index > b.index : a.term > b.term
+}
+
+export const isReply = (message: Message): boolean => message.kind.endsWith('Reply')
+
+/** Whether a message grants a vote or accepts an AppendEntries. */
+export function saysYes(message: Message): boolean {
+  if (message.kind === 'RequestVoteReply') return message.voteGranted
+  return message.kind === 'AppendEntriesReply' && message.success
+}
+
 /** Throws CannotJudge if a count is beyond its limit. */
 export function checkLimit(
   what: Exclude<keyof typeof traceLimits, 'lineLength'>,
@@ -188,7 +201,10 @@ export function checkLimit(
     )
 }
 
-/** How a message has a field that it needs. Of an answer, `set` is a yes, `zero` a no, and `implied` a yes that is left out. */
+/**
+ * How a field appears in a message that needs it. For `success` and `voteGranted`, `set` is a yes, `zero` is a no, and
+ * `implied` is a yes that the encoder left out.
+ */
 export type FieldState = 'absent' | 'implied' | 'null' | 'invalid' | 'zero' | 'set'
 
 /** A message, and how it was read. */
@@ -197,12 +213,12 @@ export interface Reading {
   readonly name: string
   /** The object that has its fields. */
   readonly body: JsonObject
-  /** Of an AppendEntries. Empty if the trace gives only their number. */
+  /** The entries of an AppendEntries. Empty if the trace gives only their number. */
   readonly entries: readonly TraceEntry[]
-  /** As written. */
+  /** The first entry as the trace has it. */
   readonly firstEntry: unknown
   readonly firstEntryIndex: number | null
-  /** Some implementations pass it on in messages of any kind. */
+  /** Some implementations send the commit index in messages of any kind. */
   readonly commitIndex: number | null
   readonly states: Partial<Record<Field, FieldState>>
   /** The keys of a mapping that are needed to read it. */

@@ -1,6 +1,6 @@
 import { absenceRules, type Doubt, holdingRules } from './doubt'
 import { about, askForName, draftType, type Excerpt, excerptOf } from './draft-mapping'
-import { integer, isRoutingKey, leavesOf } from './fields'
+import { integer, isRoutingKey, type Leaf, leavesOf } from './fields'
 import type { Knowledge } from './knowledge'
 import { mappedType, type Mapping } from './mapping'
 import { kindOfName, normalize } from './spellings'
@@ -15,7 +15,12 @@ interface Sample {
   readonly hasValues: boolean
 }
 
-const operation =
+/** How many names of messages get a doubt. The names that resemble Raft's have room of their own. */
+const maxSamples = { any: 8, resemblingRaft: 16 } as const
+/** A term, a commit index and one more, such as an id. */
+const maxNumbersInNotice = 3
+
+const operationName =
   /^(read|write|cas|get|put|set|delete|txn|init|error)(ok|res|reply)?$|client|propos|proxy|submit/
 
 /**
@@ -37,25 +42,27 @@ export class UnknownMessages {
     const hasTerm = numbers.some(({ key }) => /term$|epoch|ballot|^view|generation/.test(key))
     const isOperation =
       kindOfName(sent.name).family === 'ignore' ||
-      operation.test(normalize(sent.name)) ||
+      operationName.test(normalize(sent.name)) ||
       (request !== null && this.operations.has(request)) ||
-      (!hasTerm &&
-        leaves.some(
-          ({ key, value }) =>
-            key === 'key' || (key === 'type' && operation.test(normalize(String(value)))),
-        ))
-    // Its name may say `propose` or `forward`. etcd's one structure has all these fields in every message.
+      (!hasTerm && leaves.some(isPartOfOperation))
+    // An AppendEntries may have a name such as `propose`. But every message of etcd, named Msg…, has these fields.
     const isLikeAppend = hasTerm && hasList && numbers.length > 1 && !/^msg/i.test(sent.name)
-    if (isOperation && !isLikeAppend) return void this.operations.add(sent)
-    // A term and a commit index announce a commit, and the rules allow for that.
-    if (event.reading.commitIndex !== null && numbers.length <= 3 && !hasList) return
+    if (isOperation && !isLikeAppend) {
+      this.operations.add(sent)
+      return
+    }
+    // A message with little more than a term and a commit index announces a commit, and the rules allow for that.
+    const isCommitNotice =
+      event.reading.commitIndex !== null && numbers.length <= maxNumbersInNotice && !hasList
+    if (isCommitNotice) return
     this.count++
     const resemblesRaft = hasTerm || (hasList && numbers.length > 0)
     const hasValues =
       hasList || numbers.length > 0 || values.some(({ value }) => typeof value === 'boolean')
     const known = this.samples.get(sent.name)
-    const isTelling = known === undefined || (resemblesRaft && !known.resemblesRaft)
-    if (!isTelling || this.samples.size >= (resemblesRaft ? 16 : 8)) return
+    const isBetterSample = known === undefined || (resemblesRaft && !known.resemblesRaft)
+    const room = resemblesRaft ? maxSamples.resemblingRaft : maxSamples.any
+    if (!isBetterSample || this.samples.size >= room) return
     this.samples.set(sent.name, {
       excerpt: excerptOf(event),
       draft: draftType(event, mapping),
@@ -67,22 +74,30 @@ export class UnknownMessages {
   doubts(run: Knowledge): Doubt[] {
     const { messages } = run.counts
     const hasElection = [...run.servers.values()].some(({ candidacies }) => candidacies.size > 0)
-    const lacksKind = run.leaders.size === 0 || !(hasElection || run.late)
-    const isMost = this.count > messages
-    const share = `${this.count.toLocaleString('en')} of ${(this.count + messages).toLocaleString('en')} messages between servers are unknown.`
-    return [...this.samples.values()].map((sample, at) => ({
-      ...about(
-        sample.excerpt,
-        `is skipped, but may be Raft's.${askForName(sample.draft)}${isMost && at === 0 ? ` ${share}` : ''}`,
-      ),
-      draft: sample.draft,
-      from: sample.excerpt.line,
-      undermines: sample.resemblesRaft
-        ? [...absenceRules, ...holdingRules]
-        : sample.hasValues || isMost
-          ? absenceRules
-          : [],
-      allowsPass: !(sample.resemblesRaft || isMost || (lacksKind && sample.hasValues)),
-    }))
+    // Without a leader or without an election, one of Raft's kinds of message must have another name.
+    const lacksKind = run.leaders.size === 0 || (!hasElection && !run.late)
+    const areMostUnknown = this.count > messages
+    const share = ` ${this.count.toLocaleString('en')} of ${(this.count + messages).toLocaleString('en')} messages between servers are unknown.`
+    return [...this.samples.values()].map((sample, at) => {
+      const { excerpt, draft, resemblesRaft, hasValues } = sample
+      const advice = askForName(draft) + (areMostUnknown && at === 0 ? share : '')
+      const mayHideMistake = resemblesRaft || areMostUnknown || (lacksKind && hasValues)
+      return {
+        ...about(excerpt, `is skipped, but may be Raft's.${advice}`),
+        draft,
+        from: excerpt.line,
+        undermines: rulesUndermined(sample, areMostUnknown),
+        allowsPass: !mayHideMistake,
+      }
+    })
   }
+}
+
+function isPartOfOperation({ key, value }: Leaf): boolean {
+  return key === 'key' || (key === 'type' && operationName.test(normalize(String(value))))
+}
+
+function rulesUndermined(sample: Sample, areMostUnknown: boolean): Doubt['undermines'] {
+  if (sample.resemblesRaft) return [...absenceRules, ...holdingRules]
+  return sample.hasValues || areMostUnknown ? absenceRules : []
 }
