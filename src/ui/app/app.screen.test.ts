@@ -1,4 +1,4 @@
-import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { sampleWorld } from '../../core/world/testing/sample-world'
 import { serverId } from '../../core/raft/index'
 import type { ViewStore } from '../../playground/store/selection-store'
@@ -14,8 +14,6 @@ async function open(): Promise<void> {
   await waitFor(() => expect(all('button[data-server]')).toHaveLength(5))
 }
 
-beforeEach(open)
-
 function press(key: string): void {
   document.body.dispatchEvent(
     new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }),
@@ -28,13 +26,12 @@ const namesIn = (list: string) =>
   )
 
 describe('the screen', () => {
-  it('has exactly one polite and one alert region', async () => {
+  it('has one polite and one alert region, and names what it shows for screen readers', async () => {
+    await open()
     await waitFor(() => expect(all('[role=status]')).toHaveLength(1))
     expect(all('[role=status], [aria-live=polite], output')).toHaveLength(1)
     expect(all('[role=alert], [aria-live=assertive]')).toHaveLength(1)
-  })
 
-  it('names servers, links and messages for those who do not see them', async () => {
     expect(
       all('button[data-server]').map(({ dataset }) => `${dataset['server']} ${dataset['role']}`),
     ).toEqual(['S1 leader', 'S2 follower', 'S3 candidate', 'S4 down', 'S5 follower'])
@@ -42,24 +39,29 @@ describe('the screen', () => {
     await waitFor(() =>
       expect(namesIn('Messages in flight')).toContain('AppendEntries, S1 to S5, 4 entries'),
     )
-  })
 
-  it('gives React Flow no keys: nothing on the stage but our buttons can have the focus', () => {
+    // React Flow gets no keys: nothing on the stage but our buttons can have the focus.
     const inStage = all('.react-flow [tabindex]:not(button), .react-flow [contenteditable]')
     // The list of messages takes the focus of one that arrives.
     expect(inStage.map((each) => each.getAttribute('aria-label'))).toEqual(['Messages in flight'])
+
+    // A message stands where its flight has come to.
+    await waitFor(() => expect(all('li[data-message]').length).toBeGreaterThan(0))
+    for (const flight of all('li[data-message]')) {
+      expect(flight.style.transform).toMatch(/^translate\([\d.]+px, [\d.]+px\)$/)
+    }
   })
 
   it('a click on a server selects it, a second one lets it go', async () => {
+    await open()
     const [first] = all('button[data-server="S1"]')
     first?.click()
     expect(viewStore.getState().selection).toEqual({ type: 'server', server: 'S1' })
     await waitFor(() => expect(first?.getAttribute('aria-pressed')).toBe('true'))
     first?.click()
     expect(viewStore.getState().selection).toBeNull()
-  })
 
-  it('the logs mark matchIndex and nextIndex only while the leader is selected', async () => {
+    // The logs mark matchIndex and nextIndex only while the leader is selected.
     const marksOf = (name: string) => all(`[role=grid] [title^=${name}]`)
     viewStore.setState({ phoneTab: 'logs', selection: { type: 'server', server: serverId('S1') } })
     for (const name of ['matchIndex', 'nextIndex'])
@@ -70,7 +72,6 @@ describe('the screen', () => {
   })
 
   it('a small stage has no zoom button while a selection has buttons on it', async () => {
-    app.close()
     const narrow = vi.spyOn(HTMLElement.prototype, 'clientWidth', 'get').mockReturnValue(390)
     onTestFinished(() => narrow.mockRestore())
     await open()
@@ -80,7 +81,8 @@ describe('the screen', () => {
     expect(all('[data-kind=phone] [aria-label="Zoom in"]')).toEqual([])
   })
 
-  it('keys select and act', () => {
+  it('keys select and act', async () => {
+    await open()
     press('4')
     press('c')
     press('3')
@@ -91,12 +93,5 @@ describe('the screen', () => {
       { type: 'restart', server: 'S4' },
       { type: 'timeout', server: 'S3', timer: 'election' },
     ])
-  })
-
-  it('a message stands where its flight has come to', async () => {
-    await waitFor(() => expect(all('li[data-message]').length).toBeGreaterThan(0))
-    for (const flight of all('li[data-message]')) {
-      expect(flight.style.transform).toMatch(/^translate\([\d.]+px, [\d.]+px\)$/)
-    }
   })
 })

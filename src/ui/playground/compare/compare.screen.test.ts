@@ -13,11 +13,15 @@ import { all, rowsOf, textsOf } from '../../app/testing/read-page'
 let stores: OpenedApp
 
 /** Figure 8 in the simulator: up to (d), and up to (e) from the same mark. */
-async function open(...drawn: readonly ComponentType[]): Promise<void> {
+const bothEnds = figure8.slice(0, figure8.indexOf('# the same'))
+/** The same two branches with few events, which is enough for their tree. */
+const shortFork = 'cluster S1 S2 S3\ntimeout S1\nmark asked\nsettle\nfork asked\ncrash S1'
+
+async function open(scenario: string, ...drawn: readonly ComponentType[]): Promise<void> {
   const parts = drawn.map((part) => createElement(part))
   stores = await openApp('#/debug', {
     header: { ...scenarioHeader, run: 'empty' },
-    scenario: figure8.slice(0, figure8.indexOf('# the same')),
+    scenario,
     only: createElement(Fragment, null, ...parts),
   })
 }
@@ -44,7 +48,7 @@ const chosen = () =>
 
 describe('two branches side by side', () => {
   it('are the one that is shown and the one it left, with both ends of Figure 8', async () => {
-    await open(CompareView)
+    await open(bothEnds, CompareView)
     await one(`${view} tr[data-row]`)
     expect(chosen()).toEqual(['fork 1', 'run 1'])
     expect(logs('a').filter((_, i) => i !== 1)).toEqual(['1,2,4', '1,2,4', '1,2,4', '1,2,4'])
@@ -105,10 +109,14 @@ describe('two branches side by side', () => {
     ;(await one(`${view} button`, 'Differences only')).click()
     await waitFor(() => expect(all(`${view} tr[data-row="both"]`)).toEqual([]))
     expect(all(`${view} tr[data-row]`).length).toBeGreaterThan(10)
+
+    // They may be swapped.
+    ;(await one(`${view} button`, 'Swap')).click()
+    await waitFor(() => expect(logs('a')).toEqual(['1,3', '1,3', '1,3', '1,3', '1,3']))
   })
 
   it('lead to their events, and stay beside each other', async () => {
-    await open(CompareView)
+    await open(bothEnds, CompareView)
     const button = await one(`${view} td[data-side="b"] [data-event]`, 'S5 leads term 5')
     const event = Number(button.dataset['event'])
     button.click()
@@ -122,27 +130,23 @@ describe('two branches side by side', () => {
   })
 
   it('follow what comes to the one that lives', async () => {
-    await open(CompareView)
+    await open(shortFork, CompareView)
     await one(`${view} tr[data-row]`)
     await stores.cluster.request({ type: 'crash', server: serverId('S2'), fault: null })
     await one(`${view} tr[data-row="onlyA"]`, 'S2 crashes')
-
-    // They may be swapped.
-    ;(await one(`${view} button`, 'Swap')).click()
-    await waitFor(() => expect(logs('a')).toEqual(['1,3', '1,3', '1,3', '1,3', '1,3']))
   })
 })
 
 describe('the tree of branches', () => {
   it('has each under the one it left, and says which is shown and which lives', async () => {
-    await open(BranchesSection)
+    await open(shortFork, BranchesSection)
     await one(`${tree} [data-branch] [data-branch] button`, 'fork 1')
     const names = texts(`${tree} [data-branch] > button b`)
     expect(names).toEqual(['main', 'run 1', 'fork 1'])
     expect(textsOf(`${tree} button`)).toEqual([
       'main 1 event',
-      'run 1 132 events',
-      'fork 1 from event 77, 143 events shown live',
+      'run 1 16 events',
+      'fork 1 from event 6, 10 events shown live',
       'Compare with run 1',
       'Rename',
     ])
@@ -153,7 +157,7 @@ describe('the tree of branches', () => {
   })
 
   it('is walked by arrows, past the actions', async () => {
-    await open(BranchesSection)
+    await open(shortFork, BranchesSection)
     const first = await one(`${tree} [data-branch] > button`, 'main')
     first.focus()
     const press = (key: string) =>
@@ -167,7 +171,7 @@ describe('the tree of branches', () => {
   })
 
   it('shows the end of one, and lets servers go on there in a branch of its own', async () => {
-    await open(BranchesSection)
+    await open(shortFork, BranchesSection)
     ;(await one(`${tree} [data-branch] > button`, 'run 1')).click()
     ;(await one(`${tree} button`, 'Show end')).click()
     await waitFor(() => expect(stores.debugStore.getState().moment?.isEnd).toBe(true))
@@ -183,7 +187,7 @@ describe('the tree of branches', () => {
   })
 
   it('puts one beside the one that is shown', async () => {
-    await open(BranchesSection, CompareView)
+    await open(shortFork, BranchesSection, CompareView)
     ;(await one(`${tree} [data-branch] > button`, 'run 1')).click()
     ;(await one(`${tree} button`, 'Compare with fork 1')).click()
     expect(stores.viewStore.getState().stage).toBe('compare')
@@ -192,7 +196,7 @@ describe('the tree of branches', () => {
   })
 
   it('gives a branch another name by F2, and takes none that another has', async () => {
-    await open(BranchesSection, CompareView)
+    await open(shortFork, BranchesSection, CompareView)
     const branch = `${tree} [data-branch] > button`
     const field = `${tree} input`
     const press = (element: HTMLElement, key: string) =>
@@ -224,7 +228,7 @@ describe('the tree of branches', () => {
   })
 
   it('gives it by a button too, and by leaving the field', async () => {
-    await open(BranchesSection, BranchStrip)
+    await open(shortFork, BranchesSection, BranchStrip)
     ;(await one(`${tree} [data-branch] [data-branch] > button`, 'fork 1')).click()
     ;(await one(`${tree} button`, 'Rename')).click()
     const input = await one(`${tree} input`)
@@ -236,7 +240,7 @@ describe('the tree of branches', () => {
   })
 
   it('goes to the start', async () => {
-    await open(BranchesSection)
+    await open(shortFork, BranchesSection)
     ;(await one('button', 'Reset to start')).click()
     await waitFor(() => expect(stores.debugStore.getState().moment?.event).toBe(0))
   })
@@ -246,7 +250,7 @@ describe('the strip of branches', () => {
   const strip = 'nav[aria-label="Branches"]'
 
   it('is the way to the one that is shown, and goes where it is pressed', async () => {
-    await open(BranchStrip)
+    await open(shortFork, BranchStrip)
     await one(`${strip} [aria-current]`, 'fork 1')
     expect(texts(`${strip} button`)).toEqual(['run 1', 'fork 1'])
     ;(await one(`${strip} button`, 'run 1')).click()
@@ -270,5 +274,42 @@ describe('the choice of branches', () => {
     await waitFor(() => expect(chosen()).toEqual(['main', 'fork 1']))
     await app.press('fork 1', await one('[aria-label="Which branch"]'))
     expect(rowsOf('table[data-side]', 'data-side')).toEqual(['b'])
+  })
+})
+
+describe('long logs side by side', () => {
+  it('are drawn around their first difference, with snapshots and the values that differ', async () => {
+    const puts = (from: number, to: number) =>
+      Array.from(
+        { length: to - from + 1 },
+        (_, i) => `put c1.p${from + i} k${from + i}=1 @S1\nsettle`,
+      )
+    const lines = [
+      'cluster S1',
+      'timeout S1',
+      ...puts(1, 6),
+      'mark six',
+      ...puts(7, 14),
+      'fork six',
+      'snapshot S1',
+    ]
+    await open(lines.join('\n'), CompareView)
+    await one(`${view} tr[data-server]`)
+    expect(textsOf('td > p')).toEqual([
+      'k10=– , k11=– , k12=– , k13=– , k14=– , k7=– and 2 more',
+      'k10=1 , k11=1 , k12=1 , k13=1 , k14=1 , k7=1 and 2 more',
+    ])
+    expect(textsOf('td li:first-child')).toEqual(['…4 from index 4', '…4 from index 4'])
+    expect(rowsOf('td[data-side=a] li > [title]', 'title', 'data-state')).toEqual([
+      'S1, index 4: in the snapshot | cut',
+      'S1, index 5: in the snapshot | cut',
+      'S1, index 6: in the snapshot | cut',
+      'S1, index 7: no entry, differs | none',
+      'S1, index 8: no entry, differs | none',
+      'S1, index 9: no entry, differs | none',
+      'S1, index 10: no entry, differs | none',
+      'S1, index 11: no entry, differs | none',
+      'S1, index 12: no entry, differs | none',
+    ])
   })
 })

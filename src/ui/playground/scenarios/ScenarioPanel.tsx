@@ -2,7 +2,6 @@ import type { EditorView } from '@codemirror/view'
 import { useDeferredValue, useMemo, useState, useSyncExternalStore, type ReactNode } from 'react'
 
 import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
-import { count } from '../../../core/explain/words'
 import { parseScenario } from '../../../runtime/scenario/language/parse'
 import type { ScenarioError } from '../../../runtime/scenario/language/reading'
 import type { Scenario } from '../../../runtime/scenario/language/syntax'
@@ -20,6 +19,7 @@ import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useSpoken } from '../../parts/use-spoken'
 import styles from './Scenario.module.css'
+import { stateOf, stateWords } from './scenario-state'
 import { ScenarioEditor } from './ScenarioEditor'
 import { ScenarioFiles } from './ScenarioFiles'
 import { ScenarioHelp } from './ScenarioHelp'
@@ -146,28 +146,4 @@ function LessonButton({ scenario, text, name }: LessonButtonProps) {
       {hasSentences ? 'Play as a lesson' : 'Make it a lesson'}
     </button>
   )
-}
-
-function stateOf(run: SteppedState | null, errors: number): string {
-  if (run === null) return errors > 0 ? 'wrong' : 'ready'
-  return run.status === 'done' && run.failures.length > 0 ? 'failed' : run.status
-}
-
-function stateWords(run: SteppedState | null, errors: number, name: string): string {
-  const wrong = errors === 0 ? '' : `The text has ${count(errors, 'error')}.`
-  if (run === null) return wrong === '' ? `${name}: starts a new run, paused.` : wrong
-  const failures = run.failures.length
-  const held = failures === 0 ? '' : ` ${count(failures, 'expectation')} failed.`
-  switch (run.status) {
-    case 'running':
-      return 'Running.'
-    case 'waiting':
-      return `Line ${run.next} is next.${held}`
-    case 'done':
-      return failures === 0 ? 'Done: all expectations are met.' : `Done.${held}`
-    case 'failed':
-      return 'Failed: a line could not be executed.'
-    case 'stopped':
-      return `Stopped.${held} ${wrong}`.trim()
-  }
 }
