@@ -4,7 +4,7 @@ import { inPerMille } from '../../core/world/request'
 const speeds: readonly number[] = [10, 20, 50, 100, 200, 500, 1000]
 
 /** Slow enough to watch the first election. */
-const firstPerMille = 50
+export const firstPerMille = 50
 
 /** The speed in an address, where 1 is real time and 0 starts with paused time, and what is wrong with it. */
 export function speedFrom(text: string | null): {

@@ -1,13 +1,15 @@
+import { inPerMille } from '../../core/world/request'
 import type { World } from '../../core/world/world'
 import type { DebugState } from '../../playground/debug/debugger'
+import { firstPerMille } from '../../runtime/cluster/speeds'
 import { hasLesson } from '../../playground/store/navigate'
 import { modeOf } from '../../route'
 import type { ViewState } from '../../playground/store/selection-store'
-import { useStores, type Stores } from '../parts/stores'
-import { useFrameStore } from '../parts/use-frame-store'
+import type { Stores } from '../parts/stores'
 import type { PageSubject } from './page-actions'
 import { isTimePaused } from './paused'
-import { playbackOf, usePlayback, type Playback } from './playback/use-playback'
+import { playbacks } from './playback/playbacks'
+import type { Playback } from './playback/use-playback'
 import { shownOf, type Shown } from './playback/use-shown'
 
 /** The state that the actions on time depend on. */
@@ -35,25 +37,18 @@ export function actionStateOf(stores: Stores): ActionState {
   const cluster = stores.clusterStore.getState()
   const view = stores.viewStore.getState()
   const debug = debugPart(stores.debugStore.getState())
+  const playback = playbacks.get(stores.clusterStore)?.getState()
   return {
     ...debug,
     ...viewPart(view),
-    ...playbackPart(playbackOf(stores).getState(), debug.isPast),
+    ...(playback === undefined ? beforePlayback(stores) : playbackPart(playback, debug.isPast)),
     selection: view.selection,
     world: cluster.world,
     isPaused: isTimePaused(cluster),
   }
 }
 
-/** The number of the event changes with every frame, so it is read once in `restMs`. */
-export function useTimeSubject(restMs = 100): TimeSubject {
-  const { debugStore, viewStore } = useStores()
-  const debug = useFrameStore(debugStore, debugPart, restMs)
-  const view = useFrameStore(viewStore, viewPart)
-  return { ...debug, ...view, ...playbackPart(usePlayback(), debug.isPast) }
-}
-
-function debugPart(state: DebugState) {
+export function debugPart(state: DebugState) {
   const shown = shownOf(state)
   return {
     ...shown,
@@ -63,14 +58,23 @@ function debugPart(state: DebugState) {
   }
 }
 
-function viewPart(view: ViewState) {
+export function viewPart(view: ViewState) {
   return {
     hasLeftLesson: hasLesson(view) && modeOf(view.route) !== 'learn',
     isPresenting: view.route.isPresenting,
   }
 }
 
-function playbackPart({ state, isReplaying, perMille }: Playback, isPast: boolean) {
+export function playbackPart({ state, isReplaying, perMille }: Playback, isPast: boolean) {
   const isRunning = state === 'playing' || state === 'pausing' || state === 'waiting'
   return { isPlaying: isPast ? isReplaying : isRunning, perMille }
+}
+
+/** Until the page's playback has started, no recording plays, and the stores know the speed. */
+function beforePlayback({ clusterStore, debugStore }: Stores) {
+  const cluster = clusterStore.getState()
+  const isPlaying = !isTimePaused(cluster)
+  const { speed } = debugStore.getState()
+  const lastSet = speed === undefined ? firstPerMille : inPerMille(speed)
+  return { isPlaying, perMille: isPlaying ? (cluster.world?.perMille ?? lastSet) : lastSet }
 }

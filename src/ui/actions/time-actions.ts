@@ -5,7 +5,7 @@ import { showMode } from '../../playground/store/navigate'
 import { backToOwn } from '../parts/stores'
 import { plainKey, type Action, type ActionPage } from './action'
 import { backToPresent, moveThroughRun } from './playback/use-move'
-import { playbackOf } from './playback/use-playback'
+import { sendToPlayback } from './playback/playbacks'
 import type { TimeSubject } from './subjects'
 
 /** What the user can do to time: play it, move through the run, and change between branches. */
@@ -19,21 +19,21 @@ export const timeActions = {
       help: 'play or pause; in a lesson, the next step',
       inLesson: 'next',
     },
-    run: (page) => playbackOf(page).getState().send({ type: 'toggle' }),
+    run: (page) => sendToPlayback(page, { type: 'toggle' }),
   },
   slower: {
     label: 'Slower',
     key: { ...plainKey('[', 'slower'), repeats: true },
     whyNot: ({ perMille }) =>
       stepSpeed(perMille, 'slower') === perMille ? 'This is the lowest speed.' : null,
-    run: (page) => playbackOf(page).getState().send({ type: 'slower' }),
+    run: (page) => sendToPlayback(page, { type: 'slower' }),
   },
   faster: {
     label: 'Faster',
     key: { ...plainKey(']', 'faster'), repeats: true },
     whyNot: ({ perMille }) =>
       stepSpeed(perMille, 'faster') === perMille ? 'This is the highest speed.' : null,
-    run: (page) => playbackOf(page).getState().send({ type: 'faster' }),
+    run: (page) => sendToPlayback(page, { type: 'faster' }),
   },
   next: {
     label: 'Next event',

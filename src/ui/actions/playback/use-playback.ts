@@ -10,6 +10,7 @@ import { useStores, type Stores } from '../../parts/stores'
 import { problemText } from '../../parts/use-request'
 import { isPast } from './use-shown'
 import { playbackMachine, type PlaybackEvent } from './playback.machine'
+import { playbacks } from './playbacks'
 
 /** The state of play, pause and speed, with the means to change it. */
 export interface Playback {
@@ -23,14 +24,12 @@ export interface Playback {
   readonly send: (event: PlaybackEvent) => void
 }
 
-/** One for each page. It begins when something first shows it, because the first page doesn't. */
-const playbacks = new WeakMap<Stores['clusterStore'], StoreApi<Playback>>()
-
 export function usePlayback(): Playback {
   const playback = playbackOf(useStores())
   return useSyncExternalStore(playback.subscribe, playback.getState)
 }
 
+/** The page's playback. It starts when it is first shown or used. */
 export function playbackOf(stores: Stores): StoreApi<Playback> {
   const playback = playbacks.get(stores.clusterStore) ?? startPlayback(stores)
   playbacks.set(stores.clusterStore, playback)

@@ -3,7 +3,7 @@ import { flushSync } from 'react-dom'
 
 import { count } from '../../../core/explain/words'
 import { isTimePaused } from '../../actions/paused'
-import { useTimeSubject } from '../../actions/subjects'
+import { useTimeSubject } from '../../actions/use-time-subject'
 import { usePerform } from '../../actions/use-perform'
 import { Dialog } from '../../parts/Dialog'
 import { useStores } from '../../parts/stores'
