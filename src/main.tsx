@@ -10,10 +10,11 @@ import { pendingCluster } from './runtime/cluster/pending-cluster'
 import { openCluster, type Opened } from './runtime/cluster/open-cluster'
 import { followAddress } from './playground/store/address'
 import { addNotice, windowsStore } from './playground/store/cluster-store'
-import { parseRoute, type Page } from './route'
+import { parseRoute } from './route'
 import { keepMoved, keepView, recallPage, recallView } from './playground/store/view-memory'
 import { isGreeted, nextFrame } from './ui/app/first-run/first-frame'
-import { App, preloadPage } from './ui/app/App'
+import { App } from './ui/app/App'
+import { preloadPage, viewOf } from './ui/app/pages'
 import { PlainPage, type Way } from './ui/parts/PlainPage'
 import { loadFonts } from './ui/app/load-fonts'
 import { Region, delayLazyParts } from './ui/parts/Region'
@@ -51,7 +52,7 @@ async function start(): Promise<void> {
 
 async function openClusterFirst(): Promise<void> {
   const isLanding = document.querySelector('#first-frame:not([hidden], [data-returning])') !== null
-  const page = isLanding ? null : preloadPage(named)
+  const page = isLanding ? null : preloadPage(named?.page ?? 'sandbox', isPresenting)
   const opened = await openCluster(address)
   if (opened.type !== 'open') return explainRefusal(opened)
   const route = { ...recallPage(opened.site, isGreeted(address)), isPresenting }
@@ -73,7 +74,7 @@ async function openLessonFirst(): Promise<void> {
     theme: theme === 'light' || theme === 'dark' ? theme : 'auto',
   })
   followAddress(stores.viewStore, stores.clusterStore)
-  await preloadPage(named)
+  await preloadPage('lesson', isPresenting)
   const drawn = nextFrame()
   delayLazyParts(drawn)
   const remove = flushSync(() => draw(root, stores))
@@ -114,12 +115,10 @@ function startServices(stores: Stores, opened: OpenCluster): void {
   }, 5000)
 }
 
-const needsOwnCluster = new Set<Page['page']>(['intro', 'sandbox', 'debug'])
-
 function explainRefusal(opened: Exclude<Opened, OpenCluster>): void {
   switch (opened.type) {
     case 'taken':
-      if (named !== null && !needsOwnCluster.has(named.page))
+      if (named !== null && viewOf(named.page, isPresenting).needsOwnCluster !== true)
         return location.replace(opened.ownAddress)
       return refuse(
         'This cluster runs in another tab.',

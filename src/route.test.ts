@@ -53,17 +53,58 @@ it.each([
   ['#/run?rule=oneVote', 'rule'],
   ['#/scenario?text=cluster+S1&step=2', 'scenario'],
   ['#/run?file=a.raftrun.json', 'file'],
+  ['#/run?utm_source=x&rule=oneVote', 'rule'],
   ['#/chaos?seed=1', 'chaos'],
 ])('%s is a link to a %s', (link, kind) => {
   expect(parseRoute(link)).toEqual({ page: 'link', kind, link })
 })
 
-it.each(['', '#', '#top', '#/lern', '#/debug/nothing', '#/run', '#/traces'])(
-  '“%s” names no page',
-  (fragment) => {
-    expect(parseRoute(fragment)).toBeNull()
+it.each([
+  '',
+  '#',
+  '#top',
+  '#/',
+  '#/lern',
+  '#/debug/nothing',
+  '#/run',
+  '#/traces',
+  '#/sandboxes',
+  '#/learn/figure-8/4/5',
+  '#/learn/figure%208',
+  '#/learn//figure-8',
+])('“%s” names no page', (fragment) => {
+  expect(parseRoute(fragment)).toBeNull()
+})
+
+const plainAddresses = [
+  '#/intro',
+  '#/sandbox',
+  '#/debug/branches',
+  '#/trace/sample',
+  '#/edit/figure-8',
+  '#/learn',
+  '#/learn/all',
+  '#/learn/figure-2/voted-for',
+  '#/learn/workshop/what-if',
+  '#/learn/test-5',
+  '#/learn/figure-8',
+  '#/learn/figure-8/4',
+]
+
+it.each(['?utm_source=x', '/?x=1&y=2', '?', '.', ').', ',', '%22', '/.'])(
+  'an address opens the same page if “%s” follows it',
+  (suffix) => {
+    for (const address of plainAddresses) {
+      const page = parseRoute(address + suffix)
+      expect(page && formatRoute(page)).toBe(address)
+    }
   },
 )
+
+it('a full stop at the end of a query is part of its text', () => {
+  const link = '#/scenario?text=say+Hello.'
+  expect(parseRoute(link)).toEqual({ page: 'link', kind: 'scenario', link })
+})
 
 const lessonName = fc.stringMatching(/^[\w-]{1,12}$/)
 const anyStep = fc.oneof(

@@ -84,7 +84,7 @@ export interface WorkshopPage {
 export interface LinkPage {
   readonly page: 'link'
   readonly kind: 'run' | 'rule' | 'file' | 'scenario' | 'chaos'
-  /** The whole fragment. `playground/debug/` reads and writes its fields. */
+  /** The whole fragment. `playground/debug/` reads and writes the fields of its query. */
   readonly link: string
 }
 
@@ -102,31 +102,149 @@ export const replacedLessons: ReadonlyMap<string, string> = new Map([
   ['late-heartbeat', 'reordered'],
 ])
 
-/** The page that the fragment of an address names, or null. */
+/** The page that the fragment of an address names, or null. A page ignores the fields of a query that it doesn't know. */
 export function parseRoute(fragment: string): Page | null {
-  const link = /^#\/(?:run\?(rule|file)=|(run|scenario|chaos)\?)/u.exec(fragment)
-  if (link !== null)
-    return { page: 'link', kind: (link[1] ?? link[2]) as LinkPage['kind'], link: fragment }
-  const workshop = /^#\/learn\/workshop(?:\/([\w-]+)(?:\/(\w+))?)?\/?(?:\?|$)/u.exec(fragment)
-  if (workshop !== null) return workshopPage(workshop[1], workshop[2], fieldOf(fragment, 'code'))
-  const figure2 = /^#\/learn\/figure-2(?:\/([\w-]+))?\/?$/u.exec(fragment)
-  if (figure2 !== null) return { page: 'figure2', line: figure2[1] ?? null }
-  if (/^#\/learn\/all\/?$/u.test(fragment)) return { page: 'wholeCourse' }
-  if (/^#\/learn\/solution(\?|$)/u.test(fragment)) return { page: 'solution', fragment }
-  const trace = /^#\/trace\b(?:\/(\w+))?/u.exec(fragment)
-  if (trace !== null) {
-    const [file, mapping] = [fieldOf(fragment, 'file'), fieldOf(fragment, 'mapping')]
-    return { page: 'trace', id: trace[1] ?? null, file, mapping }
+  if (!isRouteLike(fragment)) return null
+  const address = splitAddress(fragment)
+  for (const { parse } of Object.values(pages)) {
+    const page = parse(address)
+    if (page !== null) return page
   }
-  const [, area, name = null, label] =
-    /^#\/(\w+)(?:\/([\w-]+)(?:\/([\w-]+))?)?\/?$/u.exec(fragment) ?? []
-  const step = parseStepLabel(label)
-  const tab = debugTabs.find((each) => each === (name ?? 'next'))
-  if (area === 'intro' || area === 'sandbox') return { page: area }
-  if (area === 'debug' && tab !== undefined) return debugPage(tab)
-  if (area === 'edit') return { page: 'edit', name, step }
-  if (area === 'learn' || fragment.startsWith('#/learn/')) return lessonPage(name, step)
   return null
+}
+
+/** A fragment in its parts: `#/learn/figure-8/4?x=1` has the path `learn/figure-8/4`. */
+interface Address {
+  readonly fragment: string
+  readonly path: string
+  /** Null if the fragment has no question mark. */
+  readonly query: URLSearchParams | null
+}
+
+/** What follows a link in a sentence, and often becomes part of it. Browsers escape `"` and `>`. */
+const punctuation = /(?:[.,;:!)\]'">]|%22|%3E){1,9}$/u
+
+function splitAddress(fragment: string): Address {
+  const [beforeQuery = ''] = fragment.split('?', 1)
+  return {
+    fragment,
+    path: beforeQuery.slice('#/'.length).replace(punctuation, '').replace(/\/$/u, ''),
+    query: beforeQuery === fragment ? null : queryOf(fragment),
+  }
+}
+
+/** What a page is for: lessons, everything that can be done to a cluster, or one event after the other. */
+export type Mode = 'learn' | 'sandbox' | 'debug'
+
+export type PageName = Page['page']
+export type PageNamed<Name extends PageName> = Page & { readonly page: Name }
+
+/**
+ * The mode and the parser of every page. `ui/app/pages.tsx` has its view. The first parser that accepts an address
+ * wins, so `lesson` comes after the other pages under `learn`.
+ */
+const pages: {
+  readonly [Name in PageName]: {
+    readonly mode: Mode
+    readonly parse: (address: Address) => PageNamed<Name> | null
+  }
+} = {
+  intro: {
+    mode: 'sandbox',
+    parse: ({ path }) => (/^intro(\/|$)/u.test(path) ? { page: 'intro' } : null),
+  },
+  // Only the visitor's first crash opens it.
+  tour: { mode: 'sandbox', parse: () => null },
+  sandbox: {
+    mode: 'sandbox',
+    parse: ({ path }) => (/^sandbox(\/|$)/u.test(path) ? { page: 'sandbox' } : null),
+  },
+  debug: {
+    mode: 'debug',
+    parse({ path }) {
+      const [area, name = 'next'] = path.split('/')
+      const tab = debugTabs.find((each) => each === name)
+      return area === 'debug' && tab !== undefined ? debugPage(tab) : null
+    },
+  },
+  trace: {
+    mode: 'debug',
+    parse({ path, query }) {
+      const match = /^trace\b(?:\/(\w+))?/u.exec(path)
+      return match && tracePage(match[1], query?.get('file'), query?.get('mapping'))
+    },
+  },
+  link: {
+    mode: 'debug',
+    parse({ fragment, path, query }) {
+      if (query === null) return null
+      if (path === 'scenario' || path === 'chaos')
+        return { page: 'link', kind: path, link: fragment }
+      return path === 'run' ? { page: 'link', kind: kindOfRun(query), link: fragment } : null
+    },
+  },
+  edit: {
+    mode: 'learn',
+    parse({ path }) {
+      const match = /^edit(?:\/([\w-]+)(?:\/([\w-]+))?)?$/u.exec(path)
+      return match && { page: 'edit', name: match[1] ?? null, step: parseStepLabel(match[2]) }
+    },
+  },
+  lessons: { mode: 'learn', parse: ({ path }) => (path === 'learn' ? { page: 'lessons' } : null) },
+  wholeCourse: {
+    mode: 'learn',
+    parse: ({ path }) => (path === 'learn/all' ? { page: 'wholeCourse' } : null),
+  },
+  solution: {
+    mode: 'learn',
+    parse: ({ fragment, path }) =>
+      path === 'learn/solution' ? { page: 'solution', fragment } : null,
+  },
+  figure2: {
+    mode: 'learn',
+    parse({ path }) {
+      const match = /^learn\/figure-2(?:\/([\w-]+))?$/u.exec(path)
+      return match && { page: 'figure2', line: match[1] ?? null }
+    },
+  },
+  workshop: {
+    mode: 'learn',
+    parse({ path, query }) {
+      const match = /^learn\/workshop(?:\/([\w-]+)(?:\/(\w+))?)?$/u.exec(path)
+      return match && workshopPage(match[1], match[2], query?.get('code'))
+    },
+  },
+  exam: {
+    mode: 'learn',
+    parse({ path }) {
+      const page = lessonAt(path)
+      return page?.page === 'exam' ? page : null
+    },
+  },
+  lesson: {
+    mode: 'learn',
+    parse({ path }) {
+      const page = lessonAt(path)
+      return page?.page === 'lesson' ? page : null
+    },
+  },
+}
+
+export function modeOf({ page }: Page): Mode {
+  return pages[page].mode
+}
+
+/** A link with a recording has the field `d`. */
+function kindOfRun(query: URLSearchParams): LinkPage['kind'] {
+  if (query.has('d')) return 'run'
+  if (query.has('rule')) return 'rule'
+  return query.has('file') ? 'file' : 'run'
+}
+
+/** The lesson or the final test at a path. */
+function lessonAt(path: string): Page | null {
+  const [, name, step] = /^learn\/([\w-]+)(?:\/([\w-]+))?$/u.exec(path) ?? []
+  return name === undefined ? null : lessonPage(name, parseStepLabel(step))
 }
 
 /** The fragment of a page's address. */
@@ -191,10 +309,55 @@ export function isRouteLike(fragment: string): boolean {
 
 /** A field of a fragment's query, or null. */
 export function fieldOf(fragment: string, name: string): string | null {
-  return new URLSearchParams(fragment.replace(/^[^?]*/u, '')).get(name)
+  return queryOf(fragment).get(name)
 }
 
-export function debugPage(tab: DebugTab = 'next', link: string | null = null): Page {
+/** The fields after a fragment's question mark. */
+export function queryOf(fragment: string): URLSearchParams {
+  return new URLSearchParams(fragment.replace(/^[^?]*/u, ''))
+}
+
+/** The links whose query holds all that they open. The code that reads such a query also writes it. */
+const linkPaths = {
+  run: '#/run',
+  scenario: '#/scenario',
+  chaos: '#/chaos',
+  solution: '#/learn/solution',
+} as const
+
+/** The fragment of a link. `query` is escaped already. */
+export function formatLink(kind: keyof typeof linkPaths, query: string): string {
+  return `${linkPaths[kind]}?${query}`
+}
+
+/** The query of a link as it is written, or null if the fragment is no link of this kind. */
+export function linkQuery(kind: keyof typeof linkPaths, fragment: string): string | null {
+  const prefix = formatLink(kind, '')
+  return fragment.startsWith(prefix) ? fragment.slice(prefix.length) : null
+}
+
+/** Whether an argument is a web address or the fragment of one, and not the name of a file. */
+export function isAddress(text: string): boolean {
+  return /^https?:\/\//iu.test(text) || isRouteLike(text)
+}
+
+/** The fragment of a text that is a page's address and nothing else, with or without the site. Otherwise null. */
+export function fragmentOf(text: string): string | null {
+  return /^(?:https?:\/\/[^#\s]*)?(#\/\S*)$/u.exec(text)?.[1] ?? null
+}
+
+/**
+ * The fragment of a text that is a link to a run or scenario. Mail programs put brackets around a link and break it
+ * into lines, and HTML escapes its `&`.
+ */
+export function fragmentIn(text: string): string | undefined {
+  const [, fragment] =
+    /^[<"“]?(?:https?:\/\/[^#\s]*)?(#\/(?:run|scenario)\?[^]*)$/i.exec(text.trim()) ?? []
+  const bare = /^\s*[<"“]/.test(text) ? fragment?.replace(/[>"”]$/, '') : fragment
+  return bare?.replaceAll(/[\r\n]+[ \t]*/g, '').replaceAll('&amp;', '&')
+}
+
+export function debugPage(tab: DebugTab = 'next', link: string | null = null): PageNamed<'debug'> {
   return { page: 'debug', tab, link }
 }
 
@@ -210,6 +373,14 @@ export function lessonPage(name: string | null, step: StepLabel | null = null): 
     : lessonPage(replacement)
 }
 
+export function tracePage(
+  id: string | null = null,
+  file: string | null = null,
+  mapping: string | null = null,
+): TracePage {
+  return { page: 'trace', id, file, mapping }
+}
+
 export function workshopPage(
   task: string | null = null,
   draft: string | null = null,
@@ -218,36 +389,17 @@ export function workshopPage(
   return { page: 'workshop', task, draft, code }
 }
 
+/** The address of a lesson, or of one of its steps. */
+export function lessonLink(name: string, step: StepLabel | null = null): string {
+  return formatRoute(lessonPage(name, step))
+}
+
 /** The link that shows what breaks without a rule. */
 export function ruleLink(rule: string): string {
-  return `#/run?rule=${rule}`
+  return formatLink('run', `rule=${rule}`)
 }
 
 /** Whether a lesson is not one of the page's own. */
 export function isLinked(name: string): boolean {
   return name.startsWith('#')
-}
-
-/** What a page is for: lessons, everything that can be done to a cluster, or one event after the other. */
-export type Mode = 'learn' | 'sandbox' | 'debug'
-
-export function modeOf({ page }: Page): Mode {
-  return modes[page]
-}
-
-const modes: Readonly<Record<Page['page'], Mode>> = {
-  intro: 'sandbox',
-  tour: 'sandbox',
-  sandbox: 'sandbox',
-  lessons: 'learn',
-  lesson: 'learn',
-  edit: 'learn',
-  figure2: 'learn',
-  solution: 'learn',
-  wholeCourse: 'learn',
-  exam: 'learn',
-  workshop: 'learn',
-  debug: 'debug',
-  trace: 'debug',
-  link: 'debug',
 }

@@ -272,6 +272,10 @@ describe('every file keeps the rules', () => {
     expect(matching(/\bopenStored\((?!storageKeys\.)/)).toEqual([])
   })
 
+  it('only route.ts knows the form of an address', () => {
+    expect(knowingAddresses(files)).toEqual(['src/route.ts'])
+  })
+
   it('timers are known to three adapters: world time, the patience of a report, and that of a lock', () => {
     expect(knowing(files, timers, 'src/runtime/adapters/')).toEqual([
       'src/runtime/adapters/clock-world.ts',
@@ -392,6 +396,15 @@ describe('the rules catch what they are for', () => {
       { path: 'src/ui/picture/d/one.ts', text: "import '../a/one'" },
     ]
     expect(foldersInCircles(files)).toEqual(['a', 'b', 'c'].map((name) => `src/ui/picture/${name}`))
+  })
+
+  it.each([
+    ['<a href="#/learn">', 1],
+    ['const link = `#/trace/${id}`', 1],
+    ['/^#\\/run/.test(text)', 1],
+    ['// The page of `#/learn`.', 0],
+  ])('an address in %s is found %i times', (text, count) => {
+    expect(knowingAddresses([{ path: 'src/ui/a.tsx', text }])).toHaveLength(count)
   })
 
   it('a second file that knows a platform name is found', () => {
@@ -539,6 +552,14 @@ function knowing(files: readonly File[], pattern: RegExp, under: string): readon
     .filter(({ text }) => pattern.test(withoutStrings(withoutComments(text))))
     .map(({ path }) => path)
     .toSorted()
+}
+
+/** The files of the product that have `#/` in a string or a pattern. */
+function knowingAddresses(files: readonly File[]): readonly string[] {
+  return files
+    .filter(({ path }) => !isTest(path) && !path.startsWith('e2e/'))
+    .filter(({ text }) => /#\\?\//.test(withoutComments(text)))
+    .map(({ path }) => path)
 }
 
 function withoutComments(text: string): string {

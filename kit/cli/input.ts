@@ -1,11 +1,12 @@
 import { createReadStream } from 'node:fs'
 
+import { fragmentIn, isAddress } from '../../src/route'
 import { readText, withoutFence } from '../../src/runtime/adapters/decode-text'
 import type { Opened } from '../../src/playground/debug/recording/shared-run'
 import { parseScenarioLink } from '../../src/playground/debug/sharing/scenario-link'
 import { openLink, openRunText } from '../../src/playground/debug/sharing/share-run'
 import { CannotJudge } from '../../src/core/lib/cannot-judge'
-import { fragmentIn, type InputKind, kindOfInput, wrongInput } from '../../src/judge/input-kind'
+import { type InputKind, kindOfInput, wrongInput } from '../../src/judge/input-kind'
 import { brief } from '../../src/core/lib/near-word'
 import { printable } from '../../src/core/lib/printable'
 import { reasonOf } from '../../src/core/lib/reason-of'
@@ -108,18 +109,16 @@ export const missingHash = (): CannotJudge =>
     'This run has no usable "hash", so it is not known whether it replays as it was recorded. Save it again from the page that recorded it.',
   )
 
-export const isLink = (file: string): boolean => /^(https?:\/\/|#\/)/i.test(file)
-
 function nameOf(file: string): string {
   if (file === '-') return '<stdin>'
-  return isLink(file) ? brief(file.replace(/^[^#]*#/, '#')) : file
+  return isAddress(file) ? brief(file.slice(Math.max(0, file.indexOf('#')))) : file
 }
 
 export async function readInput(file: string): Promise<string> {
-  const text = isLink(file) ? file : withoutFence(await readText(readChunks(file), maxMegabytes))
+  const text = isAddress(file) ? file : withoutFence(await readText(readChunks(file), maxMegabytes))
   const fragment = fragmentIn(text)
   if (fragment !== undefined) return parseScenarioLink(fragment)?.text ?? fragment
-  if (isLink(file))
+  if (isAddress(file))
     throw new Error('This link has no run or scenario after its #. Nothing is downloaded.')
   return text
 }

@@ -18,8 +18,9 @@ import { kindOfInput, sniffLength, wrongInput } from '../../src/judge/input-kind
 import { CannotJudge } from '../../src/core/lib/cannot-judge'
 import { printable } from '../../src/core/lib/printable'
 import { reasonOf } from '../../src/core/lib/reason-of'
+import { isAddress } from '../../src/route'
 import type { Command } from './command'
-import { type Input, isLink, readChunks, readInput, type Report, reportEachFile } from './input'
+import { type Input, readChunks, readInput, type Report, reportEachFile } from './input'
 import { hasRoomToSearch, isHeapFull, needsMoreMemory } from './memory'
 import { openTrace } from './open-trace'
 
@@ -94,7 +95,7 @@ async function judgeFile(
   mapping: Mapping | undefined,
   progress: Input['progress'],
 ): Promise<{ readonly verdict: Verdict; readonly clients: History | null }> {
-  if (isLink(file)) throw new Error('A trace must be a file. Give a link to a run to `replay`.')
+  if (isAddress(file)) throw new Error('A trace must be a file. Give a link to a run to `replay`.')
   let events = 0
   let clients = new TraceClients() as TraceClients | null
   const traceJudge = new TraceJudge({

@@ -6,6 +6,7 @@ import { basename } from 'node:path'
 import { Readable, pipeline } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
 
+import { formatLink, formatRoute, tracePage } from '../../src/route'
 import { serveSiteWith } from '../site'
 import type { Command } from './command'
 import { readChunks } from './input'
@@ -23,7 +24,7 @@ export const open: Command = {
     const address = await showFile(
       path,
       () => Readable.from(bytes),
-      (file) => `#/run?file=${file}`,
+      (file) => formatLink('run', `file=${encodeURIComponent(file)}`),
     )
     if (json) printJson({ address }, 0)
     return 0
@@ -31,11 +32,11 @@ export const open: Command = {
 }
 
 export async function openTrace(path: string, mapping?: unknown): Promise<void> {
-  const query = mapping == null ? '' : `&mapping=${encodeURIComponent(JSON.stringify(mapping))}`
+  const mappingText = mapping == null ? null : JSON.stringify(mapping)
   await showFile(
     path,
     () => createReadStream(path),
-    (file) => `#/trace?file=${file}${query}`,
+    (file) => formatRoute(tracePage(null, file, mappingText)),
   )
 }
 
@@ -43,7 +44,7 @@ export async function openTraceText(text: string): Promise<void> {
   await showFile(
     'trace.jsonl',
     () => Readable.from(text),
-    (file) => `#/trace?file=${file}`,
+    (file) => formatRoute(tracePage(null, file)),
   )
 }
 
@@ -63,7 +64,7 @@ async function showFile(
     pipeline(read(), response, () => {})
   }
   const site = await serveSiteWith(new Map([[`/${file}`, sendFile]]), 0, '127.0.0.1')
-  const address = site.address + fragmentOf(encodeURIComponent(file))
+  const address = site.address + fragmentOf(file)
   printError(`The run is at ${address}\nCtrl C ends the server.`)
   openBrowser(address)
   return address

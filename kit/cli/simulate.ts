@@ -5,8 +5,9 @@ import { CannotJudge } from '../../src/core/lib/cannot-judge'
 import { defaultSeeds, type Job, type Stage } from '../../src/workshop/protocol'
 import type { Ending } from '../../src/workshop/sandbox/watch-job'
 import { verdictLines, verdictOf } from '../../src/workshop/verdict'
+import { isAddress } from '../../src/route'
 import { parseSeeds, type Command } from './command'
-import { isLink, readChunks, reportEachFile, type Report } from './input'
+import { readChunks, reportEachFile, type Report } from './input'
 import { openTraceText } from './open-trace'
 import { printError } from './output'
 import { runInProcess } from './run-in-process'
@@ -51,7 +52,7 @@ export const simulate: Command<SimulateOptions> = {
 }
 
 async function readCode(file: string): Promise<string> {
-  if (isLink(file))
+  if (isAddress(file))
     throw new Error('The code must be in a file. Open a link in the page, and download it there.')
   return withoutFence(await readText(readChunks(file), 1))
 }

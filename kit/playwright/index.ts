@@ -12,6 +12,7 @@ import {
   type TestInfo,
 } from '@playwright/test'
 
+import { isAddress } from '../../src/route'
 import { decodeText } from '../../src/runtime/adapters/decode-text'
 import type { RaftOptions } from '../../src/core/raft/index'
 import { clusterIn, watchedOf, type Cluster } from './cluster'
@@ -204,7 +205,7 @@ async function begin(
 
 /** The text of a file, or a link as it is. */
 function textOf(run: string, folder: string): string {
-  if (/^(https?:|#\/)/.test(run)) return run
+  if (isAddress(run)) return run
   const path = resolve(folder, run)
   if (!existsSync(path))
     throw new Error(

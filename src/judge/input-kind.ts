@@ -1,3 +1,5 @@
+import { fragmentIn, linkQuery } from '../route'
+
 /** What each kind of input is, and what to do with it. */
 const kinds = {
   run: 'This is a recorded run of the playground. Give it to `replay`.',
@@ -24,7 +26,8 @@ export function kindOfInput(text: string): InputKind {
   const head = text.slice(0, sniffLength).trimStart()
   if (head === '') return text.trim() === '' ? 'empty' : 'unknown'
   const fragment = fragmentIn(head)
-  if (fragment !== undefined) return /^#\/run/i.test(fragment) ? 'run' : 'scenario'
+  if (fragment !== undefined)
+    return linkQuery('run', fragment.toLowerCase()) === null ? 'scenario' : 'run'
   if (/^<(\?xml|svg|!--|!doctype svg)/i.test(head)) return 'run'
   if (/^(\/\/.*\s+)?\{/.test(head) && /"kind"\s*:\s*"raft-playground-run"/.test(head)) return 'run'
   if (/^\{:(?!(process|type|f|value|index|time)\s)/.test(head) && /:valid\?\s/.test(head))
@@ -35,16 +38,6 @@ export function kindOfInput(text: string): InputKind {
 /** Why a command that reads only `accepted` refuses this input. Null if it should try to read it. */
 export function wrongInput(kind: InputKind, accepted: readonly InputKind[]): string | null {
   return kind === 'unknown' || accepted.includes(kind) ? null : kinds[kind]
-}
-
-/**
- * The fragment of a text that is a link to a run or scenario. Mail programs put brackets around a link and break it into lines, and HTML escapes its `&`.
- */
-export function fragmentIn(text: string): string | undefined {
-  const [, fragment] =
-    /^[<"“]?(?:https?:\/\/[^#\s]*)?(#\/(?:run|scenario)\?[^]*)$/i.exec(text.trim()) ?? []
-  const bare = /^\s*[<"“]/.test(text) ? fragment?.replace(/[>"”]$/, '') : fragment
-  return bare?.replaceAll(/[\r\n]+[ \t]*/g, '').replaceAll('&amp;', '&')
 }
 
 const event = /[{,]\s{0,80}\\?"ev\\?"\s*:\s*\\?"(start|send|recv|boot|crash|apply)\\?"/i

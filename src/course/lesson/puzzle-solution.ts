@@ -1,3 +1,4 @@
+import { formatLink, queryOf } from '../../route'
 import { openSimulatedCluster } from '../../runtime/cluster/simulated/simulated-cluster'
 import { digestText } from '../../core/lib/digest'
 import type { RecordedStep } from '../../core/world/recorded-step'
@@ -18,7 +19,7 @@ import { boardMoves } from './puzzle-moves'
 
 export function solutionLink(name: string, codes: readonly string[]): string {
   const moves = codes.join('-')
-  return `#/learn/solution?puzzle=${name}&moves=${moves}&check=${checksum(name, moves)}`
+  return formatLink('solution', `puzzle=${name}&moves=${moves}&check=${checksum(name, moves)}`)
 }
 
 /** The codes of the moves in a run from `start`. Null if it has a move that the board doesn't offer. */
@@ -67,7 +68,7 @@ const maxCodes = 300
 
 /** Replays the link of a solution in the simulator, until the goal is reached or a move is impossible. */
 export async function judgeSolution(link: string): Promise<SolutionVerdict> {
-  const fields = new URLSearchParams(link.replace(/^[^?]*/u, ''))
+  const fields = queryOf(link)
   const [name, moves] = [fields.get('puzzle') ?? '', fields.get('moves') ?? '']
   const unreadable = (why: string) => ({ type: 'unreadable', why }) as const
   // Mail and chat add punctuation to a link.

@@ -1,3 +1,4 @@
+import { lessonLink } from '../../route'
 import { printable } from '../../core/lib/printable'
 import { headlineOfRule, rules } from './rules'
 import type { Finding, Verdict } from './verdict'
@@ -66,7 +67,7 @@ function findingLines({ rule, line, text, proof }: Finding): string[] {
     `Rule ${rule} (${source}): ${statement}`,
     ...section('Proof:', cited),
     `Usual cause: ${cause}`,
-    `Lesson: #/learn/${lesson} in the playground`,
+    `Lesson: ${lessonLink(lesson)} in the playground`,
   ]
 }
 

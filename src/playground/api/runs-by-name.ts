@@ -1,3 +1,4 @@
+import { fragmentOf } from '../../route'
 import { deleteCluster, keptClusters, type KeptCluster } from '../../runtime/storage/kept-clusters'
 import { nameSite } from '../../runtime/adapters/site-indexeddb'
 import type { HistoryOperation } from '../../judge/linearizability/history'
@@ -138,13 +139,13 @@ function openers(cluster: Debugger): Pick<RunsByName, 'open' | 'scenario'> {
     scenario,
     async open(source) {
       const text = String(source).trim()
-      const fragment = /^(?:https?:\/\/[^#\s]*)?(#\/\S*)$/.exec(text)?.[1]
+      const fragment = fragmentOf(text)
       const { parseScenarioLink } = await import('../debug/sharing/scenario-link')
-      const link = fragment === undefined ? null : parseScenarioLink(fragment)
+      const link = fragment === null ? null : parseScenarioLink(fragment)
       if (link !== null) return scenario(link.text)
-      if (fragment === undefined && !/^[{<]/.test(text)) return scenario(text)
+      if (fragment === null && !/^[{<]/.test(text)) return scenario(text)
       const { openLink, openRunText } = await import('../debug/sharing/share-run')
-      const opened = await (fragment === undefined ? openRunText(text) : openLink(fragment))
+      const opened = await (fragment === null ? openRunText(text) : openLink(fragment))
       if (opened === null) throw new RequestError(`${brief(text)} is no link to a run or scenario.`)
       if (opened.type === 'refused') throw new RequestError(opened.refusal)
       await cluster.open(opened.run)

@@ -6,7 +6,7 @@ import { pageLimits, readMapping, readTrace } from '../../judge/trace-run/read-t
 import type { TraceRun } from '../../judge/trace-run/trace-run'
 import { grouped } from '../../core/explain/words'
 import { reasonOf } from '../../core/lib/reason-of'
-import { formatRoute, type TracePage as TraceRoute } from '../../route'
+import { debugPage, formatRoute, tracePage, type TracePage as TraceRoute } from '../../route'
 import headerStyles from '../controls/header/Header.module.css'
 import { Logo } from '../parts/Icon'
 import { StoresContext, useStores } from '../parts/stores'
@@ -78,7 +78,7 @@ function Trace({ route, hasKeys, onPick }: TraceProps) {
             Open a trace…
           </button>
         )}
-        <a className="btn" href="#/debug" title="Back to your cluster">
+        <a className="btn" href={formatRoute(debugPage())} title="Back to your cluster">
           Close
         </a>
       </header>
@@ -175,7 +175,7 @@ function Invitation({
         <button type="button" className="btn ink" onClick={onPick}>
           Open a trace…
         </button>
-        <a className="btn" href="#/trace/sample">
+        <a className="btn" href={formatRoute(tracePage('sample'))}>
           Try the sample
         </a>
       </div>
@@ -185,7 +185,7 @@ function Invitation({
       </p>
       {stored.length > 0 && <h3>Opened before</h3>}
       {stored.map(({ id, name, at }) => (
-        <a key={id} href={`#/trace/${id}`}>
+        <a key={id} href={formatRoute(tracePage(id))}>
           {name}, {new Date(at).toLocaleString()}
         </a>
       ))}

@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 
+import { lessonLink } from '../../route'
 import type { ExplainedHistory } from '../../judge/linearizability/explain-history'
 import { readMapping } from '../../judge/trace-run/read-trace'
 import { lineOf } from '../../judge/trace-run/trace-run'
@@ -143,7 +144,7 @@ export function Reasons({ cursor, finding, showsCause }: ReasonsProps) {
           <p>{cause}</p>
         </>
       )}
-      <a href={`#/learn/${lesson}`}>See the lesson on this rule</a>
+      <a href={lessonLink(lesson)}>See the lesson on this rule</a>
     </>
   )
 }

@@ -1,3 +1,4 @@
+import { formatRoute } from '../../route'
 import { grouped } from '../../core/explain/words'
 import { figure2 } from '../../course/lesson/figure-2'
 import { limits } from '../../workshop/protocol'
@@ -123,7 +124,7 @@ export function TaskRules({ task: { part, stage } }: { readonly task: Task }) {
           <ul>
             {lines.map(({ id, field, text }) => (
               <li key={id}>
-                <a href={`#/learn/figure-2/${id}`} title="This line in Figure 2">
+                <a href={formatRoute({ page: 'figure2', line: id })} title="This line in Figure 2">
                   {field !== null && <code>{field}</code>} {text}
                 </a>
               </li>

@@ -58,7 +58,7 @@ interface TaskListProps {
 function TaskList({ done, children }: TaskListProps) {
   return (
     <>
-      <WorkshopHeader back="Learn" href="#/learn" title="Workshop" />
+      <WorkshopHeader back="Learn" href={formatRoute({ page: 'lessons' })} title="Workshop" />
       <main className={learnStyles.page}>
         <div className={`${learnStyles.middle} ${styles.list}`}>
           {children && (

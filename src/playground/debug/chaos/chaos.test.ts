@@ -156,6 +156,11 @@ describe('settings', () => {
     expect(Object.keys(defaultRaftOptions).filter((name) => name in allRules)).toEqual([])
   })
 
+  it('ignore the fields that a newsletter adds to a link', () => {
+    const settings = parseChaosLink('#/chaos?seed=7&utm_source=x&fbclid=y', empty)
+    expect(settings).toEqual(parseChaosLink('#/chaos?seed=7', empty))
+  })
+
   it.each([
     ['servers=5&fau', 'has no seed'],
     ['seed=x', '“seed” must be a whole number'],

@@ -1,5 +1,6 @@
 import * as v from 'valibot'
 
+import { formatLink, queryOf } from '../../../route'
 import { RequestError } from '../../../core/lib/request-error'
 import { optionsConflict } from '../../../runtime/cluster/reload/settings'
 import { unknownName } from '../../../core/lib/near-word'
@@ -47,12 +48,15 @@ export function chaosLink({ seed, faults, servers, options, rules }: ChaosSettin
   const pairs = Object.entries({ servers, faults, ...options, ...rules, seed })
     .filter(([name, value]) => value !== defaults[name])
     .map(([name, value]) => `${name}=${value}`)
-  return `#/chaos?${pairs.join('&')}`
+  return formatLink('chaos', pairs.join('&'))
 }
+
+/** Newsletters and other sites add these fields to a link. Any other unknown field is a mistyped option. */
+const trackingField = /^(utm_\w+|fbclid|gclid)$/u
 
 /** Reads what `chaosLink` wrote, or throws one sentence. Any world will do: it only serves to validate the options. */
 export function parseChaosLink(fragment: string, world: World): ChaosSettings {
-  const pairs = [...new URLSearchParams(fragment.slice(fragment.indexOf('?')))]
+  const pairs = [...queryOf(fragment)].filter(([name]) => !trackingField.test(name))
   const {
     seed,
     faults = 6,

@@ -1,3 +1,4 @@
+import { formatLink, linkQuery } from '../../../route'
 import { hashText } from '../../../core/world/hash'
 import type { SetBreakpoint } from '../breakpoints/breakpoint'
 import { breakpointCode, parseBreakpointCode } from '../breakpoints/breakpoint-code'
@@ -53,14 +54,15 @@ export function linkText(data: string, place: LinkView, format = formatOf(place)
     ...(stage === 'ring' ? [] : [`view=${stage}`]),
     ...(breakpoints.length === 0 ? [] : [`bp=${escaped(breakpointsText(breakpoints))}`]),
   ]
-  return `#/run?${fields.join('&')}`
+  return formatLink('run', fields.join('&'))
 }
 
 /** Null if the fragment is something else. */
 export function parseLink(fragment: string): RunLink | null {
-  if (!fragment.startsWith(prefix)) return null
+  const query = linkQuery('run', fragment)
+  if (query === null) return null
   const fields = new Map<string, string>()
-  for (const field of fragment.slice(prefix.length).split('&')) {
+  for (const field of query.split('&')) {
     const equals = field.indexOf('=')
     if (equals > 0) fields.set(field.slice(0, equals), field.slice(equals + 1))
   }
@@ -128,8 +130,6 @@ function endingText(what: string, ending: Ending, last: number, build: string): 
       return `${what} is damaged, or build ${build || 'unknown'} made it, for which Raft went on differently: it is open up to event ${last}.`
   }
 }
-
-const prefix = '#/run?'
 
 /**
  * Escapes a text for a fragment, including the characters that programs would take for the end of a

@@ -1,3 +1,4 @@
+import { formatLink, linkQuery, queryOf } from '../../../route'
 import { readName } from '../recording/shared-run'
 
 /** What the person who shares something says about it. */
@@ -18,25 +19,23 @@ export interface ScenarioLink {
   readonly whole: string
 }
 
-const prefix = '#/scenario?'
-
 export function scenarioLink(text: string): string {
-  return `${prefix}${new URLSearchParams({ text }).toString()}`
+  return formatLink('scenario', new URLSearchParams({ text }).toString())
 }
 
 /** Null if the fragment is something else. Any text is accepted here. */
 export function parseScenarioLink(fragment: string): ScenarioLink | null {
-  if (!fragment.startsWith(prefix)) return null
-  const fields = fieldsOf(fragment)
+  if (linkQuery('scenario', fragment) === null) return null
+  const fields = queryOf(fragment)
   const step = fields.get('step')
   fields.delete('step')
-  const whole = `${prefix}${fields.toString()}`
+  const whole = formatLink('scenario', fields.toString())
   return { text: fields.get('text') ?? '', step, whole }
 }
 
 /** The title and the note of a link to a scenario or a run. */
 export function wordsIn(fragment: string): LinkWords {
-  const fields = fieldsOf(fragment)
+  const fields = queryOf(fragment)
   const read = (name: keyof LinkWords) => readName(fields.get(name), longest[name])
   return { title: read('title'), note: read('note') }
 }
@@ -45,8 +44,4 @@ export function wordsIn(fragment: string): LinkWords {
 export function withWords(link: string, words: Readonly<Record<keyof LinkWords, string>>): string {
   const fields = Object.entries(words).filter(([, text]) => text.trim() !== '')
   return fields.length === 0 ? link : `${link}&${new URLSearchParams(fields).toString()}`
-}
-
-function fieldsOf(fragment: string): URLSearchParams {
-  return new URLSearchParams(fragment.slice(fragment.indexOf('?') + 1))
 }

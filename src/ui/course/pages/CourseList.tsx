@@ -1,5 +1,6 @@
 import { useMemo, type ReactNode } from 'react'
 
+import { formatRoute, lessonLink } from '../../../route'
 import {
   chapters,
   kindOf,
@@ -66,8 +67,9 @@ export function CourseList({ children }: { readonly children?: ReactNode }) {
         )}
       </div>
       <p className={styles.links}>
-        To look things up: <a href="#/learn/figure-2">Figure 2: all the rules</a>
-        <a href="#/learn/all">The whole course as one page</a>
+        To look things up:{' '}
+        <a href={formatRoute({ page: 'figure2', line: null })}>Figure 2: all the rules</a>
+        <a href={formatRoute({ page: 'wholeCourse' })}>The whole course as one page</a>
       </p>
       {sections(true)}
       <PageSection {...finalPages} done={done} />
@@ -118,7 +120,7 @@ function ChapterSection({ chapter, number, done, next }: ChapterSectionProps) {
           If you want more:
           {extraLessons.map((lesson) => (
             <span key={lesson.name}>
-              <a href={`#/learn/${lesson.name}`}>
+              <a href={lessonLink(lesson.name)}>
                 {kindOf(lesson)}: {lesson.title}
               </a>{' '}
               {done.includes(lesson.name) && <DoneMark />}
@@ -210,7 +212,7 @@ function PageSection({
       <ol className={styles.cards}>
         {pages.map((page) => (
           <li key={page.name}>
-            <a className={styles.card} href={`#/learn/${page.name}`}>
+            <a className={styles.card} href={lessonLink(page.name)}>
               <span className={styles.note}>
                 {page.note}
                 {done.includes(page.name) && <DoneMark />}

@@ -5,7 +5,7 @@ import { ruleWords, type RuleName } from '../../../core/raft/rule-table'
 import { courseText, readLesson } from '../../../course/lesson/course'
 import { figure2, figure2Lines, type Figure2Line } from '../../../course/lesson/figure-2'
 import { omissions } from '../../../course/omissions/omissions'
-import { ruleLink } from '../../../route'
+import { lessonLink, ruleLink } from '../../../route'
 import styles from './Figure2Page.module.css'
 import { ReadingPage } from './ReadingPage'
 import { Source } from '../lesson/Source'
@@ -53,6 +53,7 @@ function Line({ line, isTarget }: { readonly line: Figure2Line; readonly isTarge
     item.current?.focus({ preventScroll: true })
     item.current?.scrollIntoView({ block: 'center' })
   }, [isTarget])
+  const [lessonName = '', step] = lesson.split('/')
   const omitted = omissions.get(omission ?? '')
   return (
     <li ref={item} tabIndex={-1} className={styles.line} aria-current={isTarget || undefined}>
@@ -60,7 +61,7 @@ function Line({ line, isTarget }: { readonly line: Figure2Line; readonly isTarge
         {field !== null && <code>{field}</code>} {text}
       </p>
       <p className={styles.links}>
-        <a href={`#/learn/${lesson}`}>Lesson: {titleOf(courseText(lesson.replace(/\/.*/u, '')))}</a>
+        <a href={lessonLink(lessonName, step)}>Lesson: {titleOf(courseText(lessonName))}</a>
         {rules.map((rule) => (
           <a key={rule} href={ruleLink(rule)}>
             {runLabel(rule)}

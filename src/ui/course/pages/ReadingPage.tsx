@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 
+import { formatRoute } from '../../../route'
 import styles from './ReadingPage.module.css'
 
 interface ReadingPageProps {
@@ -14,7 +15,7 @@ export function ReadingPage({ title, isPrintable = false, children }: ReadingPag
     <main className={styles.page}>
       <div className={styles.middle}>
         <nav className={styles.actions} aria-label="Course">
-          <a className="btn" href="#/learn">
+          <a className="btn" href={formatRoute({ page: 'lessons' })}>
             <span aria-hidden="true">←</span> All lessons
           </a>
           {isPrintable && (

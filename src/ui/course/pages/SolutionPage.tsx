@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react'
 
+import { lessonLink } from '../../../route'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { count } from '../../../core/explain/words'
 import { reasonOf } from '../../../core/lib/reason-of'
@@ -66,7 +67,7 @@ function Replayed({
       </div>
       <p className={styles.note}>
         This page has just played these moves on the real Raft code. The link doesn’t say who made
-        them, or with what help. <a href={`#/learn/${name}`}>Try the puzzle yourself</a>
+        them, or with what help. <a href={lessonLink(name)}>Try the puzzle yourself</a>
       </p>
     </ReadingPage>
   )

@@ -1,3 +1,4 @@
+import { formatRoute, tracePage } from '../../../route'
 import { showDebugTab } from '../../../playground/store/navigate'
 import type { DebugTab } from '../../../route'
 import { Region, lazy } from '../../parts/Region'
@@ -53,7 +54,7 @@ export function DebugPanel() {
           {tab === 'scenario' && <ScenarioPanel />}
         </Region>
       </div>
-      <a className={styles.trace} href="#/trace">
+      <a className={styles.trace} href={formatRoute(tracePage())}>
         Open your own Raft’s trace
       </a>
     </div>

@@ -1,0 +1,175 @@
+import type { ReactNode } from 'react'
+
+import type { PageName, PageNamed } from '../../route'
+import { lazy } from '../parts/Region'
+import { FirstRunPage } from './first-run/FirstRunPage'
+import type { FirstRun } from './first-run/use-first-run'
+
+// A new visitor needs none of these before the first click.
+const Screen = lazy(async () => ({ default: (await import('../playground/screen/Screen')).Screen }))
+const LearnPage = lazy(async () => ({
+  default: (await import('../course/pages/LearnPage')).LearnPage,
+}))
+const LessonPage = lazy(async () => ({
+  default: (await import('../course/lesson/LessonPage')).LessonPage,
+}))
+const Figure2Page = lazy(async () => ({
+  default: (await import('../course/pages/Figure2Page')).Figure2Page,
+}))
+const ExamPage = lazy(async () => ({ default: (await import('../course/exam/ExamPage')).ExamPage }))
+const WholeCourse = lazy(async () => ({
+  default: (await import('../course/pages/WholeCourse')).WholeCourse,
+}))
+const SolutionPage = lazy(async () => ({
+  default: (await import('../course/pages/SolutionPage')).SolutionPage,
+}))
+const LessonEditor = lazy(async () => ({
+  default: (await import('../course/editor/LessonEditor')).LessonEditor,
+}))
+const Present = lazy(async () => ({
+  default: (await import('../playground/present/Present')).Present,
+}))
+const FirstRunSlide = lazy(async () => ({
+  default: (await import('./first-run/FirstRunSlide')).FirstRunSlide,
+}))
+const TracePage = lazy(async () => ({ default: (await import('../judge/TracePage')).TracePage }))
+const WorkshopPage = lazy(async () => ({
+  default: (await import('../workshop/WorkshopPage')).WorkshopPage,
+}))
+const LinkPage = lazy(async () => ({ default: (await import('./sharing/LinkPage')).LinkPage }))
+
+interface LazyPart {
+  preload(): Promise<void>
+}
+
+/** How a page is drawn, and what is drawn around it. */
+export interface PageView<Name extends PageName> {
+  /** How `App.module.css` arranges the page. */
+  readonly layout: 'first-run' | 'screen' | 'list' | 'slide'
+  /** A plain header leaves out the state of the user's cluster, which doesn't belong above pictures of other servers. */
+  readonly header: 'full' | 'plain' | 'plain on a phone' | 'none'
+  /** The code that `draw` needs. Null if it comes with the app. */
+  readonly part: LazyPart | null
+  /** The code of the pages that the user will probably open next. */
+  readonly next?: readonly LazyPart[]
+  /** Whether the page is about the user's own cluster. If another tab runs it, any other page opens with a new one. */
+  readonly needsOwnCluster?: true
+  /** Whether a screen reader hears nothing of the cluster's events here. */
+  readonly isSilent?: true
+  /** Whether the page has no room for notices. */
+  readonly hidesNotices?: true
+  /** Pages with the same key keep their state when the user moves between them. It is the page's name by default. */
+  readonly key?: string
+  /** The view that takes this one's place under `?present`. */
+  readonly slide?: PageView<Name>
+  readonly draw: (route: PageNamed<Name>, firstRun: FirstRun | null) => ReactNode
+}
+
+const panels: PageView<'sandbox' | 'debug'> = {
+  layout: 'screen',
+  header: 'full',
+  part: Screen,
+  needsOwnCluster: true,
+  key: 'panels',
+  slide: {
+    layout: 'slide',
+    header: 'none',
+    part: Present,
+    needsOwnCluster: true,
+    key: 'present',
+    draw: () => <Present />,
+  },
+  draw: () => <Screen />,
+}
+
+/** The view of every page. `route.ts` has its address. */
+const views: { readonly [Name in PageName]: PageView<Name> } = {
+  intro: {
+    layout: 'first-run',
+    header: 'plain',
+    part: null,
+    next: [FirstRunSlide, Screen],
+    needsOwnCluster: true,
+    draw: (_, firstRun) => <FirstRunPage firstRun={firstRun} />,
+  },
+  tour: {
+    layout: 'slide',
+    header: 'none',
+    part: FirstRunSlide,
+    draw: (_, firstRun) => firstRun?.isTold === true && <FirstRunSlide firstRun={firstRun} />,
+  },
+  sandbox: panels,
+  debug: panels,
+  lessons: {
+    layout: 'list',
+    header: 'plain on a phone',
+    part: LearnPage,
+    next: [LessonPage],
+    draw: () => <LearnPage />,
+  },
+  lesson: {
+    layout: 'slide',
+    header: 'none',
+    part: LessonPage,
+    draw: ({ name }) => <LessonPage name={name} />,
+  },
+  edit: {
+    layout: 'slide',
+    header: 'none',
+    part: LessonEditor,
+    draw: ({ name, step }) => <LessonEditor name={name} step={step} />,
+  },
+  exam: {
+    layout: 'slide',
+    header: 'none',
+    part: ExamPage,
+    draw: (route) => <ExamPage route={route} />,
+  },
+  figure2: {
+    layout: 'list',
+    header: 'plain on a phone',
+    part: Figure2Page,
+    draw: ({ line }) => <Figure2Page line={line} />,
+  },
+  wholeCourse: { layout: 'list', header: 'plain', part: WholeCourse, draw: () => <WholeCourse /> },
+  solution: {
+    layout: 'list',
+    header: 'plain',
+    part: SolutionPage,
+    draw: ({ fragment }) => <SolutionPage key={fragment} link={fragment} />,
+  },
+  workshop: {
+    layout: 'list',
+    header: 'none',
+    part: WorkshopPage,
+    isSilent: true,
+    draw: (route) => <WorkshopPage route={route} />,
+  },
+  trace: {
+    layout: 'screen',
+    header: 'none',
+    part: TracePage,
+    isSilent: true,
+    draw: (route) => <TracePage route={route} />,
+  },
+  link: {
+    layout: 'slide',
+    header: 'none',
+    part: LinkPage,
+    next: [Screen],
+    isSilent: true,
+    hidesNotices: true,
+    draw: (route) => <LinkPage key={route.link} link={route} />,
+  },
+}
+
+export function viewOf<Name extends PageName>(page: Name, isPresenting: boolean): PageView<Name> {
+  const view = views[page]
+  return isPresenting ? (view.slide ?? view) : view
+}
+
+/** Loads the code of a page. On a slow network it resolves first, so that the app can say that it is loading. */
+export async function preloadPage(page: PageName, isPresenting: boolean): Promise<void> {
+  const loaded = viewOf(page, isPresenting).part?.preload()
+  await Promise.race([loaded, new Promise((resolve) => setTimeout(resolve, 1000))])
+}
