@@ -13,6 +13,7 @@ const bundles = {
   start: ['main.tsx'],
   common: [
     'ui/app/Notices.tsx',
+    'ui/app/Overlays.tsx',
     'ui/picture/links/BusyLinks.tsx',
     'ui/picture/links/Flights.tsx',
     // These are small. Without them here, their other importers would load a lesson or the editor to get them.

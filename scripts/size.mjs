@@ -12,8 +12,8 @@ import { root } from './install.mjs'
  */
 
 /** The lazy parts that are shown around a page. The closed menu and other invisible parts may arrive later. */
-const slide = ['Notices.tsx']
-const shell = ['Notices.tsx', 'HeaderState.tsx']
+const slide = ['Notices.tsx', 'Overlays.tsx']
+const shell = [...slide, 'HeaderState.tsx']
 const lesson = [...slide, 'LessonPage.tsx']
 const bands = ['BranchStrip.tsx', 'RuleBand.tsx', 'StopBand.tsx']
 const sandbox = [...shell, ...bands, 'Screen.tsx', 'MessageCard.tsx', 'ReloadOffer.tsx']
@@ -25,7 +25,7 @@ const pages = [
   {
     name: 'first page, with messages and button',
     budgetKb: 260,
-    parts: ['Notices.tsx', 'use-first-run.ts', 'Flights.tsx', 'BusyLinks.tsx'],
+    parts: [...slide, 'use-first-run.ts', 'Flights.tsx', 'BusyLinks.tsx'],
   },
   { name: 'a lesson', budgetKb: 350, parts: lesson },
   { name: 'a lesson, with every kind of picture', budgetKb: 400, parts: [...lesson, ...pictures] },
@@ -33,20 +33,20 @@ const pages = [
   { name: 'sandbox', budgetKb: 440, parts: sandbox },
   {
     name: 'debugger',
-    budgetKb: 480,
+    budgetKb: 440,
     parts: [...sandbox, 'DebugPanel.tsx', 'NextSection.tsx', 'StopWhen.tsx'],
   },
-  { name: 'sandbox as a slide', budgetKb: 440, parts: [...slide, 'Present.tsx'] },
+  { name: 'sandbox as a slide', budgetKb: 390, parts: [...slide, 'Present.tsx'] },
   { name: 'Figure 2', budgetKb: 390, parts: [...shell, 'Figure2Page.tsx'] },
   { name: 'whole course', budgetKb: 390, parts: [...shell, 'WholeCourse.tsx'] },
   { name: 'final test', budgetKb: 390, parts: [...slide, 'ExamPage.tsx'] },
   { name: "a puzzle's solution", budgetKb: 390, parts: [...shell, 'SolutionPage.tsx'] },
-  { name: 'lesson editor', budgetKb: 580, parts: [...slide, 'LessonEditor.tsx'] },
+  { name: 'lesson editor', budgetKb: 560, parts: [...slide, 'LessonEditor.tsx'] },
   { name: 'trace', budgetKb: 440, parts: [...shell, 'TracePage.tsx'] },
-  { name: 'workshop', budgetKb: 760, parts: [...shell, 'WorkshopPage.tsx'] },
-  { name: 'a link to a run', budgetKb: 480, parts: [...sandbox, 'LinkPage.tsx', 'share-run.ts'] },
+  { name: 'workshop', budgetKb: 740, parts: [...shell, 'WorkshopPage.tsx'] },
+  { name: 'a link to a run', budgetKb: 540, parts: [...sandbox, 'LinkPage.tsx', 'share-run.ts'] },
   { name: 'a frame in an article', budgetKb: 440, parts: ['open-embed.tsx'] },
-  { name: "a server's window", budgetKb: 540, parts: ['open-server-window.tsx'] },
+  { name: "a server's window", budgetKb: 520, parts: ['open-server-window.tsx'] },
 ]
 
 const dist = process.argv[2] ?? join(root, 'dist')

@@ -1,19 +1,16 @@
 import { useCallback, useEffect, useState, useSyncExternalStore } from 'react'
 
-import { closeDialog } from '../../playground/store/navigate'
 import type { DialogName, ViewState, ViewStore } from '../../playground/store/selection-store'
-import { Dialogs } from './dialogs/Dialogs'
+import type { PageName } from '../../route'
 import type { FirstRun } from './first-run/use-first-run'
 import { DialogContext } from '../parts/Dialog'
 import { Region, lazy } from '../parts/Region'
 import { useStores } from '../parts/stores'
 import { useIsPhone } from '../parts/use-media'
-import { useFullScreen } from '../playground/present/use-full-screen'
 import styles from './App.module.css'
 import { Header } from '../controls/header/Header'
 import { useTheme } from '../parts/use-theme'
 import { viewOf } from './pages'
-import { guardDoubleClicks, keepFocus } from './used-controls'
 
 const FirstRunProgress = lazy(async () => ({
   default: (await import('./first-run/use-first-run')).FirstRunProgress,
@@ -21,6 +18,13 @@ const FirstRunProgress = lazy(async () => ({
 const OpenRun = lazy(async () => ({ default: (await import('./sharing/OpenRun')).OpenRun }))
 const Notices = lazy(async () => ({ default: (await import('./Notices')).Notices }))
 const Announcer = lazy(async () => ({ default: (await import('./Announcer')).Announcer }))
+const Overlays = lazy(async () => ({ default: (await import('./Overlays')).Overlays }))
+
+/** Loads the code of a page. On a slow network it resolves first, so that the app can say that it is loading. */
+export async function preloadPage(page: PageName, isPresenting: boolean): Promise<void> {
+  const loaded = Promise.all([viewOf(page, isPresenting).part?.preload(), Overlays.preload()])
+  await Promise.race([loaded, new Promise((resolve) => setTimeout(resolve, 1000))])
+}
 
 /** The page of the place where the user is, with what all pages share. */
 export function App() {
@@ -37,9 +41,6 @@ export function App() {
   useEffect(() => {
     for (const part of view.next ?? []) void part.preload()
   }, [view])
-  useFullScreen(isPresenting)
-  useEffect(() => guardDoubleClicks(document), [])
-  useEffect(() => keepFocus(document), [])
   const open = useCallback((name: DialogName) => viewStore.setState({ dialog: name }), [viewStore])
   useTheme()
   return (
@@ -73,7 +74,9 @@ export function App() {
         {view.isSilent !== true && <Announcer />}
         <OpenRun />
       </Region>
-      <Dialogs open={dialog} onClose={(name) => closeDialog(viewStore, name)} />
+      <Region name="The dialogs">
+        <Overlays dialog={dialog} isPresenting={isPresenting} />
+      </Region>
     </DialogContext>
   )
 }

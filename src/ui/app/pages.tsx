@@ -167,9 +167,3 @@ export function viewOf<Name extends PageName>(page: Name, isPresenting: boolean)
   const view = views[page]
   return isPresenting ? (view.slide ?? view) : view
 }
-
-/** Loads the code of a page. On a slow network it resolves first, so that the app can say that it is loading. */
-export async function preloadPage(page: PageName, isPresenting: boolean): Promise<void> {
-  const loaded = viewOf(page, isPresenting).part?.preload()
-  await Promise.race([loaded, new Promise((resolve) => setTimeout(resolve, 1000))])
-}
