@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 
 import { serverId } from '../../../core/raft/index'
 import { select } from '../../../playground/store/selection-store'
+import { usePlayback } from '../../actions/playback/use-playback'
 import { useShortcuts, type StepKeys } from '../../actions/use-shortcuts'
 import { DialogContext, type DialogName } from '../../parts/Dialog'
 import { openApp, screen, sees, textOf, waitFor } from '../testing/open-app'
@@ -28,6 +29,8 @@ function Page({ steps }: PageProps) {
 }
 
 function Keys({ steps }: PageProps) {
+  // The sandbox shows its playback, so its keys never wait for the state machine.
+  usePlayback()
   useShortcuts(steps)
   return createElement('input', { id: 'command-line', 'aria-label': 'Command' })
 }
