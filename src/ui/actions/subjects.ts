@@ -8,8 +8,7 @@ import type { ViewState } from '../../playground/store/selection-store'
 import type { Stores } from '../parts/stores'
 import type { PageSubject } from './page-actions'
 import { isTimePaused } from './paused'
-import { playbacks } from './playback/playbacks'
-import type { Playback } from './playback/use-playback'
+import { playbacks, type Playback } from './playback/playbacks'
 import { shownOf, type Shown } from './playback/use-shown'
 
 /** The state that the actions on time depend on. */

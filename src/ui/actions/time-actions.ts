@@ -5,7 +5,8 @@ import { showMode } from '../../playground/store/navigate'
 import { backToOwn } from '../parts/stores'
 import { plainKey, type Action, type ActionPage } from './action'
 import { backToPresent, moveThroughRun } from './playback/use-move'
-import { sendToPlayback } from './playback/playbacks'
+import type { PlaybackEvent } from './playback/playback.machine'
+import { playbacks } from './playback/playbacks'
 import type { TimeSubject } from './subjects'
 
 /** What the user can do to time: play it, move through the run, and change between branches. */
@@ -192,4 +193,11 @@ async function showNextBranch({ cluster, debugStore }: ActionPage): Promise<void
   const next = branches[(place + 1) % branches.length]
   if (next === undefined) return
   await (next.id === live ? cluster.backToPresent() : cluster.goTo(next.length, next.id))
+}
+
+/** Plays, pauses or changes the speed. If the page's playback has started, the event is sent before this returns. */
+async function sendToPlayback(page: ActionPage, event: PlaybackEvent): Promise<void> {
+  const playback =
+    playbacks.get(page.clusterStore) ?? (await import('./playback/use-playback')).playbackOf(page)
+  playback.getState().send(event)
 }

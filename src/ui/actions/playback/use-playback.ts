@@ -9,20 +9,8 @@ import { inPerMille, type Request } from '../../../core/world/request'
 import { useStores, type Stores } from '../../parts/stores'
 import { problemText } from '../../parts/use-request'
 import { isPast } from './use-shown'
-import { playbackMachine, type PlaybackEvent } from './playback.machine'
-import { playbacks } from './playbacks'
-
-/** The state of play, pause and speed, with the means to change it. */
-export interface Playback {
-  readonly state: 'waiting' | 'playing' | 'paused' | 'pausing' | 'resuming' | 'late'
-  /** The speed of the current or the next play. */
-  readonly perMille: number
-  /** Whether a recording of the past is playing. */
-  readonly isReplaying: boolean
-  readonly stopReplay: () => void
-  /** `toggle` plays or pauses what is shown: the past, a paused scenario, or the cluster. */
-  readonly send: (event: PlaybackEvent) => void
-}
+import { playbackMachine } from './playback.machine'
+import { playbacks, type Playback } from './playbacks'
 
 export function usePlayback(): Playback {
   const playback = playbackOf(useStores())

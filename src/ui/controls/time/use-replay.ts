@@ -9,7 +9,7 @@ import { shownBranch } from '../../../playground/store/debug-store'
 import { useStores } from '../../parts/stores'
 import { useMedia } from '../../parts/use-media'
 import { problemText } from '../../parts/use-request'
-import type { Playback } from '../../actions/playback/use-playback'
+import type { Playback } from '../../actions/playback/playbacks'
 import { lastEvent } from '../../actions/playback/use-shown'
 
 /** How often the screen changes at most with reduced motion, in milliseconds. */

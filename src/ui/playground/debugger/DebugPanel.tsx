@@ -1,6 +1,5 @@
-import { formatRoute, tracePage } from '../../../route'
 import { showDebugTab } from '../../../playground/store/navigate'
-import type { DebugTab } from '../../../route'
+import { formatRoute, tracePage, type DebugTab } from '../../../route'
 import { Region, lazy } from '../../parts/Region'
 import { Tabs } from '../../parts/Tabs'
 import { useStores } from '../../parts/stores'
