@@ -73,8 +73,13 @@ export async function openApp(address: string, options: AppOptions = {}): Promis
   onTestFinished(close)
 
   const user = userEvent.setup({ delay: null, pointerEventsCheck: 0, skipHover: true })
-  const press: OpenedApp['press'] = async (name, inside) =>
-    user.click(await waitFor(() => enabledControl(name, inside)))
+  let clientX = 0
+  const press: OpenedApp['press'] = async (name, inside) => {
+    const target = await waitFor(() => enabledControl(name, inside))
+    // Each press is at another place. At the same place, the app would take it for half of a double click.
+    clientX -= 100
+    await user.pointer({ keys: '[MouseLeft]', target, coords: { clientX } })
+  }
   return { ...stores, user, requests, press, close }
 }
 

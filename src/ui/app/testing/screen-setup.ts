@@ -42,6 +42,7 @@ document.onclick = ({ target }) => {
   if (target instanceof Element && target.closest('a[href^="#"]')) queueMicrotask(firePopState)
 }
 
+vi.stubGlobal('origin', location.origin)
 vi.stubGlobal(
   'Worker',
   class {
