@@ -51,6 +51,8 @@ export function followAddress(view: ViewStore, notices: ClusterStore, isFrame = 
     if (isFrame) return saveInEntry({}, addressOf(formatRoute(now.route), now))
     if (!isDialogEntry && (isMove || now.dialog !== null)) history.pushState(history.state, '')
     isDialogEntry = now.dialog !== null || (isDialogEntry && !isMove)
+    // The entry began as a copy of the last one, whose line and mapping are those of another trace.
+    if (isMove) saveInEntry({ trace: {} })
     save(now, now.route === before.route ? location.hash : formatRoute(now.route))
   }
 
