@@ -1,7 +1,7 @@
 import { useState } from 'react'
 
 import { observedEntry, unobserved, type ObservedServer } from '../../judge/trace-run/trace-run'
-import { clip, commandText, shortNames } from '../../judge/trace-run/trace-words'
+import { shortNames } from '../../judge/trace-run/trace-words'
 import { variablesOf } from '../picture/logs/LogGrid'
 import logStyles from '../picture/logs/LogGrid.module.css'
 import { LogCell } from '../picture/logs/LogRow'
@@ -12,7 +12,8 @@ import { useMedia } from '../parts/use-media'
 import { useSize } from '../parts/use-size'
 import { MoveButton } from '../picture/space-time/SpaceTimeTools'
 import styles from './Trace.module.css'
-import { isStated, type Cursor, type CursorProps } from './use-cursor'
+import { firstVisibleIndex, traceCell } from './trace-log-view'
+import { isStated, type Cursor, type CursorProps, type Scale } from './use-cursor'
 
 const commandLength = 7
 
@@ -67,6 +68,7 @@ export function TraceLogs({ cursor }: CursorProps) {
                 short={names[i] ?? ''}
                 server={servers[i] ?? unobserved}
                 indexes={indexes}
+                scale={cursor.scale}
                 focus={name === (step.message?.request ?? step.message)?.to ? focus : null}
               />
             ))}
@@ -88,10 +90,11 @@ interface RowProps {
   readonly short: string
   readonly server: ObservedServer
   readonly indexes: readonly number[]
+  readonly scale: Scale
   readonly focus: number | null
 }
 
-function Row({ name, short, server, indexes, focus }: RowProps) {
+function Row({ name, short, server, indexes, scale, focus }: RowProps) {
   return (
     <tr data-known={server.log !== null && 'stated' in server.log}>
       <th scope="row" title={name}>
@@ -101,21 +104,13 @@ function Row({ name, short, server, indexes, focus }: RowProps) {
         </span>
       </th>
       {indexes.map((index) => {
-        const entry = observedEntry(server, index)
-        const isCommitted = entry !== null && server.commit !== null && index <= server.commit
-        const command = clip(commandText(entry?.command ?? ''), 60)
-        const known =
-          entry === null
-            ? server.log !== null && 'stated' in server.log && index > server.log.through
-              ? 'no entry'
-              : 'unknown'
-            : `term ${entry.term}, ${command || 'command unknown'}, from line ${entry.line}`
+        const { term, command, isCommitted, description } = traceCell(server, index, scale)
         return (
           <LogCell
             key={index}
             id={name}
             column={index}
-            term={entry?.term ?? null}
+            term={term}
             state={isCommitted ? 'committed' : 'stored'}
             seal={isCommitted ? 'known' : 'none'}
             command={fitText(command || '?', commandLength)}
@@ -123,7 +118,7 @@ function Row({ name, short, server, indexes, focus }: RowProps) {
             isSelected={index === focus}
             matchOf={null}
             nextOf={null}
-            label={`${name}, index ${index}, ${known}${isCommitted ? ', announced as committed' : ''}`}
+            label={`${name}, index ${index}, ${description}`}
           />
         )
       })}
@@ -173,8 +168,8 @@ function useColumns({ run, step }: Cursor, width: number) {
   // A finding may be about one entry in the middle of a long request.
   const finding = step.mark === 'forbidden' ? run.verdict.finding : null
   const by = paged.step === step ? paged.by : 0
-  const clamp = (index: number) => Math.max(run.firstIndex, Math.min(end - columns + 1, index))
-  const first = clamp(clamp((finding?.index ?? focus ?? end) - Math.floor(columns / 3)) + by)
+  const range = { start: run.firstIndex, end, columns }
+  const first = firstVisibleIndex(range, finding?.index ?? focus ?? end, by)
   const indexes = Array.from({ length: columns }, (_, i) => first + i)
   const onEarlier = first <= run.firstIndex ? null : () => setPaged({ step, by: by - columns })
   const onLater = first + columns > end ? null : () => setPaged({ step, by: by + columns })

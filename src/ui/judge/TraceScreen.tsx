@@ -18,6 +18,7 @@ import { TraceRing } from './TraceRing'
 import { TraceSpaceTime } from './TraceSpaceTime'
 import { TraceTimeBar } from './TraceTimeBar'
 import { VerdictPanel, type MappingProps } from './VerdictPanel'
+import { openingOf } from './trace-opening'
 import { saveTraceView, savedTraceView, type TraceView } from './trace-source'
 import { useCursor, useCursorKeys } from './use-cursor'
 
@@ -27,24 +28,22 @@ interface TraceScreenProps extends MappingProps {
   readonly hasKeys: boolean
 }
 
-/** Arranges the views of a trace as `Screen` does those of a cluster. It opens at the first error, or else at the end. */
+/** Arranges the views of a trace as `Screen` does those of a cluster. */
 export function TraceScreen({ run, first, hasKeys, ...mapping }: TraceScreenProps) {
   const history = useExplained(run)
-  const wrongAt = history?.operations[history.contradiction.at(-1) ?? -1]?.response?.at
-  const forbidden = run.steps.find(({ mark }) => mark === 'forbidden')
-  const wrong = run.steps.find(({ event }) => event === wrongAt)
-  const unreadable = run.steps.find(({ isUnreadable }) => isUnreadable)
-  const cursor = useCursor(run, forbidden ?? wrong ?? unreadable ?? run.steps.at(-1) ?? first)
+  const opening = openingOf(run, history)
+  const { wrongAt } = opening
+  const cursor = useCursor(run, opening.step ?? first)
   useCursorKeys(cursor, hasKeys)
   const isWide = useFrame() === 'wide'
   const [chosen, setChosen] = useState(() => savedTraceView().stage)
-  const stage = chosen ?? (forbidden === undefined && wrongAt !== undefined ? 'history' : 'space')
+  const stage = chosen ?? opening.stage
   function choose(next: TraceView['stage']): void {
     saveTraceView({ stage: next })
     setChosen(next)
   }
   const panels = {
-    verdict: <VerdictPanel cursor={cursor} history={history} wrongAt={wrong?.event} {...mapping} />,
+    verdict: <VerdictPanel cursor={cursor} history={history} wrongAt={wrongAt} {...mapping} />,
     logs: run.servers.length > 0 && <TraceLogs cursor={cursor} />,
     line: <LinePanel cursor={cursor} />,
   }
@@ -74,7 +73,7 @@ export function TraceScreen({ run, first, hasKeys, ...mapping }: TraceScreenProp
                 <HistoryPanel
                   history={history}
                   moment={cursor.step.event}
-                  errorAt={wrong?.event}
+                  errorAt={wrongAt}
                   onJump={cursor.goTo}
                 />
               )}

@@ -56,7 +56,7 @@ export function TraceTimeBar({ cursor }: CursorProps) {
           <span className={barStyles.of}>of {grouped(scale.last)}</span>
         </NumberField>
         <p role="status">{describeStep(current[0] ?? step)}</p>
-        {forbidden !== undefined && forbidden.event !== step.event && (
+        {forbidden !== undefined && !current.some(({ event }) => event === forbidden.event) && (
           <button
             type="button"
             className={barStyles.error}

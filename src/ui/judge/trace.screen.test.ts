@@ -1,0 +1,379 @@
+import { describe, expect, it } from 'vitest'
+
+import sample from '../../judge/trace-run/sample.jsonl?raw'
+import { replicated, TraceBuilder } from '../../judge/traces/testing/trace-builder'
+import { replaceGlobal } from '../app/testing/browser-outputs'
+import { controls, openApp, sees, type OpenedApp } from '../app/testing/open-app'
+import {
+  all,
+  attributesOf,
+  becomes,
+  one,
+  rowsOf,
+  seesTexts,
+  textsOf,
+} from '../app/testing/read-page'
+
+const headline = '[data-testid=trace-verdict]'
+const verdictPanel = `div:has(> ${headline})`
+const notLoaded = 'a.jsonl could not be loaded from this site. If you have the file, drop it here.'
+const servers = () => attributesOf('[aria-label=Servers] [role=img]', 'aria-label')
+const messages = () =>
+  all('[aria-label=Servers] g:has(> title)').map(
+    (message) => `${message.querySelector('title')?.textContent} (${message.dataset['mark']})`,
+  )
+const cells = () => rowsOf('td[data-entry]', 'aria-label', 'data-state')
+const shownView = () => textsOf('[aria-label=View] [aria-pressed=true]')
+const firstLines = (count: number) => `${sample.split('\n').slice(0, count).join('\n')}\n`
+
+function seesLine(line: number): Promise<void> {
+  return becomes(() => attributesOf('[aria-label=Timeline]', 'aria-valuetext'), [`Line ${line}`])
+}
+
+async function goToLine({ user }: OpenedApp, line: number): Promise<void> {
+  const field = await one('#go-to-event')
+  await user.clear(field)
+  await user.type(field, `${line}{Enter}`)
+  field.blur()
+  await seesLine(line)
+}
+
+async function upload({ user }: OpenedApp, text: string, name: string): Promise<void> {
+  await user.upload(await one('[aria-label="Trace to open"]'), new File([text], name))
+  await seesTexts('h1', [name])
+}
+
+async function openTrace(text: string): Promise<OpenedApp> {
+  const app = await openApp('#/trace')
+  await upload(app, text, 'mine.jsonl')
+  return app
+}
+
+describe('the sample, in which n1 votes twice', () => {
+  it('opens at the forbidden line, with its proof', async () => {
+    const app = await openApp('#/trace/sample')
+    await seesLine(44)
+    expect(rowsOf(headline, 'data-state')).toEqual(['bad'])
+    expect(textsOf(`${verdictPanel} > :not(details)`)).toMatchInlineSnapshot(`
+      [
+        "Forbidden",
+        "line 44: n1 votes for n3 in term 2, after voting for n2",
+        "A server votes for at most one candidate in a term. (two-votes, §5.2)",
+        "Proof",
+        "line 39: n1 votes for n2 in term 2 line 41: n1 crashes",
+        "Usual cause",
+        "votedFor is cleared although the term stays the same, for example when a candidate steps down. Or it is not saved before the reply, or not set when the server stands.",
+        "See the lesson on this rule",
+      ]
+    `)
+    expect(attributesOf(`${verdictPanel} > a`, 'href')).toMatchInlineSnapshot(`
+      [
+        "#/learn/lost-vote",
+      ]
+    `)
+    expect(textsOf(`${verdictPanel} > details button`)).toMatchInlineSnapshot(`
+      [
+        "line 48: two-leaders, 1 time",
+      ]
+    `)
+    expect(textsOf('[aria-label=Line] :is(h2, button)')).toMatchInlineSnapshot(`
+      [
+        "Line 44",
+        "line 36: It answers this request",
+        "line 45: It is delivered here",
+        "line 40: n2 gets RequestVoteReply from n1: vote granted, term 2",
+        "line 41: n1 crashes",
+        "line 42: n1 starts",
+        "line 43: n1 gets RequestVote from n3: vote for me, term 2",
+        "line 44: n1 sends RequestVoteReply to n3: vote granted, term 2",
+        "line 45: n3 gets RequestVoteReply from n1: vote granted, term 2",
+        "line 46: n2 sends AppendEntries to n1: heartbeat, term 2",
+        "line 47: n1 gets AppendEntries from n2: heartbeat, term 2",
+        "line 48: n3 sends AppendEntries to n1: heartbeat, term 2",
+      ]
+    `)
+    expect(all('[aria-label=Line] pre').map(({ textContent }) => textContent)).toEqual(
+      [44, 36].map((line) => sample.split('\n')[line - 1]),
+    )
+    expect(textsOf('[aria-label=Line] [aria-current=true] b')).toEqual(['line 44:'])
+
+    expect(shownView()).toEqual(['Space-time'])
+    expect(attributesOf('[role=listbox] [role=option]', 'aria-label')).toMatchInlineSnapshot(`
+      [
+        "Line 34: n2 sends RequestVote to n1: vote for me, term 2",
+        "Line 36: n3 sends RequestVote to n1: vote for me, term 2",
+        "Line 38: n1 gets RequestVote from n2: vote for me, term 2",
+        "Line 39, proof: n1 sends RequestVoteReply to n2: vote granted, term 2",
+        "Line 40: n2 gets RequestVoteReply from n1: vote granted, term 2",
+        "Line 41, proof: n1 crashes",
+        "Line 42: n1 starts",
+        "Line 43: n1 gets RequestVote from n3: vote for me, term 2",
+        "Line 44, forbidden: n1 sends RequestVoteReply to n3: vote granted, term 2",
+        "Line 45: n3 gets RequestVoteReply from n1: vote granted, term 2",
+      ]
+    `)
+    expect(textsOf('[aria-label="Space-time diagram"] g[pointer-events] > text'))
+      .toMatchInlineSnapshot(`
+      [
+        "✕ 44: vote granted",
+        "39: vote granted",
+        "41: crashes",
+        "starts",
+        "vote for me",
+        "vote for me",
+      ]
+    `)
+    await app.user.selectOptions(await one('[aria-label="Messages shown"]'), 'All messages')
+    const range = () => textsOf('[aria-label="Space-time diagram"] > div > p')
+    const ranges = [...range()]
+    for (const button of ['Zoom in', 'Earlier events', 'Later events', 'Zoom out']) {
+      await app.press(button)
+      ranges.push(...range())
+    }
+    expect(ranges).toMatchInlineSnapshot(`
+      [
+        "Lines 2 to 49",
+        "Lines 15 to 49",
+        "Lines 2 to 37",
+        "Lines 15 to 49",
+        "Lines 2 to 49",
+      ]
+    `)
+
+    await app.press('Ring')
+    expect(servers()).toMatchInlineSnapshot(`
+      [
+        "n1, follower, term 2",
+        "n2, candidate, term 2",
+        "n3, candidate, term 2",
+      ]
+    `)
+    expect(messages()).toMatchInlineSnapshot(`
+      [
+        "Line 39: RequestVoteReply, vote granted (proof)",
+        "Line 44: RequestVoteReply, vote granted (forbidden)",
+      ]
+    `)
+    await app.press('line 39: n1 votes for n2 in term 2')
+    await seesLine(39)
+    expect(messages()).toMatchInlineSnapshot(`
+      [
+        "Line 36: RequestVote, vote for me (undefined)",
+        "Line 39: RequestVoteReply, vote granted (proof)",
+      ]
+    `)
+    await app.press('Go to 44')
+    await seesLine(44)
+    expect(controls('Go to 44')).toEqual([])
+  })
+
+  it('shows the servers and logs as far as the messages have shown them', async () => {
+    const app = await openApp('#/trace/sample')
+    await app.press('Ring')
+    await goToLine(app, 27)
+    expect(textsOf('footer [role=status]')).toEqual([
+      'n2 sends AppendEntriesReply to n1: accepted, term 1',
+    ])
+    expect(textsOf('[aria-label=Servers] [role=img]')).toEqual([
+      'n1 leader term 1',
+      'n2 follower term 1',
+      'n3 follower term 1',
+    ])
+    expect(cells()).toMatchInlineSnapshot(`
+      [
+        "n1, index 1, term 1, x=1, from line 12, announced as committed | committed",
+        "n1, index 2, term 1, x=2, from line 24 | stored",
+        "n2, index 1, term 1, x=1, from line 12 | stored",
+        "n2, index 2, term 1, x=2, from line 24 | stored",
+        "n3, index 1, term 1, x=1, from line 12 | stored",
+      ]
+    `)
+    expect(attributesOf('#log-n3-2', 'aria-label')).toEqual(['n3, index 2, unknown'])
+    expect(attributesOf('td[aria-selected=true]', 'id')).toEqual(['log-n2-1'])
+    await app.user.click(await one('#log-n1-2'))
+    await seesLine(24)
+    await goToLine(app, 41)
+    expect(servers()[0]).toBe('n1, crashed, term unknown')
+    await goToLine(app, 42)
+    expect(servers()[0]).toBe('n1, role unknown, term unknown')
+  })
+
+  it('moves by buttons and keys, and stops at both ends', async () => {
+    const app = await openApp('#/trace/sample')
+    await app.press('Ring')
+    const disabled = () => attributesOf('footer button[title*="("]:disabled', 'aria-label')
+    for (const [button, line] of [
+      ['Previous event', 43],
+      ['Previous milestone', 42],
+      ['Next milestone', 44],
+      ['Next event', 45],
+    ] as const) {
+      await app.press(button)
+      await seesLine(line)
+    }
+    for (const [keys, line] of [
+      ['{ArrowRight}', 46],
+      ['{Alt>}{Home}{/Alt}{ArrowLeft}', 45],
+      ['{Shift>}{ArrowLeft}{/Shift}', 44],
+      ['{Shift>}{ArrowRight}{/Shift}', 46],
+      ['{End}', 49],
+    ] as const) {
+      await app.user.keyboard(keys)
+      await seesLine(line)
+    }
+    expect(disabled()).toEqual(['Next event', 'Next milestone'])
+    await app.user.keyboard('{Home}')
+    await seesLine(1)
+    expect(disabled()).toEqual(['Previous milestone', 'Previous event'])
+    await app.user.keyboard('g')
+    expect(document.activeElement?.id).toBe('go-to-event')
+  })
+
+  it('has its panels in tabs on a phone, and ignores keys that are switched off', async () => {
+    const app = await openApp('#/trace/sample', { isPhone: true, view: { hasKeys: false } })
+    await seesTexts('#tab-panel > :not([hidden]) h2', ['Forbidden'])
+    await app.user.keyboard('{End}')
+    await app.press('Line')
+    expect(textsOf('#tab-panel > :not([hidden]) h2')).toEqual(['Line 44'])
+  })
+})
+
+describe('a file', () => {
+  it('without a mistake opens at its end, and is offered again later', async () => {
+    const app = await openTrace(firstLines(33))
+    await seesTexts(headline, ['Nothing forbidden'])
+    await seesLine(33)
+    expect(rowsOf(headline, 'data-state')).toEqual(['calm'])
+    expect(textsOf(`${verdictPanel} > p, ${verdictPanel} > [open] p`)).toMatchInlineSnapshot(`
+      [
+        "Other runs may differ, and traffic does not show every mistake.",
+        "Read: 33 lines, 12 Raft messages, 3 servers, 1 term with a leader, commits up to index 1.",
+        "Skipped: clients' messages (4).",
+        "Not applied (no reply has a matchIndex): acks-too-much.",
+        "Not applied (the trace has no apply lines): applies-out-of-order, applies-differently.",
+        "Linearizable: a single store could have given these answers.",
+      ]
+    `)
+    expect(textsOf('[aria-label="Messages shown"] option')).toEqual([
+      'Without heartbeats',
+      'All messages',
+    ])
+    const { hash } = location
+    app.close()
+    await openApp('#/trace')
+    await seesTexts(`main a[href="${hash}"]`, [expect.stringMatching(/^mine\.jsonl, /u)])
+  })
+
+  it('with a stale read opens at that answer, in the history', async () => {
+    const trace = replicated()
+    trace.send('c1', 'a', { type: 'write', msg_id: 1, key: 'x', value: 1 })
+    trace.send('a', 'c1', { type: 'write_ok', in_reply_to: 1 })
+    trace.send('c1', 'a', { type: 'write', msg_id: 2, key: 'x', value: 2 })
+    trace.send('a', 'c1', { type: 'write_ok', in_reply_to: 2 })
+    trace.send('c2', 'a', { type: 'read', msg_id: 1, key: 'x' })
+    trace.send('a', 'c2', { type: 'read_ok', in_reply_to: 1, value: 1 })
+    trace.append('a', 'c', 1)
+    await openTrace(trace.text())
+    await seesTexts(headline, ['Not linearizable'])
+    expect(shownView()).toEqual(['History'])
+    expect(textsOf(`${verdictPanel} > :not(details), [aria-label=Line] h2`)).toMatchInlineSnapshot(`
+      [
+        "Not linearizable",
+        "line 20: c2 read key "x" = 1 (line 20) after c1 was told that key "x" = 2 (line 16).",
+        "Between the servers: nothing forbidden",
+        "Other runs may differ, and traffic does not show every mistake.",
+        "Remarks",
+        "No entry was announced as committed.",
+        "c never sent a message of Raft's.",
+        "Line 20",
+      ]
+    `)
+  })
+
+  it('with unknown field names asks for a mapping, and is judged with it', async () => {
+    const app = await openTrace(sample.replaceAll('voteGranted', 'xyz'))
+    await seesTexts(headline, ['Cannot be judged'])
+    await seesLine(5)
+    expect(textsOf(`${verdictPanel} > [open] summary`)).toEqual(['A mapping is needed to judge it'])
+    async function apply(mapping: string): Promise<void> {
+      await app.user.clear(await one('textarea'))
+      await app.user.paste(mapping)
+      await app.press('Apply')
+    }
+    await apply('{voteGranted}')
+    await seesTexts(`${verdictPanel} [role=alert]`, [expect.stringContaining('not valid JSON')])
+    await apply('{"voteGranted":"xyz"}')
+    await seesTexts(headline, ['Forbidden'])
+    await seesLine(44)
+    expect(controls('Use my last mapping')).toEqual([])
+
+    await upload(app, firstLines(33).replaceAll('voteGranted', 'xyz'), 'next.jsonl')
+    await seesTexts(headline, ['Cannot be judged'])
+    await app.press('Use my last mapping')
+    await seesTexts(headline, ['Nothing forbidden'])
+  })
+
+  it('opens at its own error, whatever was shown of the trace before it', async () => {
+    const app = await openApp('#/trace/sample')
+    await app.press('line 39: n1 votes for n2 in term 2')
+    await app.press('Ring')
+    expect(history.state).toMatchObject({ trace: { event: 39, stage: 'ring' } })
+    await upload(app, firstLines(9) + sample, 'next.jsonl')
+    await seesLine(53)
+    expect(shownView()).toEqual(['Space-time'])
+  })
+
+  it('with several runs says which one is drawn', async () => {
+    await openTrace(firstLines(9) + sample)
+    await seesLine(53)
+    await sees(
+      'The file has 2 runs, and the verdict covers all. The pictures show the run in lines 10 to 58.',
+    )
+  })
+
+  it('with a long log shows the entries around the message, and pages through the others', async () => {
+    const trace = new TraceBuilder()
+    trace.elect('a', 'b', 1)
+    const entries = Array.from({ length: 40 }, () => 1)
+    trace.accept(trace.append('a', 'b', 1, [0, 0], entries))
+    trace.append('a', 'b', 1, [20, 1], [], 19)
+    const app = await openTrace(trace.text())
+    await seesLine(11)
+    expect(attributesOf('td[data-state=committed]', 'id').at(-1)).toBe('log-a-19')
+    const range = () =>
+      textsOf('[aria-label=Logs] thead th:is(:nth-child(2), :last-child)').join('–')
+    const ranges = [range()]
+    for (const way of ['Later', 'Earlier', 'Earlier']) {
+      await app.press(`${way} entries`)
+      ranges.push(range())
+    }
+    expect(ranges).toMatchInlineSnapshot(`
+      [
+        "16–28",
+        "29–41",
+        "16–28",
+        "3–15",
+      ]
+    `)
+  })
+})
+
+describe('an address', () => {
+  it('of a trace that is no longer stored says so', async () => {
+    await openApp('#/trace/gone')
+    await seesTexts('main [role=alert]', [
+      'This trace is not stored here. A browser keeps only the last 3 that were opened in it. Open the file again.',
+    ])
+  })
+
+  it.each([
+    ['opens that file', 200, 'text/plain', 'h1', 'a.jsonl'],
+    ['says that it is missing', 404, 'text/plain', 'main [role=alert]', notLoaded],
+    ['does not take a page for it', 200, 'text/html', 'main [role=alert]', notLoaded],
+  ])('of a file on this site %s', async (_, status, type, selector, text) => {
+    const headers = { 'content-type': type }
+    replaceGlobal('fetch', async () => new Response(firstLines(3), { status, headers }))
+    await openApp('#/trace?file=traces/a.jsonl')
+    await seesTexts(selector, [text])
+  })
+})
