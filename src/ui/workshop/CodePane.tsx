@@ -13,8 +13,8 @@ import { useStores } from '../parts/stores'
 import type { Cursor } from '../judge/use-cursor'
 import { given, messageFields } from './Reference'
 import styles from './Workshop.module.css'
+import { codeMarks } from './code-marks'
 import { isTooLong, tooLong } from './code-transfer'
-import { followLine } from './follow-line'
 import type { Result } from './runs'
 import { drafts, type TaskCode } from './tasks'
 
@@ -30,26 +30,19 @@ interface CodePaneProps extends TaskCode, Pick<TextEditorProps, 'editor' | 'onOp
 export function CodePane(props: CodePaneProps) {
   const { task, id, origin, text, editor, isShown, isSaved, result, cursor } = props
   const { clusterStore } = useStores()
-  const follow = (line: number | null) =>
-    (result !== null && line !== null ? followLine(result.code, text, line) : null) ?? []
-  // The line that sent a forbidden message need not be wrong, so only errors are underlined.
-  const isError = cursor === null || cursor.run.verdict.finding?.rule === 'exception'
-  const wrong = [isError ? (result?.codeLine ?? null) : null].flatMap(follow)
-  const lit = (cursor?.current ?? []).flatMap(({ codeLine }) => follow(codeLine))
-  const mark = useEffectEvent((view: EditorView) => {
-    const mistakes = wrong.map((line) => {
-      const column = (text.split('\n')[line - 1] ?? '').search(/\S|$/u) + 1
-      return { line, column, sentence: result?.text ?? '' }
-    })
-    markLines(view, mistakes, lit)
-  })
-  // Not after an edit, which must leave the caret in sight.
+  const { mistakes, ranLines } = codeMarks(text, result, cursor)
+  const mark = useEffectEvent((view: EditorView) => markLines(view, mistakes, ranLines))
   const scroll = useEffectEvent((view: EditorView) => {
-    const line = lit.at(-1) ?? wrong[0]
+    const line = ranLines.at(-1) ?? mistakes[0]?.line
     if (line !== undefined) keepInSight(view, line)
   })
-  useEffect(() => void (editor && mark(editor)), [editor, result, cursor, text])
-  useEffect(() => void (editor && isShown && scroll(editor)), [editor, result, cursor, isShown])
+  useEffect(() => {
+    if (editor !== null) mark(editor)
+  }, [editor, result, cursor, text])
+  // An edit does not scroll to the marked line, because the caret must stay in view.
+  useEffect(() => {
+    if (editor !== null && isShown) scroll(editor)
+  }, [editor, result, cursor, isShown])
   return (
     <section className={styles.code} aria-label="Editor" hidden={!isShown}>
       <TextEditor
@@ -64,7 +57,7 @@ export function CodePane(props: CodePaneProps) {
       />
       <p id="code-state">
         <span>
-          {cursor !== null && lit.length > 0
+          {cursor !== null && ranLines.length > 0
             ? `› ran in move ${cursor.scale.numberOf(cursor.step.event)}. A mistake may be elsewhere.`
             : 'Ctrl Enter runs the code. Tab leaves the editor.'}
         </span>
@@ -79,10 +72,12 @@ export function CodePane(props: CodePaneProps) {
   )
 }
 
-const names = [
-  ...given.map(([signature]) => signature.replace(/\W.*/u, '')),
-  ...new Set(Object.entries(messageFields).flat(2)),
-]
+/** The editor completes the names that the code is given, and the types and fields of messages. */
+const givenNames = given.map(([signature]) => signature.replace(/\W.*/u, ''))
+const messageNames = new Set([
+  ...Object.keys(messageFields),
+  ...Object.values(messageFields).flat(),
+])
 
 const language: EditorLanguage = {
   isTooLong,
@@ -102,7 +97,10 @@ const language: EditorLanguage = {
     autocompletion({
       override: [
         localCompletionSource,
-        ifNotIn(['LineComment', 'BlockComment'], completeFromList(names)),
+        ifNotIn(
+          ['LineComment', 'BlockComment'],
+          completeFromList([...givenNames, ...messageNames]),
+        ),
       ],
       icons: false,
       filterStrict: true,

@@ -21,8 +21,10 @@ export function FileMenu({ task, id, text }: TaskCode) {
   const [isOpen, setOpen] = useState(false)
   const link = useLink(task.name, isOpen ? text : null)
   const show = (draft: string | null) => navigate(viewStore, workshopPage(task.name, draft))
-  const replacing = (label: string, code: string) =>
-    (id !== null || code !== text) && (
+  const replaceItem = (label: string, code: string) => {
+    const changesNothing = id === null && code === text
+    if (changesNothing) return null
+    return (
       <Item
         label={label}
         onChoose={() => {
@@ -31,6 +33,7 @@ export function FileMenu({ task, id, text }: TaskCode) {
         }}
       />
     )
+  }
   const last = lastStageOf(task, all)
   return (
     <>
@@ -48,9 +51,11 @@ export function FileMenu({ task, id, text }: TaskCode) {
         <Item label="Download" onChoose={() => saveFile(new Blob([text]), `${task.name}.js`)} />
         <Item label="Open a file…" onChoose={() => picker.current?.click()} />
         {link !== null && <CopyLink link={link} className={menuStyles.item} attempt={attempt} />}
-        {id !== null && replacing('Make this my code', text)}
-        {id === null && replacing('Reset to our code', task.code)}
-        {id === null && last !== null && replacing(`Start from my stage ${last.stage}`, last.text)}
+        {id !== null && replaceItem('Make this my code', text)}
+        {id === null && replaceItem('Reset to our code', task.code)}
+        {id === null &&
+          last !== null &&
+          replaceItem(`Start from my stage ${last.stage}`, last.text)}
         <OtherDrafts task={task} id={id} onChoose={show} />
       </div>
       <input
@@ -107,15 +112,13 @@ function OtherDrafts({
 
 const timeFormat = new Intl.DateTimeFormat('en', { dateStyle: 'medium', timeStyle: 'short' })
 
-/** Made before the click, because Safari lets a page copy only at once. */
+/** The link to the code. It is made before the click, because Safari lets a page copy only during a click. */
 function useLink(task: string, text: string | null): string | null {
   const [packed, setPacked] = useState({ text: '', code: '' })
   useEffect(() => {
     if (text !== null) void packCode(text).then((code) => setPacked({ text, code }))
   }, [text])
   if (packed.text !== text || packed.code === '') return null
-  return new URL(
-    formatRoute(workshopPage(task, null, packed.code)),
-    location.href.split(/[?#]/u)[0],
-  ).href
+  const site = location.href.split(/[?#]/u)[0]
+  return new URL(formatRoute(workshopPage(task, null, packed.code)), site).href
 }

@@ -1,21 +1,17 @@
 import { useLayoutEffect } from 'react'
 
-import {
-  lineOf,
-  type TraceMessage,
-  type TraceRun,
-  type TraceStep,
-} from '../../judge/trace-run/trace-run'
+import { lineOf, type TraceRun, type TraceStep } from '../../judge/trace-run/trace-run'
 import { clip, describeStep } from '../../judge/trace-run/trace-words'
-import { isObject } from '../../judge/traces/trace'
 import { useSize } from '../parts/use-size'
 import type { CursorProps } from '../judge/use-cursor'
 import styles from './Workshop.module.css'
 import { followLine } from './follow-line'
+import { sentFields } from './sent-fields'
 
 export interface CodeLines {
-  /** The code that ran, and that in the editor. */
+  /** The code that ran. */
   readonly ran: string
+  /** The code that is in the editor now. */
   readonly edited: string
   readonly onLine: (line: number) => void
 }
@@ -23,37 +19,31 @@ export interface CodeLines {
 /** How many moves are listed to each side of the current one. */
 const reach = 100
 
-/** The moves of a run. The current one tells all that its server did; the others show only their output. */
+/** The moves of a run. The current move lists all that its server did. The others list only what it printed. */
 export function MoveList({ cursor, lines }: CursorProps & { readonly lines: CodeLines }) {
   const { run, timeline, step, current, scale, goTo } = cursor
   const number = scale.numberOf(step.event)
   const from = Math.max(0, number - reach)
   const printed = run.steps.filter(({ type }) => type === 'console')
   const [list, size] = useSize<HTMLOListElement>()
-  // Not `scrollIntoView`, which would take the verdict out of sight.
+  // Scrolls the list alone. `scrollIntoView` would scroll the page too, and take the verdict out of view.
   useLayoutEffect(() => {
-    const [box, item] = [list.current, list.current?.children[number - from]]
+    const box = list.current
+    const item = box?.children[number - from]
     if (box === null || !(item instanceof HTMLElement)) return
-    const least = item.offsetTop + item.offsetHeight - box.clientHeight
-    box.scrollTo({ top: Math.min(item.offsetTop, Math.max(least, box.scrollTop)) })
+    const topToShowEnd = item.offsetTop + item.offsetHeight - box.clientHeight
+    box.scrollTo({ top: Math.min(item.offsetTop, Math.max(topToShowEnd, box.scrollTop)) })
   }, [list, size, number, from])
   return (
     <ol ref={list} className={styles.moves} aria-label="Moves">
       {run.moves.slice(from, number + reach).map(({ text, first, last }, i) => {
         const isCurrent = from + i === number
         const shown = isCurrent
-          ? current.filter(({ type }) => type !== 'move')
+          ? current.filter((each) => isListed(each, first))
           : printed.filter(({ move }) => move === from + i)
+        const isFailure = timeline.violations.some(({ event }) => first <= event && event <= last)
         return (
-          <li
-            key={first}
-            aria-current={isCurrent}
-            data-mark={
-              timeline.violations.some(({ event }) => first <= event && event <= last)
-                ? 'forbidden'
-                : null
-            }
-          >
+          <li key={first} aria-current={isCurrent} data-mark={isFailure ? 'forbidden' : null}>
             <button type="button" tabIndex={isCurrent ? 0 : -1} onClick={() => goTo(first)}>
               <b>{from + i}</b> {text}
             </button>
@@ -69,6 +59,12 @@ export function MoveList({ cursor, lines }: CursorProps & { readonly lines: Code
       })}
     </ol>
   )
+}
+
+/** A client gets its answer within the move that sends it. That answer is listed once, where it is sent. */
+function isListed({ type, message }: TraceStep, moveStart: number): boolean {
+  const isOwnAnswer = type === 'recv' && message !== null && message.sent >= moveStart
+  return type !== 'move' && !isOwnAnswer
 }
 
 function Step({
@@ -92,19 +88,9 @@ function Step({
       {message === null && describeStep(step)}
       {type === 'send' && `${message?.from} sends ${message?.name} to ${message?.to}`}{' '}
       {codeLine !== null && <CodeLine {...lines} line={codeLine} />}
-      {message !== null && <code>{fieldsOf(run, message)}</code>}
+      {message !== null && <code>{sentFields(run.lines[lineOf(message.sent) - 1] ?? '{}')}</code>}
     </li>
   )
-}
-
-/** A message's fields as its sender wrote them, with only the terms of its entries. */
-function fieldsOf({ lines }: TraceRun, { sent }: TraceMessage): string {
-  const { body } = JSON.parse(lines[lineOf(sent) - 1] ?? '{}') as { readonly body?: unknown }
-  const fields = Object.entries(isObject(body) ? body : {}).map(([name, value]) => {
-    if (name !== 'entries' || !Array.isArray(value)) return `${name}: ${JSON.stringify(value)}`
-    return `entries: [${value.map((entry) => (isObject(entry) ? `term ${JSON.stringify(entry.term)}` : '?')).join(', ')}]`
-  })
-  return clip(fields.filter((field) => !field.startsWith('type:')).join(', '), 300)
 }
 
 /** Goes to a line of the code that ran, wherever edits have moved it. A line that was changed is quoted instead. */

@@ -23,7 +23,7 @@ interface ResultPaneProps extends TaskCode, Pick<RunState, 'progress' | 'result'
   readonly onLine: (line: number) => void
 }
 
-/** The search while it runs. Then its one verdict, with the run that failed. */
+/** Shows the progress of a search, and then its verdict with the run that failed. */
 export function ResultPane({ task, text, progress, result, cursor, onLine }: ResultPaneProps) {
   if (progress !== null) return <Searching {...progress} />
   if (result === null)
@@ -77,6 +77,8 @@ function Searching({ phase, passed, isReplay }: NonNullable<RunState['progress']
   )
 }
 
+const stateIcons = { passed: 'ok', failed: 'bad', none: 'warn' } as const
+
 function Headline({
   result: { state, title },
   isStale,
@@ -90,7 +92,7 @@ function Headline({
       data-state={isStale ? 'stale' : state}
       data-testid="workshop-verdict"
     >
-      <Icon name={({ passed: 'ok', failed: 'bad', none: 'warn' } as const)[state]} />
+      <Icon name={stateIcons[state]} />
       {title}
       {isStale && <small>Before your last edit. Run it again.</small>}
     </h2>
@@ -110,10 +112,8 @@ interface FailedRunProps {
 
 function FailedRun({ cursor, lines, hasLogs }: FailedRunProps) {
   const [view, setView] = useState<(typeof views)[number][0]>('ring')
-  useCursorKeys(
-    cursor,
-    useStore(useStores().viewStore, ({ hasKeys }) => hasKeys),
-  )
+  const hasKeys = useStore(useStores().viewStore, (state) => state.hasKeys)
+  useCursorKeys(cursor, hasKeys)
   return (
     <>
       <div className={styles.failure} data-view={view}>

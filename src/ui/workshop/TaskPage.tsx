@@ -3,7 +3,6 @@ import { useEffect, useEffectEvent, useMemo, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { useStore } from 'zustand'
 
-import { defaultSeeds } from '../../workshop/protocol'
 import { goToPlace } from '../parts/editor/text-editor'
 import screenStyles from '../playground/screen/Screen.module.css'
 import { Icon } from '../parts/Icon'
@@ -21,14 +20,14 @@ import { draftKey } from './drafts'
 import { moveCursor } from './move-cursor'
 import { notRun, runStore, startRun, stopRun, updateRun } from './runs'
 import {
-  addressOf,
-  drafts,
-  lastStageOf,
-  markDone,
-  originWords,
-  type Task,
-  type TaskCode,
-} from './tasks'
+  completesTask,
+  firstTab,
+  isUneditedExercise,
+  jobOf,
+  openedCode,
+  type TaskTab,
+} from './task-code'
+import { addressOf, drafts, markDone, originWords, type Task, type TaskCode } from './tasks'
 
 const tabs = [
   { id: 'code', words: 'Code' },
@@ -37,19 +36,19 @@ const tabs = [
   { id: 'api', words: 'API' },
 ] as const
 
-type Tab = (typeof tabs)[number]['id']
-
 interface TaskPageProps {
   readonly task: Task
   readonly draftId: string | null
 }
 
 /** The code beside its result. On a narrow screen, the code is one more tab. */
-export function TaskPage(props: TaskPageProps) {
-  const { task } = props
-  const { code, isSaved, inheritedStage } = useCode(props)
+export function TaskPage({ task, draftId }: TaskPageProps) {
+  const { code, isSaved, inheritedStage } = openedCode(task, draftId, useStore(drafts.store))
   const isWide = useMedia('(min-width: 960px)')
-  const [chosen, setTab] = useState<Tab>(() => firstTab(code))
+  const [chosen, setTab] = useState<TaskTab>(() => {
+    const { result } = runStore.getState()[draftKey(task.name, draftId)] ?? notRun
+    return firstTab(code, result !== null)
+  })
   const tab = isWide && chosen === 'code' ? 'result' : chosen
   const [editor, setEditor] = useState<EditorView | null>(null)
   const { progress, result, cursor, run } = useRun(code, () => setTab('result'))
@@ -80,7 +79,10 @@ export function TaskPage(props: TaskPageProps) {
         {!isWide && tabList}
         <CodePane
           {...code}
-          {...{ isSaved, editor, result, cursor }}
+          isSaved={isSaved}
+          editor={editor}
+          result={result}
+          cursor={cursor}
           isShown={isWide || tab === 'code'}
           onOpen={setEditor}
         />
@@ -94,7 +96,13 @@ export function TaskPage(props: TaskPageProps) {
           key={tab}
         >
           {tab === 'result' && (
-            <ResultPane {...code} {...{ progress, result, cursor }} onLine={showLine} />
+            <ResultPane
+              {...code}
+              progress={progress}
+              result={result}
+              cursor={cursor}
+              onLine={showLine}
+            />
           )}
           {tab === 'task' && <TaskRules task={task} />}
           {tab === 'api' && <Api />}
@@ -127,29 +135,9 @@ function RunButton({
   )
 }
 
-/** The draft, or else what the task begins with. */
-function useCode({ task, draftId: id }: TaskPageProps) {
-  const all = useStore(drafts.store)
-  const draft = all[draftKey(task.name, id)]
-  const inherited = draft === undefined ? lastStageOf(task, all) : null
-  const text = draft?.text ?? inherited?.text ?? task.code
-  const code: TaskCode = { task, id, origin: draft?.origin ?? 'own', text }
-  return { code, isSaved: draft?.isSaved, inheritedStage: inherited?.stage }
-}
-
-function firstTab({ task, id, text }: TaskCode): Tab {
-  if (runStore.getState()[draftKey(task.name, id)]?.result || isExercise({ task, id, text }))
-    return 'result'
-  return task.part === 'write' && id === null ? 'task' : 'code'
-}
-
-/** Only an exercise as we wrote it runs without a click. */
-function isExercise({ task, id, text }: Omit<TaskCode, 'origin'>): boolean {
-  return task.part === 'fix' && id === null && text === task.code
-}
-
+/** Runs the code on request and on Ctrl Enter. An unedited exercise also runs when the page opens. */
 function useRun(code: TaskCode, onRun: () => void) {
-  const { task, id, origin, text } = code
+  const { task, id, text } = code
   const { viewStore } = useStores()
   const key = draftKey(task.name, id)
   const { progress, result, move } = useFrameStore(runStore, (all) => all[key] ?? notRun)
@@ -160,25 +148,24 @@ function useRun(code: TaskCode, onRun: () => void) {
   )
 
   function start(): void {
-    const seeds = {
-      ...defaultSeeds,
-      from: (isExercise(code) ? task.seed : undefined) ?? defaultSeeds.from,
-    }
-    void startRun(key, text, { stage: task.stage, seeds }).then((hasPassed) => {
-      if (hasPassed && origin !== 'link') markDone(viewStore, task)
+    void startRun(key, text, jobOf(code)).then((hasPassed) => {
+      if (completesTask(code, hasPassed)) markDone(viewStore, task)
     })
   }
 
   function run(): void {
-    // Code that takes all memory can end the tab.
+    // The code is saved first, because a run that takes all memory can crash the tab.
     drafts.save({ ...code, task: task.name })
     onRun()
     start()
   }
 
-  const onOpen = useEffectEvent(() => isExercise(code) && result === null && start())
+  const onOpen = useEffectEvent(() => {
+    if (isUneditedExercise(code) && result === null) start()
+  })
   const onKey = useEffectEvent((event: KeyboardEvent) => {
-    if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey) || event.repeat) return
+    const isRunKey = event.key === 'Enter' && (event.ctrlKey || event.metaKey)
+    if (!isRunKey || event.repeat) return
     event.preventDefault()
     run()
   })
@@ -194,30 +181,15 @@ function useRun(code: TaskCode, onRun: () => void) {
   return { progress, result, cursor, run }
 }
 
-function Brief({
-  task,
-  id,
-  origin,
-  inheritedStage,
-}: TaskCode & { readonly inheritedStage: number | undefined }) {
+interface BriefProps extends TaskCode {
+  readonly inheritedStage: number | undefined
+}
+
+function Brief(props: BriefProps) {
+  const { task } = props
   return (
     <div className={styles.brief}>
-      {id !== null ? (
-        <p>
-          <b>{originWords[origin]}.</b> It is a separate draft, and runs only when you press Run.{' '}
-          <a href={addressOf(task.name)}>Back to your code</a>
-        </p>
-      ) : inheritedStage !== undefined ? (
-        <p>
-          This is your code from stage {inheritedStage}. Go on with it, or{' '}
-          <button type="button" onClick={() => drafts.replaceOwn(task.name, task.code)}>
-            start from ours
-          </button>
-          .
-        </p>
-      ) : (
-        <p>{task.brief}</p>
-      )}
+      <Introduction {...props} />
       {task.hint !== undefined && (
         <details>
           <summary>Hint</summary>
@@ -225,5 +197,26 @@ function Brief({
         </details>
       )}
     </div>
+  )
+}
+
+/** Says where the code comes from, or else what to do with it. */
+function Introduction({ task, id, origin, inheritedStage }: BriefProps) {
+  if (id !== null)
+    return (
+      <p>
+        <b>{originWords[origin]}.</b> It is a separate draft, and runs only when you press Run.{' '}
+        <a href={addressOf(task.name)}>Back to your code</a>
+      </p>
+    )
+  if (inheritedStage === undefined) return <p>{task.brief}</p>
+  return (
+    <p>
+      This is your code from stage {inheritedStage}. Go on with it, or{' '}
+      <button type="button" onClick={() => drafts.replaceOwn(task.name, task.code)}>
+        start from ours
+      </button>
+      .
+    </p>
   )
 }

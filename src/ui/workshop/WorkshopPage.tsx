@@ -16,7 +16,7 @@ import { addressOf, drafts, parts, progressName, tasks, type Task } from './task
 
 /** The last chapter of Learn: the list of its tasks, or one of them. */
 export function WorkshopPage({ route }: { readonly route: WorkshopRoute }) {
-  const done = useStore(useStores().viewStore, ({ lessonsDone }) => lessonsDone)
+  const done = useDone()
   const key = draftKey(route.task ?? '', route.draft)
   const hasDraft = useStore(drafts.store, (all) => Object.hasOwn(all, key))
   const task = tasks.find(({ name }) => name === route.task)
@@ -24,18 +24,22 @@ export function WorkshopPage({ route }: { readonly route: WorkshopRoute }) {
   const next = inPart.find(({ name }) => !done.includes(progressName(name))) ?? inPart[0]
   if (task === undefined && next !== undefined) return <Forward task={next} code={null} />
   if (task === undefined)
-    return <TaskList done={done}>{route.task && 'There is no task at this address.'}</TaskList>
+    return <TaskList>{route.task && 'There is no task at this address.'}</TaskList>
   if (route.code !== null) return <Forward key={route.code} task={task} code={route.code} />
   if (route.draft !== null && !hasDraft)
     return (
-      <TaskList done={done}>
+      <TaskList>
         This draft is stored in another browser. To pass code on, use “Copy link” under “File”.
       </TaskList>
     )
   return <TaskPage key={key} task={task} draftId={route.draft} />
 }
 
-/** Takes the place of this address in the history with that of a task, or of the draft that a link's code becomes. */
+function useDone(): readonly string[] {
+  return useStore(useStores().viewStore, ({ lessonsDone }) => lessonsDone)
+}
+
+/** Redirects to a task. If the address carries code, it saves the code as a draft, and redirects to that. */
 function Forward({ task, code }: { readonly task: Task; readonly code: string | null }) {
   const [problem, setProblem] = useState<string | null>(null)
   useEffect(() => {
@@ -46,16 +50,16 @@ function Forward({ task, code }: { readonly task: Task; readonly code: string | 
     }
     open().catch((error: unknown) => setProblem(problemText(error)))
   }, [task, code])
-  return problem !== null && <TaskList done={[]}>{problem}</TaskList>
+  return problem !== null && <TaskList>{problem}</TaskList>
 }
 
 interface TaskListProps {
-  readonly done: readonly string[]
-  /** Why the address opens nothing else. */
+  /** Why the list is shown instead of what the address names. */
   readonly children: ReactNode
 }
 
-function TaskList({ done, children }: TaskListProps) {
+function TaskList({ children }: TaskListProps) {
+  const done = useDone()
   return (
     <>
       <WorkshopHeader back="Learn" href={formatRoute({ page: 'lessons' })} title="Workshop" />

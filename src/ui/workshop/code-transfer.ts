@@ -14,13 +14,13 @@ export function isTooLong(code: string): boolean {
   return code.length > limits.codeCharacters
 }
 
-/** The `code` field of a link. Deflate has no checksum, so one comes first. */
+/** The `code` field of a link. It starts with a checksum, because deflate has none. */
 export async function packCode(code: string): Promise<string> {
   const bytes = new TextEncoder().encode(code)
   return checksum(bytes) + (await pack(bytes))
 }
 
-/** Rejects with a sentence, because a part of a program is another program. */
+/** The code in a link. Rejects a link that is cut off, because the rest could still run, and behave differently. */
 export async function unpackCode(field: string): Promise<string> {
   const found = await unpack(field.slice(8), 3 * limits.codeCharacters)
   if (found.type === 'tooMuch') throw new RequestError(tooLong)
@@ -29,7 +29,7 @@ export async function unpackCode(field: string): Promise<string> {
   return checked(new TextDecoder().decode(found.bytes))
 }
 
-/** The code in a file, however its editor has saved it. Rejects with a sentence. */
+/** The code in a file, in any common encoding. Rejects with a sentence for the user. */
 export async function readCodeFile(file: Blob): Promise<string> {
   const text = await readText(file, 1).catch((error: unknown) => {
     throw new RequestError(file.size > 1e6 ? tooLong : reasonOf(error))
@@ -40,7 +40,7 @@ export async function readCodeFile(file: Blob): Promise<string> {
   return checked(withoutFence(text))
 }
 
-/** With the editor's line ends, so that lines are counted alike everywhere. */
+/** Checks the length, and converts line ends to the editor's, so that line numbers agree everywhere. */
 function checked(text: string): string {
   const code = text.replaceAll(/\r\n?/gu, '\n')
   if (isTooLong(code)) throw new RequestError(tooLong)

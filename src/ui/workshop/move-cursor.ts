@@ -5,11 +5,11 @@ import { targetOf, type Cursor, type Scale } from '../judge/use-cursor'
 export interface Failure {
   readonly run: TraceRun
   readonly timeline: Timeline
-  /** Where it goes wrong. */
+  /** The event at which the run fails. */
   readonly event: number
 }
 
-/** A cursor that covers one move, and shows the servers after it. A null `move` is that of the failure. */
+/** A cursor that covers one move, and shows the servers after it. If `move` is null, it covers the move that fails. */
 export function moveCursor(
   { run, timeline, event }: Failure,
   move: number | null,
@@ -20,15 +20,19 @@ export function moveCursor(
     unit: 'move',
     last: moves.length - 1,
     numberOf: (at) => steps[stepIndexAt(steps, at)]?.move ?? 0,
-    eventOf: (number) =>
-      moves[Math.min(moves.length - 1, Math.max(0, Math.round(number)))]?.first ?? 0,
+    eventOf(number) {
+      const nearest = Math.min(moves.length - 1, Math.max(0, Math.round(number)))
+      return moves[nearest]?.first ?? 0
+    },
   }
   const number = move ?? scale.numberOf(event)
   const current = steps.filter((step) => (step.move ?? 0) === number)
   const last = current.at(-1)
   if (last === undefined) return null
   const index = steps.indexOf(last)
+  const firstIndex = index - current.length + 1
   const goTo = (at: number) => onMove(scale.numberOf(at))
+  // The step that stands for the whole move in the pictures.
   const main =
     current.find(({ mark }) => mark === 'forbidden') ??
     current.find(({ message }) => message !== null) ??
@@ -41,9 +45,9 @@ export function moveCursor(
     current,
     scale,
     goTo,
-    move: (to) =>
-      goTo(
-        targetOf(to, steps, timeline, to.startsWith('next') ? index : index - current.length + 1),
-      ),
+    move(to) {
+      const from = to.startsWith('next') ? index : firstIndex
+      goTo(targetOf(to, steps, timeline, from))
+    },
   }
 }

@@ -30,7 +30,7 @@ export interface RunState {
 
 export const notRun: RunState = { progress: null, result: null, move: null }
 
-/** By the key of the draft. They outlast a visit to another page, but no reload. */
+/** The runs, by the key of their draft. They survive a visit to another page, but not a reload. */
 export const runStore = createStore<Readonly<Record<string, RunState>>>(() => ({}))
 
 export function updateRun(key: string, change: Partial<RunState>): void {
@@ -39,7 +39,7 @@ export function updateRun(key: string, change: Partial<RunState>): void {
 
 let running: { readonly key: string; readonly controller: AbortController } | null = null
 
-/** Runs code in place of any that runs. Returns whether it passed. */
+/** Stops the current run, and runs this code. Returns whether it passed. */
 export async function startRun(key: string, code: string, job: Job): Promise<boolean> {
   stopRun()
   const controller = new AbortController()
@@ -71,7 +71,8 @@ export function stopRun(): void {
   running = null
 }
 
-function resultOf(code: string, ending: Exclude<Ending, { type: 'stopped' }>): Result {
+/** What the page says about a run that was not stopped. */
+export function resultOf(code: string, ending: Exclude<Ending, { type: 'stopped' }>): Result {
   const plain = { code, codeLine: null, failure: null }
   if (ending.type === 'blocked')
     return { ...plain, state: 'none', title: 'The code can’t be run here', text: ending.message }
@@ -86,7 +87,7 @@ function resultOf(code: string, ending: Exclude<Ending, { type: 'stopped' }>): R
   // Servers that set no timer make no move at all.
   const start = { text: 'The servers start', node: null, first: 1, last: event }
   const run = verdict.run.moves.length > 0 ? verdict.run : { ...verdict.run, moves: [start] }
-  // A wrong answer to a client is no finding of the judge, so no step has its mark.
+  // The failure is set here, because the judge marks no step for a wrong answer to a client.
   const violations = [{ type: 'violation', event, invariant: verdict.rule }] as const
   const failure = { run, event, timeline: { ...traceTimeline(run), violations } }
   return { code, state: 'failed', title, text, codeLine, failure }

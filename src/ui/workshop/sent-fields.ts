@@ -1,0 +1,21 @@
+import { clip } from '../../judge/trace-run/trace-words'
+import { isObject } from '../../judge/traces/trace'
+
+const maxLength = 300
+
+/** The fields of the message in a trace's `send` line, as the learner's code wrote them, without its type. */
+export function sentFields(traceLine: string): string {
+  const { body } = JSON.parse(traceLine) as { readonly body?: unknown }
+  if (!isObject(body)) return ''
+  const fields = Object.entries(body)
+    .filter(([name]) => name !== 'type')
+    .map(([name, value]) => `${name}: ${valueText(name, value)}`)
+  return clip(fields.join(', '), maxLength)
+}
+
+/** Entries are shown by their terms alone, because their commands would fill the line. */
+function valueText(name: string, value: unknown): string {
+  if (name !== 'entries' || !Array.isArray(value)) return JSON.stringify(value)
+  const terms = value.map((entry) => (isObject(entry) ? `term ${JSON.stringify(entry.term)}` : '?'))
+  return `[${terms.join(', ')}]`
+}

@@ -1,0 +1,285 @@
+import { EditorView } from '@codemirror/view'
+import { assert, describe, expect, it } from 'vitest'
+
+import { correctRaft, raftUpTo } from '../../workshop/stages'
+import { savedBy } from '../app/testing/browser-outputs'
+import { controls, openApp, sees, textOf, type OpenedApp } from '../app/testing/open-app'
+import {
+  all,
+  attributesOf,
+  becomes,
+  one,
+  rowsOf,
+  seesTexts,
+  textsOf,
+} from '../app/testing/read-page'
+import { packCode, unpackCode } from './code-transfer'
+import { drafts } from './tasks'
+
+const headline = '[data-testid=workshop-verdict]'
+const verdict = '[aria-label=Verdict] > p'
+const currentMove = '[aria-label=Moves] > [aria-current=true]'
+const fileItems = '[aria-label=File] button'
+
+function editor(): EditorView {
+  const host = all('[aria-label=Editor] > div')[0]
+  const element = host?.shadowRoot?.querySelector<HTMLElement>('.cm-editor')
+  const view = element && EditorView.findFromDOM(element)
+  assert(view)
+  return view
+}
+
+const code = () => editor().state.doc.toString()
+const caretLine = () => editor().state.doc.lineAt(editor().state.selection.main.head).number
+const doneIn = ({ viewStore }: OpenedApp) => viewStore.getState().lessonsDone
+
+function type(text: string): void {
+  // happy-dom reports a new selection at once, which a focused editor can't take during an update.
+  editor().contentDOM.blur()
+  document.getSelection()?.removeAllRanges()
+  editor().dispatch({ changes: { from: 0, to: code().length, insert: text } })
+}
+
+async function openTask(name: string, options?: Parameters<typeof openApp>[1]) {
+  const app = await openApp(`#/learn/workshop/${name}`, options)
+  await becomes(() => code().length > 0, true)
+  return app
+}
+
+function seesMove(text: string): Promise<void> {
+  return seesTexts(`${currentMove} > button`, [text])
+}
+
+describe('the list of tasks', () => {
+  const view = { lessonsDone: ['workshop/nobody-wins', 'workshop/replication'] }
+  const marked = () => textsOf('main li').filter((card) => card.includes(' done '))
+  const doneCards = ['Repair 1 done Nobody wins', 'Stage 2 done Replication']
+
+  it('has each task in its part, and marks those that are done', async () => {
+    await openApp('#/learn/workshop', { view })
+    await seesTexts('main h2', ['Fix this Raft', 'Write your own', 'What if?'])
+    expect(marked()).toEqual(doneCards)
+    expect(attributesOf('[aria-label="Write your own"] a', 'href')).toEqual(
+      ['election', 'replication', 'commit', 'persistence'].map((it) => `#/learn/workshop/${it}`),
+    )
+    expect(textsOf('main [role=alert]')).toEqual([])
+  })
+
+  it.each([
+    ['nothing', 'There is no task at this address.'],
+    [
+      'election/abc',
+      'This draft is stored in another browser. To pass code on, use “Copy link” under “File”.',
+    ],
+    ['election?code=abc', 'This link is damaged or cut off. Ask for the whole link, or the file.'],
+  ])('is shown with its marks instead of %s, and says why', async (address, reason) => {
+    await openApp(`#/learn/workshop/${address}`, { view })
+    await seesTexts('main [role=alert]', [reason])
+    expect(marked()).toEqual(doneCards)
+  })
+})
+
+describe('a repair', () => {
+  it('opens at its failure, is not done, and can be stepped through', async () => {
+    const app = await openTask('a-generous-voter')
+    await seesMove('4 S1 gets RequestVote from S2')
+    expect(textsOf('h1')).toEqual(['Repair 2: A generous voter'])
+    expect(rowsOf(headline, 'data-state')).toEqual(['failed'])
+    expect(textsOf('[aria-label=Verdict]')).toMatchInlineSnapshot(`
+      [
+        "Forbidden S1 votes for S2 in term 1, after voting for S3. line 62 Why this is wrong A server votes for at most one candidate in a term. (two-votes, §5.2) Proof move 2: S1 votes for S3 in term 1 See the lesson on this rule",
+      ]
+    `)
+    expect(textsOf('[aria-label=Moves] > li')).toMatchInlineSnapshot(`
+      [
+        "0 The servers start",
+        "1 S3's election timer fires",
+        "2 S1 gets RequestVote from S3",
+        "3 S2's election timer fires",
+        "4 S1 gets RequestVote from S2 term: 1, lastLogIndex: 0, lastLogTerm: 0 S1 sends RequestVoteReply to S2 line 62 term: 1, voteGranted: true S1 has votedFor S2",
+      ]
+    `)
+    expect(textsOf('[aria-label=Moves] > [data-mark=forbidden] > button b')).toEqual(['4'])
+    expect(attributesOf('[aria-label=Servers] [role=img]', 'aria-label')).toEqual([
+      'S1, follower, term 1, voted for S2',
+      'S2, candidate, term 1, voted for S2',
+      'S3, candidate, term 1, voted for S3',
+    ])
+    expect(textsOf('#code-state')).toEqual(['› ran in move 4. A mistake may be elsewhere.'])
+    expect(editor().contentDOM.getAttribute('aria-invalid')).toBe('false')
+    expect(all('[aria-label=Logs]')).toEqual([])
+    expect(doneIn(app)).toEqual([])
+
+    await app.press('Previous move')
+    await seesMove("3 S2's election timer fires")
+    await app.user.keyboard('{Home}')
+    await seesMove('0 The servers start')
+    await app.press('Next move')
+    await seesMove("1 S3's election timer fires")
+    expect(attributesOf('[aria-label=Servers] [role=img]', 'aria-label')).toEqual([
+      'S1, follower, term 0',
+      'S2, follower, term 0',
+      'S3, candidate, term 1, voted for S3',
+    ])
+    await app.press('Go to 4')
+    await seesMove('4 S1 gets RequestVote from S2')
+    await app.user.clear(await one('#go-to-event'))
+    await app.user.keyboard('2{Enter}')
+    await seesMove('2 S1 gets RequestVote from S3')
+    await app.press("3 S2's election timer fires")
+    await seesMove("3 S2's election timer fires")
+    await app.press('Space-time')
+    await seesTexts('[aria-label="Space-time diagram"] > div > p', ['Moves 1 to 4'])
+
+    await app.press('line 62')
+    expect(caretLine()).toBe(62)
+    type(`// A new line\n${code()}`)
+    await seesTexts(verdict, ['S1 votes for S2 in term 1, after voting for S3. line 63'])
+    expect(textsOf(headline)).toEqual(['Forbidden Before your last edit. Run it again.'])
+    expect(rowsOf(headline, 'data-state')).toEqual(['stale'])
+    expect(doneIn(app)).toEqual([])
+
+    type(raftUpTo(1))
+    await app.press('Run')
+    await seesTexts(headline, ['No failure in 3 runs'])
+    expect(rowsOf(headline, 'data-state')).toEqual(['passed'])
+    expect(doneIn(app)).toEqual(['workshop/a-generous-voter'])
+    expect(controls('Next: An easy victory').map((link) => link.getAttribute('href'))).toEqual([
+      '#/learn/workshop/an-easy-victory',
+    ])
+    type(`${code()}\n`)
+    await becomes(() => controls(/^Next: /u), [])
+  })
+
+  it('shows a wrong answer at its move, with the logs of that moment', async () => {
+    await openTask('a-broken-promise')
+    await seesMove('15 S1 gets AppendEntries from S3')
+    expect(textsOf(headline)).toEqual(['Not linearizable'])
+    expect(textsOf(`${currentMove} li`)).toMatchInlineSnapshot(`
+      [
+        "term: 2, prevLogIndex: 0, prevLogTerm: 0, entries: [term 2, term 2], leaderCommit: 1",
+        "S1 applies 1",
+        "S1 sends read_ok to c1 line 160 value: 150, in_reply_to: 189",
+        "S1 sends AppendEntriesReply to S3 line 112 term: 2, success: true",
+        "S1 has role follower, currentTerm 2, votedFor null, commitIndex 1, a log up to index 2",
+      ]
+    `)
+    expect(attributesOf('td[data-server=S1]', 'aria-label').slice(0, 3)).toEqual([
+      'S1, index 1, term 2, write, from move 15, announced as committed',
+      'S1, index 2, term 2, write, from move 15',
+      'S1, index 3, no entry',
+    ])
+    expect(controls(/^Go to \d/u)).toEqual([])
+  })
+})
+
+describe('a stage', () => {
+  it('opens at its task, starts from the stage before, and keeps code that it replaces', async () => {
+    drafts.save({ task: 'election', id: null, origin: 'own', text: '// stage 1' })
+    const view = { lessonsDone: ['workshop/election'] }
+    const app = await openTask('write', { view })
+    expect(location.hash).toBe('#/learn/workshop/replication')
+    expect(textsOf('[role=tab][aria-selected=true]')).toEqual(['Task'])
+    expect(textsOf('#pane-panel > div > p, #pane-panel h2')).toMatchInlineSnapshot(`
+      [
+        "Clients send commands. Get each into every log, repair logs that differ, and vote only for a log that is up to date.",
+        "State · On every server, saved to disk before it replies",
+        "State · On a leader, for each follower, new after every election",
+        "RequestVote RPC · A candidate sends",
+        "RequestVote RPC · The receiver",
+        "AppendEntries RPC · A leader sends",
+        "AppendEntries RPC · The receiver",
+        "Rules for servers · A leader",
+      ]
+    `)
+    await sees('This is your code from stage 1.')
+    expect(code()).toBe('// stage 1')
+    expect(textsOf(fileItems)).toEqual(['Download', 'Open a file…', 'Reset to our code'])
+
+    type('// stage 2')
+    await seesTexts('#code-state', ['Ctrl Enter runs the code. Tab leaves the editor. Saved'])
+    const file = await savedBy(() => app.press('Download'))
+    expect([file.name, await file.text()]).toEqual(['replication.js', '// stage 2'])
+    await app.press('Reset to our code')
+    await becomes(code, raftUpTo(1, { marksNext: true }))
+    await app.press('Start from my stage 1')
+    await becomes(code, '// stage 1')
+    expect(controls(/^Your earlier code, /u)).toHaveLength(2)
+
+    await app.press('API')
+    expect(textsOf('#pane-panel h2').slice(0, 2)).toEqual(['You are given', 'You define'])
+    await app.press('Result')
+    expect(textsOf('#pane-panel')).toEqual([
+      'Press Run to try this code on up to 500 clusters that lose and delay messages.',
+    ])
+  })
+
+  it('runs on Ctrl Enter, underlines an error, and is not done', async () => {
+    const app = await openTask('election', { isPhone: true })
+    expect(textsOf('[role=tab]')).toEqual(['Code', 'Result', 'Task', 'API'])
+    type('// Two\n// comments\n  missing()\n')
+    await sees('Saved')
+    await app.user.keyboard('{Control>}{Enter}{/Control}')
+    await seesTexts(headline, ['The code can’t be run'])
+    expect(textsOf(verdict)).toMatchInlineSnapshot(`
+      [
+        "ReferenceError: missing is not defined. line 3",
+      ]
+    `)
+    expect(rowsOf('[aria-label=Editor]', 'hidden')).toEqual([''])
+    await becomes(() => editor().contentDOM.getAttribute('aria-invalid'), 'true')
+    await app.press('line 3')
+    expect([caretLine(), ...rowsOf('[aria-label=Editor]', 'hidden')]).toEqual([3, '-'])
+    expect(doneIn(app)).toEqual([])
+  })
+
+  it('shows what the code printed, and a search can be stopped', async () => {
+    const app = await openTask('election')
+    const starter = code()
+    type('for (;;);')
+    await app.press('Run')
+    await seesTexts('#pane-panel', ['Searching: 0 of 500 runs without a failure'])
+    await app.press('Stop')
+    await sees('Press Run to try this code')
+
+    type(`console.log('I am', me)\n${starter}`)
+    await app.press('Run')
+    await seesTexts(headline, ['Stuck'])
+    expect(textsOf('[aria-label=Moves] samp')).toEqual(['› I am S1', '› I am S2', '› I am S3'])
+    expect(textOf(await one('[aria-label=Verdict]'))).toContain('Usual cause')
+    expect(doneIn(app)).toEqual([])
+  })
+})
+
+describe('code of other people', () => {
+  it('a link opens as a separate draft, and its pass completes nothing', async () => {
+    drafts.save({ task: 'election', id: null, origin: 'own', text: '// mine' })
+    const app = await openTask(`election?code=${await packCode(raftUpTo(1))}`)
+    await sees('Code from a link. It is a separate draft, and runs only when you press Run.')
+    await app.press('Run')
+    await seesTexts(headline, ['No failure in 3 runs'])
+    expect(doneIn(app)).toEqual([])
+
+    await app.press('Make this my code')
+    await becomes(() => location.hash, '#/learn/workshop/election')
+    await sees('Write what the task asks for.')
+    expect(code()).toBe(raftUpTo(1))
+    await app.press(/^Your earlier code, /u)
+    await becomes(code, '// mine')
+  })
+
+  it('a file opens as a separate draft, and Copy link passes it on', async () => {
+    const app = await openTask('what-if')
+    expect(code()).toBe(correctRaft)
+    await app.user.upload(await one('[aria-label="Code to open"]'), new File(['// file'], 'a.js'))
+    await sees('Code from a file.')
+    await becomes(code, '// file')
+    const menu = await one('[aria-label=File]')
+    menu.dispatchEvent(Object.assign(new Event('toggle'), { newState: 'open' }))
+    await app.press('Copy link')
+    await sees('Link copied', menu)
+    const [address, field = ''] = (await navigator.clipboard.readText()).split('?code=')
+    expect(address).toBe(`${location.origin}/#/learn/workshop/what-if`)
+    expect(await unpackCode(field)).toBe('// file')
+  })
+})
