@@ -135,7 +135,7 @@ function moveInList(event: KeyboardEvent<SVGGElement>, picking: Picking): void {
   else if (event.key === 'End') points.at(-1)?.focus()
   else if ((event.key === 'Enter' || event.key === ' ') && named !== undefined) {
     const chosen = Number(named)
-    if (points[at]?.ariaSelected === 'true') picking.onGo(chosen)
+    if (points[at]?.getAttribute('aria-selected') === 'true') picking.onGo(chosen)
     else picking.onEvent(chosen)
   } else return
   event.preventDefault()

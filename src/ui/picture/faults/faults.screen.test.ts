@@ -1,0 +1,32 @@
+import { createElement } from 'react'
+import { expect, it } from 'vitest'
+
+import { openApp } from '../../app/testing/open-app'
+import { all, attributesOf, becomes, one } from '../../app/testing/read-page'
+import { threeInStep } from '../testing/pictures'
+import { FaultChips } from './FaultChips'
+
+it('each fault has a chip that ends it', async () => {
+  const scenario = `${threeInStep}cut S1>S2\nfreeze S3\ndisk S2 full`
+  const app = await openApp('#/sandbox', { scenario, only: createElement(FaultChips) })
+  await one('button')
+  expect(attributesOf('button', 'aria-label')).toMatchInlineSnapshot(`
+    [
+      "S1 → S2 cut: heal",
+      "S2 disk full: reset",
+      "S3 frozen: thaw",
+    ]
+  `)
+  for (const left of [2, 1, 0]) {
+    await app.user.click(await one('button'))
+    await becomes(() => all('button').length, left)
+  }
+  expect(app.requests.map((request) => JSON.stringify(request))).toMatchInlineSnapshot(`
+    [
+      "{"type":"heal","from":null,"to":null}",
+      "{"type":"disk","server":"S2","delayMs":0,"isFull":false}",
+      "{"type":"thaw","server":"S3"}",
+    ]
+  `)
+  expect(all('[aria-label="Active faults"]')).toEqual([])
+})

@@ -1,0 +1,266 @@
+import { createElement, type ReactNode } from 'react'
+import { describe, expect, it } from 'vitest'
+
+import { logIndex } from '../../../core/raft/index'
+import { s1, s2 } from '../../../core/server/testing/servers'
+import { openApp, textOf } from '../../app/testing/open-app'
+import {
+  all,
+  attributesOf,
+  becomes,
+  one,
+  rowsOf,
+  seesTexts,
+  textsOf,
+} from '../../app/testing/read-page'
+import { inLesson, threeInStep } from '../testing/pictures'
+import { LogCells } from './LogCells'
+import { LogGrid } from './LogGrid'
+
+/** S1 leads term 3. It knows that index 2 is committed, and S2 does not. S3 has a stale entry, and S5 is down. */
+const diverged = `cluster S1 S2 S3 S4 S5
+node S1 role=leader term=3 vote=S1 log=1:x~1,3:x~2,3:y~3,3:y~4 commit=2
+node S2 term=3 vote=S1 log=1:x~1,3:x~2,3:y~3 commit=1
+node S3 term=2 log=1:x~1,2:z~9 commit=1
+node S4 term=3 vote=S1 log=1:x~1,3:x~2,3:y~3 commit=2 snapshot=1
+node S5 term=1 log=1:x~1 down=true
+ready
+`
+
+const entries = (server: string) =>
+  rowsOf(`td[data-entry][data-server=${server}]`, 'aria-label', 'data-state', 'data-seal')
+const readout = '[aria-label=Logs] h2 + p'
+
+async function openLogs(scenario: string, only: ReactNode = createElement(LogGrid)) {
+  const app = await openApp('#/sandbox', { scenario, only })
+  await one('td[data-entry]')
+  return app
+}
+
+describe('the logs of the playground', () => {
+  it('show what each server stores, knows to be committed, and has applied', async () => {
+    await openLogs(diverged)
+    expect(textsOf(readout)).toMatchInlineSnapshot(`
+      [
+        "S1: 4 entries, 2 committed. Conflict at index 2.",
+      ]
+    `)
+    expect(textsOf('tbody tr, tfoot tr')).toMatchInlineSnapshot(`
+      [
+        "S1 commit 2 1 x=1 3 x=2 3 y=3 3 y=4 x=2",
+        "S2 commit 1 1 x=1 3 x=2 3 y=3 x=1",
+        "S3 commit 1 1 x=1 2 z=9 x=1",
+        "S4 commit 2 1 3 x=2 3 y=3 x=2",
+        "S5 on disk 1 x=1 down",
+        "stored on , of 5 5 3 3 1",
+      ]
+    `)
+    expect(attributesOf('tbody th button', 'aria-label')).toMatchInlineSnapshot(`
+      [
+        "S1, leader, commit 2",
+        "S2, follower, commit 1",
+        "S3, follower, commit 1",
+        "S4, follower, commit 2",
+        "S5, crashed, on disk",
+      ]
+    `)
+    expect(['S1', 'S2', 'S3', 'S4', 'S5'].flatMap(entries)).toMatchInlineSnapshot(`
+      [
+        "S1, index 1, term 1, put x = 1, applied | applied | known",
+        "S1, index 2, term 3, put x = 2, applied | applied | last",
+        "S1, index 3, term 3, put y = 3, stored on a majority, not committed | majority | none",
+        "S1, index 4, term 3, put y = 4, not committed | stored | none",
+        "S2, index 1, term 1, put x = 1, applied | applied | last",
+        "S2, index 2, term 3, put x = 2, committed, S2 does not know yet | committed | unknown",
+        "S2, index 3, term 3, put y = 3, stored on a majority, not committed | majority | none",
+        "S3, index 1, term 1, put x = 1, applied | applied | last",
+        "S3, index 2, term 2, put z = 9, not committed, differs from the leader | stored | none",
+        "S4, index 1, committed, compacted: snapshot through 1, term 1 | snapshot | known",
+        "S4, index 2, term 3, put x = 2, applied | applied | last",
+        "S4, index 3, term 3, put y = 3, stored on a majority, not committed | majority | none",
+        "S5, index 1, term 1, put x = 1, committed, S5 does not know yet | committed | unknown",
+      ]
+    `)
+    expect(attributesOf('tfoot [data-majority=true]', 'aria-colindex')).toEqual(['2', '3', '4'])
+    expect(textsOf('[data-conflict=true]')).toEqual(['2'])
+    expect(attributesOf('[data-values]', 'aria-label')).toMatchInlineSnapshot(`
+      [
+        "Values of S1: x=2",
+        "Values of S2: x=1",
+        "Values of S3: x=1",
+        "Values of S4: x=2",
+        "Values of S5: down",
+      ]
+    `)
+  })
+
+  it('select an entry by click and by keys, and describe it', async () => {
+    const { user, viewStore } = await openLogs(diverged)
+    await user.click(await one('#log-S2-2'))
+    await becomes(() => attributesOf('td[aria-selected=true]', 'id'), ['log-S2-2'])
+    const readouts = [...textsOf(readout)]
+    for (const [key, id] of [
+      ['ArrowDown', 'log-S3-2'],
+      ['ArrowLeft', 'log-S3-1'],
+      ['ArrowDown', 'log-S4-1'],
+      ['End', 'log-S4-4'],
+    ]) {
+      await user.keyboard(`{${key}}`)
+      await becomes(() => attributesOf('table', 'aria-activedescendant'), [id])
+      readouts.push(...textsOf(readout))
+    }
+    await user.click(await one('#log-S1-3'))
+    await user.keyboard('{Control>}{ArrowDown}{/Control}')
+    expect(viewStore.getState().selection).toEqual({ type: 'entry', server: 'S1', index: 3 })
+    await becomes(() => attributesOf('td[aria-selected=true]', 'id'), ['log-S1-3'])
+    expect([...readouts, ...textsOf(readout)]).toMatchInlineSnapshot(`
+      [
+        "S2, index 2 term 3, put x = 2, committed, S2 does not know yet",
+        "S3, index 2 term 2, put z = 9, not committed: S1 has another entry here",
+        "S3, index 1 term 1, put x = 1, committed and applied",
+        "S4, index 1 snapshot through 1, term 1, committed; compacted at S4",
+        "S4, index 4 no entry, S4’s log ends at 3",
+        "S1, index 3 term 3, put y = 3, stored on 3 of 5, not committed: S1 does not know of the majority yet",
+      ]
+    `)
+  })
+
+  it('show the indexes of a leader while it is selected', async () => {
+    const app = await openLogs(`${threeInStep}put A x=2 @S1\ndeliver AE S1>S2\ndeliver AER`)
+    expect(all('tbody i')).toEqual([])
+    await app.press(/^S1, leader/u)
+    await becomes(() => attributesOf('th[data-selected=true]', 'data-head'), ['S1'])
+    expect(attributesOf('tbody i', 'title')).toMatchInlineSnapshot(`
+      [
+        "matchIndex: S1 knows that S2 has all entries up to 2",
+        "nextIndex: the next entry that S1 sends to S2 is 3",
+        "matchIndex: S1 knows that S3 has all entries up to 1",
+        "nextIndex: the next entry that S1 sends to S3 is 2",
+      ]
+    `)
+  })
+
+  it('mark a retry with the index of its first attempt', async () => {
+    await openLogs(`${threeInStep}incr c.a n @S1\nsettle\nincr c.b n @S1 seq=1\nsettle`)
+    expect(entries('S1')).toMatchInlineSnapshot(`
+      [
+        "S1, index 1, term 1, put x = 1, applied | applied | known",
+        "S1, index 2, term 1, increment n by 1, applied | applied | known",
+        "S1, index 3, term 1, increment n by 1, applied, a retry of index 2 | applied | last",
+      ]
+    `)
+    expect(textsOf('[title="The client sent the same command again."]')).toEqual(['retry'])
+  })
+
+  it('follow the end of a long log until the user looks elsewhere', async () => {
+    const log = Array.from({ length: 100 }, () => 1).join(',')
+    const app = await openLogs(`cluster S1 S2 S3
+node S1 role=leader term=1 vote=S1 log=${log} commit=100
+node S2 term=1 vote=S1 log=${log} commit=100
+node S3 term=1 log=1,1
+ready`)
+    const range = () => attributesOf('[role=slider]', 'aria-valuetext')[0]
+    expect(textOf(await one('tbody tr:last-child'))).toMatchInlineSnapshot(
+      `"S3 commit 0 ← 2 entries"`,
+    )
+    const ranges = [range()]
+    const slider = await one('[role=slider]')
+    slider.focus()
+    for (const key of ['Home', 'ArrowRight', 'PageUp', 'ArrowLeft']) {
+      await app.user.keyboard(`{${key}}`)
+      await becomes(() => range() === ranges.at(-1), false)
+      ranges.push(range())
+    }
+    expect(ranges).toMatchInlineSnapshot(`
+      [
+        "index 62 to 100 of 100",
+        "index 1 to 39 of 100",
+        "index 2 to 40 of 100",
+        "index 41 to 79 of 100",
+        "index 40 to 78 of 100",
+      ]
+    `)
+    expect(textsOf('tbody td').filter((text) => text.includes('→'))).toMatchInlineSnapshot(`
+      [
+        "+23 →",
+        "+23 →",
+      ]
+    `)
+    await app.press('Follow')
+    await becomes(range, ranges[0])
+  })
+})
+
+describe('the logs of a lesson', () => {
+  const slide = createElement(LogGrid, { size: 'slide' })
+
+  it('show only what each server knows itself, and count the copies of an entry', async () => {
+    const look = { type: 'entry', server: s1, index: logIndex(3) } as const
+    await openLogs(diverged, inLesson({ show: ['copies', 'snapshot'], look }, slide))
+    expect(entries('S2')).toMatchInlineSnapshot(`
+      [
+        "S2, index 1, term 1, put x = 1, applied | applied | last",
+        "S2, index 2, term 3, put x = 2, not known to be committed | stored | none",
+        "S2, index 3, term 3, put y = 3, not known to be committed | stored | none",
+      ]
+    `)
+    expect(textsOf('tbody tr')).toMatchInlineSnapshot(`
+      [
+        "S1 term 3 1 x=1 3 x=2 3 y=3 3 y=4 x=2",
+        "S2 term 3 1 x=1 3 x=2 3 y=3 x=1",
+        "S3 term 2 1 x=1 2 z=9 x=1",
+        "S4 term 3 snapshot to index 1, term 1 x=1 3 x=2 3 y=3 x=2",
+        "S5 term 1 1 x=1 down",
+      ]
+    `)
+    expect(attributesOf('[data-counted=true]', 'id')).toEqual(['log-S1-3', 'log-S2-3', 'log-S4-3'])
+    expect(textsOf('tfoot [data-majority=true]')).toEqual(['3 of 5 copies'])
+  })
+
+  it('leave out terms and commitment until they are taught', async () => {
+    const only = createElement(LogGrid, { size: 'slide', only: s2 })
+    await openLogs(diverged, inLesson({ hide: ['terms', 'commit', 'roles'] }, only))
+    expect(textsOf('td[data-entry]')).toEqual(['x=1', 'x=2', 'y=3'])
+    expect(entries('S2')).toMatchInlineSnapshot(`
+      [
+        "S2, index 1, put x = 1 | applied | none",
+        "S2, index 2, put x = 2 | applied | none",
+        "S2, index 3, put y = 3 | applied | none",
+      ]
+    `)
+    expect(attributesOf('tbody th button', 'aria-label')).toEqual(['S2'])
+  })
+
+  it('show serial numbers and sessions', async () => {
+    await openLogs(`${threeInStep}incr c.a n @S1\nsettle`, inLesson({ show: ['sessions'] }, slide))
+    expect(textsOf('thead tr, tbody tr')).toMatchInlineSnapshot(`
+      [
+        "index 1 2 3 4 sessions values",
+        "S1 term 1 1 x=1 1 n+1 c #1 c #1 → 1 n=1 x=1",
+        "S2 term 1 1 x=1 1 n+1 c #1 none x=1",
+        "S3 term 1 1 x=1 1 n+1 c #1 none x=1",
+      ]
+    `)
+  })
+
+  it('show the voters that each server goes by', async () => {
+    await openLogs(`${threeInStep}conf S1 S1,S2\ndeliver AE S1>S2`, inLesson({}, slide))
+    expect(textsOf('thead tr, tbody tr')).toMatchInlineSnapshot(`
+      [
+        "index 1 2 3 4 voters values",
+        "S1 term 1 1 x=1 1 remove S3 S1 S2 x=1",
+        "S2 term 1 1 x=1 1 remove S3 S1 S2 x=1",
+        "S3 term 1 1 x=1 S1 S2 S3 x=1",
+      ]
+    `)
+  })
+})
+
+it.each([
+  [{ terms: [1, 3], name: 'S2' }, 'S2 1 3', 'S2: terms 1, 3'],
+  [{ terms: [] }, 'empty', 'empty log'],
+])('the single log %j reads “%s”', async (props, text, label) => {
+  await openApp('#/sandbox', { only: createElement(LogCells, props) })
+  await seesTexts('[role=img]', [text])
+  expect(attributesOf('[role=img]', 'aria-label')).toEqual([label])
+})

@@ -1,0 +1,330 @@
+import { fireEvent } from '@testing-library/dom'
+import { createElement, Fragment, type ReactNode } from 'react'
+import { describe, expect, it, onTestFinished } from 'vitest'
+
+import { s1, s2 } from '../../../core/server/testing/servers'
+import { emptyHeader } from '../../../runtime/scenario/run/first-world'
+import { sampleWorld } from '../../../core/world/testing/sample-world'
+import { controls, openApp } from '../../app/testing/open-app'
+import {
+  all,
+  attributesOf,
+  becomes,
+  one,
+  rowsOf,
+  seesTexts,
+  textsOf,
+} from '../../app/testing/read-page'
+import { inLesson, staleRead, threeInStep } from '../testing/pictures'
+import { HeroStage } from './HeroStage'
+import { PictureKey } from './PictureKey'
+import { SlideStage } from './SlideStage'
+import { Stage } from './Stage'
+
+const stage = createElement(Fragment, null, createElement(Stage), createElement(PictureKey))
+const slide = [createElement(SlideStage), createElement(PictureKey, { view: 'both' })]
+
+const labels = () => textsOf('button[data-server] + [data-side]')
+const pressed = () => attributesOf('button[data-server][aria-pressed=true]', 'data-server')
+const legend = () => textsOf('[aria-label=Legend] li')
+const clients = () => rowsOf('[data-client]', 'aria-label', 'data-state')
+const flights = '[aria-label="Messages in flight"] button'
+
+/** React Flow takes a pointer's press for the start of a drag, which needs a real window. So this only clicks. */
+function click(name: string | RegExp): void {
+  controls(name)[0]?.click()
+}
+
+async function openStage(options: Parameters<typeof openApp>[1], only: ReactNode = stage) {
+  const app = await openApp('#/sandbox', { ...options, only, header: emptyHeader })
+  await one('button[data-server]')
+  return app
+}
+
+describe('the stage', () => {
+  it('shows roles, terms, timers, links and messages', async () => {
+    await openStage({ world: sampleWorld() })
+    expect(rowsOf('button[data-server]', 'aria-label', 'data-role')).toMatchInlineSnapshot(`
+      [
+        "S1, leader, term 3, log ends at 12, commit 10 | leader",
+        "S2, follower, term 4, log ends at 11, commit 9 | follower",
+        "S3, candidate, term 4, 1 of 5 votes, log ends at 9, commit 8 | candidate",
+        "S4, crashed, term 3, log ends at 10, commit 0 | down",
+        "S5, follower, term 3, log ends at 11, commit 8 | follower",
+      ]
+    `)
+    expect(labels()).toMatchInlineSnapshot(`
+      [
+        "leader term 3",
+        "follower term 4 log ends at (11, t3)",
+        "candidate term 4 log ends at (9, t3)",
+        "crashed term 3 on disk",
+        "follower term 3 log ends at (11, t2)",
+      ]
+    `)
+    expect(attributesOf('[data-shape]:has([class*=crown])', 'data-shape')).toEqual(['leader'])
+    expect(
+      all('[data-shape=candidate] > :is([class*=granted], [class*=refused], [class*=open])').map(
+        (ballot) => /granted|refused|open/u.exec(ballot.getAttribute('class') ?? '')?.[0],
+      ),
+    ).toMatchInlineSnapshot(`
+      [
+        "open",
+        "refused",
+        "granted",
+        "open",
+        "open",
+      ]
+    `)
+    expect(attributesOf('[data-timer]', 'data-timer')).toEqual(['S2', 'S3', 'S5'])
+    expect(rowsOf('[data-link]:not([data-cut=ok])', 'data-link', 'data-cut'))
+      .toMatchInlineSnapshot(`
+      [
+        "S1-S3 | cut",
+        "S1-S4 | off",
+        "S2-S4 | off",
+        "S3-S4 | off",
+        "S4-S5 | off",
+      ]
+    `)
+    expect(attributesOf(flights, 'aria-label')).toMatchInlineSnapshot(`
+      [
+        "Heartbeat, S1 to S2, term 3",
+        "RequestVote, S3 to S5, term 4, log ends at 9, term 3",
+        "Client request, C1 to S1, y=8",
+        "AppendEntries response, S2 to S1, stored up to 11",
+        "AppendEntries, S1 to S5, 4 entries",
+      ]
+    `)
+    expect(clients()).toMatchInlineSnapshot(`
+      [
+        "Client C1, idle | idle",
+      ]
+    `)
+    expect(legend()).toMatchInlineSnapshot(`
+      [
+        "election timer",
+        "1 entry of term 1",
+        "committed",
+        "committed, not known here",
+        "not known committed",
+        "cut link",
+        "heartbeat",
+        "RequestVote",
+        "request",
+        "AppendEntries",
+        "acknowledgement",
+      ]
+    `)
+  })
+
+  it('uses few words on a phone', async () => {
+    Object.defineProperty(HTMLDivElement.prototype, 'clientWidth', {
+      configurable: true,
+      value: 360,
+    })
+    onTestFinished(() => void Reflect.deleteProperty(HTMLDivElement.prototype, 'clientWidth'))
+    await openStage({ world: sampleWorld(), isPhone: true })
+    expect(textsOf('div:has(> button[data-server]) > div')).toMatchInlineSnapshot(`
+      [
+        "leader t3",
+        "t4",
+        "candidate t4",
+        "crashed t3",
+        "t3",
+      ]
+    `)
+  })
+
+  it('selects what is clicked, and lets go at the second click', async () => {
+    const { viewStore } = await openStage({ scenario: `${threeInStep}put A x=2 @S1` })
+    const selection = () => viewStore.getState().selection
+    click(/^S2, /u)
+    await becomes(pressed, ['S2'])
+    click(/^S2, /u)
+    expect(selection()).toBeNull()
+    click('Link S1–S3')
+    expect(selection()).toEqual({ type: 'link', a: 'S1', b: 'S3' })
+    await seesTexts('[aria-label=Links] [aria-pressed=true]', ['Link S1–S3'])
+    expect(attributesOf('[data-link]:has([data-hot=true])', 'data-link')).toEqual(['S1-S3'])
+    fireEvent.click(await one('[data-link=S2-S3] > :last-child'))
+    expect(selection()).toEqual({ type: 'link', a: 'S2', b: 'S3' })
+    click(/^Client A/u)
+    expect(selection()).toEqual({ type: 'client', client: 'A' })
+    viewStore.setState({ marked: [{ type: 'server', server: s1 }] })
+    await becomes(pressed, ['S1'])
+  })
+
+  it('moves a server by keys, and puts it back on the ring', async () => {
+    const { user, viewStore } = await openStage({ scenario: threeInStep })
+    const server = await one('button[data-server=S2]')
+    const place = () =>
+      attributesOf('[data-id=S2]', 'style')[0]?.match(/translate\((.*?)px, ?(.*?)px/u)
+    const [, x, y] = (place() ?? []).map(Number)
+    server.focus()
+    await user.keyboard('wwa')
+    const offset = () => [Number(place()?.[1]) - Number(x), Number(place()?.[2]) - Number(y)]
+    await becomes(() => offset().map(Math.round), [-12, -24])
+    click('Arrange as a ring')
+    expect(viewStore.getState().moved).toEqual({})
+  })
+
+  it('says which way a link is cut, and shows faults where they act', async () => {
+    const scenario = `${threeInStep}cut S1>S3 S3>S2\ndisk S2 full\nfreeze S3`
+    const { cluster } = await openStage({ scenario })
+    const rule = { lossPercent: 20, duplicatePercent: 0, delayMinMs: 10, delayMaxMs: 20 }
+    await cluster.request({ type: 'link', which: { type: 'one', from: s1, to: s2 }, rule })
+    await one('[data-label=S1-S2]')
+    expect(textsOf('[aria-label=Links] button')).toMatchInlineSnapshot(`
+      [
+        "Link S1–S2, 20 % dropped, to S2",
+        "Link S1–S3, cut from S1 to S3",
+        "Link S2–S3, cut from S3 to S2",
+      ]
+    `)
+    expect(attributesOf('[data-link^=S]', 'data-cut')).toEqual(['ok', 'there', 'back'])
+    expect(textsOf('[data-label]')).toMatchInlineSnapshot(`
+      [
+        "20 % dropped to S2",
+        "disk full",
+      ]
+    `)
+    expect(attributesOf('[data-label]', 'data-label')).toEqual(['S1-S2', 'S2'])
+    expect(labels()).toMatchInlineSnapshot(`
+      [
+        "leader term 1",
+        "follower term 1",
+        "frozen term 1 0 messages waiting",
+      ]
+    `)
+  })
+
+  it('shows the sides of a partition, and marks a stale answer', async () => {
+    await openStage({ scenario: `${staleRead}put C x=3 @S1\nput D x=4 @S2` })
+    await one('[data-client][data-state=wrong]')
+    expect(clients()).toMatchInlineSnapshot(`
+      [
+        "Client A, put x=2, S1: done | done",
+        "Client B, get x, S3: x=1, stale | wrong",
+        "Client C, put x=3, waits for S1 | waiting",
+        "Client D, put x=4, S2: ask S1 | failed",
+      ]
+    `)
+    expect(attributesOf('[aria-label^="Side of"]', 'aria-label')).toMatchInlineSnapshot(`
+      [
+        "Side of the partition: S1 S2",
+        "Side of the partition: S3",
+      ]
+    `)
+    expect(attributesOf('svg > path[data-state]', 'data-state')).toEqual(['waiting', 'answered'])
+  })
+
+  it('shows both majorities of joint consensus', async () => {
+    await openStage({
+      scenario: `${threeInStep.replace('\n', '\nspare S4\n')}joint S1 S1,S2,S3,S4`,
+    })
+    expect(textsOf('[aria-label="Joint consensus"] li')).toEqual([
+      'old majority 2 of 3',
+      'new majority 3 of 4',
+    ])
+  })
+})
+
+describe('the stage of a lesson', () => {
+  const writing = `${threeInStep}put A x=2 @S1\ndeliver AE S1>S2`
+
+  it('names its messages, and has a legend for the rest', async () => {
+    await openStage(
+      { scenario: writing },
+      inLesson({ show: ['copies', 'indexes'], hide: ['logs'] }, ...slide),
+    )
+    await one(flights)
+    expect(labels()).toMatchInlineSnapshot(`
+      [
+        "leader term 1 entry 2: 2 of 3 copies",
+        "follower term 1",
+        "follower term 1",
+      ]
+    `)
+    expect(textsOf(flights)).toMatchInlineSnapshot(`
+      [
+        "AppendEntries term 1, x=2",
+        "reply term 1",
+      ]
+    `)
+    expect(legend()).toMatchInlineSnapshot(`
+      [
+        "election timer",
+        "1 entry of term 1",
+        "committed",
+        "not known committed",
+        "matchIndex",
+        "nextIndex",
+      ]
+    `)
+  })
+
+  it('leaves out what has not been taught', async () => {
+    const hide = ['roles', 'terms', 'timers', 'commit', 'links'] as const
+    await openStage({ scenario: `${writing}\ncrash S2` }, inLesson({ hide }, ...slide))
+    await one(flights)
+    expect(rowsOf('button[data-server]', 'aria-label', 'data-role')).toMatchInlineSnapshot(`
+      [
+        "S1 | follower",
+        "S2, crashed | down",
+        "S3 | follower",
+      ]
+    `)
+    expect(textsOf(flights)).toMatchInlineSnapshot(`
+      [
+        "x=2",
+        "reply",
+      ]
+    `)
+    expect(all('[data-timer], [data-link], [aria-label=Links], .chip')).toEqual([])
+    expect(legend()).toEqual([])
+  })
+
+  it('shows a lease and the promise behind it', async () => {
+    const scenario = `${threeInStep.replace('\n', '\nopt sticky=true reads=lease\n')}hb S1\nsettle\nwait 40`
+    await openStage({ scenario }, inLesson({ show: ['lease'] }, ...slide))
+    expect(labels()).toMatchInlineSnapshot(`
+      [
+        "leader term 1 lease 110 ms",
+        "follower term 1 no vote for 110 ms",
+        "follower term 1 no vote for 110 ms",
+      ]
+    `)
+    expect(attributesOf('[data-arc]', 'data-arc')).toEqual(['lease', 'time', 'time'])
+    await becomes(() => attributesOf('[data-arc]', 'stroke-dasharray').includes('0 1'), false)
+    expect(attributesOf('[data-arc]', 'stroke-dasharray')).toMatchInlineSnapshot(`
+      [
+        "0.733 1",
+        "0.368 1",
+        "0.368 1",
+      ]
+    `)
+  })
+})
+
+it('the stage of the first page shows the last two entries of each server', async () => {
+  const scenario = `${threeInStep}put A x=2 @S1\nsettle\nput B y=3 @S1`
+  await openStage({ scenario }, createElement(HeroStage))
+  expect(labels()).toMatchInlineSnapshot(`
+    [
+      "leader x=2 y=3",
+      "follower x=1 x=2",
+      "follower x=1 x=2",
+    ]
+  `)
+  expect(attributesOf('[data-seal]', 'data-seal')).toMatchInlineSnapshot(`
+    [
+      "known",
+      "none",
+      "known",
+      "unknown",
+      "known",
+      "unknown",
+    ]
+  `)
+})

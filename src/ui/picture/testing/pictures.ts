@@ -1,0 +1,40 @@
+import { createElement, type ReactNode } from 'react'
+
+import { emptyHeader } from '../../../runtime/scenario/run/first-world'
+import { openApp, type OpenedApp } from '../../app/testing/open-app'
+import { PictureContext, usualSpec, type PictureSpec } from '../../parts/picture-context'
+
+type Part = PictureSpec['parts'] extends ReadonlySet<infer Name> ? Name : never
+
+interface LessonPicture extends Partial<Omit<PictureSpec, 'parts'>> {
+  readonly show?: readonly Part[]
+  readonly hide?: readonly Part[]
+}
+
+/** Runs a scenario, and draws only this part of the picture. */
+export function openPicture(scenario: string, only: ReactNode): Promise<OpenedApp> {
+  // The scenario's run needs another id than the run that it replaces.
+  return openApp('#/sandbox', { scenario, only, header: emptyHeader })
+}
+
+/** Draws the children as a lesson's step does that shows and hides these parts. */
+export function inLesson(picture: LessonPicture, ...children: readonly ReactNode[]): ReactNode {
+  const { show = [], hide = [], ...rest } = picture
+  const parts = new Set([...usualSpec.parts, ...show].filter((part) => !hide.includes(part)))
+  return createElement(PictureContext, { value: { ...usualSpec, ...rest, parts } }, ...children)
+}
+
+/** S1 leads term 1, and every server knows that x=1 is committed. */
+export const threeInStep = `cluster S1 S2 S3
+node S1 role=leader term=1 vote=S1 log=1:x~1 commit=1
+node S2 term=1 vote=S1 log=1:x~1 commit=1
+node S3 term=1 vote=S1 log=1:x~1 commit=1
+ready
+`
+
+/** A's write of x=2 is answered. Then B reads x=1 from S3, which was cut off. */
+export const staleRead = `${threeInStep}part S1,S2|S3
+put A x=2 @S1
+settle
+get B x @S3 mode=local
+`

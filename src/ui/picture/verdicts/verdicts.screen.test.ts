@@ -1,0 +1,64 @@
+import { createElement } from 'react'
+import { describe, expect, it } from 'vitest'
+
+import { attributesOf, becomes, seesTexts, textsOf } from '../../app/testing/read-page'
+import { inLesson, openPicture, staleRead, threeInStep } from '../testing/pictures'
+import { BrokenRules, SafetyVerdict, Verdicts } from './Verdicts'
+
+/** S2 votes twice, so S1 and S3 both lead term 1. */
+const twoLeaders = `cluster S1 S2 S3
+opt oneVotePerTerm=false
+timeout S1 S3
+deliver RV *>S2
+deliver RVR
+`
+const safety = '[data-testid=verdict-invariants]'
+
+describe('the verdicts in the header', () => {
+  const header = createElement(Verdicts)
+
+  it('say that a correct run is safe, and warn if it is not saved', async () => {
+    const { clusterStore } = await openPicture(threeInStep, header)
+    await seesTexts('li', ['invariants hold'])
+    clusterStore.setState({ storage: 'memory' })
+    await seesTexts('li', ['not saved', 'invariants hold'])
+    expect(attributesOf('li', 'data-state')).toEqual(['warn', 'ok'])
+  })
+
+  it('count the rules that are off, and stay red before the error', async () => {
+    const { cluster, debugStore } = await openPicture(twoLeaders, header)
+    await seesTexts('li', ['Unsafe: 1 rule off', '2 invariants broken'])
+    await cluster.goTo(1)
+    await becomes(() => debugStore.getState().moment?.event, 1)
+    expect(attributesOf(safety, 'data-state')).toEqual(['bad'])
+  })
+
+  it('explain a stale read, and go to it', async () => {
+    const app = await openPicture(`${staleRead}heal\nhb S1\nsettle`, header)
+    await app.press('a read was wrong')
+    await becomes(() => app.debugStore.getState().moment === null, false)
+    const { notices } = app.clusterStore.getState()
+    expect(notices.map(({ text }) => text)).toMatchInlineSnapshot(`
+      [
+        "B read x as 1 after A was told that x=2 is done. It was a local read, which may be stale.",
+      ]
+    `)
+    expect(app.debugStore.getState().moment?.event).toMatchInlineSnapshot(`16`)
+  })
+})
+
+it('the verdict of a lesson covers only the run up to the moment that is shown', async () => {
+  const only = inLesson({}, createElement(SafetyVerdict), createElement(BrokenRules))
+  const { cluster, debugStore } = await openPicture(twoLeaders, only)
+  await seesTexts(safety, ['1 safety property broken'])
+  expect(textsOf('[role=alert]')).toEqual(['Broken: Election Safety'])
+  // S2's second vote is the first fault. There are two leaders only later.
+  const secondVote = debugStore.getState().branches.at(-1)?.violations[0]?.event ?? NaN
+  await cluster.goTo(secondVote - 1)
+  await seesTexts(`${safety}, [role=alert]`, ['safety properties hold'])
+  await cluster.goTo(secondVote)
+  await seesTexts(`${safety}, [role=alert]`, [
+    'a term or vote was forgotten',
+    'Went wrong: a term or vote was forgotten',
+  ])
+})
