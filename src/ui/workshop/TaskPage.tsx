@@ -19,14 +19,7 @@ import { WorkshopHeader } from './WorkshopHeader'
 import { draftKey } from './drafts'
 import { moveCursor } from './move-cursor'
 import { notRun, runStore, startRun, stopRun, updateRun } from './runs'
-import {
-  completesTask,
-  firstTab,
-  isUneditedExercise,
-  jobOf,
-  openedCode,
-  type TaskTab,
-} from './task-code'
+import { completesTask, firstTab, isUneditedExercise, jobOf, openedCode } from './task-code'
 import { addressOf, drafts, markDone, originWords, type Task, type TaskCode } from './tasks'
 
 const tabs = [
@@ -45,13 +38,11 @@ interface TaskPageProps {
 export function TaskPage({ task, draftId }: TaskPageProps) {
   const { code, isSaved, inheritedStage } = openedCode(task, draftId, useStore(drafts.store))
   const isWide = useMedia('(min-width: 960px)')
-  const [chosen, setTab] = useState<TaskTab>(() => {
-    const { result } = runStore.getState()[draftKey(task.name, draftId)] ?? notRun
-    return firstTab(code, result !== null)
-  })
+  const [chosen, setTab] = useState(() => firstTab(code, hasResult(code)))
   const tab = isWide && chosen === 'code' ? 'result' : chosen
   const [editor, setEditor] = useState<EditorView | null>(null)
-  const { progress, result, cursor, run } = useRun(code, () => setTab('result'))
+  const { run, ...outcome } = useRun(code, () => setTab('result'))
+  const { progress, result, cursor } = outcome
 
   function showLine(line: number): void {
     flushSync(() => setTab('code'))
@@ -95,15 +86,7 @@ export function TaskPage({ task, draftId }: TaskPageProps) {
           className={styles.pane}
           key={tab}
         >
-          {tab === 'result' && (
-            <ResultPane
-              {...code}
-              progress={progress}
-              result={result}
-              cursor={cursor}
-              onLine={showLine}
-            />
-          )}
+          {tab === 'result' && <ResultPane {...code} {...outcome} onLine={showLine} />}
           {tab === 'task' && <TaskRules task={task} />}
           {tab === 'api' && <Api />}
         </div>
@@ -113,6 +96,11 @@ export function TaskPage({ task, draftId }: TaskPageProps) {
       </main>
     </>
   )
+}
+
+function hasResult({ task, id }: TaskCode): boolean {
+  const { result } = runStore.getState()[draftKey(task.name, id)] ?? notRun
+  return result !== null
 }
 
 function RunButton({

@@ -2,9 +2,9 @@ import { defaultSeeds, type Job } from '../../workshop/protocol'
 import { draftKey, type Draft } from './drafts'
 import { lastStageOf, type Task, type TaskCode } from './tasks'
 
-export type TaskTab = 'code' | 'result' | 'task' | 'api'
+type TaskTab = 'code' | 'result' | 'task' | 'api'
 
-export interface OpenedCode {
+interface OpenedCode {
   readonly code: TaskCode
   /** Undefined until the code is first edited or run. */
   readonly isSaved: boolean | undefined
