@@ -28,6 +28,7 @@ import { Region } from '../../parts/Region'
 import { StoresContext, openStores, useStores } from '../../parts/stores'
 import { Slide } from '../../picture/slide/Slide'
 import styles from './LessonEditor.module.css'
+import { stepAtLine } from './step-at-line'
 import { ScenarioEditor } from '../../playground/scenarios/ScenarioEditor'
 import { ScenarioFiles } from '../../playground/scenarios/ScenarioFiles'
 import { ScenarioHelp } from '../../playground/scenarios/ScenarioHelp'
@@ -143,7 +144,7 @@ function useParsed(
       const lesson = parseLesson(text)
       if (!('steps' in lesson)) return setParsed(({ valid }) => ({ valid, errors: lesson }))
       const shown = hasBegun.current ? position.getState().step : positionOf(lesson, first)
-      const step = editor?.hasFocus === true ? stepAtCaret(lesson, editor) : shown
+      const step = editor?.hasFocus === true ? stepAtLine(lesson, caretLine(editor)) : shown
       hasBegun.current = true
       position.setState({ ...firstPosition, step: Math.min(step, lesson.steps.length) })
       setParsed({ valid: { text, lesson }, errors: [] })
@@ -153,24 +154,8 @@ function useParsed(
   return parsed
 }
 
-/** Words belong to the step of the last `say`. What any other line does is seen at the next one. */
-function stepAtCaret({ scenario }: Lesson, { state }: EditorView): number {
-  const caret = state.doc.lineAt(state.selection.main.head).number
-  const types = scenario.lines.flatMap(({ number, statement }) =>
-    number <= caret && statement !== null ? [statement.type] : [],
-  )
-  const isInWords = [
-    'say',
-    'step',
-    'show',
-    'hide',
-    'look',
-    'ask',
-    'pick',
-    'right',
-    'wrong',
-  ].includes(types.at(-1) ?? '')
-  return Math.max(1, types.filter((type) => type === 'say').length + (isInWords ? 0 : 1))
+function caretLine({ state }: EditorView): number {
+  return state.doc.lineAt(state.selection.main.head).number
 }
 
 interface PreviewProps {
