@@ -39,14 +39,6 @@ it('draws and names only the parts that are on', async () => {
   expect(bare).toContain('S1, index 1')
 })
 
-it('draws a message’s card without the ring, and gives no answer away', async () => {
-  const card = 'say "Look."; look AE S1>S2; show fields; hide ring'
-  expect(await draw(card)).toMatch(/prevLogIndex.*S2 would store index 1/su)
-  const asked = await draw(`${card}; ask "Well?"; right "Yes" "It is."; wrong "No" "It is."`)
-  expect(asked).toContain('prevLogIndex')
-  expect(asked).not.toMatch(/would|Match/u)
-})
-
 it('draws the history up to its own step', async () => {
   const text = await draw('settle; say "Look."; show history; put B y=2 @S1; settle; say "Later."')
   expect(text).toContain('From call to answer')

@@ -1,0 +1,117 @@
+import { expect, onTestFinished } from 'vitest'
+
+import { openApp, textOf, waitFor, type OpenedApp } from './open-app'
+
+/** A lesson with one step of each kind. The wording of the course can change without changing it. */
+export const shortLesson = `title "Two questions"
+about "A short lesson."
+source "§5.2, Figure 8"
+cluster S1 S2 S3
+say "All three wait."
+timeout S1
+say "S1 asks in round {S1.term}."
+step asks
+look S1
+ask "Who wins?"
+right S1 "It asked first."
+wrong S2 "It has not asked."
+wrong "No one" "Two of three are enough."
+settle
+put A x=1 @S1
+settle
+skip "A writes x."
+crash S3
+say "S3 is down."
+step down
+pick "Who runs?"
+right S1 "It answers."
+right S2 "It answers."
+wrong S3 "It is down."
+`
+
+/** Opens a page for a reader who prefers less motion, so that no step takes any time. */
+export async function openSlides(...options: Parameters<typeof openApp>): Promise<OpenedApp> {
+  const { happyDOM } = window as unknown as {
+    happyDOM: { settings: { device: { prefersReducedMotion: string } } }
+  }
+  happyDOM.settings.device.prefersReducedMotion = 'reduce'
+  onTestFinished(() => {
+    happyDOM.settings.device.prefersReducedMotion = 'no-preference'
+  })
+  const app = await openApp(...options)
+  return {
+    ...app,
+    press(name, inside) {
+      // Without a layout all buttons are at one place, so the app would take two quick presses for a double click.
+      document.body.dispatchEvent(
+        new MouseEvent('click', { detail: 1, clientX: 500, bubbles: true }),
+      )
+      return app.press(name, inside)
+    },
+  }
+}
+
+/** Waits until the slide has this sentence, and its servers have arrived. */
+export async function says(sentence: string | RegExp): Promise<void> {
+  await waitFor(() => {
+    const said = find('[data-sentence][aria-busy=false]').textContent
+    if (typeof sentence === 'string') expect(said).toBe(sentence)
+    else expect(said).toMatch(sentence)
+  })
+}
+
+/** The row below a slide: `(Back) | Next | 1 of 3`. A button in brackets is disabled. */
+export function stepRow(): string {
+  return [...find('nav[aria-label=Steps]').children]
+    .map((part) => {
+      const label = part.getAttribute('aria-label') ?? textOf(part)
+      return part.matches(':disabled') ? `(${label})` : label
+    })
+    .join(' | ')
+}
+
+export function questionForm(): HTMLElement {
+  return find('fieldset[data-waiting]')
+}
+
+/** The answers to the slide's question, in the order of the alphabet, each with its marks. */
+export function answerMarks(): readonly string[] {
+  return all('button[aria-pressed]', questionForm())
+    .map((button) => {
+      const { right } = button.dataset
+      const pressed = button.getAttribute('aria-pressed') === 'true' ? ', pressed' : ''
+      const judged = right === undefined ? '' : right === 'true' ? ', right' : ', wrong'
+      return textOf(button) + pressed + judged
+    })
+    .toSorted()
+}
+
+export function find(selector: string, inside: ParentNode = document): HTMLElement {
+  const found = inside.querySelector<HTMLElement>(selector)
+  if (found === null) throw new Error(`Nothing matches ${selector}.`)
+  return found
+}
+
+export function all(selector: string, inside: ParentNode = document): readonly HTMLElement[] {
+  return [...inside.querySelectorAll<HTMLElement>(selector)]
+}
+
+export function textsOf(selector: string, inside: ParentNode = document): readonly string[] {
+  return all(selector, inside).map((element) => textOf(element))
+}
+
+/** Each link as `text → address`. */
+export function linksIn(inside: ParentNode): readonly string[] {
+  return all('a', inside).map((link) => `${textOf(link)} → ${link.getAttribute('href')}`)
+}
+
+export function noticesOf({ clusterStore }: OpenedApp): readonly string[] {
+  return clusterStore.getState().notices.map(({ text }) => text)
+}
+
+export async function arrivesAt(address: string | RegExp): Promise<void> {
+  await waitFor(() => {
+    if (typeof address === 'string') expect(location.hash).toBe(address)
+    else expect(location.hash).toMatch(address)
+  })
+}

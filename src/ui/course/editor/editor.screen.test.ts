@@ -1,0 +1,57 @@
+import { EditorView } from '@codemirror/view'
+import { describe, expect, it } from 'vitest'
+
+import { courseText } from '../../../course/lesson/course'
+import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
+import { controls, sees, textOf, waitFor } from '../../app/testing/open-app'
+import {
+  all,
+  arrivesAt,
+  find,
+  openSlides,
+  says,
+  shortLesson,
+  stepRow,
+} from '../../app/testing/slides'
+
+function editor(): EditorView {
+  const [root] = all('main div').flatMap(({ shadowRoot }) => shadowRoot ?? [])
+  return EditorView.findFromDOM(find('.cm-editor', root)) as EditorView
+}
+
+function type(text: string): void {
+  editor().dispatch({ changes: { from: 0, to: editor().state.doc.length, insert: text } })
+}
+
+const state = () => textOf(find('#scenario-state'))
+const canPlay = () => controls('Play as a lesson')[0]?.matches(':disabled') === false
+
+describe('the editor of lessons', () => {
+  it('previews the step of its address, and keeps the last good text while there is an error', async () => {
+    const app = await openSlides('#/edit/one-server/log')
+    await says(/^A writes x=2\./u)
+    expect(editor().state.doc.toString()).toBe(courseText('one-server'))
+    expect(state()).toBe('The preview shows the step that you type in.')
+    expect([canPlay(), controls('Show the original').length]).toEqual([true, 0])
+
+    type('cluster S1\nsya "Hello."')
+    await sees('The text has 1 error. The preview waits.')
+    await says(/^A writes x=2\./u)
+    expect(canPlay()).toBe(false)
+    await app.press('Show the original')
+    await waitFor(() => expect(editor().state.doc.toString()).toBe(courseText('one-server')))
+    await app.press('Close the editor')
+    await arrivesAt('#/learn/one-server/log')
+  })
+
+  it('stays at its step in a new text, and plays that text as a lesson', async () => {
+    const app = await openSlides('#/edit/one-server/crash')
+    await says(/^S1 crashes/u)
+    type(shortLesson)
+    await says(/S3 is down\.$/u)
+    await app.press('Just show me')
+    expect(stepRow()).toBe('Back | (Next) | Replay | 3 of 3')
+    await app.press('Play as a lesson')
+    await arrivesAt(scenarioLink(shortLesson))
+  })
+})

@@ -1,0 +1,209 @@
+import { describe, expect, it } from 'vitest'
+
+import { examQuestions, type ExamQuestion } from '../../../course/lesson/exam'
+import { answerWords } from '../../../course/lesson/lesson'
+import { printedBy } from '../../app/testing/browser-outputs'
+import { controls, sees, textOf, waitFor, type OpenedApp } from '../../app/testing/open-app'
+import {
+  all,
+  arrivesAt,
+  find,
+  linksIn,
+  noticesOf,
+  openSlides,
+  questionForm,
+  says,
+  stepRow,
+  textsOf,
+} from '../../app/testing/slides'
+import { builtAnswer } from '../../../course/lesson/answers'
+import { openResponses } from './stored-responses'
+
+const seed = 5
+const questions = examQuestions(seed)
+
+function choicesFor({ question }: ExamQuestion, isRight: boolean) {
+  const fitting = question.answers.filter((answer) => answer.isRight === isRight)
+  return question.isBuilt ? fitting : fitting.slice(0, 1)
+}
+
+/** Answers the question on the screen. */
+async function answer(app: OpenedApp, number: number, isRight: boolean): Promise<void> {
+  const asked = questions[number - 1] as ExamQuestion
+  await sees(`Test, question ${number} of 12`)
+  await says(asked.lesson.steps[0]?.say.text ?? '')
+  for (const choice of choicesFor(asked, isRight))
+    await app.press(answerWords(choice), questionForm())
+  if (asked.question.isBuilt) await app.press('Check')
+  await sees(isRight ? /^Right\./u : /^Not quite\./u, find('[role=status]', questionForm()))
+}
+
+/** Stores answers as an earlier visit has: `+` is right, `-` is wrong, and `.` is open. */
+function answerEarlier(marks: string): void {
+  for (const [i, asked] of questions.entries()) {
+    if (marks[i] === '.') continue
+    const choices = choicesFor(asked, marks[i] === '+')
+    const given = asked.question.isBuilt ? builtAnswer(asked.question, choices) : choices[0]
+    if (given !== undefined) openResponses(seed).respond(asked, given)
+  }
+}
+
+const headline = () => textsOf('main h2, main h2 + p')
+const states = () =>
+  all('[aria-label="Your answers"] [role=img]').map((mark) => mark.getAttribute('aria-label'))
+const waysOn = () => textsOf('main h2 + p + div > *')
+
+describe('the final test', () => {
+  it('counts only right answers, and continues at the first open question', async () => {
+    const app = await openSlides('#/learn/test-5')
+    await sees('The final test')
+    expect(headline()[1]).toMatch(/^12 questions from all seven chapters/u)
+    expect(waysOn()).toEqual(['Start', 'Another test'])
+    expect(states()).toEqual([])
+    expect(controls('Delete these answers')).toEqual([])
+
+    await app.press('Start')
+    await arrivesAt('#/learn/test-5/1')
+    expect(stepRow()).toBe('Back | Skip for now | One try')
+    await answer(app, 1, true)
+    expect(stepRow()).toBe('Back | Next')
+    await app.press('Next')
+    await answer(app, 2, false)
+    expect(all('button[aria-disabled=false]', questionForm())).toEqual([])
+    await app.press('Back')
+    await sees(/question 1 of 12.*Right\./u)
+    await app.press('Back')
+    await arrivesAt('#/learn/test-5')
+
+    expect(headline()).toEqual(['1 of 12 right', '10 questions are still open.'])
+    expect(states().slice(0, 3)).toEqual(['Right', 'Wrong', 'Open'])
+    expect(app.viewStore.getState().lessonsDone).toEqual([])
+    await app.press('Continue')
+    await arrivesAt('#/learn/test-5/3')
+    await app.press('Skip for now')
+    await arrivesAt('#/learn/test-5/4')
+  })
+
+  it('is done with its last answer, and leads from each mistake to what should be repeated', async () => {
+    answerEarlier('+-+++++++++.')
+    const app = await openSlides('#/learn/test-5/11', { view: { lessonsDone: ['terms'] } })
+    await app.press('Next')
+    await answer(app, 12, false)
+    await app.press('See the result')
+    await arrivesAt('#/learn/test-5/end')
+    expect(headline()).toEqual([
+      '10 of 12 right',
+      'Each mistake below leads to what you should repeat.',
+    ])
+    expect(app.viewStore.getState().lessonsDone).toEqual(['terms', 'test'])
+    expect(noticesOf(app)).toEqual([])
+    const rows = all('[aria-label="Your answers"] li')
+    expect([0, 1, 11].map((i) => linksIn(rows[i] as HTMLElement))).toMatchInlineSnapshot(`
+      [
+        [
+          "1. Are these servers enough? → #/learn/test-5/1",
+        ],
+        [
+          "2. Who grants a vote? → #/learn/test-5/2",
+          "Repeat: Terms → #/learn/terms",
+          "Run it, and practise → #/learn/practice-vote-245066",
+        ],
+        [
+          "12. One rule is changed: what fails? → #/learn/test-5/12",
+          "Break it: Accept without comparing → #/learn/no-check",
+        ],
+      ]
+    `)
+    expect(waysOn()).toEqual(['Another test', 'Next: write your own Raft'])
+    expect(controls('Next: write your own Raft')[0]?.getAttribute('href')).toBe('#/learn/workshop')
+  })
+
+  it('opens the test that was answered last, whose answers can be deleted', async () => {
+    answerEarlier('++++++++++++')
+    const app = await openSlides('#/learn/test')
+    await sees('Test 5')
+    expect(headline()).toEqual(['12 of 12 right', 'There is nothing to repeat.'])
+    await app.press('Copy link')
+    await sees('Link copied')
+    expect(await navigator.clipboard.readText()).toBe(`${location.origin}/#/learn/test-5`)
+    await app.press('Delete these answers')
+    await sees('The final test')
+    await app.press('Another test')
+    await arrivesAt(/^#\/learn\/test-[1-9]\d{0,4}$/u)
+  })
+
+  it('says that it has no such question', async () => {
+    const app = await openSlides('#/learn/test-5/13')
+    await sees('The final test')
+    await waitFor(() =>
+      expect(noticesOf(app)).toEqual(['The test has no question “13”: it has 12.']),
+    )
+  })
+
+  it('prints a key whose letters are those of the right answers', async () => {
+    const app = await openSlides('#/learn/test-5')
+    const sheet = await printedBy(() => app.press('Print'))
+    expect(textsOf('h1', sheet)).toEqual(['Raft, test 5', 'Answer key'])
+    const asked = all('article', sheet)
+    const key = textsOf('[aria-label="Answer key"] > div > b', sheet)
+    const rightLines = questions.map(({ question }, i) => {
+      const choices = textsOf('li', asked[i])
+      return [`${i + 1}.`, ...choices.filter((_, place) => question.answers[place]?.isRight)].join(
+        ' ',
+      )
+    })
+    expect(key).toEqual(rightLines)
+    expect(key).toMatchInlineSnapshot(`
+      [
+        "1. (c) 2",
+        "2. (d) S5",
+        "3. (d) Refuses: the terms don’t match",
+        "4. (a) S1 (b) S2 (d) S4",
+        "5. (a) Entry 1 (b) Entry 2 (c) Entry 3 (d) Entry 4 (e) Entry 5",
+        "6. (c) 1 2 2 2 3 3 4",
+        "7. (c) n is 23, and A gets 23",
+        "8. (c) Waits for a commit in its own term",
+        "9. (b) S1+S2+S3+S4",
+        "10. (c) S4",
+        "11. (b) Two leaders in one term (Election Safety)",
+        "12. (a) Logs end alike, but differ (Log Matching)",
+      ]
+    `)
+    expect(asked.map((each) => textOf(find('p', each)).endsWith('Mark all that apply.'))).toEqual(
+      questions.map(({ question }) => question.isBuilt),
+    )
+    // The last two ask about a rule, not about servers.
+    expect(asked.map((each) => all('table', each).length).join('')).toBe('111111111100')
+    expect([0, 1, 9].map((i) => [textOf(find('p', asked[i])), ...textsOf('tr', asked[i])]))
+      .toMatchInlineSnapshot(`
+      [
+        [
+          "1. S2 leads a cluster of 4 servers. S1, S3 and S4 have crashed. A client wants to write x=1. How many servers must come back, at least, before the write is committed?",
+          "Server",
+          "S1 crashed",
+          "S2 runs",
+          "S3 crashed",
+          "S4 crashed",
+        ],
+        [
+          "2. Look at each server’s term and vote. S2’s timer is about to run out, and its RequestVote will reach all the others. Which servers grant S2 their vote? Mark all that apply.",
+          "Server Term Vote",
+          "S1 follower 4 S1",
+          "S2 follower 2 S2",
+          "S3 follower 4 S1",
+          "S4 follower 4 S4",
+          "S5 follower 2 S5",
+        ],
+        [
+          "10. S3 has replaced entries 1 to 3 by a snapshot. It knows how far each follower’s log goes, and now sends to all. Which followers get InstallSnapshot from S3? Mark all that apply.",
+          "Server Term Vote 1 2 3 4 5",
+          "S1 follower 2 S3 1 1 2",
+          "S2 follower 2 S3 1 1 2 2 2",
+          "S3 leader 2 S3 snapshot 2 2",
+          "S4 follower 2 S3 1 1",
+          "S5 follower 2 S3 1 1 2 2 2",
+        ],
+      ]
+    `)
+  })
+})

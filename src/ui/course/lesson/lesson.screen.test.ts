@@ -1,0 +1,361 @@
+import { createElement } from 'react'
+import { describe, expect, it } from 'vitest'
+
+import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
+import { navigate, setPresenting } from '../../../playground/store/navigate'
+import { lessonPage, type StepLabel } from '../../../route'
+import { printedBy } from '../../app/testing/browser-outputs'
+import {
+  controls,
+  openApp,
+  sees,
+  textOf,
+  waitFor,
+  type OpenedApp,
+} from '../../app/testing/open-app'
+import {
+  all,
+  answerMarks,
+  arrivesAt,
+  find,
+  linksIn,
+  noticesOf,
+  openSlides,
+  questionForm,
+  says,
+  shortLesson,
+  stepRow,
+  textsOf,
+} from '../../app/testing/slides'
+import { DialogContext } from '../../parts/Dialog'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { LessonPage } from './LessonPage'
+
+const link = scenarioLink(shortLesson)
+const lastSentence = 'Skipped: A writes x. S3 is down.'
+
+/** The lesson of the address. The pages that it leads to are not drawn. */
+function LessonOnly() {
+  const route = useFrameStore(useStores().viewStore, (view) => view.route)
+  const page = route.page === 'lesson' && createElement(LessonPage, { name: route.name })
+  return createElement(DialogContext, { value: () => {} }, page)
+}
+
+/** Opens a lesson of the course, or the one in a link. */
+async function openLesson(
+  name: string,
+  step: StepLabel | null = null,
+  open = openSlides,
+): Promise<OpenedApp> {
+  const app = await open('#/learn', { only: createElement(LessonOnly) })
+  navigate(app.viewStore, lessonPage(name, step))
+  return app
+}
+
+const verdict = () => textOf(find('[role=status]', questionForm()))
+const reasons = () =>
+  all('details li', questionForm()).map(
+    (item) => `${find('[role=img]', item).getAttribute('aria-label')} ${textOf(item)}`,
+  )
+const pressServer = (app: OpenedApp, id: string) =>
+  app.user.click(find(`button[data-server=${id}]`))
+const pictureView = () => find('[data-slide] [data-view]').dataset['view']
+
+describe('a lesson', () => {
+  it('judges answers, and counts the solved questions at its end', async () => {
+    const app = await openLesson(link)
+    await says('All three wait.')
+    expect(stepRow()).toBe('(Back) | Next | (Replay) | 1 of 3')
+    expect(document.activeElement).toBe(find('[data-sentence]'))
+    await app.user.keyboard('{Enter}')
+
+    await says('S1 asks in round 1.')
+    await arrivesAt(`${link}&step=asks`)
+    expect(stepRow()).toBe('Back | Just show me | Replay | 2 of 3')
+    expect(textOf(find('legend', questionForm()))).toBe('Who wins?')
+    expect(answerMarks()).toEqual(['No one', 'S1', 'S2'])
+    // The highlight would give the answer away.
+    expect(app.viewStore.getState().selection).toBeNull()
+    await pressServer(app, 'S2')
+    await sees('Not quite.')
+    expect(verdict()).toBe('Not quite. It has not asked.')
+    expect(answerMarks()).toEqual(['No one', 'S1', 'S2, pressed, wrong'])
+    expect(find('details', questionForm()).hasAttribute('open')).toBe(false)
+    await app.press('S1', questionForm())
+    expect(verdict()).toBe('Right. It asked first.')
+    expect(find('details', questionForm()).hasAttribute('open')).toBe(true)
+    expect(reasons().toSorted()).toEqual([
+      'Wrong: No one: Two of three are enough.',
+      'Wrong: S2: It has not asked.',
+    ])
+    expect(app.viewStore.getState().selection).toEqual({ type: 'server', server: 'S1' })
+    await app.press('No one')
+    expect(answerMarks()).toEqual(['No one', 'S1, pressed, right', 'S2'])
+
+    await app.press('Next')
+    await says(lastSentence)
+    await app.press('Just show me')
+    expect(answerMarks()).toEqual(['S1, pressed, right', 'S2, pressed, right', 'S3'])
+    await app.press('Finish')
+    await says('The end. That was “Two questions”.')
+    expect(textOf(find('[data-sentence] + p'))).toBe(
+      'You solved 1 of 2 questions. Go to an open question Read more: §5.2 , Figure 8',
+    )
+    expect(linksIn(find('[data-sentence] + p'))).toEqual([
+      expect.stringMatching(/^§5\.2 → https:.*#page=5$/u),
+      expect.stringMatching(/^Figure 8 → https:.*#page=8$/u),
+    ])
+    expect(stepRow()).toBe('Back | More lessons | Try it yourself')
+    await app.press('Go to an open question')
+    await arrivesAt(`${link}&step=down`)
+    await app.press('Back')
+    await says('S1 asks in round 1.')
+    expect(verdict()).toBe('Right. It asked first.')
+  })
+
+  it('takes several marks as one answer, and says what is missing or too much', async () => {
+    const app = await openLesson(link, 'down')
+    await says(lastSentence)
+    expect(textOf(find('legend', questionForm()))).toBe('Who runs? Mark all that apply.')
+    await app.press('S1', questionForm())
+    await pressServer(app, 'S3')
+    await waitFor(() => expect(answerMarks()).toEqual(['S1, pressed', 'S2', 'S3, pressed']))
+    const { marked, selection } = app.viewStore.getState()
+    expect(marked.map((each) => each.type === 'server' && each.server)).toEqual(['S1', 'S3'])
+    expect(selection).toBeNull()
+    await app.press('Check')
+    expect(verdict()).toBe('Not quite. S2 is missing: It answers. S3 is too much: It is down.')
+    expect(answerMarks()).toEqual(['S1, pressed, right', 'S2', 'S3, pressed, wrong'])
+    expect(reasons()).toEqual(['Right: S1: It answers.'])
+    await app.press('S3', questionForm())
+    await app.press('S2', questionForm())
+    expect(answerMarks()).toEqual(['S1, pressed, right', 'S2, pressed', 'S3'])
+    await app.press('Check')
+    expect(verdict()).toBe('Right.')
+    expect(reasons()).toEqual(['Right: S1 · S2: It answers.', 'Wrong: S3: It is down.'])
+    expect(app.viewStore.getState().marked).toEqual([])
+  })
+
+  it('holds a question back while its step moves, and can be paused or skipped', async () => {
+    const app = await openLesson(link, null, openApp)
+    await says('All three wait.')
+    await app.press('Next')
+    await app.press('Pause')
+    expect(stepRow()).toBe('Back | Skip ahead | Continue | 2 of 3')
+    expect(questionForm().dataset['waiting']).toBe('true')
+    await app.press('Skip ahead')
+    await says('S1 asks in round 1.')
+    expect(questionForm().dataset['waiting']).toBe('false')
+    await app.press('Just show me')
+    await app.press('Pause')
+    expect(textOf(find('[data-covered=true] > p'))).toBe('Skipped: A writes x.')
+  })
+
+  it('shows the answer before it goes on in a lecture hall, and keeps no score there', async () => {
+    const app = await openLesson(link, 'asks')
+    await says('S1 asks in round 1.')
+    await app.press('Present')
+    await app.press('Show the answer')
+    expect(find('[data-size]').dataset['size']).toBe('hall')
+    expect(verdict()).toBe('Right. It asked first.')
+    await app.press('Next')
+    await says(lastSentence)
+    await app.press('Show the answer')
+    await app.press('Finish')
+    await says(/^The end/u)
+    expect(textOf()).not.toContain('You solved')
+    setPresenting(app.viewStore, false)
+    await sees('You solved 0 of 2 questions.')
+  })
+
+  it('names a line that fails, and offers to try again', async () => {
+    const app = await openLesson(
+      scenarioLink('cluster S1\nsay "One."\nexpect S1.term=7\nsay "Two."'),
+    )
+    await says('One.')
+    await app.press('Next')
+    await sees('Line 3 of the lesson:')
+    expect(stepRow()).toBe('Back | Try again | (Replay) | 2 of 2')
+  })
+
+  it.each([
+    [9, lastSentence, 'This lesson has no step 9: its last one is 3.'],
+    ['gone', 'All three wait.', 'This lesson has no step “gone”, so it begins with its first one.'],
+  ])('says that it has no step %s', async (step, sentence, notice) => {
+    const app = await openLesson(link, step)
+    await says(sentence)
+    expect(noticesOf(app)).toEqual([notice])
+  })
+
+  it('says that there is no such lesson, and leads to the list', async () => {
+    const app = await openLesson('paxos')
+    await sees('There is no lesson “paxos”.')
+    await app.press(/All lessons/u)
+    await arrivesAt('#/learn')
+  })
+
+  it.each([
+    ['cluster S1 S2 S3', 'ring'],
+    ['cluster S1 S2 S3\nnode S1 term=1 log=1\nready', 'both'],
+    ['cluster S1 S2 S3\nhide ring', 'logs'],
+  ])('draws empty logs only if they are all that it shows: %j', async (opening, view) => {
+    await openLesson(scenarioLink(`${opening}\nsay "Look."`))
+    await says('Look.')
+    await waitFor(() => expect(pictureView()).toBe(view))
+  })
+
+  it('hands its servers to the sandbox, and gives the learner’s own back afterwards', async () => {
+    const app = await openLesson(link, Infinity)
+    await says(/^The end/u)
+    await app.press('Try it yourself')
+    await arrivesAt('#/sandbox')
+    expect(noticesOf(app)[0]).toBe(
+      'Your turn, with the lesson’s servers. Send “put x 7”, then restart S3. When does its log get the write?',
+    )
+    await waitFor(() => expect(app.requests.at(-1)).toEqual({ type: 'play' }))
+    const servers = () => Object.keys(app.clusterStore.getState().world?.servers ?? {})
+    expect(servers()).toHaveLength(3)
+    navigate(app.viewStore, { page: 'lessons' })
+    await waitFor(() => expect(servers()).toHaveLength(5))
+  })
+})
+
+describe('the course', () => {
+  it('marks a lesson as done once it is read and all its questions are solved', async () => {
+    const app = await openLesson('one-server', 'broken-disk')
+    const done = () => app.viewStore.getState().lessonsDone
+    await app.press('Finish')
+    await app.press('Go to an open question')
+    await says(/^S1 crashes/u)
+    await app.press('That x is 2')
+    await app.press('Next')
+    await says(/^S1 restarts/u)
+    expect(done()).toEqual([])
+    await app.press('Next')
+    await waitFor(() => expect(done()).toEqual(['one-server']))
+    await app.press('Finish')
+    await sees('You solved 1 of 1 question. Read more')
+    expect(textOf()).not.toContain('To remember')
+    await app.press('Next lesson')
+    await arrivesAt('#/learn/copies')
+  })
+
+  it('closes a chapter with what to remember', async () => {
+    const app = await openLesson('majority', Infinity)
+    await sees(/To remember from this chapter State machines that apply the same commands/u)
+    await app.press('Next: practice')
+    await arrivesAt('#/learn/practice-majority-1')
+  })
+
+  it('goes from practice to another question, or to the next chapter', async () => {
+    const app = await openLesson('practice-majority-3')
+    await says(/./u)
+    expect(stepRow()).toMatch(/^\(Back\) \| Show me \| \(Replay\) \| 1 of \d$/u)
+    await app.press('Show me')
+    await app.press('Next chapter')
+    await arrivesAt('#/learn/first-leader')
+    app.close()
+
+    const last = await openLesson('practice-majority-3', 99)
+    await last.press('Another question')
+    await arrivesAt('#/learn/practice-majority-4')
+  })
+
+  it('explains its words, in a sentence and in the glossary', async () => {
+    const app = await openLesson(scenarioLink('cluster S1\nsay "It needs a majority."'))
+    await says('It needs a majority.')
+    const meaning = find('[data-sentence] [popover]')
+    meaning.dispatchEvent(Object.assign(new Event('toggle'), { newState: 'open' }))
+    await sees(/^majority More than half/u, meaning)
+    await app.press('Glossary')
+    const words = textsOf('dialog dt').map((word) => word.toLowerCase())
+    expect(words.indexOf('candidate')).toBeLessThan(words.indexOf('term'))
+    expect(textsOf('dialog dl > div')).toContain(textOf(meaning))
+    await app.press('Close')
+    expect(all('dialog dt')).toEqual([])
+  })
+})
+
+describe('a teacher', () => {
+  it('embeds and edits the step that is shown', async () => {
+    const app = await openLesson('one-server', 'log')
+    await app.press('Embed…')
+    const code = `<iframe src="${location.origin}/?embed#/learn/one-server/log" title="Raft playground" width="800" height="580"></iframe>`
+    expect((find('textarea') as HTMLTextAreaElement).value).toBe(code)
+    await app.press('Copy code')
+    await waitFor(() => expect(controls('Code copied')).toHaveLength(1))
+    expect(await navigator.clipboard.readText()).toBe(code)
+    await app.press('Edit')
+    await arrivesAt('#/edit/one-server/log')
+  })
+
+  it('prints a handout with a picture for each step, and the answers at its end', async () => {
+    const app = await openLesson(link)
+    const handout = await printedBy(() => app.press('Print'))
+    expect(textsOf(':scope > h1, :scope > p', handout)).toEqual([
+      'Two questions',
+      'A short lesson. (§5.2, Figure 8)',
+    ])
+    expect(textsOf('li[data-asks] > :last-child', handout)).toMatchInlineSnapshot(`
+      [
+        "1. All three wait.",
+        "2. S1 asks in round 1. Who wins? A) S2 B) No one C) S1",
+        "3. Skipped: A writes x. S3 is down. Who runs? Mark all that apply. A) S1 B) S2 C) S3",
+      ]
+    `)
+    expect(textsOf(':scope > section > div', handout)).toMatchInlineSnapshot(`
+      [
+        "2. C. Who wins? S1: It asked first. S2: It has not asked. No one: Two of three are enough.",
+        "3. A, B. Who runs? S1 · S2: It answers. S3: It is down.",
+      ]
+    `)
+    expect(all('button[data-server=S1]', handout).map(({ dataset }) => dataset['role'])).toEqual([
+      'follower',
+      'candidate',
+      'leader',
+    ])
+    expect(all('li[data-asks]', handout).map(({ dataset }) => dataset['asks'])).toEqual([
+      'false',
+      'true',
+      'true',
+    ])
+  })
+
+  it('prints the goal of a “Break it” only after its prediction', async () => {
+    const app = await openLesson('many-votes')
+    const handout = await printedBy(() => app.press('Print'))
+    const hasGoal = textsOf('li[data-asks]', handout).map((step) =>
+      step.includes('Your goal: Two servers lead the same term.'),
+    )
+    expect(hasGoal).toEqual([false, true, false, false, false])
+  })
+
+  it('prints six practice questions, from the one that is shown', async () => {
+    const app = await openLesson('practice-append-4')
+    const sheet = await printedBy(() => app.press('Print'))
+    expect(textsOf('h1', sheet)).toEqual([
+      'Raft, sheet 4: Does this follower accept?',
+      'Answer key',
+    ])
+    expect(textsOf('small', sheet)).toEqual(
+      [4, 5, 6, 7, 8, 9].map((seed) => `${location.origin}/#/learn/practice-append-${seed}`),
+    )
+    expect(textsOf('article:first-of-type :is(p, caption, tr, li)', sheet)).toMatchInlineSnapshot(`
+      [
+        "1. S2 leads term 4. Its AppendEntries to S5 has prevLogIndex 5 and prevLogTerm 3, and carries entries 6 to 7. What does S5 do?",
+        "Each box is a log entry with its term, below its index.",
+        "Server Term Vote 1 2 3 4 5 6 7",
+        "S1 follower 4 S2 1 3 3 3 3",
+        "S2 leader 4 S2 1 3 3 3 3 3 4",
+        "S3 follower 4 S2 1 3 3 3",
+        "S4 follower 4 S2 1",
+        "S5 follower 4 S2 1 3 3 3 3",
+        "(a) Refuses: the terms don’t match",
+        "(b) Accepts: it deletes some entries",
+        "(c) Refuses: its log is too short",
+        "(d) Accepts: it keeps all its entries",
+      ]
+    `)
+  })
+})

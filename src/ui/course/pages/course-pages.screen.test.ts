@@ -1,0 +1,233 @@
+import { createElement } from 'react'
+import { describe, expect, it, vi } from 'vitest'
+
+import { chapters } from '../../../course/lesson/course'
+import { controlScrolling, replaceGlobal } from '../../app/testing/browser-outputs'
+import { controls, openApp, sees, textOf, waitFor } from '../../app/testing/open-app'
+import { all, arrivesAt, find, linksIn, textsOf } from '../../app/testing/slides'
+import { Figure2Page } from './Figure2Page'
+import { LearnPage } from './LearnPage'
+import { WholeCourse } from './WholeCourse'
+
+describe('the list of lessons', () => {
+  async function openList(lessonsDone: readonly string[]) {
+    const app = await openApp('#/learn', { only: createElement(LearnPage), view: { lessonsDone } })
+    await sees('Learn how Raft works')
+    return app
+  }
+  const actions = () => textsOf('h1 + p + div > :is(button, span)')
+  const cardOf = (title: string) =>
+    all('li').find((item) => item.querySelector('strong')?.textContent === title) as HTMLElement
+
+  it('numbers the core chapters, and starts with the first lesson', async () => {
+    const scrollTo = controlScrolling()
+    const app = await openList([])
+    expect(textsOf('section > h2')).toMatchInlineSnapshot(`
+      [
+        "1. The problem",
+        "2. Elections",
+        "3. Copying the log",
+        "4. A change of leader",
+        "5. Entries of earlier terms",
+        "6. What Raft guarantees",
+        "7. A complete service",
+        "The end of the core: Test yourself",
+        "Optional: Raft in production",
+        "Optional: Challenges",
+        "Optional: Famous failures",
+        "For programmers: The workshop",
+      ]
+    `)
+    expect(actions()).toEqual(['Start the course', 'Glossary'])
+    expect(textsOf('[aria-label="The problem"] li > button, [aria-label="The problem"] summary'))
+      .toMatchInlineSnapshot(`
+      [
+        "Lesson · 1 min One server One computer, one value, and a crash.",
+        "Lesson · 1 min Two copies A first attempt: send every command to two servers.",
+        "Lesson · 1 min One server in charge The same two writes, this time with Raft.",
+        "Lesson · 3 min How many copies? When may a client be told that its write is safe?",
+        "Practice Are these servers enough? A new question each time, as many as you like.",
+        "What to remember from chapter 1",
+      ]
+    `)
+    expect(linksIn(find('[aria-label=Elections]'))).toMatchInlineSnapshot(`
+      [
+        "Puzzle: Make a leader step down → #/learn/depose",
+        "Puzzle: An election without a winner → #/learn/no-winner",
+        "Break it: Count every vote that arrives → #/learn/old-votes",
+      ]
+    `)
+    expect(all('li > a').map((card) => card.getAttribute('href'))).toEqual(
+      ['test', 'figure-2', 'workshop/fix', 'workshop/write', 'workshop/what-if'].map(
+        (name) => `#/learn/${name}`,
+      ),
+    )
+
+    // A card shows the moment of the first question, at which S4 and S5 have crashed.
+    const card = cardOf('How many copies?')
+    const states = () => all('[data-state]', card).map(({ dataset }) => dataset['state'])
+    expect(states()).toEqual([])
+    await scrollTo(card)
+    await waitFor(() =>
+      expect(states()).toEqual(['leader', 'follower', 'follower', 'down', 'down']),
+    )
+
+    await app.press('Start the course')
+    await arrivesAt('#/learn/one-server')
+    await app.user.click(find('button', card))
+    await arrivesAt('#/learn/majority')
+    await app.user.click(find('button', cardOf('Who grants a vote?')))
+    await arrivesAt(/^#\/learn\/practice-vote-[1-9]\d{0,3}$/u)
+  })
+
+  it('marks what is done, counts only lessons of the core, and continues at the first open one', async () => {
+    const app = await openList([
+      'one-server',
+      'majority',
+      'elect-s2',
+      'depose',
+      'practice-vote',
+      'pre-vote',
+      'test',
+    ])
+    expect(actions()).toMatchInlineSnapshot(`
+      [
+        "Continue the course",
+        "Glossary",
+        "2 of 26 lessons finished",
+      ]
+    `)
+    const marks = all('span').filter((span) => textOf(span) === 'done')
+    const marked = marks.map((mark) =>
+      textOf(
+        mark.closest('li')?.querySelector('strong') ?? (mark.previousElementSibling as Element),
+      ),
+    )
+    expect(marked).toMatchInlineSnapshot(`
+      [
+        "One server",
+        "How many copies?",
+        "Make S2 the leader",
+        "Who grants a vote?",
+        "Puzzle: Make a leader step down",
+        "The test",
+        "A server comes back",
+      ]
+    `)
+    expect(textsOf('[data-next=true] strong')).toMatchInlineSnapshot(`
+      [
+        "Two copies",
+      ]
+    `)
+    await app.press('Continue the course')
+    await arrivesAt('#/learn/copies')
+  })
+
+  it('continues with the test after the last lesson, and with nothing after the test', async () => {
+    const core = chapters.flatMap(({ isCore, files }) =>
+      isCore ? files.map(({ name }) => name) : [],
+    )
+    const app = await openList(core)
+    await app.press('Continue the course')
+    await arrivesAt('#/learn/test')
+    app.viewStore.setState({ lessonsDone: [...core, 'test'] })
+    await waitFor(() => expect(controls('Continue the course')).toEqual([]))
+  })
+})
+
+describe('Figure 2', () => {
+  it('goes to the line of its address, and links each line to its lesson and its runs', async () => {
+    const print = vi.fn<() => void>()
+    replaceGlobal('print', print)
+    const app = await openApp('', { only: createElement(Figure2Page, { line: 'voted-for' }) })
+    await sees('Figure 2: all of Raft on one page')
+    expect(textsOf('h2')).toMatchInlineSnapshot(`
+      [
+        "State",
+        "RequestVote RPC",
+        "AppendEntries RPC",
+        "Rules for servers",
+      ]
+    `)
+    expect(all('[role=alert]')).toEqual([])
+    const line = find('li[aria-current]')
+    await waitFor(() => expect(document.activeElement).toBe(line))
+    expect(textOf(find('p', line))).toBe(
+      'votedFor The candidate that has this server’s vote in currentTerm, if any.',
+    )
+    expect(linksIn(line)).toMatchInlineSnapshot(`
+      [
+        "Lesson: What must be on disk? → #/learn/lost-vote/vote-lost",
+        "Without “A restarted server remembers its vote” (Election Safety) → #/run?rule=rememberVote",
+      ]
+    `)
+    expect(linksIn(line.nextElementSibling as Element).map((link) => link.replace(/text=.*/u, '…')))
+      .toMatchInlineSnapshot(`
+      [
+        "Lesson: What must be on disk? → #/learn/lost-vote/entry-lost",
+        "Without “A server sends a promise only after it is durable” (Durability) → #/run?rule=answerWhenDurable",
+        "Without the log on disk → #/scenario?…",
+      ]
+    `)
+    expect(textsOf('li p + p > span').slice(0, 3)).toMatchInlineSnapshot(`
+      [
+        "Without it, a server would skip commands or execute them twice. No run shows this: the line has no switch of its own.",
+        "A wrong guess only costs messages.",
+        "Without it, a voter could spend this term’s vote on an election that is over. No run shows this: the line has no switch of its own.",
+      ]
+    `)
+    expect(textOf()).toContain('(progress)')
+    expect(textOf()).not.toContain('(liveness)')
+    await app.press('Print')
+    expect(print).toHaveBeenCalledOnce()
+  })
+
+  it('says that it has no such line', async () => {
+    await openApp('', { only: createElement(Figure2Page, { line: 'gone' }) })
+    await sees('Figure 2 has no line “gone”.')
+    expect(all('[aria-current]')).toEqual([])
+  })
+})
+
+it('the whole course has every step with its answers, and folds the solutions of puzzles', async () => {
+  const scrollTo = controlScrolling()
+  const app = await openApp('', { only: createElement(WholeCourse) })
+  const articles = await waitFor(() => {
+    find('article')
+    return all('article')
+  })
+  const titles = articles.map((article) => find('h3 a', article).getAttribute('href'))
+  expect(titles).toEqual(
+    chapters.flatMap(({ files, extras }) =>
+      [...files, ...extras].map(({ name }) => `#/learn/${name}`),
+    ),
+  )
+  const articleOf = (name: string) => articles[titles.indexOf(`#/learn/${name}`)] as HTMLElement
+
+  const crash = find('a[aria-label="Step 6 of One server"]', articleOf('one-server'))
+  expect(crash.getAttribute('href')).toBe('#/learn/one-server/crash')
+  expect(textOf(crash.parentElement as Element)).toMatchInlineSnapshot(
+    `"6 S1 crashes. That wipes its memory, but not its disk. S1 will start again. What can it know about x? That x is 2: It can apply its log again, from the first entry to the last. Nothing at all: The value is gone, but the commands that made it are on the disk. That x is 1: That is the result of entry 1 alone. Entry 2 is on the disk, too."`,
+  )
+  const picture = crash.parentElement?.lastElementChild as Element
+  await scrollTo(picture)
+  await waitFor(() =>
+    expect(find('button[data-server=S1]', picture).getAttribute('aria-label')).toMatch(/crashed/u),
+  )
+  await scrollTo(picture, false)
+  await waitFor(() => expect(picture.childElementCount).toBe(0))
+
+  const puzzle = articleOf('elect-s2')
+  expect([...puzzle.children].slice(2).map((part) => textOf(part))).toMatchInlineSnapshot(`
+    [
+      "1 Three servers have just started, and none of them leads. You decide whose timer runs out. Your goal: S2 leads.",
+      "Hints and a solution Hint: Only a candidate can win. What turns a follower into one? Hint: Let S2 time out. Then deliver its requests and the replies. 2 S2’s timer runs out, so it votes for itself and asks the others. 3 The first server to ask usually wins, because the others have no reason to refuse.",
+    ]
+  `)
+  const withValues =
+    articles.find((article) => article.getAttribute('aria-busy') === 'true') ?? puzzle
+  await waitFor(() => expect(withValues.getAttribute('aria-busy')).toBe('false'))
+  expect(textOf(withValues)).not.toMatch(/[{…]/u)
+  await app.user.click(find('[aria-label=Chapters] button:nth-child(2)'))
+  expect(document.activeElement?.textContent).toBe('Elections')
+})

@@ -1,0 +1,52 @@
+import { createElement } from 'react'
+import { expect, it, onTestFinished } from 'vitest'
+
+import { parseLesson } from '../../../course/lesson/lesson'
+import { rehearse } from '../../course/lesson/rehearsal'
+import { sees, textOf } from '../../app/testing/open-app'
+import { StoresContext } from '../../parts/stores'
+import { SlidePicture } from './SlidePicture'
+import styles from './SlidePicture.module.css'
+import { specOf } from './picture-spec'
+import { showAside } from './still'
+
+const start = 'cluster S1 S2 S3; timeout S1; settle; put A x=1 @S1'
+
+/** The first picture of a lesson as it is drawn for paper. */
+async function draw(lines: string): Promise<HTMLElement> {
+  const lesson = parseLesson(`${start}; ${lines}`.replaceAll('; ', '\n'))
+  if (!('steps' in lesson)) throw new Error(JSON.stringify(lesson))
+  const rehearsed = rehearse(lesson)
+  await rehearsed(lesson.steps.length - 1)
+  const picture = createElement(SlidePicture, { spec: specOf(lesson, 0) })
+  const { element, remove } = await showAside(
+    styles.file,
+    createElement(StoresContext, { value: (await rehearsed(0)).stores }, picture),
+  )
+  onTestFinished(remove)
+  return element
+}
+
+it('draws a message’s card without the ring, and gives no answer away', async () => {
+  const card = 'say "Look."; look AE S1>S2; show fields; hide ring'
+  await sees(/prevLogIndex.*S2 would store index 1/su, await draw(card))
+  const asked = await draw(`${card}; ask "Well?"; right "Yes" "It is."; wrong "No" "It is."`)
+  await sees('prevLogIndex', asked)
+  expect(textOf(asked)).not.toMatch(/would|Match/u)
+})
+
+it.each([
+  ['', 'both', undefined],
+  ['hide logs', 'ring', undefined],
+  ['hide ring', 'logs', undefined],
+  ['hide ring logs', 'ring', undefined],
+  ['show fields', 'both', undefined],
+  ['show fields history; look AE S1>S2', 'both', 'fields'],
+  ['show fields history; look S1', 'both', 'history'],
+])('with “%s” draws the view %s and the inset %s', async (lines, view, inset) => {
+  await draw(`say "Look."; ${lines}`)
+  const picture = document.querySelector<HTMLElement>('[data-slide] [data-view]')
+  expect([picture?.dataset['view'], picture?.dataset['inset']]).toEqual([view, inset])
+  expect(picture?.querySelector('[data-server][data-role]') !== null).toBe(view !== 'logs')
+  expect(picture?.querySelector('[data-head]') !== null).toBe(view !== 'ring')
+})
