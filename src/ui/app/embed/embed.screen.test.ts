@@ -1,0 +1,139 @@
+import { createElement } from 'react'
+import { describe, expect, it } from 'vitest'
+
+import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
+import { replaceGlobal, controlScrolling } from '../testing/browser-outputs'
+import { sees, textOf, waitFor, type openApp } from '../testing/open-app'
+import { all, find, openSlides, says, shortLesson, stepRow } from '../testing/slides'
+import { Embed } from './Embed'
+import { embedOptions } from './embed-options'
+import type { FrameMessage } from './frame-messages'
+
+const link = scenarioLink(shortLesson)
+const election = 'cluster S1 S2 S3\ntimeout S2\nsettle'
+const view = () => find('[data-slide] [data-view]').dataset['view']
+
+/** Draws a frame, and stands in for the page around it. */
+async function openFrame(address: string, options: Parameters<typeof openApp>[1] = {}) {
+  const heard: FrameMessage[] = []
+  const outer = { postMessage: (message: FrameMessage) => heard.push(message) }
+  replaceGlobal('parent', outer)
+  const only = createElement(Embed, embedOptions(new URL(address, location.origin)))
+  const app = await openSlides(address, { ...options, only })
+  return {
+    ...app,
+    heard,
+    send: (data: unknown, source: unknown = outer) =>
+      dispatchEvent(Object.assign(new Event('message'), { data, source })),
+    reports: (message: object) => waitFor(() => expect(heard.at(-1)).toMatchObject(message)),
+  }
+}
+
+describe('a lesson in a frame', () => {
+  it('obeys the page around it, and reports its step', async () => {
+    const frame = await openFrame(link)
+    await says('All three wait.')
+    expect(frame.heard).toContainEqual({ raft: 'ready' })
+    await frame.reports({
+      raft: 'state',
+      step: 1,
+      steps: 3,
+      text: 'All three wait.',
+      isPlaying: false,
+    })
+    expect(stepRow()).toBe('(Back) | Next | (Replay) | 1 of 3 | Play | Open in the playground')
+    frame.send({ raft: 'next' })
+    await frame.reports({
+      step: 2,
+      position: 2,
+      positions: 3,
+      name: 'asks',
+      text: 'S1 asks in round 1.',
+    })
+    frame.send({ raft: 'goTo', step: 'down' })
+    await frame.reports({ step: 3, text: 'S3 is down.' })
+    frame.send({ raft: 'previous' })
+    await frame.reports({ step: 2 })
+    frame.send({ raft: 'goTo', step: 1 })
+    await frame.reports({ step: 1, text: 'All three wait.' })
+    await says('All three wait.')
+
+    frame.send({ raft: 'goTo', step: 4 })
+    await frame.reports({ raft: 'problem', text: 'There is no step 4, only 3.' })
+    frame.send({ raft: 'goTo', step: 'gone' })
+    await frame.reports({ raft: 'problem', text: 'There is no step “gone”.' })
+    const before = frame.heard.length
+    frame.send({ raft: 'next' }, window)
+    expect(frame.heard).toHaveLength(before)
+  })
+
+  it('plays by itself only while it is in view', async () => {
+    const scrollTo = controlScrolling()
+    const frame = await openFrame(`${link}&step=asks`)
+    await says('S1 asks in round 1.')
+    await frame.press('Play')
+    await frame.reports({ isPlaying: true })
+    await scrollTo(document.documentElement, false)
+    await frame.reports({ isPlaying: false })
+    await scrollTo(document.documentElement)
+    await frame.reports({ isPlaying: true, step: 2 })
+    await frame.press('Pause')
+    await frame.reports({ isPlaying: false })
+  })
+
+  it.each([
+    ['?view=ring', 'ring', 1],
+    ['?view=logs&controls=off', 'logs', 0],
+    ['?view=other&controls=on', 'both', 1],
+  ])('with %s draws the view %s and %d row of buttons', async (query, drawn, rows) => {
+    await openFrame(`${query}${link}`)
+    await says('All three wait.')
+    expect([view(), all('nav[aria-label=Steps]').length]).toEqual([drawn, rows])
+  })
+
+  it('says that there is no such lesson, to its reader and to the page around it', async () => {
+    const frame = await openFrame('#/learn/paxos')
+    await frame.reports({ raft: 'problem', text: 'There is no lesson “paxos”.' })
+    expect(textOf()).toBe('There is no lesson “paxos”.')
+  })
+
+  it('shows the moves of a puzzle, and has nothing to play', async () => {
+    await openFrame('#/learn/elect-s2')
+    await sees('0 of 4 moves used')
+    expect(stepRow()).toBe('(Undo) | Start again | Hint | Open in the playground')
+  })
+})
+
+describe('a run in a frame', () => {
+  it('goes from event to event', async () => {
+    const frame = await openFrame('#/debug', { scenario: election })
+    await frame.cluster.caughtUp()
+    const last = frame.clusterStore.getState().world?.count ?? 0
+    await waitFor(() =>
+      expect(stepRow()).toBe(`Back | (Next) | ${last} of ${last} | Play | Open in the playground`),
+    )
+    await frame.press('Back')
+    await frame.reports({ step: last - 1, steps: last })
+    frame.send({ raft: 'goTo', step: 1 })
+    await waitFor(() => expect(stepRow()).toMatch(`(Back) | Next | 1 of ${last}`))
+    await frame.press('Next')
+    // Events 2 and 3 are only hashes, which Next passes.
+    await frame.reports({ step: 4, text: 'C1 arrives.' })
+  })
+
+  it('crashes the leader of its own cluster, and restarts it', async () => {
+    const frame = await openFrame('#/sandbox', { scenario: election })
+    await sees('Nothing is saved')
+    await frame.press('Crash S2')
+    await frame.press('Restart S2')
+    await frame.user.click(find('button[data-server=S3]'))
+    await frame.press('Crash S3')
+    await waitFor(() =>
+      expect(frame.requests).toMatchObject([
+        { type: 'crash', server: 'S2' },
+        { type: 'restart', server: 'S2' },
+        { type: 'crash', server: 'S3' },
+      ]),
+    )
+  })
+})

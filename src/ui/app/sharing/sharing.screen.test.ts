@@ -1,0 +1,370 @@
+import { createElement, Fragment } from 'react'
+import { describe, expect, it, vi } from 'vitest'
+
+import { worldHash } from '../../../core/world/hash'
+import type { World } from '../../../core/world/world'
+import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
+import { openLink as readLink } from '../../../playground/debug/sharing/share-run'
+import { parseRoute, type LinkPage as Link } from '../../../route'
+import { ruleRunStore } from '../../../playground/store/rule-run-store'
+import { scenarioRunStore } from '../../../playground/store/scenario-run-store'
+import { scenarioStore } from '../../../playground/store/scenario-store'
+import { emptyHeader } from '../../../runtime/scenario/run/first-world'
+import { scenarioShown, shownNow, type Shown } from '../../playground/sharing/shared-from'
+import { replaceGlobal, savedBy } from '../testing/browser-outputs'
+import { controls, openApp, sees, textOf, waitFor, type OpenedApp } from '../testing/open-app'
+import { all, arrivesAt, find, noticesOf, shortLesson, textsOf } from '../testing/slides'
+import { historyFileStore } from './history-file'
+import { LinkPage } from './LinkPage'
+import { OpenRun } from './OpenRun'
+import { ShareDialog } from './ShareDialog'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+
+const election = 'cluster S1 S2 S3\ntimeout S2\nsettle'
+const selection = { type: 'server', server: 'S2' } as const
+
+/** The parts of the app that share and open runs, without its panels. */
+function Sharing() {
+  const { viewStore } = useStores()
+  const isOpen = useFrameStore(viewStore, ({ dialog }) => dialog === 'share')
+  const onClose = () => viewStore.setState({ dialog: null })
+  return createElement(
+    Fragment,
+    null,
+    createElement(OpenRun),
+    createElement(ShareDialog, { isOpen, onClose }),
+  )
+}
+
+async function openSharing(address = '#/sandbox', scenario = election): Promise<OpenedApp> {
+  const app = await openApp(address, {
+    scenario,
+    header: emptyHeader,
+    only: createElement(Sharing),
+  })
+  await app.cluster.caughtUp()
+  return app
+}
+
+function openLink(link: string): Promise<OpenedApp> {
+  return openApp(link, {
+    header: emptyHeader,
+    only: createElement(LinkPage, { link: parseRoute(link) as Link }),
+  })
+}
+
+async function share(app: OpenedApp): Promise<void> {
+  app.viewStore.setState({ dialog: 'share' })
+  await sees('Save as a file')
+}
+
+const linkField = () => waitFor(() => find('input[readonly]') as HTMLInputElement)
+const worldOf = (app: OpenedApp) => (shownNow(app) as Shown).world
+const choices = () =>
+  all('fieldset label').map(
+    (label) => `${(find('input', label) as HTMLInputElement).checked ? '●' : '○'} ${textOf(label)}`,
+  )
+
+async function sharedRun() {
+  const opened = await readLink(new URL((await linkField()).value).hash)
+  if (opened === null || opened.type === 'refused') throw new Error('The link has no run.')
+  expect(opened.complaints).toEqual([])
+  return opened.run
+}
+
+function drag(type: string, file: File | null, relatedTarget: Element | null = null): Event {
+  const dataTransfer = { types: file === null ? ['text/plain'] : ['Files'], files: [file] }
+  const event = Object.assign(new Event(type, { cancelable: true }), {
+    dataTransfer,
+    relatedTarget,
+  })
+  dispatchEvent(event)
+  return event
+}
+
+describe('the link of a run', () => {
+  it('opens the same moment and selection for its reader, with the sender’s words', async () => {
+    const sender = await openSharing()
+    sender.viewStore.setState({ selection: selection as never, stage: 'space' })
+    const sent = worldOf(sender)
+    await share(sender)
+    await sees(`The run up to this moment, event ${sent.count}. It opens paused`)
+    const { value: bare } = await linkField()
+    await sees(`${bare.length} characters. Nothing is sent to a server`)
+    await sender.user.type(find('[aria-label="Title for the reader"]'), 'Hi')
+    await sender.user.type(find('[aria-label="Note for the reader"]'), 'S2')
+    await sender.press('Copy link')
+    await sees('Link copied')
+    const link = await navigator.clipboard.readText()
+    expect(link).toBe(`${bare}&title=Hi&note=S2`)
+    const { hash } = new URL(link)
+    expect(link).toBe(`${location.origin}/${hash}`)
+    expect((find('textarea') as HTMLTextAreaElement).value).toContain(
+      `/?embed${hash.replaceAll('&', '&amp;')}"`,
+    )
+    sender.close()
+
+    const reader = await openLink(hash)
+    await waitFor(() =>
+      expect(reader.viewStore.getState().route).toMatchObject({
+        page: 'debug',
+        tab: 'next',
+        link: hash,
+      }),
+    )
+    expect(worldHash(worldOf(reader))).toBe(worldHash(sent))
+    expect(reader.viewStore.getState()).toMatchObject({ selection, stage: 'space', compared: null })
+    expect(noticesOf(reader)).toEqual(['Hi: S2'])
+  })
+
+  it('ends at a moment of the past, unless the whole branch is chosen', async () => {
+    const app = await openSharing()
+    const { count } = worldOf(app)
+    await app.cluster.goTo(8)
+    await share(app)
+    expect(textOf(find('legend'))).toBe('It opens in review at event 8, paused, with')
+    expect(choices()).toEqual([
+      '● Up to this moment, event 8',
+      `○ The whole branch, ${count} events`,
+    ])
+    const part = await sharedRun()
+    expect([part.moment, part.records.length]).toEqual([8, 8])
+    await app.press(/^The whole branch/u)
+    const whole = await sharedRun()
+    expect([whole.moment, whole.records.length]).toEqual([8, count])
+  })
+
+  it('has both branches that are compared, in their order', async () => {
+    const app = await openSharing()
+    const parent = app.cluster.state().live
+    await app.cluster.goTo(8)
+    await app.cluster.fork()
+    await app.cluster.request({ type: 'crash', server: 'S1' as never, fault: null })
+    await app.cluster.caughtUp()
+    const fork = app.cluster.state().live
+    app.cluster.rename(parent, 'calm')
+    app.cluster.rename(fork, 'rough')
+    app.viewStore.setState({
+      stage: 'compare',
+      compared: { a: fork, b: parent },
+      selection: selection as never,
+    })
+    await share(app)
+    expect(choices()).toEqual(['● Both branches, rough and calm, side by side', '○ Only rough'])
+    const both = new URL((await linkField()).value).hash
+    await app.press('Only rough')
+    const alone = new URL((await linkField()).value).hash
+    app.close()
+
+    const reader = await openLink(both)
+    await waitFor(() => expect(reader.viewStore.getState().route.page).toBe('debug'))
+    expect(shownNow(reader)).toMatchObject({
+      name: 'rough',
+      compared: { names: ['rough', 'calm'] },
+    })
+    expect(reader.viewStore.getState().selection).toEqual(selection)
+    reader.close()
+
+    const other = await openLink(alone)
+    await waitFor(() => expect(other.viewStore.getState().route.page).toBe('debug'))
+    expect([shownNow(other)?.name, other.viewStore.getState().stage]).toEqual(['rough', 'ring'])
+  })
+
+  it('is the address of the step in a lesson', async () => {
+    const app = await openSharing('#/learn/one-server/log')
+    await share(app)
+    expect(textOf()).not.toContain('Link to this moment')
+    await app.press('Copy link')
+    await sees('Link copied')
+    expect(await navigator.clipboard.readText()).toBe(`${location.origin}/#/learn/one-server/log`)
+    expect(await scenarioShown(app, shownNow(app) as Shown)).toMatch(
+      /^#\/scenario\?text=title\+%22One\+server.*&step=log$/u,
+    )
+  })
+})
+
+describe('a file', () => {
+  it('is saved in each format, and the run and the picture open again', async () => {
+    const app = await openSharing()
+    const sent = worldOf(app)
+    await share(app)
+    const run = await savedBy(() => app.press('Download run'))
+    expect(run.name).toMatch(/^[\w-]+\.raftrun\.json$/u)
+    await sees(`${run.name}, `)
+    const log = await savedBy(() => app.press('ShiViz log'))
+    const test = await savedBy(() => app.press('Playwright test'))
+    app.viewStore.setState({ stage: 'space' })
+    await sees('A test that does the same.')
+    await app.press('Close')
+    await waitFor(() => expect(controls('Download run')).toEqual([]))
+    await share(app)
+    const picture = await savedBy(() => app.press('Download as SVG'))
+    await sees('It contains the run: drop it on this page to open it.')
+    expect([log, test, picture].map(({ name }) => name.replace(/^[\w-]+/u, ''))).toEqual([
+      '.shiviz.log',
+      '.spec.ts',
+      '.svg',
+    ])
+    expect(await log.text()).toContain('S2 leads term 1 with 2 of 3 votes')
+    expect(await test.text()).toContain('raft-playground')
+    app.close()
+
+    for (const file of [run, picture]) {
+      const reader = await openSharing('#/sandbox', 'cluster S1')
+      await share(reader)
+      await reader.user.upload(find('input[type=file]'), file)
+      await arrivesAt('#/debug')
+      await waitFor(() => expect(worldHash(worldOf(reader))).toBe(worldHash(sent)))
+      expect(noticesOf(reader)).toEqual([])
+      reader.close()
+    }
+  })
+
+  it('is invited only while it is dragged over the page', async () => {
+    await openSharing()
+    const file = new File([election], 'a.raft')
+    await waitFor(() => expect(drag('dragover', file).defaultPrevented).toBe(true))
+    await sees('Drop a run')
+    expect(drag('dragover', null).defaultPrevented).toBe(false)
+    expect(drag('drop', null).defaultPrevented).toBe(false)
+    drag('dragleave', file)
+    await waitFor(() => expect(textOf()).toBe(''))
+  })
+
+  async function drop(name: string, text: string): Promise<OpenedApp> {
+    const app = await openSharing('#/sandbox', 'cluster S1')
+    await waitFor(() => expect(drag('drop', new File([text], name)).defaultPrevented).toBe(true))
+    return app
+  }
+
+  it('with a scenario opens in the editor', async () => {
+    await drop('mine.raft', election)
+    await arrivesAt('#/debug/scenario')
+    expect(scenarioStore.getState()).toMatchObject({ name: 'mine', text: election })
+  })
+
+  it.each([
+    [
+      'a link',
+      'mail.txt',
+      `https://example.org/${scenarioLink(election)}`,
+      /^#\/scenario\?text=cluster/u,
+    ],
+    ['a trace', 'out.log', '{"ev":"start","node":"n1"}', /^#\/trace/u],
+    ['code', 'raft.mjs', 'export const a = 1', /^#\/learn\/workshop/u],
+  ])('with %s leads to its page', async (_, name, text, address) => {
+    await drop(name, text)
+    await arrivesAt(address)
+  })
+
+  it('with a history opens in a dialog', async () => {
+    const app = await drop('history.edn', '{:process 0, :type :invoke, :f :read, :value nil}')
+    await waitFor(() => expect(app.viewStore.getState().dialog).toBe('history'))
+    expect(historyFileStore.getState().file?.name).toBe('history.edn')
+  })
+
+  it('that is refused leaves the page and its dialog as they are', async () => {
+    const app = await openSharing()
+    await share(app)
+    await app.user.upload(find('input[type=file]'), new File(['{"kind":'], 'cut.raftrun.json'))
+    await waitFor(() => expect(noticesOf(app)).toHaveLength(1))
+    expect(noticesOf(app)).toMatchInlineSnapshot(`
+      [
+        "This file is not a recorded run, because it is not JSON.",
+      ]
+    `)
+    expect([location.hash, app.viewStore.getState().dialog]).toEqual(['#/sandbox', 'share'])
+  })
+})
+
+describe('a link', () => {
+  const serversOf = ({ servers }: World) => Object.keys(servers)
+
+  it('to a scenario runs it beside its text', async () => {
+    const link = scenarioLink(election)
+    const app = await openLink(link)
+    await waitFor(() =>
+      expect(app.viewStore.getState().route).toMatchObject({
+        page: 'debug',
+        tab: 'scenario',
+        link,
+      }),
+    )
+    expect(scenarioStore.getState()).toMatchObject({ name: 'linked', text: election })
+    await waitFor(() => expect(scenarioRunStore.getState().run?.status).toBe('done'))
+    await app.cluster.caughtUp()
+    expect(serversOf(worldOf(app))).toEqual(['S1', 'S2', 'S3'])
+    expect(await scenarioShown(app, shownNow(app) as Shown)).toBe(link)
+    await app.cluster.goTo(8)
+    expect(await scenarioShown(app, shownNow(app) as Shown)).toBeNull()
+  })
+
+  it('to a scenario with sentences is a lesson', async () => {
+    const name = scenarioLink(shortLesson)
+    const app = await openLink(`${name}&step=asks`)
+    await waitFor(() =>
+      expect(app.viewStore.getState().route).toMatchObject({ page: 'lesson', name, step: 'asks' }),
+    )
+  })
+
+  it('to a scenario with an error says where it is', async () => {
+    const app = await openLink(scenarioLink('cluster S1\n  zzzzzz S1'))
+    await waitFor(() =>
+      expect(app.viewStore.getState().route).toMatchObject({ page: 'debug', tab: 'scenario' }),
+    )
+    expect(noticesOf(app)).toMatchInlineSnapshot(`
+      [
+        "The scenario of this link has an error in line 2, column 3: Expected one of cluster, spare, opt, …, not \`zzzzzz\`.",
+      ]
+    `)
+  })
+
+  it('to a rule shows a run without it, beside one with it', async () => {
+    const app = await openLink('#/run?rule=ONEvotePerTerm.')
+    await waitFor(() =>
+      expect(app.viewStore.getState().route).toMatchObject({ page: 'debug', tab: 'branches' }),
+    )
+    const [run] = Object.values(ruleRunStore.getState())
+    const nameOf = (id?: string) =>
+      app.cluster.state().branches.find((branch) => branch.id === id)?.name
+    expect([run?.title, nameOf(run?.off.branch), nameOf(run?.on.branch)]).toMatchInlineSnapshot(`
+      [
+        "A server votes for at most one candidate a term",
+        "rule off",
+        "rule on",
+      ]
+    `)
+  })
+
+  it('to a file of this site opens that file', async () => {
+    const fetch = vi.fn<(url: URL) => Promise<Response>>(async () => new Response(election))
+    replaceGlobal('fetch', fetch)
+    await openLink('#/run?file=runs/mine.raft')
+    await arrivesAt('#/debug/scenario')
+    expect(String(fetch.mock.calls[0]?.[0])).toBe(`${location.origin}/runs/mine.raft`)
+    expect(scenarioStore.getState()).toMatchObject({ name: 'mine', text: election })
+  })
+
+  const missing = 'could not be loaded from this site. If you have the file, drop it here.'
+  it.each([
+    ['#/run?rule=none', 'This link names no rule. “Options and rules” lists all of them.'],
+    [
+      '#/run?file=https://example.org/a.raft',
+      'A link can only open a file on this site. Download the file and drop it here.',
+    ],
+    ['#/run?file=gone.raft', `gone.raft ${missing}`],
+    ['#/run?file=page.raft', `page.raft ${missing}`],
+  ])('%s says why it can’t be opened', async (link, problem) => {
+    replaceGlobal('fetch', async ({ pathname }: URL) =>
+      pathname === '/page.raft'
+        ? new Response('<p>', { headers: { 'content-type': 'text/html' } })
+        : new Response('', { status: 404 }),
+    )
+    const app = await openLink(link)
+    await sees('This link could not be opened.')
+    expect(textsOf('[role=alert]')).toEqual([problem])
+    await app.press('Open the sandbox')
+    await arrivesAt('#/sandbox')
+  })
+})
