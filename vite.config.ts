@@ -3,6 +3,7 @@ import { availableParallelism } from 'node:os'
 import react from '@vitejs/plugin-react'
 import { playwright } from '@vitest/browser-playwright'
 import { defineConfig, type TestProjectConfiguration } from 'vitest/config'
+import type { InlineConfig } from 'vitest/node'
 
 import { createChunkNames } from './scripts/bundles.ts'
 import { launchOptions } from './scripts/chromium.mjs'
@@ -29,19 +30,16 @@ const browserDependencies = [
   'zustand/vanilla/shallow',
 ]
 const browserTests = 'src/**/*.browser.test.ts'
-/** Browser tests that take too long for `npm test`. `npm run check` runs them. */
-const stressTests = [
-  'src/**/{live-reload,live-walk,live-at-once,live-debugger,stops-jump}.browser.test.ts',
-]
 /** Tests that draw pages in Node, and use them as a person would. */
 const screenTests = 'src/**/*.screen.test.ts'
+/** Tests in Node that take seconds. `npm run check` runs them. */
+const slowTests = '{src,kit}/**/*.slow.test.ts'
 const conformanceTests = '{src,kit}/**/*.conformance.test.ts'
 /** Tests that run clusters of real processes. `npm run check` runs them. */
 const processTests = 'kit/**/*.process.test.ts'
 const simulationTests = 'src/runtime/sim/**/*.test.ts'
 /** Simulations make many short-lived objects, so a larger young generation saves collections. */
 const execArgv = ['--max-semi-space-size=64']
-const setupFiles = ['scripts/seed-properties.ts']
 /** Only there to catch hangs: a busy machine may need many times as long as an idle one. */
 const patience = {
   testTimeout: 300_000,
@@ -51,8 +49,7 @@ const patience = {
 }
 
 /**
- * Builds the site and runs all tests except the end-to-end ones: `unit` and `simulation` run in Node, and
- * `browser` has the tests that need a real browser.
+ * Builds the site and runs all tests except the end-to-end ones. docs/internals/testing.md says what each project is for.
  *
  * The paths in the build are relative, so the site works under any path of a static host.
  */
@@ -85,48 +82,27 @@ export default defineConfig({
     },
   },
   test: {
-    // One for each core, since the tests only compute. Those in Node share modules, which have no state.
+    // One for each core, since the tests only compute.
     maxWorkers: availableParallelism(),
     projects: [
-      {
-        plugins: [scriptText()],
-        test: {
-          ...patience,
-          name: 'unit',
-          // The SVG export reads its colours from this file.
-          css: { include: [/tokens\.css/] },
-          environment: 'node',
-          isolate: false,
-          execArgv,
-          setupFiles,
-          include: ['{src,kit}/**/*.test.ts', 'scripts/*.test.ts'],
-          exclude: [browserTests, screenTests, simulationTests, conformanceTests, processTests],
-        },
-      },
-      {
-        test: {
-          ...patience,
-          name: 'simulation',
-          environment: 'node',
-          isolate: false,
-          execArgv,
-          setupFiles,
-          include: [simulationTests],
-        },
-      },
-      {
-        plugins: [scriptText()],
-        test: {
-          ...patience,
-          name: 'screen',
-          css: { include: [/tokens\.css/] },
-          environment: 'happy-dom',
-          isolate: false,
-          execArgv,
-          setupFiles: ['src/ui/app/testing/screen-setup.ts'],
-          include: [screenTests],
-        },
-      },
+      inNode('unit', {
+        include: ['{src,kit}/**/*.test.ts', 'scripts/*.test.ts'],
+        exclude: [
+          browserTests,
+          screenTests,
+          slowTests,
+          simulationTests,
+          conformanceTests,
+          processTests,
+        ],
+      }),
+      inNode('screen', {
+        include: [screenTests],
+        environment: 'happy-dom',
+        setupFiles: ['src/ui/app/testing/screen-setup.ts'],
+      }),
+      inNode('slow', { include: [slowTests] }),
+      inNode('simulation', { include: [simulationTests] }),
       {
         plugins: [scriptText()],
         test: {
@@ -141,30 +117,42 @@ export default defineConfig({
         plugins: [scriptText()],
         test: { ...patience, name: 'process', environment: 'node', include: [processTests] },
       },
-      inBrowser('browser', [browserTests], stressTests),
-      inBrowser('stress', stressTests, []),
+      {
+        plugins: [scriptText()],
+        // Listed here so that the server doesn't reload a test when it first finds them.
+        optimizeDeps: { include: browserDependencies },
+        test: {
+          ...patience,
+          name: 'browser',
+          include: [browserTests],
+          maxWorkers: availableParallelism(),
+          browser: {
+            enabled: true,
+            headless: true,
+            screenshotFailures: false,
+            provider: playwright({ launchOptions: launchOptions() }),
+            instances: [{ browser: 'chromium' }],
+          },
+        },
+      },
     ],
   },
 })
 
-function inBrowser(name: string, include: string[], exclude: string[]): TestProjectConfiguration {
+/** Test files in Node share their modules, which saves most of the time that loading them takes. */
+function inNode(name: string, options: InlineConfig): TestProjectConfiguration {
   return {
     plugins: [scriptText()],
-    // Listed here so that the server doesn't reload a test when it first finds them.
-    optimizeDeps: { include: browserDependencies },
     test: {
       ...patience,
       name,
-      include,
-      exclude,
-      maxWorkers: availableParallelism(),
-      browser: {
-        enabled: true,
-        headless: true,
-        screenshotFailures: false,
-        provider: playwright({ launchOptions: launchOptions() }),
-        instances: [{ browser: 'chromium' }],
-      },
+      // The SVG export reads its colours from this file.
+      css: { include: [/tokens\.css/] },
+      environment: 'node',
+      isolate: false,
+      execArgv,
+      setupFiles: ['scripts/seed-properties.ts'],
+      ...options,
     },
   }
 }

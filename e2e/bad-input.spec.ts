@@ -1,6 +1,6 @@
 import { expect, test } from './pages/test'
 
-test('a request that cannot be taken is refused in one sentence, and changes nothing @journey', async ({
+test('a request that cannot be taken is refused in one sentence, and changes nothing', async ({
   raft,
 }) => {
   await raft.openWithLeader()

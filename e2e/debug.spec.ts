@@ -2,7 +2,7 @@ import { expect, test } from './pages/test'
 
 const plain = { preVote: false, sticky: false, checkQuorum: false } as const
 
-test('an election is held by hand, event by event @journey', async ({ raft, byHand, view }) => {
+test('an election is held by hand, event by event', async ({ raft, byHand, view }) => {
   await raft.open({ speed: 0 })
   await raft.setOptions(plain)
   await byHand.open()

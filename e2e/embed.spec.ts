@@ -1,9 +1,7 @@
 import { Article } from './pages/article'
 import { expect, test } from './pages/test'
 
-test('an article shows lessons and a cluster, and moves them by a script @journey', async ({
-  page,
-}) => {
+test('an article shows lessons and a cluster, and moves them by a script', async ({ page }) => {
   const article = new Article(page)
   await article.open()
   const tie = article.picture(1)

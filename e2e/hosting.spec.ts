@@ -79,10 +79,7 @@ test('a frame that may store nothing runs the cluster, and says that nothing is 
   await hosting.openInFrame(page)
 })
 
-test('the site ships a policy that lets no foreign code run @journey', async ({
-  raft,
-  hosting,
-}) => {
+test('the site ships a policy that lets no foreign code run', async ({ raft, hosting }) => {
   await raft.open()
   expect(await hosting.runText(raft.page)).toBe(false)
 })

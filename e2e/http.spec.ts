@@ -7,7 +7,7 @@ const slowly = { speed: 0.1 }
 test.describe('with a service worker', () => {
   test.use({ serviceWorkers: 'allow' })
 
-  test('fetch asks the cluster, from its page and from another tab, also if that page closes @journey', async ({
+  test('fetch asks the cluster, from its page and from another tab, also if that page closes', async ({
     raft,
     otherTab,
   }) => {

@@ -1,6 +1,6 @@
 import { expect, test } from './pages/test'
 
-test('keys alone: a put, a crash, a cut link, a pause @journey', async ({ raft, view }) => {
+test('keys alone: a put, a crash, a cut link, a pause', async ({ raft, view }) => {
   const leader = await raft.openWithLeader()
 
   await view.pressUntilFocused('/', view.commandLine)

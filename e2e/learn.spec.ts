@@ -202,7 +202,7 @@ test('a slide announces another ending, and names the rules that it breaks', asy
   await learn.press('PageDown', lessonFile('safety-argument').say(1))
 })
 
-test('a puzzle is solved in the picture, over a reload, and remembered @journey', async ({
+test('a puzzle is solved in the picture, over a reload, and remembered', async ({
   raft,
   learn,
   view,
@@ -327,7 +327,7 @@ test('a teacher edits a lesson beside its preview, and finds the draft again', a
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-  test('a chapter is done by touch, and its answers explain themselves in sight @journey', async ({
+  test('a chapter is done by touch, and its answers explain themselves in sight', async ({
     raft,
     learn,
     view,

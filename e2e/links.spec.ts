@@ -9,7 +9,7 @@ deliver RV S2>S4
 settle
 `)
 
-test('a scenario written into an address runs, and the own cluster waits @journey', async ({
+test('a scenario written into an address runs, and the own cluster waits', async ({
   raft,
   elsewhere,
   scenario,

@@ -24,7 +24,7 @@ test('a server is added, votes once it has caught up, and the leader is removed'
   expect(await raft.put('x', 'without the old leader')).toMatchObject({ type: 'done' })
 })
 
-test('a server that was added is there after a reload @journey', async ({ raft, view }) => {
+test('a server that was added is there after a reload', async ({ raft, view }) => {
   await raft.openWithLeader()
   await view.fold('Settings and members').click()
   await view.button('Add learner').click()

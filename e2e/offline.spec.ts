@@ -3,7 +3,7 @@ import { expect, test } from './pages/test'
 
 test.use({ serviceWorkers: 'allow' })
 
-test('after the first visit, the cluster and the lessons need no network @journey', async ({
+test('after the first visit, the cluster and the lessons need no network', async ({
   raft,
   learn,
   hosting,

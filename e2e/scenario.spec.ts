@@ -25,7 +25,7 @@ test('a line that cannot be read is marked and explained, and may be mended', as
   await expect(scenario.state).toHaveText('Done: all expectations are met.')
 })
 
-test('a scenario of the page runs on real workers, and all it expects holds @journey', async ({
+test('a scenario of the page runs on real workers, and all it expects holds', async ({
   raft,
   scenario,
 }) => {

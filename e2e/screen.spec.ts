@@ -151,7 +151,7 @@ test.describe('to a new visitor', () => {
     })
   }
 
-  test('the first button crashes the leader, and the page tells what follows @journey', async ({
+  test('the first button crashes the leader, and the page tells what follows', async ({
     raft,
     view,
   }) => {

@@ -11,7 +11,7 @@ async function pausedRun(raft: RaftPage): Promise<void> {
   await raft.pause()
 }
 
-test('a link copied here and opened elsewhere shows the same moment, in review, paused @journey', async ({
+test('a link copied here and opened elsewhere shows the same moment, in review, paused', async ({
   raft,
   elsewhere,
   debug,

@@ -49,5 +49,5 @@ if (args.length === 0 || missing !== undefined) {
   if (traces === undefined)
     console.log('No folder of traces was given, so their tests are left out.')
   else process.env['CONFORMANCE_TRACES'] = locate(traces)
-  process.exitCode = runStages([vitest(['conformance'], filters)]) ? 0 : 1
+  process.exitCode = (await runStages([vitest(['conformance'], filters)])) ? 0 : 1
 }

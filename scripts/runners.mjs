@@ -1,14 +1,16 @@
 // @ts-check
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 
-import { root, run } from './install.mjs'
+import { root } from './install.mjs'
 
 /**
  * The tools that check the project, each as a stage. Results are read from a runner's JSON report, so a runner that
  * crashed without a report has failed.
  *
- * @import { Count, Stage } from './stages.mjs'
+ * @import { Count, Output, Stage } from './stages.mjs'
  */
 const reports = join(root, 'node_modules', '.cache', 'tests')
 
@@ -22,8 +24,9 @@ const reports = join(root, 'node_modules', '.cache', 'tests')
  * @returns {Stage}
  */
 export function command(name, tool, file, args) {
-  const execute = () => {
-    const passed = run(tool, file, args) === 0
+  /** @param {Output} output */
+  const execute = async (output) => {
+    const passed = (await run(tool, file, args, output)) === 0
     return { passed: passed ? 1 : 0, failed: passed ? 0 : 1, skipped: 0 }
   }
   return { name, execute }
@@ -35,11 +38,17 @@ export function command(name, tool, file, args) {
  * @returns {Stage}
  */
 export function vitest(projects, filters = []) {
-  const execute = () => {
+  /** @param {Output} output */
+  const execute = async (output) => {
     const report = freshReport(projects.join('-'))
     const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`]
     const chosen = projects.map((project) => `--project=${project}`)
-    const code = run('vitest', 'vitest.mjs', ['run', ...chosen, ...reporters, ...filters])
+    const code = await run(
+      'vitest',
+      'vitest.mjs',
+      ['run', ...chosen, ...reporters, ...filters],
+      output,
+    )
     return count(code, report, (json) => {
       const scenarios = scenariosIn(json)
       if (scenarios !== '') console.log(`  Passed: ${scenarios}`)
@@ -59,9 +68,10 @@ export function vitest(projects, filters = []) {
  * @returns {Stage}
  */
 export function playwright(name, args) {
-  const execute = () => {
+  /** @param {Output} output */
+  const execute = async (output) => {
     const report = freshReport('e2e')
-    const code = run('@playwright/test', 'cli.js', ['test', '-c', 'e2e', ...args])
+    const code = await run('@playwright/test', 'cli.js', ['test', '-c', 'e2e', ...args], output)
     return count(code, report, ({ stats }) => ({
       passed: stats.expected,
       failed: stats.unexpected + stats.flaky,
@@ -69,6 +79,25 @@ export function playwright(name, args) {
     }))
   }
   return { name, execute }
+}
+
+/**
+ * Runs the command of an installed package.
+ *
+ * @param {string} tool the package
+ * @param {string} file its command, as a path inside the package
+ * @param {readonly string[]} args
+ * @param {Output} output
+ * @returns {Promise<number>} its exit code
+ */
+async function run(tool, file, args, output) {
+  const path = join(root, 'node_modules', tool, file)
+  const child = spawn(process.execPath, [path, ...args], {
+    cwd: root,
+    stdio: ['ignore', output, output],
+  })
+  const [code] = await once(child, 'close')
+  return code ?? 1
 }
 
 /**

@@ -1,38 +1,90 @@
 // @ts-check
+import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs'
+import { availableParallelism, tmpdir } from 'node:os'
+import { join } from 'node:path'
 
 /**
  * @typedef {{ passed: number, failed: number, skipped: number }} Count
- * @typedef {{ name: string, needs?: readonly string[], execute: () => Count }} Stage
+ * @typedef {'inherit' | number} Output where a stage's programs write: the terminal, or an open file
+ * @typedef {object} Stage
+ * @property {string} name
+ * @property {readonly string[]} [needs] the names of the stages whose results it uses
+ * @property {(output: Output) => Count | Promise<Count>} execute
+ * @typedef {Map<string, Count>} Results
  */
 
 /**
  * Runs all stages of a test run. After a failed stage it continues, so that one run finds every problem. It only
  * skips stages that need the result of a failed one. The last lines name the failed stages and show the total.
  *
- * @param {readonly Stage[]} stages
- * @returns {boolean} whether nothing failed
+ * The stages of an inner list run side by side, one on each core. That is for stages that keep only one core busy.
+ *
+ * @param {readonly (Stage | readonly Stage[])[]} stages
+ * @returns {Promise<boolean>} whether nothing failed
  */
-export function runStages(stages) {
+export async function runStages(stages) {
+  /** @type {Results} */
+  const results = new Map()
+  for (const stage of stages) {
+    if ('name' in stage) {
+      console.log(`\n— ${stage.name}`)
+      console.log(await runStage(stage, 'inherit', results))
+    } else await runSideBySide(stage, results)
+  }
   const sum = { passed: 0, failed: 0, skipped: 0 }
-  /** @type {string[]} */
-  const failed = []
-  for (const { name, needs = [], execute } of stages) {
-    const missing = needs.find((needed) => failed.includes(needed))
-    if (missing !== undefined) {
-      console.log(`\n— ${name}: not run, since this failed: ${missing}`)
-      continue
-    }
-    const started = Date.now()
-    console.log(`\n— ${name}`)
-    const count = execute()
+  for (const count of results.values()) {
     sum.passed += count.passed
     sum.failed += count.failed
     sum.skipped += count.skipped
-    if (count.failed > 0) failed.push(name)
-    console.log(`  ${name}: ${((Date.now() - started) / 1000).toFixed(1)} s`)
   }
+  const failed = [...results.keys()].filter((name) => hasFailed(name, results))
   if (failed.length > 0) console.log(`\nFailed: ${failed.join(', ')}. Each one's output is above.`)
   const skipped = sum.skipped > 0 ? `, ${sum.skipped} skipped` : ''
   console.log(`${sum.passed} passed, ${sum.failed} failed${skipped}`)
   return sum.failed === 0
+}
+
+/**
+ * Each stage's output is printed when it has ended, so that the lines of two stages don't mix.
+ *
+ * @param {readonly Stage[]} stages
+ * @param {Results} results
+ */
+async function runSideBySide(stages, results) {
+  console.log(`\nSide by side: ${stages.map(({ name }) => name).join(', ')}`)
+  const folder = mkdtempSync(join(tmpdir(), 'raft-stages-'))
+  const waiting = [...stages]
+  async function work() {
+    for (let stage = waiting.shift(); stage !== undefined; stage = waiting.shift()) {
+      const path = join(folder, stage.name)
+      const file = openSync(path, 'a')
+      const lastLine = await runStage(stage, file, results)
+      closeSync(file)
+      console.log(`\n— ${stage.name}\n${readFileSync(path, 'utf8')}${lastLine}`)
+    }
+  }
+  await Promise.all(Array.from({ length: availableParallelism() }, work))
+  rmSync(folder, { recursive: true })
+}
+
+/**
+ * @param {Stage} stage
+ * @param {Output} output
+ * @param {Results} results
+ * @returns {Promise<string>} a line with the stage's time, or with the reason why it was not run
+ */
+async function runStage({ name, needs = [], execute }, output, results) {
+  const missing = needs.find((needed) => hasFailed(needed, results))
+  if (missing !== undefined) return `  ${name}: not run, since this failed: ${missing}`
+  const started = Date.now()
+  results.set(name, await execute(output))
+  return `  ${name}: ${((Date.now() - started) / 1000).toFixed(1)} s`
+}
+
+/**
+ * @param {string} name
+ * @param {Results} results
+ */
+function hasFailed(name, results) {
+  return (results.get(name)?.failed ?? 0) > 0
 }

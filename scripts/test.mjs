@@ -19,41 +19,44 @@ const site = [chromium.name, build.name]
 /** @type {readonly Stage[]} */
 const quick = [
   command('lint', 'oxlint', 'bin/oxlint', ['--type-aware', '--deny-warnings']),
-  command('unused code', 'knip', 'bin/knip.js', ['--no-progress']),
   command('types', 'typescript', 'bin/tsc', ['-b']),
-  command('format', 'prettier', 'bin/prettier.cjs', [
-    '--check',
-    '--cache',
-    '--log-level=warn',
-    '.',
-  ]),
-  vitest(['unit', 'simulation', 'screen']),
+  vitest(['unit', 'screen']),
   chromium,
-  { ...vitest(['browser']), needs: [chromium.name] },
   build,
   { ...command('size', '..', 'scripts/size.mjs', []), needs: [build.name] },
   { ...playwright('journeys', ['--grep', '@journey']), needs: site },
 ]
 
-/** @type {readonly Stage[]} */
+/** @type {readonly (Stage | readonly Stage[])[]} */
 const long = [
   { name: 'Go recorder', execute: checkGoRecorder },
+  vitest(['slow', 'simulation']),
   chromium,
   build,
-  vitest(['process']),
-  { ...vitest(['stress']), needs: [chromium.name] },
+  { ...vitest(['browser']), needs: [chromium.name] },
   { ...playwright('end to end', ['--grep-invert', '@journey']), needs: site },
-  { ...command('tour', '..', 'scripts/tour.mjs', []), needs: site },
-  { ...command('example', '..', 'scripts/example.mjs', []), needs: site },
+  // The longest come first, so that both cores are busy to the end.
+  [
+    { ...command('example', '..', 'scripts/example.mjs', []), needs: site },
+    { ...command('tour', '..', 'scripts/tour.mjs', []), needs: site },
+    vitest(['process']),
+    command('format', 'prettier', 'bin/prettier.cjs', [
+      '--check',
+      '--cache',
+      '--log-level=warn',
+      '.',
+    ]),
+    command('unused code', 'knip', 'bin/knip.js', ['--no-progress']),
+  ],
 ]
 
-/** @type {Readonly<Record<string, readonly Stage[]>>} */
+/** @type {Readonly<Record<string, typeof long>>} */
 const suites = { quick, long, all: [...new Set([...quick, ...long])] }
 const stages = suites[process.argv[2] ?? 'quick']
 if (stages === undefined) throw new Error(`The suites are: ${Object.keys(suites).join(', ')}.`)
 
 install()
-process.exitCode = runStages(stages) ? 0 : 1
+process.exitCode = (await runStages(stages)) ? 0 : 1
 
 /** @returns {Count} */
 function findBrowser() {
