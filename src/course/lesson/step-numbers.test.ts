@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { omissions } from '../omissions/omissions'
 import { courseText, lessonFiles, readLesson } from './course'
 import { findStep, stepLabel, type Lesson } from './lesson'
-import { findNamedStep, numberedPositions, stepNumber } from './step-numbers'
+import { findUncountedStep, numberedPositions, stepNumber } from './step-numbers'
 
 /** `state.steps` in the frames of 0.2.0. */
 // prettier-ignore
@@ -98,12 +98,14 @@ it.each([
 })
 
 it.each([
-  { label: 'tempting-rule', position: 8 },
-  { label: 'step_9', position: 9 },
-  { label: 4, position: 8 },
+  { label: 'tempting-rule', step: 1, position: 8 },
+  { label: 'step_9', step: 8, position: 9 },
+  { label: 9, step: 1, position: 9 },
+  { label: 12, step: 8, position: 12 },
   // As a position, 9 would lead from the last published number back into the lesson.
-  { label: 9, position: null },
-  { label: 'nothing', position: null },
-])('$label names position $position of figure-8', ({ label, position }) => {
-  expect(findNamedStep(courseLesson('figure-8'), label)).toBe(position)
+  { label: 9, step: 8, position: null },
+  { label: 18, step: 1, position: null },
+  { label: 'nothing', step: 1, position: null },
+])('at step $step of figure-8, $label opens position $position', ({ label, step, position }) => {
+  expect(findUncountedStep(courseLesson('figure-8'), label, { step, steps: 8 })).toBe(position)
 })

@@ -45,9 +45,17 @@ export function stepNumber(
   return 1
 }
 
-/** The position of a step that has this name, or that claims this number with `was`. Null for any other number. */
-export function findNamedStep(lesson: Lesson, label: string | number): number | null {
-  const isPosition =
-    typeof label === 'number' && !lesson.steps.some(({ was }) => was.includes(label))
-  return isPosition ? null : findStep(lesson, label)
+/**
+ * The position that a frame's `goTo` opens for a name, or for a number above `steps`. Null if it opens none.
+ *
+ * Such a number is a position, as it is in an address. The exception is a page that counts on from the last number: it
+ * would be led back into the lesson.
+ */
+export function findUncountedStep(
+  lesson: Lesson,
+  label: string | number,
+  { step, steps }: { readonly step: number; readonly steps: number },
+): number | null {
+  const isPastTheEnd = step === steps && label === steps + 1
+  return isPastTheEnd ? null : findStep(lesson, label)
 }

@@ -1,7 +1,11 @@
 import { useEffect, useState } from 'react'
 
 import type { Lesson } from '../../../course/lesson/lesson'
-import { findNamedStep, numberedPositions, stepNumber } from '../../../course/lesson/step-numbers'
+import {
+  findUncountedStep,
+  numberedPositions,
+  stepNumber,
+} from '../../../course/lesson/step-numbers'
 import { isLinked, type StepLabel } from '../../../route'
 import { PuzzleButtons } from '../../course/lesson/Puzzle'
 import { StepButtons } from '../../course/lesson/StepButtons'
@@ -43,7 +47,7 @@ export function FramedLesson({ name, lesson, options }: FramedLessonProps) {
     isPlaying: isAuto && shown < last,
     goTo: (number) => setStepLabel(viewStore, name, number),
     goToNamed(stepName) {
-      const found = findNamedStep(lesson, stepName)
+      const found = findUncountedStep(lesson, stepName, frame)
       if (found !== null) player.goTo(found)
       return found !== null
     },
