@@ -283,6 +283,8 @@ describe('a link', () => {
     await press('Cut both ways')
     await press('Heal S2 → S1')
     await becomes(() => world().links.cuts, ['S1>S2'])
+    await waitFor(() => expect(section('S2 → S1')).toContain('Cut S2 → S1'))
+    expect(section('S1 → S2')).toContain('Heal S1 → S2')
     await enter('Dropped', 30, 1)
     await sees('S2 → S1, own settings')
     expect(world().links.single).toEqual({ 'S2>S1': { ...defaultLinkRule, lossPercent: 30 } })
