@@ -1,10 +1,11 @@
 import { serversOf } from '../../core/world/queries'
 import { offerOf, type Action, type ActionKey, type Offer } from './action'
-import { actions } from './actions'
-import type { LinkSubject } from './link-actions'
-import type { MessageSubject } from './message-actions'
-import type { ServerSubject } from './server-actions'
+import { linkActions, type LinkSubject } from './link-actions'
+import { messageActions, type MessageSubject } from './message-actions'
+import { pageActions } from './page-actions'
+import { serverActions, type ServerSubject } from './server-actions'
 import type { ActionState } from './subjects'
+import { timeActions } from './time-actions'
 
 /** A key of the table, with the means to find its subject on the page. */
 export interface KeyBinding {
@@ -15,16 +16,16 @@ export interface KeyBinding {
   readonly offer: (state: ActionState, pressed: string) => Offer | string | null
 }
 
-const { select, ...onSelectedServer } = actions.server
+const { select, ...onSelectedServer } = serverActions
 
-/** All keys, in the order of the help. */
+/** All keys, in the order of the help. Groups without keys are left out, because every lesson downloads these. */
 export const keyBindings: readonly KeyBinding[] = [
-  ...bind(actions.time, (state: ActionState) => state),
+  ...bind(timeActions, (state: ActionState) => state),
   ...bind({ select }, numberedServer),
   ...bind(onSelectedServer, selectedServer),
-  ...bind(actions.link, selectedLink),
-  ...bind(actions.message, selectedMessage),
-  ...bind(actions.page, (state: ActionState) => state),
+  ...bind(linkActions, selectedLink),
+  ...bind(messageActions, selectedMessage),
+  ...bind(pageActions, (state: ActionState) => state),
 ]
 
 function bind<Subject extends object>(
