@@ -65,6 +65,15 @@ describe('keys', () => {
     expect(viewStore.getState().selection).toBeNull()
   })
 
+  it('M moves the selected server to the other side', async () => {
+    const { keys, clusterStore } = await openKeys('cluster S1 S2 S3\npart S1|S2,S3')
+    await keys('2m')
+    await becomes(
+      () => clusterStore.getState().world?.links.cuts.toSorted(),
+      ['S1>S3', 'S2>S3', 'S3>S1', 'S3>S2'],
+    )
+  })
+
   it('a key that doesn’t apply says why, once, until the next key', async () => {
     const { keys, notices, requests } = await openKeys(`${ledByS1}\nfreeze S2`)
     await keys('t')
