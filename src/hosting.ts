@@ -1,3 +1,4 @@
+import { holdSharedLock } from './runtime/adapters/lock-web'
 import { keepThreadScripts } from './runtime/cluster/live/thread-scripts'
 
 /** Prepares the page for changes of the site that serves it, and for strict pages that embed it. */
@@ -26,6 +27,8 @@ export function loadRest(): void {
 export async function keepOffline(onNewVersion: () => void): Promise<void> {
   // Pages without https have no service workers, and frames without an origin may not ask for them.
   if (import.meta.env.DEV || origin === 'null' || !('serviceWorker' in navigator)) return
+  // The service worker keeps the files of this version as long as a page holds this lock.
+  holdSharedLock(`raft-app/${import.meta.url}`)
   const registration = await navigator.serviceWorker.register('./service-worker.js')
   // A hard reload bypasses the worker, which also serves `api/v1`.
   if (navigator.serviceWorker.controller === null) registration.active?.postMessage('claim')

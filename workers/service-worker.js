@@ -110,24 +110,55 @@ function cacheKey(address) {
 }
 
 /**
- * The names in `assets/` change with their content. All other files are asked for again.
+ * The names in `assets/` change with their content, so the copy of any version will do. All other files are asked for
+ * again.
  *
  * @param {Request} request
  */
 async function answer(request) {
-  const stored = caches
-    .match(cacheKey(request.url), { cacheName: ours + version, ignoreVary: true })
-    .catch(() => null)
+  const key = cacheKey(request.url)
   if (request.url.startsWith(`${worker.registration.scope}assets/`))
-    return (await stored) ?? fetch(request)
-  const fresh = fetch(request).catch(() => Response.error())
+    return (await caches.match(key, { ignoreVary: true }).catch(() => null)) ?? fetch(request)
+  const stored = caches
+    .match(key, { cacheName: ours + version, ignoreVary: true })
+    .catch(() => null)
+  const fresh = fetchFresh(request).catch(() => Response.error())
   const found = await Promise.race([fresh, new Promise((resolve) => setTimeout(resolve, slowMs))])
   // The visitor has to see a redirect, which is opaque, and a request to log in.
   if (found?.ok || found?.type.startsWith('opaque') || found?.status === 401) return found
   return (await stored) ?? fresh
 }
 
+/**
+ * Asks the host whether the browser's copy of one of the site's files is current, whatever its `max-age` is. GitHub
+ * Pages sends ten minutes for every file.
+ *
+ * @param {Request} request
+ */
+function fetchFresh(request) {
+  const isOurs = request.url.startsWith(worker.registration.scope)
+  const mayBeStale = request.cache === 'default' || request.cache === 'force-cache'
+  return isOurs && mayBeStale ? fetch(request, { cache: 'no-cache' }) : fetch(request)
+}
+
+/**
+ * Deletes the copies of earlier versions, unless a page of that version is open. The last of them stays in any case,
+ * for pages that hold no lock: frames, pages that are still starting, and those of releases without this lock.
+ */
 async function deleteOldVersions() {
-  for (const name of await caches.keys())
-    if (name.startsWith(ours) && name !== ours + version) await caches.delete(name)
+  const names = await caches.keys()
+  // The names are in the order of their creation.
+  const earlier = names.filter((name) => name.startsWith(ours) && name !== ours + version)
+  const scripts = await scriptsOfOpenPages()
+  for (const cacheName of earlier.slice(0, -1)) {
+    const copies = await Promise.all(scripts.map((script) => caches.match(script, { cacheName })))
+    if (copies.every((copy) => copy === undefined)) await caches.delete(cacheName)
+  }
+}
+
+/** Each page holds a lock that names the address of its app (`src/hosting.ts`). */
+async function scriptsOfOpenPages() {
+  const prefix = 'raft-app/'
+  const { held = [] } = await navigator.locks.query()
+  return held.flatMap(({ name = '' }) => (name.startsWith(prefix) ? name.slice(prefix.length) : []))
 }

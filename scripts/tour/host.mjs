@@ -10,9 +10,11 @@ import sirv from 'sirv'
  * @typedef {object} Host
  * @property {string} address
  * @property {string | null} policy a Content-Security-Policy to send with every file
+ * @property {string} cacheControl the header of that name for every file
  * @property {Record<string, string>} redirects from paths to their new addresses
  * @property {boolean} isOffline
  * @property {string[]} requests the paths that were asked for
+ * @property {(folder: string) => void} deploy serves another folder from now on
  * @property {() => void} close
  */
 
@@ -23,11 +25,11 @@ import sirv from 'sirv'
  * @returns {Promise<Host>}
  */
 export async function startHost(folder) {
-  const serve = sirv(folder, { etag: true })
+  let serve = sirv(folder, { etag: true })
   const server = createServer((request, response) => {
     host.requests.push(request.url ?? '')
     const location = host.redirects[request.url ?? '']
-    response.setHeader('Cache-Control', 'no-cache')
+    response.setHeader('Cache-Control', host.cacheControl)
     if (host.policy !== null) response.setHeader('Content-Security-Policy', host.policy)
     if (host.isOffline) response.destroy()
     else if (location !== undefined) response.writeHead(301, { location }).end()
@@ -40,9 +42,13 @@ export async function startHost(folder) {
   const host = {
     address: `http://127.0.0.1:${await listen(server)}/`,
     policy: null,
+    cacheControl: 'no-cache',
     redirects: {},
     isOffline: false,
     requests: [],
+    deploy(next) {
+      serve = sirv(next, { etag: true })
+    },
     close: () => server.close().closeAllConnections(),
   }
   return host

@@ -23,6 +23,12 @@ export function tryTabLock(name: string): Promise<Release | null> {
   return new Promise((resolve) => hold(name, { ifAvailable: true }, resolve))
 }
 
+/** Holds a lock until the page is closed. Any number of pages may hold it at once. Does nothing without Web Locks. */
+export function holdSharedLock(name: string): void {
+  if (!('locks' in navigator)) return
+  navigator.locks.request(name, { mode: 'shared' }, () => new Promise(() => {})).catch(() => {})
+}
+
 /**
  * Browsers provide Web Locks on secure pages only (https and localhost), and deny them to pages that may not
  * store anything.

@@ -1,0 +1,70 @@
+import { startHost } from '../scripts/tour/host.mjs'
+import {
+  keptVersions,
+  missingAssets,
+  shownVersion,
+  untilActive,
+  untilRegistered,
+  writeVersion,
+} from './pages/deploys'
+import { expect, test } from './pages/test'
+import { Workshop } from './pages/workshop'
+
+test.use({ serviceWorkers: 'allow' })
+
+test('a tab left open loads every part after several deploys, and its copy is deleted once it is closed', async ({
+  page,
+  context,
+}, { outputDir }) => {
+  const first = writeVersion('first', outputDir)
+  const host = await startHost(first.folder)
+  await page.goto(`${host.address}?speed=0`)
+  await untilActive(page, first)
+  await untilRegistered(page)
+
+  const otherTab = await context.newPage()
+  async function deploy(name: string): Promise<void> {
+    const version = writeVersion(name, outputDir)
+    host.deploy(version.folder)
+    await otherTab.goto(`${host.address}elsewhere`)
+    await untilActive(otherTab, version)
+  }
+  for (const name of ['second', 'third', 'fourth']) await deploy(name)
+
+  expect(await missingAssets(page, first)).toEqual([])
+  await page.goto(`${host.address}?speed=0#/learn/workshop`)
+  await expect(new Workshop(page).main).toContainText('Here Raft is your code')
+  expect(await shownVersion(page)).toBe('first')
+  expect(await keptVersions(page)).toEqual(['first', 'third', 'fourth'])
+
+  await page.close()
+  await deploy('fifth')
+  expect(await keptVersions(otherTab)).toEqual(['fourth', 'fifth'])
+  host.close()
+})
+
+test('a deploy arrives at once on a host that sends max-age=600 for every file', async ({
+  page,
+  view,
+}, { outputDir }) => {
+  const first = writeVersion('first', outputDir)
+  const host = await startHost(first.folder)
+  host.cacheControl = 'max-age=600'
+  await page.goto(`${host.address}?speed=0`)
+  await untilActive(page, first)
+
+  const second = writeVersion('second', outputDir)
+  host.deploy(second.folder)
+  // A reload would ask the host in any case. A link or a bookmark doesn't.
+  await page.goto(`${host.address}elsewhere`)
+  await page.goto(`${host.address}?speed=0`)
+  expect(await shownVersion(page)).toBe('second')
+  await untilActive(page, second)
+  await untilRegistered(page)
+
+  const third = writeVersion('third', outputDir)
+  host.deploy(third.folder)
+  await untilActive(page, third)
+  await expect(view.text('There is a new version of this page.').first()).toBeVisible()
+  host.close()
+})

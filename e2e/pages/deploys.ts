@@ -1,0 +1,69 @@
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+
+import { expect, type Page } from '@playwright/test'
+
+const dist = fileURLToPath(new URL('../../dist', import.meta.url))
+
+/** The built site as one deploy. All its files in `assets/` have names that no other version has. */
+export interface Version {
+  readonly name: string
+  readonly folder: string
+  /** The paths of the files in `assets/`. */
+  readonly assets: readonly string[]
+}
+
+export function writeVersion(name: string, parent: string): Version {
+  const folder = join(parent, name)
+  const built = readdirSync(join(dist, 'assets')).filter((file) => !file.endsWith('.map'))
+  const anyAsset = new RegExp(built.map((file) => file.replaceAll('.', '\\.')).join('|'), 'g')
+  const rename = (text: string) => text.replace(anyAsset, (file) => `${name}-${file}`)
+  const assets = built.map((file) => `assets/${file}`)
+  mkdirSync(join(folder, 'assets'), { recursive: true })
+  for (const path of [...assets, 'index.html', 'service-worker.js', 'icon.svg']) {
+    // Latin-1 leaves every byte as it is, also in fonts.
+    const text = rename(readFileSync(join(dist, path), 'latin1'))
+      .replace(/^const version = "\w+"$/m, `const version = "${name}"`)
+      .replace('<html ', (tag) => (path === 'index.html' ? `${tag}data-version="${name}" ` : tag))
+    writeFileSync(join(folder, rename(path)), text, 'latin1')
+  }
+  return { name, folder, assets: assets.map(rename) }
+}
+
+export function shownVersion(page: Page): Promise<string | null> {
+  return page.locator('html').getAttribute('data-version')
+}
+
+/** The versions of which the service worker has a copy, oldest first. */
+export function keptVersions(page: Page): Promise<string[]> {
+  return page.evaluate(async () => (await caches.keys()).map((name) => name.replace(/^.* /, '')))
+}
+
+/** Waits until the service worker of this version has taken over. */
+export async function untilActive(page: Page, { name }: Version): Promise<void> {
+  // The browser would look for a new one by itself, but only some seconds after a page has loaded.
+  await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()))
+  await expect.poll(() => keptVersions(page)).toContain(name)
+  const isActive = () =>
+    page.evaluate(async () => {
+      const { installing, waiting, active } = await navigator.serviceWorker.ready
+      return installing === null && waiting === null && active?.state === 'activated'
+    })
+  await expect.poll(isActive).toBe(true)
+}
+
+/** The files of a version that the page cannot load. */
+export function missingAssets(page: Page, { assets }: Version): Promise<string[]> {
+  return page.evaluate(async (paths) => {
+    const responses = await Promise.all(paths.map((path) => fetch(path)))
+    return paths.filter((_, i) => responses[i]?.ok !== true)
+  }, assets)
+}
+
+/** Waits until the page has told the service worker its version. From then on it also watches for a new one. */
+export async function untilRegistered(page: Page): Promise<void> {
+  const locks = () =>
+    page.evaluate(async () => (await navigator.locks.query()).held?.map(({ name }) => name).join())
+  await expect.poll(locks).toContain(`assets/${await shownVersion(page)}-start-`)
+}
