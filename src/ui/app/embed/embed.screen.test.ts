@@ -91,6 +91,27 @@ describe('a lesson in a frame', () => {
     expect([view(), all('nav[aria-label=Steps]').length]).toEqual([drawn, rows])
   })
 
+  it('shows one page at a time if it is small, and begins each step with its picture', async () => {
+    const size = { width: 500, height: 250 }
+    const page = () => [find('[data-size=frame]').dataset['page'], view()]
+    const frame = await openFrame(`${link}&step=asks`, { size })
+    await says('S1 asks in round 1.')
+    expect(page()).toEqual(['Picture', 'ring'])
+    await frame.press('Question')
+    expect(page()).toEqual(['Question', 'ring'])
+    await frame.press('Logs')
+    expect(page()).toEqual(['Logs', 'logs'])
+    await frame.press('Back')
+    await says('All three wait.')
+    expect(page()).toEqual(['Picture', 'ring'])
+    frame.close()
+
+    // Without buttons, no page could be turned.
+    await openFrame(`?controls=off${link}&step=asks`, { size })
+    await says('S1 asks in round 1.')
+    expect(page()).toEqual([undefined, 'ring'])
+  })
+
   it('says that there is no such lesson, to its reader and to the page around it', async () => {
     const frame = await openFrame('#/learn/paxos')
     await frame.reports({ raft: 'problem', text: 'There is no lesson “paxos”.' })
