@@ -26,10 +26,11 @@ export async function runStages(stages) {
   /** @type {Results} */
   const results = new Map()
   for (const stage of stages) {
-    if ('name' in stage) {
+    if (!('name' in stage)) await runSideBySide(stage, results)
+    else if (canRun(stage, results)) {
       console.log(`\n— ${stage.name}`)
       console.log(await runStage(stage, 'inherit', results))
-    } else await runSideBySide(stage, results)
+    }
   }
   const sum = { passed: 0, failed: 0, skipped: 0 }
   for (const count of results.values()) {
@@ -53,7 +54,7 @@ export async function runStages(stages) {
 async function runSideBySide(stages, results) {
   console.log(`\nSide by side: ${stages.map(({ name }) => name).join(', ')}`)
   const folder = mkdtempSync(join(tmpdir(), 'raft-stages-'))
-  const waiting = [...stages]
+  const waiting = stages.filter((stage) => canRun(stage, results))
   async function work() {
     for (let stage = waiting.shift(); stage !== undefined; stage = waiting.shift()) {
       const path = join(folder, stage.name)
@@ -71,14 +72,24 @@ async function runSideBySide(stages, results) {
  * @param {Stage} stage
  * @param {Output} output
  * @param {Results} results
- * @returns {Promise<string>} a line with the stage's time, or with the reason why it was not run
+ * @returns {Promise<string>} a line with the stage's time
  */
-async function runStage({ name, needs = [], execute }, output, results) {
-  const missing = needs.find((needed) => hasFailed(needed, results))
-  if (missing !== undefined) return `  ${name}: not run, since this failed: ${missing}`
+async function runStage({ name, execute }, output, results) {
   const started = Date.now()
   results.set(name, await execute(output))
   return `  ${name}: ${((Date.now() - started) / 1000).toFixed(1)} s`
+}
+
+/**
+ * Whether nothing that the stage needs has failed. If something has, it says so.
+ *
+ * @param {Stage} stage
+ * @param {Results} results
+ */
+function canRun({ name, needs = [] }, results) {
+  const missing = needs.find((needed) => hasFailed(needed, results))
+  if (missing !== undefined) console.log(`\n— ${name}: not run, since this failed: ${missing}`)
+  return missing === undefined
 }
 
 /**

@@ -30,6 +30,28 @@ it('npm test continues after a failed stage, but skips what needs its result', (
   expect(stdout.trim().split('\n').at(-1)).toBe('1 passed, 1 failed')
 })
 
+it('stages that run side by side are all counted, and each prints its own output', () => {
+  const script = `
+    import { writeSync } from 'node:fs'
+    import { runStages } from './scripts/stages.mjs'
+    const stage = (name, failed, needs) => ({ name, needs, async execute(output) {
+      writeSync(output, name + ' begins\\n')
+      await new Promise(setImmediate)
+      writeSync(output, name + ' ends\\n')
+      return { passed: 1 - failed, failed, skipped: 0 }
+    } })
+    const build = { name: 'build', execute: () => ({ passed: 0, failed: 1, skipped: 0 }) }
+    await runStages([build, [stage('a', 0), stage('b', 1), stage('c', 0), stage('d', 0, ['build'])]])`
+  const { stdout } = spawnSync(process.execPath, ['--input-type=module', '-e', script], {
+    encoding: 'utf8',
+  })
+  for (const name of ['a', 'b', 'c'])
+    expect(stdout).toContain(`— ${name}\n${name} begins\n${name} ends\n`)
+  expect(stdout).toContain('— d: not run, since this failed: build')
+  expect(stdout).toContain('Failed: build, b.')
+  expect(stdout.trim().split('\n').at(-1)).toBe('2 passed, 2 failed')
+})
+
 it('the lock file lists the binaries of all platforms, so that npm ci works on each', () => {
   interface Package {
     readonly optionalDependencies?: Readonly<Record<string, string>>
