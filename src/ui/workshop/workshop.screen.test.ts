@@ -1,4 +1,5 @@
 import { EditorView } from '@codemirror/view'
+import { createElement } from 'react'
 import { assert, describe, expect, it } from 'vitest'
 
 import { correctRaft, raftUpTo } from '../../workshop/stages'
@@ -13,8 +14,10 @@ import {
   seesTexts,
   textsOf,
 } from '../app/testing/read-page'
+import { lineMarks } from '../parts/editor/editor-marks'
+import { ResultPane } from './ResultPane'
 import { packCode, unpackCode } from './code-transfer'
-import { drafts } from './tasks'
+import { drafts, tasks } from './tasks'
 
 const headline = '[data-testid=workshop-verdict]'
 const verdict = '[aria-label=Verdict] > p'
@@ -32,6 +35,15 @@ function editor(): EditorView {
 const code = () => editor().state.doc.toString()
 const caretLine = () => editor().state.doc.lineAt(editor().state.selection.main.head).number
 const doneIn = ({ viewStore }: OpenedApp) => viewStore.getState().lessonsDone
+
+function highlightedLines(): readonly number[] {
+  const { state } = editor()
+  const lines: number[] = []
+  state.field(lineMarks).next.between(0, state.doc.length, (from) => {
+    lines.push(state.doc.lineAt(from).number)
+  })
+  return lines
+}
 
 function type(text: string): void {
   // happy-dom reports a new selection at once, which a focused editor can't take during an update.
@@ -107,6 +119,7 @@ describe('a repair', () => {
     ])
     expect(textsOf('#code-state')).toEqual(['› ran in move 4. A mistake may be elsewhere.'])
     expect(editor().contentDOM.getAttribute('aria-invalid')).toBe('false')
+    await becomes(highlightedLines, [62])
     expect(all('[aria-label=Logs]')).toEqual([])
     expect(doneIn(app)).toEqual([])
 
@@ -138,6 +151,18 @@ describe('a repair', () => {
     expect(textsOf(headline)).toEqual(['Forbidden Before your last edit. Run it again.'])
     expect(rowsOf(headline, 'data-state')).toEqual(['stale'])
     expect(doneIn(app)).toEqual([])
+
+    type(code().replace('voteGranted })', 'voteGranted }) // edited'))
+    await seesTexts(`${verdict} code`, [
+      "send(from, { type: 'RequestVoteReply', term: currentTerm, voteGranted })",
+    ])
+    // Move 3 sent from line 51, which the new first line has moved down.
+    await becomes(highlightedLines, [52])
+    await app.press('Task')
+    expect(textsOf('#pane-panel > div > p')).toEqual([
+      'This Raft must follow these lines of Figure 2.',
+    ])
+    expect(all('#pane-panel li')).toHaveLength(15)
 
     type(raftUpTo(1))
     await app.press('Run')
@@ -249,6 +274,37 @@ describe('a stage', () => {
     expect(textOf(await one('[aria-label=Verdict]'))).toContain('Usual cause')
     expect(doneIn(app)).toEqual([])
   })
+})
+
+it.each([
+  ['searching', false, 'Searching: 12 of 500 runs without a failure', '12'],
+  ['searching', true, 'Replaying the last failure…', '12'],
+  ['shrinking', false, 'A run has failed. Making it shorter…', null],
+] as const)('%s, replay: %s, says “%s”', async (phase, isReplay, text, value) => {
+  const [task] = tasks
+  assert(task)
+  const only = createElement(ResultPane, {
+    task,
+    id: null,
+    origin: 'own',
+    text: '',
+    progress: { phase, isReplay, passed: 12 },
+    result: null,
+    cursor: null,
+    onLine() {},
+  })
+  await openApp('#/learn/workshop', { only })
+  await seesTexts('label', [text])
+  expect(attributesOf('progress', 'value')).toEqual([value])
+})
+
+it('code that could not be saved says so', async () => {
+  const draft = { task: 'what-if', id: null, origin: 'own', text: '// mine', savedAt: 0 } as const
+  drafts.store.setState({ 'what-if': { ...draft, isSaved: false } })
+  await openTask('what-if')
+  expect(textsOf('#code-state > :not(:first-child)')).toEqual([
+    'Not saved: the browser’s storage is full or blocked. Use File, Download.',
+  ])
 })
 
 describe('code of other people', () => {

@@ -1,10 +1,12 @@
 import { createElement } from 'react'
 import { expect, it } from 'vitest'
 
+import { sampleWorld } from '../../../core/world/testing/sample-world'
 import { openApp } from '../../app/testing/open-app'
 import { all, attributesOf, becomes, one } from '../../app/testing/read-page'
 import { threeInStep } from '../testing/pictures'
 import { FaultChips } from './FaultChips'
+import { endFault } from './use-faults'
 
 it('each fault has a chip that ends it', async () => {
   const scenario = `${threeInStep}cut S1>S2\nfreeze S3\ndisk S2 full`
@@ -29,4 +31,13 @@ it('each fault has a chip that ends it', async () => {
     ]
   `)
   expect(all('[aria-label="Active faults"]')).toEqual([])
+})
+
+it('a fault that can only be ended in paused time pauses a running cluster for just that long', async () => {
+  const world = sampleWorld()
+  const { cluster, requests } = await openApp('#/sandbox', { world, only: createElement('div') })
+  const request = { type: 'setDisk', disk: 'auto' } as const
+  await endFault(cluster, [request], true)
+  await endFault(cluster, [request], false)
+  expect(requests.map(({ type }) => type)).toEqual(['pause', 'setDisk', 'play', 'setDisk'])
 })

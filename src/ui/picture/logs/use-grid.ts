@@ -2,10 +2,9 @@ import type { RefObject } from 'react'
 
 import { lastIndex } from '../../../core/raft/index'
 import type { World } from '../../../core/world/world'
-import type { Size } from '../../parts/use-size'
 import { usePicture } from '../../parts/picture-context'
 import { useMedia } from '../../parts/use-media'
-import { useSize } from '../../parts/use-size'
+import { useSize, type Size } from '../../parts/use-size'
 import {
   columnsSeen,
   evenColumns,

@@ -2,6 +2,7 @@ import { createElement } from 'react'
 import { describe, expect, it } from 'vitest'
 
 import { s1, s2, s3 } from '../../../core/server/testing/servers'
+import { sampleWorld } from '../../../core/world/testing/sample-world'
 import { controls, openApp, waitFor } from '../../app/testing/open-app'
 import { all, attributesOf, becomes, one, textsOf } from '../../app/testing/read-page'
 import { Stage } from '../stage/Stage'
@@ -62,6 +63,23 @@ it('a selected message has a card that compares it with its receiver, and can dr
   await app.press('Drop this message', await one(card))
   await becomes(() => app.requests, [{ type: 'drop', message }])
   await becomes(() => all(card), [])
+})
+
+it('a click beside a moving message pauses and opens its card, and Drop plays on', async () => {
+  const app = await openApp('#/sandbox', { world: sampleWorld(), only: createElement(Stage) })
+  const message = await one('li:has(> [aria-label^="AppendEntries, S1 to S5"])')
+  const ground = await one('[aria-label=Servers]')
+  // The card's code is loaded after the stage.
+  await waitFor(() => {
+    const [x = NaN, y = NaN] = message.style.transform.match(/[\d.]+/gu)?.map(Number) ?? []
+    const at = { clientX: x + 8, clientY: y, bubbles: true, detail: 1 }
+    for (const type of app.requests.length === 0 ? ['pointerdown', 'pointerup', 'click'] : [])
+      ground.dispatchEvent(new PointerEvent(type, at))
+    expect(app.requests).toEqual([{ type: 'pause' }])
+  })
+  await app.press('Drop this message', await one('[aria-label="Selected message"]'))
+  const drop = { type: 'drop', message: message.dataset['id'] }
+  await becomes(() => app.requests.slice(1), [drop, { type: 'play' }])
 })
 
 describe('the message that a lesson looks at', () => {

@@ -83,6 +83,11 @@ describe('the space-time view', () => {
       const standing = past.has(its) ? 'past' : future.has(its) ? 'future' : 'far'
       expect(each.dataset['standing']).toBe(its === event ? 'picked' : standing)
     }
+    const [before, after, concurrent] = ['past', 'future', 'far'].map(
+      (standing) => all(`[role=option][data-standing=${standing}]`).length,
+    )
+    expect(before).not.toBe(after)
+    expect(summary()).toBe(`${before} before, ${after} after, ${concurrent} concurrent`)
     clickAt(2, 2)
     await waitFor(() => expect(selection()).toBeNull())
   })

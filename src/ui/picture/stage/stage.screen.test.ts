@@ -118,6 +118,14 @@ describe('the stage', () => {
     `)
   })
 
+  it('draws busy links instead of messages at full speed', async () => {
+    await openStage({ world: { ...sampleWorld(), perMille: 1000 } })
+    await one('path[class*=busy]')
+    expect(attributesOf(flights, 'aria-label')).toEqual([])
+    // Five messages fly, two of them between S1 and S2.
+    expect(all('path[class*=busy]')).toHaveLength(4)
+  })
+
   it('uses few words on a phone', async () => {
     Object.defineProperty(HTMLDivElement.prototype, 'clientWidth', {
       configurable: true,
