@@ -168,6 +168,10 @@ describe('the tree of branches', () => {
     await waitFor(() => expect(document.activeElement?.textContent).toContain('run 1'))
     press('End')
     await waitFor(() => expect(document.activeElement?.textContent).toContain('fork 1'))
+    press('ArrowUp')
+    await waitFor(() => expect(document.activeElement?.textContent).toContain('run 1'))
+    press('Home')
+    await waitFor(() => expect(document.activeElement).toBe(first))
   })
 
   it('shows the end of one, and lets servers go on there in a branch of its own', async () => {

@@ -1,10 +1,15 @@
 import { createElement } from 'react'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 
 import { serverId } from '../../../core/raft/index'
 import { s2 } from '../../../core/server/testing/servers'
-import { openApp } from '../../app/testing/open-app'
-import { becomes, seesTexts, textsOf } from '../../app/testing/read-page'
+import { sampleWorld } from '../../../core/world/testing/sample-world'
+import type { Cluster } from '../../../runtime/cluster/cluster'
+import * as windows from '../../../runtime/cluster/windows/open-window'
+import * as switchboard from '../../../runtime/cluster/windows/switchboard'
+import { controls, openApp } from '../../app/testing/open-app'
+import { becomes, rowsOf, seesTexts, textsOf } from '../../app/testing/read-page'
+import { openServerWindow } from './open-server-window'
 import { ServerWindow } from './ServerWindow'
 
 const scenario = `cluster S1 S2 S3
@@ -48,5 +53,30 @@ describe('the window of a server', () => {
     await openApp('#/sandbox', { only: createElement(ServerWindow, { id: serverId('S9') }) })
     await seesTexts('main', ['S9 is not in the cluster that runs now.'])
     await becomes(() => document.title, 'S9')
+  })
+})
+
+describe('the page of a server’s window', () => {
+  it('says why its server does not run, until it has joined its cluster', async () => {
+    const joined = vi.spyOn(windows, 'openWindow').mockResolvedValue()
+    const able = vi.spyOn(switchboard, 'hasWindows', 'get').mockReturnValue(true)
+    const root = document.body.appendChild(document.createElement('div'))
+    onTestFinished(() => void [joined.mockRestore(), able.mockRestore(), root.remove()])
+    await openServerWindow(root, new URL('http://localhost/?cluster=talk&server=S4'))
+    const [cluster, server, ports] = joined.mock.lastCall ?? []
+    expect([cluster, server]).toEqual([expect.stringMatching(/talk$/u), 'S4'])
+    const request = vi.fn<Cluster['request']>().mockResolvedValue({ type: 'accepted' })
+
+    ports?.onState('alone', request)
+    await seesTexts('h1, a', ['S4 waits for its cluster.', 'Open the cluster'])
+    expect(rowsOf('a', 'href', 'target')).toEqual(['http://localhost/?cluster=talk | _blank'])
+    ports?.onState('joined', request)
+    ports?.onEvent({ type: 'world', world: sampleWorld(), isNewRun: true })
+    await seesTexts('header', ['S4 crashed term 3'])
+    controls('Restart')[0]?.click()
+    await becomes(() => request.mock.calls, [[{ type: 'restart', server: 'S4' }]])
+    ports?.onState('taken', request)
+    await seesTexts('h1, a', ['S4 runs in another window.'])
+    expect(document.title).toBe('S4 – Raft playground')
   })
 })
