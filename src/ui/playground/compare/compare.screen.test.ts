@@ -51,6 +51,7 @@ describe('two branches side by side', () => {
     await open(bothEnds, CompareView)
     await one(`${view} tr[data-row]`)
     expect(chosen()).toEqual(['fork 1', 'run 1'])
+    expect(textsOf(`${view} table[data-side] + button`)).toEqual([])
     expect(logs('a').filter((_, i) => i !== 1)).toEqual(['1,2,4', '1,2,4', '1,2,4', '1,2,4'])
     expect(logs('b')).toEqual(['1,3', '1,3', '1,3', '1,3', '1,3'])
     expect(

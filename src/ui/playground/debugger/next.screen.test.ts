@@ -5,7 +5,7 @@ import { plainHeader } from '../../../core/world/testing/header'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
 import { NextSection } from './NextSection'
 import { openApp, waitFor, type OpenedApp } from '../../app/testing/open-app'
-import { all, rowsOf, seesTexts } from '../../app/testing/read-page'
+import { all, rowsOf, seesTexts, textsOf } from '../../app/testing/read-page'
 
 const s1 = serverId('S1')
 let stores: OpenedApp
@@ -156,6 +156,7 @@ describe('what a row asks of the cluster', () => {
       'S1 times out, in 212 milliseconds',
       'S3 times out, in 297 milliseconds',
     ])
+    expect(textsOf('ol ~ button')).toEqual([])
     await campaign()
     await stores.cluster.goTo(6)
     await seesTexts('section > p', ['Acting here starts a new branch.'])

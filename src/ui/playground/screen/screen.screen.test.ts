@@ -47,6 +47,7 @@ describe('the screen', () => {
       'main: headline views command ring',
       'Details: logs events',
     ])
+    await seesTexts('#debug-panel :is(h2, h3)', ['Breakpoints', 'Next events'])
     await seesTexts('[aria-label=View] button', ['Ring', 'Space-time', 'History'])
     expect(attributesOf('[data-pane]', 'data-pane')).toEqual(['controls', 'details', 'logs'])
     await app.cluster.goTo(1)
@@ -57,7 +58,7 @@ describe('the screen', () => {
     await seesTexts('[aria-label=View] [aria-pressed=true]', ['Compare'])
     expect(attributesOf('[data-pane]', 'data-pane')).toEqual(['controls', 'narrowDetails'])
     await app.press('Branches')
-    await sees('2 branches')
+    await seesTexts('#debug-panel :is(h2, h3)', ['Branches 2 branches'])
     expect(location.hash).toEqual('#/debug/branches')
   })
 
