@@ -1,7 +1,7 @@
 import { NotCommitted, defineClusterFixture, expect, test } from '../kit/playwright/index'
 import { released } from '../kit/testing/released'
 
-/* What releases have offered must keep working. The parts that need no browser are in `kit/public-surface.test.ts`. */
+/* What releases have offered must keep working. The parts that need no browser are in `kit/public-surface.slow.test.ts`. */
 test.use({ raft: { patient: true, servers: 1, speed: 1, options: {}, keepRun: 'always' } })
 
 const missing = (names: readonly string[], owner: object) =>

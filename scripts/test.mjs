@@ -18,7 +18,7 @@ const site = [chromium.name, build.name]
 
 /** @type {readonly Stage[]} */
 const quick = [
-  command('lint', 'oxlint', 'bin/oxlint', ['--type-aware', '--deny-warnings']),
+  command('lint', 'oxlint', 'bin/oxlint', ['--deny-warnings']),
   command('types', 'typescript', 'bin/tsc', ['-b']),
   vitest(['unit', 'screen']),
   chromium,
@@ -46,6 +46,7 @@ const long = [
       '--log-level=warn',
       '.',
     ]),
+    command('lint with types', 'oxlint', 'bin/oxlint', ['--type-aware', '--deny-warnings']),
     command('unused code', 'knip', 'bin/knip.js', ['--no-progress']),
   ],
 ]

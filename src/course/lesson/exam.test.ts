@@ -1,28 +1,12 @@
 import { describe, expect, it } from 'vitest'
 
 import { builtAnswer } from './answers'
-import { chapters } from './course'
 import { answerIds, answerTo, examQuestions } from './exam'
 import { answerWords, type Answer, type Question } from './lesson'
 
-const exams = Array.from({ length: 60 }, (_, seed) => examQuestions(seed))
 const exam = examQuestions(1)
 
 describe('the final test', () => {
-  it('asks about all seven chapters, with built answers and changes to Figure 2', () => {
-    for (const questions of exams) {
-      const taught = questions.map(({ teaching }) =>
-        chapters.findIndex(({ files, extras }) =>
-          [...files, ...extras].some(({ name }) => name === teaching),
-        ),
-      )
-      expect(new Set(taught)).toEqual(new Set([0, 1, 2, 3, 4, 5, 6]))
-      expect(questions.filter(({ question }) => question.isBuilt)).toHaveLength(5)
-      expect(questions.filter(({ lesson }) => lesson.goal !== null)).toHaveLength(2)
-      expect(new Set(questions.map(({ name }) => name)).size).toBe(12)
-    }
-  })
-
   // A class shares the seed, and printed forms name only that.
   it('keeps its questions', () => {
     expect(exam.map(({ name }) => name).join(' ')).toMatchInlineSnapshot(

@@ -10,9 +10,8 @@ import { createStillCluster } from '../../../playground/store/still-cluster'
 import { newWorld } from '../../../core/world/new-world'
 import { App } from '../App'
 import { StoresContext, openStores } from '../../parts/stores'
-import { FirstSizeContext } from '../../parts/use-size'
+import { FirstSizeContext, type Size } from '../../parts/use-size'
 import { HeroStage } from '../../picture/stage/HeroStage'
-import type { Size } from '../../parts/use-size'
 
 /** Any sizes of the picture on a large and on a small screen. `first-frame.ts` moves everything to its place. */
 const large: Size = { width: 852, height: 852 }
