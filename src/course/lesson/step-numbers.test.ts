@@ -59,8 +59,8 @@ describe.each([...lessonFiles, ...Array.from(omissions, ([name, text]) => ({ nam
       }
     })
 
-    it('next() ends at state.steps', () => {
-      expect(numbersByNext(lesson, positions).at(-1)).toBe(steps)
+    it('next() first reports state.steps at the last position', () => {
+      expect(numbersByNext(lesson, positions).indexOf(steps) + 1).toBe(lesson.steps.length)
     })
 
     it('as a copy in a link, it can be counted to its end', () => {
@@ -73,7 +73,7 @@ describe.each([...lessonFiles, ...Array.from(omissions, ([name, text]) => ({ nam
 it.each([
   { name: 'first-leader', numbers: '1 2 2 2 2 3 4 5' },
   { name: 'figure-7', numbers: '1 2 3 4 6 6 8' },
-  { name: 'figure-8', numbers: '1 1 1 1 2 3 3 4 4 4 5 7 7 7 8 6 8' },
+  { name: 'figure-8', numbers: '1 1 1 1 2 3 3 4 4 4 5 7 7 7 7 6 8' },
   { name: 'remove-server', numbers: '1 2 3 4 5 6 7' },
 ])('next() through $name reports $numbers', ({ name, numbers }) => {
   const lesson = courseLesson(name)

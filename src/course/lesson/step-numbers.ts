@@ -36,11 +36,12 @@ export function stepNumber(
 ): number {
   // A step can have several numbers. A page that counts upwards must get back the one that it asked for.
   if (typeof label === 'number' && positions[label - 1] === position) return label
-  // A page that calls `next()` knows the end by `step === steps`, whatever the order is today.
+  // A page that calls `next()` knows the end by `step === steps`, so no earlier position may report that number.
   if (position === lesson.steps.length) return positions.length
+  const highest = Math.max(1, positions.length - 1)
   // An added step continues the numbered step before it.
   for (let earlier = position; earlier >= 1; earlier--) {
-    if (positions.includes(earlier)) return positions.indexOf(earlier) + 1
+    if (positions.includes(earlier)) return Math.min(positions.indexOf(earlier) + 1, highest)
   }
   return 1
 }
