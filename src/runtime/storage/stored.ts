@@ -13,6 +13,8 @@ import type { StorageKey } from './keys'
 export interface Stored<T> {
   /** Null if there is no value, or none that can be read. */
   read(name: string): T | null
+  /** Like `read`, but without the changes that the storage has refused. */
+  readSaved(name: string): T | null
   /**
    * Merges a change into what is stored now. Pass only what the user has just changed: a whole copy would undo what
    * other tabs did. Returns false if the storage is blocked or full. `read` then includes the change all the same, and
@@ -36,9 +38,13 @@ export function openStored<T>(key: StorageKey<T>, site = ''): Stored<T> {
     return earlier == null ? change : merge(earlier, change)
   }
 
-  function read(name: string): T | null {
+  function readSaved(name: string): T | null {
     const parsed = v.safeParse(schema, getItem(area, prefix + name))
-    const stored = parsed.success ? parsed.output : null
+    return parsed.success ? parsed.output : null
+  }
+
+  function read(name: string): T | null {
+    const stored = readSaved(name)
     const change = unsaved.get(name)
     return change === undefined ? stored : merged(stored, change)
   }
@@ -62,6 +68,7 @@ export function openStored<T>(key: StorageKey<T>, site = ''): Stored<T> {
 
   return {
     read,
+    readSaved,
     write,
     remove,
     names: () =>

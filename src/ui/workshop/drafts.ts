@@ -16,7 +16,10 @@ type DraftContent = Pick<Draft, 'task' | 'id' | 'origin' | 'text'>
 /** The workshop's code. Each draft has its own key in the storage, and none is ever dropped. The store follows other tabs. */
 export interface Drafts {
   readonly store: StoreApi<Readonly<Record<string, Draft>>>
-  /** Saves at once. What another tab has saved under this key unnoticed becomes an earlier version. */
+  /**
+   * Saves at once. What another tab has saved under this key unnoticed becomes an earlier version. The stored text is
+   * overwritten only once the earlier versions are saved.
+   */
   save(draft: DraftContent): void
   /** Keeps a text as a separate draft, and returns its id. The same text is kept only once. */
   add(task: string, origin: Draft['origin'], text: string): string
@@ -31,20 +34,38 @@ export function draftKey(task: string, id: string | null): string {
 export function openDrafts(): Drafts {
   const storage = openStored(storageKeys.workshopDrafts)
   const store = createStore<Readonly<Record<string, Draft>>>(() => ({}))
+  /** For each key, the text that this tab last saved or loaded. */
+  const seenTexts = new Map<string, string>()
+  /** For each key, the replaced texts that are not yet saved as earlier versions. */
+  const replacedTexts = new Map<string, readonly string[]>()
 
   function load(key: string): Draft | undefined {
-    const found = storage.read(key)
+    const found = storage.readSaved(key)
     return found === null ? undefined : { ...found, isSaved: true }
   }
 
   function save({ task, id, origin, text }: DraftContent): void {
     const key = draftKey(task, id)
     const stored = load(key)
-    const isUnseen = stored !== undefined && stored.text !== store.getState()[key]?.text
-    if (isUnseen && stored.text !== text) add(task, 'earlier', stored.text)
+    if (stored !== undefined && stored.text !== seenTexts.get(key)) markReplaced(key, stored.text)
+    const replaced = replacedTexts.get(key) ?? []
+    const refused = replaced.filter((each) => each !== text && !saveEarlier(task, each))
+    replacedTexts.set(key, refused)
     const draft = { task, id, origin, text, savedAt: Date.now() }
-    const isSaved = storage.write(key, draft)
+    const isSaved = refused.length === 0 && storage.write(key, draft)
+    if (isSaved) seenTexts.set(key, text)
     store.setState({ [key]: { ...draft, isSaved } })
+  }
+
+  function markReplaced(key: string, text: string): void {
+    const replaced = replacedTexts.get(key) ?? []
+    if (!replaced.includes(text)) replacedTexts.set(key, [...replaced, text])
+  }
+
+  /** Returns false if the storage refuses the copy. */
+  function saveEarlier(task: string, text: string): boolean {
+    const id = add(task, 'earlier', text)
+    return store.getState()[draftKey(task, id)]?.isSaved === true
   }
 
   function add(task: string, origin: Draft['origin'], text: string): string {
@@ -60,14 +81,16 @@ export function openDrafts(): Drafts {
 
   function replaceOwn(task: string, text: string): void {
     const own = store.getState()[task]
-    if (own !== undefined && own.text !== text) add(task, 'earlier', own.text)
+    if (own !== undefined) markReplaced(task, own.text)
     save({ task, id: null, origin: 'own', text })
   }
 
   function refresh(): void {
     for (const key of storage.names()) {
       const [stored, known] = [load(key), store.getState()[key]]
-      if (stored !== undefined && known?.isSaved !== false) store.setState({ [key]: stored })
+      if (stored === undefined || known?.isSaved === false) continue
+      seenTexts.set(key, stored.text)
+      store.setState({ [key]: stored })
     }
   }
 

@@ -1,7 +1,7 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 
 import { pack } from '../../runtime/adapters/compress'
-import { stubStorage } from '../../runtime/storage/testing/fake-storage'
+import { stubStorage, type FakeStorage } from '../../runtime/storage/testing/fake-storage'
 import { packCode, readCodeFile, tooLong, unpackCode } from './code-transfer'
 import { openDrafts, type Drafts } from './drafts'
 import { followLine } from './follow-line'
@@ -11,6 +11,15 @@ const contents = ({ store }: Drafts) =>
   Object.values(store.getState())
     .map(({ origin, text }) => `${origin}: ${text}`)
     .toSorted()
+
+/** A nearly full storage, which can still replace a value. Returns a function that makes room again. */
+function refuseNewKeys({ local }: FakeStorage): () => void {
+  const spy = vi.spyOn(local, 'set').mockImplementation((key, text) => {
+    if (!local.has(key)) throw new DOMException('No room', 'QuotaExceededError')
+    return Map.prototype.set.call(local, key, text)
+  })
+  return () => spy.mockRestore()
+}
 
 describe('drafts', () => {
   it('a reset keeps the learner’s code, also after a reload', () => {
@@ -50,6 +59,53 @@ describe('drafts', () => {
     drafts.save(own('new'))
     storage.deliverEvents()
     expect(Object.values(drafts.store.getState())).toMatchObject([{ text: 'new', isSaved: false }])
+  })
+
+  it('a reset does not overwrite code whose copy does not fit, until there is room', () => {
+    const storage = stubStorage()
+    const drafts = openDrafts()
+    drafts.save(own('mine'))
+    const makeRoom = refuseNewKeys(storage)
+    drafts.replaceOwn('vote', 'ours')
+    expect(drafts.store.getState()['vote']).toMatchObject({ text: 'ours', isSaved: false })
+    drafts.save(own('ours, edited'))
+    expect(contents(openDrafts())).toEqual(['own: mine'])
+    makeRoom()
+    drafts.save(own('ours, finished'))
+    expect(contents(openDrafts())).toEqual(['earlier: mine', 'own: ours, finished'])
+  })
+
+  it('a tab does not overwrite another one’s edit whose copy does not fit', () => {
+    const storage = stubStorage()
+    const [a, b] = [openDrafts(), openDrafts()]
+    a.save(own('a'))
+    refuseNewKeys(storage)
+    b.save(own('b'))
+    expect(b.store.getState()['vote']).toMatchObject({ text: 'b', isSaved: false })
+    expect(contents(openDrafts())).toEqual(['own: a'])
+  })
+
+  it('a tab with unsaved code keeps what another one has saved since', () => {
+    const storage = stubStorage()
+    const [a, b] = [openDrafts(), openDrafts()]
+    storage.condition = 'full'
+    a.save(own('a'))
+    storage.condition = 'working'
+    b.save(own('b'))
+    storage.deliverEvents()
+    a.save(own('a, continued'))
+    expect(contents(openDrafts())).toEqual(['earlier: b', 'own: a, continued'])
+  })
+
+  it('a refused edit makes no earlier version of the tab’s own code', () => {
+    const storage = stubStorage()
+    const drafts = openDrafts()
+    drafts.save(own('first'))
+    storage.condition = 'full'
+    drafts.save(own('second'))
+    storage.condition = 'working'
+    drafts.save(own('third'))
+    expect(contents(openDrafts())).toEqual(['own: third'])
   })
 })
 
