@@ -4,6 +4,7 @@ import { entries, set } from '../../core/lib/persistent-map'
 import { configurationOf, logIndex, serverId } from '../../core/raft/index'
 import { defaultLinkRule } from '../../core/server/links'
 import { messageId } from '../../core/server/messages'
+import type { Server } from '../../core/server/server'
 import { nextEvents, type NextEvent } from '../../core/world/next-events'
 import { sampleWorld } from '../../core/world/testing/sample-world'
 import type { InFlight, World } from '../../core/world/world'
@@ -31,7 +32,7 @@ const worlds = {
   'while only S1 runs': withStatus('down', ['S2', 'S3', 'S5']),
   'while all are down': withStatus('down', ['S1', 'S2', 'S3', 'S5']),
   'while none is down': withServers(['S1', 'S2', 'S3']),
-  'with nothing applied': withNothingApplied('S2'),
+  'with nothing applied': withServerChange('S2', { lastApplied: logIndex(0) }),
   'with learner S2 and outsider S3': withLearnerAndOutsider(),
   'with S1 as the only server': withServers(['S1']),
   'with nine servers': withServers(['S1', 'S2', 'S3', 'S4', 'S5', 'S6', 'S7', 'S8', 'S9']),
@@ -44,6 +45,9 @@ const worlds = {
     links: { ...sample.links, single: { 'S2>S1': { ...defaultLinkRule, lossPercent: 50 } } },
   },
   'with manual writes': { ...sample, disk: 'hand' },
+  'while S1 waits for its disk': waitingForDisk('S1'),
+  'while S2 waits for its disk': waitingForDisk('S2'),
+  'after S2 has failed': withServerChange('S2', { failure: 'its disk is full.' }),
 } satisfies Record<string, World>
 
 type When = keyof typeof worlds
@@ -75,6 +79,7 @@ describe('actions on a server', () => {
     ['crashOrRestart', 'S2', 'while S2 can’t start', ['Restart', { type: 'restart', server: 'S2' }]],
     ['freezeOrThaw', 'S2', 'in the sample', ['Freeze', { type: 'freeze', server: 'S2' }]],
     ['freezeOrThaw', 'S2', 'while S2 is frozen', ['Thaw', { type: 'thaw', server: 'S2' }]],
+    ['freezeOrThaw', 'S2', 'while S2 starts', ['Freeze', { type: 'freeze', server: 'S2' }]],
     ['freezeOrThaw', 'S2', 'while S2 is down', ['Freeze', 'S2 has crashed.']],
     ['freezeOrThaw', 'S2', 'while S2 can’t start', ['Freeze', 'S2 can’t start.']],
     ['timeOut', 'S1', 'in the sample', ['Heartbeat', { type: 'timeout', server: 'S1', timer: 'heartbeat' }]],
@@ -82,6 +87,9 @@ describe('actions on a server', () => {
     ['timeOut', 'S2', 'while S2 is frozen', ['Time out', 'S2 is frozen.']],
     ['timeOut', 'S2', 'while S2 starts', ['Time out', 'S2 is still starting.']],
     ['timeOut', 'S2', 'while S2 is down', ['Time out', 'S2 has crashed.']],
+    ['timeOut', 'S2', 'while S2 waits for its disk', ['Time out', { type: 'timeout', server: 'S2', timer: 'election' }]],
+    ['timeOut', 'S2', 'after S2 has failed', ['Time out', 'S2 does nothing any more: its disk is full.']],
+    ['compact', 'S2', 'while S2 waits for its disk', ['Compact', { type: 'snapshot', server: 'S2' }]],
     ['put', 'S2', 'in the sample', ['Put', { type: 'put', key: 'x', value: '10', server: 'S2', mode: null, as: null }]],
     ['compact', 'S2', 'in the sample', ['Compact', { type: 'snapshot', server: 'S2' }]],
     ['compact', 'S2', 'with nothing applied', ['Compact', 'S2 has applied no entry yet.']],
@@ -94,6 +102,10 @@ describe('actions on a server', () => {
     ['transfer', 'S1', 'while S1 is frozen', ['Transfer to S2', 'S1 is frozen.']],
     ['transfer', 'S2', 'in the sample', ['Transfer', 'S2 is not the leader.']],
     ['makeLeader', 'S2', 'in the sample', ['Make leader', { type: 'transfer', server: null, to: 'S2' }]],
+    ['makeLeader', 'S2', 'while S2 waits for its disk', ['Make leader', { type: 'transfer', server: null, to: 'S2' }]],
+    ['makeLeader', 'S2', 'while S1 waits for its disk', ['Make leader', 'S1 waits for its disk.']],
+    ['makeLeader', 'S2', 'while S2 is frozen', ['Make leader', 'S2 is frozen.']],
+    ['makeLeader', 'S2', 'after S2 has failed', ['Make leader', { type: 'transfer', server: null, to: 'S2' }]],
     ['makeLeader', 'S1', 'in the sample', ['Make leader', 'S1 is a leader already.']],
     ['makeLeader', 'S2', 'while S2 is down', ['Make leader', 'S2 has crashed.']],
     ['makeLeader', 'S2', members, ['Make leader', 'S2 is not a voter.']],
@@ -412,10 +424,15 @@ function withServers(names: readonly string[]): World {
   return { ...sample, servers: Object.fromEntries(slots) }
 }
 
-function withNothingApplied(name: string): World {
+function withServerChange(name: string, change: Partial<Server>): World {
   const slot = slotIn(sample, name)
-  const server = slot.server && { ...slot.server, lastApplied: logIndex(0) }
+  const server = slot.server && { ...slot.server, ...change }
   return { ...sample, servers: { ...sample.servers, [name]: { ...slot, server } } }
+}
+
+/** The actions only ask whether there is a write, so its content doesn't matter. */
+function waitingForDisk(name: string): World {
+  return { ...withServerChange(name, { writing: {} as Server['writing'] }), disk: 'hand' }
 }
 
 function withLearnerAndOutsider(): World {

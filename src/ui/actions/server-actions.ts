@@ -33,7 +33,7 @@ export const serverActions = {
   freezeOrThaw: {
     label: ({ slot }) => (isFrozen(slot) ? 'Thaw' : 'Freeze'),
     searchLabel: ({ slot }) => `${isFrozen(slot) ? 'Thaw' : 'Freeze'} ${slot.id}`,
-    whyNot: ({ slot }) => whyNotRunning(slot),
+    whyNot: ({ slot }) => whyDown(slot),
     requests: ({ slot }) => [{ type: isFrozen(slot) ? 'thaw' : 'freeze', server: slot.id }],
   },
   timeOut: {
@@ -42,7 +42,7 @@ export const serverActions = {
       isLeader(slot) ? `Send ${slot.id}’s heartbeats` : `Time out ${slot.id}`,
     hint: ({ slot }) => `Fires the ${timerOf(slot)} timer now`,
     key: plainKey('T', 'time out the selected server now'),
-    whyNot: whyNotListening,
+    whyNot: whyNoOrders,
     requests: ({ slot }) => [{ type: 'timeout', server: slot.id, timer: timerOf(slot) }],
   },
   put: {
@@ -56,7 +56,7 @@ export const serverActions = {
     searchLabel: ({ slot }) => `Compact ${slot.id}`,
     hint: 'Replaces the applied entries by a snapshot (§7)',
     whyNot: ({ world, slot }) =>
-      whyNotListening({ world, slot }) ??
+      whyNoOrders({ world, slot }) ??
       (slot.server?.lastApplied === 0 ? `${slot.id} has applied no entry yet.` : null),
     requests: ({ slot }) => [{ type: 'snapshot', server: slot.id }],
   },
@@ -172,15 +172,20 @@ function promoteLabel(subject: ServerSubject): string {
   return standingIn(subject) === 'outside' ? 'Add' : 'Promote'
 }
 
-function whyNotRunning({ id, status }: ServerSlot): string | null {
+function whyDown({ id, status }: ServerSlot): string | null {
   if (status === 'down') return `${id} has crashed.`
-  if (status === 'refused') return `${id} can’t start.`
-  return status === 'starting' ? `${id} is still starting.` : null
+  return status === 'refused' ? `${id} can’t start.` : null
 }
 
-/** Why the server can't handle an input now, or null if it can. */
-function whyNotListening({ world, slot }: ServerSubject): string | null {
-  return whyNotRunning(slot) ?? whyBusy(slot, world)
+function whyNotUp(slot: ServerSlot): string | null {
+  if (slot.status === 'starting') return `${slot.id} is still starting.`
+  return isFrozen(slot) ? `${slot.id} is frozen.` : whyDown(slot)
+}
+
+/** Why the server takes no orders, or null if it does. A server that waits for its disk handles them after the write. */
+function whyNoOrders({ world, slot }: ServerSubject): string | null {
+  const hasFailed = slot.server !== null && slot.server.failure !== null
+  return hasFailed ? whyBusy(slot, world) : whyNotUp(slot)
 }
 
 function whyNoVoter(subject: ServerSubject): string | null {
@@ -190,12 +195,12 @@ function whyNoVoter(subject: ServerSubject): string | null {
 function whyNoTransfer(subject: ServerSubject): string | null {
   if (!isLeader(subject.slot)) return `${subject.slot.id} is not the leader.`
   if (successorOf(subject) === null) return 'No other voter is running.'
-  return whyNotListening(subject)
+  return whyBusy(subject.slot, subject.world)
 }
 
 function whyNotMadeLeader(subject: ServerSubject): string | null {
   if (isLeader(subject.slot)) return `${subject.slot.id} is a leader already.`
-  return whyNotListening(subject) ?? whyNoVoter(subject) ?? whyNoLeader(subject.world)
+  return whyNotUp(subject.slot) ?? whyNoVoter(subject) ?? whyNoLeader(subject.world)
 }
 
 /** The running voter whose log is closest to the leader's. Null if there is none, or if the server doesn't lead. */

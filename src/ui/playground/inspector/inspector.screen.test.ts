@@ -172,7 +172,7 @@ describe('a server', () => {
     expect(section('On disk')).toMatchInlineSnapshot(
       `"On disk survives a crash currentTerm 0 (1 in memory) votedFor none (S1 in memory) log empty snapshot through (0, t0), 71 B writing write 2"`,
     )
-    expect(buttons()).toContain('Time out (S1 waits for its disk.)')
+    expect(buttons()).toContain('Time out')
   })
 
   it.each([
