@@ -23,6 +23,9 @@ it.each<[string, Page]>([
   ['#/debug/scenario', debugPage('scenario')],
   ['#/learn', { page: 'lessons' }],
   ['#/learn/', { page: 'lessons' }],
+  ['#/learn/figure-8/4/5', { page: 'lessons' }],
+  ['#/learn//figure-8', { page: 'lessons' }],
+  ['#/learn/%C3%BC', { page: 'lessons' }],
   ['#/learn/figure-8', lessonPage('figure-8', null)],
   ['#/learn/figure-8/1', lessonPage('figure-8', 1)],
   ['#/learn/figure-8/0', lessonPage('figure-8', null)],
@@ -54,6 +57,10 @@ it.each([
   ['#/scenario?text=cluster+S1&step=2', 'scenario'],
   ['#/run?file=a.raftrun.json', 'file'],
   ['#/run?utm_source=x&rule=oneVote', 'rule'],
+  ['#/run?file=a&rule=b', 'file'],
+  ['#/run?file=a&d=1', 'file'],
+  ['#/run?rule=a&d=1', 'rule'],
+  ['#/run?v=3&d=abc&rule=a', 'run'],
   ['#/chaos?seed=1', 'chaos'],
 ])('%s is a link to a %s', (link, kind) => {
   expect(parseRoute(link)).toEqual({ page: 'link', kind, link })
@@ -69,9 +76,7 @@ it.each([
   '#/run',
   '#/traces',
   '#/sandboxes',
-  '#/learn/figure-8/4/5',
-  '#/learn/figure%208',
-  '#/learn//figure-8',
+  '#/learner',
 ])('“%s” names no page', (fragment) => {
   expect(parseRoute(fragment)).toBeNull()
 })
@@ -91,15 +96,25 @@ const plainAddresses = [
   '#/learn/figure-8/4',
 ]
 
-it.each(['?utm_source=x', '/?x=1&y=2', '?', '.', ').', ',', '%22', '/.'])(
-  'an address opens the same page if “%s” follows it',
-  (suffix) => {
-    for (const address of plainAddresses) {
-      const page = parseRoute(address + suffix)
-      expect(page && formatRoute(page)).toBe(address)
-    }
-  },
-)
+it.each([
+  '?utm_source=x',
+  '/?x=1&y=2',
+  '?',
+  '.',
+  ').',
+  ',',
+  '%22',
+  '/.',
+  '%20',
+  '.%20Then',
+  '#x',
+  '&utm_source=x',
+])('an address opens the same page if “%s” follows it', (suffix) => {
+  for (const address of plainAddresses) {
+    const page = parseRoute(address + suffix)
+    expect(page && formatRoute(page)).toBe(address)
+  }
+})
 
 it('a full stop at the end of a query is part of its text', () => {
   const link = '#/scenario?text=say+Hello.'

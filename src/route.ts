@@ -125,11 +125,12 @@ interface Address {
 const punctuation = /(?:[.,;:!)\]'">]|%22|%3E){1,9}$/u
 
 function splitAddress(fragment: string): Address {
-  const [beforeQuery = ''] = fragment.split('?', 1)
+  // Other programs append an anchor, a field or more words to a link.
+  const [path = ''] = fragment.slice('#/'.length).split(/[?#&]|%20/u, 1)
   return {
     fragment,
-    path: beforeQuery.slice('#/'.length).replace(punctuation, '').replace(/\/$/u, ''),
-    query: beforeQuery === fragment ? null : queryOf(fragment),
+    path: path.replace(punctuation, '').replace(/\/$/u, ''),
+    query: fragment.includes('?') ? queryOf(fragment) : null,
   }
 }
 
@@ -141,7 +142,7 @@ export type PageNamed<Name extends PageName> = Page & { readonly page: Name }
 
 /**
  * The mode and the parser of every page. `ui/app/pages.tsx` has its view. The first parser that accepts an address
- * wins, so `lesson` comes after the other pages under `learn`.
+ * wins, so `lesson` and `lessons` come after the other pages under `learn`.
  */
 const pages: {
   readonly [Name in PageName]: {
@@ -190,7 +191,6 @@ const pages: {
       return match && { page: 'edit', name: match[1] ?? null, step: parseStepLabel(match[2]) }
     },
   },
-  lessons: { mode: 'learn', parse: ({ path }) => (path === 'learn' ? { page: 'lessons' } : null) },
   wholeCourse: {
     mode: 'learn',
     parse: ({ path }) => (path === 'learn/all' ? { page: 'wholeCourse' } : null),
@@ -228,14 +228,20 @@ const pages: {
       return page?.page === 'lesson' ? page : null
     },
   },
+  lessons: {
+    mode: 'learn',
+    parse: ({ path }) => (/^learn(\/|$)/u.test(path) ? { page: 'lessons' } : null),
+  },
 }
 
 export function modeOf({ page }: Page): Mode {
   return pages[page].mode
 }
 
-/** A link with a recording has the field `d`. */
+/** A leading `rule` or `file` decides. Otherwise, a link with a recording has the field `d`. */
 function kindOfRun(query: URLSearchParams): LinkPage['kind'] {
+  const [first] = query.keys()
+  if (first === 'rule' || first === 'file') return first
   if (query.has('d')) return 'run'
   if (query.has('rule')) return 'rule'
   return query.has('file') ? 'file' : 'run'

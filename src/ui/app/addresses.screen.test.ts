@@ -11,7 +11,7 @@ it.each(['#/learn/figure-8?utm_source=x', '#/learn/figure-8.'])(
   },
 )
 
-it('an address under Learn that names nothing gets a notice', async () => {
-  await openApp('#/learn/figure-8/4/5')
+it('an address that names nothing gets a notice', async () => {
+  await openApp('#/lern/figure-8')
   await sees('This address opens nothing')
 })
