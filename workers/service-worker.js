@@ -15,8 +15,7 @@ const isWebKit = /AppleWebKit(?!.*Chrome\/)/.test(navigator.userAgent)
 
 worker.addEventListener('install', (event) => {
   void worker.skipWaiting()
-  // A host may leave out the extras, such as the article.
-  event.waitUntil(Promise.all([...files.map(keep), Promise.allSettled(extras.map(keep))]))
+  event.waitUntil(install())
 })
 
 worker.addEventListener('activate', (event) => {
@@ -86,6 +85,26 @@ const noAnswer = {
   status: 504,
   headers: { 'Content-Type': 'application/json', 'X-Content-Type-Options': 'nosniff' },
   body: '{"error":"The page that runs the cluster was closed, so the outcome is unknown."}',
+}
+
+/** Fills this version's cache. A failed install leaves none, because it would count as the last earlier version. */
+async function install() {
+  const required = files.map(keep)
+  // A host may leave out the extras, such as the article. All downloads must end first, or one would create the cache again.
+  await Promise.allSettled([...required, ...extras.map(keep)])
+  try {
+    await Promise.all(required)
+  } catch (error) {
+    // A complete cache belongs to the active worker, whose script differs but whose version is the same.
+    if (!(await isCacheComplete())) await caches.delete(ours + version)
+    throw error
+  }
+}
+
+async function isCacheComplete() {
+  const options = { cacheName: ours + version, ignoreVary: true }
+  const copies = await Promise.all(files.map((file) => caches.match(cacheKey(file), options)))
+  return !copies.includes(undefined)
 }
 
 /** @param {string} file */
