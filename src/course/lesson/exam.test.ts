@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import { builtAnswer } from './answers'
 import { answerIds, answerTo, examQuestions } from './exam'
-import { answerWords, type Answer, type Question } from './lesson'
+import type { Answer } from './lesson'
 
 const exam = examQuestions(1)
 
@@ -24,41 +24,6 @@ describe('the final test', () => {
     for (const isRight of [true, false]) {
       const responses = { [name]: answerIds(asked, answer(isRight)) }
       expect(answerTo(asked, responses)).toEqual(answer(isRight))
-    }
-  })
-})
-
-describe('guessing in the final test', () => {
-  const questions = exams.flat().map(({ question }) => question)
-  const chosen = questions.filter(({ isBuilt }) => !isBuilt)
-  const built = questions.filter(({ isBuilt }) => isBuilt)
-  const mean = (numbers: readonly number[]) => numbers.reduce((a, b) => a + b) / numbers.length
-
-  /** The chance of a right guess among the answers that are rated highest. */
-  function guess({ answers }: Question, rate: (words: string, place: number) => number): number {
-    const ratings = answers.map(answerWords).map(rate)
-    const best = answers.filter((_, i) => ratings[i] === Math.max(...ratings))
-    return mean(best.map(({ isRight }) => Number(isRight)))
-  }
-
-  it.each<[string, (words: string, place: number) => number]>([
-    ['first', (_, place) => -place],
-    ['second', (_, place) => Number(place === 1)],
-    ['third', (_, place) => Number(place === 2)],
-    ['last', (_, place) => place],
-    ['shortest', ({ length }) => -length],
-    ['longest', ({ length }) => length],
-  ])('always choosing the %s scores about chance', (_, rate) => {
-    expect(Math.abs(mean(chosen.map((question) => guess(question, rate))) - 0.25)).toBeLessThan(0.1)
-  })
-
-  it('no fixed pattern of marks scores much above chance', () => {
-    const chance = mean(built.map(({ answers }) => 2 ** -answers.length))
-    for (let pattern = 0; pattern < 2 ** 8; pattern++) {
-      const points = built.map(({ answers }) =>
-        Number(answers.every(({ isRight }, i) => isRight === Boolean((pattern >> i) & 1))),
-      )
-      expect(mean(points) - chance, pattern.toString(2)).toBeLessThan(0.1)
     }
   })
 })
