@@ -1,7 +1,7 @@
 import { createReadStream } from 'node:fs'
 
 import { fragmentIn, isAddress } from '../../src/route'
-import { readText, withoutFence } from '../../src/runtime/adapters/decode-text'
+import { decodeStream, withoutFence } from '../../src/runtime/adapters/decode-text'
 import type { Opened } from '../../src/playground/debug/recording/shared-run'
 import { parseScenarioLink } from '../../src/playground/debug/sharing/scenario-link'
 import { openLink, openRunText } from '../../src/playground/debug/sharing/share-run'
@@ -10,6 +10,7 @@ import { type InputKind, kindOfInput, wrongInput } from '../../src/judge/input-k
 import { brief } from '../../src/core/lib/near-word'
 import { printable } from '../../src/core/lib/printable'
 import { reasonOf } from '../../src/core/lib/reason-of'
+import { isHeapFull, needsMoreMemory } from './memory'
 import { print, printError, printJson, startProgress } from './output'
 
 /** A file, a link or standard input. */
@@ -115,12 +116,28 @@ function nameOf(file: string): string {
 }
 
 export async function readInput(file: string): Promise<string> {
-  const text = isAddress(file) ? file : withoutFence(await readText(readChunks(file), maxMegabytes))
+  const text = isAddress(file) ? file : withoutFence(await readWhole(file))
   const fragment = fragmentIn(text)
   if (fragment !== undefined) return parseScenarioLink(fragment)?.text ?? fragment
   if (isAddress(file))
     throw new Error('This link has no run or scenario after its #. Nothing is downloaded.')
   return text
+}
+
+/** Joining the pieces copies them, so the heap must have room for the text twice. */
+async function readWhole(file: string): Promise<string> {
+  const pieces: string[] = []
+  let length = 0
+  let bytesPerCharacter = 1
+  for await (const piece of decodeStream(readChunks(file), maxMegabytes)) {
+    pieces.push(piece)
+    length += piece.length
+    // One character beyond Latin-1 makes V8 store the whole text in two bytes for each.
+    if (/[\u0100-\uffff]/.test(piece)) bytesPerCharacter = 2
+    if (isHeapFull(length * bytesPerCharacter))
+      throw new CannotJudge(null, `This file ${needsMoreMemory()}`)
+  }
+  return pieces.join('')
 }
 
 const maxMegabytes = 500

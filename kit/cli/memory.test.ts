@@ -2,7 +2,7 @@ import { afterEach, describe, expect, it, vi } from 'vitest'
 
 import { replicated, type TraceBuilder } from '../../src/judge/traces/testing/trace-builder'
 import { traceLimits } from '../../src/judge/traces/trace'
-import { heap, isHeapFull } from './memory'
+import { heap, isHeapFull, oldGenerationLimit } from './memory'
 import { cli, tempFolder } from './testing/cli'
 
 const { file } = tempFolder()
@@ -39,6 +39,24 @@ it('measures the real heap, and can collect its garbage', () => {
   expect(heap.used()).toBeLessThan(before - 4e6)
   expect(isHeapFull()).toBe(false)
 })
+
+// The limits are those that Node reports on a machine with 24 GB. The last one is that of a small machine.
+it.each([
+  { node: 20, flags: '', limit: 4144, old: 4096 },
+  { node: 22, flags: '', limit: 4144, old: 4096 },
+  { node: 24, flags: '', limit: 4288, old: 4096 },
+  { node: 24, flags: '--max-old-space-size=64', limit: 256, old: 64 },
+  { node: 24, flags: '--max-old-space-size=900 --max_old_space_size=64', limit: 256, old: 64 },
+  { node: 24, flags: '--max-old-space-size-percentage=1', limit: 433, old: 241 },
+  { node: 20, flags: '--max-semi-space-size=100', limit: 4480, old: 4096 },
+  { node: 24, flags: '', limit: 560, old: 512 },
+])(
+  'Node $node with $flags and $limit MB has $old MB of old generation',
+  ({ node, flags, limit, old }) => {
+    const runtime = { heapLimit: limit * 2 ** 20, flags, nodeVersion: node }
+    expect(oldGenerationLimit(runtime)).toBe(old * 2 ** 20)
+  },
+)
 
 it('no count is below its limit in version 0.2.0', () => {
   const released = { lineLength: 16e6, servers: 100, messages: 2e6, entries: 2e6 }
@@ -85,7 +103,7 @@ describe('judge', () => {
 })
 
 describe('check', () => {
-  it('refuses a history that fills the heap while it is read', async () => {
+  it('refuses a file that fills the heap while it is read', async () => {
     smallHeap(0.9)
     const { exitCode, stderr } = await cli(
       'check',
@@ -95,7 +113,7 @@ describe('check', () => {
       ),
     )
     expect(exitCode).toBe(2)
-    expect(stderr).toContain(`This history ${remedy}`)
+    expect(stderr).toContain(`This file ${remedy}`)
   })
 
   it('refuses a key whose search would not fit, but takes as many operations on many keys', async () => {
