@@ -25,6 +25,7 @@ export function readJepsenHistory(
   rows: Iterable<Row>,
   initial: string | undefined,
   notes: string[],
+  checkCount?: (operations: number) => void,
 ): History {
   const operations = new Set<Call['pending']>()
   const calls = new Map<string, Call>()
@@ -54,6 +55,7 @@ export function readJepsenHistory(
       const operation = operationOf(row, workload)
       const pending = { client: `process ${client}`, operation, invokedAt: at, response: null }
       operations.add(pending)
+      checkCount?.(operations.size)
       calls.set(client, { line, f, pending })
       unread.add(row, pending)
       continue

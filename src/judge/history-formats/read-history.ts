@@ -7,7 +7,11 @@ import { readOwnHistory } from './own-history'
 import { hasForms, refuse, type Row, rowsInForms } from './rows'
 import { notAHistory, rowsInText } from './text-rows'
 
-export const historyLimits = { megabytes: 100 } as const
+export const historyLimits = {
+  megabytes: 100,
+  /** A page can't watch its heap as the command line does. An operation takes about 600 bytes, so these take 1.5 GB. */
+  operationsInPage: 2_500_000,
+}
 
 export function checkHistorySize(size: number): void {
   if (size > historyLimits.megabytes * 1e6)
@@ -18,13 +22,18 @@ interface Options {
   /** The first value of every key, as the user typed it. */
   readonly initial?: string | undefined
   readonly onProgress?: (done: number) => void
+  /** Is told how many operations of a Jepsen history are in memory, and may throw. Our own format's rows are too long for that to matter. */
+  readonly checkCount?: (operations: number) => void
 }
 
 /**
  * Reads a history in our own format, or one of Jepsen, Maelstrom or Porcupine as EDN, JSON, text or a log. The
  * content tells the format. Throws a CannotJudge if anything that it doesn't understand could change the verdict.
  */
-export function readHistory(content: string, { initial, onProgress }: Options = {}): History {
+export function readHistory(
+  content: string,
+  { initial, onProgress, checkCount }: Options = {},
+): History {
   checkHistorySize(content.length)
   const refusal = wrongInput(kindOfInput(content), ['history'])
   if (refusal !== null) throw new CannotJudge(null, refusal)
@@ -51,6 +60,6 @@ export function readHistory(content: string, { initial, onProgress }: Options = 
     has('invokedAt') || (has('client', 'operation', 'response') && !has('process', 'f', 'type'))
   if (isOwn) return readOwnHistory(rows(notes), initial)
   if (has('process', 'f') || (has('type') && has('value')))
-    return readJepsenHistory(rows(notes), initial, notes)
+    return readJepsenHistory(rows(notes), initial, notes, checkCount)
   return refuse(first.line, notAHistory)
 }

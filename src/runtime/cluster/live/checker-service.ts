@@ -7,6 +7,8 @@ import {
 import { explainHistory } from '../../../judge/linearizability/explain-history'
 import type { HistoryOperation } from '../../../judge/linearizability/history'
 import { findWrongAnswers } from '../../../judge/linearizability/wrong-answers'
+import { grouped } from '../../../core/explain/words'
+import { CannotJudge } from '../../../core/lib/cannot-judge'
 import { emptyMap } from '../../../core/lib/persistent-map'
 import { createCachedDecoder, type CachedJson } from './text-cache'
 
@@ -37,7 +39,17 @@ export const checkerService = {
     }
     checkHistorySize(file.size)
     const text = withoutFence(await readText(file, historyLimits.megabytes))
-    const history = readHistory(text, { initial, onProgress: reporter('Reading') })
+    const history = readHistory(text, { initial, onProgress: reporter('Reading'), checkCount })
     return JSON.stringify(explainHistory(history, reporter('Searching for an order')))
   },
+}
+
+/** A worker that runs out of memory may end the whole tab, and its cluster with it. */
+function checkCount(operations: number): void {
+  const { operationsInPage } = historyLimits
+  if (operations > operationsInPage)
+    throw new CannotJudge(
+      null,
+      `This history has more than ${grouped(operationsInPage)} operations, which is the page’s limit. Use the command line: raft-playground check FILE.`,
+    )
 }
