@@ -124,17 +124,19 @@ export async function readInput(file: string): Promise<string> {
   return text
 }
 
-/** Joining the pieces copies them, so the heap must have room for the text twice. */
+/** Joining the pieces copies them, and so does changing the line ends later. The heap must have room for that. */
 async function readWhole(file: string): Promise<string> {
   const pieces: string[] = []
   let length = 0
   let bytesPerCharacter = 1
+  let copies = 1
   for await (const piece of decodeStream(readChunks(file), maxMegabytes)) {
     pieces.push(piece)
     length += piece.length
     // One character beyond Latin-1 makes V8 store the whole text in two bytes for each.
     if (/[\u0100-\uffff]/.test(piece)) bytesPerCharacter = 2
-    if (isHeapFull(length * bytesPerCharacter))
+    if (piece.includes('\r')) copies = 2
+    if (isHeapFull(copies * length * bytesPerCharacter))
       throw new CannotJudge(null, `This file ${needsMoreMemory()}`)
   }
   return pieces.join('')

@@ -51,6 +51,13 @@ it('refuses a file whose text alone would fill the heap', () => {
   })
 })
 
+it('refuses a history with Windows line ends in time', () => {
+  expect(check(rows.replaceAll('\n', '\r\n').repeat(500_000), [smallHeap])).toEqual({
+    status: 2,
+    stderr: expect.stringContaining(remedy),
+  })
+})
+
 it('checks a history that fits into the same heap', () => {
   expect(check(rows.repeat(10_000), [smallHeap, largeYoungGeneration]).status).toBe(0)
 })

@@ -38,9 +38,9 @@ export function readHistory(
   const refusal = wrongInput(kindOfInput(content), ['history'])
   if (refusal !== null) throw new CannotJudge(null, refusal)
   // Comments at the top are blanked and not removed, so that the lines keep their numbers.
-  const text = content
-    .replaceAll(/\r\n?/g, '\n')
-    .replace(/^(\s*(\/\/|# ).*){1,100}/, (comments) => comments.replaceAll(/.+/g, ''))
+  const text = withLineFeeds(content).replace(/^(\s*(\/\/|# ).*){1,100}/, (comments) =>
+    comments.replaceAll(/.+/g, ''),
+  )
   const notes: string[] = []
 
   function* rows(skipped: string[]): Generator<Row, undefined> {
@@ -62,4 +62,19 @@ export function readHistory(
   if (has('process', 'f') || (has('type') && has('value')))
     return readJepsenHistory(rows(notes), initial, notes, checkCount)
   return refuse(first.line, notAHistory)
+}
+
+const sliceLength = 2 ** 16
+
+/** Ends every line with `\n`. It works in slices, because one `replaceAll` takes several times the text's size in V8. */
+function withLineFeeds(text: string): string {
+  if (!text.includes('\r')) return text
+  const slices: string[] = []
+  for (let start = 0; start < text.length;) {
+    let end = start + sliceLength
+    if (text.startsWith('\r\n', end - 1)) end++
+    slices.push(text.slice(start, end).split(/\r\n?/).join('\n'))
+    start = end
+  }
+  return slices.join('')
 }

@@ -16,6 +16,13 @@ it('refuses too many operations before it has read them all, and names the comma
   )
 })
 
+it('counts a Windows line end once, wherever it lies in a long file', async () => {
+  for (const start of ['', ' '])
+    await expect(
+      explain(`${start}${'\r\n'.repeat(40_000)}${write('ok')}not a row`),
+    ).rejects.toThrow('Line 40003:')
+})
+
 it('does not count failed operations, which are not kept', async () => {
   const explained = await explain(write('fail').repeat(10) + write('ok').repeat(3))
   expect(JSON.parse(explained).verdict).toBe('linearizable')
