@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import type { RecordedStep } from '../../../runtime/cluster/cluster'
+import type { Sentence } from '../../../core/explain/sentences'
 import type { Operation } from '../../../core/kv/operation'
 import { logIndex, micros, serverId } from '../../../core/raft/index'
 import { clientId } from '../../../core/server/messages'
@@ -74,6 +75,15 @@ describe('rows of the feed', () => {
     const again = { ...applied, event: 12 }
     const rows = feedRows([applied, again], (line) => line.kind === 'commit', 10)
     expect(rows.map(({ event, more }) => [event, more])).toEqual([[12, 1]])
+  })
+
+  it('merge commits that follow each other, also below a newer row', () => {
+    const isWanted = ({ kind, about }: Sentence) => kind === 'commit' || about?.type === 'client'
+    const rows = feedRows([applied, { ...applied, event: 12 }, settled], isWanted, 10)
+    expect(rows.map(({ event, more }) => [event, more])).toEqual([
+      [14, 0],
+      [12, 1],
+    ])
   })
 
   it('are as many as asked for', () => {

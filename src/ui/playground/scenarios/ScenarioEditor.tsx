@@ -1,13 +1,8 @@
-import {
-  autocompletion,
-  type CompletionContext,
-  type CompletionResult,
-} from '@codemirror/autocomplete'
+import { autocompletion } from '@codemirror/autocomplete'
 import { EditorState, RangeSetBuilder } from '@codemirror/state'
 import { Decoration, EditorView, ViewPlugin, type DecorationSet } from '@codemirror/view'
 import { useLayoutEffect } from 'react'
 
-import { completionsOf } from '../../../runtime/scenario/language/completion'
 import type { ScenarioError } from '../../../runtime/scenario/language/reading'
 import { tokensOf } from '../../../runtime/scenario/language/tokens'
 import { isTooLong } from '../../../runtime/scenario/language/words'
@@ -17,6 +12,7 @@ import { TextEditor, type TextEditorProps } from '../../parts/editor/TextEditor'
 import { keepInSight, markLines } from '../../parts/editor/editor-marks'
 import type { EditorLanguage } from '../../parts/editor/text-editor'
 import { useStores } from '../../parts/stores'
+import { complete } from './complete'
 import styles from './Scenario.module.css'
 
 interface ScenarioEditorProps extends Pick<
@@ -86,21 +82,4 @@ const language: EditorLanguage = {
     EditorState.languageData.of(() => [{ commentTokens: { line: '#' } }]),
     EditorView.contentAttributes.of({ 'aria-label': 'Scenario' }),
   ],
-}
-
-/** Words that can stand at the caret, as the parser says. */
-function complete({ state, pos, explicit }: CompletionContext): CompletionResult | null {
-  const line = state.doc.lineAt(pos)
-  const typed = state.doc.sliceString(line.from, pos)
-  // All keywords are listed only if the user asks for them (Ctrl Space).
-  if (typed.trim() === '' && !explicit) return null
-  const found = completionsOf(state.doc.sliceString(0, line.from), typed)
-  if (found.length === 0) return null
-  const start = Math.min(...found.map(({ column }) => column)) - 1
-  const options = found.flatMap(({ column, choices }) =>
-    choices.map(({ text, means }) => {
-      return { label: typed.slice(start, column - 1) + text, detail: means }
-    }),
-  )
-  return { from: line.from + start, options }
 }
