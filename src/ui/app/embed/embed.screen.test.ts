@@ -67,6 +67,13 @@ describe('a lesson in a frame', () => {
     expect(frame.heard).toHaveLength(before)
   })
 
+  it('goes on by itself to the next step while it plays', async () => {
+    const frame = await openFrame(link)
+    await says('All three wait.')
+    await frame.press('Play')
+    await frame.reports({ step: 2, isPlaying: true })
+  })
+
   it('plays by itself only while it is in view', async () => {
     const scrollTo = controlScrolling()
     const frame = await openFrame(`${link}&step=asks`)

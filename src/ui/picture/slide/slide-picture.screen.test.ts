@@ -50,3 +50,14 @@ it.each([
   expect(picture?.querySelector('[data-server][data-role]') !== null).toBe(view !== 'logs')
   expect(picture?.querySelector('[data-head]') !== null).toBe(view !== 'ring')
 })
+
+it.each([
+  ['', 'short'],
+  ['hide ring', 'long'],
+])(
+  'with “%s” the names beside the logs are %s, because terms must stand somewhere',
+  async (lines, names) => {
+    const picture = await draw(`say "Look."; ${lines}`)
+    expect(picture.querySelector('[data-names]')?.getAttribute('data-names')).toBe(names)
+  },
+)
