@@ -6,7 +6,7 @@ import { defineConfig, type TestProjectConfiguration } from 'vitest/config'
 import type { InlineConfig } from 'vitest/node'
 
 import { createChunkNames } from './scripts/bundles.ts'
-import { launchOptions } from './scripts/chromium.mjs'
+import { testLaunchOptions } from './scripts/chromium.mjs'
 import { createLicenses } from './scripts/licenses.mjs'
 import { scriptText } from './scripts/script-text.mjs'
 import { sitePlugins } from './scripts/site-build.ts'
@@ -130,7 +130,7 @@ export default defineConfig({
             enabled: true,
             headless: true,
             screenshotFailures: false,
-            provider: playwright({ launchOptions: launchOptions() }),
+            provider: playwright({ launchOptions: testLaunchOptions() }),
             instances: [{ browser: 'chromium' }],
           },
         },

@@ -1,6 +1,6 @@
 import { defineConfig, devices } from '@playwright/test'
 
-import { launchOptions } from '../scripts/chromium.mjs'
+import { testLaunchOptions } from '../scripts/chromium.mjs'
 
 const port = Number(process.env['E2E_PORT'] ?? 4317)
 const address = `http://127.0.0.1:${port}/`
@@ -38,7 +38,7 @@ export default defineConfig({
       use: {
         ...devices['Desktop Chrome'],
         viewport: { width: 1440, height: 900 },
-        launchOptions: launchOptions(),
+        launchOptions: testLaunchOptions(),
       },
     },
   ],

@@ -65,6 +65,18 @@ export function launchOptions() {
   return path === null ? { args } : { executablePath: path, args }
 }
 
+/**
+ * The options for tests. If Chromium's headless shell is installed beside it, as Debian names it, they use that: it
+ * has no browser window to draw, so a test takes less processor time.
+ *
+ * @returns {ReturnType<typeof launchOptions>}
+ */
+export function testLaunchOptions() {
+  const options = launchOptions()
+  const shell = `${options.executablePath}-headless-shell`
+  return existsSync(shell) ? { ...options, executablePath: shell } : options
+}
+
 /** @returns {string | null} */
 function playwrightChromium() {
   try {
