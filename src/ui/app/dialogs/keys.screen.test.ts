@@ -8,6 +8,7 @@ import { usePlayback } from '../../actions/playback/use-playback'
 import { useShortcuts, type StepKeys } from '../../actions/use-shortcuts'
 import { DialogContext, type DialogName } from '../../parts/Dialog'
 import { openApp, screen, sees, textOf, waitFor } from '../testing/open-app'
+import { becomes } from '../testing/read-page'
 import { Dialogs } from './Dialogs'
 
 const ledByS1 = 'cluster S1 S2 S3\ntimeout S1\nsettle\nput c1.a x=1 @S1\nsettle'
@@ -50,7 +51,6 @@ async function openKeys(scenario = ledByS1, steps?: StepKeys) {
   return { ...app, keys: app.user.keyboard, notices, status, search }
 }
 
-const becomes = <T>(read: () => T, expected: T) => waitFor(() => expect(read()).toEqual(expected))
 const found = () => [...document.querySelectorAll('[role=option]')].map((one) => textOf(one))
 const active = () => textOf(document.querySelector('[aria-selected=true]') ?? undefined)
 

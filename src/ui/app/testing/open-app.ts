@@ -18,6 +18,8 @@ import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
 import { runScenario } from '../../../runtime/scenario/run/run'
 import { StoresContext, openStores, type Stores } from '../../parts/stores'
 import { App } from '../App'
+import { drawn } from './clock'
+import { withOwnStores } from './module-stores'
 
 export { screen, waitFor, within }
 
@@ -55,7 +57,8 @@ export async function openApp(address: string, options: AppOptions = {}): Promis
   setViewport(options.size ?? usual)
   history.replaceState(null, '', `/${address}`)
   const requests: Request[] = []
-  const stores = openStores(recording(clusterFor(options), requests), options.view ?? {})
+  const cluster = recording(clusterFor(options), requests)
+  const stores = withOwnStores(() => openStores(cluster, options.view ?? {}))
   if (options.scenario !== undefined) await play(options.scenario, stores.cluster)
   requests.length = 0
   const removeListeners = listenersOf(() => followAddress(stores.viewStore, stores.clusterStore))
@@ -71,14 +74,13 @@ export async function openApp(address: string, options: AppOptions = {}): Promis
     void stores.cluster.close()
   }
   onTestFinished(close)
+  await drawn()
 
   const user = userEvent.setup({ delay: null, pointerEventsCheck: 0, skipHover: true })
-  let clientX = 0
   const press: OpenedApp['press'] = async (name, inside) => {
-    const target = await waitFor(() => enabledControl(name, inside))
-    // Each press is at another place. At the same place, the app would take it for half of a double click.
-    clientX -= 100
-    await user.pointer({ keys: '[MouseLeft]', target, coords: { clientX } })
+    await waitFor(() => enabledControl(name, inside))
+    // The page has been drawn again since the control was found.
+    await user.click(enabledControl(name, inside))
   }
   return { ...stores, user, requests, press, close }
 }

@@ -1,24 +1,29 @@
 import { expect } from 'vitest'
 
-import { textOf, waitFor } from './open-app'
+import { textOf, waitFor, type OpenedApp } from './open-app'
 
-/** The elements of the page that match a selector. */
-export function all(selector: string): readonly HTMLElement[] {
-  return [...document.querySelectorAll<HTMLElement>(selector)]
+/** The elements of the page, or of a part of it, that match a selector. */
+export function all(selector: string, inside: ParentNode = document): readonly HTMLElement[] {
+  return [...inside.querySelectorAll<HTMLElement>(selector)]
+}
+
+/** The first element that matches a selector. It must be there already. */
+export function find(selector: string, inside: ParentNode = document): HTMLElement {
+  const found = inside.querySelector<HTMLElement>(selector)
+  if (found === null) throw new Error(`Nothing matches ${selector}.`)
+  return found
 }
 
 /** The first element that matches a selector, once it is there. */
-export function one(selector: string): Promise<HTMLElement> {
-  return waitFor(() => {
-    const [found] = all(selector)
-    if (found === undefined) throw new Error(`Nothing matches ${selector}.`)
-    return found
-  })
+export async function one(selector: string): Promise<HTMLElement> {
+  await waitFor(() => find(selector))
+  // The page has been drawn again since the element was found.
+  return find(selector)
 }
 
 /** The text of each element that matches a selector. */
-export function textsOf(selector: string): readonly string[] {
-  return all(selector).map((element) => textOf(element))
+export function textsOf(selector: string, inside: ParentNode = document): readonly string[] {
+  return all(selector, inside).map((element) => textOf(element))
 }
 
 /** An attribute of each element that matches a selector. */
@@ -33,7 +38,7 @@ export async function seesTexts(selector: string, texts: readonly unknown[]): Pr
 
 /** Waits until `read` returns this value. For what changes in a store, and not on the page. */
 export async function becomes(read: () => unknown, value: unknown): Promise<void> {
-  await waitFor(() => expect(read()).toEqual(value), { interval: 5 })
+  await waitFor(() => expect(read()).toEqual(value))
 }
 
 /** For each element that matches a selector, these attributes in one line. A missing attribute is a dash. */
@@ -41,4 +46,21 @@ export function rowsOf(selector: string, ...names: readonly string[]): readonly 
   return all(selector).map((element) =>
     names.map((name) => element.getAttribute(name) ?? '-').join(' | '),
   )
+}
+
+/** Each link as `text → address`. */
+export function linksIn(inside: ParentNode): readonly string[] {
+  return all('a', inside).map((link) => `${textOf(link)} → ${link.getAttribute('href')}`)
+}
+
+export function noticesOf({ clusterStore }: OpenedApp): readonly string[] {
+  return clusterStore.getState().notices.map(({ text }) => text)
+}
+
+/** Waits until the page of this address is drawn. */
+export async function arrivesAt(address: string | RegExp): Promise<void> {
+  await waitFor(() => {
+    if (typeof address === 'string') expect(location.hash).toBe(address)
+    else expect(location.hash).toMatch(address)
+  })
 }

@@ -1,10 +1,16 @@
+import { createRequire } from 'node:module'
+
 import 'fake-indexeddb/auto'
 import { configure } from '@testing-library/dom'
-import { beforeEach, vi } from 'vitest'
+import { beforeEach, onTestFinished, vi } from 'vitest'
 import type * as Zustand from 'zustand/vanilla'
 
+import type * as Compress from '../../../runtime/adapters/compress'
+import type * as TaskQueue from '../../../runtime/cluster/task-queue'
 import type { runInFrame as RunInFrame } from '../../../workshop/sandbox/run-in-frame'
 import type { StartThread } from '../../../workshop/sandbox/watch-job'
+import { caughtUp, drawn, holdClock, startClock, threads } from './clock'
+import { moduleStores } from './module-stores'
 
 /*
  * Runs before each file of screen tests. It supplies what happy-dom lacks: a layout, popovers, databases and threads.
@@ -16,7 +22,24 @@ configure({
   asyncUtilTimeout: Number(process.env['SCREEN_PATIENCE_MS'] ?? 60_000),
   // The default prints the whole page at each attempt, which takes most of a test's time.
   getElementError: (message) => new Error(message ?? ''),
+  // Every wait and every action of the user goes through this.
+  async asyncWrapper(act) {
+    await caughtUp()
+    const result: unknown = await act()
+    await drawn()
+    return result
+  },
 })
+
+// React keeps these globals when it loads. With its timer, it would hold back a part for 300 ms, but only in the test that
+// is the first to load that part. With `console.timeStamp`, it would describe every render for a profiler.
+const { setTimeout, clearTimeout } = globalThis
+const { timeStamp } = console
+Object.assign(globalThis, { setTimeout: setImmediate, clearTimeout: clearImmediate })
+Object.assign(console, { timeStamp: undefined })
+createRequire(import.meta.filename)('react-dom/client')
+Object.assign(globalThis, { setTimeout, clearTimeout })
+Object.assign(console, { timeStamp })
 
 // Nothing is laid out, so every element has the size of a laptop's stage.
 const box = { width: 900, height: 600 }
@@ -27,6 +50,19 @@ Object.defineProperties(HTMLElement.prototype, {
   offsetHeight: { configurable: true, value: box.height },
 })
 Element.prototype.getBoundingClientRect = () => new DOMRect(0, 0, box.width, box.height)
+
+// So all controls are at one place, and the app would take two quick clicks for a double click. This user takes a second.
+let clickedAt = 0
+function stampLater(event: Event): void {
+  Object.defineProperty(event, 'timeStamp', { configurable: true, value: (clickedAt += 1000) })
+}
+beforeEach(() => {
+  const types = ['mousedown', 'click']
+  for (const type of types) addEventListener(type, stampLater, { capture: true })
+  return () => {
+    for (const type of types) removeEventListener(type, stampLater, { capture: true })
+  }
+})
 
 // The items of a menu are always there to be pressed.
 HTMLElement.prototype.showPopover = () => {}
@@ -49,6 +85,20 @@ vi.stubGlobal(
     terminate(): void {}
   },
 )
+
+// The clock can't see that a message is on its way through a channel.
+vi.mock('../../../runtime/cluster/task-queue', async (importOriginal) => ({
+  ...(await importOriginal<typeof TaskQueue>()),
+  yieldToBrowser: () => new Promise(setImmediate),
+}))
+
+vi.mock('../../../runtime/adapters/compress', async (importOriginal): Promise<typeof Compress> => {
+  const { pack, unpack } = await importOriginal<typeof Compress>()
+  return {
+    pack: (bytes) => holdClock(pack(bytes)),
+    unpack: (text, maxBytes) => holdClock(unpack(text, maxBytes)),
+  }
+})
 
 vi.mock('comlink', async () => {
   const services = {
@@ -76,7 +126,11 @@ vi.mock('../../../workshop/sandbox/run-in-frame', async () => {
     const worker = new Worker(post + script, { eval: true })
       .on('message', (text: string) => onEvent({ type: 'posted', text }))
       .on('error', (error) => onEvent({ type: 'threw', message: String(error) }))
-    return () => void worker.removeAllListeners('message').terminate()
+    threads.add(worker)
+    return () => {
+      threads.delete(worker)
+      void worker.removeAllListeners('message').terminate()
+    }
   }
   // A search of 500 seeds takes seconds, so the first three stand for it.
   const runInFrame: typeof RunInFrame = (code, job, watcher) => {
@@ -86,17 +140,11 @@ vi.mock('../../../workshop/sandbox/run-in-frame', async () => {
   return { runInFrame }
 })
 
-/** Test files share their modules, so the stores of modules are reset before each test. */
-const storeResets = vi.hoisted(() => {
-  const shared = globalThis as { storeResets?: (() => void)[] }
-  return (shared.storeResets ??= [])
-})
-
 vi.mock('zustand/vanilla', async (importOriginal) => {
   const zustand = await importOriginal<typeof Zustand>()
   const create = <T>(initializer: Zustand.StateCreator<T>) => {
     const store = zustand.createStore(initializer)
-    storeResets.push(() => store.setState(store.getInitialState(), true))
+    moduleStores.push(store)
     return store
   }
   return {
@@ -107,7 +155,8 @@ vi.mock('zustand/vanilla', async (importOriginal) => {
 })
 
 beforeEach(() => {
-  for (const reset of storeResets) reset()
+  onTestFinished(startClock())
+  for (const store of moduleStores) store.setState(store.getInitialState(), true)
   localStorage.clear()
   sessionStorage.clear()
   vi.stubGlobal('indexedDB', new IDBFactory())

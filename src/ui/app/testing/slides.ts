@@ -1,6 +1,7 @@
 import { expect, onTestFinished } from 'vitest'
 
 import { openApp, textOf, waitFor, type OpenedApp } from './open-app'
+import { all, find } from './read-page'
 
 /** A lesson with one step of each kind. The wording of the course can change without changing it. */
 export const shortLesson = `title "Two questions"
@@ -38,17 +39,7 @@ export async function openSlides(...options: Parameters<typeof openApp>): Promis
   onTestFinished(() => {
     happyDOM.settings.device.prefersReducedMotion = 'no-preference'
   })
-  const app = await openApp(...options)
-  return {
-    ...app,
-    press(name, inside) {
-      // Without a layout all buttons are at one place, so the app would take two quick presses for a double click.
-      document.body.dispatchEvent(
-        new MouseEvent('click', { detail: 1, clientX: 500, bubbles: true }),
-      )
-      return app.press(name, inside)
-    },
-  }
+  return openApp(...options)
 }
 
 /** Waits until the slide has this sentence, and its servers have arrived. */
@@ -84,34 +75,4 @@ export function answerMarks(): readonly string[] {
       return textOf(button) + pressed + judged
     })
     .toSorted()
-}
-
-export function find(selector: string, inside: ParentNode = document): HTMLElement {
-  const found = inside.querySelector<HTMLElement>(selector)
-  if (found === null) throw new Error(`Nothing matches ${selector}.`)
-  return found
-}
-
-export function all(selector: string, inside: ParentNode = document): readonly HTMLElement[] {
-  return [...inside.querySelectorAll<HTMLElement>(selector)]
-}
-
-export function textsOf(selector: string, inside: ParentNode = document): readonly string[] {
-  return all(selector, inside).map((element) => textOf(element))
-}
-
-/** Each link as `text → address`. */
-export function linksIn(inside: ParentNode): readonly string[] {
-  return all('a', inside).map((link) => `${textOf(link)} → ${link.getAttribute('href')}`)
-}
-
-export function noticesOf({ clusterStore }: OpenedApp): readonly string[] {
-  return clusterStore.getState().notices.map(({ text }) => text)
-}
-
-export async function arrivesAt(address: string | RegExp): Promise<void> {
-  await waitFor(() => {
-    if (typeof address === 'string') expect(location.hash).toBe(address)
-    else expect(location.hash).toMatch(address)
-  })
 }

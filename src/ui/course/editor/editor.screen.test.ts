@@ -4,15 +4,8 @@ import { describe, expect, it } from 'vitest'
 import { courseText } from '../../../course/lesson/course'
 import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
 import { controls, sees, textOf, waitFor } from '../../app/testing/open-app'
-import {
-  all,
-  arrivesAt,
-  find,
-  openSlides,
-  says,
-  shortLesson,
-  stepRow,
-} from '../../app/testing/slides'
+import { all, arrivesAt, find } from '../../app/testing/read-page'
+import { openSlides, says, shortLesson, stepRow } from '../../app/testing/slides'
 
 function editor(): EditorView {
   const [root] = all('main div').flatMap(({ shadowRoot }) => shadowRoot ?? [])

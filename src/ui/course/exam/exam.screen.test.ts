@@ -4,18 +4,8 @@ import { examQuestions, type ExamQuestion } from '../../../course/lesson/exam'
 import { answerWords } from '../../../course/lesson/lesson'
 import { printedBy } from '../../app/testing/browser-outputs'
 import { controls, sees, textOf, waitFor, type OpenedApp } from '../../app/testing/open-app'
-import {
-  all,
-  arrivesAt,
-  find,
-  linksIn,
-  noticesOf,
-  openSlides,
-  questionForm,
-  says,
-  stepRow,
-  textsOf,
-} from '../../app/testing/slides'
+import { all, arrivesAt, find, linksIn, noticesOf, textsOf } from '../../app/testing/read-page'
+import { openSlides, questionForm, says, stepRow } from '../../app/testing/slides'
 import { builtAnswer } from '../../../course/lesson/answers'
 import { openResponses } from './stored-responses'
 

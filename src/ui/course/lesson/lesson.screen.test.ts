@@ -13,19 +13,14 @@ import {
   waitFor,
   type OpenedApp,
 } from '../../app/testing/open-app'
+import { all, arrivesAt, find, linksIn, noticesOf, textsOf } from '../../app/testing/read-page'
 import {
-  all,
   answerMarks,
-  arrivesAt,
-  find,
-  linksIn,
-  noticesOf,
   openSlides,
   questionForm,
   says,
   shortLesson,
   stepRow,
-  textsOf,
 } from '../../app/testing/slides'
 import { DialogContext } from '../../parts/Dialog'
 import { useStores } from '../../parts/stores'

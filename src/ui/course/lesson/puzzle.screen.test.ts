@@ -3,17 +3,8 @@ import { describe, expect, it } from 'vitest'
 import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
 import { solutionLink } from '../../../course/lesson/puzzle-solution'
 import { controls, sees, textOf, waitFor, type OpenedApp } from '../../app/testing/open-app'
-import {
-  all,
-  arrivesAt,
-  find,
-  linksIn,
-  openSlides,
-  questionForm,
-  says,
-  stepRow,
-  textsOf,
-} from '../../app/testing/slides'
+import { all, arrivesAt, find, linksIn, textsOf } from '../../app/testing/read-page'
+import { openSlides, questionForm, says, stepRow } from '../../app/testing/slides'
 
 const goal = () => textOf(find('[aria-label=Goal]'))
 const pieces = () => textsOf('select option').slice(1)

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 
 import { readLesson } from '../../../course/lesson/course'
 import { lessonMoments } from '../../../runtime/scenario/run/lesson-moments'
-import { all, find } from '../../app/testing/slides'
+import { all, find } from '../../app/testing/read-page'
 import { MomentPicture } from './MomentPicture'
 
 /** Each shape's text and its rounded attributes. */

@@ -8,10 +8,12 @@ import { defaultLinkRule } from '../../../core/server/links'
 import { client } from '../../../core/world/testing/sample-log'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
 import type { World } from '../../../core/world/world'
+import { shownBranch } from '../../../playground/store/debug-store'
 import { select, type Selection } from '../../../playground/store/selection-store'
 import type { DiskRow } from '../../../runtime/cluster/cluster'
 import { withCuts, withStatus } from '../../actions/testing/sample-state'
 import { controls, openApp, screen, sees, textOf, waitFor } from '../../app/testing/open-app'
+import { becomes } from '../../app/testing/read-page'
 import { Inspector } from './Inspector'
 
 const ledByS1 = 'cluster S1 S2 S3\ntimeout S1\nsettle\nput c1.a x=1 @S1\nsettle'
@@ -66,8 +68,6 @@ function buttons(): string {
     .map((button) => (button.disabled ? `${textOf(button)} (${button.title})` : textOf(button)))
     .join(', ')
 }
-
-const becomes = <T>(read: () => T, expected: T) => waitFor(() => expect(read()).toEqual(expected))
 
 describe('a server', () => {
   it('the leader shows its state, and what it knows of the others', async () => {
@@ -412,8 +412,11 @@ describe('an event', () => {
     await press('Go to this event')
     await sees('Shown now')
     expect(debugStore.getState().moment?.event).toBe(event)
+    // The user's own cluster, and the scenario's.
+    expect(debugStore.getState().branches).toHaveLength(2)
     await press(`Fork at ${event}`)
-    await becomes(() => debugStore.getState().branches.length, 2)
+    await becomes(() => debugStore.getState().branches.length, 3)
+    expect(shownBranch(debugStore.getState()).base).toBe(event)
   })
 
   it('leads from a sent message to its arrival, and back', async () => {

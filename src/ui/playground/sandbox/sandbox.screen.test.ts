@@ -1,6 +1,6 @@
 import { fireEvent } from '@testing-library/dom'
 import { createElement } from 'react'
-import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 
 import { serverId } from '../../../core/raft/index'
 import { defaultLinkRule } from '../../../core/server/links'
@@ -8,7 +8,8 @@ import { partitionOf } from '../../../core/world/partition'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
 import type { World } from '../../../core/world/world'
 import type { RequestResult } from '../../../runtime/cluster/cluster'
-import { controls, openApp, screen, sees, textOf, waitFor } from '../../app/testing/open-app'
+import { controls, openApp, screen, sees, textOf } from '../../app/testing/open-app'
+import { becomes } from '../../app/testing/read-page'
 import { DialogContext } from '../../parts/Dialog'
 import { Controls } from './Sandbox'
 
@@ -41,8 +42,6 @@ function whyNot(name: string): string | null {
   if (button === undefined) throw new Error(`There is no button ${name}.`)
   return button.matches(':disabled') ? button.title : null
 }
-
-const becomes = <T>(read: () => T, expected: T) => waitFor(() => expect(read()).toEqual(expected))
 
 describe('servers', () => {
   it('a server’s button crashes it, and then restarts it', async () => {
@@ -296,8 +295,6 @@ describe('load', () => {
     '%s at the speed %i sends %i a second, until it is pressed again',
     async (name, perMille, n) => {
       const { press, requests } = await openPanel({ ...sampleWorld(), perMille })
-      vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
-      onTestFinished(() => void vi.useRealTimers())
       await press(name)
       expect(controls(name)[0]?.getAttribute('aria-pressed')).toBe('true')
       vi.advanceTimersByTime(1000)

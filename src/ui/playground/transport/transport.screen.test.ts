@@ -46,14 +46,6 @@ function partOf(event: number | null): number {
 const shown = () => stores.clusterStore.getState().world?.count
 const said = () => slider()?.getAttribute('aria-valuetext')
 
-function button(name: string): HTMLElement {
-  const found = [...document.querySelectorAll('button')].find(
-    (each) => (each.getAttribute('aria-label') ?? each.textContent) === name,
-  )
-  if (found === undefined) throw new Error(`no button ${name}`)
-  return found
-}
-
 function sliderNow(): HTMLElement {
   const found = slider()
   if (found === null) throw new Error('no slider')
@@ -100,13 +92,13 @@ describe('the timeline on a wide screen', () => {
     }
     await stores.cluster.goTo(12)
     await waitFor(() => expect(said()).toContain('Event 12 of'))
-    button(said()?.replace(/^Event 12 of \d+: /, '') ?? '').click()
+    await stores.press(said()?.replace(/^Event 12 of \d+: /, '') ?? '')
     const first = selected()
     expect(first).not.toBeNull()
-    button('Next event').click()
+    await stores.press('Next event')
     await waitFor(() => expect(selected()).toBeGreaterThan(first ?? Infinity))
     stores.viewStore.setState({ selection: { type: 'server', server: s1 } })
-    button('Previous event').click()
+    await stores.press('Previous event')
     await waitFor(() => expect(moment()).toBe(12))
     expect(stores.viewStore.getState().selection).toEqual({ type: 'server', server: s1 })
   })
@@ -136,7 +128,7 @@ describe('the timeline on a wide screen', () => {
       if (at !== null) seen.push(at.event)
     })
     await waitFor(() => expect(pill()).toBe('Review'))
-    button('Replay').click()
+    await stores.press('Replay')
     await waitFor(() => expect(pill()).toBe('Replaying'))
     await waitFor(() => expect(pill()).toBe('Paused'))
     stop()
@@ -148,9 +140,9 @@ describe('the timeline on a wide screen', () => {
   it('a replay stops where it is paused', async () => {
     await stores.cluster.goTo(4)
     await waitFor(() => expect(pill()).toBe('Review'))
-    button('Replay').click()
+    await stores.press('Replay')
     await waitFor(() => expect(moment()).toBeGreaterThan(4))
-    button('Pause').click()
+    await stores.press('Pause')
     await waitFor(() => expect(pill()).toBe('Review'))
     expect(moment()).not.toBeNull()
   })
@@ -158,7 +150,7 @@ describe('the timeline on a wide screen', () => {
   it('forks from the moment that is shown', async () => {
     await stores.cluster.goTo(12)
     await waitFor(() => expect(pill()).toBe('Review'))
-    button('Fork here').click()
+    await stores.press('Fork here')
     await waitFor(() => expect(pill()).toBe('Paused'))
     await seesTexts('nav [aria-current]', ['fork 1'])
     expect(shownBranch(stores.debugStore.getState()).base).toBe(12)
@@ -167,7 +159,7 @@ describe('the timeline on a wide screen', () => {
   it('comes nearer around the moment, and goes back to the whole run', async () => {
     await stores.cluster.goTo(20)
     expect(length()).toBeGreaterThan(40)
-    button('Zoom in').click()
+    await stores.press('Zoom in')
     /** The numbers of the axis with their positions. */
     const axis = () =>
       [...document.querySelectorAll('[role=slider] text')].map(
@@ -175,7 +167,7 @@ describe('the timeline on a wide screen', () => {
       )
     await waitFor(() => expect(axis().some((text) => text.startsWith('20'))).toBe(true))
     const near = axis()
-    button('Zoom out').click()
+    await stores.press('Zoom out')
     await waitFor(() => expect(axis()).not.toEqual(near))
   })
 
@@ -264,7 +256,6 @@ describe('the timeline on a wide screen', () => {
 
   it('changes the speed, and asks to play', async () => {
     const speed = '[aria-label=Speed] span'
-    stores.requests.length satisfies number
     const before = stores.requests.length
     await seesTexts(speed, ['1/20×'])
     await stores.press('Slower')
@@ -324,7 +315,7 @@ describe('the strip of a phone', () => {
 
   it('has the ways out of the past at hand, and keeps the focus when they are gone', async () => {
     await stores.cluster.goTo(12)
-    await waitFor(() => button('Fork here'))
+    await becomes(() => controls('Fork here').length, 1)
     await stores.press('Back to the present')
     await waitFor(() => expect(pill()).toBe('Paused'))
     expect(document.activeElement?.getAttribute('aria-label')).toBe('Play')
