@@ -28,3 +28,22 @@ it('goes to the side where it covers no server', () => {
   const at = placeCard(card, { x: 535, y: 360 }, obstacles, { width: 1280, height: 720 })
   expect(at.x).toBeGreaterThanOrEqual(570)
 })
+
+it.each([
+  ['centred on its anchor', { x: 104, y: 72 }, { x: 54, y: 22 }],
+  ['at the top left margin', { x: 0, y: 0 }, { x: 6, y: 6 }],
+  ['at the bottom right margin', { x: 300, y: 200 }, { x: 194, y: 94 }],
+])('without obstacles, lies %s', (_, anchor, corner) => {
+  const window = { width: 300, height: 200 }
+  expect(placeCard({ width: 100, height: 100 }, anchor, [], window)).toEqual(corner)
+})
+
+it('covers an obstacle only if that costs less than the way round it', () => {
+  const cornerWith = (cost: number) => {
+    const wall = { x: 0, y: 0, width: 150, height: 112, cost }
+    const window = { width: 300, height: 112 }
+    return placeCard({ width: 100, height: 100 }, { x: 56, y: 56 }, [wall], window)
+  }
+  expect(cornerWith(10)).toEqual({ x: 6, y: 6 })
+  expect(cornerWith(10_000)).toEqual({ x: 150, y: 6 })
+})
