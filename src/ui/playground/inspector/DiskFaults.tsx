@@ -79,6 +79,7 @@ export function DiskFaults({ slot, send }: DiskFaultsProps) {
           type="button"
           className={controls.small}
           disabled={isDown}
+          title={isDown ? `${server} is down.` : undefined}
           onClick={() => send({ type: 'crash', server, fault: faultOf(kind, lost, slot) })}
         >
           Crash with this fault

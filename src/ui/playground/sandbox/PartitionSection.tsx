@@ -57,7 +57,13 @@ export function SideChooser() {
         onChoose={(id, side) => setChosen({ ...current, [id]: side })}
       />
       <div className={styles.row}>
-        <button type="button" className={styles.small} disabled={groups === null} onClick={apply}>
+        <button
+          type="button"
+          className={styles.small}
+          disabled={groups === null}
+          title={groups === null ? 'Put at least one server on each side.' : undefined}
+          onClick={apply}
+        >
           Apply partition
         </button>
         <ClusterButton action={clusterActions.leaderAlone} perform={applyPreset} />
