@@ -98,14 +98,15 @@ it.each([
 })
 
 it.each([
-  { label: 'tempting-rule', step: 1, position: 8 },
-  { label: 'step_9', step: 8, position: 9 },
-  { label: 9, step: 1, position: 9 },
-  { label: 12, step: 8, position: 12 },
+  { label: 'tempting-rule', step: 1, position: 1, opens: 8 },
+  { label: 'step_9', step: 8, position: 15, opens: 9 },
+  { label: 9, step: 1, position: 1, opens: 9 },
+  { label: 12, step: 8, position: 15, opens: 12 },
   // As a position, 9 would lead from the last published number back into the lesson.
-  { label: 9, step: 8, position: null },
-  { label: 18, step: 1, position: null },
-  { label: 'nothing', step: 1, position: null },
-])('at step $step of figure-8, $label opens position $position', ({ label, step, position }) => {
-  expect(findUncountedStep(courseLesson('figure-8'), label, { step, steps: 8 })).toBe(position)
+  { label: 9, step: 8, position: 15, opens: 17 },
+  { label: 9, step: 8, position: 17, opens: null },
+  { label: 18, step: 1, position: 1, opens: null },
+  { label: 'nothing', step: 1, position: 1, opens: null },
+])('at position $position of figure-8, $label opens $opens', ({ label, opens, ...shown }) => {
+  expect(findUncountedStep(courseLesson('figure-8'), label, { ...shown, steps: 8 })).toBe(opens)
 })

@@ -49,14 +49,16 @@ export function stepNumber(
 /**
  * The position that a frame's `goTo` opens for a name, or for a number above `steps`. Null if it opens none.
  *
- * Such a number is a position, as it is in an address. The exception is a page that counts on from the last number: it
- * would be led back into the lesson.
+ * Such a number is a position, as it is in an address. The exception is a page that counts on from the last number,
+ * which would lead back into the lesson. It gets the lesson's last step, because the last number may open an earlier one.
  */
 export function findUncountedStep(
   lesson: Lesson,
   label: string | number,
-  { step, steps }: { readonly step: number; readonly steps: number },
+  { step, steps, position }: Readonly<Record<'step' | 'steps' | 'position', number>>,
 ): number | null {
-  const isPastTheEnd = step === steps && label === steps + 1
-  return isPastTheEnd ? null : findStep(lesson, label)
+  const countsOnFromLast = step === steps && label === steps + 1
+  if (!countsOnFromLast) return findStep(lesson, label)
+  const last = lesson.steps.length
+  return position < last ? last : null
 }

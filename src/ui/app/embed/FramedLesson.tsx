@@ -47,7 +47,7 @@ export function FramedLesson({ name, lesson, options }: FramedLessonProps) {
     isPlaying: isAuto && shown < last,
     goTo: (number) => setStepLabel(viewStore, name, number),
     goToNamed(stepName) {
-      const found = findUncountedStep(lesson, stepName, frame)
+      const found = findUncountedStep(lesson, stepName, { ...frame, position: shown })
       if (found !== null) player.goTo(found)
       return found !== null
     },
