@@ -172,3 +172,13 @@ it.each([
     edge,
   ])
 })
+
+it('a row’s name has the term only if no ring shows it', () => {
+  const nameWith = (...parts: readonly ('ring' | 'terms')[]) =>
+    drawRow(s2, { spec: { ...usualSpec, parts: new Set(parts) } }).values('aria-label', 'button')
+  expect([nameWith('terms'), nameWith('terms', 'ring'), nameWith()]).toEqual([
+    ['S2, term 4'],
+    ['S2'],
+    ['S2'],
+  ])
+})

@@ -13,7 +13,7 @@ describe('useSpaceView', () => {
   const model = { points } as Diagram
 
   function open(moment: number | null, length = 100) {
-    const across = (event: number, way: number) => event + 5000 * way
+    const across = (event: number, way: number) => event + (way > 0 ? 5000 : -5000)
     const place = { branch: 'main', moment, news: moment ?? 1990, across }
     const { result, after } = renderHook(() => useSpaceView(place, length))
     return { place, result, after, move: (by: number) => after((view) => view.move(model, by)) }

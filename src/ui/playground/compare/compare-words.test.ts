@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
 
 import { logAfter, logIndex, term, type Log } from '../../../core/raft/index'
-import { cellsOf, columnsOf, countWords, termsOf } from './compare-words'
-import type { Comparison } from './differences'
+import { cellsOf, columnsOf, countWords, sideOf, termsOf } from './compare-words'
+import type { ComparedRow, Comparison } from './differences'
 import type { ServerDifference } from './differences-state'
 
 function logOf(terms: readonly number[], baseIndex = 0): Log {
@@ -60,4 +60,11 @@ it.each([
 ])('counts %i, %i and %i different events', (differs, onlyA, onlyB, words) => {
   const comparison = { counts: { both: 1, differs, onlyA, onlyB } } as Comparison
   expect(countWords(comparison, 'main', 'fork')).toBe(words)
+})
+
+it('has a row’s event only on the side of its branch', () => {
+  const rows: readonly object[] = [{ a: { event: 4 } }, { b: { event: 5 } }]
+  const eventsOn = (side: 'a' | 'b') => rows.map((row) => sideOf(row as ComparedRow, side)?.event)
+  expect(eventsOn('a')).toEqual([4, undefined])
+  expect(eventsOn('b')).toEqual([undefined, 5])
 })
