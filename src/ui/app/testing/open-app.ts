@@ -1,4 +1,4 @@
-import { screen, waitFor, within } from '@testing-library/dom'
+import { screen, waitFor } from '@testing-library/dom'
 import { userEvent, type UserEvent } from '@testing-library/user-event'
 import { createElement, type ReactNode } from 'react'
 import { createRoot } from 'react-dom/client'
@@ -21,7 +21,7 @@ import { App } from '../App'
 import { drawn } from './clock'
 import { withOwnStores } from './module-stores'
 
-export { screen, waitFor, within }
+export { screen, waitFor }
 
 const fiveServers = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)
 

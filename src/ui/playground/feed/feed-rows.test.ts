@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
 
 import type { RecordedStep } from '../../../runtime/cluster/cluster'
-import type { Sentence } from '../../../core/explain/sentences'
 import type { Operation } from '../../../core/kv/operation'
 import { logIndex, micros, serverId } from '../../../core/raft/index'
 import { clientId } from '../../../core/server/messages'
 import type { Applied } from '../../../core/world/apply'
+import type { Sentence } from '../../../core/world/recorded-step'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
 import { feedRows, isAbout } from './feed-rows'
 
