@@ -34,7 +34,7 @@ test('twenty crashes and restarts under load lose no acknowledged write', async 
   expect(servers.map(({ incarnation }) => incarnation - 1).reduce((a, b) => a + b)).toBe(20)
 })
 
-test('a reload brings back the same terms, votes, logs and values @journey', async ({ raft }) => {
+test('a reload brings back the same terms, votes, logs and values', async ({ raft }) => {
   await raft.open({ speed: 0 })
   await playFromStop(raft)
   const load = await raft.startLoad({ commands: 60, inFlight: 8 })

@@ -1,7 +1,10 @@
 // @ts-check
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+
 import { ensureChromium } from './chromium.mjs'
 import { checkGoRecorder } from './go.mjs'
-import { install } from './install.mjs'
+import { install, root } from './install.mjs'
 import { command, playwright, vitest } from './runners.mjs'
 import { runStages } from './stages.mjs'
 
@@ -16,15 +19,17 @@ const chromium = { name: 'find a browser', execute: findBrowser }
 const build = command('build', 'vite', 'bin/vite.js', ['build', '--logLevel', 'warn'])
 const site = [chromium.name, build.name]
 
-/** @type {readonly Stage[]} */
+/** @type {readonly (Stage | readonly Stage[])[]} */
 const quick = [
-  command('lint', 'oxlint', 'bin/oxlint', ['--deny-warnings']),
-  command('types', 'typescript', 'bin/tsc', ['-b']),
+  [
+    command('types', 'typescript', 'bin/tsc', ['-b']),
+    build,
+    command('lint', 'oxlint', 'bin/oxlint', ['--deny-warnings']),
+  ],
   vitest(['unit', 'screen']),
   chromium,
-  build,
   { ...command('size', '..', 'scripts/size.mjs', []), needs: [build.name] },
-  { ...playwright('journeys', ['--grep', '@journey']), needs: site },
+  { ...playwright('journeys', ['--grep', '@journey', ...specsWithJourneys()]), needs: site },
 ]
 
 /** @type {readonly (Stage | readonly Stage[])[]} */
@@ -52,12 +57,25 @@ const long = [
 ]
 
 /** @type {Readonly<Record<string, typeof long>>} */
-const suites = { quick, long, all: [...new Set([...quick, ...long])] }
+const suites = {
+  quick,
+  long,
+  all: [...quick, ...long.filter((stage) => stage !== build && stage !== chromium)],
+}
 const stages = suites[process.argv[2] ?? 'quick']
 if (stages === undefined) throw new Error(`The suites are: ${Object.keys(suites).join(', ')}.`)
 
 install()
 process.exitCode = (await runStages(stages)) ? 0 : 1
+
+/** Playwright would take longer to load all the other files than to run the journeys. */
+function specsWithJourneys() {
+  const folder = join(root, 'e2e')
+  return readdirSync(folder).filter(
+    (file) =>
+      file.endsWith('.spec.ts') && readFileSync(join(folder, file), 'utf8').includes('@journey'),
+  )
+}
 
 /** @returns {Count} */
 function findBrowser() {
