@@ -58,6 +58,8 @@ async function openClusterFirst(): Promise<void> {
   const route = { ...recallPage(opened.site, isGreeted(address)), isPresenting }
   const stores = openStores(opened.cluster, { ...recallView(opened.site), route })
   followAddress(stores.viewStore, stores.clusterStore)
+  // The lesson editor looks for the user's draft when it is first drawn.
+  if (stores.viewStore.getState().route.page === 'edit') await keepScenario(opened)
   await page
   draw(root, stores)
   startServices(stores, opened)
@@ -93,14 +95,13 @@ function startServices(stores: Stores, opened: OpenCluster): void {
   keepView(stores.viewStore, opened.site)
   keepMoved(stores.viewStore, opened.site, opened.name)
   // The lesson editor must find the user's drafts when it opens.
-  const drafts = stores.viewStore.getState().route.page === 'intro' ? null : keepScenario(opened)
-  drafts?.catch(unlessKept)
+  if (stores.viewStore.getState().route.page !== 'intro') void keepScenario(opened)
   if (opened.problem !== null) addNotice(stores.clusterStore, opened.problem)
   whenIdle(loadRest)
   // On a busy machine the browser may never be idle.
   whenIdle(() => {
     void giveApi(stores)
-    if (drafts === null) keepScenario(opened).catch(unlessKept)
+    void keepScenario(opened)
     keepBranches(stores, opened).catch(unlessKept)
   }, 1000)
   whenIdle(() => {
@@ -181,10 +182,14 @@ async function offerWindows({ cluster, threads, site, name }: OpenCluster): Prom
 type OpenCluster = Extract<Opened, { readonly type: 'open' }>
 type ClusterNames = Pick<OpenCluster, 'site' | 'name'>
 
-/** Restores the text of the scenario editor, and saves it from now on. */
-async function keepScenario({ site, name }: ClusterNames): Promise<void> {
-  const store = await import('./playground/store/scenario-store')
-  store.keepScenario(site, name)
+let scenarioRestored: Promise<void> | undefined
+
+/** Restores the text of the scenario editor, and saves it from now on. Only the first call does anything. */
+function keepScenario({ site, name }: ClusterNames): Promise<void> {
+  scenarioRestored ??= import('./playground/store/scenario-store')
+    .then((store) => store.keepScenario(site, name))
+    .catch(unlessKept)
+  return scenarioRestored
 }
 
 /** Shows the branch that was open before a reload, and saves branches from now on. */
