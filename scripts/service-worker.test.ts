@@ -48,7 +48,11 @@ async function install(stored: Caches, version: string, missing?: string): Promi
     Response,
   })
   const installed = new Promise((waitUntil) => listeners.get('install')?.({ waitUntil }))
-  await installed.finally(nextTask)
+  try {
+    await installed
+  } finally {
+    await nextTask()
+  }
 }
 
 const versionsIn = (stored: Caches) => [...stored.keys()].map((name) => name.split(' ').at(-1))
