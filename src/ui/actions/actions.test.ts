@@ -10,6 +10,8 @@ import { sampleWorld } from '../../core/world/testing/sample-world'
 import type { InFlight, World } from '../../core/world/world'
 import { offerOf, type Action, type ActionPage, type Offer } from './action'
 import { actions } from './actions'
+import type { BranchSubject } from './debugger-actions'
+import type { DiskSubject } from './fault-actions'
 import { keyBindings } from './key-bindings'
 import { nextEventOffers } from './next-event-actions'
 import type { ServerSubject } from './server-actions'
@@ -358,6 +360,86 @@ describe('actions on the page', () => {
     const offer = offerOf(actions.page[dialog], sampleState())
     await offer.run?.(page as ActionPage)
     expect([offer.label, ...opened]).toEqual([label, dialog])
+  })
+})
+
+describe('actions on a disk', () => {
+  const chosen: DiskSubject = {
+    slot: slotIn(sample, 'S2'),
+    kind: 'loseEntries',
+    lost: 1,
+    delayMs: 200,
+    isFull: false,
+  }
+  const down = { slot: slotIn(sample, 'S4') }
+  const damage = (fault: object) => ({ ...crash('S2'), fault })
+  const disk = (delayMs: number, isFull: boolean) => ({
+    type: 'disk',
+    server: 'S2',
+    delayMs,
+    isFull,
+  })
+  it.each<[keyof typeof actions.disk, Partial<DiskSubject>, object | string]>([
+    ['crashWithFault', {}, damage({ type: 'loseEntries', count: 1 })],
+    ['crashWithFault', { kind: 'flipBit' }, damage({ type: 'flipBit', record: 0, bit: 100 })],
+    ['crashWithFault', down, 'S4 is down.'],
+    ['setDelay', { delayMs: 99_999, isFull: true }, disk(60_000, true)],
+    ['setDelay', { delayMs: -1 }, disk(0, false)],
+    ['fillOrFree', {}, disk(200, true)],
+    ['fillOrFree', { isFull: true }, disk(200, false)],
+    ['fillOrFree', down, 'S4 is down.'],
+  ])('%s, case %#', (id, change, expected) => {
+    expect(outcomeOf(offerOf(actions.disk[id], { ...chosen, ...change })).slice(1)).toEqual([
+      expected,
+    ])
+  })
+})
+
+describe('actions of the inspector and the debugger', () => {
+  const event = { event: 7, isShown: false, isRequested: false }
+  const received = { event: 7, flying: { ...messageTo('S2'), from: serverId('S3') } }
+  const entry = {
+    world: sample,
+    slot: slotIn(sample, 'S2'),
+    index: logIndex(99),
+    showFate: () => Promise.resolve(),
+  }
+  const breakpoint = { type: 'term', above: 4 } as const
+  const branch: BranchSubject = {
+    id: 'b',
+    name: 'trial',
+    isLive: false,
+    isShownAtEnd: false,
+    otherId: 'a',
+    otherName: 'main',
+  }
+  const live = { ...branch, isLive: true, isShownAtEnd: true, otherId: null, otherName: null }
+  const fault = { label: 'S2 frozen', verb: 'Thaw', requests: [] }
+  // prettier-ignore
+  it.each<[Outcome, Offer]>([
+    [['Go to this event'], offerOf(actions.event.goTo, event)],
+    [['Shown now', 'This event is shown.'], offerOf(actions.event.goTo, { ...event, isShown: true })],
+    [['Replay without this event', 'You did not cause this event.'], offerOf(actions.event.replayWithout, event)],
+    [['Replay without this event'], offerOf(actions.event.replayWithout, { ...event, isRequested: true })],
+    [['Go to sending'], offerOf(actions.eventMessage.goToSending, received)],
+    [['Go to sending, S3'], offerOf(actions.eventMessage.goToSending, { ...received, hasOthers: true })],
+    [['Show S2'], offerOf(actions.entry.showServer, entry)],
+    [['Will it survive?', 'S2 has no entry 99.'], offerOf(actions.entry.askFate, entry)],
+    [['S2 frozen'], offerOf(actions.fault.end, { fault, isRunning: false })],
+    [['Pause', { type: 'pause' }], offerOf(actions.debugger.pause, null)],
+    [['Run until'], offerOf(actions.breakpoint.runOrStop, { breakpoint, runs: null })],
+    [['Stop'], offerOf(actions.breakpoint.runOrStop, { breakpoint, runs: 'this' })],
+    [['Run until', 'The debugger is busy.'], offerOf(actions.breakpoint.runOrStop, { breakpoint, runs: 'other' })],
+    [['Show event 7'], offerOf(actions.hit.show, { hit: 7, shown: 3 })],
+    [['Show event 7', 'This event is shown.'], offerOf(actions.hit.show, { hit: 7, shown: null })],
+    [['Show end'], offerOf(actions.branch.show, branch)],
+    [['Show present', 'Its latest event is shown.'], offerOf(actions.branch.show, live)],
+    [['Continue here'], offerOf(actions.branch.continue, branch)],
+    [['Continue here', 'Its servers are running already.'], offerOf(actions.branch.continue, live)],
+    [['Compare with main'], offerOf(actions.branch.compare, branch)],
+    [['Compare', 'There is no branch to compare with.'], offerOf(actions.branch.compare, live)],
+  ])('%j', (expected, offer) => {
+    expect(outcomeOf(offer)).toEqual(expected)
   })
 })
 

@@ -1,4 +1,8 @@
 import { clusterActions } from './cluster-actions'
+import { branchActions, breakpointActions, debuggerActions, hitActions } from './debugger-actions'
+import { entryActions } from './entry-actions'
+import { eventActions, eventMessageActions } from './event-actions'
+import { diskActions, faultActions } from './fault-actions'
 import { linkActions } from './link-actions'
 import { messageActions } from './message-actions'
 import { nextEventActions } from './next-event-actions'
@@ -23,6 +27,15 @@ export const actions = {
   link: linkActions,
   message: messageActions,
   nextEvent: nextEventActions,
+  event: eventActions,
+  eventMessage: eventMessageActions,
+  entry: entryActions,
+  disk: diskActions,
+  fault: faultActions,
+  debugger: debuggerActions,
+  breakpoint: breakpointActions,
+  hit: hitActions,
+  branch: branchActions,
   cluster: clusterActions,
   page: pageActions,
 }

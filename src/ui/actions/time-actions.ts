@@ -2,7 +2,7 @@ import { grouped } from '../../core/explain/words'
 import { stepSpeed } from '../../runtime/cluster/speeds'
 import type { Move } from '../../playground/debug/debugger'
 import { showMode } from '../../playground/store/navigate'
-import { backToOwn } from '../parts/stores'
+import { backToOwn, type Stores } from '../parts/stores'
 import { plainKey, type Action, type ActionPage } from './action'
 import { backToPresent, moveThroughRun } from './playback/use-move'
 import type { PlaybackEvent } from './playback/playback.machine'
@@ -128,9 +128,11 @@ export const timeActions = {
     run: showNextBranch,
   },
   stopRunning: {
-    label: 'Stop running',
-    whyNot: ({ isBusy }) => (isBusy ? null : 'The debugger is not running.'),
-    run: ({ cluster }) => cluster.stopRunning(),
+    label: 'Stop',
+    searchLabel: 'Stop running',
+    whyNot: ({ isBusy }: Pick<TimeSubject, 'isBusy'>) =>
+      isBusy ? null : 'The debugger is not running.',
+    run: ({ cluster }: ActionPage) => cluster.stopRunning(),
   },
   // A presenter's remote control sends Page Down and Page Up.
   nextStep: {
@@ -187,12 +189,18 @@ function focusEventField(): void {
   field?.focus()
 }
 
-async function showNextBranch({ cluster, debugStore }: ActionPage): Promise<void> {
-  const { branches, live, shown } = debugStore.getState()
+async function showNextBranch(page: ActionPage): Promise<void> {
+  const { branches, shown } = page.debugStore.getState()
   const place = branches.findIndex(({ id }) => id === shown)
   const next = branches[(place + 1) % branches.length]
-  if (next === undefined) return
-  await (next.id === live ? cluster.backToPresent() : cluster.goTo(next.length, next.id))
+  if (next !== undefined) await showBranch(page, next.id)
+}
+
+/** Shows the present of the running branch, or the end of any other. */
+export async function showBranch({ cluster, debugStore }: Stores, id: string): Promise<void> {
+  const { branches, live } = debugStore.getState()
+  const length = branches.find((branch) => branch.id === id)?.length ?? 0
+  await (id === live ? cluster.backToPresent() : cluster.goTo(length, id))
 }
 
 /** Plays, pauses or changes the speed. If the page's playback has started, the event is sent before this returns. */

@@ -1,9 +1,12 @@
-import { useCallback, useContext } from 'react'
+import { useCallback, useContext, useRef } from 'react'
 
 import { DialogContext, type DialogName } from '../parts/Dialog'
 import { useStores } from '../parts/stores'
+import { useFrameStore } from '../parts/use-frame-store'
 import { useRequest } from '../parts/use-request'
 import type { Offer } from './action'
+import type { ClusterSubject } from './cluster-actions'
+import { isTimePaused } from './paused'
 
 /** Does what an offer says. An offer that doesn't apply does nothing. */
 export type Perform = (offer: Offer) => void
@@ -24,4 +27,19 @@ export function usePerform(report: 'inline' | 'notice' = 'inline') {
     [stores, send, run, openDialog],
   )
   return { ...requester, perform }
+}
+
+/**
+ * An offer for the world that is shown, for a control that is always on the screen. The world changes with every
+ * frame, but the control renders only when the offer's texts or requests change. Null while there is no world.
+ * Don't use it for an action whose `run` reads the world: functions can't be compared, so that world would be old.
+ */
+export function useWorldOffer(offerIn: (subject: ClusterSubject) => Offer | null): Offer | null {
+  const last = useRef<Offer | null>(null)
+  return useFrameStore(useStores().clusterStore, (state) => {
+    const { world } = state
+    const offer = world === null ? null : offerIn({ world, isPaused: isTimePaused(state) })
+    if (JSON.stringify(offer) !== JSON.stringify(last.current)) last.current = offer
+    return last.current
+  })
 }

@@ -2,6 +2,7 @@ import { useEffect, useId, useRef, useState, type KeyboardEvent } from 'react'
 import { flushSync } from 'react-dom'
 
 import { count } from '../../../core/explain/words'
+import { branchSubjectOf } from '../../actions/debugger-actions'
 import { isTimePaused } from '../../actions/paused'
 import { useTimeSubject } from '../../actions/use-time-subject'
 import { usePerform } from '../../actions/use-perform'
@@ -45,11 +46,13 @@ function Search({ onChoose }: SearchProps) {
   const isPaused = useFrameStore(clusterStore, isTimePaused)
   const time = useTimeSubject(500)
   const breakpoints = useFrameStore(debugStore, (state) => state.breakpoints)
+  const debug = useFrameStore(debugStore, (state) => state, 500)
+  const branches = debug.branches.map((branch) => branchSubjectOf(debug, branch.id))
   const [text, setText] = useState(typedAhead)
   const [at, setAt] = useState(0)
   const id = useId()
   const state = { ...time, world, selection, isPaused }
-  const found = filterActions(paletteActions(state, breakpoints), text)
+  const found = filterActions(paletteActions(state, breakpoints, branches), text)
   const summary = found.length === 0 ? 'No match' : count(found.length, 'action')
   useSpoken(summary)
   const place = Math.min(at, found.length - 1)

@@ -67,6 +67,29 @@ describe('what can be done, by name', () => {
     expect(words(noLeader, 'add learner')).toEqual([])
   })
 
+  it('has the selected event', () => {
+    const selected = { ...present, selection: { type: 'event', event: 77 } } as const
+    expect(words(selected, '77')).toEqual(['Go to event 77', 'Fork at 77'])
+    expect(words({ ...selected, isPast: true, event: 77 }, '77')).toEqual(['Fork at 77'])
+  })
+
+  it('has each branch', () => {
+    const branch = {
+      id: 'b',
+      name: 'trial',
+      isLive: false,
+      isShownAtEnd: false,
+      otherId: 'a',
+      otherName: 'main',
+    }
+    const found = filterActions(paletteActions(present, [], [branch]), 'trial')
+    expect(found.map(({ searchLabel }) => searchLabel)).toEqual([
+      'Show branch trial',
+      'Continue branch trial',
+      'Compare branch trial with main',
+    ])
+  })
+
   it('has each link once', () => {
     expect(words(present, '–')).toEqual([
       'Cut S1 – S2',

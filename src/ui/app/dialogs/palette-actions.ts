@@ -1,31 +1,33 @@
 import { serversOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import { lessonFiles, readLesson } from '../../../course/lesson/course'
-import {
-  breakpointText,
-  type SetBreakpoint,
-} from '../../../playground/debug/breakpoints/breakpoint'
+import type { SetBreakpoint } from '../../../playground/debug/breakpoints/breakpoint'
 import { navigate } from '../../../playground/store/navigate'
 import { lessonPage } from '../../../route'
 import { offerOf, offersOf, type Action, type Offer } from '../../actions/action'
 import { actions } from '../../actions/actions'
+import type { BranchSubject } from '../../actions/debugger-actions'
 import type { ActionState } from '../../actions/subjects'
 
 /** An offer that the palette can show. */
 export type NamedOffer = Offer & { readonly searchLabel: string }
 
-/** All actions that apply now: first for time and the page, then for each server, each link and the cluster. */
+/** All actions that apply now: first for time and the page, then for each server, each link, the cluster and each branch. */
 export function paletteActions(
   state: ActionState,
   breakpoints: readonly SetBreakpoint[],
+  branches: readonly BranchSubject[] = [],
 ): readonly NamedOffer[] {
   const { world, isBusy, isPaused } = state
+  const runs = isBusy ? 'other' : null
   return [
     ...offersOf(actions.time, state),
     ...offersOf(actions.page, state),
     ...lessonOffers(),
-    ...(isBusy ? [] : breakpoints).map((breakpoint) => offerOf(runUntil, breakpoint)),
+    ...breakpoints.flatMap(({ breakpoint }) => offersOf(actions.breakpoint, { breakpoint, runs })),
+    ...selectedEventOffers(state),
     ...(world === null ? [] : clusterOffers(world, isPaused)),
+    ...branches.flatMap((branch) => offersOf(actions.branch, branch)),
   ].filter(isListed)
 }
 
@@ -58,9 +60,11 @@ function lessonOffers(): readonly Offer[] {
   return knownLessons
 }
 
-const runUntil: Action<SetBreakpoint> = {
-  label: ({ breakpoint }) => `Run until ${breakpointText(breakpoint)}`,
-  run: ({ cluster }, { breakpoint }) => cluster.runUntil(breakpoint),
+/** Only the inspector reads the event's record, so the search can't offer a replay without it. */
+function selectedEventOffers({ selection, event, isPast }: ActionState): readonly Offer[] {
+  if (selection?.type !== 'event') return []
+  const isShown = isPast && event === selection.event
+  return offersOf(actions.event, { event: selection.event, isShown, isRequested: false })
 }
 
 function clusterOffers(world: World, isPaused: boolean): readonly Offer[] {

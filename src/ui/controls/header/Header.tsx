@@ -1,6 +1,5 @@
 import { useRef } from 'react'
 
-import { useDialogs } from '../../parts/Dialog'
 import { Icon, Logo } from '../../parts/Icon'
 import { Region, lazy } from '../../parts/Region'
 import { useIsPhone } from '../../parts/use-media'
@@ -10,6 +9,7 @@ import menuStyles from '../../parts/Menu.module.css'
 /** Loaded later, because the first page doesn't have it. */
 const HeaderState = lazy(async () => ({ default: (await import('./HeaderState')).HeaderState }))
 const ModeSwitch = lazy(async () => ({ default: (await import('./HeaderState')).ModeSwitch }))
+const HeaderTools = lazy(async () => ({ default: (await import('./HeaderState')).HeaderTools }))
 const MenuItems = lazy(async () => ({ default: (await import('./MenuItems')).MenuItems }))
 
 interface HeaderProps {
@@ -19,7 +19,6 @@ interface HeaderProps {
 
 /** The top bar: the mode, the state of the invariants, and buttons for sharing, help and menu. */
 export function Header({ isPlain }: HeaderProps) {
-  const open = useDialogs()
   const isPhone = useIsPhone()
   const showsState = isPhone && !isPlain
   return (
@@ -33,14 +32,9 @@ export function Header({ isPlain }: HeaderProps) {
       </Region>
       <div className={styles.tools}>
         {!isPhone && !isPlain && (
-          <button type="button" aria-label="Share" title="Share" onClick={() => open('share')}>
-            <Icon name="share" />
-          </button>
-        )}
-        {!isPhone && !isPlain && (
-          <button type="button" aria-label="Help" title="Help (?)" onClick={() => open('help')}>
-            <Icon name="help" />
-          </button>
+          <Region name="Share and help" isSmall loading={null}>
+            <HeaderTools />
+          </Region>
         )}
         <Menu hasModes={showsState} />
       </div>

@@ -1,5 +1,10 @@
 import { showMode } from '../../../playground/store/navigate'
 import { modeOf, type Mode } from '../../../route'
+import { offerOf } from '../../actions/action'
+import { ActionButton } from '../../actions/ActionButton'
+import { pageActions } from '../../actions/page-actions'
+import { usePerform } from '../../actions/use-perform'
+import { Icon } from '../../parts/Icon'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { Verdicts } from '../../picture/verdicts/Verdicts'
@@ -55,4 +60,23 @@ export function ModeSwitch({ onChoose }: { readonly onChoose?: () => void }) {
       ))}
     </nav>
   )
+}
+
+/** The header's icon buttons for sharing and help. */
+export function HeaderTools() {
+  const { perform } = usePerform('notice')
+  return (['share', 'help'] as const).map((id) => {
+    const offer = offerOf(pageActions[id], null)
+    return (
+      <ActionButton
+        key={id}
+        className={undefined}
+        aria-label={offer.hint}
+        offer={offer}
+        perform={perform}
+      >
+        <Icon name={id} />
+      </ActionButton>
+    )
+  })
 }

@@ -10,7 +10,7 @@ import { plainHeader } from '../../../core/world/testing/header'
 import { openStores } from '../../parts/stores'
 import { linkMarks } from '../stage/link-marks'
 import { activeFaults, healAll } from '../../actions/active-faults'
-import { endFault } from './use-faults'
+import { endFault } from '../../actions/fault-actions'
 
 const [S1, S2, S3] = [serverId('S1'), serverId('S2'), serverId('S3')]
 const C1 = clientId('C1.test')

@@ -6,7 +6,7 @@ import { openApp } from '../../app/testing/open-app'
 import { all, attributesOf, becomes, one } from '../../app/testing/read-page'
 import { threeInStep } from '../testing/pictures'
 import { FaultChips } from './FaultChips'
-import { endFault } from './use-faults'
+import { endFault } from '../../actions/fault-actions'
 
 it('each fault has a chip that ends it', async () => {
   const scenario = `${threeInStep}cut S1>S2\nfreeze S3\ndisk S2 full`

@@ -1,85 +1,48 @@
 import { useCallback, useRef, type KeyboardEvent } from 'react'
 
-import { nearestTo } from '../../../playground/debug/branches/branch-relations'
-import type { DebugState } from '../../../playground/debug/debugger'
 import { maxNameLength } from '../../../playground/debug/recording/shared-run'
 import { addNotice } from '../../../playground/store/cluster-store'
+import { offerOf } from '../../actions/action'
+import { ActionButton } from '../../actions/ActionButton'
+import { branchActions, branchSubjectOf } from '../../actions/debugger-actions'
+import { usePerform } from '../../actions/use-perform'
 import controls from '../../parts/Controls.module.css'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { problemText, useRequest } from '../../parts/use-request'
+import { problemText } from '../../parts/use-request'
 import styles from './BranchesSection.module.css'
 
 interface BranchActionsProps {
   readonly id: string
-  readonly shown: string
-  readonly live: string
   readonly onRename: () => void
 }
 
 /** The actions for one branch: show its end, fork there, compare it, rename it. */
-export function BranchActions({ id, shown, live, onRename }: BranchActionsProps) {
-  const { cluster, debugStore, viewStore } = useStores()
-  const { run: go } = useRequest('notice')
-  const { branches } = debugStore.getState()
-  const isAtEnd = useFrameStore(debugStore, (state) => isShownAtEnd(state, id))
-  const other = id === shown ? nearestTo(branches, id) : shown
-  const otherName = branches.find((branch) => branch.id === other)?.name
-  const lengthNow = () =>
-    debugStore.getState().branches.find((branch) => branch.id === id)?.length ?? 0
-  const show = () => (id === live ? cluster.backToPresent() : cluster.goTo(lengthNow(), id))
-
-  async function goOn() {
-    if (id === debugStore.getState().own) return cluster.backToOwn()
-    await show()
-    return cluster.fork()
-  }
-
+export function BranchActions({ id, onRename }: BranchActionsProps) {
+  const { perform } = usePerform('notice')
+  const branch = useFrameStore(useStores().debugStore, (state) => branchSubjectOf(state, id))
   return (
     <div className={styles.actions}>
-      {!isAtEnd && (
-        <button
-          type="button"
-          className={controls.small}
-          onClick={({ currentTarget }) => {
-            focusBranch(currentTarget)
-            go(show)
-          }}
-        >
-          {id === live ? 'Show present' : 'Show end'}
-        </button>
-      )}
-      {id !== live && (
-        <button
-          type="button"
-          className={controls.small}
-          onClick={({ currentTarget }) => {
-            focusBranch(currentTarget)
-            go(goOn)
-          }}
-        >
-          Continue here
-        </button>
-      )}
-      {other !== null && otherName !== undefined && (
-        <button
-          type="button"
-          className={controls.small}
-          onClick={() => viewStore.setState({ stage: 'compare', compared: { a: other, b: id } })}
-        >
-          Compare with {otherName}
-        </button>
-      )}
+      {(['show', 'continue', 'compare'] as const).map((name) => {
+        const offer = offerOf(branchActions[name], branch)
+        if (offer.whyNot !== null) return null
+        return (
+          <ActionButton
+            key={name}
+            className={controls.small}
+            offer={offer}
+            perform={perform}
+            onClickCapture={({ currentTarget }) => {
+              if (name !== 'compare') focusBranch(currentTarget)
+            }}
+          />
+        )
+      })}
       <button type="button" className={controls.small} onClick={onRename}>
         Rename
       </button>
     </div>
   )
-}
-
-/** Whether the branch's latest event is shown. */
-function isShownAtEnd({ shown, live, moment }: DebugState, id: string): boolean {
-  return shown === id && (id === live ? moment === null : moment?.isEnd === true)
 }
 
 /** Moves the focus to the branch itself, because the pressed button disappears. */

@@ -1,6 +1,7 @@
 import { lineOf } from '../../../playground/debug/branches/branch-relations'
 import type { DebugState } from '../../../playground/debug/debugger'
 import { shownBranch } from '../../../playground/store/debug-store'
+import { showBranch } from '../../actions/time-actions'
 import { Icon } from '../../parts/Icon'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -9,17 +10,13 @@ import styles from './BranchesSection.module.css'
 
 /** The shown branch with its ancestors and its forks in one line. Each is a button that shows that branch. */
 export function BranchStrip() {
-  const { cluster, debugStore } = useStores()
+  const stores = useStores()
+  const { debugStore } = stores
   const { run: go } = useRequest('notice')
   const stations = useFrameStore(debugStore, stationsOf)
   const shown = useFrameStore(debugStore, (state) => state.shown)
   const name = useFrameStore(debugStore, (state) => shownBranch(state).name)
   if (stations.length < 2) return name
-  const show = (id: string) => {
-    const { branches, live } = debugStore.getState()
-    const length = branches.find((branch) => branch.id === id)?.length ?? 0
-    go(() => (id === live ? cluster.backToPresent() : cluster.goTo(length, id)))
-  }
   return (
     <nav aria-label="Branches" className={styles.strip}>
       <span className={styles.fork}>
@@ -34,7 +31,7 @@ export function BranchStrip() {
                 type="button"
                 aria-current={id === shown ? 'true' : undefined}
                 title={event === '' ? name : `${name}, from event ${event}`}
-                onClick={() => show(id)}
+                onClick={() => go(() => showBranch(stores, id))}
               >
                 {name}
               </button>

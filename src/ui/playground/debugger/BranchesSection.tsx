@@ -3,11 +3,14 @@ import { flushSync } from 'react-dom'
 
 import { treeOf, type BranchNode } from '../../../playground/debug/branches/branch-relations'
 import { count } from '../../../core/explain/words'
+import { offerOf } from '../../actions/action'
+import { ActionButton } from '../../actions/ActionButton'
+import { debuggerActions } from '../../actions/debugger-actions'
+import { usePerform } from '../../actions/use-perform'
 import controls from '../../parts/Controls.module.css'
 import { Section } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { useRequest } from '../../parts/use-request'
 import { BranchActions, BranchName } from './BranchActions'
 import styles from './BranchesSection.module.css'
 import { KeptBranches, KeptLimit } from './KeptBranches'
@@ -17,15 +20,14 @@ const restMs = 500
 
 /** The tree of branches, with the actions for each. */
 export function BranchesSection() {
-  const { cluster, debugStore } = useStores()
+  const { debugStore } = useStores()
   const list = useRef<HTMLUListElement>(null)
   const [chosen, setChosen] = useState<string | null>(null)
   const [renamed, setRenamed] = useState<string | null>(null)
-  const { run: go } = useRequest('notice')
+  const { perform } = usePerform('notice')
   const branches = useFrameStore(debugStore, (state) => state.branches, restMs)
   const shown = useFrameStore(debugStore, (state) => state.shown)
   const live = useFrameStore(debugStore, (state) => state.live)
-  const earliest = branches.find(({ id }) => id === shown)?.earliest ?? 0
 
   /** Moves the focus back to the branch after its renaming. */
   function endNaming(id: string, isByKey: boolean): void {
@@ -60,13 +62,11 @@ export function BranchesSection() {
         <KeptLimit />
       </Section>
       <div className={controls.row}>
-        <button
-          type="button"
+        <ActionButton
           className={controls.small}
-          onClick={() => go(() => cluster.goTo(earliest))}
-        >
-          Reset to start
-        </button>
+          offer={offerOf(debuggerActions.resetToStart, null)}
+          perform={perform}
+        />
       </div>
       {branches.length === 1 && (
         <p className="kicker">
@@ -106,14 +106,7 @@ function BranchItem({ node, tree }: { readonly node: BranchNode; readonly tree: 
           {divergence.sentence}.
         </p>
       )}
-      {id === tree.open && (
-        <BranchActions
-          id={id}
-          shown={tree.shown}
-          live={tree.live}
-          onRename={() => tree.onRename(id)}
-        />
-      )}
+      {id === tree.open && <BranchActions id={id} onRename={() => tree.onRename(id)} />}
       {node.children.length > 0 && (
         <ul>
           {node.children.map((child) => (

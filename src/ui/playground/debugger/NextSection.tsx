@@ -5,6 +5,9 @@ import { isServer } from '../../../core/server/links'
 import { select, type Selection } from '../../../playground/store/selection-store'
 import { nextEvents, type NextEvent } from '../../../core/world/next-events'
 import type { World } from '../../../core/world/world'
+import { offerOf } from '../../actions/action'
+import { ActionButton } from '../../actions/ActionButton'
+import { debuggerActions } from '../../actions/debugger-actions'
 import { isTimePaused } from '../../actions/paused'
 import { usePerform, type Perform } from '../../actions/use-perform'
 import { Problem } from '../../parts/Section'
@@ -22,7 +25,7 @@ export function NextSection() {
   const { clusterStore, debugStore } = useStores()
   const isPast = useFrameStore(debugStore, isPastShown)
   const world = useFrameStore(clusterStore, (state) => (isTimePaused(state) ? state.world : null))
-  const { perform, send, problem } = usePerform()
+  const { perform, problem } = usePerform()
   return (
     <section className={styles.next} aria-labelledby="next-title">
       <div className={styles.head}>
@@ -32,9 +35,7 @@ export function NextSection() {
       {world === null ? (
         <>
           <p className={styles.say}>Pause the cluster to run its events one by one.</p>
-          <button type="button" className="btn" onClick={() => send({ type: 'pause' })}>
-            Pause
-          </button>
+          <ActionButton offer={offerOf(debuggerActions.pause, null)} perform={perform} />
         </>
       ) : (
         <NextList world={world} isPast={isPast} perform={perform} />

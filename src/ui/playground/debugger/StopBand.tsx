@@ -1,7 +1,10 @@
 import { count, grouped } from '../../../core/explain/words'
+import { offerOf } from '../../actions/action'
+import { ActionButton } from '../../actions/ActionButton'
+import { hitActions } from '../../actions/debugger-actions'
+import { usePerform } from '../../actions/use-perform'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { useRequest } from '../../parts/use-request'
 import styles from './StopBand.module.css'
 
 /**
@@ -9,12 +12,12 @@ import styles from './StopBand.module.css'
  * empty. Screen readers hear it from the page's announcer.
  */
 export function StopBand() {
-  const { cluster, debugStore } = useStores()
+  const { debugStore } = useStores()
   const stop = useFrameStore(debugStore, (state) => state.stop)
   const shown = useFrameStore(debugStore, ({ moment }) => moment?.event ?? null)
   const behind = useFrameStore(debugStore, (state) => state.behind, 100)
   const unread = useFrameStore(debugStore, (state) => state.unread)
-  const { run } = useRequest('notice')
+  const { perform } = usePerform('notice')
   const late = lateText(behind, unread)
   if (stop === null)
     return late === null ? null : (
@@ -22,19 +25,14 @@ export function StopBand() {
         <p>{late}</p>
       </div>
     )
+  const show = offerOf(hitActions.show, { hit: stop.event, shown })
   return (
     <div className={styles.band} role="group" aria-label="Paused at breakpoint">
       <p>
         Paused at event {grouped(stop.event)}: {stop.sentence}.
       </p>
-      {shown !== null && shown !== stop.event && (
-        <button
-          type="button"
-          className={styles.way}
-          onClick={() => run(() => cluster.goTo(stop.event))}
-        >
-          Show event {grouped(stop.event)}
-        </button>
+      {show.whyNot === null && (
+        <ActionButton className={styles.way} offer={show} perform={perform} />
       )}
     </div>
   )

@@ -2,6 +2,7 @@ import { useRef, useState, type SubmitEvent } from 'react'
 
 import { breakpointText, type Breakpoint } from '../../../playground/debug/breakpoints/breakpoint'
 import { speak } from '../../../playground/store/spoken-store'
+import { breakpointActions } from '../../actions/debugger-actions'
 import controls from '../../parts/Controls.module.css'
 import { Problem } from '../../parts/Section'
 import { StopFields } from './StopFields'
@@ -69,7 +70,7 @@ export function StopForm({ isRunning, isBusy, onAdd, onRun }: StopFormProps) {
           disabled={isBusy && !isUnderWay}
           onClick={() => withMade(onRun)}
         >
-          {isUnderWay ? 'Stop' : 'Run until'}
+          {breakpointActions.runOrStop.label({ runs: isUnderWay ? 'this' : null })}
         </button>
       </div>
     </form>

@@ -8,13 +8,17 @@ import {
 import { breakpointCode } from '../../../playground/debug/breakpoints/breakpoint-code'
 import { grouped } from '../../../core/explain/words'
 import { parsePredicate } from '../../../core/world/predicate/predicate-parse'
+import { offerOf, type ActionPage } from '../../actions/action'
+import { ActionButton } from '../../actions/ActionButton'
+import { breakpointActions, type BreakpointSubject } from '../../actions/debugger-actions'
+import { timeActions } from '../../actions/time-actions'
+import { usePerform } from '../../actions/use-perform'
 import controls from '../../parts/Controls.module.css'
 import { Icon } from '../../parts/Icon'
 import panel from '../../parts/Panel.module.css'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { problemText } from '../../parts/use-request'
 import { StopForm } from './StopForm'
 import styles from './StopWhen.module.css'
 import { switched, withBreakpoint } from './stop-draft'
@@ -40,8 +44,6 @@ export function StopWhen() {
     opener.current?.focus()
   }
   const isRunning = (breakpoint: Breakpoint) => until.running === breakpointCode(breakpoint)
-  const toggleRun = (breakpoint: Breakpoint) =>
-    isRunning(breakpoint) ? until.stop() : until.run(breakpoint)
   return (
     <section className={styles.stops} aria-labelledby="stop-when">
       <div className={styles.head}>
@@ -64,22 +66,23 @@ export function StopWhen() {
             stop={{ id, breakpoint, isOn }}
             runs={isRunning(breakpoint) ? 'this' : isBusy ? 'other' : null}
             onSwitch={(on) => change((all) => switched(all, id, on))}
-            onRun={() => toggleRun(breakpoint)}
+            onRun={() => until.toggle(breakpoint)}
             onRemove={() => change((all) => all.filter((other) => other.id !== id))}
           />
         ))}
       </ul>
       <StopProgress hasOwnStop={until.running === null} />
       <Problem text={until.problem} />
-      {isAdding && <StopForm isRunning={isRunning} isBusy={isBusy} onRun={toggleRun} onAdd={add} />}
+      {isAdding && (
+        <StopForm isRunning={isRunning} isBusy={isBusy} onRun={until.toggle} onAdd={add} />
+      )}
     </section>
   )
 }
 
 interface StopItemProps {
   readonly stop: SetBreakpoint
-  /** this: the debugger runs until this breakpoint; other: it is busy with something else. */
-  readonly runs: 'this' | 'other' | null
+  readonly runs: BreakpointSubject['runs']
   readonly onSwitch: (isOn: boolean) => void
   readonly onRun: () => void
   readonly onRemove: () => void
@@ -91,22 +94,19 @@ function StopItem({ stop, runs, onSwitch, onRun, onRemove }: StopItemProps) {
   const words = breakpointText(breakpoint)
   const isCondition = breakpoint.type === 'predicate'
   const wrong = isCondition ? whyWrong(breakpoint.text) : null
-  const run = runs === 'this' ? 'Stop' : 'Run until'
+  const run = offerOf(breakpointActions.runOrStop, { breakpoint, runs })
   return (
     <li>
       <label>
         <input type="checkbox" checked={isOn} onChange={({ target }) => onSwitch(target.checked)} />
         <span className={isCondition ? styles.condition : undefined}>{words}</span>
       </label>
-      <button
-        type="button"
+      <ActionButton
         className={controls.act}
-        aria-label={runs === 'this' ? `Stop running until ${words}` : `Run until ${words}`}
-        disabled={runs === 'other'}
-        onClick={onRun}
-      >
-        {run}
-      </button>
+        aria-label={run.searchLabel ?? undefined}
+        offer={run}
+        perform={onRun}
+      />
       {breakpoint.type === 'violation' ? (
         <span />
       ) : (
@@ -137,7 +137,8 @@ interface StopProgressProps {
 
 /** The progress of the debugger's current work. */
 function StopProgress({ hasOwnStop }: StopProgressProps) {
-  const { cluster, debugStore } = useStores()
+  const { debugStore } = useStores()
+  const { perform } = usePerform('notice')
   const work = useFrameStore(debugStore, (state) => state.work, 100)
   if (work === null) return null
   return (
@@ -147,9 +148,11 @@ function StopProgress({ hasOwnStop }: StopProgressProps) {
         {work.of === null ? '' : ` of ${grouped(work.of)}`} events
       </span>
       {hasOwnStop && (
-        <button type="button" className={controls.small} onClick={() => cluster.stopRunning()}>
-          Stop
-        </button>
+        <ActionButton
+          className={controls.small}
+          offer={offerOf(timeActions.stopRunning, { isBusy: true })}
+          perform={perform}
+        />
       )}
     </p>
   )
@@ -159,26 +162,27 @@ export interface RunUntil {
   /** The code of the breakpoint that the debugger is running to, or null. */
   readonly running: string | null
   readonly problem: string | null
-  readonly run: (breakpoint: Breakpoint) => void
-  readonly stop: () => void
+  readonly toggle: (breakpoint: Breakpoint) => void
 }
 
 /** Runs the cluster until a breakpoint is hit or the user stops it. */
 function useRunUntil(): RunUntil {
-  const { cluster } = useStores()
+  const { perform, problem } = usePerform()
   const [running, setRunning] = useState<string | null>(null)
-  const [problem, setProblem] = useState<string | null>(null)
-  return {
-    running,
-    problem,
-    run(breakpoint) {
-      setProblem(null)
-      setRunning(breakpointCode(breakpoint))
-      cluster
-        .runUntil(breakpoint)
-        .catch((error: unknown) => setProblem(problemText(error)))
-        .finally(() => setRunning(null))
-    },
-    stop: () => cluster.stopRunning(),
+  function toggle(breakpoint: Breakpoint): void {
+    const code = breakpointCode(breakpoint)
+    const runs = running === code ? 'this' : null
+    const offer = offerOf(breakpointActions.runOrStop, { breakpoint, runs })
+    if (runs === 'this') return perform(offer)
+    const run = async (page: ActionPage) => {
+      setRunning(code)
+      try {
+        await offer.run?.(page)
+      } finally {
+        setRunning(null)
+      }
+    }
+    perform({ ...offer, run })
   }
+  return { running, problem, toggle }
 }

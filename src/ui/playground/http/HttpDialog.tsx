@@ -5,7 +5,7 @@ import { parameters, statuses, type Endpoint } from '../../../playground/api/end
 import { RequestError } from '../../../core/lib/request-error'
 import { FeedList } from '../feed/FeedList'
 import { feedRows, type FeedRow } from '../feed/feed-rows'
-import { useGoToEvent } from '../inspector/use-event'
+import { goToEvent } from '../../actions/event-actions'
 import { Dialog } from '../../parts/Dialog'
 import { Problem, Section } from '../../parts/Section'
 import { useStores, type Stores } from '../../parts/stores'
@@ -40,7 +40,6 @@ export function HttpDialog({ isOpen, onClose }: HttpDialogProps) {
   const [asked, setAsked] = useState<Asked>({ method: 'GET', path: 'kv/x', body: '', header: '' })
   const [answer, setAnswer] = useState<Answer | null>(null)
   const { run, isBusy, problem } = useRequest()
-  const goToEvent = useGoToEvent()
   const onSubmit = (event: SubmitEvent) => {
     event.preventDefault()
     run(async () => {
@@ -50,7 +49,7 @@ export function HttpDialog({ isOpen, onClose }: HttpDialogProps) {
   }
   const onChoose = (event: number) => {
     onClose()
-    run(() => goToEvent(event))
+    run(() => goToEvent(stores, event))
   }
   return (
     <Dialog title="HTTP console" isOpen={isOpen} onClose={onClose}>

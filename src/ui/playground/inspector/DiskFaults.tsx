@@ -1,11 +1,13 @@
 import { useState } from 'react'
 
 import { count } from '../../../core/explain/words'
-import { lastIndex } from '../../../core/raft/index'
 import type { DiskFault } from '../../../core/server/disk-fault'
-import type { Request } from '../../../core/world/request'
 import type { ServerSlot } from '../../../core/world/world'
+import { offerOf } from '../../actions/action'
+import { ActionButton } from '../../actions/ActionButton'
 import { diskState } from '../../actions/active-faults'
+import { diskActions, type DiskFaultKind } from '../../actions/fault-actions'
+import type { Perform } from '../../actions/use-perform'
 import { useDiskChanges } from '../../picture/faults/use-faults'
 import controls from '../../parts/Controls.module.css'
 import { Dial } from '../../parts/Dial'
@@ -16,14 +18,11 @@ import { useFrameStore } from '../../parts/use-frame-store'
 
 export interface DiskFaultsProps {
   readonly slot: ServerSlot
-  readonly send: (...requests: readonly Request[]) => void
+  readonly perform: Perform
 }
 
-/** A single fault, because the user causes one at a time. */
-type Kind = Exclude<DiskFault['type'], 'several'>
-
 /** Each fault with its name and its effect on Raft. */
-const kinds: readonly (readonly [Kind, string, string])[] = [
+const kinds: readonly (readonly [DiskFaultKind, string, string])[] = [
   ['loseEntries', 'lose the last entries', 'Committed entries may be lost.'],
   ['loseVote', 'lose the vote', 'It may vote twice in one term.'],
   [
@@ -36,18 +35,17 @@ const kinds: readonly (readonly [Kind, string, string])[] = [
 ]
 
 /** Lets the user damage the server's disk in a crash, or make it full or slow while the server runs. */
-export function DiskFaults({ slot, send }: DiskFaultsProps) {
-  const { id: server, disk } = slot
-  const [kind, setKind] = useState<Kind>('loseEntries')
+export function DiskFaults({ slot, perform }: DiskFaultsProps) {
+  const [kind, setKind] = useState<DiskFaultKind>('loseEntries')
   const [lost, setLost] = useState(1)
   const { clusterStore } = useStores()
   const disks = useDiskChanges()
   const { delayMs, isFull } = useFrameStore(clusterStore, ({ world }) =>
     world === null ? { delayMs: 0, isFull: false } : diskState(world, slot, disks),
   )
-  const isDown = slot.server === null
-  const entries = disk.log.entries.size
-  const set = (how: ReturnType<typeof diskState>) => send({ type: 'disk', server, ...how })
+  const entries = slot.disk.log.entries.size
+  const subject = { slot, kind, lost, delayMs, isFull }
+  const fillOrFree = offerOf(diskActions.fillOrFree, subject)
   return (
     <Section title="Disk faults" note={faultText(slot)}>
       <div className={controls.row}>
@@ -75,49 +73,31 @@ export function DiskFaults({ slot, send }: DiskFaultsProps) {
             onChange={(event) => setLost(Math.max(1, Math.floor(Number(event.target.value))))}
           />
         )}
-        <button
-          type="button"
+        <ActionButton
           className={controls.small}
-          disabled={isDown}
-          title={isDown ? `${server} is down.` : undefined}
-          onClick={() => send({ type: 'crash', server, fault: faultOf(kind, lost, slot) })}
-        >
-          Crash with this fault
-        </button>
+          offer={offerOf(diskActions.crashWithFault, subject)}
+          perform={perform}
+        />
       </div>
       <p className={controls.say}>{kinds.find(([type]) => type === kind)?.[2]}</p>
       <Dial
-        label="Slow"
+        label={diskActions.setDelay.label}
         unit="ms"
         max={1000}
         value={delayMs}
-        onCommit={(ms) => set({ delayMs: Math.min(60_000, Math.max(0, ms)), isFull })}
+        onCommit={(ms) => perform(offerOf(diskActions.setDelay, { ...subject, delayMs: ms }))}
       />
       <label className={controls.check}>
         <input
           type="checkbox"
           checked={isFull}
-          disabled={isDown}
-          onChange={(event) => set({ delayMs, isFull: event.target.checked })}
+          disabled={fillOrFree.whyNot !== null}
+          onChange={() => perform(fillOrFree)}
         />
-        Full: it takes no more writes, and the server stops at the next one
+        {fillOrFree.label}
       </label>
     </Section>
   )
-}
-
-/** The flipped bit is in the middle of the newest record. */
-function faultOf(kind: Kind, lost: number, { disk }: ServerSlot): DiskFault {
-  switch (kind) {
-    case 'loseEntries':
-      return { type: kind, count: Math.min(lost, lastIndex(disk.log) - disk.log.baseIndex) }
-    case 'flipBit':
-      return { type: kind, record: 0, bit: 100 }
-    case 'loseVote':
-    case 'tearLast':
-    case 'erase':
-      return { type: kind }
-  }
 }
 
 /** The faults since the server went down. */

@@ -3,8 +3,8 @@ import { useCallback, useEffect, useRef, useState } from 'react'
 import type { DiskDump, DiskRow } from '../../../runtime/cluster/cluster'
 import { count } from '../../../core/explain/words'
 import type { ServerId } from '../../../core/raft/index'
-import type { Request } from '../../../core/world/request'
 import type { ServerSlot } from '../../../core/world/world'
+import type { Perform } from '../../actions/use-perform'
 import panel from '../../parts/Panel.module.css'
 import { Section, Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
@@ -14,13 +14,13 @@ import { DiskFaults } from './DiskFaults'
 
 interface DiskSectionProps {
   readonly slot: ServerSlot
-  readonly send: (...requests: readonly Request[]) => void
+  readonly perform: Perform
 }
 
 const most = 6
 
 /** The server's real database, while the present is shown, and the faults that the user can cause. */
-export function DiskSection({ slot, send }: DiskSectionProps) {
+export function DiskSection({ slot, perform }: DiskSectionProps) {
   const { debugStore } = useStores()
   const isPast = useFrameStore(debugStore, ({ moment }) => moment !== null)
   return (
@@ -32,7 +32,7 @@ export function DiskSection({ slot, send }: DiskSectionProps) {
       ) : (
         <Database slot={slot} />
       )}
-      <DiskFaults slot={slot} send={send} />
+      <DiskFaults slot={slot} perform={perform} />
     </>
   )
 }

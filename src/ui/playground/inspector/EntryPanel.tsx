@@ -9,18 +9,20 @@ import {
   type LogIndex,
   type ServerId,
 } from '../../../core/raft/index'
-import { select } from '../../../playground/store/selection-store'
 import { committedThrough } from '../../../core/world/committed'
 import { diskOf } from '../../../core/world/disk-of'
 import { logOf, serversOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
+import { offersOf } from '../../actions/action'
+import { ActionButton } from '../../actions/ActionButton'
+import { entryActions, type EntrySubject } from '../../actions/entry-actions'
+import { usePerform } from '../../actions/use-perform'
 import { entryWords } from '../../picture/logs/entry-words'
 import panel from '../../parts/Panel.module.css'
 import { Section, Fields, PanelHead } from '../../parts/Section'
 import { tintOf } from '../../parts/server-view'
 import { useStores } from '../../parts/stores'
 import { usePolled } from '../../parts/use-frame-store'
-import { useRequest } from '../../parts/use-request'
 
 /** One log entry: its command and client, which servers have it, and whether it can still be lost. */
 export function EntryPanel({
@@ -30,15 +32,14 @@ export function EntryPanel({
   readonly server: ServerId
   readonly index: LogIndex
 }) {
-  const { cluster, clusterStore, viewStore } = useStores()
-  const { run } = useRequest('notice')
+  const { clusterStore } = useStores()
+  const { perform } = usePerform('notice')
   const world = usePolled(() => clusterStore.getState().world, 120)
   const slot = world?.servers[server]
   if (world === null || slot === undefined) return <PanelHead title={`Index ${index}`} />
   const entry = entryAt(logOf(slot), index)
   const words = entryWords(world, server, index)
-  const askFate = async ({ term }: Entry) =>
-    (await import('../fate/FateLane')).showFate(cluster, { index, term }, world.count)
+  const offers = offersOf(entryActions, { world, slot, index, showFate })
   return (
     <>
       <PanelHead title={`Index ${index}`}>
@@ -50,18 +51,11 @@ export function EntryPanel({
         )}
       </PanelHead>
       <div className={panel.actions}>
-        <button
-          type="button"
-          className="btn"
-          onClick={() => select(viewStore, { type: 'server', server })}
-        >
-          Show {server}
-        </button>
-        {entry !== undefined && (
-          <button type="button" className="btn" onClick={() => run(() => askFate(entry))}>
-            Will it survive?
-          </button>
-        )}
+        {offers
+          .filter(({ whyNot }) => whyNot === null)
+          .map((offer) => (
+            <ActionButton key={offer.label} offer={offer} perform={perform} />
+          ))}
       </div>
       <p className={panel.why}>{sentenceOf(words.fate)}</p>
       {entry !== undefined && (
@@ -86,6 +80,9 @@ export function EntryPanel({
     </>
   )
 }
+
+const showFate: EntrySubject['showFate'] = async (cluster, entry, heldAt) =>
+  (await import('../fate/FateLane')).showFate(cluster, entry, heldAt)
 
 function askedBy(entry: Entry): readonly (readonly [string, string | number])[] {
   if (entry.type === 'noop') return [['created by', 'the leader, when it was elected (§8)']]

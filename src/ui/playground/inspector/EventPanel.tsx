@@ -1,28 +1,28 @@
 import { useState } from 'react'
 
-import { RequestError } from '../../../core/lib/request-error'
 import { figure2 } from '../../../core/explain/figure-2/figure-2'
 import { messageName } from '../../../core/explain/messages'
 import { allSentencesOf } from '../../../core/explain/sentences'
 import { serverOf, stateChanges, type Change } from '../../../core/explain/state-changes'
 import { peerName } from '../../../core/explain/words'
 import type { ServerId } from '../../../core/raft/index'
-import type { MessageId } from '../../../core/server/messages'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { select } from '../../../playground/store/selection-store'
 import type { InFlight } from '../../../core/world/world'
+import { offerOf } from '../../actions/action'
+import { ActionButton } from '../../actions/ActionButton'
+import { eventMessageActions } from '../../actions/event-actions'
+import { usePerform } from '../../actions/use-perform'
 import { MessageBody } from '../../picture/message-card/MessageBody'
 import panel from '../../parts/Panel.module.css'
 import { Section, PanelHead, Problem } from '../../parts/Section'
 import { tintOf } from '../../parts/server-view'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { useRequest } from '../../parts/use-request'
 import { EventActions } from './EventActions'
 import styles from './EventPanel.module.css'
 import { WhySection } from './WhySection'
-import { findArrival } from './find-message'
-import { useEvent, useGoToEvent, type SeenEvent } from './use-event'
+import { useEvent, type SeenEvent } from './use-event'
 
 /** The most messages whose fields are shown. The others are counted. */
 const mostMessages = 3
@@ -168,19 +168,16 @@ interface SentSectionProps {
 
 /** The messages that the event sent. Each can be selected, or followed to its arrival. */
 function SentSection({ event, sent, lost }: SentSectionProps) {
-  const { cluster, viewStore } = useStores()
-  const { run, problem } = useRequest()
-  const goToEvent = useGoToEvent()
+  const { viewStore } = useStores()
+  const { perform, problem } = usePerform()
   if (sent.length + lost.length === 0) return null
-  const follow = async (id: MessageId) => {
-    const { length } = shownBranch(cluster.state())
-    const found = await findArrival(cluster, id, event + 1, length)
-    if (found === null) throw new RequestError('The arrival was not found.')
-    await goToEvent(found.event)
-  }
+  const arrivals = sent.map((flying) => ({
+    flying,
+    offer: offerOf(eventMessageActions.goToArrival, { event, flying }),
+  }))
   return (
     <Section title="Sent" note={`${sent.length + lost.length}`}>
-      {sent.map((flying) => (
+      {arrivals.map(({ flying, offer }) => (
         <div key={flying.id} className={styles.row}>
           <button
             type="button"
@@ -188,14 +185,12 @@ function SentSection({ event, sent, lost }: SentSectionProps) {
           >
             {nameOf(flying)}
           </button>
-          <button
-            type="button"
+          <ActionButton
             className={styles.go}
-            aria-label={`Go to the arrival of ${nameOf(flying)}`}
-            onClick={() => run(() => follow(flying.id))}
-          >
-            Go to arrival
-          </button>
+            aria-label={offer.searchLabel ?? undefined}
+            offer={offer}
+            perform={perform}
+          />
         </div>
       ))}
       {lost.map((flying) => (

@@ -25,7 +25,7 @@ import { useStores } from '../../parts/stores'
 import { usePolled, useFrameStore } from '../../parts/use-frame-store'
 import styles from './EventPanel.module.css'
 import { WhySection } from './WhySection'
-import { findLatestArrival, isArrivalOf } from './find-message'
+import { findLatestArrival, isArrivalOf } from '../../../playground/debug/moves/find-message'
 import { useEvent } from './use-event'
 
 /**

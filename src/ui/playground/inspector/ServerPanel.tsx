@@ -68,7 +68,7 @@ export function ServerPanel({ id }: { readonly id: ServerId }) {
       )}
       <ConfigurationSection world={world} slot={slot} />
       {server !== null && <ValuesSection values={server.store.values} />}
-      <DiskSection slot={slot} send={send} />
+      <DiskSection slot={slot} perform={perform} />
       {!isPast && <HealthSection id={id} />}
     </>
   )

@@ -2,7 +2,6 @@ import { useEffect, useState } from 'react'
 
 import type { Debugger } from '../../../playground/debug/debugger'
 import { shownBranch } from '../../../playground/store/debug-store'
-import { select } from '../../../playground/store/selection-store'
 import { newWorld } from '../../../core/world/new-world'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
@@ -59,13 +58,4 @@ async function readEvent(
 function firstWorld(cluster: Pick<Debugger, 'state'>, event: number): World | null {
   const first = newWorld(shownBranch(cluster.state()).header)
   return first.count === event - 1 ? first : null
-}
-
-/** Goes to an event and selects it, so that the whole screen shows it. */
-export function useGoToEvent(): (event: number) => Promise<void> {
-  const { cluster, viewStore } = useStores()
-  return async (event) => {
-    await cluster.goTo(event)
-    select(viewStore, { type: 'event', event })
-  }
 }

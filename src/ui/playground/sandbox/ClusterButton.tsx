@@ -1,8 +1,7 @@
 import { offerOf, type Action } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
 import type { ClusterSubject } from '../../actions/cluster-actions'
-import type { Perform } from '../../actions/use-perform'
-import { useWorldOffer } from '../../actions/use-world-offer'
+import { useWorldOffer, type Perform } from '../../actions/use-perform'
 import styles from '../../parts/Controls.module.css'
 
 interface ClusterButtonProps {

@@ -1,4 +1,4 @@
-import type { Debugger } from '../../../playground/debug/debugger'
+import type { Debugger } from '../debugger'
 import { originOf, type MessageId } from '../../../core/server/messages'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 

@@ -1,0 +1,98 @@
+import { lastIndex } from '../../core/raft/index'
+import type { DiskFault } from '../../core/server/disk-fault'
+import type { Request } from '../../core/world/request'
+import type { ServerSlot } from '../../core/world/world'
+import type { Debugger } from '../../playground/debug/debugger'
+import { isPausedRequest } from '../../runtime/cluster/paused'
+import type { Action } from './action'
+import type { ActiveFault } from './active-faults'
+
+/** A single fault, because the user causes one at a time. */
+export type DiskFaultKind = Exclude<DiskFault['type'], 'several'>
+
+/** A server, and what the user has chosen for its disk. */
+export interface DiskSubject {
+  readonly slot: ServerSlot
+  readonly kind: DiskFaultKind
+  /** How many entries the fault `loseEntries` loses. */
+  readonly lost: number
+  readonly delayMs: number
+  readonly isFull: boolean
+}
+
+const maxDelayMs = 60_000
+
+/** What the user can do to a server's disk. The search leaves these out, because they read a form. */
+export const diskActions = {
+  crashWithFault: {
+    label: 'Crash with this fault',
+    whyNot: whyNotRunning,
+    requests: (subject) => [{ type: 'crash', server: subject.slot.id, fault: faultOf(subject) }],
+  },
+  setDelay: {
+    label: 'Slow',
+    requests: ({ slot, delayMs, isFull }) => [
+      {
+        type: 'disk',
+        server: slot.id,
+        delayMs: Math.min(maxDelayMs, Math.max(0, delayMs)),
+        isFull,
+      },
+    ],
+  },
+  fillOrFree: {
+    label: 'Full: it takes no more writes, and the server stops at the next one',
+    whyNot: whyNotRunning,
+    requests: ({ slot, delayMs, isFull }) => [
+      { type: 'disk', server: slot.id, delayMs, isFull: !isFull },
+    ],
+  },
+} satisfies Readonly<Record<string, Action<DiskSubject>>>
+
+export interface FaultSubject {
+  readonly fault: ActiveFault
+  readonly isRunning: boolean
+}
+
+/** What the user can do to an active fault. */
+export const faultActions = {
+  end: {
+    label: ({ fault }) => fault.label,
+    searchLabel: ({ fault }) => `${fault.label}: ${fault.verb.toLowerCase()}`,
+    hint: ({ fault }) => fault.verb,
+    run: ({ cluster }, { fault, isRunning }) => endFault(cluster, fault.requests, isRunning),
+  },
+} satisfies Readonly<Record<string, Action<FaultSubject>>>
+
+/** Sends the requests that end a fault, in turn. If they need paused time, it is paused for just that long. */
+export async function endFault(
+  cluster: Debugger,
+  requests: readonly Request[],
+  isRunning: boolean,
+): Promise<void> {
+  const pauses = isRunning && cluster.state().moment === null && requests.some(isPausedRequest)
+  if (pauses) await cluster.request({ type: 'pause' })
+  try {
+    for (const request of requests) await cluster.request(request)
+  } finally {
+    if (pauses) await cluster.request({ type: 'play' })
+  }
+}
+
+function whyNotRunning({ slot }: DiskSubject): string | null {
+  return slot.server === null ? `${slot.id} is down.` : null
+}
+
+/** The flipped bit is in the middle of the newest record. */
+function faultOf({ kind, lost, slot: { disk } }: DiskSubject): DiskFault {
+  switch (kind) {
+    case 'loseEntries':
+      return { type: kind, count: Math.min(lost, lastIndex(disk.log) - disk.log.baseIndex) }
+    case 'flipBit':
+      return { type: kind, record: 0, bit: 100 }
+    case 'loseVote':
+    case 'tearLast':
+    case 'erase':
+      return { type: kind }
+  }
+}
