@@ -26,10 +26,12 @@ export default defineConfig({
     baseURL: address,
     // One would answer for files that a test has removed.
     serviceWorkers: 'block',
+    // The server would compress each file again for each test, which takes a twentieth of the time.
+    extraHTTPHeaders: { 'Accept-Encoding': 'identity' },
     actionTimeout: 60_000,
     navigationTimeout: 60_000,
     // DOM snapshots would take a fifth of the time.
-    trace: { mode: 'retain-on-failure', screenshots: false, snapshots: false },
+    trace: { mode: 'retain-on-failure', screenshots: false, snapshots: false, sources: false },
     screenshot: 'only-on-failure',
   },
   projects: [
