@@ -39,6 +39,33 @@ describe('a scenario that was typed', () => {
     ])
   })
 
+  it('stays the draft of its lesson when another text is typed over it', async () => {
+    const original = { name: 'figure-8', text: 'cluster S1 S2 S3\nready\nsettle\n' }
+    const mine = `# mine\n${original.text}`
+    const { editScenario, resumeDraft } = await reload()
+    resumeDraft(original)
+    editScenario(mine)
+    editScenario('c', 'scenario')
+    editScenario('cluster S1', 'scenario')
+
+    const page = await reload()
+    page.resumeDraft(original)
+    expect(page.state()).toMatchObject({
+      name: 'figure-8',
+      text: mine,
+      drafts: [{ name: 'scenario', text: 'cluster S1' }],
+    })
+  })
+
+  it('keeps its name and makes no draft when lines are joined or indented', async () => {
+    const { editScenario, openScenario, state } = await reload()
+    openScenario('a\nb\nc', 'mine')
+    editScenario('a\nb\nc\n', 'scenario')
+    editScenario('  a\n  b\n  c\n', 'scenario')
+    editScenario('  a  b\n  c\n', 'scenario')
+    expect(state()).toMatchObject({ name: 'mine', drafts: [] })
+  })
+
   it('is kept when examples take its place, edited or not, and can be taken back', async () => {
     const { editScenario, openScenario } = await reload()
     editScenario('mine')

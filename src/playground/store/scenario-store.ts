@@ -72,9 +72,15 @@ export async function openScenarioFile(
   openScenario(text, file.name)
 }
 
-/** Keeps what the user typed. Undo can bring a draft back, which then has its name again. */
-export function editScenario(text: string): void {
-  const { name, drafts } = scenarioStore.getState()
+/**
+ * Keeps what the user typed. If the edit replaces most of a typed text, that text becomes a draft, and the new one is
+ * called `newName`. Undo can bring a draft back, which then has its name again.
+ */
+export function editScenario(text: string, newName?: string): void {
+  const before = scenarioStore.getState()
+  const isNew = replacesMost(before.text, text)
+  const drafts = isNew ? draftsNow() : before.drafts
+  const name = isNew ? (newName ?? before.name) : before.name
   const draft = drafts.find((each) => each.text === text)
   scenarioStore.setState({
     text,
@@ -82,6 +88,17 @@ export function editScenario(text: string): void {
     name: draft?.name ?? name,
     drafts: draft === undefined ? drafts : drafts.filter((each) => each !== draft),
   })
+}
+
+/** One keystroke changes at most two lines, unless more are selected. */
+const mostLinesOfKeystroke = 2
+
+/** Whether an edit removed most lines at once, as typing after "select all" does. */
+function replacesMost(before: string, after: string): boolean {
+  const kept = new Set(after.split('\n').map((line) => line.trim()))
+  const lines = before.split('\n').filter((line) => line.trim() !== '')
+  const lost = lines.filter((line) => !kept.has(line.trim())).length
+  return lost > mostLinesOfKeystroke && lost > lines.length / 2
 }
 
 /** Puts a draft back into the editor. If the user typed the current text, that becomes a draft. */

@@ -51,7 +51,7 @@ export function ScenarioPanel() {
         text={text}
         onEdit={(edited) => {
           if (run?.status === 'waiting') stopScenarioHere()
-          editScenario(edited)
+          editScenario(edited, 'scenario')
         }}
         mistakes={mistakes}
         next={next}
