@@ -1,3 +1,4 @@
+import { Learn } from './pages/learn'
 import { expect, test } from './pages/test'
 
 test('a second tab leaves the cluster alone, says so, and offers its own', async ({
@@ -36,4 +37,15 @@ test('the cluster moves to the second tab once the first is closed', async ({ ra
   await otherTab.openWithLeader()
 
   expect(await otherTab.get('x')).toMatchObject({ reply: { value: 'of the first tab' } })
+})
+
+test('a tab that was refused the cluster opens a lesson', async ({ raft, otherTab }) => {
+  await raft.open({ speed: 0 })
+  await otherTab.visit('./?speed=0#/sandbox')
+  await expect(otherTab.screen.text('This cluster runs in another tab.')).toBeVisible()
+
+  await otherTab.visit('./?speed=0#/learn/figure-8')
+
+  await expect(new Learn(otherTab.page).text).toBeVisible()
+  await otherTab.ready()
 })

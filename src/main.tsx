@@ -121,6 +121,8 @@ function explainRefusal(opened: Exclude<Opened, OpenCluster>): void {
     case 'taken':
       if (named !== null && viewOf(named.page, isPresenting).needsOwnCluster !== true)
         return location.replace(opened.ownAddress)
+      // Another page may not need this cluster.
+      addEventListener('hashchange', () => location.reload())
       return refuse(
         'This cluster runs in another tab.',
         `Two pages cannot run the same servers, so this one left “${opened.name}” alone. Close the other tab and reload, or start another cluster here.`,
