@@ -1,0 +1,60 @@
+import type { ReactNode } from 'react'
+
+import { tintOf } from '../../parts/server-view'
+import styles from './EntryCell.module.css'
+import { isQuiet as isQuietText } from './log-texts'
+
+/**
+ * stacked: "term 2" above the text. inline: one line with the text only, for a message or a sentence. narrow: the
+ * number of the term only, for a long log.
+ */
+export type CellForm = 'stacked' | 'inline' | 'narrow'
+
+/** new: it has just come, or was just committed. gone: it was just replaced or lost. torn: half of it is on disk. */
+export type CellMark = 'new' | 'gone' | 'torn'
+
+interface EntryCellProps {
+  /** Null where terms are not shown. */
+  readonly term: number | null
+  /** `x=3`, as `cellText` writes it. Without a text, the cell shows its term. */
+  readonly text: string
+  /** Whether the server knows that the entry is committed. */
+  readonly isCommitted: boolean
+  /** Whether it is no command of a user, and so recedes. By default, no-ops and sessions do. */
+  readonly isQuiet?: boolean | undefined
+  readonly form?: CellForm | undefined
+  readonly mark?: CellMark | undefined
+  /** How many attempts of one command the cell stands for. */
+  readonly times?: number | undefined
+  /** A third line. */
+  readonly children?: ReactNode
+}
+
+/**
+ * The one drawing of a log entry: solid when it is committed, pale and dashed before. It reads no store, and takes
+ * its size from the text around it, or from `--cell-width` and `--cell-height`.
+ */
+export function EntryCell(props: EntryCellProps) {
+  const { term, text, isCommitted, form = 'stacked', mark, times = 1 } = props
+  const isNumber = term !== null && form !== 'stacked' && (form === 'narrow' || text === '')
+  const isQuiet = props.isQuiet ?? isQuietText(text)
+  return (
+    <span
+      className={styles.cell}
+      data-tint={tintOf(term ?? 1)}
+      data-form={form}
+      data-committed={isCommitted}
+      data-mark={mark}
+    >
+      {form === 'stacked' && term !== null && <small>{`term ${term}`}</small>}
+      {isNumber && <b>{term}</b>}
+      {!isNumber && text !== '' && (
+        <span>
+          <b data-quiet={isQuiet}>{text}</b>
+          {times > 1 && <small>{` ×${times}`}</small>}
+        </span>
+      )}
+      {props.children}
+    </span>
+  )
+}
