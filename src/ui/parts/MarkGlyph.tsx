@@ -34,7 +34,7 @@ const shapes = {
   term: (
     <>
       <rect {...entry} height={16} fill="var(--t1)" />
-      <text y="4" fontSize="11" textAnchor="middle" fill="var(--ink)">
+      <text y="4" fontSize="11" textAnchor="middle" fill="var(--on-strong)">
         1
       </text>
     </>

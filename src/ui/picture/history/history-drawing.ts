@@ -139,7 +139,7 @@ function bandLane(name: string, bands: readonly Band[], { x, right }: Scale): La
         : { fill: `var(--t${((term + 7) % 8) + 1})` }
     const room = endOf(band) - x(start)
     const text = clip(label, room) === label ? label : clip(label.replace(/,.*/, ''), room)
-    const fill = term === null ? 'var(--text)' : 'var(--ink)'
+    const fill = term === null ? 'var(--text)' : 'var(--on-strong)'
     return shape(
       'g',
       {},

@@ -23,7 +23,7 @@ import {
  */
 
 const token = (name: string) => `var(--${name})`
-const termColour = (term: number) => token(term === 0 ? 'inset' : `t${tintOf(term)}`)
+const termColour = (term: number) => token(term === 0 ? 'muted' : `t${tintOf(term)}`)
 
 interface LayerProps {
   readonly layout: Layout
@@ -149,7 +149,7 @@ function TermChip({ term, x, y }: Readonly<Record<'term' | 'x' | 'y', number>>) 
   return (
     <g transform={`translate(${round(x)} ${round(y)})`} fill={termColour(term)} textAnchor="middle">
       <rect x={-width / 2} y="-7" width={width} height="14" rx="2" stroke={token('cell-edge')} />
-      <text y="4" fill={token('ink')} fontFamily={token('mono')} fontWeight="600">
+      <text y="4" fill={token('on-strong')} fontFamily={token('mono')} fontWeight="600">
         {term}
       </text>
     </g>

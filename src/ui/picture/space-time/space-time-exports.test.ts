@@ -104,7 +104,7 @@ describe.each(['all', 'withoutHeartbeats'] as const)('the picture as a file: %s'
     if (picked === undefined) throw new Error('somebody leads')
     const svg = spaceTimeSvg(steps, { filter, picked: { type: 'event', event: picked.event } })
     expect(svg).toContain('stroke="#0b57d0"')
-    expect(svg).toContain('fill="#e8f0fd"')
+    expect(svg).toContain('fill="#e9ebf0"')
   })
 
   it('is there for a run without an event', () => {
