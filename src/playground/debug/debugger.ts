@@ -140,6 +140,8 @@ export type Move = (typeof moves)[number]
  * existing one that began with the same request.
  */
 export interface Debugger extends Cluster {
+  /** Carries out a request in the live branch, whatever is shown. It is for programs that run by themselves. */
+  requestLive: Cluster['request']
   state(): DebugState
   /**
    * Calls the listener with the current state, then at each change. Returns a function that

@@ -35,8 +35,8 @@ export function openDebugger(cluster: Cluster): Debugger {
   const unsubscribe = cluster.subscribe((event) => onClusterEvent(parts, event))
 
   return {
-    request: (asked) =>
-      asked?.type === 'disk' ? changeDisk(parts, asked) : carryOut(parts, asked),
+    request: (asked) => send(parts, asked, 'shown'),
+    requestLive: (asked) => send(parts, asked, 'live'),
     diskChanges: (id) => parts.diskChanges.filter((change) => isIn(tree, id, change)),
     move: async (to) => (await loadMoves()).move(to),
     settled: async () => (await loadMoves()).settled(),
@@ -174,8 +174,14 @@ function subscribe(
   return context.listen(listener)
 }
 
-/** Carries out a request at the moment that is shown. */
-async function carryOut(parts: Parts, asked: Request): Promise<RequestResult> {
+/** Where a request is carried out: at the moment that is shown, or in the present of the live branch. */
+type Target = 'shown' | 'live'
+
+function send(parts: Parts, asked: Request, target: Target): Promise<RequestResult> {
+  return asked?.type === 'disk' ? changeDisk(parts, asked, target) : carryOut(parts, asked, target)
+}
+
+async function carryOut(parts: Parts, asked: Request, target: Target): Promise<RequestResult> {
   const { context, loadMoves } = parts
   if (asked?.type === 'setSpeed') {
     parts.requestedSpeed = asked.speed
@@ -188,16 +194,21 @@ async function carryOut(parts: Parts, asked: Request): Promise<RequestResult> {
   if (type !== 'pause' && context.state().stop !== null) context.change({ stop: null })
   if (type === 'pause' || type === 'play') parts.isHeld = false
   if (type === 'play') context.change({ pausedAt: null })
-  if (context.state().moment === null || ofThePresent.has(type))
+  if (target === 'live' || context.state().moment === null || ofThePresent.has(type))
     return context.cluster.request(asked)
   return (await loadMoves()).requestInPast(asked)
 }
 
-async function changeDisk(parts: Parts, request: DiskChange['request']): Promise<RequestResult> {
+async function changeDisk(
+  parts: Parts,
+  request: DiskChange['request'],
+  target: Target,
+): Promise<RequestResult> {
   const { context } = parts
-  const { count: event, servers } = context.shownWorld()
-  const result = await carryOut(parts, request)
-  const { run } = context.shownWorld().header
+  const world = () => (target === 'live' ? context.tree.last(context.live()) : context.shownWorld())
+  const { count: event, servers } = world()
+  const result = await carryOut(parts, request, target)
+  const { run } = world().header
   const incarnation = servers[request.server]?.incarnation
   parts.diskChanges.push({ branch: context.live(), event, request, run, incarnation })
   context.change({})

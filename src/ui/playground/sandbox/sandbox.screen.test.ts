@@ -277,7 +277,7 @@ describe('load', () => {
 
   it('at most 32 puts wait, and those without an answer are counted apart', async () => {
     const { press, cluster } = await openPanel(sampleWorld())
-    vi.spyOn(cluster, 'request')
+    vi.spyOn(cluster, 'requestLive')
       .mockReturnValue(new Promise(() => {}))
       .mockResolvedValueOnce({ type: 'accepted' })
       .mockResolvedValueOnce({ type: 'unknown' } as RequestResult)

@@ -15,7 +15,8 @@ export function runScenarioHere(
   scenarioRunStore.setState({ text: scenario.text, run: null, problem: null })
   const current = startSteppedScenario({
     scenario: scenario.parsed,
-    cluster,
+    // A line may take many requests. If the user looks back meanwhile, they must not go to the past.
+    cluster: { ...cluster, request: cluster.requestLive },
     isFree: how === 'run',
     prepare: async () => {
       if (cluster.state().moment !== null) await cluster.backToPresent()
