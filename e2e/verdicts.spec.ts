@@ -19,7 +19,7 @@ test('values from before a reload are judged, and a stale read turns the header 
   await raft.reload()
   const [alone = ''] = await raft.othersThan((await raft.untilLeader()).id)
   await raft.page.evaluate(() => window.raft.get('x'))
-  await verdict.expect('invariants hold')
+  await verdict.expect('Safe so far')
 
   await raft.untilConverged()
   await raft.partition([alone], await raft.othersThan(alone))
@@ -51,7 +51,7 @@ test('a lesson is red at its stale read, and green a step before', async ({ raft
   await learn.expectStep(lesson.say(stale))
   await verdict.expect('a read was stale')
   await learn.press('ArrowLeft', lesson.say(stale - 1))
-  await verdict.expect('safety properties hold')
+  await verdict.expect('Safe so far')
 })
 
 test('a broken first state is red, and a checker that cannot start gives no verdict', async ({
@@ -66,7 +66,7 @@ test('a broken first state is red, and a checker that cannot start gives no verd
     )
   await raft.openWithLeader()
   await run('cluster S1 S2\nnode S1 term=4 log=1,2,4\nnode S2 term=4 log=1,3,4\nready')
-  await verdict.expect('1 invariant broken')
+  await verdict.expect('1 safety rule broken')
   await expect(verdict.alarm).toContainText('Log Matching was violated at event 0')
   await run('cluster S1\ntimeout S1\nput A x=1 @S1')
   await verdict.expect('safety not known')

@@ -25,7 +25,6 @@ const bundles = {
     'ui/playground/debugger/use-foreseen.ts',
   ],
   lesson: ['ui/course/lesson/LessonPage.tsx'],
-  header: ['ui/controls/header/HeaderState.tsx'],
   learn: ['ui/course/pages/LearnPage.tsx'],
   playback: ['ui/actions/playback/use-playback.ts'],
   shell: [
@@ -72,7 +71,7 @@ const bundles = {
     'ui/playground/debugger/NextSection.tsx',
     'ui/playground/debugger/StopWhen.tsx',
   ],
-  trace: ['ui/judge/TracePage.tsx'],
+  trace: ['ui/app/CheckPage.tsx'],
   panels: [
     'ui/picture/history/HistoryView.tsx',
     'ui/picture/space-time/SpaceTime.tsx',
@@ -136,7 +135,7 @@ export function createChunkNames(): (id: string, graph: ModuleGraph) => string |
 function chunkOf(importers: readonly string[]): string | null {
   const [first, ...others] = importers
   if (first === undefined) return null
-  if (['start', 'common', 'header', 'playback'].includes(first)) return first
+  if (['start', 'common', 'playback'].includes(first)) return first
   if (['lesson', 'learn', 'sandbox'].every((name) => importers.includes(name))) return 'common'
   const sharers = others.filter((name) => splitFor(first).includes(name))
   if (first === 'lesson' || sharers.length > 0) return [first, ...sharers].join('-')

@@ -13,7 +13,7 @@ import { root } from './install.mjs'
 
 /** The lazy parts that are shown around a page. The closed menu and other invisible parts may arrive later. */
 const slide = ['Notices.tsx', 'Overlays.tsx']
-const shell = [...slide, 'HeaderState.tsx']
+const shell = [...slide, 'Verdicts.tsx']
 const lesson = [...slide, 'LessonPage.tsx']
 const bands = ['BranchStrip.tsx', 'RuleBand.tsx', 'StopBand.tsx']
 const sandbox = [...shell, ...bands, 'Screen.tsx', 'MessageCard.tsx', 'ReloadOffer.tsx']
@@ -42,7 +42,7 @@ const pages = [
   { name: 'final test', budgetKb: 390, parts: [...slide, 'ExamPage.tsx'] },
   { name: "a puzzle's solution", budgetKb: 390, parts: [...shell, 'SolutionPage.tsx'] },
   { name: 'lesson editor', budgetKb: 560, parts: [...slide, 'LessonEditor.tsx'] },
-  { name: 'trace', budgetKb: 440, parts: [...shell, 'TracePage.tsx'] },
+  { name: 'trace', budgetKb: 440, parts: [...shell, 'CheckPage.tsx'] },
   { name: 'workshop', budgetKb: 740, parts: [...shell, 'WorkshopPage.tsx'] },
   { name: 'a link to a run', budgetKb: 540, parts: [...sandbox, 'LinkPage.tsx', 'share-run.ts'] },
   { name: 'a frame in an article', budgetKb: 440, parts: ['open-embed.tsx'] },

@@ -60,7 +60,7 @@ export interface ExamRoute {
   readonly step: StepLabel | null
 }
 
-/** The trace of a foreign Raft. Without `id` and `file`, the page asks for one. */
+/** The trace of a foreign Raft. Without `id` and `file` it is Check, which asks for a trace or a history. */
 export interface TracePage {
   readonly page: 'trace'
   /** A trace that the browser has stored, or `sample`. */
@@ -169,9 +169,9 @@ const pages: {
     },
   },
   trace: {
-    mode: 'debug',
+    mode: 'sandbox',
     parse({ path, query }) {
-      const match = /^trace\b(?:\/(\w+))?/u.exec(path)
+      const match = /^(?:trace\b|check$)(?:\/(\w+))?/u.exec(path)
       return match && tracePage(match[1], query?.get('file'), query?.get('mapping'))
     },
   },
@@ -210,7 +210,7 @@ const pages: {
   workshop: {
     mode: 'learn',
     parse({ path, query }) {
-      const match = /^learn\/workshop(?:\/([\w-]+)(?:\/(\w+))?)?$/u.exec(path)
+      const match = /^(?:learn\/)?workshop(?:\/([\w-]+)(?:\/(\w+))?)?$/u.exec(path)
       return match && workshopPage(match[1], match[2], query?.get('code'))
     },
   },
@@ -236,6 +236,31 @@ const pages: {
 
 export function modeOf({ page }: Page): Mode {
   return pages[page].mode
+}
+
+/** The links of the header, and their addresses. */
+export const sections = {
+  Learn: '#/learn',
+  Sandbox: '#/sandbox',
+  Workshop: '#/learn/workshop',
+  Check: '#/check',
+} as const
+
+export type Section = keyof typeof sections
+
+/** The link that the header marks on a page. The introduction belongs to none. */
+export function sectionOf(route: Page): Section | null {
+  switch (route.page) {
+    case 'intro':
+    case 'tour':
+      return null
+    case 'workshop':
+      return 'Workshop'
+    case 'trace':
+      return 'Check'
+    default:
+      return modeOf(route) === 'learn' ? 'Learn' : 'Sandbox'
+  }
 }
 
 /** A leading `rule` or `file` decides. Otherwise, a link with a recording has the field `d`. */
@@ -282,6 +307,7 @@ export function formatRoute(route: Page): string {
       if (route.file !== null) fields.set('file', route.file)
       if (route.mapping !== null) fields.set('mapping', route.mapping)
       const query = fields.toString()
+      if (route.id === null && query === '') return sections.Check
       return `#/trace${route.id === null ? '' : `/${route.id}`}${query === '' ? '' : `?${query}`}`
     }
     case 'workshop': {

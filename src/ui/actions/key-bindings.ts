@@ -12,8 +12,10 @@ export interface KeyBinding {
   /** The name of its action in the table. */
   readonly id: string
   readonly key: ActionKey
-  /** The offer for the key's subject, or the sentence that says why there is no subject. Null is no subject and no sentence. */
-  readonly offer: (state: ActionState, pressed: string) => Offer | string | null
+  /** The offer for the key's subject, or the sentence that says why there is no subject. */
+  readonly offer: (state: ActionState, pressed: string) => Offer | string
+  /** Whether it changes the servers or the moment that is shown. */
+  readonly changesRun: boolean
 }
 
 const { select, ...onSelectedServer } = serverActions
@@ -21,23 +23,24 @@ const { select, ...onSelectedServer } = serverActions
 /** All keys, in the order of the help. Groups without keys are left out, because every lesson downloads these. */
 export const keyBindings: readonly KeyBinding[] = [
   ...bind(timeActions, (state: ActionState) => state),
-  ...bind({ select }, numberedServer),
+  ...bind({ select }, numberedServer, { changesRun: false }),
   ...bind(onSelectedServer, selectedServer),
   ...bind(linkActions, selectedLink),
   ...bind(messageActions, selectedMessage),
-  ...bind(pageActions, (state: ActionState) => state),
+  ...bind(pageActions, (state: ActionState) => state, { changesRun: false }),
 ]
 
 function bind<Subject extends object>(
   group: Readonly<Record<string, Action<NoInfer<Subject>>>>,
-  subjectOf: (state: ActionState, pressed: string) => Subject | string | null,
+  subjectOf: (state: ActionState, pressed: string) => Subject | string,
+  { changesRun } = { changesRun: true },
 ): readonly KeyBinding[] {
   return Object.entries(group).flatMap(([id, action]) => {
     const offer: KeyBinding['offer'] = (state, pressed) => {
       const subject = subjectOf(state, pressed)
-      return subject === null || typeof subject === 'string' ? subject : offerOf(action, subject)
+      return typeof subject === 'string' ? subject : offerOf(action, subject)
     }
-    return action.key === undefined ? [] : [{ id, key: action.key, offer }]
+    return action.key === undefined ? [] : [{ id, key: action.key, offer, changesRun }]
   })
 }
 
@@ -57,8 +60,7 @@ function selectedLink({ world, selection }: ActionState): LinkSubject | string {
   return { world, a: selection.a, b: selection.b }
 }
 
-/** Enter and Delete have other uses, so they say nothing while no message is selected. */
-function selectedMessage({ world, selection, isPaused }: ActionState): MessageSubject | null {
-  if (world === null || selection?.type !== 'message') return null
+function selectedMessage({ world, selection, isPaused }: ActionState): MessageSubject | string {
+  if (world === null || selection?.type !== 'message') return 'Select a message first.'
   return { world, id: selection.id, isPaused }
 }

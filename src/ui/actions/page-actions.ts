@@ -49,6 +49,7 @@ export const pageActions = {
   clusters: opens('Saved clusters…', 'clusters'),
   http: opens('HTTP console…', 'http'),
   help: { ...opens('Help and keys', 'help'), hint: 'Help', key: plainKey('?', 'this help') },
+  search: { ...opens('Search…', 'commands'), searchLabel: null, hint: 'Ctrl K' },
   real: opens('What is real here, and what is not', 'real'),
   clear: {
     label: 'Clear selection',

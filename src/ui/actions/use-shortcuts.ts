@@ -1,7 +1,6 @@
 import { useEffectEvent, useLayoutEffect } from 'react'
 
 import { addNotice, type ClusterStore } from '../../playground/store/cluster-store'
-import { useDialogs } from '../parts/Dialog'
 import { useStores } from '../parts/stores'
 import { bindingOf, type Press } from './shortcuts'
 import { actionStateOf } from './subjects'
@@ -12,23 +11,22 @@ export interface StepKeys {
   readonly next: () => void
   readonly previous: () => void
   readonly toggleMotion?: () => void
+  /** Whether the servers only follow the lesson's script, so that keys must not change them. */
+  readonly isWatched?: boolean
 }
 
-/** Lets single keys act on the whole page, and Ctrl K open the palette. A key that doesn't apply says why. */
+const onlyWatched =
+  'This key would change the picture that the lesson describes. To try things out, press Inspect first.'
+
+/** Lets single keys act on the whole page. A key that doesn't apply says why. */
 export function useShortcuts(steps?: StepKeys): void {
   const stores = useStores()
-  const open = useDialogs()
   const { perform } = usePerform('notice')
   const stepKeys = useEffectEvent(() => steps)
   // Before the browser paints, so that no key is lost on a page that is already visible.
   useLayoutEffect(() => {
     const explain = replacingNotice(stores.clusterStore)
     const onKeyDown = (event: KeyboardEvent, isPointerFocus: boolean) => {
-      if (event.key === 'k' && (event.ctrlKey || event.metaKey)) {
-        event.preventDefault()
-        open('commands')
-        return
-      }
       if (event.defaultPrevented) return
       if (event.key === 'Escape') leaveField(targetOf(event))
       const { hasKeys } = stores.viewStore.getState()
@@ -43,8 +41,9 @@ export function useShortcuts(steps?: StepKeys): void {
         return
       }
       const state = actionStateOf(stores)
-      const offer = state.world === null ? null : binding.offer(state, event.key)
-      if (offer === null) return
+      if (state.world === null) return
+      const found = binding.offer(state, event.key)
+      const offer = binding.changesRun && stepKeys()?.isWatched === true ? onlyWatched : found
       const whyNot = typeof offer === 'string' ? offer : offer.whyNot
       if (whyNot !== null && isQuiet) return explain(null)
       event.preventDefault()
@@ -55,7 +54,7 @@ export function useShortcuts(steps?: StepKeys): void {
       if (typeof offer !== 'string') perform(offer)
     }
     return listenForKeys(onKeyDown)
-  }, [stores, open, perform])
+  }, [stores, perform])
 }
 
 /** Returns a function that shows a notice in place of its last one. Null only takes the last one away. */

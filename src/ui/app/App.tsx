@@ -6,7 +6,6 @@ import type { FirstRun } from './first-run/use-first-run'
 import { DialogContext } from '../parts/Dialog'
 import { Region, lazy } from '../parts/Region'
 import { useStores } from '../parts/stores'
-import { useIsPhone } from '../parts/use-media'
 import styles from './App.module.css'
 import { Header } from '../controls/header/Header'
 import { useTheme } from '../parts/use-theme'
@@ -33,9 +32,7 @@ export function App() {
   const route = useStoreNow(viewStore, (state) => state.route)
   const dialog = useStoreNow(viewStore, (state) => state.dialog)
   const view = viewOf(route.page, route.isPresenting)
-  const isPresenting = route.isPresenting && view.layout === 'slide'
-  const isPhone = useIsPhone()
-  const isPlain = view.header === 'plain' || (view.header === 'plain on a phone' && isPhone)
+  const isPresenting = route.isPresenting && view.canPresent === true
   const landings = useLandings(route.page === 'intro')
   const [firstRun, setFirstRun] = useState<FirstRun | null>(null)
   useEffect(() => {
@@ -46,9 +43,9 @@ export function App() {
   return (
     <DialogContext value={open}>
       <div className={styles.app} data-page={view.layout}>
-        {view.header !== 'none' && (
+        {!isPresenting && (
           <Region name="The header" area="head">
-            <Header isPlain={isPlain} />
+            <Header hasCluster={view.hasCluster === true} canPresent={view.canPresent === true} />
           </Region>
         )}
         {!isPresenting && view.hidesNotices !== true && (
@@ -59,7 +56,7 @@ export function App() {
         <Region
           key={view.key ?? route.page}
           name="The screen"
-          area={view.layout === 'first-run' ? 'hero' : 'main'}
+          area="main"
           loading={view.key !== 'panels' && <p className={styles.loading}>Loading…</p>}
         >
           {view.draw(route, firstRun)}

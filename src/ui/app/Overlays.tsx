@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 
 import { closeDialog } from '../../playground/store/navigate'
-import type { DialogName } from '../../playground/store/selection-store'
+import type { DialogName, ViewStore } from '../../playground/store/selection-store'
 import { useStores } from '../parts/stores'
 import { useFullScreen } from '../playground/present/use-full-screen'
 import { Dialogs } from './dialogs/Dialogs'
@@ -12,11 +12,23 @@ interface OverlaysProps {
   readonly isPresenting: boolean
 }
 
-/** What every page needs once the user acts, but not for its first picture: dialogs, full screen, and care for the focus. */
+/** What every page needs once the user acts, but not for its first picture: dialogs, the search, full screen, and care for the focus. */
 export function Overlays({ dialog, isPresenting }: OverlaysProps) {
   const { viewStore } = useStores()
   useFullScreen(isPresenting)
   useEffect(() => guardDoubleClicks(document), [])
   useEffect(() => keepFocus(document), [])
+  useEffect(() => searchOnCtrlK(viewStore), [viewStore])
   return <Dialogs open={dialog} onClose={(name) => closeDialog(viewStore, name)} />
+}
+
+/** Returns a function that stops listening. */
+function searchOnCtrlK(view: ViewStore): () => void {
+  function onKeyDown(event: KeyboardEvent): void {
+    if (event.key !== 'k' || !(event.ctrlKey || event.metaKey) || event.defaultPrevented) return
+    event.preventDefault()
+    view.setState({ dialog: 'commands' })
+  }
+  document.addEventListener('keydown', onKeyDown)
+  return () => document.removeEventListener('keydown', onKeyDown)
 }

@@ -6,7 +6,7 @@ it.each(['#/learn/figure-8?utm_source=x', '#/learn/figure-8.'])(
   '%s opens the lesson',
   async (address) => {
     const { viewStore } = await openApp(address)
-    await sees('All lessons')
+    await sees('Glossary')
     expect(viewStore.getState().route).toMatchObject({ page: 'lesson', name: 'figure-8' })
   },
 )

@@ -32,7 +32,7 @@ const Present = lazy(async () => ({
 const FirstRunSlide = lazy(async () => ({
   default: (await import('./first-run/FirstRunSlide')).FirstRunSlide,
 }))
-const TracePage = lazy(async () => ({ default: (await import('../judge/TracePage')).TracePage }))
+const CheckPage = lazy(async () => ({ default: (await import('./CheckPage')).CheckPage }))
 const WorkshopPage = lazy(async () => ({
   default: (await import('../workshop/WorkshopPage')).WorkshopPage,
 }))
@@ -45,9 +45,11 @@ interface LazyPart {
 /** How a page is drawn, and what is drawn around it. */
 export interface PageView<Name extends PageName> {
   /** How `App.module.css` arranges the page. */
-  readonly layout: 'first-run' | 'screen' | 'list' | 'slide'
-  /** A plain header leaves out the state of the user's cluster, which doesn't belong above pictures of other servers. */
-  readonly header: 'full' | 'plain' | 'plain on a phone' | 'none'
+  readonly layout: 'screen' | 'page'
+  /** Whether the header shows the verdict on the user's cluster, which doesn't belong above pictures of other servers. */
+  readonly hasCluster?: true
+  /** Whether `?present` shows the page larger and without the header. */
+  readonly canPresent?: true
   /** The code that `draw` needs. Null if it comes with the app. */
   readonly part: LazyPart | null
   /** The code of the pages that the user will probably open next. */
@@ -67,13 +69,14 @@ export interface PageView<Name extends PageName> {
 
 const panels: PageView<'sandbox' | 'debug'> = {
   layout: 'screen',
-  header: 'full',
+  hasCluster: true,
+  canPresent: true,
   part: Screen,
   needsOwnCluster: true,
   key: 'panels',
   slide: {
-    layout: 'slide',
-    header: 'none',
+    layout: 'page',
+    canPresent: true,
     part: Present,
     needsOwnCluster: true,
     key: 'present',
@@ -85,76 +88,67 @@ const panels: PageView<'sandbox' | 'debug'> = {
 /** The view of every page. `route.ts` has its address. */
 const views: { readonly [Name in PageName]: PageView<Name> } = {
   intro: {
-    layout: 'first-run',
-    header: 'plain',
+    layout: 'page',
     part: null,
     next: [FirstRunSlide, Screen],
     needsOwnCluster: true,
     draw: (_, firstRun) => <FirstRunPage firstRun={firstRun} />,
   },
   tour: {
-    layout: 'slide',
-    header: 'none',
+    layout: 'page',
     part: FirstRunSlide,
     draw: (_, firstRun) => firstRun?.isTold === true && <FirstRunSlide firstRun={firstRun} />,
   },
   sandbox: panels,
   debug: panels,
   lessons: {
-    layout: 'list',
-    header: 'plain on a phone',
+    layout: 'page',
     part: LearnPage,
     next: [LessonPage],
     draw: () => <LearnPage />,
   },
   lesson: {
-    layout: 'slide',
-    header: 'none',
+    layout: 'page',
+    canPresent: true,
     part: LessonPage,
     draw: ({ name }) => <LessonPage name={name} />,
   },
   edit: {
-    layout: 'slide',
-    header: 'none',
+    layout: 'page',
     part: LessonEditor,
     draw: ({ name, step }) => <LessonEditor name={name} step={step} />,
   },
   exam: {
-    layout: 'slide',
-    header: 'none',
+    layout: 'page',
+    canPresent: true,
     part: ExamPage,
     draw: (route) => <ExamPage route={route} />,
   },
   figure2: {
-    layout: 'list',
-    header: 'plain on a phone',
+    layout: 'page',
     part: Figure2Page,
     draw: ({ line }) => <Figure2Page line={line} />,
   },
-  wholeCourse: { layout: 'list', header: 'plain', part: WholeCourse, draw: () => <WholeCourse /> },
+  wholeCourse: { layout: 'page', part: WholeCourse, draw: () => <WholeCourse /> },
   solution: {
-    layout: 'list',
-    header: 'plain',
+    layout: 'page',
     part: SolutionPage,
     draw: ({ fragment }) => <SolutionPage key={fragment} link={fragment} />,
   },
   workshop: {
-    layout: 'list',
-    header: 'none',
+    layout: 'page',
     part: WorkshopPage,
     isSilent: true,
     draw: (route) => <WorkshopPage route={route} />,
   },
   trace: {
-    layout: 'screen',
-    header: 'none',
-    part: TracePage,
+    layout: 'page',
+    part: CheckPage,
     isSilent: true,
-    draw: (route) => <TracePage route={route} />,
+    draw: (route) => <CheckPage route={route} />,
   },
   link: {
-    layout: 'slide',
-    header: 'none',
+    layout: 'page',
     part: LinkPage,
     next: [Screen],
     isSilent: true,

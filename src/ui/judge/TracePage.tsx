@@ -1,35 +1,30 @@
 import { useEffect, useRef, useState } from 'react'
 
-import type { KeptBranch } from '../../runtime/adapters/branches-indexeddb'
 import { inSlices } from '../../playground/debug/recording/in-slices'
-import { pageLimits, readMapping, readTrace } from '../../judge/trace-run/read-trace'
+import { readMapping, readTrace } from '../../judge/trace-run/read-trace'
 import type { TraceRun } from '../../judge/trace-run/trace-run'
-import { grouped } from '../../core/explain/words'
 import { reasonOf } from '../../core/lib/reason-of'
-import { debugPage, formatRoute, tracePage, type TracePage as TraceRoute } from '../../route'
-import headerStyles from '../controls/header/Header.module.css'
-import { Logo } from '../parts/Icon'
+import { formatRoute, type TracePage as TraceRoute } from '../../route'
+import { PageBar } from '../controls/header/PageBar'
 import { StoresContext, useStores } from '../parts/stores'
 import { useFrameStore } from '../parts/use-frame-store'
-import { useRequest } from '../parts/use-request'
+import { CheckStart } from './CheckStart'
 import styles from './Trace.module.css'
 import { TraceScreen } from './TraceScreen'
-import {
-  loadTrace,
-  openTraceFile,
-  saveTraceView,
-  savedTraceView,
-  storedTraces,
-} from './trace-source'
+import { loadTrace, saveTraceView, savedTraceView } from './trace-source'
+
+interface TracePageProps {
+  readonly route: TraceRoute
+  /** Opens a trace or a history. */
+  readonly onOpen: (file: File) => void
+}
 
 /**
  * The page of somebody else's Raft. Nothing below it gets the stores of the user's cluster, so no component can show or do
  * more than a `TraceRun` and its `Cursor` offer: one that asks for a world, a fork or a fault throws.
  */
-export function TracePage({ route }: { readonly route: TraceRoute }) {
-  const { viewStore } = useStores()
-  const { run } = useRequest('notice')
-  const hasKeys = useFrameStore(viewStore, (view) => view.hasKeys)
+export function TracePage({ route, onOpen }: TracePageProps) {
+  const hasKeys = useFrameStore(useStores().viewStore, (view) => view.hasKeys)
   const picker = useRef<HTMLInputElement>(null)
   return (
     <StoresContext value={null}>
@@ -37,16 +32,17 @@ export function TracePage({ route }: { readonly route: TraceRoute }) {
         key={formatRoute(route)}
         route={route}
         hasKeys={hasKeys}
+        onOpen={onOpen}
         onPick={() => picker.current?.click()}
       />
       <input
         ref={picker}
         type="file"
         hidden
-        aria-label="Trace to open"
+        aria-label="File to check"
         onChange={({ target }) => {
           const file = target.files?.[0]
-          if (file !== undefined) run(() => openTraceFile(file, viewStore))
+          if (file !== undefined) onOpen(file)
           target.value = ''
         }}
       />
@@ -54,62 +50,50 @@ export function TracePage({ route }: { readonly route: TraceRoute }) {
   )
 }
 
-interface TraceProps {
-  readonly route: TraceRoute
+interface TraceProps extends TracePageProps {
   readonly hasKeys: boolean
   readonly onPick: () => void
 }
 
-function Trace({ route, hasKeys, onPick }: TraceProps) {
+function Trace({ route, hasKeys, onOpen, onPick }: TraceProps) {
   const [mapping, setMapping] = useState(() => savedTraceView().mapping ?? route.mapping ?? '')
   const loaded = useTrace(route, mapping)
-  const [first] = loaded.type === 'open' ? loaded.run.steps : []
   function applyMapping(text: string): void {
     saveTraceView({ mapping: text, event: null, stage: null })
     setMapping(text)
   }
+  if (loaded.type === 'reading')
+    return (
+      <main className={styles.start}>
+        <label>
+          Reading the trace… <progress value={loaded.done} />
+        </label>
+      </main>
+    )
+  if (loaded.type === 'none') return <CheckStart problem={loaded.problem} {...{ onOpen, onPick }} />
+  const [first] = loaded.run.steps
+  if (first === undefined) {
+    const problem = `Cannot be judged. ${loaded.run.verdict.problems.join(' ')}`
+    return <CheckStart {...{ problem, onOpen, onPick }} />
+  }
   return (
-    <>
-      <header className={`${headerStyles.header} ${styles.header}`}>
-        <Logo />
-        <h1>{loaded.type === 'open' ? loaded.name : 'Raft playground'}</h1>
-        {first !== undefined && (
-          <button type="button" className="btn" onClick={onPick}>
-            Open a trace…
+    <div className={styles.page}>
+      <section className={styles.title} aria-label="File">
+        <PageBar title={loaded.name}>
+          <button type="button" onClick={onPick}>
+            Open a file…
           </button>
-        )}
-        <a className="btn" href={formatRoute(debugPage())} title="Back to your cluster">
-          Close
-        </a>
-      </header>
-      {loaded.type === 'open' && first !== undefined ? (
-        <TraceScreen
-          key={loaded.mapping}
-          run={loaded.run}
-          first={first}
-          hasKeys={hasKeys}
-          mapping={mapping}
-          onMapping={applyMapping}
-        />
-      ) : (
-        <main className={styles.start}>
-          {loaded.type === 'reading' ? (
-            <label>
-              Reading the trace… <progress value={loaded.done} />
-            </label>
-          ) : (
-            <Invitation
-              onPick={onPick}
-              problem={
-                loaded.type === 'open'
-                  ? `Cannot be judged. ${loaded.run.verdict.problems.join(' ')}`
-                  : loaded.problem
-              }
-            />
-          )}
-        </main>
-      )}
-    </>
+        </PageBar>
+      </section>
+      <TraceScreen
+        key={loaded.mapping}
+        run={loaded.run}
+        first={first}
+        hasKeys={hasKeys}
+        mapping={mapping}
+        onMapping={applyMapping}
+      />
+    </div>
   )
 }
 
@@ -143,67 +127,4 @@ function useTrace({ id, file }: TraceRoute, mapping: string): Loaded {
     return () => controller.abort()
   }, [id, file, mapping])
   return loaded
-}
-
-const example = `{"ev":"start","nodes":["a","b","c"]}
-{"ev":"send","id":1,"src":"a","dest":"b","body":{"term":1,"lastLogIndex":0,"lastLogTerm":0}}
-{"ev":"recv","id":1}
-{"ev":"send","id":2,"re":1,"src":"b","dest":"a","body":{"term":1,"voteGranted":true}}`
-
-function Invitation({
-  problem,
-  onPick,
-}: {
-  readonly problem: string | null
-  readonly onPick: () => void
-}) {
-  const [stored, setStored] = useState<readonly KeptBranch[]>([])
-  useEffect(() => void storedTraces().then(setStored), [])
-  return (
-    <div className={styles.prose}>
-      {problem !== null && (
-        <p role="alert" className={styles.problem}>
-          {problem}
-        </p>
-      )}
-      <h2 className={styles.headline}>Open your own Raft’s trace</h2>
-      <p>
-        A trace lists the messages that your servers sent. This page looks for the first one that
-        the rules of Raft forbid, and shows the earlier lines that prove it.
-      </p>
-      <div className={styles.buttons}>
-        <button type="button" className="btn ink" onClick={onPick}>
-          Open a trace…
-        </button>
-        <a className="btn" href={formatRoute(tracePage('sample'))}>
-          Try the sample
-        </a>
-      </div>
-      <p className="muted">
-        Or drop the file here: up to {pageLimits.megabytes} MB and {grouped(pageLimits.lines)}{' '}
-        lines. It stays in this browser.
-      </p>
-      {stored.length > 0 && <h3>Opened before</h3>}
-      {stored.map(({ id, name, at }) => (
-        <a key={id} href={formatRoute(tracePage(id))}>
-          {name}, {new Date(at).toLocaleString()}
-        </a>
-      ))}
-      <h3>How to get a trace</h3>
-      <p>
-        <b>A Maelstrom node:</b> run <code>raft-playground test --open -- ./my-node</code>
-      </p>
-      <p>
-        <b>A course lab in Go:</b> add the recorder, as the project’s{' '}
-        <code>docs/guide/your-own-raft.md</code> shows.
-      </p>
-      <p>
-        <b>Any other Raft:</b> print a line of JSON when a message is sent, and one before it is
-        delivered. Other output in between is skipped.
-      </p>
-      <pre tabIndex={0} role="group" aria-label="Example">
-        {example}
-      </pre>
-    </div>
-  )
 }

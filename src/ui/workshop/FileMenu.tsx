@@ -37,7 +37,7 @@ export function FileMenu({ task, id, text }: TaskCode) {
   const last = lastStageOf(task, all)
   return (
     <>
-      <button type="button" className="btn" popoverTarget="code-file">
+      <button type="button" popoverTarget="code-file">
         File
       </button>
       <div

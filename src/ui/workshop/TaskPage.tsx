@@ -3,6 +3,7 @@ import { useEffect, useEffectEvent, useMemo, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { useStore } from 'zustand'
 
+import { PageBar } from '../controls/header/PageBar'
 import { goToPlace } from '../parts/editor/text-editor'
 import screenStyles from '../playground/screen/Screen.module.css'
 import { Icon } from '../parts/Icon'
@@ -15,7 +16,6 @@ import { CodePane } from './CodePane'
 import { FileMenu } from './FileMenu'
 import { ResultPane } from './ResultPane'
 import styles from './Workshop.module.css'
-import { WorkshopHeader } from './WorkshopHeader'
 import { draftKey } from './drafts'
 import { moveCursor } from './move-cursor'
 import { notRun, runStore, startRun, stopRun, updateRun } from './runs'
@@ -60,41 +60,39 @@ export function TaskPage({ task, draftId }: TaskPageProps) {
     />
   )
   return (
-    <>
-      <WorkshopHeader back="Workshop" href={addressOf(null)} title={`${task.note}: ${task.title}`}>
+    <main className={styles.task} data-tab={tab}>
+      <PageBar title={`${task.note}: ${task.title}`}>
         <FileMenu {...code} />
         <RunButton isRunning={progress !== null} onRun={run} />
-      </WorkshopHeader>
-      <main className={styles.task} data-tab={tab}>
-        <Brief {...code} inheritedStage={inheritedStage} />
-        {!isWide && tabList}
-        <CodePane
-          {...code}
-          isSaved={isSaved}
-          editor={editor}
-          result={result}
-          cursor={cursor}
-          isShown={isWide || tab === 'code'}
-          onOpen={setEditor}
-        />
-        {isWide && tabList}
-        <div
-          id="pane-panel"
-          role="tabpanel"
-          tabIndex={0}
-          aria-labelledby={`pane-${tab}`}
-          className={styles.pane}
-          key={tab}
-        >
-          {tab === 'result' && <ResultPane {...code} {...outcome} onLine={showLine} />}
-          {tab === 'task' && <TaskRules task={task} />}
-          {tab === 'api' && <Api />}
-        </div>
-        <p role="status" className="vh">
-          {result && `${result.title}. ${result.text}`}
-        </p>
-      </main>
-    </>
+      </PageBar>
+      <Brief {...code} inheritedStage={inheritedStage} />
+      {!isWide && tabList}
+      <CodePane
+        {...code}
+        isSaved={isSaved}
+        editor={editor}
+        result={result}
+        cursor={cursor}
+        isShown={isWide || tab === 'code'}
+        onOpen={setEditor}
+      />
+      {isWide && tabList}
+      <div
+        id="pane-panel"
+        role="tabpanel"
+        tabIndex={0}
+        aria-labelledby={`pane-${tab}`}
+        className={styles.pane}
+        key={tab}
+      >
+        {tab === 'result' && <ResultPane {...code} {...outcome} onLine={showLine} />}
+        {tab === 'task' && <TaskRules task={task} />}
+        {tab === 'api' && <Api />}
+      </div>
+      <p role="status" className="vh">
+        {result && `${result.title}. ${result.text}`}
+      </p>
+    </main>
   )
 }
 

@@ -9,7 +9,6 @@ import { useStores } from '../parts/stores'
 import { problemText } from '../parts/use-request'
 import { TaskPage } from './TaskPage'
 import styles from './Workshop.module.css'
-import { WorkshopHeader } from './WorkshopHeader'
 import { unpackCode } from './code-transfer'
 import { draftKey } from './drafts'
 import { addressOf, drafts, parts, progressName, tasks, type Task } from './tasks'
@@ -61,39 +60,37 @@ interface TaskListProps {
 function TaskList({ children }: TaskListProps) {
   const done = useDone()
   return (
-    <>
-      <WorkshopHeader back="Learn" href={formatRoute({ page: 'lessons' })} title="Workshop" />
-      <main className={learnStyles.page}>
-        <div className={`${learnStyles.middle} ${styles.list}`}>
-          {children && (
-            <p role="alert" className={styles.problem}>
-              {children}
-            </p>
-          )}
-          <p className={courseStyles.intro}>
-            Here Raft is your code: about 120 lines of JavaScript. It runs on servers that lose
-            messages and crash. If it goes wrong, you see a short run that shows how.
+    <main className={learnStyles.page}>
+      <div className={`${learnStyles.middle} ${styles.list}`}>
+        {children && (
+          <p role="alert" className={styles.problem}>
+            {children}
           </p>
-          {Object.entries(parts).map(([part, { title, about }]) => (
-            <section key={part} className={courseStyles.chapter} aria-label={title}>
-              <h2>{title}</h2>
-              <p>{about}</p>
-              <ol className={courseStyles.cards}>
-                {tasks
-                  .filter((task) => task.part === part)
-                  .map((task) => (
-                    <Card
-                      key={task.name}
-                      task={task}
-                      isDone={done.includes(progressName(task.name))}
-                    />
-                  ))}
-              </ol>
-            </section>
-          ))}
-        </div>
-      </main>
-    </>
+        )}
+        <h1>Write your own Raft</h1>
+        <p className={courseStyles.intro}>
+          Here Raft is your code: about 120 lines of JavaScript. It runs on servers that lose
+          messages and crash. If it goes wrong, you see a short run that shows how.
+        </p>
+        {Object.entries(parts).map(([part, { title, about }]) => (
+          <section key={part} className={courseStyles.chapter} aria-label={title}>
+            <h2>{title}</h2>
+            <p>{about}</p>
+            <ol className={courseStyles.cards}>
+              {tasks
+                .filter((task) => task.part === part)
+                .map((task) => (
+                  <Card
+                    key={task.name}
+                    task={task}
+                    isDone={done.includes(progressName(task.name))}
+                  />
+                ))}
+            </ol>
+          </section>
+        ))}
+      </div>
+    </main>
   )
 }
 

@@ -2,7 +2,6 @@ import { serverId } from '../../../core/raft/index'
 import { navigate } from '../../../playground/store/navigate'
 import { leaderOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
-import { Logo } from '../../parts/Icon'
 import { usualSpec, type PictureSpec } from '../../parts/picture-context'
 import { useStores } from '../../parts/stores'
 import { useFrameStore, usePolled } from '../../parts/use-frame-store'
@@ -55,8 +54,7 @@ export function FirstRunSlide({ firstRun }: { readonly firstRun: FirstRun }) {
   )
   return (
     <SlidePage
-      title="Raft playground"
-      exit={<Logo />}
+      title="Introduction"
       tools={
         <button type="button" onClick={() => send({ type: 'end' })}>
           Skip the introduction

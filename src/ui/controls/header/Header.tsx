@@ -1,53 +1,58 @@
 import { useRef } from 'react'
 
+import { setPresenting } from '../../../playground/store/navigate'
+import { formatRoute, modeOf, sectionOf, sections, type Section } from '../../../route'
+import { useDialogs } from '../../parts/Dialog'
 import { Icon, Logo } from '../../parts/Icon'
 import { Region, lazy } from '../../parts/Region'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
 import { useIsPhone } from '../../parts/use-media'
 import styles from './Header.module.css'
 import menuStyles from '../../parts/Menu.module.css'
 
-/** Loaded later, because the first page doesn't have it. */
-const HeaderState = lazy(async () => ({ default: (await import('./HeaderState')).HeaderState }))
-const ModeSwitch = lazy(async () => ({ default: (await import('./HeaderState')).ModeSwitch }))
-const HeaderTools = lazy(async () => ({ default: (await import('./HeaderState')).HeaderTools }))
+/** Loaded later, because the first page doesn't show them. */
+const Verdicts = lazy(async () => ({
+  default: (await import('../../picture/verdicts/Verdicts')).Verdicts,
+}))
 const MenuItems = lazy(async () => ({ default: (await import('./MenuItems')).MenuItems }))
 
 interface HeaderProps {
-  /** Whether to leave out the cluster's state, as the first page does. */
-  readonly isPlain: boolean
+  /** Whether the page shows the user's cluster, which has a verdict and can be shared. */
+  readonly hasCluster: boolean
+  readonly canPresent: boolean
 }
 
-/** The top bar: the mode, the state of the invariants, and buttons for sharing, help and menu. */
-export function Header({ isPlain }: HeaderProps) {
+/** The top of every page: the site's sections, and what applies to the page. A phone has its buttons in the menu. */
+export function Header({ hasCluster, canPresent }: HeaderProps) {
+  const { viewStore } = useStores()
+  const open = useDialogs()
   const isPhone = useIsPhone()
-  const showsState = isPhone && !isPlain
+  const menu = useRef<HTMLDivElement>(null)
+  const showsPresent = canPresent && !isPhone
+  const showsShare = hasCluster && !isPhone
   return (
-    <header className={styles.header} data-plain={isPlain}>
+    <header className={styles.header}>
       <div className={styles.brand}>
         <Logo />
-        {!showsState && 'Raft playground'}
+        <span>Raft playground</span>
       </div>
-      <Region name="The state" isSmall loading={<div className={styles.push} />}>
-        {isPlain ? <div className={styles.push} /> : <HeaderState isPhone={isPhone} />}
-      </Region>
-      <div className={styles.tools}>
-        {!isPhone && !isPlain && (
-          <Region name="Share and help" isSmall loading={null}>
-            <HeaderTools />
-          </Region>
-        )}
-        <Menu hasModes={showsState} />
-      </div>
-    </header>
-  )
-}
-
-/** The menu, a native popover: actions that are rarely needed, and the page's settings. On a phone also the modes. */
-export function Menu({ hasModes = false }: { readonly hasModes?: boolean }) {
-  const menu = useRef<HTMLDivElement>(null)
-  const close = () => menu.current?.hidePopover()
-  return (
-    <>
+      <Sections />
+      {hasCluster && (
+        <Region name="The verdict" isSmall>
+          <Verdicts />
+        </Region>
+      )}
+      {showsPresent && (
+        <button type="button" title="Present (P)" onClick={() => setPresenting(viewStore, true)}>
+          Present
+        </button>
+      )}
+      {showsShare && (
+        <button type="button" onClick={() => open('share')}>
+          Share
+        </button>
+      )}
       <button type="button" aria-label="Menu" title="Menu" popoverTarget="menu">
         <Icon name="menu" />
       </button>
@@ -60,10 +65,31 @@ export function Menu({ hasModes = false }: { readonly hasModes?: boolean }) {
         aria-label="Menu"
       >
         <Region name="The menu">
-          {hasModes && <ModeSwitch onChoose={close} />}
-          <MenuItems onLeave={close} />
+          <MenuItems
+            hasPresent={canPresent && !showsPresent}
+            hasShare={!showsShare}
+            onLeave={() => menu.current?.hidePopover()}
+          />
         </Region>
       </div>
-    </>
+    </header>
+  )
+}
+
+function Sections() {
+  const { current, learn } = useFrameStore(useStores().viewStore, ({ route, lastPages }) => ({
+    current: sectionOf(route),
+    // A learner who took a lesson's servers to the sandbox gets back to that lesson.
+    learn: modeOf(route) === 'learn' ? sections.Learn : formatRoute(lastPages.learn),
+  }))
+  const addresses: Readonly<Record<Section, string>> = { ...sections, Learn: learn }
+  return (
+    <nav className={styles.sections} aria-label="Site">
+      {Object.entries(addresses).map(([name, address]) => (
+        <a key={name} href={address} aria-current={name === current ? 'page' : undefined}>
+          {name}
+        </a>
+      ))}
+    </nav>
   )
 }

@@ -1,5 +1,5 @@
 import type { Speech, Theme } from '../../../playground/store/selection-store'
-import { offerOf, type Offer } from '../../actions/action'
+import { offerOf, type Action, type Offer } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
 import { pageActions } from '../../actions/page-actions'
 import { usePerform } from '../../actions/use-perform'
@@ -7,6 +7,7 @@ import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import styles from '../../parts/Menu.module.css'
 import { themeWords } from '../../parts/use-theme'
+import ownStyles from './Header.module.css'
 
 const themes: readonly Theme[] = ['auto', 'light', 'dark']
 const speeches: readonly (readonly [Speech, string])[] = [
@@ -15,57 +16,63 @@ const speeches: readonly (readonly [Speech, string])[] = [
   ['all', 'everything'],
 ]
 
-const dialogs = ['rules', 'newCluster', 'clusters', 'share', 'options', 'http', 'help'] as const
-
 interface MenuItemsProps {
+  /** Whether the menu has these, because the header doesn't. */
+  readonly hasPresent: boolean
+  readonly hasShare: boolean
   readonly onLeave: () => void
 }
 
-export function MenuItems({ onLeave }: MenuItemsProps) {
+/** The header's menu. What few people need is under “More”. */
+export function MenuItems({ hasPresent, hasShare, onLeave }: MenuItemsProps) {
   const { perform } = usePerform('notice')
   const { viewStore } = useStores()
-  const { theme, hasKeys, speech, hasPresent } = useFrameStore(viewStore, (state) => ({
+  const { theme, hasKeys, speech } = useFrameStore(viewStore, (state) => ({
     theme: state.theme,
     hasKeys: state.hasKeys,
     speech: state.speech,
-    // A lesson has this in its own menu.
-    hasPresent: state.route.page === 'sandbox' || state.route.page === 'debug',
   }))
-  const items = hasPresent ? (['present', ...dialogs] as const) : dialogs
   const choose = (offer: Offer) => {
     onLeave()
     perform(offer)
   }
+  const item = (action: Action<null>) => (
+    <ActionButton className={styles.item} offer={offerOf(action, null)} perform={choose} />
+  )
   return (
     <>
-      {items.map((id) => (
-        <ActionButton
-          key={id}
-          className={styles.item}
-          offer={offerOf(pageActions[id], null)}
-          perform={choose}
-        />
-      ))}
+      {hasPresent && item(pageActions.present)}
+      {hasShare && item(pageActions.share)}
+      {item(pageActions.newCluster)}
+      {item(pageActions.options)}
+      {item(pageActions.rules)}
+      {item(pageActions.search)}
+      {item(pageActions.help)}
       <RadioGroup
         legend="Theme"
         options={themes.map((each) => [each, themeWords[each]])}
         chosen={theme}
         onChoose={(chosen) => viewStore.setState({ theme: chosen })}
       />
-      <RadioGroup
-        legend="Screen reader announcements"
-        options={speeches}
-        chosen={speech}
-        onChoose={(chosen) => viewStore.setState({ speech: chosen })}
-      />
-      <label className={styles.check}>
-        <input
-          type="checkbox"
-          checked={hasKeys}
-          onChange={() => viewStore.setState({ hasKeys: !hasKeys })}
+      <details className={ownStyles.more}>
+        <summary>More</summary>
+        {item(pageActions.clusters)}
+        {item(pageActions.http)}
+        <RadioGroup
+          legend="Screen reader announcements"
+          options={speeches}
+          chosen={speech}
+          onChoose={(chosen) => viewStore.setState({ speech: chosen })}
         />
-        Single-key shortcuts
-      </label>
+        <label className={styles.check}>
+          <input
+            type="checkbox"
+            checked={hasKeys}
+            onChange={() => viewStore.setState({ hasKeys: !hasKeys })}
+          />
+          Single-key shortcuts
+        </label>
+      </details>
     </>
   )
 }

@@ -1,80 +1,87 @@
-import { createElement } from 'react'
 import { describe, expect, it, onTestFinished } from 'vitest'
 
-import { openApp } from '../../app/testing/open-app'
-import { attributesOf, becomes, one, seesTexts, textsOf } from '../../app/testing/read-page'
-import { DialogContext } from '../../parts/Dialog'
-import { useTheme } from '../../parts/use-theme'
-import { Header } from './Header'
+import { openApp, sees } from '../../app/testing/open-app'
+import { all, arrivesAt, becomes, one, seesTexts, textsOf } from '../../app/testing/read-page'
 
-function ThemedHeader(props: { readonly isPlain: boolean }) {
-  useTheme()
-  return createElement(Header, props)
-}
-
-async function open(address: string, { isPlain = false, isPhone = false } = {}) {
-  const dialogs: string[] = []
-  const header = createElement(ThemedHeader, { isPlain })
-  const only = createElement(DialogContext, { value: (name) => dialogs.push(name) }, header)
-  const scenario = 'cluster S1 S2 S3\ntimeout S2\nsettle'
-  const app = await openApp(address, { scenario, isPhone, only })
-  await one('#menu fieldset')
-  return { ...app, dialogs }
-}
-
-const tools = () => attributesOf('header button[title][aria-label]', 'aria-label')
+const marked = 'header [aria-current=page]'
+const buttons = 'header > button:not([aria-label])'
 
 describe('the header', () => {
-  it('switches the mode, and opens Share and Help', async () => {
-    const { press, dialogs } = await open('#/sandbox')
-    await seesTexts('[aria-current=page]', ['Sandbox'])
-    expect(textsOf('#menu nav')).toEqual([])
-    await press('Debug')
-    await seesTexts('[aria-current=page]', ['Debug'])
-    expect(location.hash).toBe('#/debug')
-    await press('Share')
-    await press('Help')
-    expect(dialogs).toEqual(['share', 'help'])
+  it.each([
+    ['#/intro', [], []],
+    ['#/sandbox', ['Sandbox'], ['Present', 'Share']],
+    ['#/debug/branches', ['Sandbox'], ['Present', 'Share']],
+    ['#/learn', ['Learn'], []],
+    ['#/learn/figure-8', ['Learn'], ['Present']],
+    ['#/learn/test-5', ['Learn'], ['Present']],
+    ['#/edit', ['Learn'], []],
+    ['#/learn/workshop', ['Workshop'], []],
+    ['#/workshop', ['Workshop'], []],
+    ['#/check', ['Check'], []],
+    ['#/trace', ['Check'], []],
+    ['#/trace/sample', ['Check'], []],
+  ])('on %s marks %j and offers %j', async (address, section, offered) => {
+    await openApp(address)
+    await one('main')
+    expect(all('header')).toHaveLength(1)
+    expect(textsOf('header nav a')).toEqual(['Learn', 'Sandbox', 'Workshop', 'Check'])
+    expect([textsOf(marked), textsOf(buttons)]).toEqual([section, offered])
+    // The verdict is about the user's cluster.
+    await seesTexts(
+      'header [data-testid=verdict-invariants]',
+      section[0] === 'Sandbox' ? ['Safe so far'] : [],
+    )
   })
 
-  it('says who leads on a phone, and has the modes in its menu', async () => {
-    await open('#/sandbox', { isPhone: true })
-    await seesTexts('[data-testid=headline] > *', ['S2 leads term 1.', 'all 3 running'])
-    await seesTexts('#menu nav button', ['Learn', 'Sandbox', 'Debug'])
-    expect(tools()).toEqual(['Menu'])
-    expect(textsOf('header > div')[0]).toBe('')
+  it('leads to each section', async () => {
+    const { press } = await openApp('#/check')
+    const header = await one('header')
+    for (const [name, address] of [
+      ['Workshop', '#/learn/workshop'],
+      ['Learn', '#/learn'],
+      ['Sandbox', '#/sandbox'],
+      ['Check', '#/check'],
+    ] as const) {
+      await press(name, header)
+      await arrivesAt(address)
+      await seesTexts(marked, [name])
+    }
   })
 
-  it('has only the name and the menu on a plain page', async () => {
-    await open('#/learn', { isPlain: true })
-    expect(textsOf('header > div')[0]).toBe('Raft playground')
-    expect(tools()).toEqual(['Menu'])
-    expect(textsOf('nav')).toEqual([])
-    expect(textsOf('#menu > button')).toEqual([
-      'Show what breaks without a rule…',
-      'New cluster…',
-      'Saved clusters…',
-      'Share, save and open…',
-      'Options and rules…',
-      'HTTP console…',
-      'Help and keys',
-    ])
+  it.each(['#/sandbox', '#/learn/figure-8'])('is gone while %s is presented', async (address) => {
+    const { press } = await openApp(address)
+    await press('Present', await one('header'))
+    await becomes(() => all('header').length, 0)
+  })
+
+  it('has its buttons in the menu on a phone', async () => {
+    await openApp('#/sandbox', { isPhone: true })
+    await one('#menu fieldset')
+    expect(textsOf('header nav a')).toHaveLength(4)
+    expect(textsOf(buttons)).toEqual([])
+    expect(textsOf('#menu > button').slice(0, 2)).toEqual(['Present', 'Share, save and open…'])
   })
 })
 
 describe('the menu', () => {
-  it('opens each dialog, and presents', async () => {
-    const { press, dialogs, viewStore } = await open('#/sandbox')
-    const [present = '', ...others] = textsOf('#menu > button')
-    const menu = await one('#menu')
-    for (const item of others) await press(item, menu)
-    expect(dialogs).toEqual(['rules', 'newCluster', 'clusters', 'share', 'options', 'http', 'help'])
-    await press(present, menu)
-    expect(viewStore.getState().route.isPresenting).toBe(true)
+  it('opens each dialog, and keeps the rare ones under “More”', async () => {
+    const { press, viewStore } = await openApp('#/check')
+    await one('#menu fieldset')
+    expect(textsOf('#menu details :is(button, legend)')).toEqual([
+      'Saved clusters…',
+      'HTTP console…',
+      'Screen reader announcements',
+    ])
+    const opened = []
+    for (const item of textsOf('#menu button')) {
+      await press(item, await one('#menu'))
+      opened.push(viewStore.getState().dialog)
+    }
+    expect(opened.join(' ')).toBe('share newCluster options rules commands help clusters http')
   })
 
   it('sets the theme, the announcements and the shortcuts', async () => {
-    const { press, viewStore } = await open('#/sandbox')
+    const { press, viewStore } = await openApp('#/check')
     const { dataset } = document.documentElement
     onTestFinished(() => void delete dataset['theme'])
     const chosen = '#menu label:has(:checked)'
@@ -85,4 +92,11 @@ describe('the menu', () => {
     await press('system')
     await becomes(() => dataset['theme'], undefined)
   })
+})
+
+it('Ctrl K opens the search on a page without other keys', async () => {
+  const { user } = await openApp('#/check')
+  await sees('Check your own Raft')
+  await user.keyboard('{Control>}k{/Control}')
+  await one('[aria-label="Search actions"]')
 })

@@ -24,6 +24,7 @@ import { lessonText } from '../../playground/sharing/lesson-text'
 import { positionOf, type PositionStore } from '../lesson/position'
 import { useLessonSlide } from '../lesson/use-lesson-slide'
 import { usePlayer } from '../lesson/use-player'
+import { PageBar } from '../../controls/header/PageBar'
 import { Region } from '../../parts/Region'
 import { StoresContext, openStores, useStores } from '../../parts/stores'
 import { Slide } from '../../picture/slide/Slide'
@@ -55,17 +56,12 @@ export function LessonEditor({ name, step }: LessonEditorProps) {
   }
   return (
     <main className={styles.page}>
-      <div className={styles.bar}>
-        <button type="button" className="btn" onClick={close}>
+      <PageBar title="Edit a lesson">
+        <button type="button" onClick={close}>
           Close the editor
         </button>
-        <h1>Edit a lesson</h1>
         {original !== null && original.text !== text && (
-          <button
-            type="button"
-            className="btn"
-            onClick={() => openScenario(original.text, original.name)}
-          >
+          <button type="button" onClick={() => openScenario(original.text, original.name)}>
             Show the original
           </button>
         )}
@@ -77,7 +73,7 @@ export function LessonEditor({ name, step }: LessonEditorProps) {
         >
           Play as a lesson
         </button>
-      </div>
+      </PageBar>
       <div className={styles.source}>
         <ScenarioFiles />
         <ScenarioEditor

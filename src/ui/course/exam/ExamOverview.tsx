@@ -7,12 +7,11 @@ import type { Answer } from '../../../course/lesson/lesson'
 import { navigate } from '../../../playground/store/navigate'
 import { formatRoute, lessonPage } from '../../../route'
 import { printSheet } from '../lesson/PracticeSheet'
-import { Menu } from '../../controls/header/Header'
 import { CopyLink } from '../../parts/CopyLink'
 import { Icon } from '../../parts/Icon'
-import { useOpenLesson, useStores } from '../../parts/stores'
+import { useStores } from '../../parts/stores'
 import { useRequest } from '../../parts/use-request'
-import slideStyles from '../../playground/present/SlidePage.module.css'
+import { SlideBar } from '../../playground/present/SlidePage'
 import styles from './Exam.module.css'
 import { newSeed } from './stored-responses'
 
@@ -36,7 +35,7 @@ export function ExamOverview({ seed, questions, given, goTo, onClear }: ExamOver
   const another = () => navigate(viewStore, { page: 'exam', seed: newSeed(), step: null })
   return (
     <main className={styles.page}>
-      <ExamBar title={`Test ${seed}`} />
+      <SlideBar title={`Test ${seed}`} />
       <div className={styles.middle}>
         <h2 ref={heading} tabIndex={-1}>
           {isBegun ? `${score} of ${questions.length} right` : 'The final test'}
@@ -75,19 +74,6 @@ function resultWords(open: number, wrong: number): string {
   return wrong === 0
     ? 'There is nothing to repeat.'
     : 'Each mistake below leads to what you should repeat.'
-}
-
-export function ExamBar({ title }: { readonly title: string }) {
-  const openLesson = useOpenLesson()
-  return (
-    <div className={slideStyles.bar}>
-      <button type="button" onClick={() => openLesson(null)}>
-        <span aria-hidden="true">←</span> All lessons
-      </button>
-      <h1>{title}</h1>
-      <Menu />
-    </div>
-  )
 }
 
 function Results({

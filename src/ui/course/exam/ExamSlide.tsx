@@ -13,7 +13,7 @@ import { problemText } from '../../parts/use-request'
 import { Slide } from '../../picture/slide/Slide'
 import slideStyles from '../../playground/present/SlidePage.module.css'
 import { specOf } from '../../picture/slide/picture-spec'
-import { ExamBar } from './ExamOverview'
+import { SlideBar } from '../../playground/present/SlidePage'
 
 interface ExamSlideProps {
   readonly asked: ExamQuestion
@@ -38,7 +38,7 @@ export function ExamSlide({ asked, number, count, given, onAnswer, goTo }: ExamS
     <main className={slideStyles.page}>
       <Slide
         size={isPresenting ? 'hall' : 'page'}
-        bar={<ExamBar title={`Test, question ${number} of ${count}`} />}
+        heading={<SlideBar title={`Test, question ${number} of ${count}`} />}
         {...(still === null ? { view: 'none' } : { still })}
         spec={specOf(lesson, 0)}
         progress={number / count}

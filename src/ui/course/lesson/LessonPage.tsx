@@ -24,7 +24,7 @@ export function LessonPage({ name }: { readonly name: string }) {
   const lesson = useLesson(name)
   if (lesson !== null) return <PlayedLesson key={name} name={name} lesson={lesson} />
   const text = <p>There is no lesson “{name}”.</p>
-  return <SlidePage title="Lesson not found" exit={<AllLessons />} view="none" text={text} />
+  return <SlidePage title="Lesson not found" view="none" text={text} />
 }
 
 /** Null if there is no such lesson. */
@@ -33,15 +33,6 @@ export function useLesson(name: string | null): Lesson | null {
     const text = name === null ? undefined : lessonText(name)
     return name === null || text === undefined ? null : readLesson({ name, text })
   }, [name])
-}
-
-function AllLessons() {
-  const openLesson = useOpenLesson()
-  return (
-    <button type="button" onClick={() => openLesson(null)}>
-      <span aria-hidden="true">←</span> All lessons
-    </button>
-  )
 }
 
 function PlayedLesson({ name, lesson }: { readonly name: string; readonly lesson: Lesson }) {
@@ -70,6 +61,7 @@ function PlayedLesson({ name, lesson }: { readonly name: string; readonly lesson
     text: <EndingText player={player} isBusy={phase !== 'ready'} onEnter={next} />,
     task: chapterSummary(name),
   }
+  const previous = puzzle?.undo ?? (() => player.previous())
   const toggleMotion = () => player.toggleMotion()
   const skipLabel = practiceOf(name) === null ? 'Just show me' : 'Show me'
   return (
@@ -77,14 +69,13 @@ function PlayedLesson({ name, lesson }: { readonly name: string; readonly lesson
       {...content}
       {...closing}
       title={lesson.title}
-      exit={<AllLessons />}
       tools={
         <>
           <GlossaryButton className="" />
           <TeachMenu name={name} lesson={lesson} />
         </>
       }
-      keys={{ next, previous: puzzle?.undo ?? (() => player.previous()), toggleMotion }}
+      keys={{ next, previous, toggleMotion, isWatched: puzzle === null }}
     >
       {step === ending ? (
         <EndingButtons player={player} label={lessonAfter(name)?.label} onNext={next} />

@@ -2,7 +2,7 @@ import { useRef, useState } from 'react'
 
 import { stepLabel, type Lesson } from '../../../course/lesson/lesson'
 import { practiceOf } from '../../../course/practice/practice'
-import { navigate, setPresenting } from '../../../playground/store/navigate'
+import { navigate } from '../../../playground/store/navigate'
 import { ending, formatRoute, lessonPage, type StepLabel } from '../../../route'
 import menuStyles from '../../parts/Menu.module.css'
 import { Dialog } from '../../parts/Dialog'
@@ -11,7 +11,7 @@ import { useRequest } from '../../parts/use-request'
 import { EmbedCode } from '../../playground/sharing/EmbedCode'
 import { positionIn } from './position'
 
-/** What a teacher does with a lesson: present, print, edit and embed it. */
+/** What a teacher does with a lesson: print, edit and embed it. */
 export function TeachMenu({ name, lesson }: { readonly name: string; readonly lesson: Lesson }) {
   const { viewStore } = useStores()
   function stepNow(): StepLabel | null {
@@ -22,7 +22,6 @@ export function TeachMenu({ name, lesson }: { readonly name: string; readonly le
   const menu = useRef<HTMLDivElement>(null)
   const [embedded, setEmbedded] = useState<string | null>(null)
   const items = {
-    Present: () => setPresenting(viewStore, true),
     Print: () => run(() => print(name, lesson)),
     Edit: () => navigate(viewStore, { page: 'edit', name, step: stepNow() }),
     'Embed…': () => {

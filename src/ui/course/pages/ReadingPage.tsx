@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 
-import { formatRoute } from '../../../route'
+import { PageBar } from '../../controls/header/PageBar'
 import styles from './ReadingPage.module.css'
 
 interface ReadingPageProps {
@@ -13,20 +13,14 @@ interface ReadingPageProps {
 export function ReadingPage({ title, isPrintable = false, children }: ReadingPageProps) {
   return (
     <main className={styles.page}>
-      <div className={styles.middle}>
-        <nav className={styles.actions} aria-label="Course">
-          <a className="btn" href={formatRoute({ page: 'lessons' })}>
-            <span aria-hidden="true">←</span> All lessons
-          </a>
-          {isPrintable && (
-            <button type="button" className="btn" onClick={() => print()}>
-              Print
-            </button>
-          )}
-        </nav>
-        <h1>{title}</h1>
-        {children}
-      </div>
+      <PageBar title={title}>
+        {isPrintable && (
+          <button type="button" onClick={() => print()}>
+            Print
+          </button>
+        )}
+      </PageBar>
+      <div className={styles.middle}>{children}</div>
     </main>
   )
 }

@@ -28,7 +28,10 @@ export interface SlideContent {
 interface SlideProps extends SlideContent {
   /** page: fills its box; hall: the same in larger letters; frame: grows with its text. */
   readonly size: 'page' | 'hall' | 'frame'
+  /** Above the picture. */
   readonly bar?: ReactNode
+  /** Above the words: the page's title and tools. */
+  readonly heading?: ReactNode
   /** What a frame shows if it has only room for one thing. */
   readonly page?: string | undefined
   /** The buttons that lead on. */
@@ -38,7 +41,7 @@ interface SlideProps extends SlideContent {
 /** The layout of lessons, puzzles, the introduction, Present and frames: a large picture, one text, and a way on. */
 export function Slide(props: SlideProps) {
   const { size, bar, page, text, task, view, still, banner, progress = 0, children } = props
-  const { spec = usualSpec, isMoving, futures } = props
+  const { spec = usualSpec, isMoving, futures, heading } = props
   const stores = useStores()
   const pictured = useMemo(
     () => (still == null ? stores : { ...still, viewStore: stores.viewStore }),
@@ -57,6 +60,7 @@ export function Slide(props: SlideProps) {
         </div>
         <section className={styles.panel} aria-label="What happens" data-panel="narration">
           <span className={styles.progress} style={{ scale: `${progress} 1` }} />
+          <PictureContext value={spec}>{heading}</PictureContext>
           <div className={styles.words}>
             <div className={styles.text}>
               {text}

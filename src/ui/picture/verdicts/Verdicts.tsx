@@ -38,7 +38,7 @@ export function Verdicts() {
       {rulesOff > 0 && (
         <li data-state="warn">
           <Icon name="warn" />
-          <span>Unsafe: {count(rulesOff, 'rule')} off</span>
+          <span>{count(rulesOff, 'rule')} off</span>
         </li>
       )}
       <Safety isUpToMoment={false} />
@@ -118,7 +118,7 @@ function Safety({ isUpToMoment }: { readonly isUpToMoment: boolean }) {
           title={event === null ? detail : 'Jump to the first error'}
           onClick={explain}
         >
-          {text}
+          <span>{text}</span>
         </button>
       )}
     </li>

@@ -28,23 +28,23 @@ describe('the safety verdict', () => {
 })
 
 it('does not count a wrong answer as an invariant', () => {
-  expect(safetyWords(broken, stale, false).text).toBe('1 invariant broken')
+  expect(safetyWords(broken, stale, false).text).toBe('1 safety rule broken')
 })
 
 it.each([
-  [[], fine, 'safety properties hold', ''],
+  [[], fine, 'Safe so far', ''],
   [[], stale, 'a read was stale', ''],
   [['Exactly Once'], fine, 'a command ran twice', 'Went wrong: a command ran twice'],
   [
     ['Terms and Votes', 'Election Safety'],
     stale,
-    '1 safety property broken',
+    '1 safety rule broken',
     'Broken: Election Safety',
   ],
   [
     ['Leader Completeness', 'State Machine Safety', 'Leader Completeness'],
     stale,
-    '2 safety properties broken',
+    '2 safety rules broken',
     'Broken: Leader Completeness, State Machine Safety',
   ],
 ])('a slide counts what it lists: %j', (names, clients, header, list) => {

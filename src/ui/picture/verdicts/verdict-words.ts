@@ -31,7 +31,7 @@ export function safetyWords(
     }
   }
   if (violation !== undefined) {
-    const text = `${count(invariantsOf(violations).length, 'invariant')} broken`
+    const text = `${count(invariantsOf(violations).length, 'safety rule')} broken`
     if (answer !== undefined && answer.event < violation.event)
       return { state: 'bad', text, detail: answer.sentence, event: answer.event }
     const { invariant, detail, event } = violation
@@ -47,8 +47,9 @@ export function safetyWords(
     const detail = 'The answers to clients are still being checked.'
     return { state: 'open', text: 'checking…', detail, event: null }
   }
-  const detail = 'The servers kept every invariant, and the answers to clients are linearizable.'
-  return { state: 'ok', text: 'invariants hold', detail, event: null }
+  const detail =
+    'So far the servers have kept every safety rule, and the answers to clients are linearizable.'
+  return { state: 'ok', text: 'Safe so far', detail, event: null }
 }
 
 /** The same verdict in the words of the course, where only the five of Figure 3 are safety properties. */
@@ -59,15 +60,15 @@ export function slideWords(
 ): VerdictWords {
   const words = safetyWords(violations, clients, isDiverged)
   if (words.state === 'ok') {
-    const detail = 'All five safety properties hold, and every answer to a client is right.'
-    return { ...words, text: 'safety properties hold', detail }
+    const detail = 'So far all five safety rules hold, and every answer to a client is right.'
+    return { ...words, detail }
   }
   if (words.state !== 'bad') return words
   const { properties, faults } = sortOut(violations)
   if (properties.length > 0)
     return {
       ...words,
-      text: `${count(properties.length, 'safety property', 'safety properties')} broken`,
+      text: `${count(properties.length, 'safety rule')} broken`,
     }
   const [answer] = clients.wrong
   if (answer === undefined) return { ...words, text: faults[0] ?? words.text }

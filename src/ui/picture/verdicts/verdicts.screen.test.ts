@@ -19,15 +19,15 @@ describe('the verdicts in the header', () => {
 
   it('say that a correct run is safe, and warn if it is not saved', async () => {
     const { clusterStore } = await openPicture(threeInStep, header)
-    await seesTexts('li', ['invariants hold'])
+    await seesTexts('li', ['Safe so far'])
     clusterStore.setState({ storage: 'memory' })
-    await seesTexts('li', ['not saved', 'invariants hold'])
+    await seesTexts('li', ['not saved', 'Safe so far'])
     expect(attributesOf('li', 'data-state')).toEqual(['warn', 'ok'])
   })
 
   it('count the rules that are off, and stay red before the error', async () => {
     const { cluster, debugStore } = await openPicture(twoLeaders, header)
-    await seesTexts('li', ['Unsafe: 1 rule off', '2 invariants broken'])
+    await seesTexts('li', ['1 rule off', '2 safety rules broken'])
     await cluster.goTo(1)
     await becomes(() => debugStore.getState().moment?.event, 1)
     expect(attributesOf(safety, 'data-state')).toEqual(['bad'])
@@ -50,12 +50,12 @@ describe('the verdicts in the header', () => {
 it('the verdict of a lesson covers only the run up to the moment that is shown', async () => {
   const only = inLesson({}, createElement(SafetyVerdict), createElement(BrokenRules))
   const { cluster, debugStore } = await openPicture(twoLeaders, only)
-  await seesTexts(safety, ['1 safety property broken'])
+  await seesTexts(safety, ['1 safety rule broken'])
   expect(textsOf('[role=alert]')).toEqual(['Broken: Election Safety'])
   // S2's second vote is the first fault. There are two leaders only later.
   const secondVote = debugStore.getState().branches.at(-1)?.violations[0]?.event ?? NaN
   await cluster.goTo(secondVote - 1)
-  await seesTexts(`${safety}, [role=alert]`, ['safety properties hold'])
+  await seesTexts(`${safety}, [role=alert]`, ['Safe so far'])
   await cluster.goTo(secondVote)
   await seesTexts(`${safety}, [role=alert]`, [
     'a term or vote was forgotten',

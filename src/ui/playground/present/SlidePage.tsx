@@ -2,8 +2,7 @@ import { useState, type ReactNode } from 'react'
 
 import { setPresenting } from '../../../playground/store/navigate'
 import { useShortcuts, type StepKeys } from '../../actions/use-shortcuts'
-import { Menu } from '../../controls/header/Header'
-import { Icon } from '../../parts/Icon'
+import { PageBar } from '../../controls/header/PageBar'
 import { Region, lazy } from '../../parts/Region'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -15,55 +14,31 @@ const Inspect = lazy(async () => ({ default: (await import('./Inspect')).Inspect
 
 interface SlidePageProps extends SlideContent {
   readonly title: string
-  /** Before the title: the way out. */
-  readonly exit?: ReactNode
-  /** Buttons of the top bar. Present leaves them out. */
+  /** Buttons beside the title. Present leaves them out. */
   readonly tools?: ReactNode
   readonly keys?: StepKeys
   readonly children?: ReactNode
 }
 
-/** A slide that fills the page, with a top bar and the page's keys. All details are behind Inspect. */
-export function SlidePage({ title, exit, tools, keys, ...slide }: SlidePageProps) {
-  const { viewStore } = useStores()
-  const isPresenting = useFrameStore(viewStore, (state) => state.route.isPresenting)
+/** A slide that fills the page, with its title, its tools and the page's keys. All details are behind Inspect. */
+export function SlidePage({ title, tools, keys, ...slide }: SlidePageProps) {
+  const isPresenting = useIsPresenting()
   const [isInspecting, setInspecting] = useState(false)
   const hasDetails = isInspecting && !isPresenting
   // The verdict is about the page's servers, so it waits until they are in the picture.
   const isLive = slide.still == null && slide.view !== 'none'
-  useShortcuts(keys)
+  useShortcuts(keys && { ...keys, isWatched: keys.isWatched === true && !hasDetails })
   const bar = (
-    <div className={styles.bar}>
-      {!isPresenting && exit}
-      <h1>{title}</h1>
-      <div className={styles.verdict}>{isLive && <SafetyVerdict />}</div>
-      {isPresenting ? (
-        <button
-          type="button"
-          aria-label="Stop presenting"
-          title="Stop presenting (Esc)"
-          onClick={() => setPresenting(viewStore, false)}
-        >
-          <Icon name="close" />
-        </button>
-      ) : (
-        <>
-          {tools}
-          <button
-            type="button"
-            aria-expanded={hasDetails}
-            onClick={() => setInspecting(!hasDetails)}
-          >
-            Inspect
-          </button>
-          <Menu />
-        </>
-      )}
-    </div>
+    <SlideBar title={title} verdict={isLive && <SafetyVerdict />}>
+      {tools}
+      <button type="button" aria-expanded={hasDetails} onClick={() => setInspecting(!hasDetails)}>
+        Inspect
+      </button>
+    </SlideBar>
   )
   return (
     <main className={styles.page} data-inspecting={hasDetails}>
-      <Slide {...slide} size={isPresenting ? 'hall' : 'page'} bar={bar} />
+      <Slide {...slide} size={isPresenting ? 'hall' : 'page'} heading={bar} />
       {hasDetails && (
         <Region name="The inspector">
           <Inspect />
@@ -71,4 +46,30 @@ export function SlidePage({ title, exit, tools, keys, ...slide }: SlidePageProps
       )}
     </main>
   )
+}
+
+interface SlideBarProps {
+  readonly title: string
+  readonly verdict?: ReactNode
+  readonly children?: ReactNode
+}
+
+/** The bar of a page that can be presented. In Present, the way out takes the place of its tools. */
+export function SlideBar({ title, verdict, children }: SlideBarProps) {
+  const { viewStore } = useStores()
+  const stop = (
+    <button type="button" title="Esc" onClick={() => setPresenting(viewStore, false)}>
+      Stop presenting
+    </button>
+  )
+  return (
+    <PageBar title={title}>
+      {verdict}
+      {useIsPresenting() ? stop : children}
+    </PageBar>
+  )
+}
+
+function useIsPresenting(): boolean {
+  return useFrameStore(useStores().viewStore, ({ route }) => route.isPresenting)
 }

@@ -28,7 +28,7 @@ describe('a run as a slide', () => {
 
   it('has its details behind Inspect, which lead to the debugger', async () => {
     const app = await openApp('#/sandbox', { scenario, only })
-    await seesTexts('h1, h1 + div', ['Raft playground', 'safety properties hold'])
+    await seesTexts('h1, h1 + div', ['Raft playground', 'Safe so far'])
     expect(all('[aria-label=Inspector]')).toEqual([])
     await app.press('Inspect')
     await one('[data-inspecting=true] [aria-label=Timeline]')

@@ -1,0 +1,19 @@
+import type { ReactNode } from 'react'
+
+import styles from './PageBar.module.css'
+
+interface PageBarProps {
+  readonly title: string
+  /** The page's own tools. */
+  readonly children?: ReactNode
+}
+
+/** A page's title and its own tools. It stands below the header, and on a slide above the words. */
+export function PageBar({ title, children }: PageBarProps) {
+  return (
+    <div className={styles.bar}>
+      <h1 title={title}>{title}</h1>
+      {children}
+    </div>
+  )
+}
