@@ -39,7 +39,7 @@ async function goToLine({ user }: OpenedApp, line: number): Promise<void> {
 }
 
 async function upload({ user }: OpenedApp, text: string, name: string): Promise<void> {
-  await user.upload(await one('[aria-label="Trace to open"]'), new File([text], name))
+  await user.upload(await one('[aria-label="File to check"]'), new File([text], name))
   await seesTexts('h1', [name])
 }
 

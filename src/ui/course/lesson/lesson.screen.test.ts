@@ -186,7 +186,7 @@ describe('a lesson', () => {
   it('says that there is no such lesson, and leads to the list', async () => {
     const app = await openLesson('paxos')
     await sees('There is no lesson “paxos”.')
-    await app.press(/All lessons/u)
+    await app.press('Learn')
     await arrivesAt('#/learn')
   })
 

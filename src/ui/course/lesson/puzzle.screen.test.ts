@@ -139,7 +139,6 @@ describe('the link of a solution', () => {
       ]
     `)
     expect(linksIn(find('main'))).toEqual([
-      '← All lessons → #/learn',
       'Try the puzzle yourself → #/learn/elect-s2',
     ])
     await waitFor(() => expect(roleOfS2()).toBe('leader'))
