@@ -1,4 +1,4 @@
-import type { Branch } from '../debugger'
+import type { Branch, DebugState } from '../debugger'
 
 /**
  * The last event that two branches share, and the branch in which it happened; null if they share
@@ -32,6 +32,19 @@ export function lineOf(
     branch = branches.find((each) => each.id === next?.branch)
   }
   return line
+}
+
+/** The branches to offer the user. Those of a lesson that was only watched are left out once it is off the screen. */
+export function listedBranches({
+  branches,
+  shown,
+  live,
+}: Pick<DebugState, 'branches' | 'shown' | 'live'>): readonly Branch[] {
+  if (branches.every(({ isWatched }) => isWatched !== true)) return branches
+  const rootOf = (id: string) => lineOf(branches, id).at(-1)?.branch
+  const used = branches.filter(({ isWatched }) => isWatched !== true).map(({ id }) => id)
+  const roots = new Set([shown, live, ...used].map(rootOf))
+  return branches.filter(({ id }) => roots.has(rootOf(id)))
 }
 
 /** A branch and its forks, in the order in which they left it. */

@@ -11,7 +11,7 @@ import { Diamond } from './CompareStates'
 import styles from './CompareView.module.css'
 import { countWords, sideOf } from './compare-words'
 import { maxCompared, type ComparedRow } from './differences'
-import type { Compared } from './use-comparison'
+import type { Compared } from './read-comparison'
 
 interface CompareEventsProps {
   readonly compared: Compared

@@ -3,17 +3,18 @@ import { Fragment, useState } from 'react'
 import type { Log } from '../../../core/raft/index'
 import { Icon } from '../../parts/Icon'
 import { tintOf } from '../../parts/server-view'
+import { EntryCell } from '../../picture/logs/EntryCell'
 import styles from './CompareView.module.css'
 import { columnsOf, termsOf, cellsOf } from './compare-words'
 import type { FieldPair, ServerDifference } from './differences-state'
-import type { Compared } from './use-comparison'
+import type { Compared } from './read-comparison'
 
 interface CompareStatesProps {
   readonly compared: Compared
   readonly names: { readonly a: string; readonly b: string }
 }
 
-/** Each server's state at the end of both branches: the logs entry by entry, and the fields that differ. */
+/** Each server's state at the same time in both branches: the logs entry by entry, and the fields that differ. */
 export function CompareStates({ compared, names }: CompareStatesProps) {
   const { states, ends } = compared
   const [isOpen, setOpen] = useState(true)
@@ -27,9 +28,9 @@ export function CompareStates({ compared, names }: CompareStatesProps) {
       onToggle={(event) => setOpen(event.currentTarget.open)}
     >
       <summary>
-        <h2>At the end</h2> <span>{summary}</span>
+        <h2>Servers</h2> <span>{summary}</span>
       </summary>
-      <table aria-label="States at the end">
+      <table aria-label="Servers">
         <thead>
           <tr>
             <th scope="col">
@@ -80,7 +81,6 @@ function Side({ state, side, name }: SideProps) {
     { words: 'vote', ...field('votedFor') },
     { words: 'commit', ...commit },
     { words: 'applied', ...field('lastApplied') },
-    { words: 'incoming', ...field('incoming messages') },
   ]
   return (
     <td data-side={side} data-name={name} data-log={mine === null ? undefined : termsOf(mine)}>
@@ -155,17 +155,18 @@ function CompareLog({ server, mine, other, columns, committed }: CompareLogProps
           <span className="vh">from index {first.index}</span>
         </li>
       )}
-      {cells.map(({ index, term, isCommitted, isCut, differs, label }) => (
+      {cells.map(({ index, term, text, isCommitted, isCut, differs, label }) => (
         <li key={index} data-differs={differs}>
           <span
             className={styles.cell}
-            data-tint={term === null ? undefined : tintOf(term)}
             data-state={
               isCut ? 'cut' : term === null ? 'none' : isCommitted ? 'committed' : 'stored'
             }
             title={label}
           >
-            <span aria-hidden="true">{term}</span>
+            <span aria-hidden="true">
+              {term !== null && <EntryCell term={term} text={text} isCommitted={isCommitted} />}
+            </span>
             <span className="vh">{label}</span>
           </span>
         </li>

@@ -1,20 +1,23 @@
 import { useEffect, useState } from 'react'
 
+import { listedBranches } from '../../../playground/debug/branches/branch-relations'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { CompareEvents } from './CompareEvents'
 import { CompareStates } from './CompareStates'
 import styles from './CompareView.module.css'
+import { timeWords } from './compare-words'
+import { outcomeSentence } from './outcome'
 import { useComparison, comparedPair } from './use-comparison'
 
 /** The columns that a narrow screen shows. */
 type Side = 'a' | 'b' | 'both'
 
-/** Two branches side by side: the states at their ends, and every event since they parted. */
+/** Two branches side by side: whether the outcome differs, their servers at the same time, and every event since they parted. */
 export function CompareView() {
   const { debugStore, viewStore } = useStores()
   const branches = useFrameStore(debugStore, (state) =>
-    state.branches.map(({ id, name }) => `${id}\n${name}`),
+    listedBranches(state).map(({ id, name }) => `${id}\n${name}`),
   ).map(named)
   const chosen = useFrameStore(viewStore, (state) => state.compared)
   const pair = useFrameStore(debugStore, (state) => comparedPair(state, chosen))
@@ -81,7 +84,7 @@ function Both({ a, b, names }: BothProps) {
   const compared = useComparison(a, b)
   const [side, setSide] = useState<Side>('both')
   if (compared === null) return <p className={styles.note}>Loading both branches…</p>
-  if (compared.problem !== null) return <p className={styles.note}>{compared.problem}</p>
+  if (typeof compared === 'string') return <p className={styles.note}>{compared}</p>
   const sides: readonly (readonly [Side, string])[] = [
     ['a', names.a],
     ['b', names.b],
@@ -89,6 +92,12 @@ function Both({ a, b, names }: BothProps) {
   ]
   return (
     <div className={styles.body} data-side={side}>
+      <p className={styles.outcome} data-outcome>
+        {outcomeSentence(compared.outcomes.a, compared.outcomes.b, names)}
+      </p>
+      <p className={styles.note} data-time>
+        {timeWords(compared, names)}
+      </p>
       <div className={styles.sides} role="group" aria-label="Which branch">
         {sides.map(([id, words]) => (
           <button key={id} type="button" aria-pressed={id === side} onClick={() => setSide(id)}>
@@ -125,8 +134,8 @@ function Alone() {
   return (
     <section className={styles.view} aria-label="Compare">
       <p className={styles.note}>
-        There is only one branch. To create another, go back to an earlier moment and press Fork
-        here, or do something different there.
+        There is only one branch. To create another, go back to an earlier moment and do something
+        different there.
       </p>
     </section>
   )

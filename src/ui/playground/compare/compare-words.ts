@@ -10,14 +10,18 @@ import {
   type Log,
 } from '../../../core/raft/index'
 import type { RecordedStep } from '../../../core/world/recorded-step'
+import { cellText, fitText } from '../../picture/logs/log-texts'
 import type { ComparedRow, Comparison } from './differences'
 import type { ServerDifference } from './differences-state'
+import type { Names } from './outcome'
+import type { Compared } from './read-comparison'
 
 /** One log entry, drawn beside the entry at the same index of the other log. */
 export interface ComparedCell {
   readonly index: number
   /** null: the log has no entry here. */
   readonly term: number | null
+  readonly text: string
   readonly isCommitted: boolean
   /** Whether a snapshot has replaced the entry. */
   readonly isCut: boolean
@@ -27,6 +31,7 @@ export interface ComparedCell {
 
 /** The most columns that are drawn. */
 const mostColumns = 9
+const lettersInCell = 7
 
 /** The indexes to draw: around the first entry that differs, or else the end of the logs. */
 export function columnsOf({ logs, log }: ServerDifference): readonly number[] {
@@ -60,7 +65,8 @@ export function cellsOf(
         ? 'no entry'
         : `term ${entry.term}, ${describeEntry(entry)}, ${isCommitted ? 'committed' : 'stored'}`
     const label = `${server}, index ${index}: ${what}${differs ? ', differs' : ''}`
-    return { index, term: entry?.term ?? null, isCommitted, isCut, differs, label }
+    const text = entry === null ? '' : fitText(cellText(entry), lettersInCell)
+    return { index, term: entry?.term ?? null, text, isCommitted, isCut, differs, label }
   })
 }
 
@@ -83,6 +89,19 @@ export function countWords({ counts }: Comparison, a: string, b: string): string
     `${onlyB} only in ${b}`,
   ]
   return `${parts.join(', ')}.`
+}
+
+/** Says at which time the branches are compared, and what is left out. */
+export function timeWords(
+  { parting, duration, goesOn }: Pick<Compared, 'parting' | 'duration' | 'goesOn'>,
+  names: Names,
+): string {
+  const ms = Math.round(duration / 1000)
+  const time = ms < 1000 ? `${ms} ms` : `${(ms / 1000).toFixed(1)} s`
+  const shown = `Both are shown at the same time, ${time} after they ${parting === null ? 'begin' : 'part'}.`
+  const longer = (['a', 'b'] as const).filter((side) => goesOn[side]).map((side) => names[side])
+  if (longer.length === 0) return shown
+  return `${shown} Later events of ${longer.join(' and ')} are not compared.`
 }
 
 /** The row as one branch has it, or null if the event is not in that branch. */

@@ -57,7 +57,7 @@ describe('two branches side by side', () => {
     expect(
       textsOf(`${view} summary, ${view} thead, ${view} [role=note], ${view} [role=note] + button`),
     ).toEqual([
-      'At the end 5 of 5 servers differ',
+      'Servers 5 of 5 servers differ',
       'server fork 1 after event 143 run 1 after event 132',
       'They split after event 77. 13 events in both, 5 differ, 30 only in fork 1, 25 only in run 1.',
       '77 AppendEntries from S1 to S5 is dropped by hand. Here they part.',

@@ -32,8 +32,7 @@ export interface ServerDifference {
 }
 
 export interface FieldPair {
-  readonly name:
-    'role' | 'currentTerm' | 'votedFor' | 'commitIndex' | 'lastApplied' | 'incoming messages'
+  readonly name: 'role' | 'currentTerm' | 'votedFor' | 'commitIndex' | 'lastApplied'
   /** The value as text, or a dash if there is none. */
   readonly a: string
   readonly b: string
@@ -61,15 +60,9 @@ export function stateDifferences(a: World, b: World): readonly ServerDifference[
   const ids = new Set(
     [...Object.values(a.servers), ...Object.values(b.servers)].map(({ id }) => id),
   )
-  const waiting = { a: countsByReceiver(a), b: countsByReceiver(b) }
   return [...ids].map((server) => {
     const [one, other] = [a.servers[server] ?? null, b.servers[server] ?? null]
-    const toOne = String(waiting.a.get(server) ?? 0)
-    const toOther = String(waiting.b.get(server) ?? 0)
-    const fields = [
-      ...pairsOf(textsOf(a, one), textsOf(b, other)),
-      pairOf('incoming messages', toOne, toOther),
-    ]
+    const fields = pairsOf(textsOf(a, one), textsOf(b, other))
     const logs = { a: one && logOf(one), b: other && logOf(other) }
     const committed = { a: committedIn(a, logs.a), b: committedIn(b, logs.b) }
     const log = logDifference(logs.a, logs.b)
@@ -145,10 +138,4 @@ function valueDifferences(
     if (found.length === maxValues) break
   }
   return found
-}
-
-function countsByReceiver({ inFlight }: World): ReadonlyMap<string, number> {
-  const counts = new Map<string, number>()
-  for (const [, { to }] of entries(inFlight)) counts.set(to, (counts.get(to) ?? 0) + 1)
-  return counts
 }

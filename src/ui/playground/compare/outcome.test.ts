@@ -1,0 +1,88 @@
+import { describe, expect, it } from 'vitest'
+
+import { serverId } from '../../../core/raft/index'
+import { plainHeader } from '../../../core/world/testing/header'
+import type { Debugger } from '../../../playground/debug/debugger'
+import { openDebugger } from '../../../playground/debug/open-debugger'
+import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
+import { parseScenario } from '../../../runtime/scenario/language/parse'
+import { emptyHeader } from '../../../runtime/scenario/run/first-world'
+import { runScenario } from '../../../runtime/scenario/run/run'
+import { timeWords } from './compare-words'
+import { outcomeSentence } from './outcome'
+import { comparisonReader } from './read-comparison'
+
+const names = { a: 'old', b: 'new' }
+
+/** Two branches that part when S1 has been elected. */
+async function branchesOf(a: string, b: string): Promise<Debugger> {
+  const parsed = parseScenario(
+    `cluster S1 S2 S3\nseed 1\ntimeout S1\nsettle\nmark m\n${a}\nfork m\n${b}`,
+  )
+  if (parsed.type === 'bad') throw new Error(parsed.errors[0]?.sentence)
+  const cluster = openDebugger(openSimulatedCluster(emptyHeader))
+  expect((await runScenario(parsed.scenario, cluster)).failures).toEqual([])
+  return cluster
+}
+
+function readerOf(cluster: Debugger) {
+  const [a = '', b = ''] = cluster
+    .state()
+    .branches.slice(-2)
+    .map(({ id }) => id)
+  return comparisonReader(cluster, { a, b })
+}
+
+const put = (name: string, value: string) => `put ${name} x=${value} @S1\nsettle`
+
+describe('the outcome of two branches', () => {
+  it.each([
+    [
+      put('A', '1'),
+      'put A x=1 @S1\ndrop AE S1>S3\nsettle',
+      /^The outcome is the same so far: both are led by S1 in term 1, and the same commands were committed and the same answers given\.$/,
+    ],
+    ['hb S1', 'hb S1\ndrop AE', /same so far: .*no command was committed or answered\.$/],
+    [
+      put('A', '1'),
+      'put A x=1 @S1\ndrop AE',
+      /differs so far: put x ?= ?1 is committed only in old\.$/,
+    ],
+    [
+      `${put('A', '1')}\n${put('B', '2')}`,
+      `${put('B', '2')}\n${put('A', '1')}`,
+      /in another order\.$/,
+    ],
+    ['hb S1', 'timeout S2\nsettle', /old is led by S1 in term 1, and new by S2 in term 2\.$/],
+    ['hb S1', 'crash S1', /old is led by S1 in term 1, and new by no server\.$/],
+    ['hb S1', 'put A x=1 @S2', /only in new, A gets S2’s answer to its request 1\.$/],
+  ])('after %j and %j', async (a, b, sentence) => {
+    const { outcomes } = await readerOf(await branchesOf(a, b))()
+    expect(outcomeSentence(outcomes.a, outcomes.b, names)).toMatch(sentence)
+  })
+
+  it('is taken at the time that both have reached', async () => {
+    const cluster = await branchesOf(`run 0.5s\n${put('A', '1')}`, 'hb S1\ndrop AE S1>S2\nrun 0.2s')
+    const compared = await readerOf(cluster)()
+    expect(timeWords(compared, names)).toBe(
+      'Both are shown at the same time, 200 ms after they part. Later events of old are not compared.',
+    )
+    expect(outcomeSentence(compared.outcomes.a, compared.outcomes.b, names)).toContain(
+      'is the same',
+    )
+    expect(compared.states.filter(({ isSame }) => !isSame)).toEqual([])
+  })
+
+  it('leaves out the events after a breakpoint', async () => {
+    const cluster = openDebugger(openSimulatedCluster(plainHeader))
+    await cluster.request({ type: 'timeout', server: serverId('S1'), timer: 'election' })
+    await cluster.fork()
+    const hit = (cluster.state().branches.at(-1)?.length ?? 0) + 1
+    for (const server of ['S2', 'S3'])
+      await cluster.request({ type: 'crash', server: serverId(server), fault: null })
+    const read = readerOf(cluster)
+    expect((await read()).ends.b).toBeGreaterThan(hit)
+    await cluster.pauseAt(hit)
+    expect((await read()).ends.b).toBe(hit)
+  })
+})

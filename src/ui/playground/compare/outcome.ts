@@ -1,0 +1,139 @@
+import {
+  describeEntry,
+  describeOperation,
+  describeResult,
+} from '../../../core/explain/operation-words'
+import { peerName } from '../../../core/explain/words'
+import { decodeCommand } from '../../../core/kv/command'
+import { digest } from '../../../core/lib/digest'
+import { entryAt, logIndex, type Entry } from '../../../core/raft/index'
+import { committedLog } from '../../../core/world/committed'
+import type { RecordedStep } from '../../../core/world/recorded-step'
+import type { World } from '../../../core/world/world'
+
+/** What came of a branch since it left another one, as its users would judge it. */
+export interface Outcome {
+  /** `S1 in term 2`, for each server that leads at the end. */
+  readonly leaders: readonly string[]
+  /** In the order of the log. A command that is in the log several times counts once. */
+  readonly committed: readonly Fact[]
+  readonly answers: readonly Fact[]
+  readonly isSafe: boolean
+}
+
+/** `words` may be shortened, so facts are compared by their `key`. */
+interface Fact {
+  readonly key: number
+  readonly words: string
+}
+
+/** The names of two branches. */
+export interface Names {
+  readonly a: string
+  readonly b: string
+}
+
+/** The outcome of the events that follow a world. */
+export function outcomeOf(first: World, steps: readonly RecordedStep[], isSafe: boolean): Outcome {
+  const last = steps.at(-1)?.applied.world ?? first
+  const leaders = Object.values(last.servers).flatMap(({ id, server }) =>
+    server?.raft.role.type === 'leader' ? [`${id} in term ${server.raft.currentTerm}`] : [],
+  )
+  const committed = commandsOf(committedIn(first, steps))
+  return { leaders, committed, answers: steps.flatMap(answersIn), isSafe }
+}
+
+/** One sentence that says whether two outcomes differ, and names the difference that matters most. */
+export function outcomeSentence(a: Outcome, b: Outcome, names: Names): string {
+  const difference = differenceOf(a, b, names)
+  if (difference !== null) return `The outcome differs so far: ${difference}.`
+  const leaders = a.leaders.length === 0 ? 'neither has a leader' : `both are led by ${ledBy(a)}`
+  const commands =
+    a.committed.length + a.answers.length === 0
+      ? 'no command was committed or answered'
+      : 'the same commands were committed and the same answers given'
+  return `The outcome is the same so far: ${leaders}, and ${commands}.`
+}
+
+function differenceOf(a: Outcome, b: Outcome, names: Names): string | null {
+  if (a.isSafe !== b.isSafe)
+    return `a safety rule is broken only in ${a.isSafe ? names.b : names.a}`
+  const committed = onlyInOne(a.committed, b.committed, names)
+  if (committed !== null) return `${committed.words} is committed only in ${committed.name}`
+  if (a.committed.some(({ key }, i) => key !== b.committed[i]?.key))
+    return 'the same commands are committed in another order'
+  if (ledBy(a) !== ledBy(b))
+    return `${names.a} is led by ${ledBy(a)}, and ${names.b} by ${ledBy(b)}`
+  const answer = onlyInOne(a.answers, b.answers, names)
+  return answer === null ? null : `only in ${answer.name}, ${answer.words}`
+}
+
+function ledBy({ leaders }: Outcome): string {
+  return leaders.join(' and ') || 'no server'
+}
+
+/** The first fact that one branch has more often than the other, and the name of that branch. */
+function onlyInOne(
+  a: readonly Fact[],
+  b: readonly Fact[],
+  names: Names,
+): { readonly words: string; readonly name: string } | null {
+  const inA = firstSurplus(a, b)
+  if (inA !== undefined) return { words: inA.words, name: names.a }
+  const inB = firstSurplus(b, a)
+  return inB === undefined ? null : { words: inB.words, name: names.b }
+}
+
+function firstSurplus(mine: readonly Fact[], theirs: readonly Fact[]): Fact | undefined {
+  const left = new Map<number, number>()
+  for (const { key } of theirs) left.set(key, (left.get(key) ?? 0) + 1)
+  return mine.find(({ key }) => {
+    const times = left.get(key) ?? 0
+    left.set(key, times - 1)
+    return times === 0
+  })
+}
+
+function committedIn(first: World, steps: readonly RecordedStep[]): readonly Entry[] {
+  const entries: Entry[] = []
+  let before = first
+  for (const { applied } of steps) {
+    const { world } = applied
+    for (let index = before.committed.index + 1; index <= world.committed.index; index++) {
+      const entry = entryAt(committedLog(world), logIndex(index))
+      if (entry !== undefined) entries.push(entry)
+    }
+    before = world
+  }
+  return entries
+}
+
+/** Leaves out no-ops and sessions, which only follow from elections and from new clients. */
+function commandsOf(entries: readonly Entry[]): readonly Fact[] {
+  const seen = new Set<string>()
+  return entries.flatMap((entry): readonly Fact[] => {
+    const words = describeEntry(entry)
+    if (entry.type === 'configuration') return [{ key: digest(entry.configuration), words }]
+    const command = entry.type === 'command' ? decodeCommand(entry.command) : null
+    if (command?.type !== 'operation') return []
+    const request = `${command.client} ${command.serial}`
+    if (seen.has(request)) return []
+    seen.add(request)
+    return [{ key: digest(command.operation), words }]
+  })
+}
+
+/** The clients of a scenario don't run, so for them the server's message is the answer. */
+function answersIn({ applied }: RecordedStep): readonly Fact[] {
+  const ofPage = applied.settled.map(({ operation, result }) => ({
+    key: digest({ operation, result }),
+    words: `${describeOperation(operation)} ends with “${describeResult(operation, result)}”`,
+  }))
+  const ofScenario = applied.sent.flatMap(({ message }) => {
+    if (message.type !== 'ClientResponse' || message.to in applied.world.clients) return []
+    const { from, to, serial, outcome } = message
+    const words = `${peerName(to)} gets ${from}’s answer to its request ${serial}`
+    return [{ key: digest({ to, serial, outcome }), words }]
+  })
+  return [...ofPage, ...ofScenario]
+}
