@@ -32,6 +32,8 @@ export interface Branch {
   readonly divergence: { readonly event: number; readonly sentence: string } | null
   /** Whether a recorded hash of its own events was compared with the fold. */
   readonly isCompared: boolean
+  /** Whether a lesson has made all of it, and the user has done nothing in it. */
+  readonly isWatched?: boolean
   /** The ids that it had before it was rewound. */
   readonly formerIds?: readonly string[]
 }
@@ -196,6 +198,8 @@ export interface Debugger extends Cluster {
   diskChanges(branch: string): readonly DiskChange[]
   /** Renames a branch. Rejects empty names and those of other branches. */
   rename(branch: string, name: string): void
+  /** Runs what a lesson does to the cluster. A branch that begins meanwhile is only watched, until the user acts in it. */
+  byLesson<T>(act: () => Promise<T>): Promise<T>
   setBreakpoints(breakpoints: readonly SetBreakpoint[]): void
   /** The events that a request would cause at the moment that is shown. Nothing is changed. */
   foresee(request: Request): Promise<readonly RecordedStep[]>

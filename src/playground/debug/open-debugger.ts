@@ -1,4 +1,9 @@
-import type { Cluster, ClusterEvent, RequestResult } from '../../runtime/cluster/cluster'
+import type {
+  Cluster,
+  ClusterEvent,
+  RecordedStep,
+  RequestResult,
+} from '../../runtime/cluster/cluster'
 import { loadOnce } from '../../runtime/cluster/task-queue'
 import { parentOf } from '../../core/world/new-world'
 import type { Request } from '../../core/world/request'
@@ -30,6 +35,7 @@ export function openDebugger(cluster: Cluster): Debugger {
     loadMoves,
     latest: new Map(),
     isHeld: false,
+    lessonActs: 0,
     diskChanges: [],
   }
   const unsubscribe = cluster.subscribe((event) => onClusterEvent(parts, event))
@@ -63,8 +69,10 @@ export function openDebugger(cluster: Cluster): Debugger {
     worldAt: (event, branch) => tree.worldAt(branch, event),
     rename(branch, name) {
       tree.rename(branch, givenName(tree, branch, name))
+      tree.setWatched(branch, false)
       context.change({})
     },
+    byLesson: (act) => byLesson(parts, act),
     setBreakpoints: stopper.setBreakpoints,
     foresee: async (asked) =>
       (await import('./moves/foresee')).foresee(context.shownWorld(), asked),
@@ -93,6 +101,8 @@ interface Parts {
   readonly latest: Map<ClusterEvent['type'], ClusterEvent>
   /** The own cluster was paused because a run was opened, and not by the user. */
   isHeld: boolean
+  /** The number of a lesson's acts that are under way. */
+  lessonActs: number
   requestedSpeed?: number
   readonly diskChanges: DiskChange[]
 }
@@ -106,6 +116,8 @@ function onClusterEvent(parts: Parts, event: ClusterEvent): void {
     case 'records': {
       const before = tree.last(context.live())
       tree.addSteps(context.live(), event.steps)
+      if (tree.branch(context.live()).isWatched === true && isByUser(parts, event.steps))
+        tree.setWatched(context.live(), false)
       context.setRunning(event.world.perMille > 0)
       context.emit(event)
       context.grow()
@@ -124,9 +136,23 @@ function onClusterEvent(parts: Parts, event: ClusterEvent): void {
   }
 }
 
+async function byLesson<T>(parts: Parts, act: () => Promise<T>): Promise<T> {
+  parts.lessonActs++
+  try {
+    return await act()
+  } finally {
+    parts.lessonActs--
+  }
+}
+
+/** The recorder adds hashes by itself, and time is paused when a run begins or is left. */
+function isByUser({ lessonActs }: Parts, steps: readonly RecordedStep[]): boolean {
+  return lessonActs === 0 && steps.some(({ record }) => !['hash', 'speed'].includes(record.type))
+}
+
 /** The cluster has begun another run, or the page fell behind and skipped events. */
 function onWorld(
-  { context, runs, stopper }: Parts,
+  { context, runs, stopper, lessonActs }: Parts,
   event: Extract<ClusterEvent, { readonly type: 'world' }>,
 ): void {
   const { tree } = context
@@ -134,6 +160,7 @@ function onWorld(
   if (isNewRun) {
     stopper.begin(world)
     beginRun(context, runs, world)
+    if (lessonActs > 0 && context.live() !== runs.own) tree.setWatched(context.live(), true)
   } else {
     const before = tree.last(context.live())
     tree.jump(context.live(), world)

@@ -1,3 +1,4 @@
+import { listedBranches } from '../../playground/debug/branches/branch-relations'
 import { inPerMille } from '../../core/world/request'
 import type { World } from '../../core/world/world'
 import type { DebugState } from '../../playground/debug/debugger'
@@ -53,7 +54,7 @@ export function debugPart(state: DebugState) {
     ...shown,
     isVisit: shown.isAway && state.live === state.own,
     isBusy: state.work !== null,
-    branches: state.branches.length,
+    branches: listedBranches(state).length,
   }
 }
 

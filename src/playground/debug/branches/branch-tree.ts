@@ -67,6 +67,7 @@ export interface BranchTree {
   /** The events up to `until` after which time was paused although no record says so. */
   stood(id: string, until: number): Promise<readonly number[]>
   rename(id: string, name: string): void
+  setWatched(id: string, isWatched: boolean): void
   /** The number of worlds kept of a branch. */
   checkpoints(id: string): number
   /** The branches that share an event with this one, itself included. */
@@ -147,6 +148,7 @@ export function createBranchTree(): BranchTree {
       const found = stored(branches, id)
       found.branch = { ...found.branch, name }
     },
+    setWatched: (id, isWatched) => setWatched(stored(branches, id), isWatched),
     checkpoints: (id) => stored(branches, id).log.checkpoints.count(),
     sharing: (id, event) => sharing(branches, id, event),
   }
@@ -212,6 +214,10 @@ function addSteps(target: StoredBranch, steps: readonly RecordedStep[]): void {
   }
   const length = target.log.last().count
   target.branch = { ...target.branch, length, timeline, divergence, isCompared }
+}
+
+function setWatched(target: StoredBranch, isWatched: boolean): void {
+  target.branch = { ...target.branch, isWatched }
 }
 
 function stored(branches: Branches, id: string): StoredBranch {

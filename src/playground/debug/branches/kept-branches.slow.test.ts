@@ -135,6 +135,17 @@ describe('a branch that is kept', () => {
     expect(kept.map(({ name }) => name)).toEqual(['fork 2', 'fork 1'])
   })
 
+  it('is none that was only watched, even after its lesson is closed', async () => {
+    const image = await debug.worldAt(1, debug.state().own)
+    await debug.byLesson(() => debug.load(image))
+    await debug.byLesson(() => steps(3))
+    await flush()
+    expect(kept).toEqual([])
+    await steps(1)
+    await flush()
+    expect(kept).toHaveLength(1)
+  })
+
   it('is written once in 5 seconds while it goes on, so that a killed page loses no more', async () => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
     try {

@@ -34,7 +34,7 @@ const generatedName = /^(continued|chaos \d+|entry \d+ lost)( \(\d+\))?$/u
  * because it is stored when the page ends (`before-reload.ts`). A branch is written at once when it is left or renamed,
  * and every few seconds while it grows. Calls `onChange` with all stored branches whenever they change.
  * Branches that begin while `isLesson` is true are left out until something is done in them later, because a
- * lesson makes the same ones again. Returns a function that writes all changes at once.
+ * lesson makes the same ones again. So is a branch that was only watched. Returns a function that writes all changes at once.
  */
 export function keepBranches(
   cluster: Debugger,
@@ -68,6 +68,7 @@ export function keepBranches(
     return branches.filter(
       (branch) =>
         branch.id !== own &&
+        branch.isWatched !== true &&
         !isRuleRun(branch) &&
         !isBeforeReload(branch) &&
         written.get(branch.id) !== stamp(branch),

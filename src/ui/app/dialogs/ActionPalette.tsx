@@ -1,6 +1,7 @@
 import { useEffect, useId, useRef, useState, type KeyboardEvent } from 'react'
 import { flushSync } from 'react-dom'
 
+import { listedBranches } from '../../../playground/debug/branches/branch-relations'
 import { count } from '../../../core/explain/words'
 import { branchSubjectOf } from '../../actions/debugger-actions'
 import { isTimePaused } from '../../actions/paused'
@@ -47,7 +48,7 @@ function Search({ onChoose }: SearchProps) {
   const time = useTimeSubject(500)
   const breakpoints = useFrameStore(debugStore, (state) => state.breakpoints)
   const debug = useFrameStore(debugStore, (state) => state, 500)
-  const branches = debug.branches.map((branch) => branchSubjectOf(debug, branch.id))
+  const branches = listedBranches(debug).map((branch) => branchSubjectOf(debug, branch.id))
   const [text, setText] = useState(typedAhead)
   const [at, setAt] = useState(0)
   const id = useId()

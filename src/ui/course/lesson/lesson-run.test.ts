@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest'
 
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
+import { listedBranches } from '../../../playground/debug/branches/branch-relations'
 import { openDebugger } from '../../../playground/debug/open-debugger'
 import { serverId } from '../../../core/raft/index'
 import { lessonFiles, readLesson } from '../../../course/lesson/course'
 import { serversOf } from '../../../course/lesson/lesson'
-import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
+import { emptyHeader, scenarioHeader } from '../../../runtime/scenario/run/first-world'
 import { startLessonRun } from './lesson-run'
 
 function start(name: string) {
@@ -28,6 +29,20 @@ describe('a lesson on the servers of the page', () => {
     }
     const servers = Object.keys(run.picture(0)?.world?.servers ?? {})
     expect(servers).toEqual(serversOf(lesson.scenario).map(({ id }) => id))
+  })
+
+  it('leaves the list of branches when it was only watched, and stays if the learner acted', async () => {
+    const { lesson } = start('figure-8')
+    const cluster = openDebugger(openSimulatedCluster(emptyHeader))
+    const listed = () => listedBranches(cluster.state()).map(({ name }) => name)
+    await startLessonRun(lesson, cluster).show(lesson.steps.length - 1)
+    expect(listed()).toContain('run 1')
+    await startLessonRun(lesson, cluster).show(0)
+    await cluster.request({ type: 'crash', server: serverId('S2'), fault: null })
+    await startLessonRun(lesson, cluster).show(0)
+    expect(listed()).toEqual(['main', 'run 2', 'run 3'])
+    await cluster.backToOwn()
+    expect(listed()).toEqual(['main', 'run 2'])
   })
 
   it('paces the last step, and plays what leads to it at once', async () => {

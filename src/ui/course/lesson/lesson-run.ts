@@ -148,13 +148,14 @@ function pacedCluster(run: Run): Cluster {
   const { cluster } = run
   return {
     ...cluster,
+    load: (image) => cluster.byLesson(() => cluster.load(image)),
     async request(request) {
       const motion = movesPicture(request) ? run.motion : null
       motion?.keyframes.push({ ...present(cluster), request })
       await motion?.pacer?.before(request)
       throwIfClosed(run)
       await showPresent(cluster)
-      return cluster.request(request)
+      return cluster.byLesson(() => cluster.request(request))
     },
   }
 }

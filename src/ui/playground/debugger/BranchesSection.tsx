@@ -1,7 +1,11 @@
 import { useRef, useState, type KeyboardEvent } from 'react'
 import { flushSync } from 'react-dom'
 
-import { treeOf, type BranchNode } from '../../../playground/debug/branches/branch-relations'
+import {
+  listedBranches,
+  treeOf,
+  type BranchNode,
+} from '../../../playground/debug/branches/branch-relations'
 import { count } from '../../../core/explain/words'
 import { offerOf } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
@@ -25,7 +29,7 @@ export function BranchesSection() {
   const [chosen, setChosen] = useState<string | null>(null)
   const [renamed, setRenamed] = useState<string | null>(null)
   const { perform } = usePerform('notice')
-  const branches = useFrameStore(debugStore, (state) => state.branches, restMs)
+  const branches = useFrameStore(debugStore, listedBranches, restMs)
   const shown = useFrameStore(debugStore, (state) => state.shown)
   const live = useFrameStore(debugStore, (state) => state.live)
 
