@@ -67,7 +67,6 @@ const bundles = {
     'playground/debug/sharing/open-branches.ts',
     'playground/debug/sharing/share-run.ts',
     'ui/playground/debugger/BranchesSection.tsx',
-    'ui/playground/debugger/DebugPanel.tsx',
     'ui/playground/debugger/NextSection.tsx',
     'ui/playground/debugger/StopWhen.tsx',
   ],
@@ -75,7 +74,9 @@ const bundles = {
   panels: [
     'ui/picture/history/HistoryView.tsx',
     'ui/picture/space-time/SpaceTime.tsx',
-    'ui/playground/chaos/ChaosReport.tsx',
+    'ui/playground/chaos/ChaosPanel.tsx',
+    'ui/playground/sandbox/CommandsPanel.tsx',
+    'ui/playground/sandbox/ToolDialogs.tsx',
     'ui/playground/chaos/start-chaos.ts',
     'ui/playground/compare/CompareView.tsx',
     'ui/playground/fate/FateLane.tsx',

@@ -34,7 +34,7 @@ const pages = [
   {
     name: 'debugger',
     budgetKb: 440,
-    parts: [...sandbox, 'DebugPanel.tsx', 'NextSection.tsx', 'StopWhen.tsx'],
+    parts: [...sandbox, 'NextSection.tsx', 'StopWhen.tsx'],
   },
   { name: 'sandbox as a slide', budgetKb: 390, parts: [...slide, 'Present.tsx'] },
   { name: 'Figure 2', budgetKb: 390, parts: [...shell, 'Figure2Page.tsx'] },

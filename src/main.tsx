@@ -52,7 +52,7 @@ async function start(): Promise<void> {
 
 async function openClusterFirst(): Promise<void> {
   const isLanding = document.querySelector('#first-frame:not([hidden], [data-returning])') !== null
-  const page = isLanding ? null : preloadPage(named?.page ?? 'sandbox', isPresenting)
+  const page = isLanding ? null : preloadPage(named?.page ?? 'sandbox')
   const opened = await openCluster(address)
   if (opened.type !== 'open') return explainRefusal(opened)
   const route = { ...recallPage(opened.site, isGreeted(address)), isPresenting }
@@ -76,7 +76,7 @@ async function openLessonFirst(): Promise<void> {
     theme: theme === 'light' || theme === 'dark' ? theme : 'auto',
   })
   followAddress(stores.viewStore, stores.clusterStore)
-  await preloadPage('lesson', isPresenting)
+  await preloadPage('lesson')
   const drawn = nextFrame()
   delayLazyParts(drawn)
   const remove = flushSync(() => draw(root, stores))
@@ -119,7 +119,7 @@ function startServices(stores: Stores, opened: OpenCluster): void {
 function explainRefusal(opened: Exclude<Opened, OpenCluster>): void {
   switch (opened.type) {
     case 'taken':
-      if (named !== null && viewOf(named.page, isPresenting).needsOwnCluster !== true)
+      if (named !== null && viewOf(named.page).needsOwnCluster !== true)
         return location.replace(opened.ownAddress)
       // Another page may not need this cluster.
       addEventListener('hashchange', () => location.reload())

@@ -25,9 +25,17 @@ export type Page =
   | WorkshopPage
   | LinkPage
 
-/** The debugger tab in the left panel. */
+/** The panel in front, below the logs. */
 export type DebugTab = (typeof debugTabs)[number]
-const debugTabs = ['next', 'branches', 'scenario'] as const
+const debugTabs = [
+  'story',
+  'next',
+  'breakpoints',
+  'branches',
+  'scenario',
+  'commands',
+  'chaos',
+] as const
 
 /** Where the learner is in a lesson, and what they have done in it. */
 export interface LessonPosition {

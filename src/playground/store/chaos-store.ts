@@ -11,3 +11,7 @@ export function chaosStoreOf(cluster: Debugger): StoreApi<ChaosState> {
   stores.set(cluster, store)
   return store
 }
+
+export function isChaosRunning({ report }: ChaosState): boolean {
+  return report !== null && 'stop' in report
+}

@@ -12,10 +12,17 @@ export function showMode(view: ViewStore, mode: Mode): void {
   if (route.page !== mode) navigate(view, lastPages[mode])
 }
 
-/** Shows a tab of the debugger. The link of the run that it shows stays in the address. */
-export function showDebugTab(view: ViewStore, tab: DebugTab): void {
-  const { route } = view.getState()
-  navigate(view, debugPage(tab, route.page === 'debug' ? route.link : null))
+/** The panel that a page has in front. */
+export function panelOf(page: Page): DebugTab {
+  return page.page === 'debug' ? page.tab : 'story'
+}
+
+/** Brings a panel to the front, also of the selection. The link of the run that is shown stays in the address. */
+export function showPanel(view: ViewStore, panel: DebugTab): void {
+  const { route, selection } = view.getState()
+  const link = route.page === 'debug' ? route.link : null
+  view.setState({ selectionBehind: selection })
+  navigate(view, panel === 'story' && link === null ? { page: 'sandbox' } : debugPage(panel, link))
 }
 
 /** Takes a name because the browser reports a closed dialog late, when another one may be open already. */

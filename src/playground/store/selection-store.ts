@@ -5,19 +5,23 @@ import { debugPage, type Mode, type Page, type Route } from '../../route'
 
 export type { Selection } from '../debug/recording/shared-run'
 
-/** A phone shows one panel at a time; on a desktop the left column has tabs. */
-export type PhoneTab = 'control' | 'logs' | 'events' | 'inspect'
 export type DialogName =
   | 'clusters'
   | 'commands'
+  | 'disks'
   | 'help'
   | 'history'
   | 'http'
+  | 'load'
+  | 'members'
+  | 'network'
   | 'newCluster'
   | 'options'
   | 'real'
   | 'rules'
+  | 'settings'
   | 'share'
+  | 'sides'
   | 'voters'
 export type Theme = 'auto' | 'light' | 'dark'
 /** What a screen reader announces while the cluster runs. */
@@ -35,6 +39,8 @@ export interface Spot {
 
 export interface ViewState {
   readonly selection: Selection | null
+  /** While this very object is the selection, its panel stays behind the one that the user chose. */
+  readonly selectionBehind: Selection | null
   /** What the learner has marked for an answer. It is drawn like the selection. */
   readonly marked: readonly Selection[]
   /** The page that is shown. `navigate` changes it. */
@@ -49,7 +55,6 @@ export interface ViewState {
   readonly moved: Readonly<Record<string, Spot>>
   /** The folds that are open. */
   readonly unfolded: readonly FoldId[]
-  readonly phoneTab: PhoneTab
   readonly theme: Theme
   /** Whether single-key shortcuts are on. */
   readonly hasKeys: boolean
@@ -63,6 +68,7 @@ export type ViewStore = StoreApi<ViewState>
 export function createViewStore(initial: Partial<ViewState>): ViewStore {
   return createStore<ViewState>(() => ({
     selection: null,
+    selectionBehind: null,
     marked: [],
     route: { page: 'sandbox', isPresenting: false },
     lastPages: { learn: { page: 'lessons' }, sandbox: { page: 'sandbox' }, debug: debugPage() },
@@ -71,7 +77,6 @@ export function createViewStore(initial: Partial<ViewState>): ViewStore {
     compared: null,
     moved: {},
     unfolded: [],
-    phoneTab: 'control',
     theme: 'auto',
     hasKeys: true,
     speech: 'milestones',
@@ -84,7 +89,7 @@ export function select(store: ViewStore, selection: Selection | null): void {
   store.setState({ selection })
 }
 
-/** Selects an event and opens its panel, which on a phone is in a tab of its own. */
+/** Selects an event and opens its panel. */
 export function lookAtEvent(store: ViewStore, event: number): void {
-  store.setState({ selection: { type: 'event', event }, phoneTab: 'inspect' })
+  store.setState({ selection: { type: 'event', event } })
 }

@@ -1,4 +1,4 @@
-import { clusterActions } from './cluster-actions'
+import { clusterActions, lossActions } from './cluster-actions'
 import { branchActions, breakpointActions, debuggerActions, hitActions } from './debugger-actions'
 import { entryActions } from './entry-actions'
 import { eventActions, eventMessageActions } from './event-actions'
@@ -9,6 +9,7 @@ import { nextEventActions } from './next-event-actions'
 import { pageActions } from './page-actions'
 import { serverActions } from './server-actions'
 import { timeActions } from './time-actions'
+import { toolActions } from './tool-actions'
 
 /**
  * The table of everything that the user can do, grouped by what it is done to. Keys, the search, the help, menus and
@@ -37,5 +38,7 @@ export const actions = {
   hit: hitActions,
   branch: branchActions,
   cluster: clusterActions,
+  loss: lossActions,
+  tool: toolActions,
   page: pageActions,
 }

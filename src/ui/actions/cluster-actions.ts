@@ -1,13 +1,20 @@
+import type { ServerId } from '../../core/raft/index'
 import { defaultLinkRule, type LinkRule } from '../../core/server/links'
 import { nextServer } from '../../core/world/new-world'
 import { leaderOf, serversOf } from '../../core/world/queries'
 import type { Request } from '../../core/world/request'
 import type { ServerSlot, World } from '../../core/world/world'
-import type { Action } from './action'
+import { offerOf, type Action } from './action'
 import { healAll } from './active-faults'
 import { whyNotPaused } from './paused'
 import { popOut, whyNoPopOut } from './pop-out'
-import { crashOrRestart, isDown, whyNoLeader, whyNoOtherServer } from './server-actions'
+import {
+  crashOrRestart,
+  isDown,
+  serverActions,
+  whyNoLeader,
+  whyNoOtherServer,
+} from './server-actions'
 
 export interface ClusterSubject {
   readonly world: World
@@ -42,17 +49,17 @@ export const clusterActions = {
     requests: ({ world }) => downIn(world).map(crashOrRestart),
   },
   halves: {
-    label: 'Halves',
-    searchLabel: 'Partition: halves',
+    label: 'Cut off the leader with a minority',
+    searchLabel: 'Partition: cut off the leader with a minority',
     hint: 'Splits the servers in two, with the leader on the smaller side',
     whyNot: ({ world }) => whyNoOtherServer(world),
-    requests: ({ world }) => [splitOff(world, Math.floor(serversOf(world).length / 2))],
+    requests: ({ world }) => [splitOff(world, minorityOf(world))],
   },
   leaderAlone: {
     label: 'Leader alone',
     searchLabel: 'Partition: leader alone',
     whyNot: ({ world }) => whyNoOtherServer(world),
-    requests: ({ world }) => [splitOff(world, 1)],
+    requests: ({ world }) => [splitOff(world, leaderFirst(world).slice(0, 1))],
   },
   healAll: {
     label: 'Heal all',
@@ -72,6 +79,14 @@ export const clusterActions = {
       { type: 'link', which: { type: 'servers' }, rule: defaultLinkRule },
       { type: 'link', which: { type: 'clients' }, rule: defaultLinkRule },
     ],
+  },
+  snapshotAll: {
+    label: 'Take a snapshot',
+    searchLabel: 'Take a snapshot on every server',
+    hint: 'Every running server replaces its applied entries by a snapshot (§7)',
+    whyNot: ({ world }) =>
+      snapshotsIn(world).length === 0 ? 'No running server has applied an entry.' : null,
+    requests: ({ world }) => snapshotsIn(world),
   },
   addServer: {
     label: 'Add server',
@@ -95,6 +110,42 @@ export const clusterActions = {
   },
 } satisfies Readonly<Record<string, Action<ClusterSubject>>>
 
+/** The shares of messages that the menu and the search offer to drop. */
+export const lossPercents: readonly number[] = [0, 10, 25, 50, 100]
+
+export interface LossSubject {
+  readonly world: World
+  readonly percent: number
+}
+
+/** What the user can do to the share of messages that the links between servers drop. */
+export const lossActions = {
+  set: {
+    label: ({ percent }) => (percent === 0 ? 'Drop no messages' : `Drop ${percent} % of messages`),
+    requests: ({ world, percent }) => [
+      {
+        type: 'link',
+        which: { type: 'servers' },
+        rule: { ...world.links.servers, lossPercent: percent },
+      },
+    ],
+  },
+} satisfies Readonly<Record<string, Action<LossSubject>>>
+
+/** The leader and the first other servers, as many as still leave a majority to the rest. Of two servers, one. */
+export function minorityOf(world: World): readonly ServerId[] {
+  const servers = serversOf(world)
+  const size = Math.max(1, Math.floor((servers.length - 1) / 2))
+  const chosen = leaderFirst(world).slice(0, size)
+  return servers.filter((id) => chosen.includes(id))
+}
+
+function snapshotsIn(world: World): readonly Request[] {
+  return runningIn(world).flatMap(
+    (slot) => offerOf(serverActions.compact, { world, slot }).requests,
+  )
+}
+
 function runningIn(world: World): readonly ServerSlot[] {
   return Object.values(world.servers).filter((slot) => !isDown(slot))
 }
@@ -107,17 +158,15 @@ function poppableIn(world: World) {
   return serversOf(world).filter((id) => whyNoPopOut(id) === null)
 }
 
-/** Separates this many servers from the others: the leader if there is one, and then the first ones. */
-function splitOff(world: World, count: number): Request {
+function leaderFirst(world: World): readonly ServerId[] {
   const servers = serversOf(world)
   const leader = leaderOf(world)
-  const ordered = leader === null ? servers : [leader, ...servers.filter((id) => id !== leader)]
-  const minority = ordered.slice(0, count)
-  const groups = [
-    servers.filter((id) => minority.includes(id)),
-    servers.filter((id) => !minority.includes(id)),
-  ]
-  return { type: 'partition', groups }
+  return leader === null ? servers : [leader, ...servers.filter((id) => id !== leader)]
+}
+
+/** Separates these servers from the others. */
+function splitOff(world: World, side: readonly ServerId[]): Request {
+  return { type: 'partition', groups: [side, serversOf(world).filter((id) => !side.includes(id))] }
 }
 
 function whyNoNewServer({ world }: ClusterSubject): string | null {

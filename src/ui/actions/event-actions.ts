@@ -4,7 +4,7 @@ import { RequestError } from '../../core/lib/request-error'
 import type { InFlight } from '../../core/world/world'
 import { findArrival, findSend } from '../../playground/debug/moves/find-message'
 import { shownBranch } from '../../playground/store/debug-store'
-import { showDebugTab } from '../../playground/store/navigate'
+import { showPanel } from '../../playground/store/navigate'
 import { select } from '../../playground/store/selection-store'
 import type { Stores } from '../parts/stores'
 import type { Action } from './action'
@@ -38,8 +38,8 @@ export const eventActions = {
     run: async ({ cluster, viewStore }, { event }) => {
       await cluster.replayWithout(event)
       // The list of branches shows the result. The event doesn't exist in the new branch.
-      showDebugTab(viewStore, 'branches')
-      viewStore.setState({ selection: null, phoneTab: 'control' })
+      showPanel(viewStore, 'branches')
+      viewStore.setState({ selection: null })
     },
   },
 } satisfies Readonly<Record<string, Action<EventSubject>>>

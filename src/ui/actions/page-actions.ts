@@ -1,4 +1,4 @@
-import { navigate, setPresenting, showDebugTab } from '../../playground/store/navigate'
+import { navigate, setPresenting, showPanel } from '../../playground/store/navigate'
 import type { Selection, ViewState, ViewStore } from '../../playground/store/selection-store'
 import type { DialogName } from '../parts/Dialog'
 import { plainKey, type Action, type ActionPage } from './action'
@@ -21,7 +21,7 @@ export const pageActions = {
   command: {
     label: 'Enter a client command',
     key: plainKey('/', 'enter a client command'),
-    run: ({ viewStore }) => focusCommandLine(viewStore),
+    run: () => document.getElementById('command-line')?.focus(),
   },
   present: {
     label: 'Present',
@@ -31,9 +31,9 @@ export const pageActions = {
   },
   learn: goes('Learn: all lessons', (view) => navigate(view, { page: 'lessons' })),
   sandbox: goes('Sandbox', (view) => navigate(view, { page: 'sandbox' })),
-  debugNext: goes('Debug: next events', (view) => showDebugTab(view, 'next')),
-  debugBranches: goes('Debug: branches', (view) => showDebugTab(view, 'branches')),
-  debugScenario: goes('Debug: scenario', (view) => showDebugTab(view, 'scenario')),
+  debugNext: goes('Debug: next events', (view) => showPanel(view, 'next')),
+  debugBranches: goes('Debug: branches', (view) => showPanel(view, 'branches')),
+  debugScenario: goes('Debug: scenario', (view) => showPanel(view, 'scenario')),
   viewRing: shows('View: ring', { stage: 'ring' }),
   viewSpaceTime: shows('View: space-time', { stage: 'space' }),
   viewHistory: shows('View: history', { stage: 'history' }),
@@ -71,13 +71,4 @@ function goes(label: string, go: (view: ViewStore) => void) {
 
 function opens(label: string, dialog: DialogName) {
   return { label, run: ({ open }: ActionPage) => open(dialog) }
-}
-
-/** Focuses the command line, which may be in another tab. */
-function focusCommandLine(viewStore: ViewStore): void {
-  viewStore.setState({ phoneTab: 'control' })
-  const focus = () => document.getElementById('command-line')?.focus()
-  focus()
-  // A tab is drawn in the next frame.
-  requestAnimationFrame(focus)
 }

@@ -20,8 +20,8 @@ const Announcer = lazy(async () => ({ default: (await import('./Announcer')).Ann
 const Overlays = lazy(async () => ({ default: (await import('./Overlays')).Overlays }))
 
 /** Loads the code of a page. On a slow network it resolves first, so that the app can say that it is loading. */
-export async function preloadPage(page: PageName, isPresenting: boolean): Promise<void> {
-  const loaded = Promise.all([viewOf(page, isPresenting).part?.preload(), Overlays.preload()])
+export async function preloadPage(page: PageName): Promise<void> {
+  const loaded = Promise.all([viewOf(page).part?.preload(), Overlays.preload()])
   await Promise.race([loaded, new Promise((resolve) => setTimeout(resolve, 1000))])
 }
 
@@ -31,7 +31,7 @@ export function App() {
   // Both are read at once, so that the next key goes to the new page.
   const route = useStoreNow(viewStore, (state) => state.route)
   const dialog = useStoreNow(viewStore, (state) => state.dialog)
-  const view = viewOf(route.page, route.isPresenting)
+  const view = viewOf(route.page)
   const isPresenting = route.isPresenting && view.canPresent === true
   const landings = useLandings(route.page === 'intro')
   const [firstRun, setFirstRun] = useState<FirstRun | null>(null)
@@ -48,7 +48,7 @@ export function App() {
             <Header hasCluster={view.hasCluster === true} canPresent={view.canPresent === true} />
           </Region>
         )}
-        {!isPresenting && view.hidesNotices !== true && (
+        {(!isPresenting || view.key === 'panels') && view.hidesNotices !== true && (
           <Region name="The notices" area="notices" isSmall>
             <Notices />
           </Region>

@@ -63,7 +63,7 @@ describe('the screen', () => {
 
     // The logs mark matchIndex and nextIndex only while the leader is selected.
     const marksOf = (name: string) => all(`[role=grid] [title^=${name}]`)
-    viewStore.setState({ phoneTab: 'logs', selection: { type: 'server', server: serverId('S1') } })
+    viewStore.setState({ selection: { type: 'server', server: serverId('S1') } })
     for (const name of ['matchIndex', 'nextIndex'])
       await waitFor(() => expect(marksOf(name).length).toBeGreaterThan(0))
     viewStore.setState({ selection: { type: 'server', server: serverId('S2') } })

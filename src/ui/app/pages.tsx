@@ -26,9 +26,6 @@ const SolutionPage = lazy(async () => ({
 const LessonEditor = lazy(async () => ({
   default: (await import('../course/editor/LessonEditor')).LessonEditor,
 }))
-const Present = lazy(async () => ({
-  default: (await import('../playground/present/Present')).Present,
-}))
 const FirstRunSlide = lazy(async () => ({
   default: (await import('./first-run/FirstRunSlide')).FirstRunSlide,
 }))
@@ -62,26 +59,16 @@ export interface PageView<Name extends PageName> {
   readonly hidesNotices?: true
   /** Pages with the same key keep their state when the user moves between them. It is the page's name by default. */
   readonly key?: string
-  /** The view that takes this one's place under `?present`. */
-  readonly slide?: PageView<Name>
   readonly draw: (route: PageNamed<Name>, firstRun: FirstRun | null) => ReactNode
 }
 
 const panels: PageView<'sandbox' | 'debug'> = {
-  layout: 'screen',
+  layout: 'page',
   hasCluster: true,
   canPresent: true,
   part: Screen,
   needsOwnCluster: true,
   key: 'panels',
-  slide: {
-    layout: 'page',
-    canPresent: true,
-    part: Present,
-    needsOwnCluster: true,
-    key: 'present',
-    draw: () => <Present />,
-  },
   draw: () => <Screen />,
 }
 
@@ -157,7 +144,6 @@ const views: { readonly [Name in PageName]: PageView<Name> } = {
   },
 }
 
-export function viewOf<Name extends PageName>(page: Name, isPresenting: boolean): PageView<Name> {
-  const view = views[page]
-  return isPresenting ? (view.slide ?? view) : view
+export function viewOf<Name extends PageName>(page: Name): PageView<Name> {
+  return views[page]
 }

@@ -16,12 +16,14 @@ import { Icon } from './Icon'
 interface DialogProps {
   readonly title: string
   readonly isOpen: boolean
+  /** For a short form, which should hide little of the picture. */
+  readonly isNarrow?: boolean
   readonly onClose: () => void
   readonly children: ReactNode
 }
 
 /** A modal dialog. The browser keeps the focus inside, and Esc closes it. */
-export function Dialog({ title, isOpen, onClose, children }: DialogProps) {
+export function Dialog({ title, isOpen, isNarrow = false, onClose, children }: DialogProps) {
   const dialog = useRef<HTMLDialogElement>(null)
   useEffect(() => {
     const { current } = dialog
@@ -29,7 +31,13 @@ export function Dialog({ title, isOpen, onClose, children }: DialogProps) {
     if (!isOpen && current?.open === true) current.close()
   }, [isOpen])
   return (
-    <dialog ref={dialog} className={styles.dialog} aria-label={title} onClose={onClose}>
+    <dialog
+      ref={dialog}
+      className={styles.dialog}
+      data-narrow={isNarrow}
+      aria-label={title}
+      onClose={onClose}
+    >
       {isOpen && (
         <>
           <div className={styles.bar}>

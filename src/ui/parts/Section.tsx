@@ -44,7 +44,7 @@ interface PanelHeadProps {
   readonly children?: ReactNode
 }
 
-/** The heading of the inspector: what is selected, and a button that goes back to the list of events. */
+/** The heading of the inspector: what is selected, and a button that clears the selection. */
 export function PanelHead({ title, icon, children }: PanelHeadProps) {
   const { viewStore } = useStores()
   return (
@@ -55,8 +55,8 @@ export function PanelHead({ title, icon, children }: PanelHeadProps) {
       <button
         type="button"
         className={styles.close}
-        aria-label="Close, show all events"
-        title="Show all events"
+        aria-label="Clear the selection"
+        title="Clear the selection (Esc)"
         onClick={() => select(viewStore, null)}
       >
         <svg className="ic" viewBox="0 0 16 16" aria-hidden="true">

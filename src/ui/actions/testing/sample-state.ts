@@ -24,6 +24,7 @@ export function sampleState(): ActionState {
     isBusy: false,
     hasLeftLesson: false,
     isPresenting: false,
+    isChaosRunning: false,
   }
 }
 

@@ -9,6 +9,8 @@ interface DialogProps {
   readonly onClose: () => void
 }
 
+const tools = () => import('../../playground/sandbox/ToolDialogs')
+
 /** Each is loaded when it is first opened. */
 const parts: Readonly<Record<DialogName, ComponentType<DialogProps>>> = {
   clusters: lazy(async () => ({ default: (await import('./ClustersDialog')).ClustersDialog })),
@@ -28,6 +30,12 @@ const parts: Readonly<Record<DialogName, ComponentType<DialogProps>>> = {
   rules: lazy(async () => ({ default: (await import('./OptionsDialog')).RulesDialog })),
   share: lazy(async () => ({ default: (await import('../sharing/ShareDialog')).ShareDialog })),
   voters: lazy(async () => ({ default: (await import('./VotersDialog')).VotersDialog })),
+  disks: lazy(async () => ({ default: (await tools()).DisksDialog })),
+  load: lazy(async () => ({ default: (await tools()).LoadDialog })),
+  members: lazy(async () => ({ default: (await tools()).MembersDialog })),
+  network: lazy(async () => ({ default: (await tools()).NetworkDialog })),
+  settings: lazy(async () => ({ default: (await tools()).SettingsDialog })),
+  sides: lazy(async () => ({ default: (await tools()).SidesDialog })),
 }
 
 interface DialogsProps {

@@ -6,6 +6,7 @@ import { navigate } from '../../../playground/store/navigate'
 import { lessonPage } from '../../../route'
 import { offerOf, offersOf, type Action, type Offer } from '../../actions/action'
 import { actions } from '../../actions/actions'
+import { lossPercents } from '../../actions/cluster-actions'
 import type { BranchSubject } from '../../actions/debugger-actions'
 import type { ActionState } from '../../actions/subjects'
 
@@ -23,6 +24,7 @@ export function paletteActions(
   return [
     ...offersOf(actions.time, state),
     ...offersOf(actions.page, state),
+    ...offersOf(actions.tool, state),
     ...lessonOffers(),
     ...breakpoints.flatMap(({ breakpoint }) => offersOf(actions.breakpoint, { breakpoint, runs })),
     ...selectedEventOffers(state),
@@ -74,6 +76,7 @@ function clusterOffers(world: World, isPaused: boolean): readonly Offer[] {
     ...Object.values(world.servers).flatMap((slot) => offersOf(actions.server, { world, slot })),
     ...links.flatMap((link) => offersOf(actions.link, link)),
     ...offersOf(actions.cluster, { world, isPaused }),
+    ...lossPercents.flatMap((percent) => offersOf(actions.loss, { world, percent })),
   ]
   // Their keys act on the selection, which may be another server or link.
   return offers.map((offer) => ({ ...offer, key: undefined }))

@@ -51,7 +51,7 @@ async function load(
     case 'chaos':
       await (await import('../../playground/chaos/start-chaos')).openChaosLink(link, stores)
       // Without the link, because a reload or the Back button must not start it again.
-      return { page: 'sandbox' }
+      return debugPage('chaos')
     case 'run': {
       const { openLink: readLink } = await import('../../../playground/debug/sharing/share-run')
       // The run is read, then folded. Each takes about half of the time.

@@ -17,7 +17,6 @@ export async function openRuleRun(name: string, { cluster, viewStore }: Stores):
     [branch]: { title, off: { ...off, branch: beside }, on: { ...on, branch } },
   })
   viewStore.setState({
-    phoneTab: 'logs',
     stage: 'ring',
     selection: null,
     compared: null,

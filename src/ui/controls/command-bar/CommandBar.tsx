@@ -1,23 +1,21 @@
 import { useRef, useState, type FormEvent, type KeyboardEvent } from 'react'
 
 import { describeResult } from '../../../core/explain/operation-words'
-import { serverId } from '../../../core/raft/index'
 import { serversOf } from '../../../core/world/queries'
-import { CommandList } from '../../picture/commands/CommandList'
+import { useCommandRows } from '../../picture/commands/use-command-rows'
 import { nextValue, useCommandTarget } from '../../actions/command-target'
 import { logRestMs } from '../../picture/logs/log-view'
+import { MenuButton, MenuItem } from '../../parts/MenuButton'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { problemText } from '../../parts/use-request'
 import styles from './CommandBar.module.css'
-import { commandForms, commandWords, parseCommand } from './parse-command'
+import { commandForms, commandHint, parseCommand } from './parse-command'
 
 const historyLength = 50
-const listedCommands = 8
-const hint = `Or ${commandWords.filter((word) => word !== 'put').join(', ')}. End with @S1 to ask only S1.`
 
-/** One input line for client commands, the server that they go to, and their outcomes: in a panel of several. */
-export function CommandBar({ isInPanel = false }: { readonly isInPanel?: boolean }) {
+/** One input line for client commands, and the server that they go to. The stage shows their outcomes. */
+export function CommandBar() {
   const { cluster, clusterStore, debugStore } = useStores()
   const [line, setLine] = useState('')
   const [target] = useCommandTarget()
@@ -57,19 +55,14 @@ export function CommandBar({ isInPanel = false }: { readonly isInPanel?: boolean
   }
 
   return (
-    <form
-      className={styles.bar}
-      data-panel={isInPanel}
-      onSubmit={onSubmit}
-      aria-label="Command line"
-    >
+    <form className={styles.bar} onSubmit={onSubmit} aria-label="Command line">
       <input
         id="command-line"
         aria-label={`Command, for example ${commandForms.join(', ')}`}
         aria-describedby="command-result"
         aria-invalid={problem !== null}
         placeholder={example}
-        title={hint}
+        title={commandHint}
         autoComplete="off"
         autoCapitalize="none"
         spellCheck={false}
@@ -77,12 +70,19 @@ export function CommandBar({ isInPanel = false }: { readonly isInPanel?: boolean
         value={line}
         onChange={(event) => setLine(event.target.value)}
         onKeyDown={onKeyDown}
+        onBlur={() => line === '' && setRefusal(null)}
       />
       <TargetPicker />
       <button type="submit" className="btn ink">
         Send
       </button>
-      <CommandList most={isInPanel ? listedCommands : 1} problem={problem} hint={hint} />
+      {problem === null ? (
+        <LastOutcome />
+      ) : (
+        <p id="command-result" className={styles.problem} role="alert">
+          {problem}
+        </p>
+      )}
     </form>
   )
 }
@@ -92,21 +92,26 @@ function TargetPicker() {
   const servers = useFrameStore(clusterStore, ({ world }) => serversOf(world))
   const [target, setTarget] = useCommandTarget()
   return (
-    <label className={styles.target}>
-      <span aria-hidden="true">to:</span>
-      <select
-        aria-label="Send to"
-        value={target ?? ''}
-        onChange={({ target: { value } }) => setTarget(value === '' ? null : serverId(value))}
-      >
-        <option value="">any server</option>
-        {servers.map((id) => (
-          <option key={id} value={id}>
-            {id} only
-          </option>
-        ))}
-      </select>
-    </label>
+    <MenuButton name="Send" text={`to ${target ?? 'any'}`}>
+      {[null, ...servers].map((id) => (
+        <MenuItem
+          key={id}
+          label={id === null ? 'Any server' : `${id} only`}
+          isChosen={id === target}
+          onChoose={() => setTarget(id)}
+        />
+      ))}
+    </MenuButton>
+  )
+}
+
+/** Tells a screen reader how the newest command has ended. */
+function LastOutcome() {
+  const [last] = useCommandRows(1)
+  return (
+    <p id="command-result" className="vh">
+      {last?.outcome ?? commandHint}
+    </p>
   )
 }
 

@@ -27,12 +27,13 @@ describe('the command line', () => {
   })
 
   it('asks the chosen server, unless the line names another', async () => {
-    const { user, requests } = await open()
-    await seesTexts('option', ['any server', 'S1 only', 'S2 only', 'S3 only'])
-    const select = await one('select')
-    await user.selectOptions(select, 'S3')
+    const { user, press, requests } = await open()
+    await press('Send: to any')
+    await seesTexts('[role=menu] button', ['Any server', 'S1 only', 'S2 only', 'S3 only'])
+    await press('S3 only')
     await user.type(await one('input'), 'get a{Enter}get b @S1{Enter}')
-    await user.selectOptions(select, '')
+    await press('Send: to S3')
+    await press('Any server')
     await user.type(await one('input'), 'get c{Enter}')
     expect(requests).toMatchObject([{ server: 'S3' }, { server: 'S1' }, { server: null }])
   })

@@ -142,3 +142,6 @@ function splitWords(line: string): readonly Word[] | null {
 function problem(text: string): ParsedCommand {
   return { type: 'problem', text }
 }
+
+/** What the command line takes besides its example. */
+export const commandHint = `Or ${commandWords.filter((word) => word !== 'put').join(', ')}. End with @S1 to ask only S1.`

@@ -5,27 +5,20 @@ import { useCommandRows } from './use-command-rows'
 
 interface CommandListProps {
   readonly most: number
-  /** Why the last line could not be sent. */
-  readonly problem: string | null
   /** Shown until there is a command. */
   readonly hint: string
 }
 
-/** The last commands and their outcomes. `command-result` is the newest word about the command line. */
-export function CommandList({ most, problem, hint }: CommandListProps) {
+/** The last commands and their outcomes. */
+export function CommandList({ most, hint }: CommandListProps) {
   const { viewStore } = useStores()
-  const rows = useCommandRows(most).slice(0, problem === null ? most : most - 1)
-  const hasNote = problem !== null || rows.length === 0
+  const rows = useCommandRows(most)
   return (
-    <div className={styles.list} data-single={most === 1}>
-      {hasNote && (
-        <p id="command-result" data-state={problem === null ? 'none' : 'problem'}>
-          {problem ?? hint}
-        </p>
-      )}
+    <div className={styles.list}>
+      {rows.length === 0 && <p>{hint}</p>}
       {rows.length > 0 && (
         <ol aria-label="Commands">
-          {rows.map(({ id, command, target, state, outcome, selection }, i) => (
+          {rows.map(({ id, command, target, state, outcome, selection }) => (
             <li key={id}>
               <button
                 type="button"
@@ -33,8 +26,7 @@ export function CommandList({ most, problem, hint }: CommandListProps) {
                 title={selection.type === 'entry' ? `Show index ${selection.index}` : undefined}
                 onClick={() => select(viewStore, selection)}
               >
-                <code>{command}</code> <span>{target}</span>{' '}
-                <small id={i === 0 && !hasNote ? 'command-result' : undefined}>{outcome}</small>
+                <code>{command}</code> <span>{target}</span> <small>{outcome}</small>
               </button>
             </li>
           ))}

@@ -7,8 +7,7 @@ import { openApp } from '../../app/testing/open-app'
 import { attributesOf, becomes, one, seesTexts, textsOf } from '../../app/testing/read-page'
 import { CommandList } from './CommandList'
 
-const list = (most: number, problem: string | null) =>
-  createElement(CommandList, { most, problem, hint: 'Send one.' })
+const list = (most: number) => createElement(CommandList, { most, hint: 'Send one.' })
 
 /** S1 leads. It has committed x=1, S2 has refused y=2, and z=3 waits. */
 async function openWithCommands(only: ReactNode) {
@@ -36,7 +35,7 @@ async function openWithCommands(only: ReactNode) {
 }
 
 it('lists the last commands with their outcomes, newest first, and selects an entry', async () => {
-  const app = await openWithCommands(list(3, null))
+  const app = await openWithCommands(list(3))
   await seesTexts('li code', ['put z = 3', 'put y = 2', 'put x = 1'])
   expect(textsOf('li')).toMatchInlineSnapshot(`
     [
@@ -52,17 +51,11 @@ it('lists the last commands with their outcomes, newest first, and selects an en
       "done",
     ]
   `)
-  expect(textsOf('#command-result')).toEqual(textsOf('li:first-child small'))
   await app.user.click(await one('li:last-child button'))
   expect(app.viewStore.getState().selection).toEqual({ type: 'entry', server: 'S1', index: 3 })
 })
 
-it('a problem takes the place of the oldest command', async () => {
-  await openWithCommands(list(2, 'No such command.'))
-  await seesTexts('#command-result, li code', ['No such command.', 'put z = 3'])
-})
-
 it('has a hint until there is a command', async () => {
-  await openApp('#/sandbox', { only: list(2, null) })
-  await seesTexts('#command-result', ['Send one.'])
+  await openApp('#/sandbox', { only: list(2) })
+  await seesTexts('p', ['Send one.'])
 })

@@ -11,7 +11,7 @@ import { spokenStore } from '../../../playground/store/spoken-store'
 import { openApp, sees } from '../../app/testing/open-app'
 import { all, attributesOf, becomes, seesTexts, textsOf } from '../../app/testing/read-page'
 import { ChaosLane } from './ChaosLane'
-import { ChaosSection } from './ChaosSection'
+import { ChaosPanel } from './ChaosPanel'
 import { openChaosLink } from './start-chaos'
 
 const measured = {
@@ -39,7 +39,7 @@ const measured = {
 /** Half a second of a cluster. The report about it is made up, because real chaos takes many seconds. */
 async function open() {
   const lane = createElement(ChaosLane, { view: { from: 0, to: 125, folds: [] }, width: 500 })
-  const only = createElement(Fragment, null, createElement(ChaosSection), lane)
+  const only = createElement(Fragment, null, createElement(ChaosPanel), lane)
   const app = await openApp('#/sandbox', { header: plainHeader, only })
   await app.cluster.request({ type: 'timeout', server: s1, timer: 'election' })
   for (let i = 0; i < 48; i++) await app.cluster.request({ type: 'step' })
@@ -56,7 +56,7 @@ describe('chaos', () => {
   it('says what it is doing and why it waits, and is stopped by its button', async () => {
     const { report, cluster, clusterStore, press } = await open()
     const stop = vi.fn<() => void>()
-    await seesTexts('section', ['Run chaos'])
+    await seesTexts('section button', ['Run chaos'])
     report({ phase: 'calm', plannedFaults: 6, stop })
     await seesTexts('section p', [
       'Recovering 2 of 6',
@@ -93,7 +93,7 @@ describe('chaos', () => {
     report({ ...passed, verdict: 'fail', reason: 'A write was lost.' })
     await becomes(() => spokenStore.getState().text, 'Chaos: Failed. A write was lost.')
     report({ ...passed, branch: 'another' })
-    await seesTexts('section, figure', ['Run chaos'])
+    await seesTexts('section button, [data-verdict], figure', ['Run chaos'])
   })
 
   it('draws commits, latency and faults above the timeline', async () => {
@@ -115,8 +115,7 @@ describe('chaos', () => {
 
   it('starts by its button and by a link, and says that a simulated cluster can’t run it', async () => {
     const app = await openApp('#/sandbox', {
-      view: { phoneTab: 'logs' },
-      only: createElement(ChaosSection),
+      only: createElement(ChaosPanel),
     })
     await app.press('Run chaos')
     await seesTexts('section p', [
@@ -124,11 +123,11 @@ describe('chaos', () => {
       'This cluster moves by hand only: it knows no play.',
       'The link runs these faults again, with new timing. The file has this exact run.',
     ])
+    expect(location.hash).toBe('#/debug/chaos')
     await openChaosLink('#chaos?seed=7&faults=1&servers=3', app)
     expect(chaosStoreOf(app.cluster).getState().report).toMatchObject({
       seed: 7,
       branch: shownBranch(app.debugStore.getState()).id,
     })
-    expect(app.viewStore.getState().phoneTab).toBe('control')
   })
 })

@@ -1,21 +1,14 @@
 import { runChaos } from '../../../playground/debug/chaos/run-chaos'
-import { chaosSettings, parseChaosLink } from '../../../playground/debug/chaos/settings'
+import { parseChaosLink } from '../../../playground/debug/chaos/settings'
 import { chaosStoreOf } from '../../../playground/store/chaos-store'
 import { until } from '../../../playground/store/until'
 import type { Stores } from '../../parts/stores'
 
-/** Runs chaos on a cluster like the one that is shown, with a new seed. */
-export async function startChaos({ cluster, clusterStore }: Stores): Promise<void> {
-  const { world } = clusterStore.getState()
-  if (world !== null) await runChaos(cluster, chaosSettings(world), chaosStoreOf(cluster))
-}
-
 /** Runs the chaos of a link in the sandbox. Resolves once its cluster is shown. */
 export async function openChaosLink(
   fragment: string,
-  { cluster, clusterStore, viewStore }: Stores,
+  { cluster, clusterStore }: Stores,
 ): Promise<void> {
-  viewStore.setState({ phoneTab: 'control' })
   await cluster.caughtUp()
   const { world } = clusterStore.getState()
   if (world === null) return

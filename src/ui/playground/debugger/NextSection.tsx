@@ -2,7 +2,7 @@ import { useEffect, useMemo, useRef, useState } from 'react'
 
 import { count } from '../../../core/explain/words'
 import { isServer } from '../../../core/server/links'
-import { select, type Selection } from '../../../playground/store/selection-store'
+import type { Selection } from '../../../playground/store/selection-store'
 import { nextEvents, type NextEvent } from '../../../core/world/next-events'
 import type { World } from '../../../core/world/world'
 import { offerOf } from '../../actions/action'
@@ -73,10 +73,9 @@ function NextList({ world, isPast, perform }: NextListProps) {
 
   const open = (choice: NextEvent) => {
     setChosen(choice.id)
-    const { phoneTab } = viewStore.getState()
-    select(viewStore, selectionOf(choice))
-    // Keeps the phone on this panel: selecting something would open the Inspect panel otherwise.
-    viewStore.setState({ phoneTab })
+    // The picture marks the event's message or server, and this list stays in front.
+    const marked = selectionOf(choice)
+    viewStore.setState({ selection: marked, selectionBehind: marked })
   }
 
   return (

@@ -10,7 +10,7 @@ import { Section, Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { problemText } from '../../parts/use-request'
-import { DiskFaults } from './DiskFaults'
+import { DiskFaults } from '../sandbox/DiskFaults'
 
 interface DiskSectionProps {
   readonly slot: ServerSlot

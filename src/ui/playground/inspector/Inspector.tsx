@@ -20,6 +20,11 @@ export function Inspector() {
   const selection = useFrameStore(viewStore, (state) => state.selection)
   const hasWorld = useFrameStore(clusterStore, (state) => state.world !== null)
   if (selection === null || !hasWorld) return <Feed />
+  return <SelectionPanel selection={selection} />
+}
+
+/** What is selected, with its buttons and its latest events. */
+export function SelectionPanel({ selection }: { readonly selection: Selection }) {
   return (
     <div className={panel.panel}>
       <Region key={keyOf(selection)} name="The selection">

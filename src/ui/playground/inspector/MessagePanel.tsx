@@ -82,7 +82,6 @@ export function MessagePanel({ id }: { readonly id: MessageId }) {
         </Section>
       )}
       {isGone && arrival != null && <ArrivalSection arrival={arrival} />}
-      <p className={panel.real}>message {id}</p>
     </>
   )
 }

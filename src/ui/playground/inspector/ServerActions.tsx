@@ -11,7 +11,7 @@ import {
 import type { Perform } from '../../actions/use-perform'
 import { Dial } from '../../parts/Dial'
 import panel from '../../parts/Panel.module.css'
-import { Fold } from '../sandbox/Fold'
+import { Fold } from './Fold'
 
 interface ServerActionsProps {
   readonly subject: ServerSubject

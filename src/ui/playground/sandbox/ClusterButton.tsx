@@ -7,13 +7,11 @@ import styles from '../../parts/Controls.module.css'
 interface ClusterButtonProps {
   readonly action: Action<ClusterSubject>
   readonly perform: Perform
-  /** Whether the button disappears, instead of being disabled, while the action doesn't apply. */
-  readonly hides?: boolean
 }
 
-/** A small button of the Sandbox panel. */
-export function ClusterButton({ action, perform, hides = false }: ClusterButtonProps) {
+/** A small button for an action on the whole cluster. */
+export function ClusterButton({ action, perform }: ClusterButtonProps) {
   const offer = useWorldOffer((subject) => offerOf(action, subject))
-  if (offer === null || (hides && offer.whyNot !== null)) return null
+  if (offer === null) return null
   return <ActionButton className={styles.small} offer={offer} perform={perform} />
 }

@@ -10,8 +10,8 @@ export function LoadSection() {
   const { counts, rate } = useFrameStore(load.store, (state) => state)
   const { run } = useRequest('notice')
   return (
-    <>
-      <h4>Load{counts.asked > 0 && `: ${counts.asked} puts sent`}</h4>
+    <div className={styles.form}>
+      <p className={styles.say}>Puts go to twenty keys. The load goes on after you close this.</p>
       <div className={styles.row}>
         {[2, 10].map((perSecond) => (
           <button
@@ -28,15 +28,19 @@ export function LoadSection() {
           100 puts
         </button>
       </div>
-      {counts.asked > 0 && <p className={styles.say}>{summary(counts)}</p>}
-    </>
+      {counts.asked > 0 && (
+        <p>
+          {counts.asked} puts sent: {summary(counts)}
+        </p>
+      )}
+    </div>
   )
 }
 
 function summary({ asked, done, unknown, refused }: LoadCounts): string {
   const waiting = asked - done - unknown - refused
   return [
-    `${done} acknowledged`,
+    `${done} done`,
     ...(waiting > 0 ? [`${waiting} waiting`] : []),
     ...(unknown > 0 ? [`${unknown} unknown`] : []),
     ...(refused > 0 ? [`${refused} refused`] : []),

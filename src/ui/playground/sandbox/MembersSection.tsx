@@ -1,4 +1,4 @@
-import { count } from '../../../core/explain/words'
+import { capital, count } from '../../../core/explain/words'
 import { isJoint, type ServerId } from '../../../core/raft/index'
 import {
   halvesOf,
@@ -27,16 +27,17 @@ export function MembersSection() {
   const servers = useFrameStore(clusterStore, ({ world }) => serversOf(world))
   if (members === null) return null
   return (
-    <>
-      <h4>Members: {noteOf(members)}</h4>
+    <div className={styles.form}>
+      <h3>{capital(noteOf(members))}</h3>
       <p className={styles.say}>{sentenceOf(members, servers)}</p>
-      <div className={styles.row} style={{ marginTop: 6 }}>
+      <div className={styles.row}>
         <ClusterButton action={clusterActions.addServer} perform={perform} />
         <ClusterButton action={clusterActions.addLearner} perform={perform} />
         <ClusterButton action={pageActions.voters} perform={perform} />
       </div>
+      <p className={styles.say}>Select a server to promote, demote or remove it.</p>
       <Problem text={problem} />
-    </>
+    </div>
   )
 }
 

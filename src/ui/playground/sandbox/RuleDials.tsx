@@ -4,8 +4,6 @@ import { Dial } from '../../parts/Dial'
 
 export interface RuleDialsProps {
   readonly rule: LinkRule
-  /** A fault that has its slider elsewhere. */
-  readonly without?: keyof LinkRule
   readonly onChange: (rule: LinkRule) => void
 }
 
@@ -13,22 +11,20 @@ export interface RuleDialsProps {
  * Sliders for what a link does to its messages. The minimum delay never exceeds the maximum: moving one past
  * the other moves both.
  */
-export function RuleDials({ rule, without, onChange }: RuleDialsProps) {
+export function RuleDials({ rule, onChange }: RuleDialsProps) {
   const { delayMinMs, delayMaxMs } = rule
   return (
     <>
-      {faultsOf(rule)
-        .filter(({ name }) => name !== without)
-        .map(({ name, word, percent }) => (
-          <Dial
-            key={name}
-            label={capital(word)}
-            unit="%"
-            max={100}
-            value={percent}
-            onCommit={(value) => onChange({ ...rule, [name]: value })}
-          />
-        ))}
+      {faultsOf(rule).map(({ name, word, percent }) => (
+        <Dial
+          key={name}
+          label={capital(word)}
+          unit="%"
+          max={100}
+          value={percent}
+          onCommit={(value) => onChange({ ...rule, [name]: value })}
+        />
+      ))}
       <Dial
         label="Delay from"
         unit="ms"

@@ -1,5 +1,3 @@
-import type { ReactNode } from 'react'
-
 import { count } from '../../../core/explain/words'
 import { allRules, paperOptions, productionElections } from '../../../core/raft/index'
 import { pageActions } from '../../actions/page-actions'
@@ -10,11 +8,10 @@ import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { ClusterButton } from './ClusterButton'
 import { KeptLine } from '../../controls/time/KeptLine'
-import { Fold } from './Fold'
 import { TimingSection } from './TimingSection'
 
-/** Below its children: the kind of Raft, its timeouts, the way to options and rules, and where the cluster is stored. */
-export function SettingsSection({ children }: { readonly children: ReactNode }) {
+/** The kind of Raft, its timeouts, the way to options and rules, and where the cluster is stored. */
+export function SettingsSection() {
   const { clusterStore } = useStores()
   const { perform, send, problem } = usePerform()
   const off = useFrameStore(
@@ -27,13 +24,8 @@ export function SettingsSection({ children }: { readonly children: ReactNode }) 
     return preVote && checkQuorum
   })
   return (
-    <Fold
-      id="settings"
-      title="Settings and members"
-      note={off === 0 ? 'all rules on' : `! ${count(off, 'rule')} off`}
-    >
-      {children}
-      <h4>Rules</h4>
+    <div className={styles.form}>
+      <h3>{off === 0 ? 'All rules are on' : `! ${count(off, 'rule')} off`}</h3>
       <label className={styles.check}>
         <input
           type="checkbox"
@@ -54,13 +46,12 @@ export function SettingsSection({ children }: { readonly children: ReactNode }) 
         (pre-vote), and a leader that no longer reaches a majority steps down (check quorum).
       </p>
       <Problem text={problem} />
-      <div className={styles.row} style={{ marginTop: 8 }}>
+      <div className={styles.row}>
         <ClusterButton action={pageActions.options} perform={perform} />
-        <ClusterButton action={pageActions.newCluster} perform={perform} />
       </div>
       <TimingSection />
       <StorageNote />
-    </Fold>
+    </div>
   )
 }
 
@@ -69,7 +60,7 @@ function StorageNote() {
   const storage = useFrameStore(clusterStore, (state) => state.storage)
   return (
     <>
-      <h4>Storage</h4>
+      <h3>Storage</h3>
       {storage === 'memory' ? (
         <p className={styles.warn}>
           ! This browser provides no database, so the disks are only in memory. They survive

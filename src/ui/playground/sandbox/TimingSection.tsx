@@ -21,7 +21,7 @@ export function TimingSection() {
     })
   return (
     <>
-      <h4>Timing</h4>
+      <h3>Timing</h3>
       <Dial
         label="Election from"
         unit="ms"

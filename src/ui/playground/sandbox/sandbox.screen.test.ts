@@ -1,4 +1,3 @@
-import { fireEvent } from '@testing-library/dom'
 import { createElement } from 'react'
 import { describe, expect, it, vi } from 'vitest'
 
@@ -9,20 +8,44 @@ import { sampleWorld } from '../../../core/world/testing/sample-world'
 import type { World } from '../../../core/world/world'
 import type { RequestResult } from '../../../runtime/cluster/cluster'
 import { controls, openApp, screen, sees, textOf } from '../../app/testing/open-app'
-import { becomes } from '../../app/testing/read-page'
+import { attributesOf, becomes, find, one, seesTexts, textsOf } from '../../app/testing/read-page'
 import { DialogContext } from '../../parts/Dialog'
-import { Controls } from './Sandbox'
+import {
+  DisksDialog,
+  LoadDialog,
+  MembersDialog,
+  NetworkDialog,
+  SettingsDialog,
+  SidesDialog,
+} from './ToolDialogs'
+import { Tools } from './Tools'
 
 const ledByS3 = 'cluster S1 S2 S3 S4 S5\ntimeout S3\nsettle\nput c1.a x=1 @S3\nsettle'
 
-/** The Sandbox panel alone, over a scenario's cluster or over a world that never changes. */
-async function openPanel(start: string | World = ledByS3) {
+type Form = 'sides' | 'network' | 'members' | 'settings' | 'load' | 'disks'
+
+const forms = {
+  sides: SidesDialog,
+  network: NetworkDialog,
+  members: MembersDialog,
+  settings: SettingsDialog,
+  load: LoadDialog,
+  disks: DisksDialog,
+}
+
+/** The tools and one of their forms, over a scenario's cluster or over a world that never changes. */
+async function openTools(form: Form | null, start: string | World = ledByS3) {
   const dialogs: string[] = []
   const open = (name: string) => void dialogs.push(name)
-  const only = createElement(DialogContext, { value: open }, createElement(Controls))
+  const dialog = form && createElement(forms[form], { isOpen: true, onClose: () => open('closed') })
+  const only = createElement(DialogContext, { value: open }, dialog, createElement(Tools))
   const cluster = typeof start === 'string' ? { scenario: start } : { world: start }
   const app = await openApp('#/sandbox', { ...cluster, only })
-  await sees('Members:')
+  await becomes(() => app.clusterStore.getState().world === null, false)
+  const choose = async (menu: string, item: string) => {
+    await app.press(menu, find('[aria-label=Tools]'))
+    await app.press(item, await one('[role=menu]'))
+  }
   const world = () => app.clusterStore.getState().world ?? sampleWorld()
   /** Types a number into the field of a slider. Of several with one label, `place` chooses. */
   const enter = async (label: string, value: number, place = 0) => {
@@ -33,67 +56,129 @@ async function openPanel(start: string | World = ledByS3) {
   const crashed = () =>
     Object.values(world().servers).flatMap(({ id, status }) => (status === 'down' ? [id] : []))
   const sides = () => partitionOf(world()).map((side) => side.join(' '))
-  return { ...app, dialogs, world, enter, crashed, sides }
+  return { ...app, dialogs, choose, world, enter, crashed, sides }
 }
 
 /** Why the button is disabled, or null if it can be pressed. */
 function whyNot(name: string): string | null {
   const [button] = controls(name)
   if (button === undefined) throw new Error(`There is no button ${name}.`)
-  return button.matches(':disabled') ? button.title : null
+  return button.matches(':disabled, [aria-disabled=true]') ? button.title : null
 }
 
-describe('servers', () => {
-  it('a server’s button crashes it, and then restarts it', async () => {
-    const { press, crashed } = await openPanel()
-    await press('Crash S2')
+describe('a menu of the tools', () => {
+  it('is used by keys, and gives the focus back to its button', async () => {
+    const { user, crashed } = await openTools(null)
+    const [button] = controls('Crash')
+    button?.focus()
+    await user.keyboard('{Enter}')
+    await becomes(() => document.activeElement?.getAttribute('aria-label'), 'Crash S1')
+    await user.keyboard('{Escape}')
+    await seesTexts('[role=menu]', [])
+    expect(document.activeElement).toBe(button)
+    await user.keyboard('{Enter}')
+    await user.keyboard('{ArrowDown}{Enter}')
     await becomes(crashed, [serverId('S2')])
-    await becomes(() => controls('Restart S2')[0]?.dataset['down'], 'true')
-    expect(controls('Crash S1')[0]?.dataset['down']).toBe('false')
-    await press('Restart S2')
+    await seesTexts('[role=menu]', [])
+    expect(document.activeElement).toBe(button)
+  })
+
+  it('stays open at an item that does not apply, and closes by its own button', async () => {
+    const { press, choose, requests } = await openTools(null)
+    await choose('Crash', 'Restart all')
+    expect([whyNot('Restart all'), requests]).toEqual(['No server has crashed.', []])
+    await press('Crash')
+    await seesTexts('[role=menu]', [])
+  })
+
+  it.each([
+    ['Partition', 'Choose sides…', 'sides'],
+    ['Drop', 'Delay, loss and copies…', 'network'],
+    ['More', 'Load…', 'load'],
+    ['More', 'Disk faults…', 'disks'],
+    ['More', 'Members…', 'members'],
+    ['More', 'Settings…', 'settings'],
+    ['More', 'Options and rules…', 'options'],
+    ['More', 'New cluster…', 'newCluster'],
+  ])('%s, %s opens its dialog', async (menu, item, dialog) => {
+    const { choose, dialogs } = await openTools(null, sampleWorld())
+    await choose(menu, item)
+    expect(dialogs).toEqual([dialog])
+  })
+})
+
+describe('servers', () => {
+  it('a server’s item crashes it, and then restarts it', async () => {
+    const { choose, crashed } = await openTools(null)
+    await choose('Crash', 'Crash S2')
+    await becomes(crashed, [serverId('S2')])
+    await choose('Crash', 'Restart S2')
     await becomes(crashed, [])
   })
 
   it('crashes the leader, then all, and restarts all', async () => {
-    const { press, crashed } = await openPanel()
-    expect(whyNot('Restart all')).toBe('No server has crashed.')
-    await press('Crash leader')
+    const { press, choose, crashed } = await openTools(null)
+    await choose('Crash', 'Crash leader')
     await becomes(crashed, [serverId('S3')])
+    await press('Crash')
     await becomes(() => whyNot('Crash leader'), 'There is no leader.')
     await press('Crash all')
     await becomes(() => crashed().length, 5)
+    await press('Crash')
     await becomes(() => whyNot('Crash all'), 'All servers have crashed.')
     await press('Restart all')
     await becomes(crashed, [])
   })
+
+  it('takes a snapshot on every running server', async () => {
+    const { choose, requests } = await openTools(
+      null,
+      `${ledByS3}\ntimeout S3 heartbeat\nsettle\ncrash S5`,
+    )
+    await choose('More', 'Take a snapshot')
+    expect(requests).toEqual(
+      ['S1', 'S2', 'S3', 'S4'].map((server) => ({ type: 'snapshot', server })),
+    )
+  })
+
+  it('damages the disk of the chosen server', async () => {
+    const { press, user, requests } = await openTools('disks')
+    await user.selectOptions(await screen.findByLabelText(/^The disk of/u), 'S4')
+    await user.selectOptions(screen.getByLabelText('Disk fault'), 'tearLast')
+    await press('Crash with this fault')
+    expect(requests).toEqual([{ type: 'crash', server: 'S4', fault: { type: 'tearLast' } }])
+  })
 })
 
 describe('partitions', () => {
-  it('Halves puts the leader on the smaller side, and Heal all is there until it is pressed', async () => {
-    const { press, sides } = await openPanel()
-    expect(controls('Heal all')).toEqual([])
-    await press('Halves')
-    await becomes(sides, ['S1 S3', 'S2 S4 S5'])
-    await press('Heal all')
+  it.each([
+    [ledByS3, ['S1 S3', 'S2 S4 S5']],
+    ['cluster S1 S2 S3 S4\ntimeout S3\nsettle', ['S1 S2 S4', 'S3']],
+    ['cluster S1 S2', ['S1', 'S2']],
+  ])('cuts off the leader with a minority, and heals all: %j', async (scenario, split) => {
+    const { choose, sides } = await openTools(null, scenario)
+    await choose('Partition', 'Cut off the leader with a minority')
+    await becomes(sides, split)
+    await choose('Partition', 'Heal all')
     await becomes(sides, [])
-    await becomes(() => controls('Heal all'), [])
   })
 
-  it('applies the chosen sides once both have a server', async () => {
-    const { press, user, world } = await openPanel()
+  it('applies the chosen sides once both have a server, and closes', async () => {
+    const { press, choose, user, world, dialogs } = await openTools('sides')
     await user.click(screen.getByLabelText('S1 on side A'))
     expect(whyNot('Apply partition')).not.toBeNull()
     await user.click(screen.getByLabelText('S4 on side B'))
     await press('Apply partition')
     await becomes(() => world().links.cuts.toSorted(), ['S1>S4', 'S4>S1'])
-    await press('Heal all')
-    await becomes(() => screen.getByLabelText<HTMLInputElement>('S1 keeps all links').checked, true)
+    await becomes(() => dialogs, ['closed'])
+    await choose('Partition', 'Heal all')
+    await becomes(() => world().links.cuts, [])
   })
 
-  it('Leader alone replaces the choice, and the table shows the new sides', async () => {
-    const { press, user, sides } = await openPanel()
-    await user.click(screen.getByLabelText('S2 on side B'))
-    await press('Leader alone')
+  it('isolates one server, and the table shows the new sides', async () => {
+    const { press, sides } = await openTools('sides')
+    await press('Partition')
+    await press(/^(Isolate|Cut off) S3$/u)
     await becomes(sides, ['S1 S2 S4 S5', 'S3'])
     const checked = () =>
       [...document.querySelectorAll<HTMLInputElement>('[type=radio]')]
@@ -102,13 +187,11 @@ describe('partitions', () => {
     await becomes(checked, ['S1 A', 'S2 A', 'S4 A', 'S5 A', 'S3 B'])
   })
 
-  it.each([
-    ['cluster S1', 0],
-    ['cluster S1 S2', 1],
-  ])('%s has %i of each button', async (scenario, count) => {
-    await openPanel(scenario)
-    expect(controls('Halves')).toHaveLength(count)
-    expect(controls('Apply partition')).toHaveLength(count)
+  it('has no partition for one server', async () => {
+    const { press } = await openTools('sides', 'cluster S1')
+    await sees('A partition needs two servers.')
+    await press('Partition')
+    expect(whyNot('Cut off the leader with a minority')).toBe('There is only one server.')
   })
 })
 
@@ -117,89 +200,94 @@ describe('the network', () => {
     ['Doubled', 30, 0, 'servers', { duplicatePercent: 30 }],
     ['Delay to', 90, 0, 'servers', { delayMaxMs: 90 }],
     ['Delay from', 90, 0, 'servers', { delayMinMs: 90, delayMaxMs: 90 }],
-    ['Dropped', 40, 0, 'clients', { lossPercent: 40 }],
+    ['Dropped', 35, 0, 'servers', { lossPercent: 35 }],
+    ['Dropped', 40, 1, 'clients', { lossPercent: 40 }],
     ['Delay from', 1, 1, 'clients', { delayMinMs: 1 }],
     ['Delay to', 1, 1, 'clients', { delayMinMs: 1, delayMaxMs: 1 }],
   ])('%s %i in field %i changes the links of %s', async (label, value, place, type, change) => {
-    const { enter, requests } = await openPanel(sampleWorld())
+    const { enter, requests } = await openTools('network', sampleWorld())
     await enter(label, value, place)
     const rule = { ...defaultLinkRule, ...change }
     expect(requests).toEqual([{ type: 'link', which: { type }, rule }])
   })
 
   it('shows the rules of servers and of clients apart, and resets both', async () => {
-    const { press, enter, world } = await openPanel()
+    const { press, enter, world } = await openTools('network')
     const copies = () =>
       screen.getAllByLabelText<HTMLInputElement>('Doubled').map(({ value }) => value)
     await press('Unreliable network')
     await enter('Doubled', 3, 1)
     await becomes(copies, ['10', '3'])
-    await sees('Drop messages 20 %')
+    expect(world().links.servers.lossPercent).toBe(20)
     await press('Reset to defaults')
     await becomes(copies, ['0', '0'])
     expect(world().links).toMatchObject({ servers: defaultLinkRule, clients: defaultLinkRule })
   })
 
-  it('Drop messages sets the loss between servers when the slider is let go', async () => {
-    const { requests } = await openPanel(sampleWorld())
-    const slider = screen.getByLabelText('Drop messages')
-    fireEvent.pointerUp(slider)
-    fireEvent.change(slider, { target: { value: '35' } })
-    await sees('Drop messages 35 %')
-    expect(requests).toEqual([])
-    fireEvent.pointerUp(slider)
-    const rule = { ...defaultLinkRule, lossPercent: 35 }
+  it('drops a share of the messages between servers, and marks it in the menu', async () => {
+    const { press, choose, requests } = await openTools(null)
+    await choose('Drop', 'Drop 25 % of messages')
+    const rule = { ...defaultLinkRule, lossPercent: 25 }
     expect(requests).toEqual([{ type: 'link', which: { type: 'servers' }, rule }])
+    await press('Drop')
+    await becomes(() => textsOf('[aria-checked=true]'), ['Drop 25 % of messages'])
+    expect(attributesOf('[aria-checked=true]', 'role')).toEqual(['menuitemradio'])
   })
 })
 
 describe('members', () => {
   it('a new learner is not committed at first', async () => {
-    const { press } = await openPanel()
-    await sees('Members: 5 voters Voters S1 S2 S3 S4 S5: majority 3 of 5. Add server')
+    const { press } = await openTools('members')
+    await sees('5 voters Voters S1 S2 S3 S4 S5: majority 3 of 5. Add server')
     await press('Add learner')
     await sees(
-      'Members: 5 voters, 1 learner, not committed Voters S1 S2 S3 S4 S5: majority 3 of 5. Learners: S6. Add',
+      '5 voters, 1 learner, not committed Voters S1 S2 S3 S4 S5: majority 3 of 5. Learners: S6. Add',
     )
   })
 
+  it('leads to the dialog that changes the voters', async () => {
+    const { press, dialogs } = await openTools('members', sampleWorld())
+    await press('Change voters…')
+    expect(dialogs).toEqual(['voters'])
+  })
+
   it('Add server asks for a voter', async () => {
-    const { press, requests } = await openPanel(sampleWorld())
+    const { press, requests } = await openTools('members', sampleWorld())
     await press('Add server')
     expect(requests).toEqual([{ type: 'addServer', as: 'voter' }])
   })
 
   it('names those who are not members, and adds none without a leader', async () => {
-    await openPanel('cluster S1 S2 S3\nspare S4')
+    await openTools('members', 'cluster S1 S2 S3\nspare S4')
     await sees('Voters S1 S2 S3: majority 2 of 3. Not members: S4.')
     expect(whyNot('Add server')).toBe('There is no leader.')
   })
 
   it('names both halves of a joint configuration', async () => {
-    const { cluster } = await openPanel()
+    const { cluster } = await openTools('members')
     const voters = ['S3', 'S4', 'S5'].map(serverId)
     await cluster.request({ type: 'changeVoters', server: null, how: 'joint', voters })
     await sees(
-      'Members: joint consensus Old S1 S2 S3 S4 S5: majority 3 of 5. New S3 S4 S5: majority 2 of 3.',
+      'Joint consensus Old S1 S2 S3 S4 S5: majority 3 of 5. New S3 S4 S5: majority 2 of 3.',
     )
   })
 
   it('shows the leader’s refusal', async () => {
-    const { press } = await openPanel('cluster S1 S2 S3\ntimeout S1\nsettle')
+    const { press } = await openTools('members', 'cluster S1 S2 S3\ntimeout S1\nsettle')
     await press('Add server')
     await sees('S1 refuses: it has not committed an entry of its own term yet.')
   })
 })
 
 describe('settings', () => {
-  it('opens the dialogs', async () => {
-    const { press, dialogs } = await openPanel(sampleWorld())
-    for (const name of ['Change voters…', 'Options and rules…', 'New cluster…']) await press(name)
-    expect(dialogs).toEqual(['voters', 'options', 'newCluster'])
+  it('leads to the options and rules', async () => {
+    const { press, dialogs } = await openTools('settings', sampleWorld())
+    await press('Options and rules…')
+    expect(dialogs).toEqual(['options'])
   })
 
   it('switches between the paper’s Raft and that of production', async () => {
-    const { press, world } = await openPanel()
+    const { press, world } = await openTools('settings')
     const box = screen.getByLabelText<HTMLInputElement>('Raft as in production (etcd)')
     const state = () => [box.checked, world().options.preVote, world().options.checkQuorum]
     await press('Raft as in production (etcd)')
@@ -209,16 +297,16 @@ describe('settings', () => {
   })
 
   it('pre-vote alone is not the Raft of production', async () => {
-    await openPanel('cluster S1\nopt prevote=true checkQuorum=false')
+    await openTools('settings', 'cluster S1\nopt prevote=true checkQuorum=false')
     const box = screen.getByLabelText<HTMLInputElement>('Raft as in production (etcd)')
     expect(box.checked).toBe(false)
   })
 
   it('counts the rules that are off, and says where the disks are', async () => {
-    const { cluster, clusterStore } = await openPanel()
-    await sees('Settings and members all rules on')
+    const { cluster, clusterStore } = await openTools('settings')
+    await sees('All rules are on')
     await cluster.request({ type: 'setRule', rule: 'oneVotePerTerm', isOn: false })
-    await sees('Settings and members ! 1 rule off')
+    await sees('! 1 rule off')
     clusterStore.setState({ storage: 'memory' })
     await sees('the disks are only in memory')
     clusterStore.setState({ storage: 'indexedDb' })
@@ -232,13 +320,13 @@ describe('settings', () => {
     ['Election to', 120, { electionTimeoutMin: 120_000, electionTimeoutMax: 120_000 }],
     ['Heartbeat', 20, { heartbeatInterval: 20_000 }],
   ])('%s %i ms', async (label, ms, options) => {
-    const { enter, requests } = await openPanel(sampleWorld())
+    const { enter, requests } = await openTools('settings', sampleWorld())
     await enter(label, ms)
     expect(requests).toEqual([{ type: 'setOptions', options }])
   })
 
   it('warns once two heartbeats no longer fit into the shortest election timeout', async () => {
-    const { enter, world } = await openPanel()
+    const { enter, world } = await openTools('settings')
     const heartbeat = screen.getByLabelText<HTMLInputElement>('Heartbeat')
     await enter('Heartbeat', 75)
     await becomes(() => [world().options.heartbeatInterval, heartbeat.value], [75_000, '75'])
@@ -246,24 +334,13 @@ describe('settings', () => {
     await enter('Heartbeat', 76)
     await sees('leaders will not last')
   })
-
-  it('a fold remembers that it is open, and that it is closed again', async () => {
-    const { viewStore } = await openPanel(sampleWorld())
-    const fold = controls(/^More faults/)[0]?.closest('details')
-    const count = () => viewStore.getState().unfolded.length
-    expect(fold?.open).toBe(false)
-    fold?.toggleAttribute('open', true)
-    await becomes(count, 1)
-    fold?.toggleAttribute('open', false)
-    await becomes(count, 0)
-  })
 })
 
 describe('load', () => {
   it('100 puts go to twenty keys', async () => {
-    const { press, requests } = await openPanel(sampleWorld())
+    const { press, requests } = await openTools('load', sampleWorld())
     await press('100 puts')
-    await sees(/Load: 100 puts sent .* 100 acknowledged Rules/)
+    await sees('100 puts sent: 100 done')
     expect(requests).toHaveLength(100)
     expect(requests[21]).toEqual({
       type: 'put',
@@ -276,7 +353,7 @@ describe('load', () => {
   })
 
   it('at most 32 puts wait, and those without an answer are counted apart', async () => {
-    const { press, cluster } = await openPanel(sampleWorld())
+    const { press, cluster } = await openTools('load', sampleWorld())
     vi.spyOn(cluster, 'requestLive')
       .mockReturnValue(new Promise(() => {}))
       .mockResolvedValueOnce({ type: 'accepted' })
@@ -284,7 +361,7 @@ describe('load', () => {
       .mockResolvedValueOnce({ type: 'overloaded' } as RequestResult)
       .mockRejectedValueOnce(new Error('closed'))
     await press('100 puts')
-    await sees('1 acknowledged, 32 waiting, 1 unknown, 2 refused')
+    await sees('1 done, 32 waiting, 1 unknown, 2 refused')
   })
 
   it.each([
@@ -294,7 +371,7 @@ describe('load', () => {
   ])(
     '%s at the speed %i sends %i a second, until it is pressed again',
     async (name, perMille, n) => {
-      const { press, requests } = await openPanel({ ...sampleWorld(), perMille })
+      const { press, requests } = await openTools('load', { ...sampleWorld(), perMille })
       await press(name)
       expect(controls(name)[0]?.getAttribute('aria-pressed')).toBe('true')
       vi.advanceTimersByTime(1000)

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import { serverId } from '../../../core/raft/index'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
-import { groupsOf, sidesNow } from './PartitionSection'
+import { groupsOf, sidesNow } from './SideChooser'
 
 const servers = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)
 

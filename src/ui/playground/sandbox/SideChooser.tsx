@@ -4,53 +4,30 @@ import type { ServerId } from '../../../core/raft/index'
 import { isCut } from '../../../core/server/links'
 import { serversOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
-import { clusterActions } from '../../actions/cluster-actions'
-import { usePerform, type Perform } from '../../actions/use-perform'
 import styles from '../../parts/Controls.module.css'
-import { Section, Problem } from '../../parts/Section'
+import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { ClusterButton } from './ClusterButton'
-
-/** The usual partition, and while a link has a fault, the button that heals all. */
-export function PartitionSection() {
-  const { clusterStore } = useStores()
-  const { perform, problem } = usePerform()
-  const servers = useFrameStore(clusterStore, ({ world }) => serversOf(world))
-  if (servers.length < 2) return null
-  return (
-    <Section title="Partition">
-      <div className={styles.presets}>
-        <ClusterButton action={clusterActions.halves} perform={perform} />
-        <ClusterButton action={clusterActions.healAll} perform={perform} hides />
-      </div>
-      <Problem text={problem} />
-    </Section>
-  )
-}
+import { useRequest } from '../../parts/use-request'
 
 /** Any partition in two: the user chooses a side for each server, then applies it. */
-export function SideChooser() {
-  const { clusterStore } = useStores()
-  const { perform, send, problem } = usePerform()
+export function SideChooser({ onApplied }: { readonly onApplied: () => void }) {
+  const { cluster, clusterStore } = useStores()
+  const { run, problem } = useRequest()
   /** The user's choice before it is applied. Null shows the current partition. */
   const [chosen, setChosen] = useState<Sides | null>(null)
   const servers = useFrameStore(clusterStore, ({ world }) => serversOf(world))
   const now = useFrameStore(clusterStore, ({ world }) => (world === null ? {} : sidesNow(world)))
-  if (servers.length < 2) return null
+  if (servers.length < 2) return <p>A partition needs two servers.</p>
   const current = chosen ?? now
   const groups = groupsOf(servers, current)
-  const apply = () => {
-    if (groups !== null) send({ type: 'partition', groups })
-    setChosen(null)
-  }
-  const applyPreset: Perform = (offer) => {
-    perform(offer)
-    setChosen(null)
-  }
+  const apply = () =>
+    run(async () => {
+      if (groups !== null) await cluster.request({ type: 'partition', groups })
+      onApplied()
+    })
   return (
     <>
-      <h4>Choose sides</h4>
       <SideTable
         servers={servers}
         chosen={current}
@@ -59,14 +36,13 @@ export function SideChooser() {
       <div className={styles.row}>
         <button
           type="button"
-          className={styles.small}
+          className="btn ink"
           disabled={groups === null}
           title={groups === null ? 'Put at least one server on each side.' : undefined}
           onClick={apply}
         >
           Apply partition
         </button>
-        <ClusterButton action={clusterActions.leaderAlone} perform={applyPreset} />
       </div>
       <Problem text={problem} />
     </>

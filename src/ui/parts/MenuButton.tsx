@@ -1,0 +1,133 @@
+import { useId, useLayoutEffect, useRef, useState, type KeyboardEvent, type ReactNode } from 'react'
+
+import styles from './MenuButton.module.css'
+import { placeMenu } from './place-menu'
+import { rove } from './roving'
+
+interface MenuButtonProps {
+  /** The name of the menu, and the text of its button unless `text` is given. */
+  readonly name: string
+  readonly text?: string
+  /** `MenuItem`s and `<hr>`s. They are drawn only while the menu is open. */
+  readonly children: ReactNode
+}
+
+/** A button that opens a short menu, as a native popover. Choosing an item closes it. */
+export function MenuButton({ name, text, children }: MenuButtonProps) {
+  const id = useId()
+  const button = useRef<HTMLButtonElement>(null)
+  const [isOpen, setOpen] = useState(false)
+  return (
+    <>
+      <button
+        ref={button}
+        type="button"
+        className={styles.button}
+        aria-label={text === undefined ? undefined : `${name}: ${text}`}
+        aria-haspopup="menu"
+        aria-expanded={isOpen}
+        // The browser then doesn't take a click on this button for one outside the menu.
+        popoverTarget={isOpen ? id : undefined}
+        onClick={(event) => {
+          event.preventDefault()
+          setOpen(!isOpen)
+        }}
+      >
+        {text ?? name}
+      </button>
+      {isOpen && (
+        <OpenMenu id={id} name={name} button={button} onClose={() => setOpen(false)}>
+          {children}
+        </OpenMenu>
+      )}
+    </>
+  )
+}
+
+interface OpenMenuProps {
+  readonly id: string
+  readonly name: string
+  readonly button: { readonly current: HTMLElement | null }
+  readonly onClose: () => void
+  readonly children: ReactNode
+}
+
+function OpenMenu({ id, name, button, onClose, children }: OpenMenuProps) {
+  const menu = useRef<HTMLDivElement>(null)
+  useLayoutEffect(() => {
+    const { current } = menu
+    if (current === null) return
+    function place(): void {
+      if (current === null || button.current === null) return
+      const room = { width: innerWidth, height: innerHeight }
+      const anchor = button.current.getBoundingClientRect()
+      Object.assign(current.style, placeMenu(anchor, current.offsetWidth, room))
+    }
+    current.showPopover()
+    place()
+    current.querySelector('button')?.focus()
+    addEventListener('resize', place)
+    return () => removeEventListener('resize', place)
+  }, [button])
+
+  function leave(): void {
+    button.current?.focus()
+    onClose()
+  }
+
+  function onKeyDown(event: KeyboardEvent): void {
+    rove(event, menu.current)
+    if (event.key === 'Escape') event.preventDefault()
+    if (event.key === 'Escape' || event.key === 'Tab') leave()
+  }
+
+  return (
+    <div
+      ref={menu}
+      id={id}
+      popover="auto"
+      className={styles.menu}
+      role="menu"
+      aria-label={name}
+      tabIndex={-1}
+      onToggle={({ newState }) => newState === 'closed' && onClose()}
+      onKeyDown={onKeyDown}
+      onClick={({ target }) => {
+        if (target instanceof Element && target.closest('button:not([aria-disabled=true])')) leave()
+      }}
+    >
+      {children}
+    </div>
+  )
+}
+
+interface MenuItemProps {
+  readonly label: string
+  /** A few quiet words after the label. */
+  readonly note?: string | undefined
+  readonly hint?: string | undefined
+  /** Why the item can't be chosen now. It stays in its place, and the keys still reach it. */
+  readonly whyNot?: string | null
+  /** For an item that is one of several choices. */
+  readonly isChosen?: boolean | undefined
+  readonly onChoose: () => void
+}
+
+export function MenuItem({ label, note, hint, whyNot = null, isChosen, onChoose }: MenuItemProps) {
+  return (
+    <button
+      type="button"
+      role={isChosen === undefined ? 'menuitem' : 'menuitemradio'}
+      tabIndex={-1}
+      aria-label={label}
+      aria-description={whyNot ?? note}
+      aria-checked={isChosen}
+      aria-disabled={whyNot !== null}
+      title={whyNot ?? hint}
+      onClick={() => whyNot === null && onChoose()}
+    >
+      {label}
+      {note !== undefined && <small>{note}</small>}
+    </button>
+  )
+}

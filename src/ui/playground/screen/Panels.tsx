@@ -1,0 +1,141 @@
+import { useEffect, useRef, type ComponentType } from 'react'
+
+import type { StageView } from '../../../playground/debug/recording/shared-run'
+import { chaosStoreOf } from '../../../playground/store/chaos-store'
+import { panelOf, showPanel } from '../../../playground/store/navigate'
+import type { Selection } from '../../../playground/store/selection-store'
+import type { DebugTab } from '../../../route'
+import { MenuButton, MenuItem } from '../../parts/MenuButton'
+import { Region, lazy } from '../../parts/Region'
+import { Tabs } from '../../parts/Tabs'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { cardStore } from '../../picture/message-card/card-store'
+import { SelectionPanel } from '../inspector/Inspector'
+import { StoryList } from '../story/StoryList'
+import { hasOwnCard, tabsOf } from './panel-tabs'
+import styles from './Panels.module.css'
+
+const parts: Readonly<Record<Exclude<DebugTab, 'story'>, ComponentType>> = {
+  next: lazy(async () => ({ default: (await import('../debugger/NextSection')).NextSection })),
+  breakpoints: lazy(async () => ({ default: (await import('../debugger/StopWhen')).StopWhen })),
+  branches: lazy(async () => ({
+    default: (await import('../debugger/BranchesSection')).BranchesSection,
+  })),
+  scenario: lazy(async () => ({
+    default: (await import('../scenarios/ScenarioPanel')).ScenarioPanel,
+  })),
+  commands: lazy(async () => ({
+    default: (await import('../sandbox/CommandsPanel')).CommandsPanel,
+  })),
+  chaos: lazy(async () => ({ default: (await import('../chaos/ChaosPanel')).ChaosPanel })),
+}
+
+/** The story, and beside it one more panel: the selection, or the one whose tab the user chose. */
+export function Panels({ className }: { readonly className: string | undefined }) {
+  const { cluster, viewStore } = useStores()
+  const panel = useFrameStore(viewStore, ({ route }) => panelOf(route))
+  const hasChaos = useFrameStore(chaosStoreOf(cluster), ({ report }) => report !== null)
+  const selection = usePanelSelection()
+  const behind = useFrameStore(viewStore, (state) => state.selectionBehind)
+  const inFront = selection === behind ? null : selection
+  const front = inFront === null ? panel : 'selection'
+  const Part = front === 'story' || front === 'selection' ? null : parts[front]
+  const tabs = useRef<HTMLDivElement>(null)
+  useEffect(() => {
+    const options = { block: 'nearest', inline: 'nearest' } as const
+    if (front !== 'story') tabs.current?.querySelector(`#tab-${front}`)?.scrollIntoView(options)
+  }, [front])
+  return (
+    <aside className={`${className} ${styles.panels}`} aria-label="Panels">
+      <div ref={tabs} className={styles.bar}>
+        <Tabs
+          name="tab"
+          label="Panels"
+          className={styles.tabs}
+          tabs={tabsOf(panel, selection, hasChaos)}
+          chosen={front}
+          onChoose={(tab) =>
+            tab === 'selection'
+              ? viewStore.setState({ selectionBehind: null })
+              : showPanel(viewStore, tab)
+          }
+        />
+        <ViewMenu />
+      </div>
+      <div
+        id="tab-panel"
+        role="tabpanel"
+        aria-labelledby={`tab-${front}`}
+        className={styles.body}
+        data-tab={front}
+        data-beside={front !== 'story'}
+      >
+        <div className={styles.story}>
+          <Region name="The story">
+            <StoryList />
+          </Region>
+        </div>
+        {inFront !== null && (
+          // A new selection begins at the top, with its name and its buttons.
+          <section key={scrollKeyOf(inFront)} className={styles.beside} aria-label="Inspector">
+            <SelectionPanel selection={inFront} />
+          </section>
+        )}
+        {Part !== null && (
+          <div key={front} className={styles.beside}>
+            <Region name="This panel">
+              <Part />
+            </Region>
+          </div>
+        )}
+      </div>
+    </aside>
+  )
+}
+
+/** The panel of an event stays while the user steps, so that it doesn't flicker. */
+function scrollKeyOf(selection: Selection): string {
+  return selection.type === 'event' ? 'event' : JSON.stringify(selection)
+}
+
+/** The selection, unless its card on the stage shows it already. */
+function usePanelSelection(): Selection | null {
+  const { clusterStore, viewStore } = useStores()
+  const selection = useFrameStore(viewStore, (state) => state.selection)
+  const view = useFrameStore(viewStore, (state) => state.stage)
+  const card = useFrameStore(cardStore, (state) => state.id)
+  const hasPanel = useFrameStore(
+    clusterStore,
+    ({ world }) => world !== null && !hasOwnCard(selection, { world, view, card }),
+  )
+  return hasPanel ? selection : null
+}
+
+const viewWords: Readonly<Record<StageView, string>> = {
+  ring: 'Ring',
+  space: 'Space-time',
+  history: 'History',
+  compare: 'Compare',
+}
+const views: readonly StageView[] = ['ring', 'space', 'history', 'compare']
+
+/** Chooses what the stage shows. */
+function ViewMenu() {
+  const { debugStore, viewStore } = useStores()
+  const shown = useFrameStore(viewStore, (state) => state.stage)
+  const hasBranches = useFrameStore(debugStore, (state) => state.branches.length > 1)
+  return (
+    <MenuButton name="View" text={viewWords[shown]}>
+      {views.map((view) => (
+        <MenuItem
+          key={view}
+          label={viewWords[view]}
+          isChosen={view === shown}
+          whyNot={view === 'compare' && !hasBranches ? 'Compare needs two branches.' : null}
+          onChoose={() => viewStore.setState({ stage: view })}
+        />
+      ))}
+    </MenuButton>
+  )
+}
