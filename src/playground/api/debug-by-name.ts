@@ -33,7 +33,12 @@ export interface DebugByName {
   where(): Whereabouts
   /** Shows a branch as it was after an event. The default is the branch that is shown. */
   goTo(event: number, branch?: string): Promise<void>
-  /** Moves in the branch: `next`, `previous`, `nextMilestone`, `previousMilestone`, `start` or `end`. */
+  /**
+   * Pauses, and moves in the branch: by a step of the story (`nextStep`, `previousStep`), by an event (`next`,
+   * `previous`), by a change of role or a commit (`nextMilestone`, `previousMilestone`), or to its `start` or `end`.
+   * At the end of the live branch, `next` makes one event happen, and `nextStep` runs on until the story has a new
+   * step, for at most four election timeouts.
+   */
   move(to: Move): Promise<void>
   /**
    * Pauses time and goes on step by step until a condition is true, such as `count(S.role == leader) > 0`. Takes

@@ -95,7 +95,12 @@ export function createDebuggerContext(cluster: Cluster): DebuggerContext {
     },
     show(moment) {
       const wasPast = state.moment !== null
-      change({ moment, shown: moment?.branch ?? live, pausedAt: pausedAtAfter(state, moment) })
+      change({
+        moment,
+        shown: moment?.branch ?? live,
+        pausedAt: pausedAtAfter(state, moment),
+        isPausedByMove: state.isPausedByMove && moment !== null,
+      })
       if (moment !== null || wasPast) emit({ type: 'moment', moment })
     },
     shownWorld: () => state.moment?.world ?? tree.last(live),
@@ -120,6 +125,9 @@ const firstState: DebugState = {
   breakpoints: [],
   behind: 0,
   unread: 0,
+  playingTo: null,
+  ranOn: null,
+  isPausedByMove: false,
   work: null,
   report: null,
 }

@@ -47,6 +47,8 @@ export interface Moment {
   readonly recent: readonly RecordedStep[]
   /** Whether this is the last event of its branch. */
   readonly isEnd: boolean
+  /** While events are played: the world time between this event and the next, so that messages move smoothly. */
+  readonly now?: number
 }
 
 /** Why the debugger paused time. */
@@ -101,6 +103,12 @@ export interface DebugState {
   readonly unread: number
   /** The speed that was last set, where 1 is real time. A world doesn't show it while time is paused. */
   readonly speed?: number
+  /** The event of the step that is being played to. */
+  readonly playingTo: number | null
+  /** Where the live branch last stopped running on to a new step, and whether there was one. */
+  readonly ranOn: { readonly event: number; readonly hasStep: boolean } | null
+  /** Whether time was paused only because the user moved into the past. */
+  readonly isPausedByMove: boolean
   readonly work: Work | null
   readonly report: ReplayReport | null
 }
@@ -133,8 +141,13 @@ export const moves = [
   'previousMilestone',
   'start',
   'end',
+  'nextStep',
+  'previousStep',
 ] as const
 export type Move = (typeof moves)[number]
+
+/** The moves that need no story. */
+export type EventMove = Exclude<Move, 'nextStep' | 'previousStep'>
 
 /**
  * A cluster with a past. It takes all requests that a cluster takes. While the past is shown, a
@@ -153,10 +166,12 @@ export interface Debugger extends Cluster {
   /** Shows a branch as it was after an event. The default is the branch that is shown. */
   goTo(event: number, branch?: string): Promise<void>
   /**
-   * Moves one event or one milestone forward or back. At the end of the live branch, while time is paused,
-   * moving forward makes the earliest possible event happen.
+   * Pauses, and moves one event, one milestone or one step of the story forward or back. At the end of the live
+   * branch, `next` makes the earliest possible event happen, and `nextStep` runs on until the story has a new step.
    */
   move(to: Move): Promise<void>
+  /** Like `move('nextStep')`, but first plays the events that lead to the step. Any other move cuts that short. */
+  playNextStep(): Promise<void>
   /** Resolves when all earlier moves, forks and replays are finished. */
   settled(): Promise<void>
   /** Shows the present of the live branch again. */
@@ -167,6 +182,8 @@ export interface Debugger extends Cluster {
   resume(): Promise<void>
   /** Continues the servers from the moment that is shown, in a new branch and with time paused. */
   fork(): Promise<void>
+  /** Like `fork`, but the new branch becomes the user's own cluster. The former one stays as a branch. */
+  forkAsOwn(): Promise<void>
   /** Moves forward event by event until the breakpoint is hit or `stopRunning` is called. */
   runUntil(breakpoint: Breakpoint): Promise<void>
   stopRunning(): void

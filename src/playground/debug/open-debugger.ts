@@ -12,7 +12,7 @@ import type { BranchTree } from './branches/branch-tree'
 import { beginRun, newClusterRuns, type ClusterRuns } from './branches/cluster-runs'
 import type { Breakpoint } from './breakpoints/breakpoint'
 import { createTimeStopper, type TimeStopper } from './moves/time-stopper'
-import type { Debugger, DiskChange, OpenedBranches, Recorded } from './debugger'
+import type { Debugger, DiskChange, Moment, OpenedBranches, Recorded } from './debugger'
 import { createDebuggerContext, type DebuggerContext } from './debugger-context'
 import type { Moves } from './moves/moves'
 import { firstEventOf, type SharedRun } from './recording/shared-run'
@@ -45,6 +45,8 @@ export function openDebugger(cluster: Cluster): Debugger {
     requestLive: (asked) => send(parts, asked, 'live'),
     diskChanges: (id) => parts.diskChanges.filter((change) => isIn(tree, id, change)),
     move: async (to) => (await loadMoves()).move(to),
+    playNextStep: async () => (await loadMoves()).playNextStep(),
+    forkAsOwn: async () => (await loadMoves()).forkAsOwn(),
     settled: async () => (await loadMoves()).settled(),
     fork: async () => (await loadMoves()).fork(),
     replayWithout: async (event) => (await loadMoves()).replayWithout(event),
@@ -79,7 +81,7 @@ export function openDebugger(cluster: Cluster): Debugger {
     load: (image) => cluster.load(image),
     backToOwn: () => backToOwn(parts),
     readRecords: cluster.readRecords,
-    worldNow: () => context.state().moment?.world.at ?? cluster.worldNow(),
+    worldNow: () => timeOf(context.state().moment) ?? cluster.worldNow(),
     readDisk: cluster.readDisk,
     caughtUp: cluster.caughtUp,
     verify: cluster.verify,
@@ -88,6 +90,10 @@ export function openDebugger(cluster: Cluster): Debugger {
       return cluster.close()
     },
   }
+}
+
+function timeOf(moment: Moment | null): number | undefined {
+  return moment?.now ?? moment?.world.at
 }
 
 /** The parts of a debugger. */
@@ -170,7 +176,7 @@ function onWorld(
   context.setRunning(world.perMille > 0 || world.count === 0)
   context.emit(event)
   const begun = { own: runs.own, shown: context.live(), moment: null, stop: null, unread: 0 }
-  context.change(isNewRun ? { ...begun, pausedAt: null } : {})
+  context.change(isNewRun ? { ...begun, pausedAt: null, ranOn: null, isPausedByMove: false } : {})
 }
 
 function onAudit(
@@ -220,7 +226,8 @@ async function carryOut(parts: Parts, asked: Request, target: Target): Promise<R
   // Any other request continues from where time was paused, and may lead to another stop.
   if (type !== 'pause' && context.state().stop !== null) context.change({ stop: null })
   if (type === 'pause' || type === 'play') parts.isHeld = false
-  if (type === 'play') context.change({ pausedAt: null })
+  if (type === 'pause') context.change({ isPausedByMove: false })
+  if (type === 'play') context.change({ pausedAt: null, isPausedByMove: false })
   if (target === 'live' || context.state().moment === null || ofThePresent.has(type))
     return context.cluster.request(asked)
   return (await loadMoves()).requestInPast(asked)

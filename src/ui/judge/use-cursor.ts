@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, useMemo, useState } from 'react'
 
-import type { Move } from '../../playground/debug/debugger'
+import type { EventMove } from '../../playground/debug/debugger'
 import { milestoneAfter, milestoneBefore } from '../../playground/debug/timeline/milestones'
 import type { Timeline } from '../../playground/debug/timeline/timeline-data'
 import { lineOf, stepIndexAt, type TraceRun, type TraceStep } from '../../judge/trace-run/trace-run'
@@ -17,7 +17,7 @@ export interface Cursor {
   readonly current: readonly TraceStep[]
   readonly scale: Scale
   readonly goTo: (event: number) => void
-  readonly move: (to: Move) => void
+  readonly move: (to: EventMove) => void
 }
 
 /** How the user counts places: by the lines of a file, or by the moves of the workshop, where a line is one of code. */
@@ -81,7 +81,7 @@ export function useCursor(run: TraceRun, first: TraceStep): Cursor {
 
 /** The lines of the proof count as milestones. */
 export function targetOf(
-  to: Move,
+  to: EventMove,
   steps: TraceRun['steps'],
   timeline: Timeline,
   index: number,
@@ -119,7 +119,7 @@ export function useCursorKeys({ move }: Cursor, hasKeys: boolean): void {
       !(hasKeys || isIn('[role=slider]'))
     )
       return
-    const moves: Readonly<Record<string, Move>> = {
+    const moves: Readonly<Record<string, EventMove>> = {
       ArrowLeft: shiftKey ? 'previousMilestone' : 'previous',
       ArrowRight: shiftKey ? 'nextMilestone' : 'next',
       Home: 'start',

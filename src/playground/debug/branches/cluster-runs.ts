@@ -17,6 +17,8 @@ export interface ClusterRuns {
   isGoingBack: boolean
   /** The next run continues the live branch from an earlier event, and the events after that are dropped. */
   isRewinding: boolean
+  /** The next run's branch becomes that of the own cluster. */
+  isNextOwn: boolean
 }
 
 interface ClusterRun {
@@ -27,7 +29,7 @@ interface ClusterRun {
 }
 
 export function newClusterRuns(): ClusterRuns {
-  return { all: [], own: '', isGoingBack: false, isRewinding: false }
+  return { all: [], own: '', isGoingBack: false, isRewinding: false, isNextOwn: false }
 }
 
 /** The cluster has begun another run: one that continues from a moment, or a new one. */
@@ -37,6 +39,8 @@ export function beginRun(context: DebuggerContext, runs: ClusterRuns, world: Wor
   if (runs.isGoingBack && left === runs.own) context.setLive(runs.own)
   else if (runs.isRewinding && left === context.live()) rewindBranch(context, runs, world)
   else beginBranch(context, runs, world)
+  if (runs.isNextOwn) runs.own = context.live()
+  runs.isNextOwn = false
   runs.isGoingBack = false
   runs.isRewinding = false
   const base = parent === null ? 0 : world.count

@@ -5,7 +5,7 @@ import { isSubmitted, type Request } from '../../../core/world/request'
 import { checkRequest } from '../../../core/world/validate'
 import type { World } from '../../../core/world/world'
 import type { BranchTree } from '../branches/branch-tree'
-import type { Moment, Move } from '../debugger'
+import type { EventMove, Moment } from '../debugger'
 import type { DebuggerContext } from '../debugger-context'
 import { milestoneAfter, milestoneBefore } from '../timeline/milestones'
 import type { Travel } from './go-to'
@@ -75,9 +75,9 @@ async function branchesWithRequest(tree: BranchTree, moment: Moment, asked: Requ
 }
 
 /** Continues the servers from the moment that is shown, in a new branch. */
-export async function fork(context: DebuggerContext, travel: Travel): Promise<void> {
+export async function fork(context: DebuggerContext, travel: Travel, isOwn = false): Promise<void> {
   await goToStarted(context, travel)
-  await context.cluster.load(context.shownWorld())
+  await context.cluster.load(context.shownWorld(), isOwn)
 }
 
 /**
@@ -115,7 +115,7 @@ async function eventOfDisks(
 }
 
 /** Moves one event or one milestone, or to an end of the branch that is shown. */
-export async function move(context: DebuggerContext, travel: Travel, to: Move): Promise<void> {
+export async function move(context: DebuggerContext, travel: Travel, to: EventMove): Promise<void> {
   const { tree } = context
   await travel.ensurePaused()
   const { shown, moment } = context.state()

@@ -4,7 +4,8 @@ import type { DebuggerContext } from '../debugger-context'
 
 /** Shows the past. It never affects a server. */
 export interface Travel {
-  goTo(event: number, branch?: string): Promise<void>
+  /** `now` is a world time between this event and the next. */
+  goTo(event: number, branch?: string, now?: number): Promise<void>
   backToPresent(): void
   /** From here on, world time is paused in the view. */
   ensurePaused(): Promise<void>
@@ -23,7 +24,7 @@ export function createTravel(context: DebuggerContext): Travel {
     context.show(null)
   }
 
-  async function goTo(event: number, branch = context.state().shown): Promise<void> {
+  async function goTo(event: number, branch = context.state().shown, now?: number): Promise<void> {
     if (Number.isNaN(event)) throw new RequestError('Enter the number of an event.')
     const mine = ++going
     const live = context.live()
@@ -34,7 +35,8 @@ export function createTravel(context: DebuggerContext): Travel {
       if (isOver()) return
       if (branch === live && found.event === tree.last(live).count && !context.isRunning())
         return backToPresent()
-      context.show({ branch, ...found, isEnd: found.event === tree.branch(branch).length })
+      const isEnd = found.event === tree.branch(branch).length
+      context.show({ branch, ...found, isEnd, ...(now !== undefined && { now }) })
     } catch (error) {
       if (!isOver()) throw error
     }

@@ -1,12 +1,13 @@
 import type { Cluster } from '../../../runtime/cluster/cluster'
 import { createTaskQueue } from '../../../runtime/cluster/task-queue'
 import type { ClusterRuns } from '../branches/cluster-runs'
-import type { Debugger } from '../debugger'
+import type { Debugger, Move } from '../debugger'
 import type { DebuggerContext } from '../debugger-context'
 import { actInPast, fork, move, replayWithout } from './act-in-past'
 import { createTravel, type Travel } from './go-to'
 import { pauseAt, rewindIfAtPause } from './pause-at'
 import { resume, runUntil } from './run-until'
+import { nextStep, previousStep, type Playing } from './story-moves'
 
 /**
  * All moves through time. Loaded at the first one, since most of a visit happens in the present.
@@ -16,7 +17,15 @@ export interface Moves
     Travel,
     Pick<
       Debugger,
-      'move' | 'fork' | 'replayWithout' | 'runUntil' | 'settled' | 'pauseAt' | 'resume'
+      | 'move'
+      | 'playNextStep'
+      | 'fork'
+      | 'forkAsOwn'
+      | 'replayWithout'
+      | 'runUntil'
+      | 'settled'
+      | 'pauseAt'
+      | 'resume'
     > {
   /**
    * Carries out a request in an existing branch that began with the same one, or in a new branch.
@@ -28,25 +37,60 @@ export function createMoves(context: DebuggerContext, runs: ClusterRuns): Moves 
   const travel = createTravel(context)
   // A key that is held down requests the next move before the last one is finished.
   const queue = createTaskQueue()
+  let playing: Playing = { cut: null }
+
+  /** A step that is being played jumps to its end, so that the task doesn't wait for it. */
+  function run<T>(task: () => Promise<T>): Promise<T> {
+    playing.cut ??= 'jump'
+    return queue.run(task)
+  }
+
+  /** The user goes elsewhere, so a step that is being played stops where it is. */
+  function leave(): Travel {
+    playing.cut = 'leave'
+    return travel
+  }
+
+  async function pauseAndMove(to: Move, played: Playing | null): Promise<void> {
+    const wasRunning = context.isRunning()
+    await travel.ensurePaused()
+    if (to === 'next') await rewindIfAtPause(context, runs, { type: 'step' })
+    if (to === 'nextStep') await nextStep(context, travel, played)
+    else if (to === 'previousStep') await previousStep(context, travel)
+    else await move(context, travel, to)
+    if (wasRunning && !context.isRunning() && context.state().moment !== null)
+      context.change({ isPausedByMove: true })
+  }
+
   return {
-    ...travel,
-    move: (to) =>
-      queue.run(async () => {
-        if (to === 'next') await rewindIfAtPause(context, runs, { type: 'step' })
-        return move(context, travel, to)
+    ensurePaused: travel.ensurePaused,
+    goTo: (event, branch) => leave().goTo(event, branch),
+    backToPresent: () => leave().backToPresent(),
+    move: (to) => run(() => pauseAndMove(to, null)),
+    playNextStep() {
+      const isAgain = context.state().playingTo !== null
+      const mine: Playing = { cut: isAgain ? 'jump' : null }
+      const done = run(() => pauseAndMove('nextStep', mine))
+      playing = mine
+      return done
+    },
+    fork: () => run(() => fork(context, travel)),
+    forkAsOwn: () =>
+      run(async () => {
+        runs.isNextOwn = true
+        await fork(context, travel, true).finally(() => (runs.isNextOwn = false))
       }),
-    fork: () => queue.run(() => fork(context, travel)),
-    replayWithout: (event) => queue.run(() => replayWithout(context, travel, event)),
+    replayWithout: (event) => run(() => replayWithout(context, travel, event)),
     async requestInPast(request) {
-      const { answer } = await queue.run(async () => {
+      const { answer } = await run(async () => {
         await rewindIfAtPause(context, runs, request)
         return actInPast(context, travel, request)
       })
       return answer
     },
-    pauseAt: (event) => queue.run(() => pauseAt(context, travel, event)),
-    resume: () => queue.run(() => resume(context, travel)),
+    pauseAt: (event) => run(() => pauseAt(context, travel, event)),
+    resume: () => run(() => resume(context, travel)),
     settled: () => queue.run(async () => {}),
-    runUntil: (breakpoint) => queue.run(() => runUntil(context, travel, breakpoint)),
+    runUntil: (breakpoint) => run(() => runUntil(context, travel, breakpoint)),
   }
 }

@@ -18,7 +18,7 @@ export async function runUntil(
   travel: Travel,
   breakpoint: Breakpoint,
 ): Promise<void> {
-  const { cluster, breakpointState } = context
+  const { breakpointState } = context
   const why = whyNever(breakpoint)
   if (why !== null) throw new RequestError(why)
   await travel.ensurePaused()
@@ -29,19 +29,32 @@ export async function runUntil(
       context.change({ stop: null })
       const first = context.shownWorld().count
       if (context.state().moment !== null && !(await goToHit(context, travel, report))) return
-      const live = context.live()
-      let began = performance.now()
-      while (shouldContinue(context, live)) {
-        await cluster.request({ type: 'step' })
-        report(context.shownWorld().count - first, null)
-        if (performance.now() - began < sliceMs) continue
-        // A simulated cluster never gives the thread back to the page by itself.
-        await new Promise((resolve) => setTimeout(resolve))
-        began = performance.now()
-      }
+      await stepWhile(
+        context,
+        () => true,
+        () => report(context.shownWorld().count - first, null),
+      )
     })
   } finally {
     disarm()
+  }
+}
+
+/** Makes the earliest possible event happen again and again, until `goesOn` is false or something stops it. */
+export async function stepWhile(
+  context: DebuggerContext,
+  goesOn: () => boolean,
+  onStep: () => void,
+): Promise<void> {
+  const live = context.live()
+  let began = performance.now()
+  while (shouldContinue(context, live) && goesOn()) {
+    await context.cluster.request({ type: 'step' })
+    onStep()
+    if (performance.now() - began < sliceMs) continue
+    // A simulated cluster never gives the thread back to the page by itself.
+    await new Promise((resolve) => setTimeout(resolve))
+    began = performance.now()
   }
 }
 

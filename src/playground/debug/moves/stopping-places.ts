@@ -19,6 +19,15 @@ export function isStoppingPlace(world: World, next: RecordedStep | undefined): b
   return input?.type !== 'links' && input?.type !== 'configure'
 }
 
+/** The first of the last records that count as one event, such as a vote, its write and a hash. */
+export function mainOf(recent: readonly RecordedStep[]): RecordedStep | undefined {
+  const first = recent.findLastIndex((step, i) => {
+    const before = recent[i - 1]
+    return before === undefined || isStoppingPlace(before.applied.world, step)
+  })
+  return recent[first]
+}
+
 /** The number of events that a search for a stopping place reads first. */
 const lookAhead = 64
 

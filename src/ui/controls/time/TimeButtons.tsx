@@ -1,6 +1,6 @@
 import { useState, type ReactNode } from 'react'
 
-import type { Move } from '../../../playground/debug/debugger'
+import type { EventMove } from '../../../playground/debug/debugger'
 import { grouped, speed } from '../../../core/explain/words'
 import { offerOf, type Action, type Offer } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
@@ -15,7 +15,7 @@ import styles from './Transport.module.css'
 import { usePlayback } from '../../actions/playback/use-playback'
 import { useShown } from '../../actions/playback/use-shown'
 
-type Step = Exclude<Move, 'start' | 'end'>
+type Step = Exclude<EventMove, 'start' | 'end'>
 
 /** Goes to the next or previous event or milestone. */
 export function MoveButton({ to }: { readonly to: Step }) {

@@ -1,0 +1,89 @@
+import { beforeEach, describe, expect, it } from 'vitest'
+
+import { s1, s2 } from '../../../core/server/testing/servers'
+import { plainHeader } from '../../../core/world/testing/header'
+import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
+import { shownBranch } from '../../store/debug-store'
+import type { Debugger } from '../debugger'
+import { openDebugger } from '../open-debugger'
+import { storyOf } from '../story/story'
+import { paceOf } from './step-pace'
+
+let debug: Debugger
+
+const story = () => storyOf(shownBranch(debug.state()).timeline)
+const shown = () => debug.state().moment?.event ?? shownBranch(debug.state()).length
+
+async function steps(count: number): Promise<void> {
+  for (let i = 0; i < count; i++) await debug.request({ type: 'step' })
+}
+
+/** S1 is elected, S2 crashes and restarts, and heartbeats follow each of these. */
+beforeEach(async () => {
+  debug = openDebugger(openSimulatedCluster(plainHeader))
+  await debug.request({ type: 'timeout', server: s1, timer: 'election' })
+  await steps(30)
+  await debug.request({ type: 'crash', server: s2, fault: null })
+  await steps(10)
+  await debug.request({ type: 'restart', server: s2 })
+  await steps(20)
+})
+
+it('visits every step of the story, forwards and backwards, without making a branch', async () => {
+  const events = story().map(({ event }) => event)
+  expect(events.length).toBeGreaterThanOrEqual(3)
+  await debug.move('start')
+  for (const event of events) {
+    await debug.move('nextStep')
+    expect(shown()).toBe(event)
+  }
+  for (const event of [0, ...events.slice(0, -1)].toReversed()) {
+    await debug.move('previousStep')
+    expect(shown()).toBe(event)
+  }
+  expect(debug.state().branches).toHaveLength(1)
+})
+
+it('goes back from a single event to the step before it', async () => {
+  await debug.move('previousStep')
+  expect(shown()).toBe(story().at(-1)?.event)
+})
+
+describe('after the last step', () => {
+  it('runs on until the story has a new one', async () => {
+    await debug.request({ type: 'crash', server: s1, fault: null })
+    const before = story().length
+    await debug.move('nextStep')
+    expect(story()).toHaveLength(before + 1)
+    expect(story().at(-1)?.kind).toBe('election')
+    expect(debug.state()).toMatchObject({ moment: null, ranOn: { hasStep: true } })
+  })
+
+  it('gives up after four election timeouts of heartbeats', async () => {
+    const before = debug.worldNow()
+    await debug.move('nextStep')
+    expect(debug.state().ranOn).toEqual({ event: shown(), hasStep: false })
+    expect((debug.worldNow() - before) / 300_000).toBeCloseTo(4, 0)
+  })
+
+  it('stays there in a branch whose servers don’t run', async () => {
+    const { live } = debug.state()
+    const last = story().at(-1)?.event ?? 0
+    await debug.goTo(20)
+    await debug.fork()
+    await debug.goTo(last, live)
+    await debug.move('nextStep')
+    expect(debug.state().moment).toMatchObject({ branch: live, event: last })
+    expect(debug.state().branches).toHaveLength(2)
+  })
+})
+
+it.each([
+  [0, { event: 1, at: 0 }],
+  [250, { event: 1, at: 100_000 }],
+  [750, { event: 3, at: 207_500 }],
+  [1000, null],
+])('gives a timeout no more time than a flight: after %i ms', (ms, place) => {
+  const times = [0, 200_000, 200_000, 215_000].map((at, i) => ({ event: i + 1, at }))
+  expect(paceOf(times)(ms)).toEqual(place)
+})

@@ -1,0 +1,131 @@
+import { nextEvent } from '../../../core/world/next-events'
+import type { World } from '../../../core/world/world'
+import { afterMs, frameMs } from '../../../runtime/cluster/task-queue'
+import type { DebuggerContext } from '../debugger-context'
+import { stepAt, storyOf } from '../story/story'
+import type { StoryStep } from '../story/story-step'
+import type { EventTime } from '../timeline/timeline-data'
+import { eventBetweenSteps } from './between-steps'
+import type { Travel } from './go-to'
+import { stepWhile } from './run-until'
+import { paceOf } from './step-pace'
+
+/** The playing of one step. Another move cuts it short: it jumps to the step, or leaves the view where it is. */
+export interface Playing {
+  cut: 'jump' | 'leave' | null
+}
+
+const limits = {
+  /** Only the last events before a step are played. */
+  playedEvents: 300,
+  /** Running on gives up after this many of the longest election timeout, or this many events. */
+  timeouts: 4,
+  events: 5000,
+}
+/** Enough events to hold a change of links, and nine servers and their clients that apply it. */
+const recentEvents = 32
+
+/** Goes to the next step of the story. After the last one, the live branch runs on until it has a new step. */
+export async function nextStep(
+  context: DebuggerContext,
+  travel: Travel,
+  playing: Playing | null,
+): Promise<void> {
+  const story = shownStory(context)
+  const step = story[stepAt(story, context.shownWorld().count) + 1]
+  if (step !== undefined)
+    return playing === null ? travel.goTo(step.event) : play(context, travel, step, playing)
+  if (context.state().shown !== context.live()) return
+  travel.backToPresent()
+  // The user has looked back while time went on.
+  if (!context.isRunning()) await runOn(context)
+}
+
+/** Goes to the step before the one that is told, and from the first step to the start. */
+export async function previousStep(context: DebuggerContext, travel: Travel): Promise<void> {
+  const state = context.state()
+  const story = shownStory(context)
+  const { count } = context.shownWorld()
+  const { earliest } = context.tree.branch(state.shown)
+  const current = stepAt(story, count)
+  const first = Math.max(earliest + 1, count - recentEvents)
+  const recent = await context.tree.events(state.shown, first, count)
+  const isBetween = eventBetweenSteps(state, story[current], recent) !== null
+  await travel.goTo(story[isBetween ? current : current - 1]?.event ?? earliest)
+}
+
+function shownStory({ tree, state }: DebuggerContext): readonly StoryStep[] {
+  return storyOf(tree.branch(state().shown).timeline)
+}
+
+async function play(
+  context: DebuggerContext,
+  travel: Travel,
+  step: StoryStep,
+  playing: Playing,
+): Promise<void> {
+  const { shown } = context.state()
+  const live = context.live()
+  const first = Math.max(
+    context.shownWorld().count,
+    step.from - 1,
+    step.event - limits.playedEvents,
+  )
+  context.change({ playingTo: step.event })
+  try {
+    const pace = paceOf(await timesOf(context, first, step.event))
+    const began = performance.now()
+    while (playing.cut === null && live === context.live()) {
+      const place = pace(performance.now() - began)
+      if (place === null) break
+      await travel.goTo(place.event, shown, place.at)
+      await afterMs(frameMs)
+    }
+    if (playing.cut !== 'leave' && live === context.live()) await travel.goTo(step.event, shown)
+  } finally {
+    context.change({ playingTo: null })
+  }
+}
+
+async function timesOf(
+  { tree, state }: DebuggerContext,
+  first: number,
+  last: number,
+): Promise<readonly EventTime[]> {
+  const steps = await tree.events(state().shown, Math.max(1, first), last)
+  return steps.map(({ event, applied }) => ({ event, at: applied.world.at }))
+}
+
+async function runOn(context: DebuggerContext): Promise<void> {
+  const start = context.shownWorld()
+  const live = context.live()
+  const told = shownStory(context).at(-1)
+  // A step that only grows, such as an election with one more vote, is not new until it says something else.
+  const hasStep = () => {
+    const last = shownStory(context).at(-1)
+    return last?.key !== told?.key || last?.title !== told?.title
+  }
+  const isWithinLimits = () => {
+    const world = context.shownWorld()
+    const isLate = world.at - start.at > limits.timeouts * longestTimeout(start)
+    return !isLate && world.count - start.count < limits.events && nextEvent(world) !== null
+  }
+  await context.work('Running on', async (report) => {
+    context.change({ stop: null })
+    await stepWhile(
+      context,
+      () => !hasStep() && isWithinLimits(),
+      () => report(context.shownWorld().count - start.count, null),
+    )
+    const { moment, stop } = context.state()
+    if (moment !== null || stop !== null || live !== context.live()) return
+    if (hasStep() || !isWithinLimits())
+      context.change({ ranOn: { event: context.shownWorld().count, hasStep: hasStep() } })
+  })
+}
+
+/** In microseconds. */
+function longestTimeout({ servers, header }: World): number {
+  const running = Object.values(servers).flatMap(({ server }) => server?.raft.options ?? [])
+  return Math.max(...[header.options, ...running].map((options) => options.electionTimeoutMax))
+}
