@@ -14,9 +14,22 @@ export function drawOperations(plan: Omit<Plan, 'actions'>): readonly TimedActio
   return plan.clients.flatMap((client) => ofClient(plan, client, keys))
 }
 
-/** The key to which a client appends its words. */
-export function keyOfWords(client: ClientId): string {
-  return `words of ${client}`
+/** What the keys and values are called. Names have no effect on what a seed draws. */
+export interface Names {
+  /** The value of a client's command with this number. No two are the same. */
+  value(client: ClientId, count: number): string
+  /** A value as it is appended. No word is part of another. */
+  word(value: string): string
+  /** The key to which a client appends its words. */
+  keyOfWords(client: ClientId): string
+  readonly keyOfNumber: string
+}
+
+const fuzzersNames: Names = {
+  value: (client, count) => `<${client}:${count}>`,
+  word: (value) => value,
+  keyOfWords: (client) => `words of ${client}`,
+  keyOfNumber: 'number',
 }
 
 function ofClient(
@@ -63,9 +76,10 @@ export function drawOperation(
   client: ClientId,
   count: number,
   keys: readonly string[],
+  names: Names = fuzzersNames,
 ): Operation {
   const key = dice.oneOf(keys) ?? 'a'
-  const value = `<${client}:${count}>`
+  const value = names.value(client, count)
   const type = dice.oneOf(types) ?? 'get'
   switch (type) {
     case 'put':
@@ -75,13 +89,13 @@ export function drawOperation(
     case 'exists':
       return { type, key }
     case 'append':
-      return { type: 'append', key: keyOfWords(client), value }
+      return { type: 'append', key: names.keyOfWords(client), value: names.word(value) }
     case 'cas': {
-      const expected = dice.chance(50) ? null : `<${client}:${count - 1}>`
+      const expected = dice.chance(50) ? null : names.value(client, count - 1)
       return { type: 'cas', key, expected, value }
     }
     case 'increment':
-      return { type: 'increment', key: 'number', by: dice.integer(-2, 5) }
+      return { type: 'increment', key: names.keyOfNumber, by: dice.integer(-2, 5) }
     default:
       return unreachable(type)
   }

@@ -1,7 +1,6 @@
 import type { ClientResult } from '../../core/client/client'
 import { get } from '../../core/lib/persistent-map'
 import type { Server } from '../../core/server/server'
-import { keyOfWords } from './draw-operations'
 import type { Submit } from './perform'
 
 /** What the clients of one run appended, and the answers they got. */
@@ -26,11 +25,11 @@ export function watchWorkload(): Workload {
   return {
     written: () => written,
     onWritten: () => written++,
-    onSettled({ client, operation }, result) {
+    onSettled({ operation }, result) {
       if (result.type === 'done' && result.mode === 'log') written++
       if (operation.type !== 'append') return
       const isAcknowledged = result.type === 'done' && result.reply.type === 'ok'
-      words.push({ key: keyOfWords(client), word: operation.value, isAcknowledged })
+      words.push({ key: operation.key, word: operation.value, isAcknowledged })
     },
     verify({ id, store }) {
       for (const { key, word, isAcknowledged } of words) {

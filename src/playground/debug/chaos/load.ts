@@ -2,7 +2,7 @@ import type { Cluster } from '../../../runtime/cluster/cluster'
 import type { Operation } from '../../../core/kv/operation'
 import { createDice } from '../../../core/lib/dice'
 import { clientId, type ClientId } from '../../../core/server/messages'
-import { drawOperation } from '../../../runtime/sim/draw-operations'
+import { drawOperation, type Names } from '../../../runtime/sim/draw-operations'
 import { watchWorkload, type Workload } from '../../../runtime/sim/workload'
 
 export const chaosClients: readonly ClientId[] = [1, 2, 3].map((n) => clientId(`C${n}.chaos`))
@@ -24,9 +24,19 @@ export interface Load {
   takeLatency(): number
 }
 
-/** Keeps values short enough to be read in the logs. */
-function shortName(client: ClientId): ClientId {
-  return clientId(client.replace('.chaos', ''))
+/**
+ * Keys and values that can be read in the logs: `a=1`. Each stands for one of the fuzzer's, so a seed draws the
+ * same commands under either name. The brackets keep the word `(7)` from being found in `(17)`.
+ */
+export const plainNames: Names = {
+  value: (client, count) => String((count - 1) * chaosClients.length + numberOf(client)),
+  word: (value) => `(${value})`,
+  keyOfWords: (client) => `w${numberOf(client)}`,
+  keyOfNumber: 'n',
+}
+
+function numberOf(client: ClientId): number {
+  return chaosClients.indexOf(client) + 1
 }
 
 export function createLoad(cluster: Cluster, seed: number, now: () => number): Load {
@@ -46,7 +56,7 @@ export function createLoad(cluster: Cluster, seed: number, now: () => number): L
     if (result === null || result.type === 'accepted') return
     slowest = Math.max(slowest, now() - call.at)
     if (result.type === 'done') acknowledged++
-    workload.onSettled({ type: 'submit', operation, ...route, client: shortName(client) }, result)
+    workload.onSettled({ type: 'submit', operation, ...route }, result)
   }
 
   return {
@@ -57,12 +67,12 @@ export function createLoad(cluster: Cluster, seed: number, now: () => number): L
         const waiting = [...pending].filter(({ client }) => client === id)
         if (now() < due || waiting.length >= maxPending) continue
         sender.due = Math.max(due + interval, now())
-        void send(id, drawOperation(dice, shortName(id), ++sender.count, keys))
+        void send(id, drawOperation(dice, id, ++sender.count, keys, plainNames))
       }
     },
     readAll() {
       for (const client of chaosClients)
-        for (const key of [...keys, 'number']) void send(client, { type: 'get', key })
+        for (const key of [...keys, plainNames.keyOfNumber]) void send(client, { type: 'get', key })
     },
     counts: () => ({ sent, acknowledged, pending: pending.size }),
     takeLatency() {
