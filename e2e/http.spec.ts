@@ -47,7 +47,7 @@ test('the console shows an answer and what happened for it, and goes there', asy
   await http.openConsole()
   await http.send('PUT kv/KEY')
   await expect(http.console).toContainText('etag: "1"')
-  await http.choose('asks the cluster: put x = 1')
+  await http.choose('asks the cluster: put x=1')
   await expect(http.console).toBeHidden()
   await raft.until(({ mode }) => mode === 'review')
 })

@@ -68,7 +68,7 @@ test('by mouse: put on both sides of a partition, heal, go back to the replaceme
   await raft.untilLeader()
   await raft.setOptions({ checkQuorum: false })
   await view.button('Send').click()
-  await expect(commands).toHaveText([/^put x = 1 to any server S\d: committed at index \d+/])
+  await expect(commands).toHaveText([/^put x=1 to any server S\d: committed at index \d+/])
   const old = await raft.untilLeader()
   await view.button('Halves').click()
   const rival = await raft.untilLeader({ after: old.term })
@@ -76,11 +76,11 @@ test('by mouse: put on both sides of a partition, heal, go back to the replaceme
   await view.server(old.id).click()
   await view.button('Put').click()
   await expect(commands.first()).toHaveText(
-    `put x = 2 to ${old.id} waiting: ${old.id} reaches 2 of 5 and needs 3`,
+    `put x=2 to ${old.id} waiting: ${old.id} reaches 2 of 5 and needs 3`,
   )
   await picker.selectOption(rival.id)
   await view.button('Send').click()
-  await expect(commands.first()).toContainText(`put x = 3 to ${rival.id} ${rival.id}: committed`)
+  await expect(commands.first()).toContainText(`put x=3 to ${rival.id} ${rival.id}: committed`)
   await expect(commands.nth(1)).toHaveAttribute('data-state', /waiting|unknown/)
   await commands.first().click()
   await expect(view.entriesWith(rival.id, 'x=3').first()).toHaveAttribute('aria-selected', 'true')

@@ -15,7 +15,7 @@ test('a leader runs in its own window: closing it is the crash, opening it again
   await view.button('Make leader').click()
   await expect(there.page).toHaveTitle(`${server} leader`)
   await raft.put('x', '7')
-  await expect(there.values).toHaveText('x = 7')
+  await expect(there.values).toHaveText('x=7')
   const address = there.page.url()
   const before = await raft.server(server)
 
@@ -31,8 +31,8 @@ test('a leader runs in its own window: closing it is the crash, opening it again
   const again = new ServerWindow(await raft.page.context().newPage())
   await again.page.goto(address)
   await again.expectRunning(server)
-  await expect(again.values).toContainText('y = 8')
-  await expect(again.values).toContainText('x = 7')
+  await expect(again.values).toContainText('y=8')
+  await expect(again.values).toContainText('x=7')
   // A reload is both.
   await again.page.reload()
   await again.expectRunning(server)
@@ -46,7 +46,7 @@ test('five windows are a cluster, and wait while no page runs it', async ({ raft
   for (const each of windows) await each.expectRunning()
   await raft.untilLeader()
   await raft.put('x', '7')
-  for (const { values } of windows) await expect(values).toHaveText('x = 7')
+  for (const { values } of windows) await expect(values).toHaveText('x=7')
 
   await raft.audit()
   await raft.close()

@@ -1,33 +1,33 @@
 import type { ClientResult } from '../client/client'
 import { decodeCommand } from '../kv/command'
 import { definitionOf, withTexts, type Command, type Operation, type Reply } from '../kv/operation'
-import { spellingOf } from '../kv/spelling'
+import { spellingOf, type Equals } from '../kv/spelling'
 import { asText, type Entry } from '../raft/index'
 import { peerName, quoted } from './words'
 
 /** An operation in words, with long keys and values shortened: `append 1 to x`. */
-export function describeOperation(operation: Operation): string {
-  return spellingOf(operation).describe(withTexts(operation, quoted))
+export function describeOperation(operation: Operation, equals: Equals = '='): string {
+  return spellingOf(operation).describe(withTexts(operation, quoted), equals)
 }
 
-export function describeCommand(command: Command): string {
+export function describeCommand(command: Command, equals?: Equals): string {
   switch (command.type) {
     case 'operation':
-      return describeOperation(command.operation)
+      return describeOperation(command.operation, equals)
     case 'register':
       return `register ${peerName(command.client)}`
   }
 }
 
 /** The command of an entry in words. */
-export function describeEntry(entry: Entry): string {
+export function describeEntry(entry: Entry, equals?: Equals): string {
   if (entry.type === 'noop') return 'no-op'
   if (entry.type === 'configuration') return `configuration ${asText(entry.configuration)}`
   const command = decodeCommand(entry.command)
-  return command === null ? 'unreadable command' : describeCommand(command)
+  return command === null ? 'unreadable command' : describeCommand(command, equals)
 }
 
-/** The result of an operation: `x = 7`, or the reason why it is not known. */
+/** The result of an operation: `x=7`, or the reason why it is not known. */
 export function describeResult(operation: Operation, result: ClientResult): string {
   switch (result.type) {
     case 'done': {

@@ -59,7 +59,7 @@ export function sentencesOf(step: AppliedRecord): readonly Sentence[] {
     const entry = isEntry && raft !== undefined ? entryAt(raft.log, first.index) : undefined
     return {
       subject: server,
-      text: entry === undefined ? text : `${text}: ${describeEntry(entry)}`,
+      text: entry === undefined ? text : `${text}: ${describeEntry(entry, step.equals)}`,
       section,
       about: aboutOf(server, first),
       kind: first.type === 'committed' ? 'commit' : 'other',

@@ -83,7 +83,7 @@ const operations = {
     isRead: true,
     kind: 'read',
     execute: (before) => ({ after: before, reply: { type: 'ok', value: before } }),
-    abbreviate: ({ key }) => `${key}?`,
+    abbreviate: ({ key }) => `get ${key}`,
   },
   append: {
     fields: { value: 'text' },
@@ -97,7 +97,7 @@ const operations = {
     isRead: false,
     kind: 'overwrite',
     execute: (before) => ({ after: null, reply: { type: 'ok', value: before } }),
-    abbreviate: ({ key }) => `${key}✕`,
+    abbreviate: ({ key }) => `del ${key}`,
   },
   cas: {
     fields: { expected: 'textOrAbsent', value: 'text' },
@@ -107,7 +107,8 @@ const operations = {
       before === expected
         ? write(before, value)
         : { after: before, reply: { type: 'mismatch', actual: before } },
-    abbreviate: ({ key, value }) => `${key}→${value}`,
+    abbreviate: ({ key, expected, value }) =>
+      expected === null ? `${key}=${value}` : `${key}=${value} if ${expected}`,
   },
   increment: {
     fields: { by: 'amount' },
@@ -124,7 +125,7 @@ const operations = {
       after: before,
       reply: { type: 'ok', value: String(before !== null) },
     }),
-    abbreviate: ({ key }) => `∃${key}`,
+    abbreviate: ({ key }) => `exists ${key}`,
   },
 } as const satisfies { readonly [Type in OperationType]: Definition<OperationOf<Type>> }
 

@@ -54,7 +54,7 @@ async function sandbox(header = plainHeader) {
   return { cluster, clusterStore, world, rows, texts, stepUntil, until, send, ask, split }
 }
 
-const first = 'put x = 1 to any server | S1: committed at index 3'
+const first = 'put x=1 to any server | S1: committed at index 3'
 const heal = { type: 'heal', from: null, to: null } as const
 
 describe('a put on each side of a partition', () => {
@@ -67,8 +67,8 @@ describe('a put on each side of a partition', () => {
     return page
   }
   const waitsAndCommits = [
-    'put x = 3 to S3 | S3: committed at index 5',
-    'put x = 2 to S1 | waiting: S1 reaches 1 of 3 and needs 2',
+    'put x=3 to S3 | S3: committed at index 5',
+    'put x=2 to S1 | waiting: S1 reaches 1 of 3 and needs 2',
     first,
   ]
 
@@ -107,7 +107,7 @@ describe('a put on each side of a partition', () => {
     const { until, texts } = await bothSides()
     await until('unknown')
     expect((await texts())[1]).toBe(
-      'put x = 2 to S1 | unknown: no answer in time. Its entry at index 4 is not committed',
+      'put x=2 to S1 | unknown: no answer in time. Its entry at index 4 is not committed',
     )
   })
 })
@@ -139,7 +139,7 @@ it('a put to any server says that the old leader had it first, and who answered'
   await send('put x 2')
   expect((await texts())[0]).toContain('waiting: S1 reaches 1 of 3')
   await until('S3: committed')
-  const detour = 'put x = 2 to any server | S3: committed at index 5. It went to S1 first'
+  const detour = 'put x=2 to any server | S3: committed at index 5. It went to S1 first'
   expect((await texts())[0]).toBe(detour)
   await ask(heal)
   await until('overwrote')
@@ -148,9 +148,9 @@ it('a put to any server says that the old leader had it first, and who answered'
 
 it.each([
   ['put x 2 @S2', 'redirected: S2 does not lead, and names S1'],
-  ['get x readindex', 'S1: x = 1, by ReadIndex'],
-  ['get x log', 'S1: x = 1, committed at index 4'],
-  ['get x local @S1', 'S1: x = 1, which may be old'],
+  ['get x readindex', 'S1: x=1, by ReadIndex'],
+  ['get x log', 'S1: x=1, committed at index 4'],
+  ['get x local @S1', 'S1: x=1, which may be old'],
   ['cas x 5 6', 'S1: x holds 1: nothing was changed, committed at index 4'],
 ])('%s ends as %s', async (line, outcome) => {
   const { send, stepUntil, rows, texts } = await sandbox()

@@ -17,7 +17,7 @@ import {
 /** A command as the list shows it. */
 export interface CommandRow extends Outcome {
   readonly id: string
-  /** `put x = 7`. */
+  /** `put x=7`. */
   readonly command: string
   /** The server that the user picked: `to S2`, `to any server`. */
   readonly target: string
@@ -146,7 +146,7 @@ function endedOutcome(
   }
 }
 
-/** `x = 7`, `committed at index 12`, `41 ms`. The answer to a put would only repeat the command. */
+/** `x=7`, `committed at index 12`, `41 ms`. The answer to a put would only repeat the command. */
 function answerParts(
   { operation, submittedAt }: SentCommand,
   { result, index, at }: CommandEnd,

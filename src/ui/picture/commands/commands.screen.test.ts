@@ -36,12 +36,12 @@ async function openWithCommands(only: ReactNode) {
 
 it('lists the last commands with their outcomes, newest first, and selects an entry', async () => {
   const app = await openWithCommands(list(3))
-  await seesTexts('li code', ['put z = 3', 'put y = 2', 'put x = 1'])
+  await seesTexts('li code', ['put z=3', 'put y=2', 'put x=1'])
   expect(textsOf('li')).toMatchInlineSnapshot(`
     [
-      "put z = 3 to S1 waiting: sent to S1. Step on, or press Play",
-      "put y = 2 to S2 redirected: S2 does not lead, and names S1",
-      "put x = 1 to S1 S1: committed at index 3, 109 ms",
+      "put z=3 to S1 waiting: sent to S1. Step on, or press Play",
+      "put y=2 to S2 redirected: S2 does not lead, and names S1",
+      "put x=1 to S1 S1: committed at index 3, 109 ms",
     ]
   `)
   expect(attributesOf('li button', 'data-state')).toMatchInlineSnapshot(`

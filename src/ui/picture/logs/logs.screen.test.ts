@@ -66,19 +66,19 @@ describe('the logs of the playground', () => {
     `)
     expect(['S1', 'S2', 'S3', 'S4', 'S5'].flatMap(entries)).toMatchInlineSnapshot(`
       [
-        "S1, index 1, term 1, put x = 1, applied | applied | known",
-        "S1, index 2, term 3, put x = 2, applied | applied | last",
-        "S1, index 3, term 3, put y = 3, stored on a majority, not committed | majority | none",
-        "S1, index 4, term 3, put y = 4, not committed | stored | none",
-        "S2, index 1, term 1, put x = 1, applied | applied | last",
-        "S2, index 2, term 3, put x = 2, committed, S2 does not know yet | committed | unknown",
-        "S2, index 3, term 3, put y = 3, stored on a majority, not committed | majority | none",
-        "S3, index 1, term 1, put x = 1, applied | applied | last",
-        "S3, index 2, term 2, put z = 9, not committed, differs from the leader | stored | none",
+        "S1, index 1, term 1, put x=1, applied | applied | known",
+        "S1, index 2, term 3, put x=2, applied | applied | last",
+        "S1, index 3, term 3, put y=3, stored on a majority, not committed | majority | none",
+        "S1, index 4, term 3, put y=4, not committed | stored | none",
+        "S2, index 1, term 1, put x=1, applied | applied | last",
+        "S2, index 2, term 3, put x=2, committed, S2 does not know yet | committed | unknown",
+        "S2, index 3, term 3, put y=3, stored on a majority, not committed | majority | none",
+        "S3, index 1, term 1, put x=1, applied | applied | last",
+        "S3, index 2, term 2, put z=9, not committed, differs from the leader | stored | none",
         "S4, index 1, committed, compacted: snapshot through 1, term 1 | snapshot | known",
-        "S4, index 2, term 3, put x = 2, applied | applied | last",
-        "S4, index 3, term 3, put y = 3, stored on a majority, not committed | majority | none",
-        "S5, index 1, term 1, put x = 1, committed, S5 does not know yet | committed | unknown",
+        "S4, index 2, term 3, put x=2, applied | applied | last",
+        "S4, index 3, term 3, put y=3, stored on a majority, not committed | majority | none",
+        "S5, index 1, term 1, put x=1, committed, S5 does not know yet | committed | unknown",
       ]
     `)
     expect(attributesOf('tfoot [data-majority=true]', 'aria-colindex')).toEqual(['2', '3', '4'])
@@ -115,12 +115,12 @@ describe('the logs of the playground', () => {
     await becomes(() => attributesOf('td[aria-selected=true]', 'id'), ['log-S1-3'])
     expect([...readouts, ...textsOf(readout)]).toMatchInlineSnapshot(`
       [
-        "S2, index 2 term 3, put x = 2, committed, S2 does not know yet",
-        "S3, index 2 term 2, put z = 9, not committed: S1 has another entry here",
-        "S3, index 1 term 1, put x = 1, committed and applied",
+        "S2, index 2 term 3, put x=2, committed, S2 does not know yet",
+        "S3, index 2 term 2, put z=9, not committed: S1 has another entry here",
+        "S3, index 1 term 1, put x=1, committed and applied",
         "S4, index 1 snapshot through 1, term 1, committed; compacted at S4",
         "S4, index 4 no entry, S4’s log ends at 3",
-        "S1, index 3 term 3, put y = 3, stored on 3 of 5, not committed: S1 does not know of the majority yet",
+        "S1, index 3 term 3, put y=3, stored on 3 of 5, not committed: S1 does not know of the majority yet",
       ]
     `)
   })
@@ -144,7 +144,7 @@ describe('the logs of the playground', () => {
     await openLogs(`${threeInStep}incr c.a n @S1\nsettle\nincr c.b n @S1 seq=1\nsettle`)
     expect(entries('S1')).toMatchInlineSnapshot(`
       [
-        "S1, index 1, term 1, put x = 1, applied | applied | known",
+        "S1, index 1, term 1, put x=1, applied | applied | known",
         "S1, index 2, term 1, increment n by 1, applied | applied | known",
         "S1, index 3, term 1, increment n by 1, applied, a retry of index 2 | applied | last",
       ]
@@ -199,9 +199,9 @@ describe('the logs of a lesson', () => {
     await openLogs(diverged, inLesson({ show: ['copies', 'snapshot'], look }, slide))
     expect(entries('S2')).toMatchInlineSnapshot(`
       [
-        "S2, index 1, term 1, put x = 1, applied | applied | last",
-        "S2, index 2, term 3, put x = 2, not known to be committed | stored | none",
-        "S2, index 3, term 3, put y = 3, not known to be committed | stored | none",
+        "S2, index 1, term 1, put x=1, applied | applied | last",
+        "S2, index 2, term 3, put x=2, not known to be committed | stored | none",
+        "S2, index 3, term 3, put y=3, not known to be committed | stored | none",
       ]
     `)
     expect(textsOf('tbody tr')).toMatchInlineSnapshot(`
@@ -223,9 +223,9 @@ describe('the logs of a lesson', () => {
     expect(textsOf('td[data-entry]')).toEqual(['x=1', 'x=2', 'y=3'])
     expect(entries('S2')).toMatchInlineSnapshot(`
       [
-        "S2, index 1, put x = 1 | applied | none",
-        "S2, index 2, put x = 2 | applied | none",
-        "S2, index 3, put y = 3 | applied | none",
+        "S2, index 1, put x=1 | applied | none",
+        "S2, index 2, put x=2 | applied | none",
+        "S2, index 3, put y=3 | applied | none",
       ]
     `)
     expect(attributesOf('tbody th button', 'aria-label')).toEqual(['S2'])

@@ -18,14 +18,14 @@ it('a write is explained from its request to its answer', async () => {
   await cluster.request(put)
   const events = eventsOfCommand(steps, 'x')
   expect(steps.filter(({ event }) => events.has(event)).map(describeStep)).toEqual([
-    'C1 asks the cluster: put x = 1.',
-    'S1 adds index 4 to its log in term 1: put x = 1 (§5.3).',
+    'C1 asks the cluster: put x=1.',
+    'S1 adds index 4 to its log in term 1: put x=1 (§5.3).',
     'S1 has write 5 on its disk.',
     'S1 sends heartbeats to S2, S3 as the leader (§5.2).',
     expect.stringMatching(/^S3 appends 1 entry from S1: its log now ends at index 4/),
     'S3 has write 5 on its disk.',
     expect.stringContaining('S1 commits index 4: stored on 2 of 3'),
-    'C1 gets the answer to “put x = 1”: x = 1.',
+    'C1 gets the answer to “put x=1”: x=1.',
   ])
   expect(eventsOfCommand(steps, 'z').size).toBe(0)
 })

@@ -78,9 +78,9 @@ describe('two branches side by side', () => {
     expect(rowsOf(`${view} tr[data-server=S1] li > [title]`, 'title', 'data-state')).toEqual([
       'S1, index 1: term 1, no-op, committed | committed',
       'S1, index 2: term 2, no-op, committed, differs | committed',
-      'S1, index 3: term 4, put z = 1, committed, differs | committed',
+      'S1, index 3: term 4, put z=1, committed, differs | committed',
       'S1, index 1: term 1, no-op, committed | committed',
-      'S1, index 2: term 3, put y = 1, stored, differs | stored',
+      'S1, index 2: term 3, put y=1, stored, differs | stored',
       'S1, index 3: no entry, differs | none',
     ])
     expect(textsOf(`${view} tr[data-row]`).slice(0, 3)).toEqual([

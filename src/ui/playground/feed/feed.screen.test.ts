@@ -26,7 +26,7 @@ describe('the list of events', () => {
       '26 S3 restarts with term 1 and 1 entry on its disk Why',
       '25 S3 crashes: its memory is lost, its disk stays',
       '23 S1 commits index 1: stored on 2 of 3 §5.3',
-      '17 S1 adds index 1 to its log in term 1: put x = 1 §5.3',
+      '17 S1 adds index 1 to its log in term 1: put x=1 §5.3',
       '11 Election: S1 becomes the leader of term 1 Votes',
     ])
     await app.press('Votes')

@@ -53,7 +53,7 @@ describe('the rows of a partition with writes on both sides', () => {
       'Election: S1 becomes the leader of term 1',
       'S1 commits index 1: stored on 2 of 3',
       'The network is partitioned: S1 | S2 S3',
-      'S1 adds index 2 to its log in term 1: put x = 1',
+      'S1 adds index 2 to its log in term 1: put x=1',
       'Election: S2 becomes the leader of term 2',
       'S2 commits index 2: stored on 2 of 3',
       'The network is whole again: every link is healed',

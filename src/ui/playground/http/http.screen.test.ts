@@ -49,8 +49,8 @@ describe('the HTTP console', () => {
     const rows = textsOf('ol li')
     expect([rows.length, rows[0], rows.at(-1)]).toEqual([
       18,
-      '35 C1 asks the cluster: put x = 1',
-      '87 C1 gets the answer to “put x = 1”: x = 1',
+      '35 C1 asks the cluster: put x=1',
+      '87 C1 gets the answer to “put x=1”: x=1',
     ])
     await press(/commits/u)
     expect(onClose).toHaveBeenCalledOnce()

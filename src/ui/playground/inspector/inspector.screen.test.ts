@@ -338,7 +338,7 @@ describe('an entry', () => {
     await inspect(sample, entry('S1', 10))
     expect(head()).toMatchInlineSnapshot(`"Index 10 at S1 term 3"`)
     expect(section('Entry')).toMatchInlineSnapshot(
-      `"Entry command put x = 5 term 3 client C1 serial 2"`,
+      `"Entry command put x=5 term 3 client C1 serial 2"`,
     )
     expect(section('On disk')).toMatchInlineSnapshot(
       `"On disk on 3 of 5 S1 stored, committed S2 stored; does not know yet that it is committed S3 missing: its log ends at 9 S4 stored; the server has crashed S5 has an entry of term 2 instead"`,

@@ -142,7 +142,7 @@ const mostValues = 12
 
 function Values({ of }: { readonly of: PersistentMap<string> }) {
   const some: string[] = []
-  for (const [key, value] of entries(of)) if (some.push(`${key} = ${value}`) === mostValues) break
+  for (const [key, value] of entries(of)) if (some.push(`${key}=${value}`) === mostValues) break
   return (
     <ul className={styles.values} aria-label="Values">
       {some.toSorted().map((value) => (

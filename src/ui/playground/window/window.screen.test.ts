@@ -34,8 +34,8 @@ describe('the window of a server', () => {
       'commit index 2',
       'appends 1 entry from S1: its log now ends at index 3',
       'applies 2 entries, index 1 to 2',
-      'x = 2',
-      'y = 1',
+      'x=2',
+      'y=1',
     ])
     expect(document.title).toBe('S2 follower')
     await app.cluster.request({ type: 'crash', server: s2, fault: null })
