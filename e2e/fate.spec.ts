@@ -26,5 +26,5 @@ test('a committed entry survives, and its first moment has a losing future that 
   await expect.poll(() => fate.ringHeight()).toBeGreaterThan(180)
   await fate.press('Close')
   await expect(fate.lane).toBeHidden()
-  await expect(view.button('Space-time')).toBeVisible()
+  await expect(view.tool('Crash')).toBeVisible()
 })

@@ -6,7 +6,7 @@ test('a local read behind a partition gives a red history that names it', async 
   await raft.openWithLeader()
   await raft.put('x', '1')
   await raft.put('y', '5')
-  await history.tab.click()
+  await raft.screen.showView('History')
   await expect(history.verdict).toContainText('Linearizable')
 
   await raft.untilConverged()
@@ -51,6 +51,6 @@ test('a dropped history is judged or refused, and the cluster goes on', async ({
   await raft.page.keyboard.press('Escape')
   await expect(history.dialog).toBeHidden()
   await raft.page.evaluate(() => window.raft.get('x'))
-  await history.tab.click()
+  await raft.screen.showView('History')
   await expect(history.operations.last()).toHaveText('C1: get x → mine')
 })

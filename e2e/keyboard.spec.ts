@@ -30,16 +30,19 @@ test('keys alone: a put, a crash, a cut link, a pause', async ({ raft, view }) =
 test('keys alone: a partition by choosing sides', async ({ raft, view }) => {
   await raft.open()
   const leader = await raft.pauseWithLeader()
-  await view.tabTo(view.fold('More faults'))
-  await view.press('Enter')
+  await view.tabTo(view.tool('Partition'))
+  await view.press('Enter', 'ArrowDown', 'Enter')
   for (const id of ['S1', 'S2', 'S3', 'S4', 'S5']) {
     await view.tabTo(view.radio(`${id} keeps all links`))
     await view.press(id === leader.id ? 'ArrowDown' : 'ArrowUp')
   }
   await view.tabTo(view.button('Apply partition'))
-  await view.press('Enter', '.')
+  await view.press('Enter')
+  await expect(view.tool('Partition')).toBeFocused()
+  await view.press('.')
   await raft.untilLeader({ after: leader.term })
-  await view.tabTo(view.button('Heal all'))
+  await view.press('Enter', 'ArrowUp')
+  await expect(view.item('Heal all')).toBeFocused()
   await view.press('Enter')
   await raft.untilConverged()
 })

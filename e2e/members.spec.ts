@@ -7,8 +7,7 @@ test('a server is added, votes once it has caught up, and the leader is removed'
   const old = await raft.openWithLeader()
   await raft.put('x', 'before anybody came')
 
-  await view.fold('Settings and members').click()
-  await view.button('Add server').click()
+  await view.choose('More', 'Add server')
   await expect(view.servers).toHaveCount(6)
   await raft.members.untilVoters(['S1', 'S2', 'S3', 'S4', 'S5', 'S6'])
   await expect(view.server('S6')).toHaveAttribute('data-role', 'follower')
@@ -26,7 +25,7 @@ test('a server is added, votes once it has caught up, and the leader is removed'
 
 test('a server that was added is there after a reload', async ({ raft, view }) => {
   await raft.openWithLeader()
-  await view.fold('Settings and members').click()
+  await view.choose('More', 'Members…')
   await view.button('Add learner').click()
   await raft.until(({ servers }) => servers[5]?.membership === 'learner')
   await expect(view.server('S6')).toHaveAttribute('data-role', 'learner')
@@ -48,7 +47,7 @@ test('voters change at once by joint consensus, and both majorities are drawn me
   await raft.crash(...others)
   await raft.play()
 
-  await view.fold('Settings and members').click()
+  await view.choose('More', 'Members…')
   await view.button('Change voters…').click()
   for (const id of others.slice(0, 2)) await view.voter(id).uncheck()
   await view.button('Change').click()

@@ -2,29 +2,24 @@ import { expect, test } from './pages/test'
 
 test.use({ viewport: { width: 1280, height: 720 } })
 
-test('the four main actions are in view among at most 35 controls, and the rest stays unfolded', async ({
-  raft,
-  view,
-}) => {
+test('the four main actions are in view among at most 28 controls', async ({ raft, view }) => {
   await raft.openWithLeader()
-  const loss = view.slider('Drop messages')
-  for (const control of [view.commandLine, view.button('Crash S5'), view.button('Halves'), loss])
+  for (const control of [
+    view.commandLine,
+    ...['Crash', 'Partition', 'Drop'].map((name) => view.tool(name)),
+  ])
     await expect(control).toBeInViewport({ ratio: 1 })
   const controls = await view.controls()
   expect(controls).toContain('Send')
-  expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(35)
+  expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(28)
 
   await view.button('Send').click()
   await expect(view.button(/^Client C1, put x=1, S\d: done$/)).toBeVisible()
   await expect(view.values).toHaveText(Array<string>(5).fill('x=1'))
   await expect(view.entriesWith('S3', 'x=1').first()).toBeVisible()
 
-  await view.fold('Settings and members').click()
-  await loss.press('ArrowRight')
-  await expect(view.button('5 % dropped between servers: heal')).toBeVisible()
-  await raft.reload()
-  await expect(view.button('Add server')).toBeVisible()
-  await expect(view.button('Crash all')).toBeHidden()
+  await view.choose('Drop', 'Drop 10 % of messages')
+  await expect(view.button('10 % dropped between servers: heal')).toBeVisible()
 })
 
 test('the main actions are on the server, the link and the message', async ({ raft, view }) => {
@@ -39,7 +34,7 @@ test('the main actions are on the server, the link and the message', async ({ ra
   await view.button('Drop half of its messages').click()
   await expect(view.button('Drop none of its messages')).toBeVisible()
   await expect(view.linkLabel('S3', 'S4')).toHaveText('50 % dropped')
-  await view.button('Heal all').click()
+  await view.choose('Partition', 'Heal all')
   await expect(view.link('S3', 'S4')).toHaveText('Link S3–S4')
   await expect(view.linkLabel('S3', 'S4')).toHaveCount(0)
   await view.button('Cut this link').click()
@@ -67,18 +62,20 @@ test('by mouse: put on both sides of a partition, heal, go back to the replaceme
   await raft.open({ speed: 0.1 })
   await raft.untilLeader()
   await raft.setOptions({ checkQuorum: false })
+  await view.choose('More', 'Commands and their results')
   await view.button('Send').click()
   await expect(commands).toHaveText([/^put x=1 to any server S\d: committed at index \d+/])
   const old = await raft.untilLeader()
-  await view.button('Halves').click()
+  await view.choose('Partition', 'Cut off the leader with a minority')
   const rival = await raft.untilLeader({ after: old.term })
 
   await view.server(old.id).click()
   await view.button('Put').click()
+  await view.showPanel('Commands')
   await expect(commands.first()).toHaveText(
     `put x=2 to ${old.id} waiting: ${old.id} reaches 2 of 5 and needs 3`,
   )
-  await picker.selectOption(rival.id)
+  await view.sendTo(rival.id)
   await view.button('Send').click()
   await expect(commands.first()).toContainText(`put x=3 to ${rival.id} ${rival.id}: committed`)
   await expect(commands.nth(1)).toHaveAttribute('data-state', /waiting|unknown/)
@@ -86,10 +83,11 @@ test('by mouse: put on both sides of a partition, heal, go back to the replaceme
   await expect(view.entriesWith(rival.id, 'x=3').first()).toHaveAttribute('aria-selected', 'true')
   const lost = view.entriesWith(old.id, 'x=2').first()
   await expect(lost).toBeInViewport()
+  await view.showPanel('Commands')
 
   await view.button(/^partition .*: heal$/).click()
   await expect(commands.nth(1)).toContainText(/replaced: S\d overwrote its entry at index/)
-  await expect(view.button('Heal all')).toHaveCount(0)
+  await expect(view.headline).not.toContainText('partitioned')
   await expect(lost).toHaveCount(0)
 
   await view.clickBackground()
@@ -105,13 +103,13 @@ test('by mouse: put on both sides of a partition, heal, go back to the replaceme
   await expect(replacement).toBeVisible()
   await expect(commands).toHaveCount(3)
 
-  await picker.selectOption(rival.id)
+  await view.sendTo(rival.id)
   await view.command('explode')
   await raft.page.evaluate(() => window.raft.newCluster(5))
   await expect(view.commandResult).toContainText('End with @S1')
   await expect(view.commandResult).not.toContainText('explode')
   await expect(commands).toHaveCount(0)
-  await expect(picker).toHaveValue('')
+  await expect(picker).toHaveText('to any')
 })
 
 test('a stale answer is marked on the card of its client', async ({ raft, view }) => {

@@ -40,11 +40,11 @@ test('a command that cannot be taken is refused in one sentence', async ({ raft,
 
 test('a crash is seen, and so is the new leader', async ({ raft, view }) => {
   const old = await raft.openWithLeader()
-  await view.button(`Crash ${old.id}`).click()
+  await view.choose('Crash', `Crash ${old.id}`)
   await expect(view.server(old.id)).toHaveAttribute('data-role', 'down')
   await view.expectOneLeader()
   await expect(view.headline).toContainText('4 of 5 running')
-  await view.button(`Restart ${old.id}`).click()
+  await view.choose('Crash', `Restart ${old.id}`)
   await expect(view.server(old.id)).not.toHaveAttribute('data-role', 'down')
 })
 
@@ -58,14 +58,13 @@ test('what a minority leader is asked has no answer, and the screen does not cal
   // Otherwise it would step down before the command arrives.
   await raft.setOptions({ checkQuorum: false })
   const old = await raft.pauseWithLeader()
-  await view.fold('More faults').click()
-  await view.button('Leader alone').click()
+  await view.choose('Partition', new RegExp(`^(Isolate|Cut off) ${old.id}$`))
   await raft.play()
   await view.command(`put x 1 @${old.id}`)
   await expect(view.commandResult).toHaveText(
     /^unknown: no answer in time\. Its entry at index \d+ is not committed$/,
   )
-  await view.button('Heal all').click()
+  await view.choose('Partition', 'Heal all')
   await raft.untilConverged()
   await view.expectOneLeader()
 })
@@ -88,10 +87,7 @@ test('the database of a server is read back on the screen', async ({ raft, view 
   await expect(view.text(`worker raft-server-${leader.id}`)).toBeVisible()
 })
 
-test('nine long logs fit beside the ring, and the panes stay as the user left them', async ({
-  raft,
-  view,
-}) => {
+test('nine long logs fit beside the ring', async ({ raft, view }) => {
   const panes = new Panes(raft.page)
   await raft.page.setViewportSize({ width: 1280, height: 720 })
   await raft.openWithLeader()
@@ -103,17 +99,6 @@ test('nine long logs fit beside the ring, and the panes stay as the user left th
   await expect(panes.entriesOf('S9').nth(11)).toBeInViewport({ ratio: 1 })
   await expect(panes.entriesOf('S9').first()).toBeInViewport({ ratio: 1 })
   expect(await panes.clippedTexts()).toEqual([])
-  await expect(view.button('Compare')).toHaveCount(0)
-
-  const place = await panes.placeOf('Logs and events')
-  await panes.drag('Logs and events', 100)
-  await panes.splitter('Logs and events').press('ArrowLeft')
-  await panes.splitter('Controls').press('Enter')
-  await raft.reload()
-  await expect(view.commandLine).toHaveCount(0)
-  await expect.poll(() => panes.placeOf('Logs and events')).toBeCloseTo(place + 100 - 24, -1)
-  await view.button('Controls').click()
-  await expect(view.commandLine).toBeVisible()
 })
 
 test('a new cluster starts over with as many servers as asked for', async ({ raft, view }) => {
@@ -201,7 +186,7 @@ test('a visitor who comes back never sees the greeting', async ({ raft, view }) 
   await expect(view.text('Starting your cluster')).toBeVisible()
   await expect(view.text('Crash the leader')).toBeHidden()
   await letAppCome()
-  await expect(view.headline).toBeVisible()
+  await expect(view.commandLine).toBeVisible()
 })
 
 test('a new cluster runs the paper’s Raft, and one of before keeps what it had', async ({
@@ -210,14 +195,16 @@ test('a new cluster runs the paper’s Raft, and one of before keeps what it had
   otherTab,
 }) => {
   await raft.open({ speed: 0 })
-  await view.fold('Settings').click()
+  await view.choose('More', 'Settings…')
   await expect(view.inProduction).not.toBeChecked()
   await view.inProduction.click()
   await expect(view.inProduction).toBeChecked()
   await raft.reload()
+  await view.choose('More', 'Settings…')
   await expect(view.inProduction).toBeChecked()
 
   await raft.page.evaluate(() => localStorage.setItem('raft-used/old', '1'))
   await otherTab.visit('./?speed=0&cluster=old')
+  await otherTab.screen.choose('More', 'Settings…')
   await expect(otherTab.screen.inProduction).toBeChecked()
 })

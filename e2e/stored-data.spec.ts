@@ -1,6 +1,5 @@
 import { Exam } from './pages/exam'
 import { Learn } from './pages/learn'
-import { Panes } from './pages/panes'
 import type { RaftPage } from './pages/raft-page'
 import { Scenario } from './pages/scenario'
 import { expect, test } from './pages/test'
@@ -71,22 +70,16 @@ test('two tabs keep each other’s theme, folds, panes, scenarios, branches and 
   raft: a,
   otherTab: b,
 }) => {
-  const [panesA, panesB] = [new Panes(a.page), new Panes(b.page)]
   const [scenarioA, scenarioB] = [new Scenario(a.page), new Scenario(b.page)]
   const [traceA, traceB] = [new TracePage(a.page), new TracePage(b.page)]
   await a.open({ speed: 0 })
   await b.share.openAt('./?speed=0&cluster=second')
-  const place = await panesA.placeOf('Logs and events')
 
-  await test.step('the theme, folds and panes', async () => {
+  await test.step('the theme and the folds', async () => {
     await b.screen.chooseDarkTheme()
     await expect(a.screen.isDark).toBeVisible()
-    await b.screen.fold('Settings and members').click()
-    await a.screen.fold('More faults').click()
-    await panesB.drag('Logs and events', 100)
-    // Folding and unfolding must not store the size that this tab still shows.
-    await panesA.splitter('Logs and events').press('Enter')
-    await panesA.splitter('Logs and events').press('Enter')
+    await b.screen.server('S1').click()
+    await b.screen.unfold('More')
   })
 
   await test.step('scenario drafts', async () => {
@@ -132,9 +125,8 @@ test('two tabs keep each other’s theme, folds, panes, scenarios, branches and 
     await expect(traceA.body).toContainText(/of-b\.jsonl.*of-a\.jsonl/)
     await go(a, '#/sandbox')
     await expect(a.screen.isDark).toBeVisible()
-    await expect(a.screen.button('Add server')).toBeVisible()
-    await expect(a.screen.button('Crash all')).toBeVisible()
-    await expect.poll(() => panesA.placeOf('Logs and events')).toBeCloseTo(place + 100, -1)
+    await a.screen.server('S1').click()
+    await expect(a.screen.button('Demote')).toBeVisible()
     await scenarioA.show()
     await scenarioA.button('My draft of scenario').click()
     await scenarioA.expectText('# typed in A')

@@ -19,10 +19,7 @@ export class ByHand {
   }
 
   async open(): Promise<void> {
-    const isPhone = (this.page.viewportSize()?.width ?? Infinity) < 600
-    if (isPhone) await this.page.getByRole('button', { name: 'Menu' }).click()
-    await this.page.getByRole('button', { name: 'Debug', exact: true }).click()
-    await expect(this.page.getByRole('tab', { name: 'Next' })).toBeVisible()
+    await this.page.getByRole('tab', { name: 'Next events' }).click()
   }
 
   row(words: string | RegExp): Locator {
@@ -53,6 +50,7 @@ export class ByHand {
   }
 
   async stopWhenLeader(server: string): Promise<void> {
+    await this.page.getByRole('tab', { name: 'Breakpoints' }).click()
     await this.stopWhen.getByRole('button', { name: 'Add…' }).click()
     await this.stopWhen
       .getByLabel('When', { exact: true })
@@ -61,6 +59,7 @@ export class ByHand {
     await this.stopWhen.getByLabel('Role').selectOption('leader')
     await this.stopWhen.getByRole('button', { name: 'Add breakpoint' }).click()
     await expect(this.stopWhen).toContainText(`${server} becomes leader`)
+    await this.open()
   }
 
   /** From now on, the test decides when each write completes or is lost. */

@@ -98,13 +98,13 @@ export class Debug {
     )
   }
 
-  /** Switches the view of the stage with its buttons. */
+  /** Switches the view of the stage with its menu. */
   async show(view: 'Ring' | 'Space-time' | 'Compare'): Promise<void> {
-    await this.page.getByRole('group', { name: 'View' }).getByRole('button', { name: view }).click()
+    await this.page.getByRole('button', { name: /^View: / }).click()
+    await this.page.getByRole('menuitemradio', { name: view }).click()
   }
 
   async openBranches(): Promise<void> {
-    await this.page.getByRole('button', { name: 'Debug', exact: true }).click()
     await this.page.getByRole('tab', { name: 'Branches' }).click()
   }
 

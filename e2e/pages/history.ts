@@ -2,7 +2,6 @@ import type { Locator, Page } from '@playwright/test'
 
 /** A history: in the sandbox, in a lesson, or of a file. */
 export class HistoryView {
-  readonly tab: Locator
   readonly verdict: Locator
   readonly operations: Locator
   readonly contradiction: Locator
@@ -12,7 +11,6 @@ export class HistoryView {
   readonly firstValue: Locator
 
   constructor(page: Page) {
-    this.tab = page.getByRole('button', { name: 'History', exact: true })
     this.verdict = page.getByTestId('history-verdict')
     this.operations = page.locator('[data-operation] > title')
     this.contradiction = page.locator('[data-contradicting=true] > title')

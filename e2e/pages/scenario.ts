@@ -30,7 +30,6 @@ export class Scenario {
   }
 
   async show(): Promise<void> {
-    await this.button('Debug').click()
     await this.page.getByRole('tab', { name: 'Scenario' }).click()
     await this.text.waitFor()
   }

@@ -5,13 +5,14 @@ import { expect, type Locator, type Page, type Route } from '@playwright/test'
 export class Screen {
   readonly servers: Locator
   readonly leaders: Locator
+  /** The state of the cluster in words, for screen readers. */
   readonly headline: Locator
   /** What screen readers are told. */
   readonly announced: Locator
   readonly commandLine: Locator
   readonly commandResult: Locator
   readonly commandTarget: Locator
-  /** The rows of the list of commands, newest first. */
+  /** The rows of the list of commands, newest first, once More has opened it. */
   readonly commands: Locator
   readonly playback: Locator
   readonly verdicts: Locator
@@ -37,7 +38,7 @@ export class Screen {
     this.announced = page.getByRole('status')
     this.commandLine = page.getByRole('textbox', { name: /^Command, for example/ })
     this.commandResult = page.locator('#command-result')
-    this.commandTarget = page.getByRole('combobox', { name: 'Send to' })
+    this.commandTarget = page.getByRole('button', { name: /^Send: to / })
     this.commands = page.getByRole('list', { name: 'Commands' }).getByRole('button')
     this.playback = page.getByTestId('playback')
     this.verdicts = page.getByRole('list', { name: 'Verdicts' })
@@ -100,9 +101,42 @@ export class Screen {
     return this.logs.locator(`[data-entry^="${server}:"]`, { hasText: command })
   }
 
-  /** The heading of a section of the sandbox that can be folded. */
-  fold(title: string): Locator {
-    return this.page.locator('summary').filter({ hasText: new RegExp(`^${title}`) })
+  /** A button in the row of tools. */
+  tool(name: string | RegExp): Locator {
+    return this.page
+      .getByRole('group', { name: 'Tools' })
+      .getByRole('button', { name, exact: true })
+  }
+
+  /** An item of the menu that is open. */
+  item(name: string | RegExp): Locator {
+    const named = { name, exact: true }
+    return this.page.getByRole('menuitem', named).or(this.page.getByRole('menuitemradio', named))
+  }
+
+  /** Opens a menu of the tools, and chooses one of its items. */
+  async choose(
+    menu: 'Crash' | 'Partition' | 'Drop' | 'More',
+    item: string | RegExp,
+  ): Promise<void> {
+    await this.tool(menu).click()
+    await this.item(item).click()
+  }
+
+  /** Lets the command line send to this server only. */
+  async sendTo(server: string): Promise<void> {
+    await this.commandTarget.click()
+    await this.item(`${server} only`).click()
+  }
+
+  async showView(name: 'Ring' | 'Space-time' | 'History' | 'Compare'): Promise<void> {
+    await this.button(/^View: /).click()
+    await this.item(name).click()
+  }
+
+  /** Brings a panel below the logs to the front. */
+  async showPanel(name: string): Promise<void> {
+    await this.page.getByRole('tab', { name, exact: true }).click()
   }
 
   /** The rows of Events with these words. */
@@ -127,21 +161,17 @@ export class Screen {
     if ((await summary.locator('..').getAttribute('open')) === null) await summary.click()
   }
 
-  /** The controls that are not hidden, without those of the picture and the list of events. */
+  /** The visible controls. The ring, the logs, the story, the tabs and the timeline count once each. */
   controls(): Promise<readonly string[]> {
     const all = this.page.locator(
-      'button, a[href], input, select, textarea, summary, [role=slider], [role=separator][tabindex]',
+      'button, a[href], input, select, textarea, summary, [role=slider], [role=grid]',
     )
-    return all
-      .filter({ visible: true })
-      .evaluateAll((controls) =>
-        controls
-          .filter(
-            (one) =>
-              !one.closest('[aria-label=Servers], [role=grid], [aria-labelledby=feed-title] li'),
-          )
-          .map((one) => one.ariaLabel ?? one.textContent),
-      )
+    return all.filter({ visible: true }).evaluateAll((controls) => {
+      const groups =
+        '[aria-label=Servers], [role=grid], [aria-label=Story], [role=tablist], [role=slider]'
+      const counted = new Set(controls.map((one) => one.closest(groups) ?? one))
+      return [...counted].map((one) => one.ariaLabel ?? one.textContent)
+    })
   }
 
   /** Expects a notice, which the page shows above all panels. */
@@ -156,7 +186,7 @@ export class Screen {
       const id = await this.leaders.getAttribute('data-server')
       const term = await this.leaders.getAttribute('data-term')
       // By now there may be another one.
-      expect(await this.headline.innerText()).toContain(`${id} leads term ${term}.`)
+      expect(await this.headline.textContent()).toContain(`${id} leads term ${term}.`)
     }).toPass()
   }
 

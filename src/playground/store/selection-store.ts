@@ -51,6 +51,8 @@ export interface ViewState {
   readonly stage: StageView
   /** The branches that are compared; null: the one that is shown and the nearest one. */
   readonly compared: { readonly a: string; readonly b: string } | null
+  /** The branch whose name the user is typing. */
+  readonly renamedBranch: string | null
   /** The servers that the user has moved. All others are on the ring. */
   readonly moved: Readonly<Record<string, Spot>>
   /** The folds that are open. */
@@ -75,6 +77,7 @@ export function createViewStore(initial: Partial<ViewState>): ViewStore {
     dialog: null,
     stage: 'ring',
     compared: null,
+    renamedBranch: null,
     moved: {},
     unfolded: [],
     theme: 'auto',

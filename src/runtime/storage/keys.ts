@@ -29,7 +29,7 @@ export const storageKeys = {
   progress: perSite('raft-progress', schemas.listOf(v.string()), union),
   /** Under `open`: whether each fold is open, by its id. */
   folds: perSite('raft-folds', schemas.recordOf(v.boolean()), byField),
-  /** Under each pane's id. */
+  /** Under each pane's id: its size, as earlier releases stored it. The screen has no such panes now. */
   panes: shared('raft-panes', schemas.pane, byField),
 
   /** Under each test's seed: the ids of the answers given to each question. */

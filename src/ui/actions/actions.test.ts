@@ -433,7 +433,7 @@ describe('actions of the inspector and the debugger', () => {
     [['Show event 7'], offerOf(actions.hit.show, { hit: 7, shown: 3 })],
     [['Show event 7', 'This event is shown.'], offerOf(actions.hit.show, { hit: 7, shown: null })],
     [['Show end'], offerOf(actions.branch.show, branch)],
-    [['Show present', 'Its latest event is shown.'], offerOf(actions.branch.show, live)],
+    [['Show live', 'Its latest event is shown.'], offerOf(actions.branch.show, live)],
     [['Continue here'], offerOf(actions.branch.continue, branch)],
     [['Continue here', 'Its servers are running already.'], offerOf(actions.branch.continue, live)],
     [['Compare with main'], offerOf(actions.branch.compare, branch)],

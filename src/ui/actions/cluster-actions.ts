@@ -1,4 +1,4 @@
-import type { ServerId } from '../../core/raft/index'
+import { productionElections, type ServerId } from '../../core/raft/index'
 import { defaultLinkRule, type LinkRule } from '../../core/server/links'
 import { nextServer } from '../../core/world/new-world'
 import { leaderOf, serversOf } from '../../core/world/queries'
@@ -100,6 +100,17 @@ export const clusterActions = {
     whyNot: whyNoNewServer,
     requests: () => [{ type: 'addServer', as: 'learner' }],
   },
+  production: {
+    label: 'Raft as in production (etcd)',
+    searchLabel: ({ world }) =>
+      `Turn pre-vote and check quorum ${isProduction(world) ? 'off, as in the paper' : 'on, as in production (etcd)'}`,
+    requests: ({ world }) => [
+      {
+        type: 'setOptions',
+        options: isProduction(world) ? { preVote: false, checkQuorum: false } : productionElections,
+      },
+    ],
+  },
   automaticWrites: setDisk('auto', 'automatic'),
   manualWrites: setDisk('hand', 'manual'),
   popOutAll: {
@@ -138,6 +149,10 @@ export function minorityOf(world: World): readonly ServerId[] {
   const size = Math.max(1, Math.floor((servers.length - 1) / 2))
   const chosen = leaderFirst(world).slice(0, size)
   return servers.filter((id) => chosen.includes(id))
+}
+
+export function isProduction({ options }: World): boolean {
+  return options.preVote && options.checkQuorum
 }
 
 function snapshotsIn(world: World): readonly Request[] {

@@ -3,6 +3,7 @@ import { nearestTo } from '../../playground/debug/branches/branch-relations'
 import { breakpointText, type Breakpoint } from '../../playground/debug/breakpoints/breakpoint'
 import type { DebugState } from '../../playground/debug/debugger'
 import { shownBranch } from '../../playground/store/debug-store'
+import { showPanel } from '../../playground/store/navigate'
 import type { Action } from './action'
 import { showBranch } from './time-actions'
 
@@ -64,7 +65,7 @@ export interface BranchSubject {
 /** What the user can do to one branch. */
 export const branchActions = {
   show: {
-    label: ({ isLive }) => (isLive ? 'Show present' : 'Show end'),
+    label: ({ isLive }) => (isLive ? 'Show live' : 'Show end'),
     searchLabel: ({ name }) => `Show branch ${name}`,
     whyNot: ({ isShownAtEnd }) => (isShownAtEnd ? 'Its latest event is shown.' : null),
     run: (page, { id }) => showBranch(page, id),
@@ -86,6 +87,14 @@ export const branchActions = {
     run: ({ viewStore }, { id, otherId }) => {
       if (otherId !== null)
         viewStore.setState({ stage: 'compare', compared: { a: otherId, b: id } })
+    },
+  },
+  rename: {
+    label: 'Rename',
+    searchLabel: ({ name }) => `Rename branch ${name}`,
+    run: ({ viewStore }, { id }) => {
+      showPanel(viewStore, 'branches')
+      viewStore.setState({ renamedBranch: id })
     },
   },
 } satisfies Readonly<Record<string, Action<BranchSubject>>>

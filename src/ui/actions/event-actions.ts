@@ -26,7 +26,7 @@ export const eventActions = {
     run: ({ cluster }, { event }) => cluster.goTo(event),
   },
   fork: {
-    label: ({ event }) => `Fork at ${event}`,
+    label: ({ event }) => `Branch at ${event}`,
     run: async ({ cluster }, { event }) => {
       await cluster.goTo(event)
       await cluster.fork()

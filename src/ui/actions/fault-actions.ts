@@ -20,12 +20,27 @@ export interface DiskSubject {
   readonly isFull: boolean
 }
 
+/** Each fault with its name and its effect on Raft. */
+export const diskFaultKinds: readonly (readonly [DiskFaultKind, string, string])[] = [
+  ['loseEntries', 'lose the last entries', 'Committed entries may be lost.'],
+  ['loseVote', 'lose the vote', 'It may vote twice in one term.'],
+  [
+    'tearLast',
+    'tear the last record',
+    'An unfinished write is ignored. A finished one counts as damage.',
+  ],
+  ['flipBit', 'flip a bit', 'A checksum fails, so the server should refuse to start.'],
+  ['erase', 'erase everything', 'It restarts with an empty disk and has forgotten its vote.'],
+]
+
 const maxDelayMs = 60_000
 
-/** What the user can do to a server's disk. The search leaves these out, because they read a form. */
+/** What the user can do to a server's disk. The search has only the first, once for each kind of fault. */
 export const diskActions = {
   crashWithFault: {
     label: 'Crash with this fault',
+    searchLabel: ({ slot, kind }) =>
+      `Disk fault at ${slot.id}: ${diskFaultKinds.find(([type]) => type === kind)?.[1]}`,
     whyNot: whyNotRunning,
     requests: (subject) => [{ type: 'crash', server: subject.slot.id, fault: faultOf(subject) }],
   },

@@ -3,7 +3,6 @@ import { inPerMille } from '../../core/world/request'
 import type { World } from '../../core/world/world'
 import type { DebugState } from '../../playground/debug/debugger'
 import { firstPerMille } from '../../runtime/cluster/speeds'
-import { chaosStoreOf, isChaosRunning } from '../../playground/store/chaos-store'
 import { hasLesson } from '../../playground/store/navigate'
 import { modeOf } from '../../route'
 import type { ViewState } from '../../playground/store/selection-store'
@@ -12,7 +11,7 @@ import type { PageSubject } from './page-actions'
 import { isTimePaused } from './paused'
 import { playbacks, type Playback } from './playback/playbacks'
 import { shownOf, type Shown } from './playback/use-shown'
-import type { ToolSubject } from './tool-actions'
+import { toolSubjectOf, type ToolSubject } from './tool-actions'
 
 /** The state that the actions on time depend on. */
 export interface TimeSubject extends Shown {
@@ -45,7 +44,7 @@ export function actionStateOf(stores: Stores): ActionState {
     ...viewPart(view),
     ...(playback === undefined ? beforePlayback(stores) : playbackPart(playback, debug.isPast)),
     selection: view.selection,
-    isChaosRunning: isChaosRunning(chaosStoreOf(stores.cluster).getState()),
+    ...toolSubjectOf(stores.cluster),
     world: cluster.world,
     isPaused: isTimePaused(cluster),
   }

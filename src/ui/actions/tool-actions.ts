@@ -1,19 +1,52 @@
-import { chaosStoreOf } from '../../playground/store/chaos-store'
+import type { Debugger } from '../../playground/debug/debugger'
+import { chaosStoreOf, isChaosRunning } from '../../playground/store/chaos-store'
+import { loadOf } from '../../playground/store/load-store'
 import { showPanel } from '../../playground/store/navigate'
 import type { DebugTab } from '../../route'
 import type { DialogName } from '../parts/Dialog'
+import { useStores } from '../parts/stores'
+import { useFrameStore } from '../parts/use-frame-store'
 import type { Action, ActionPage } from './action'
 
 export interface ToolSubject {
   readonly isChaosRunning: boolean
+  /** The puts a second of the steady load, or 0. */
+  readonly loadRate: number
 }
 
-/** The sandbox's tools that are more than a request: chaos, the forms, and the panels. */
+export function toolSubjectOf(cluster: Debugger): ToolSubject {
+  return {
+    isChaosRunning: isChaosRunning(chaosStoreOf(cluster).getState()),
+    loadRate: loadOf(cluster).store.getState().rate,
+  }
+}
+
+export function useToolSubject(): ToolSubject {
+  const { cluster } = useStores()
+  return {
+    isChaosRunning: useFrameStore(chaosStoreOf(cluster), isChaosRunning),
+    loadRate: useFrameStore(loadOf(cluster).store, ({ rate }) => rate),
+  }
+}
+
+/** The sandbox's tools that are more than a request: chaos, load, the forms, and the panels. */
 export const toolActions = {
   chaos: {
-    label: ({ isChaosRunning }) => (isChaosRunning ? 'Stop chaos' : 'Run chaos'),
+    label: (subject) => (subject.isChaosRunning ? 'Stop chaos' : 'Run chaos'),
     hint: 'Three clients and random faults on a new cluster. Yours waits meanwhile.',
     run: runOrStopChaos,
+  },
+  lightLoad: setsLoad(2),
+  heavyLoad: setsLoad(10),
+  burst: {
+    label: '100 puts',
+    searchLabel: 'Load: 100 puts at once',
+    run: ({ cluster }) => loadOf(cluster).burst(100),
+  },
+  stopLoad: {
+    label: 'Stop the load',
+    whyNot: ({ loadRate }) => (loadRate === 0 ? 'There is no load.' : null),
+    run: ({ cluster }) => loadOf(cluster).setRate(0),
   },
   sides: opens('sides', 'Choose sides…', 'Partition: choose sides…'),
   load: opens('load', 'Load…', 'Load: send many puts…'),
@@ -38,6 +71,16 @@ async function runOrStopChaos({ cluster, clusterStore, viewStore }: ActionPage):
   if (world === null) return
   showPanel(viewStore, 'chaos')
   await runChaos(cluster, chaosSettings(world), store)
+}
+
+/** Starts a steady load, or stops it if it has this rate already. */
+function setsLoad(rate: number): Action<ToolSubject> {
+  return {
+    label: `${rate} puts/s`,
+    searchLabel: ({ loadRate }) =>
+      loadRate === rate ? `Load: stop ${rate} puts/s` : `Load: ${rate} puts/s`,
+    run: ({ cluster }, { loadRate }) => loadOf(cluster).setRate(loadRate === rate ? 0 : rate),
+  }
 }
 
 function opens(dialog: DialogName, label: string, searchLabel: string) {

@@ -106,9 +106,9 @@ const definitions: { readonly [Type in BreakpointType]: Definition<BreakpointOf<
     },
   },
   overwritten: {
-    title: 'an entry is overwritten',
+    title: 'an entry is replaced',
     fields: { server: anyServer },
-    sentence: ({ server }) => `an entry is overwritten${server === null ? '' : ` at ${server}`}`,
+    sentence: ({ server }) => `an entry is replaced${server === null ? '' : ` at ${server}`}`,
   },
   commit: {
     title: 'a commit index reaches …',
@@ -116,7 +116,7 @@ const definitions: { readonly [Type in BreakpointType]: Definition<BreakpointOf<
     sentence: ({ server, index }) =>
       `${server === null ? 'a' : `${server}’s`} commit index reaches ${index}`,
   },
-  violation: { title: null, fields: {}, sentence: () => 'an invariant is violated' },
+  violation: { title: null, fields: {}, sentence: () => 'a safety rule is violated' },
   predicate: {
     title: 'a condition becomes true',
     fields: { text: { kind: 'text', label: 'Condition' } },

@@ -25,6 +25,7 @@ export function sampleState(): ActionState {
     hasLeftLesson: false,
     isPresenting: false,
     isChaosRunning: false,
+    loadRate: 0,
   }
 }
 

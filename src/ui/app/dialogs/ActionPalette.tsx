@@ -3,10 +3,10 @@ import { flushSync } from 'react-dom'
 
 import { listedBranches } from '../../../playground/debug/branches/branch-relations'
 import { count } from '../../../core/explain/words'
-import { chaosStoreOf, isChaosRunning } from '../../../playground/store/chaos-store'
 import { branchSubjectOf } from '../../actions/debugger-actions'
 import { isTimePaused } from '../../actions/paused'
 import { useTimeSubject } from '../../actions/use-time-subject'
+import { useToolSubject } from '../../actions/tool-actions'
 import { usePerform } from '../../actions/use-perform'
 import { Dialog } from '../../parts/Dialog'
 import { useStores } from '../../parts/stores'
@@ -42,7 +42,7 @@ interface SearchProps {
 
 /** A text field above the actions that match. The focus stays in the field, arrows move through the list. */
 function Search({ onChoose }: SearchProps) {
-  const { cluster, clusterStore, debugStore, viewStore } = useStores()
+  const { clusterStore, debugStore, viewStore } = useStores()
   const world = useFrameStore(clusterStore, (state) => state.world, 500)
   const selection = useFrameStore(viewStore, (state) => state.selection)
   const isPaused = useFrameStore(clusterStore, isTimePaused)
@@ -53,8 +53,8 @@ function Search({ onChoose }: SearchProps) {
   const [text, setText] = useState(typedAhead)
   const [at, setAt] = useState(0)
   const id = useId()
-  const hasChaos = useFrameStore(chaosStoreOf(cluster), isChaosRunning)
-  const state = { ...time, world, selection, isPaused, isChaosRunning: hasChaos }
+  const tools = useToolSubject()
+  const state = { ...time, world, selection, isPaused, ...tools }
   const found = filterActions(paletteActions(state, breakpoints, branches), text)
   const summary = found.length === 0 ? 'No match' : count(found.length, 'action')
   useSpoken(summary)

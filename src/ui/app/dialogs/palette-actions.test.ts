@@ -19,6 +19,22 @@ describe('what can be done, by name', () => {
   it.each<{ text: string; expected: readonly string[]; why: string }>([
     { text: 'crash s2', expected: ['Crash S2'], why: 'a server that runs can crash' },
     { text: 's4 re', expected: ['Restart S4', 'Remove S4'], why: 'one that is down can start' },
+    {
+      text: 'partition',
+      expected: [
+        'Partition: choose sides…',
+        'Partition: cut off the leader with a minority',
+        'Partition: leader alone',
+      ],
+      why: 'the tools’ menus are found',
+    },
+    { text: 'chaos', expected: ['Run chaos'], why: 'so is chaos' },
+    { text: 'load 10 puts/s', expected: ['Load: 10 puts/s'], why: 'and load' },
+    {
+      text: 's2 tear',
+      expected: ['Disk fault at S2: tear the last record'],
+      why: 'a disk fault needs no form',
+    },
     { text: 'theme dark', expected: ['Theme: dark'], why: 'in any order of words' },
     {
       text: 'mile',
@@ -69,8 +85,8 @@ describe('what can be done, by name', () => {
 
   it('has the selected event', () => {
     const selected = { ...present, selection: { type: 'event', event: 77 } } as const
-    expect(words(selected, '77')).toEqual(['Go to event 77', 'Fork at 77'])
-    expect(words({ ...selected, isPast: true, event: 77 }, '77')).toEqual(['Fork at 77'])
+    expect(words(selected, '77')).toEqual(['Go to event 77', 'Branch at 77'])
+    expect(words({ ...selected, isPast: true, event: 77 }, '77')).toEqual(['Branch at 77'])
   })
 
   it('has each branch', () => {
@@ -87,6 +103,7 @@ describe('what can be done, by name', () => {
       'Show branch trial',
       'Continue branch trial',
       'Compare branch trial with main',
+      'Rename branch trial',
     ])
   })
 

@@ -8,6 +8,7 @@ import { offerOf, offersOf, type Action, type Offer } from '../../actions/action
 import { actions } from '../../actions/actions'
 import { lossPercents } from '../../actions/cluster-actions'
 import type { BranchSubject } from '../../actions/debugger-actions'
+import { diskFaultKinds } from '../../actions/fault-actions'
 import type { ActionState } from '../../actions/subjects'
 
 /** An offer that the palette can show. */
@@ -76,6 +77,11 @@ function clusterOffers(world: World, isPaused: boolean): readonly Offer[] {
     ...Object.values(world.servers).flatMap((slot) => offersOf(actions.server, { world, slot })),
     ...links.flatMap((link) => offersOf(actions.link, link)),
     ...offersOf(actions.cluster, { world, isPaused }),
+    ...Object.values(world.servers).flatMap((slot) =>
+      diskFaultKinds.map(([kind]) =>
+        offerOf(actions.disk.crashWithFault, { slot, kind, lost: 1, delayMs: 0, isFull: false }),
+      ),
+    ),
     ...lossPercents.flatMap((percent) => offersOf(actions.loss, { world, percent })),
   ]
   // Their keys act on the selection, which may be another server or link.

@@ -16,6 +16,46 @@ const historyLength = 50
 
 /** One input line for client commands, and the server that they go to. The stage shows their outcomes. */
 export function CommandBar() {
+  const { line, setLine, example, problem, forgetProblem, onKeyDown, onSubmit } = useCommandLine()
+  return (
+    <form
+      className={styles.bar}
+      onSubmit={onSubmit}
+      onBlur={forgetProblem}
+      aria-label="Command line"
+    >
+      <input
+        id="command-line"
+        aria-label={`Command, for example ${commandForms.join(', ')}`}
+        aria-describedby="command-result"
+        aria-invalid={problem !== null}
+        placeholder={example}
+        title={commandHint}
+        autoComplete="off"
+        autoCapitalize="none"
+        spellCheck={false}
+        enterKeyHint="send"
+        value={line}
+        onChange={(event) => setLine(event.target.value)}
+        onKeyDown={onKeyDown}
+      />
+      <TargetPicker />
+      <button type="submit" className="btn ink">
+        Send
+      </button>
+      {problem === null ? (
+        <LastOutcome />
+      ) : (
+        <p id="command-result" className={styles.problem} role="alert">
+          {problem}
+        </p>
+      )}
+    </form>
+  )
+}
+
+/** The typed line, and why the last one was refused. */
+function useCommandLine() {
   const { cluster, clusterStore, debugStore } = useStores()
   const [line, setLine] = useState('')
   const [target] = useCommandTarget()
@@ -54,37 +94,8 @@ export function CommandBar() {
     void run()
   }
 
-  return (
-    <form className={styles.bar} onSubmit={onSubmit} aria-label="Command line">
-      <input
-        id="command-line"
-        aria-label={`Command, for example ${commandForms.join(', ')}`}
-        aria-describedby="command-result"
-        aria-invalid={problem !== null}
-        placeholder={example}
-        title={commandHint}
-        autoComplete="off"
-        autoCapitalize="none"
-        spellCheck={false}
-        enterKeyHint="send"
-        value={line}
-        onChange={(event) => setLine(event.target.value)}
-        onKeyDown={onKeyDown}
-        onBlur={() => line === '' && setRefusal(null)}
-      />
-      <TargetPicker />
-      <button type="submit" className="btn ink">
-        Send
-      </button>
-      {problem === null ? (
-        <LastOutcome />
-      ) : (
-        <p id="command-result" className={styles.problem} role="alert">
-          {problem}
-        </p>
-      )}
-    </form>
-  )
+  const forgetProblem = () => setRefusal(null)
+  return { line, setLine, example, problem, forgetProblem, onKeyDown, onSubmit }
 }
 
 function TargetPicker() {

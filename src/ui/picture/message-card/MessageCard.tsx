@@ -12,7 +12,9 @@ import { offerOf, type Offer } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
 import { messageActions } from '../../actions/message-actions'
 import { isTimePaused } from '../../actions/paused'
+import { usePerform } from '../../actions/use-perform'
 import { Icon } from '../../parts/Icon'
+import panel from '../../parts/Panel.module.css'
 import { usePicture } from '../../parts/picture-context'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -124,7 +126,29 @@ function Card({ flight, receiver, isGone, layer, drop }: CardProps) {
         </button>
       </div>
       <MessageBody message={message} receiver={receiver} />
+      {drop !== null && <PausedActions id={id} />}
     </section>
+  )
+}
+
+/** What else can happen to the message while time is paused. */
+function PausedActions({ id }: { readonly id: MessageId }) {
+  const { perform } = usePerform('notice')
+  const world = useFrameStore(useStores().clusterStore, (state) =>
+    isTimePaused(state) ? state.world : null,
+  )
+  if (world === null) return null
+  const { deliver, holdOrRelease, duplicate } = messageActions
+  return (
+    <div className={panel.actions}>
+      {[deliver, holdOrRelease, duplicate].map((action, place) => (
+        <ActionButton
+          key={place}
+          offer={offerOf(action, { world, id, isPaused: true })}
+          perform={perform}
+        />
+      ))}
+    </div>
   )
 }
 

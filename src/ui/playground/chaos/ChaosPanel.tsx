@@ -1,7 +1,7 @@
-import { chaosStoreOf, isChaosRunning } from '../../../playground/store/chaos-store'
+import { chaosStoreOf } from '../../../playground/store/chaos-store'
 import { offerOf } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
-import { toolActions } from '../../actions/tool-actions'
+import { toolActions, useToolSubject } from '../../actions/tool-actions'
 import { usePerform } from '../../actions/use-perform'
 import styles from '../../parts/Controls.module.css'
 import { Problem } from '../../parts/Section'
@@ -15,9 +15,10 @@ export function ChaosPanel() {
   const { perform, problem } = usePerform()
   const report = useFrameStore(chaosStoreOf(cluster), (state) => state.report)
   const shown = useFrameStore(debugStore, (state) => state.shown)
-  const isRunning = isChaosRunning({ report })
-  const offer = offerOf(toolActions.chaos, { isChaosRunning: isRunning })
-  const hasReport = report !== null && (isRunning || [shown, ''].includes(report.branch))
+  const subject = useToolSubject()
+  const offer = offerOf(toolActions.chaos, subject)
+  const hasReport =
+    report !== null && (subject.isChaosRunning || [shown, ''].includes(report.branch))
   return (
     <section aria-label="Chaos">
       <div className={styles.row}>

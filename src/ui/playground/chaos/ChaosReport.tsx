@@ -58,10 +58,10 @@ function Progress({ progress }: { readonly progress: ChaosProgress }) {
       <progress aria-label="Faults" value={faults.length} max={plannedFaults} />
       <p className={controls.say}>
         {isPast
-          ? 'Waits until you are back in the present.'
+          ? 'Waits until you are back in the live run.'
           : isPaused
             ? 'Waits while time is paused.'
-            : `${grouped(acknowledged)} commands acknowledged.`}
+            : `${grouped(acknowledged)} commands done.`}
       </p>
       <p className={controls.say}>Your own cluster is kept as it was.</p>
     </>
@@ -92,7 +92,7 @@ function Result({ result }: { readonly result: ChaosResult }) {
       <p>{reason}</p>
       <details className={styles.faults}>
         <summary>
-          {count(faults.length, 'fault')}, {grouped(acknowledged)} of {grouped(sent)} acknowledged
+          {count(faults.length, 'fault')}, {grouped(acknowledged)} of {grouped(sent)} commands done
         </summary>
         {faults.map(({ fromMs, toMs, text, latencyMs }) => (
           <button

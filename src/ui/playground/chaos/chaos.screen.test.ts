@@ -64,11 +64,11 @@ describe('chaos', () => {
       'Your own cluster is kept as it was.',
     ])
     await cluster.goTo(3)
-    await sees('Waits until you are back in the present.')
+    await sees('Waits until you are back in the live run.')
     await cluster.backToPresent()
     clusterStore.setState({ world: sampleWorld() })
     report({ phase: 'fault', plannedFaults: 6, stop })
-    await sees('of its cluster 2 of 6 1,200 commands acknowledged.')
+    await sees('of its cluster 2 of 6 1,200 commands done.')
     await press('Stop chaos')
     expect(stop).toHaveBeenCalledOnce()
   })
@@ -79,7 +79,7 @@ describe('chaos', () => {
     await seesTexts(lines, [
       'Passed seed 7',
       'No write was lost.',
-      '2 faults, 1,200 of 1,250 acknowledged',
+      '2 faults, 1,200 of 1,250 commands done',
       'S1 crashes 310 ms',
       'S2 is cut off from all the other servers of its cluster 1,500 ms',
       'The link runs these faults again, with new timing. The file has this exact run.',

@@ -12,18 +12,13 @@ import { useFrameStore } from '../../parts/use-frame-store'
 import { problemText } from '../../parts/use-request'
 import styles from './BranchesSection.module.css'
 
-interface BranchActionsProps {
-  readonly id: string
-  readonly onRename: () => void
-}
-
-/** The actions for one branch: show its end, fork there, compare it, rename it. */
-export function BranchActions({ id, onRename }: BranchActionsProps) {
+/** The actions for one branch: show its end, continue there, compare it, rename it. */
+export function BranchActions({ id }: { readonly id: string }) {
   const { perform } = usePerform('notice')
   const branch = useFrameStore(useStores().debugStore, (state) => branchSubjectOf(state, id))
   return (
     <div className={styles.actions}>
-      {(['show', 'continue', 'compare'] as const).map((name) => {
+      {(['show', 'continue', 'compare', 'rename'] as const).map((name) => {
         const offer = offerOf(branchActions[name], branch)
         if (offer.whyNot !== null) return null
         return (
@@ -33,14 +28,11 @@ export function BranchActions({ id, onRename }: BranchActionsProps) {
             offer={offer}
             perform={perform}
             onClickCapture={({ currentTarget }) => {
-              if (name !== 'compare') focusBranch(currentTarget)
+              if (name === 'show' || name === 'continue') focusBranch(currentTarget)
             }}
           />
         )
       })}
-      <button type="button" className={controls.small} onClick={onRename}>
-        Rename
-      </button>
     </div>
   )
 }

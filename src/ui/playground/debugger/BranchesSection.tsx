@@ -1,4 +1,4 @@
-import { useRef, useState, type KeyboardEvent } from 'react'
+import { useRef, useState, useSyncExternalStore, type KeyboardEvent } from 'react'
 import { flushSync } from 'react-dom'
 
 import {
@@ -24,10 +24,15 @@ const restMs = 500
 
 /** The tree of branches, with the actions for each. */
 export function BranchesSection() {
-  const { debugStore } = useStores()
+  const { debugStore, viewStore } = useStores()
   const list = useRef<HTMLUListElement>(null)
   const [chosen, setChosen] = useState<string | null>(null)
-  const [renamed, setRenamed] = useState<string | null>(null)
+  // Read without waiting for the next frame, so that the focus can move at once.
+  const renamed = useSyncExternalStore(
+    viewStore.subscribe,
+    () => viewStore.getState().renamedBranch,
+  )
+  const setRenamed = (renamedBranch: string | null) => viewStore.setState({ renamedBranch })
   const { perform } = usePerform('notice')
   const branches = useFrameStore(debugStore, listedBranches, restMs)
   const shown = useFrameStore(debugStore, (state) => state.shown)
@@ -110,7 +115,7 @@ function BranchItem({ node, tree }: { readonly node: BranchNode; readonly tree: 
           {divergence.sentence}.
         </p>
       )}
-      {id === tree.open && <BranchActions id={id} onRename={() => tree.onRename(id)} />}
+      {id === tree.open && <BranchActions id={id} />}
       {node.children.length > 0 && (
         <ul>
           {node.children.map((child) => (

@@ -28,10 +28,14 @@ export function NextSection() {
   const { perform, problem } = usePerform()
   return (
     <section className={styles.next} aria-labelledby="next-title">
-      <div className={styles.head}>
-        <h2 id="next-title">Next events</h2>
-        {world !== null && <span aria-hidden="true">ms</span>}
-      </div>
+      <h2 id="next-title" className="vh">
+        Next events
+      </h2>
+      {world !== null && (
+        <span className={styles.unit} aria-hidden="true">
+          ms
+        </span>
+      )}
       {world === null ? (
         <>
           <p className={styles.say}>Pause the cluster to run its events one by one.</p>
@@ -86,7 +90,7 @@ function NextList({ world, isPast, perform }: NextListProps) {
           ? 'Nothing happens until you do something.'
           : isPast
             ? 'Acting here starts a new branch.'
-            : 'Step runs the first event.'}
+            : 'The first event happens next.'}
       </p>
       <ol ref={list} className={styles.list} aria-label="Next events">
         {choices.slice(0, most).map((choice) => (

@@ -47,7 +47,10 @@ export function StopWhen() {
   return (
     <section className={styles.stops} aria-labelledby="stop-when">
       <div className={styles.head}>
-        <h2 id="stop-when">Breakpoints</h2>
+        <h2 id="stop-when" className="vh">
+          Breakpoints
+        </h2>
+        <p className={controls.say}>Time pauses when</p>
         <button
           ref={opener}
           type="button"
@@ -88,7 +91,7 @@ interface StopItemProps {
   readonly onRemove: () => void
 }
 
-/** One breakpoint of the list. The one for broken invariants can be switched off, but not removed. */
+/** One breakpoint of the list. The one for broken safety rules can be switched off, but not removed. */
 function StopItem({ stop, runs, onSwitch, onRun, onRemove }: StopItemProps) {
   const { breakpoint, isOn } = stop
   const words = breakpointText(breakpoint)

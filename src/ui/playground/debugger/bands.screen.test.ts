@@ -67,13 +67,13 @@ describe('the panel of branches', () => {
       'Branches 2 branches',
       'main 9 events',
       'fork 1 from event 6, 9 events shown live',
-      'Show present',
+      'Show live',
       'Compare with main',
       'Rename',
     ])
-    await app.press('Show present')
+    await app.press('Show live')
     await becomes(() => placeOf(app), ['fork 1', 'present'])
-    await becomes(() => controls('Show present'), [])
+    await becomes(() => controls('Show live'), [])
   })
 
   it('lists stored branches that are not open, and says if one is gone', async () => {

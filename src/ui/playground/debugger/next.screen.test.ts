@@ -149,7 +149,10 @@ describe('what a row asks of the cluster', () => {
   })
 
   it('says what a step does now, and that acting in the past forks', async () => {
-    await seesTexts('section > p, [aria-pressed=true]', ['Step runs the first event.', 'automatic'])
+    await seesTexts('section > p, [aria-pressed=true]', [
+      'The first event happens next.',
+      'automatic',
+    ])
     expect(rowsOf('[pathLength]', 'stroke-dasharray')).toEqual(['0.680 1', '0.706 1', '0.989 1'])
     expect(names()).toEqual([
       'S2 times out, in 204 milliseconds, the next step',

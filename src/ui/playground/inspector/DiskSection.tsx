@@ -27,7 +27,7 @@ export function DiskSection({ slot, perform }: DiskSectionProps) {
     <>
       {isPast ? (
         <Section title="Database">
-          <p className={panel.note}>The database can only be read in the present.</p>
+          <p className={panel.note}>The database can only be read in the live run.</p>
         </Section>
       ) : (
         <Database slot={slot} />

@@ -7,7 +7,6 @@ import panel from '../../parts/Panel.module.css'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import styles from './EventPanel.module.css'
 import type { SeenEvent } from './use-event'
 
 /** The most messages with a button that goes to their sending. For the others, the user selects the message. */
@@ -18,7 +17,7 @@ export interface EventActionsProps {
   readonly seen: SeenEvent
 }
 
-/** The actions for an event: go there, fork there, replay the run without it, or go to its cause. */
+/** The actions for an event: go there, begin a branch there, replay the run without it, or go to its cause. */
 export function EventActions({ event, seen }: EventActionsProps) {
   const { debugStore } = useStores()
   const { perform, isBusy, problem } = usePerform()
@@ -33,7 +32,7 @@ export function EventActions({ event, seen }: EventActionsProps) {
   const shared = isBusy ? { perform, disabled: true } : { perform }
   return (
     <>
-      <div className={`${panel.actions} ${styles.actions}`}>
+      <div className={panel.actions}>
         <ActionButton offer={offerOf(eventActions.goTo, subject)} {...shared} />
         <ActionButton offer={offerOf(eventActions.fork, subject)} {...shared} />
         {sends.map((flying) => {

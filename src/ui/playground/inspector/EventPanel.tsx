@@ -21,7 +21,7 @@ import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { EventActions } from './EventActions'
 import styles from './EventPanel.module.css'
-import { WhySection } from './WhySection'
+import { Reason, WhySection } from './WhySection'
 import { useEvent, type SeenEvent } from './use-event'
 
 /** The most messages whose fields are shown. The others are counted. */
@@ -61,6 +61,7 @@ function Told({ event, seen }: { readonly event: number; readonly seen: SeenEven
   const { applied } = step
   const id = serverOf(step)
   const term = id === null ? undefined : applied.world.servers[id]?.server?.raft.currentTerm
+  const boxes = figure2(step, before)
   const more = applied.taken.length - mostMessages
   return (
     <>
@@ -72,9 +73,10 @@ function Told({ event, seen }: { readonly event: number; readonly seen: SeenEven
           </span>
         )}
       </PanelHead>
-      <Sentences seen={seen} />
       <EventActions event={event} seen={seen} />
-      <WhySection boxes={figure2(step, before)} />
+      <Reason boxes={boxes} />
+      <Sentences seen={seen} />
+      <WhySection boxes={boxes} />
       {applied.taken.slice(0, mostMessages).map(({ id: message, message: content }) => (
         <Section key={message} title={messageTitle(content)} note={content.type}>
           <MessageBody message={content} receiver={null} />

@@ -143,12 +143,12 @@ function logText(log: Log): string {
   const kept = count(log.entries.size, 'entry', 'entries')
   if (index === 0) return 'empty'
   return log.baseIndex === 0
-    ? `${kept}, last (${index}, t${term})`
-    : `${kept}, 1 to ${log.baseIndex} compacted, last (${index}, t${term})`
+    ? `${kept}, last (${index}, term ${term})`
+    : `${kept}, 1 to ${log.baseIndex} in the snapshot, last (${index}, term ${term})`
 }
 
 function snapshotText({ lastIncludedIndex, lastIncludedTerm, data }: Snapshot): string {
-  return `through (${lastIncludedIndex}, t${lastIncludedTerm}), ${sizeText(data.length)}`
+  return `through (${lastIncludedIndex}, term ${lastIncludedTerm}), ${sizeText(data.length)}`
 }
 
 /** Takes each character for a byte, which is close enough for plain text. */

@@ -114,7 +114,7 @@ describe('the panel of an event', () => {
     const chosen = await eventWhere(({ record }) => record.type === 'step')
     look(chosen.event)
     await patiently(() => expect(text()).toContain('Replay without this event'))
-    await click(`Fork at ${chosen.event}`)
+    await click(`Branch at ${chosen.event}`)
     await patiently(() => expect(stores.cluster.state().branches).toHaveLength(2))
     expect(stores.cluster.state().branches[1]?.parent?.event).toBe(chosen.event)
   })

@@ -42,7 +42,7 @@ async function inspect(start: string | World, what: Selection | ((world: World) 
   const app = await openApp('#/sandbox', { ...cluster, only: createElement(Inspector) })
   const world = () => app.clusterStore.getState().world ?? sample
   select(app.viewStore, typeof what === 'function' ? what(world()) : what)
-  await screen.findByLabelText('Close, show all events')
+  await screen.findByLabelText('Clear the selection')
   /** Types a number into the field of a slider. Of several with one label, `place` chooses. */
   const enter = async (label: string, value: number, place = 0) => {
     const field = screen.getAllByLabelText(label)[place] ?? document.body
@@ -59,7 +59,7 @@ function section(title: string): string {
 }
 
 function head(): string {
-  return textOf(screen.getByLabelText('Close, show all events').parentElement ?? undefined)
+  return textOf(screen.getByLabelText('Clear the selection').parentElement ?? undefined)
 }
 
 /** The panel's buttons for actions. A disabled one is followed by its reason. */
@@ -77,7 +77,7 @@ describe('a server', () => {
       `"Crash, Freeze, Heartbeat, Put, Transfer to S2, Remove, Compact, Demote"`,
     )
     expect(section('On disk')).toMatchInlineSnapshot(
-      `"On disk survives a crash currentTerm 3 votedFor S1 log 12 entries, last (12, t3) snapshot none"`,
+      `"On disk survives a crash currentTerm 3 votedFor S1 log 12 entries, last (12, term 3) snapshot none"`,
     )
     expect(section('In memory')).toMatchInlineSnapshot(
       `"In memory lost in a crash commitIndex 10 lastApplied 10 next heartbeat in 31 ms"`,
@@ -102,7 +102,7 @@ describe('a server', () => {
       `"Crash, Freeze, Time out, Put, Make leader, Remove, Compact, Demote"`,
     )
     expect(section('On disk')).toMatchInlineSnapshot(
-      `"On disk survives a crash currentTerm 3 votedFor none log 11 entries, last (11, t2) snapshot none"`,
+      `"On disk survives a crash currentTerm 3 votedFor none log 11 entries, last (11, term 2) snapshot none"`,
     )
     expect(section('In memory')).toMatchInlineSnapshot(
       `"In memory lost in a crash commitIndex 8 lastApplied 8 election timer 176 ms of 260 ms leader S1"`,
@@ -203,9 +203,9 @@ describe('a server', () => {
   it('Compact replaces the log by a snapshot', async () => {
     const { press } = await inspect(ledByS1, server('S1'))
     await press('Compact')
-    await sees('compacted')
+    await sees('in the snapshot')
     expect(section('On disk')).toMatchInlineSnapshot(
-      `"On disk survives a crash currentTerm 1 votedFor S1 log 0 entries, 1 to 1 compacted, last (1, t1) snapshot through (1, t1), 107 B"`,
+      `"On disk survives a crash currentTerm 1 votedFor S1 log 0 entries, 1 to 1 in the snapshot, last (1, term 1) snapshot through (1, term 1), 107 B"`,
     )
   })
 
@@ -254,7 +254,7 @@ describe('a server', () => {
   it('doesn’t read the database in the past', async () => {
     const { cluster } = await inspect(ledByS1, server('S1'))
     await cluster.move('previous')
-    await sees('The database can only be read in the present.')
+    await sees('The database can only be read in the live run.')
   })
 })
 
@@ -396,7 +396,7 @@ describe('an event', () => {
     await inspectTimeout()
     expect(head()).toMatchInlineSnapshot(`"Event 5 at 0 ms S1 in term 1"`)
     expect(buttons()).toMatchInlineSnapshot(
-      `"Go to this event, Fork at 5, Replay without this event"`,
+      `"Go to this event, Branch at 5, Replay without this event"`,
     )
     expect(section('Changes')).toMatchInlineSnapshot(
       `"Changes at S1 role follower → candidate currentTerm 0 → 1 votedFor null → S1 votes – → S1 timer ends at 244.1 ms → at 150.4 ms being written nothing → write 2 leader unknown → –"`,
@@ -414,7 +414,7 @@ describe('an event', () => {
     expect(debugStore.getState().moment?.event).toBe(event)
     // The user's own cluster, and the scenario's.
     expect(debugStore.getState().branches).toHaveLength(2)
-    await press(`Fork at ${event}`)
+    await press(`Branch at ${event}`)
     await becomes(() => debugStore.getState().branches.length, 3)
     expect(shownBranch(debugStore.getState()).base).toBe(event)
   })
@@ -442,6 +442,6 @@ describe('an event', () => {
 
 it('closing the panel clears the selection', async () => {
   const { press, viewStore } = await inspect(sample, server('S1'))
-  await press('Close, show all events')
+  await press('Clear the selection')
   expect(viewStore.getState().selection).toBeNull()
 })

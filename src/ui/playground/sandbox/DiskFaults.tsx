@@ -6,7 +6,7 @@ import type { ServerSlot } from '../../../core/world/world'
 import { offerOf } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
 import { diskState } from '../../actions/active-faults'
-import { diskActions, type DiskFaultKind } from '../../actions/fault-actions'
+import { diskActions, diskFaultKinds, type DiskFaultKind } from '../../actions/fault-actions'
 import type { Perform } from '../../actions/use-perform'
 import { useDiskChanges } from '../../picture/faults/use-faults'
 import controls from '../../parts/Controls.module.css'
@@ -20,19 +20,6 @@ export interface DiskFaultsProps {
   readonly slot: ServerSlot
   readonly perform: Perform
 }
-
-/** Each fault with its name and its effect on Raft. */
-const kinds: readonly (readonly [DiskFaultKind, string, string])[] = [
-  ['loseEntries', 'lose the last entries', 'Committed entries may be lost.'],
-  ['loseVote', 'lose the vote', 'It may vote twice in one term.'],
-  [
-    'tearLast',
-    'tear the last record',
-    'An unfinished write is ignored. A finished one counts as damage.',
-  ],
-  ['flipBit', 'flip a bit', 'A checksum fails, so the server should refuse to start.'],
-  ['erase', 'erase everything', 'It restarts with an empty disk and has forgotten its vote.'],
-]
 
 /** Lets the user damage the server's disk in a crash, or make it full or slow while the server runs. */
 export function DiskFaults({ slot, perform }: DiskFaultsProps) {
@@ -53,9 +40,11 @@ export function DiskFaults({ slot, perform }: DiskFaultsProps) {
           className={controls.select}
           aria-label="Disk fault"
           value={kind}
-          onChange={(event) => setKind(kinds[event.target.selectedIndex]?.[0] ?? 'loseEntries')}
+          onChange={(event) =>
+            setKind(diskFaultKinds[event.target.selectedIndex]?.[0] ?? 'loseEntries')
+          }
         >
-          {kinds.map(([type, words]) => (
+          {diskFaultKinds.map(([type, words]) => (
             <option key={type} value={type}>
               {words}
             </option>
@@ -79,7 +68,7 @@ export function DiskFaults({ slot, perform }: DiskFaultsProps) {
           perform={perform}
         />
       </div>
-      <p className={controls.say}>{kinds.find(([type]) => type === kind)?.[2]}</p>
+      <p className={controls.say}>{diskFaultKinds.find(([type]) => type === kind)?.[2]}</p>
       <Dial
         label={diskActions.setDelay.label}
         unit="ms"

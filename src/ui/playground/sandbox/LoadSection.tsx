@@ -1,33 +1,35 @@
 import { loadOf, type LoadCounts } from '../../../playground/store/load-store'
+import { offerOf, type Action } from '../../actions/action'
+import { ActionButton } from '../../actions/ActionButton'
+import { toolActions, useToolSubject, type ToolSubject } from '../../actions/tool-actions'
+import { usePerform } from '../../actions/use-perform'
 import styles from '../../parts/Controls.module.css'
+import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { useRequest } from '../../parts/use-request'
 
 /** Sends many puts to the cluster, so that there is something that could be lost. */
 export function LoadSection() {
-  const load = loadOf(useStores().cluster)
-  const { counts, rate } = useFrameStore(load.store, (state) => state)
-  const { run } = useRequest('notice')
+  const counts = useFrameStore(loadOf(useStores().cluster).store, (state) => state.counts)
+  const subject = useToolSubject()
+  const { perform, problem } = usePerform()
+  const button = (action: Action<ToolSubject>, isPressed?: boolean) => (
+    <ActionButton
+      className={styles.small}
+      aria-pressed={isPressed}
+      offer={offerOf(action, subject)}
+      perform={perform}
+    />
+  )
   return (
     <div className={styles.form}>
       <p className={styles.say}>Puts go to twenty keys. The load goes on after you close this.</p>
       <div className={styles.row}>
-        {[2, 10].map((perSecond) => (
-          <button
-            key={perSecond}
-            type="button"
-            className={styles.small}
-            aria-pressed={rate === perSecond}
-            onClick={() => run(() => load.setRate(rate === perSecond ? 0 : perSecond))}
-          >
-            {perSecond} puts/s
-          </button>
-        ))}
-        <button type="button" className={styles.small} onClick={() => run(() => load.burst(100))}>
-          100 puts
-        </button>
+        {button(toolActions.lightLoad, subject.loadRate === 2)}
+        {button(toolActions.heavyLoad, subject.loadRate === 10)}
+        {button(toolActions.burst)}
       </div>
+      <Problem text={problem} />
       {counts.asked > 0 && (
         <p>
           {counts.asked} puts sent: {summary(counts)}

@@ -1,7 +1,9 @@
 import { count } from '../../../core/explain/words'
-import { allRules, paperOptions, productionElections } from '../../../core/raft/index'
+import { allRules } from '../../../core/raft/index'
+import { offerOf } from '../../actions/action'
+import { clusterActions, isProduction } from '../../actions/cluster-actions'
 import { pageActions } from '../../actions/page-actions'
-import { usePerform } from '../../actions/use-perform'
+import { usePerform, useWorldOffer } from '../../actions/use-perform'
 import styles from '../../parts/Controls.module.css'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
@@ -13,16 +15,15 @@ import { TimingSection } from './TimingSection'
 /** The kind of Raft, its timeouts, the way to options and rules, and where the cluster is stored. */
 export function SettingsSection() {
   const { clusterStore } = useStores()
-  const { perform, send, problem } = usePerform()
+  const { perform, problem } = usePerform()
   const off = useFrameStore(
     clusterStore,
     ({ world }) =>
       Object.keys(allRules).length - Object.values(world?.rules ?? allRules).filter(Boolean).length,
   )
-  const isProduction = useFrameStore(clusterStore, ({ world }) => {
-    const { preVote, checkQuorum } = world?.options ?? paperOptions
-    return preVote && checkQuorum
-  })
+  const isOn = useFrameStore(clusterStore, ({ world }) => world !== null && isProduction(world))
+  const toggle = useWorldOffer((subject) => offerOf(clusterActions.production, subject))
+  if (toggle === null) return null
   return (
     <div className={styles.form}>
       <h3>{off === 0 ? 'All rules are on' : `! ${count(off, 'rule')} off`}</h3>
@@ -31,15 +32,10 @@ export function SettingsSection() {
           type="checkbox"
           role="switch"
           aria-describedby="production"
-          checked={isProduction}
-          onChange={() =>
-            send({
-              type: 'setOptions',
-              options: isProduction ? { preVote: false, checkQuorum: false } : productionElections,
-            })
-          }
+          checked={isOn}
+          onChange={() => perform(toggle)}
         />
-        Raft as in production (etcd)
+        {toggle.label}
       </label>
       <p id="production" className={styles.say}>
         Adds to the paper’s Raft: a server asks whether it could win before it starts a new term

@@ -1,7 +1,7 @@
 import { Fragment } from 'react'
 
-import { chaosStoreOf, isChaosRunning } from '../../../playground/store/chaos-store'
 import { isTimePaused } from '../../actions/paused'
+import { useToolSubject } from '../../actions/tool-actions'
 import { usePerform, type Perform } from '../../actions/use-perform'
 import { CommandBar } from '../../controls/command-bar/CommandBar'
 import { MenuButton, MenuItem } from '../../parts/MenuButton'
@@ -31,11 +31,11 @@ export function Tools() {
 }
 
 function Items({ name, perform }: { readonly name: MenuName; readonly perform: Perform }) {
-  const { cluster, clusterStore, viewStore } = useStores()
+  const { clusterStore, viewStore } = useStores()
   const world = useFrameStore(clusterStore, (state) => state.world, logRestMs)
   const subject = {
     isPaused: useFrameStore(clusterStore, isTimePaused),
-    isChaosRunning: useFrameStore(chaosStoreOf(cluster), isChaosRunning),
+    ...useToolSubject(),
     isPresenting: useFrameStore(viewStore, ({ route }) => route.isPresenting),
   }
   if (world === null) return null

@@ -54,6 +54,7 @@ async function click(name: string, within = 'body'): Promise<void> {
   found.click()
 }
 
+const tools = '[aria-label=Tools]'
 const text = (selector: string) => all(selector).map(({ textContent }) => textContent.trim())
 
 describe('a change of members', () => {
@@ -81,7 +82,10 @@ describe('a change of members', () => {
   })
 
   it('adds servers', async () => {
+    await click('More', tools)
     await click('Add server')
+    await click('More', tools)
+    await click('Members…')
     await click('Add learner')
     expect(asked).toEqual([
       { type: 'addServer', as: 'voter' },
@@ -90,6 +94,8 @@ describe('a change of members', () => {
   })
 
   it('is chosen in a dialog', async () => {
+    await click('More', tools)
+    await click('Members…')
     await click('Change voters…')
     await click('S7 not a member', 'dialog')
     await click('S4 voter', 'dialog')
@@ -144,7 +150,8 @@ describe('a disk', () => {
 
 describe('options and rules', () => {
   it('are switched in their dialog', async () => {
-    await click('Options and rules…')
+    await click('More', tools)
+    await click('Options and rules…', tools)
     await click('Pre-vote', 'dialog')
     await click('Rules', 'dialog')
     await click('A restarted server remembers its vote', 'dialog')

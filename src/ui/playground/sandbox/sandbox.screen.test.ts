@@ -131,10 +131,7 @@ describe('servers', () => {
   })
 
   it('takes a snapshot on every running server', async () => {
-    const { choose, requests } = await openTools(
-      null,
-      `${ledByS3}\ntimeout S3 heartbeat\nsettle\ncrash S5`,
-    )
+    const { choose, requests } = await openTools(null, `${ledByS3}\nheartbeat S3\nsettle\ncrash S5`)
     await choose('More', 'Take a snapshot')
     expect(requests).toEqual(
       ['S1', 'S2', 'S3', 'S4'].map((server) => ({ type: 'snapshot', server })),

@@ -51,7 +51,11 @@ const toolMenus: Readonly<Record<MenuName, (subject: MenuSubject) => Groups>> = 
     items(subject, clusterActions.unreliableNetwork, toolActions.network),
   ],
   More: (subject) => [
-    items(subject, toolActions.chaos, toolActions.load, toolActions.network, toolActions.disks),
+    [
+      ...items(subject, toolActions.chaos, toolActions.load),
+      ...(subject.loadRate === 0 ? [] : items(subject, toolActions.stopLoad)),
+      ...items(subject, toolActions.network, toolActions.disks),
+    ],
     items(subject, clusterActions.snapshotAll, clusterActions.addServer, toolActions.members),
     [
       // Present has no panels.

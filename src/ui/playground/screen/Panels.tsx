@@ -76,12 +76,7 @@ export function Panels({ className }: { readonly className: string | undefined }
             <StoryList />
           </Region>
         </div>
-        {inFront !== null && (
-          // A new selection begins at the top, with its name and its buttons.
-          <section key={scrollKeyOf(inFront)} className={styles.beside} aria-label="Inspector">
-            <SelectionPanel selection={inFront} />
-          </section>
-        )}
+        {inFront !== null && <Selected selection={inFront} />}
         {Part !== null && (
           <div key={front} className={styles.beside}>
             <Region name="This panel">
@@ -94,9 +89,22 @@ export function Panels({ className }: { readonly className: string | undefined }
   )
 }
 
-/** The panel of an event stays while the user steps, so that it doesn't flicker. */
-function scrollKeyOf(selection: Selection): string {
-  return selection.type === 'event' ? 'event' : JSON.stringify(selection)
+function Selected({ selection }: { readonly selection: Selection }) {
+  const box = useRef<HTMLElement>(null)
+  // A new selection begins at the top, with its name and its buttons.
+  useEffect(() => {
+    box.current?.scrollTo(0, 0)
+  }, [selection])
+  return (
+    <section
+      ref={box}
+      className={styles.beside}
+      aria-label="Inspector"
+      data-selection={selection.type}
+    >
+      <SelectionPanel selection={selection} />
+    </section>
+  )
 }
 
 /** The selection, unless its card on the stage shows it already. */

@@ -10,6 +10,7 @@ import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { LogGrid } from '../../picture/logs/LogGrid'
 import { Stage } from '../../picture/stage/Stage'
+import { headlineOf } from '../../picture/stage/stage-words'
 import { SafetyVerdict } from '../../picture/verdicts/Verdicts'
 import { HealthContext } from '../inspector/HealthSection'
 import { Tools } from '../sandbox/Tools'
@@ -53,6 +54,7 @@ export function Screen() {
           data-front={isPresenting ? 'none' : panel}
         >
           <h1 className="vh">Raft playground</h1>
+          <Summary />
           <div className={styles.stage}>
             <Region key={view} name="This view">
               {view === 'ring' && <Stage />}
@@ -78,6 +80,18 @@ export function Screen() {
         </main>
       </div>
     </HealthContext>
+  )
+}
+
+/** Tells a screen reader what others see at a glance: who leads, and what is broken. */
+function Summary() {
+  const { sentence, detail } = useFrameStore(useStores().clusterStore, ({ world }) =>
+    headlineOf(world),
+  )
+  return (
+    <p className="vh" data-testid="headline">
+      {sentence} {detail}
+    </p>
   )
 }
 

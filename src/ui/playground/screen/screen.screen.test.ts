@@ -82,6 +82,8 @@ describe('the screen', () => {
     select(app.viewStore, { type: 'message', id: flying.id })
     await one('[aria-label="Selected message"]')
     expect(parts()).toBe('ring tools logs story')
+    await app.press('Hold', await one('[aria-label="Selected message"]'))
+    expect(app.requests).toEqual([{ type: 'hold', message: flying.id }])
     await app.press('View: Ring')
     await app.press('History')
     await becomes(parts, 'tools logs story selection')
@@ -90,7 +92,8 @@ describe('the screen', () => {
   })
 
   it('offers Compare once there are two branches, and leaves the logs to it', async () => {
-    const app = await openApp('#/sandbox', { scenario, only })
+    const app = await openApp('#/sandbox', { only })
+    await app.cluster.request({ type: 'timeout', server: s1, timer: 'election' })
     await app.press('View: Ring')
     await seesTexts('[role=menu] [aria-disabled=true]', ['Compare'])
     await app.cluster.goTo(1)
