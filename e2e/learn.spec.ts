@@ -159,7 +159,7 @@ test('Inspect shows the events and the timeline beside the lesson', async ({
   await expect(view.playback).toBeHidden()
   await view.button('Inspect').click()
   await expect(view.playback).toBeVisible()
-  await expect(view.eventRows(/Election/).first()).toBeVisible()
+  await expect(view.eventRows(/wins term/).first()).toBeVisible()
   await expect(learn.text).toBeInViewport({ ratio: 1 })
   expect(await view.axe()).toEqual([])
 })

@@ -91,7 +91,7 @@ test('by mouse: put on both sides of a partition, heal, go back to the replaceme
   await expect(lost).toHaveCount(0)
 
   await view.clickBackground()
-  const replacement = view.eventRows(`${old.id} replaces index`)
+  const replacement = view.eventRows(new RegExp(`${old.id}.* replaces? `))
   await replacement.click()
   await raft.until(({ mode }) => mode === 'review')
   await view.button('Previous event').click()

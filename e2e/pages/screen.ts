@@ -139,9 +139,9 @@ export class Screen {
     await this.page.getByRole('tab', { name, exact: true }).click()
   }
 
-  /** The rows of Events with these words. */
+  /** The steps of the story with these words. */
   eventRows(words: string | RegExp): Locator {
-    return this.page.getByRole('region', { name: 'Events' }).getByRole('button', { name: words })
+    return this.page.getByRole('list', { name: 'Story' }).getByRole('button', { name: words })
   }
 
   /** Clicks an empty corner of the picture. */

@@ -20,6 +20,15 @@ export function range(first: number, last: number): string {
   return first === last ? `index ${first}` : `${first} to ${last}`
 }
 
+/** `S1, S2 and S3`. If there are more than `most`, the others are only counted. */
+export function listed(names: readonly string[], most = 6): string {
+  if (names.length <= 1) return names[0] ?? 'nobody'
+  const isLong = names.length > most
+  const shown = isLong ? names.slice(0, most - 1) : names.slice(0, -1)
+  const last = isLong ? `${names.length - shown.length} more` : (names.at(-1) ?? '')
+  return `${shown.join(', ')} and ${last}`
+}
+
 export const counts = ['No', 'One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven', 'Eight', 'Nine']
 
 export function count(n: number, one: string, many = `${one}s`): string {

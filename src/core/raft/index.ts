@@ -38,7 +38,8 @@ export {
   productionElections,
   raftOptions,
 } from './options'
-export { hasQuorum } from './quorum'
+export type { QuorumRules } from './quorum'
+export { commitRules, countVotes, electionRules, hasQuorum } from './quorum'
 export { leaseEnd } from './reads'
 export type * from './rules'
 export { allRules, obeysAll } from './rules'

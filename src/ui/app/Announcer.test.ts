@@ -1,12 +1,13 @@
 import { expect, it } from 'vitest'
 
 import type { RecordedStep } from '../../runtime/cluster/cluster'
-import { logIndex, micros, serverId } from '../../core/raft/index'
+import { micros, serverId } from '../../core/raft/index'
 import { emptyClusterState } from '../../playground/store/cluster-store'
 import { quietly } from '../../core/world/applied'
 import type { WorldRecord } from '../../core/world/record'
 import { sampleWorld } from '../../core/world/testing/sample-world'
-import { newsSince, tellOf } from './Announcer'
+import type { StoryStep } from '../../playground/debug/story/story-step'
+import { sentencesSince, storyNews, tellOf } from './Announcer'
 
 function happened(event: number, record: WorldRecord): RecordedStep {
   return { record, applied: quietly(sampleWorld()), event }
@@ -24,35 +25,31 @@ const crash: WorldRecord = {
 const freeze: WorldRecord = { type: 'freeze', server: serverId('S2'), at: micros(0) }
 const state = { ...emptyClusterState, recent: [happened(7, freeze), happened(9, crash)] }
 
-it('tells what happened since, in sentences', () => {
-  expect(newsSince(state, 7, 'all')).toEqual(['S4 crashes: its memory is lost, its disk stays.'])
-  expect(newsSince(state, 6, 'all')).toHaveLength(2)
+it('tells the events since one in sentences, and none twice', () => {
+  expect(sentencesSince(state, 7)).toEqual(['S4 crashes: its memory is lost, its disk stays.'])
+  expect(sentencesSince(state, 6)).toHaveLength(2)
+  expect(sentencesSince(state, 9)).toEqual([])
 })
 
-it('tells nothing twice, and nothing to those who want nothing', () => {
-  expect(newsSince(state, 9, 'all')).toEqual([])
-  expect(newsSince(state, 0, 'off')).toEqual([])
+function step(kind: StoryStep['kind'], event: number, title: string): StoryStep {
+  return { key: kind, kind, from: event, event, title, sentence: `${title}.` }
+}
+
+it('tells the new steps of the story, and puts what matters more than a command last', () => {
+  const steps = [
+    step('election', 5, 'S1 wins'),
+    step('fault', 9, 'S4 crashes'),
+    step('command', 10, 'x=1 is committed'),
+  ]
+  expect(storyNews([], steps, 8)).toEqual(['x=1 is committed.', 'S4 crashes.'])
+  expect(storyNews([], steps, 10)).toEqual([])
 })
 
-it('puts what matters more than a commit last', () => {
-  const committed = { type: 'committed', stored: 3, voters: 5 } as const
-  const [fromIndex, toIndex] = [logIndex(4), logIndex(4)]
-  const [server, at] = [serverId('S1'), micros(0)]
-  const record: WorldRecord = {
-    type: 'step',
-    server,
-    incarnation: 1,
-    n: 1,
-    at,
-    now: at,
-    inputs: [],
-  }
-  const decisions = [{ ...committed, fromIndex, toIndex }]
-  const commit = { record, applied: { ...quietly(sampleWorld()), decisions }, event: 10 }
-  const recent = [happened(9, crash), commit]
-  expect(newsSince({ ...state, recent }, 8, 'all').map((text) => text.slice(0, 10))).toEqual([
-    'S1 commits',
-    'S4 crashes',
+it('tells a step again only if it says something else', () => {
+  const told = [step('command', 10, 'x=1 is sent')]
+  expect(storyNews(told, [step('command', 12, 'x=1 is sent')], 10)).toEqual([])
+  expect(storyNews(told, [step('command', 12, 'x=1 is committed')], 10)).toEqual([
+    'x=1 is committed.',
   ])
 })
 

@@ -2,8 +2,8 @@ import { useEffect, useRef, useState } from 'react'
 
 import type { Stop } from '../../playground/debug/debugger'
 import { sentenceText, sentencesOf } from '../../core/explain/sentences'
+import type { StoryStep } from '../../playground/debug/story/story-step'
 import type { ClusterState } from '../../playground/store/cluster-store'
-import type { Speech } from '../../playground/store/selection-store'
 import { spokenStore } from '../../playground/store/spoken-store'
 import { useStores } from '../parts/stores'
 
@@ -20,7 +20,14 @@ export function Announcer() {
   const heard = useRef(spokenStore.getState())
   /** The shown event while the user is in the past, else null. */
   const shown = useRef<number | null>(null)
+  const told = useRef<readonly StoryStep[]>([])
   useEffect(() => {
+    // The story's words arrive after the page is drawn. Without them, only notices are announced.
+    let stepsNow = (): readonly StoryStep[] => []
+    import('../actions/playback/use-story').then(
+      ({ shownStoryOf }) => (stepsNow = () => shownStoryOf(debugStore.getState()).steps),
+      () => undefined,
+    )
     const say = () => {
       const state = clusterStore.getState()
       const notice = state.notices.at(-1)
@@ -33,7 +40,11 @@ export function Announcer() {
       const isNewSpoken = spoken !== heard.current
       heard.current = spoken
       const { speech } = viewStore.getState()
-      const news = upTo.current === null ? [] : newsSince(state, upTo.current, speech)
+      const steps = stepsNow()
+      const since = speech === 'off' ? null : upTo.current
+      const details = since !== null && speech === 'all' ? sentencesSince(state, since) : []
+      const news = since === null ? [] : [...details, ...storyNews(told.current, steps, since)]
+      told.current = steps
       const place = state.present === null ? null : (state.world?.count ?? 0)
       const hasMoved = place !== null && place !== shown.current
       upTo.current = state.recent.at(-1)?.event ?? 0
@@ -41,7 +52,7 @@ export function Announcer() {
       if (isNewNotice) setSaid(notice.text)
       else if (isNewStop) setSaid(`Paused at event ${stop.event}: ${stop.sentence}.`)
       else if (isNewSpoken) setSaid(spoken.text)
-      else if (hasMoved && speech !== 'off') setSaid(momentOf(state))
+      else if (hasMoved && speech !== 'off') setSaid(momentOf(state, steps))
       else if (place === null && news.length > 0) setSaid(tellOf(news))
     }
     const timer = setInterval(say, 1000)
@@ -55,7 +66,9 @@ export function Announcer() {
 }
 
 /** Describes the shown moment of the past. While the user scrubs, only the moment where they stop is announced. */
-function momentOf({ world, recent }: ClusterState): string {
+function momentOf({ world, recent }: ClusterState, steps: readonly StoryStep[]): string {
+  const step = steps.find(({ event }) => event === world?.count)
+  if (step !== undefined) return step.sentence
   const last = recent.at(-1)
   const event = `Event ${world?.count ?? 0}.`
   if (last === undefined) return event
@@ -70,18 +83,27 @@ export function tellOf(news: readonly string[]): string {
   return news.length < 2 ? newest : `${newest} And ${news.length - 1} more.`
 }
 
-/** The sentences about milestones since an event, the most important one last: commits matter less than the rest. */
-export function newsSince(
-  { recent }: ClusterState,
+/** The sentences of the steps since an event, the most important one last: commands matter less than the rest. */
+export function storyNews(
+  told: readonly StoryStep[],
+  steps: readonly StoryStep[],
   event: number,
-  speech: Speech,
 ): readonly string[] {
-  if (speech === 'off') return []
+  // A step's moment may move on while it says nothing new.
+  const isTold = ({ key, title }: StoryStep) =>
+    told.some((step) => step.key === key && step.title === title)
+  const isCommand = ({ kind }: StoryStep) => kind === 'command' || kind === 'load'
+  return steps
+    .filter((step) => step.event > event && !isTold(step))
+    .toSorted((a, b) => Number(isCommand(b)) - Number(isCommand(a)))
+    .map(({ sentence }) => sentence)
+}
+
+/** The sentences of all events since one. */
+export function sentencesSince({ recent }: ClusterState, event: number): readonly string[] {
   const first = recent.findLastIndex((step) => step.event <= event) + 1
   return recent
     .slice(first)
     .flatMap((step) => sentencesOf(step))
-    .filter((line) => speech === 'all' || line.isMilestone)
-    .toSorted((a, b) => Number(b.kind === 'commit') - Number(a.kind === 'commit'))
     .map((line) => sentenceText({ ...line, section: null }))
 }

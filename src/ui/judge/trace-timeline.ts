@@ -1,5 +1,6 @@
 import { append, emptyList } from '../../core/lib/persistent-list'
 import type { Stretch, TimelineMark } from '../../playground/debug/timeline/mark'
+import { noPlot } from '../../playground/debug/timeline/lazy-plot'
 import type { Timeline } from '../../playground/debug/timeline/timeline-data'
 import { unobserved, type TraceRun } from '../../judge/trace-run/trace-run'
 
@@ -54,6 +55,7 @@ export function traceTimeline({ servers, steps }: TraceRun): Timeline {
     violations: steps
       .filter(({ mark }) => mark === 'forbidden')
       .map(({ event }) => ({ type: 'violation', event, invariant: 'a rule' })),
+    plot: noPlot,
     samples: emptyList(),
     sampledEvery: 1,
     thinned: { commits: 0, commands: 0, marks: 0 },

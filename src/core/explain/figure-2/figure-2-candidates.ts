@@ -16,7 +16,6 @@ import {
   printed,
   test,
   decisionIn,
-  listed,
   messagesIn,
   ms,
   newTimer,
@@ -24,7 +23,7 @@ import {
   type RuleBox,
   type RuleLine,
 } from './rule-box'
-import { roleName } from '../words'
+import { roleName, listed } from '../words'
 
 const increments = printed('Candidates 1a', 'A new candidate moves on to the next term', '§5.2')
 const votesForItself = printed('Candidates 1b', 'It gives its vote to itself', '§5.2')

@@ -20,11 +20,11 @@ import {
   decisionIn,
   decisionsIn,
   indexes,
-  listed,
   messagesIn,
   type RuleBox,
   type RuleLine,
 } from './rule-box'
+import { listed } from '../words'
 
 const heartbeats = printed(
   'Leaders 1',

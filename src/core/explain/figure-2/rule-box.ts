@@ -118,15 +118,6 @@ export function indexes(first: LogIndex | number, last: LogIndex | number): stri
   return first === last ? `index ${first}` : `index ${first} to ${last}`
 }
 
-/** `S1, S2 and S3`. If there are more than `most`, the others are only counted. */
-export function listed(names: readonly string[], most = 6): string {
-  if (names.length <= 1) return names[0] ?? 'nobody'
-  const isLong = names.length > most
-  const shown = isLong ? names.slice(0, most - 1) : names.slice(0, -1)
-  const last = isLong ? `${names.length - shown.length} more` : (names.at(-1) ?? '')
-  return `${shown.join(', ')} and ${last}`
-}
-
 /**
  * The duration of the timer that began in a transition; null if none began. Each is drawn at
  * random.

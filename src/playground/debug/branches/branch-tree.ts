@@ -4,6 +4,8 @@ import { worldHash } from '../../../core/world/hash'
 import type { RunHeader, WorldRecord } from '../../../core/world/record'
 import type { World } from '../../../core/world/world'
 import type { Branch } from '../debugger'
+import { loadOnce } from '../../../runtime/cluster/task-queue'
+import type { LazyPlot } from '../timeline/lazy-plot'
 import {
   extendTimeline,
   jumpTo,
@@ -122,8 +124,9 @@ export function createBranchTree(): BranchTree {
     },
     violate(id, violation) {
       const found = stored(branches, id)
-      if (found.branch.violations.some(({ invariant }) => invariant === violation.invariant)) return
-      const timeline = withViolation(found.branch.timeline, violation.event, violation.invariant)
+      if (found.branch.violations.some((each) => each.invariant === violation.invariant)) return
+      const { event, invariant, detail } = violation
+      const timeline = withViolation(found.branch.timeline, event, invariant, detail)
       const violations = [...found.branch.violations, violation]
       found.branch = { ...found.branch, timeline, violations }
     },
@@ -167,7 +170,10 @@ function add(
     header: left?.header ?? header,
     base: first.count,
     length: first.count,
-    timeline: left === null ? newTimeline(first) : timelineUntil(left.timeline, eventTimeOf(first)),
+    timeline:
+      left === null || first.count === 0
+        ? newTimeline(first)
+        : timelineUntil(left.timeline, eventTimeOf(first)),
     earliest: left?.earliest ?? first.count,
     violations: left?.violations.filter(({ event }) => event <= first.count) ?? [],
     divergence: null,
@@ -212,12 +218,26 @@ function addSteps(target: StoredBranch, steps: readonly RecordedStep[]): void {
     const sentence = step.applied.divergence
     if (sentence !== null) divergence ??= { event: step.event, sentence }
   }
+  freeWaitingEvents(timeline.plot)
   const length = target.log.last().count
   target.branch = { ...target.branch, length, timeline, divergence, isCompared }
 }
 
 function setWatched(target: StoredBranch, isWatched: boolean): void {
   target.branch = { ...target.branch, isWatched }
+}
+
+/** How many events may wait for a reader of the story before the code that folds them is loaded. */
+const patientEvents = 256
+let foldPlot: ((plot: LazyPlot) => unknown) | null = null
+const loadFold = loadOnce(async () => {
+  foldPlot = (await import('../timeline/fold-plot')).foldPlot
+})
+
+/** An event that waits keeps its whole world in memory. */
+function freeWaitingEvents(plot: LazyPlot): void {
+  if (foldPlot !== null) foldPlot(plot)
+  else if (plot.waiting > patientEvents) loadFold().catch(() => undefined)
 }
 
 function stored(branches: Branches, id: string): StoredBranch {

@@ -23,4 +23,26 @@ export interface StoryStep {
   readonly title: string
   /** What happened and why. */
   readonly sentence: string
+  /** The event whose decision explains the step, if that is not `event`. */
+  readonly whyEvent?: number
+  /** The votes of an election, for each of its latest terms. */
+  readonly votes?: readonly TermVotes[]
+}
+
+/** What a step says. */
+export type StepWords = Omit<StoryStep, 'key' | 'from' | 'event'>
+
+/** Who voted for whom in one term. */
+export interface TermVotes {
+  readonly term: number
+  readonly candidates: readonly string[]
+  /** For each voter, its answer to each candidate. */
+  readonly rows: readonly { readonly voter: string; readonly answers: readonly VoteAnswer[] }[]
+  /** One sentence for each candidate that has not won: "S4 got 1 of 5: S2 and S3 had already voted for S1." */
+  readonly losers: readonly string[]
+}
+
+export interface VoteAnswer {
+  readonly type: 'yes' | 'no' | 'missing'
+  readonly text: string
 }

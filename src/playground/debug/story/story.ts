@@ -1,29 +1,46 @@
-import { capital } from '../../../core/explain/words'
-import { slice } from '../../../core/lib/persistent-list'
-import { markWords, type TimelineMark } from '../timeline/mark'
+import { count } from '../../../core/explain/words'
+import { ellipsize } from '../../../core/lib/printable'
+import type { Episode } from '../plot/episode'
+import { foldPlot } from '../timeline/fold-plot'
+import type { Violation } from '../timeline/mark'
 import type { Timeline } from '../timeline/timeline-data'
-import type { StoryStep } from './story-step'
+import { commandWords, sumWords } from './command-words'
+import { electionWords, stepDownWords, stuckWords } from './election-words'
+import { catchUpWords, membersWords, replacementWords, snapshotWords } from './entry-words'
+import { byHandWords, crashWords, optionsWords, recordWords, restartWords } from './fault-words'
+import { linksWords } from './links-words'
+import type { StepWords, StoryStep } from './story-step'
 
-const maxCommits = 40
+/** Only long keys, values and error texts make a sentence this long. It is cut there. */
+const maxSentenceLength = 160
+/** Two sentences of the same moment are both said up to this length. */
+const longestJoined = 130
 
-type Source = Pick<Timeline, 'commits' | 'violations'>
-const cache = new WeakMap<object, Source & { readonly steps: readonly StoryStep[] }>()
+interface Told {
+  readonly violations: Timeline['violations']
+  readonly steps: readonly StoryStep[]
+}
+
+const stories = new WeakMap<readonly Episode[], Told>()
+const toldEpisodes = new WeakMap<Episode, StoryStep>()
 
 /** The steps of a run, oldest first. It is the same array while only heartbeats are added. */
-export function storyOf(timeline: Timeline): readonly StoryStep[] {
-  const { marks, commits, violations } = timeline
-  const known = cache.get(marks)
-  if (known?.commits === commits && known.violations === violations) return known.steps
-  const latest = slice(commits, Math.max(0, commits.size - maxCommits), commits.size)
-  const steps = [
-    ...slice(marks, 0, marks.size),
-    ...latest.map((event): TimelineMark => ({ type: 'commit', event })),
-    ...violations,
-  ]
-    .flatMap(stepsOf)
-    .toSorted((a, b) => a.event - b.event)
-    .filter((step, i, all) => step.event !== all[i + 1]?.event)
-  cache.set(marks, { commits, violations, steps })
+export function storyOf({
+  plot,
+  violations,
+}: Pick<Timeline, 'plot' | 'violations'>): readonly StoryStep[] {
+  const { episodes } = foldPlot(plot)
+  const known = stories.get(episodes)
+  if (known?.violations === violations) return known.steps
+  const all = [...episodes.map(stepOf), ...violations.map(violationStep)]
+  const moments = [...new Set(all.map(({ event }) => event))].toSorted((a, b) => a - b)
+  const steps = moments.map((event, i) => {
+    const step = joined(all.filter((each) => each.event === event))
+    // Steps overlap in time, but each event is played for one of them only.
+    const earliest = (moments[i - 1] ?? -1) + 1
+    return step.from < earliest ? { ...step, from: earliest } : step
+  })
+  stories.set(episodes, { violations, steps })
   return steps
 }
 
@@ -32,31 +49,74 @@ export function stepAt(story: readonly StoryStep[], event: number): number {
   return story.findLastIndex((step) => step.event <= event)
 }
 
-function stepsOf(mark: TimelineMark): readonly StoryStep[] {
-  const kind = kindOf(mark)
-  if (kind === null) return []
-  const { event } = mark
-  const title = capital(markWords(mark))
-  return [{ key: `${kind} ${event}`, kind, from: event, event, title, sentence: `${title}.` }]
+function stepOf(episode: Episode): StoryStep {
+  const known = toldEpisodes.get(episode)
+  if (known !== undefined) return known
+  const { key, from, event } = episode
+  const words = wordsOf(episode)
+  const step = { ...words, key, from, event, sentence: fitted(words.sentence) }
+  toldEpisodes.set(episode, step)
+  return step
 }
 
-function kindOf(mark: TimelineMark): StoryStep['kind'] | null {
-  switch (mark.type) {
-    case 'role':
-      if (mark.role === 'leader') return 'election'
-      if (mark.role === 'down') return 'fault'
-      if (mark.was === 'down') return 'repair'
-      return mark.was === 'leader' ? 'stepDown' : null
-    case 'cut':
-    case 'note':
-      return 'fault'
-    case 'heal':
-      return 'repair'
-    case 'truncation':
-      return 'replacement'
-    case 'violation':
-      return 'violation'
-    default:
-      return 'command'
+function wordsOf(episode: Episode): StepWords {
+  switch (episode.type) {
+    case 'command':
+      return commandWords(episode)
+    case 'sum':
+      return sumWords(episode.counts)
+    case 'election':
+      return electionWords(episode)
+    case 'stuck':
+      return stuckWords(episode)
+    case 'stepDown':
+      return stepDownWords(episode)
+    case 'links':
+      return linksWords(episode)
+    case 'crash':
+      return crashWords(episode)
+    case 'restart':
+      return restartWords(episode)
+    case 'record':
+      return recordWords(episode)
+    case 'byHand':
+      return byHandWords(episode)
+    case 'options':
+      return optionsWords(episode)
+    case 'replacement':
+      return replacementWords(episode)
+    case 'catchUp':
+      return catchUpWords(episode)
+    case 'snapshot':
+      return snapshotWords(episode)
+    case 'members':
+      return membersWords(episode)
   }
+}
+
+function violationStep({ event, invariant, detail }: Violation): StoryStep {
+  const title = `${invariant} is broken`
+  const sentence = fitted(detail === undefined ? `${title}.` : `${title}. ${detail}`)
+  const key = `violation ${event} ${invariant}`
+  return { key, kind: 'violation', from: event, event, title, sentence }
+}
+
+/** Steps with the same moment are one. It has the last one's kind, and as many sentences as fit. */
+function joined(steps: readonly StoryStep[]): StoryStep {
+  return steps.reduce((before, step, i) => {
+    const both = `${before.sentence} ${step.sentence}`
+    return {
+      ...before,
+      ...step,
+      key: before.key,
+      from: Math.min(before.from, step.from),
+      title:
+        i < 3 ? `${before.title}; ${step.title}` : `${step.title}, and ${count(i, 'other step')}`,
+      sentence: both.length <= longestJoined ? both : step.sentence,
+    }
+  })
+}
+
+function fitted(sentence: string): string {
+  return ellipsize(sentence, maxSentenceLength, maxSentenceLength - 1)
 }

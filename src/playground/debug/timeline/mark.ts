@@ -44,6 +44,8 @@ export interface Violation {
   readonly type: 'violation'
   readonly event: number
   readonly invariant: string
+  /** One sentence about what was observed. */
+  readonly detail?: string | undefined
 }
 
 /** The marks by which users follow a run: changes of role, commits, violations. */

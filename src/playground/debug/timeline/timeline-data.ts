@@ -1,4 +1,5 @@
 import type { List } from '../../../core/lib/persistent-list'
+import type { LazyPlot } from './lazy-plot'
 import type { Stretch, TimelineMark, Violation } from './mark'
 
 /**
@@ -25,6 +26,8 @@ export interface Timeline {
   readonly quiets: List<Quiet>
   /** In the order of their events. They are found long after them. */
   readonly violations: readonly Violation[]
+  /** The facts that the story is told from. */
+  readonly plot: LazyPlot
   /** The world time at regular intervals of events. */
   readonly samples: List<EventTime>
   readonly sampledEvery: number

@@ -4,6 +4,7 @@ import type { WorldRecord } from '../../../core/world/record'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
 import { addBounded, lastOf, through } from './event-list'
+import { plotFrom, plotUntil, plotWithJump, plotWithStep, type LazyPlot } from './lazy-plot'
 import type { TimelineMark, Stretch } from './mark'
 import { endQuiet } from './quiet'
 import type { Timeline, EventTime, Thinned } from './timeline-data'
@@ -30,18 +31,20 @@ export function newTimeline(world: World): Timeline {
     answered: emptyList(),
     quiets: emptyList(),
     violations: [],
+    plot: plotFrom(world),
     samples: emptyList(),
     sampledEvery: 1,
     thinned: { commits: 0, commands: 0, marks: 0 },
   }
-  return jumpTo(empty, world)
+  return withStateOf(empty, world, empty.plot)
 }
 
 /** Adds one event. */
-export function extendTimeline(before: Timeline, { record, applied }: RecordedStep): Timeline {
+export function extendTimeline(before: Timeline, step: RecordedStep): Timeline {
+  const { record, applied } = step
   const { world, decisions, settled } = applied
   const { count: event } = world
-  let timeline = withLastEvent(before, eventTimeOf(world))
+  let timeline = withLastEvent(before, eventTimeOf(world), plotWithStep(before.plot, step))
   if ('server' in record) timeline = addStretch(timeline, world, record.server, 'recorded')
   switch (record.type) {
     case 'step': {
@@ -69,9 +72,13 @@ export function extendTimeline(before: Timeline, { record, applied }: RecordedSt
 
 /** Continues at a later world. The events in between are unknown. */
 export function jumpTo(before: Timeline, world: World): Timeline {
+  return withStateOf(before, world, plotWithJump(before.plot, world))
+}
+
+function withStateOf(before: Timeline, world: World, plot: LazyPlot): Timeline {
   return Object.values(world.servers).reduce(
     (timeline, { id }) => addStretch(timeline, world, id, 'found'),
-    addCuts(withLastEvent(before, eventTimeOf(world)), world, 'found'),
+    addCuts(withLastEvent(before, eventTimeOf(world), plot), world, 'found'),
   )
 }
 
@@ -92,17 +99,26 @@ export function timelineUntil(timeline: Timeline, last: EventTime): Timeline {
     answered: through(timeline.answered, event),
     quiets: through(timeline.quiets, event),
     violations: timeline.violations.filter((each) => each.event <= event),
+    plot: plotUntil(timeline.plot, event),
     samples: through(timeline.samples, event),
   }
 }
 
 /** Adds an invariant violation, which is found after its event. */
-export function withViolation(timeline: Timeline, event: number, invariant: string): Timeline {
+export function withViolation(
+  timeline: Timeline,
+  event: number,
+  invariant: string,
+  detail?: string,
+): Timeline {
   const isKnown = timeline.violations.some(
     (each) => each.event === event && each.invariant === invariant,
   )
   if (isKnown) return timeline
-  const violations = [...timeline.violations, { type: 'violation', event, invariant } as const]
+  const violations = [
+    ...timeline.violations,
+    { type: 'violation', event, invariant, detail } as const,
+  ]
   return { ...timeline, violations: violations.toSorted((a, b) => a.event - b.event) }
 }
 
@@ -114,7 +130,7 @@ export function eventTimeOf({ count, at: time }: World): EventTime {
  * The fields are written out because this runs at every event, and V8 creates a literal ten times
  * as fast as a spread.
  */
-function withLastEvent(before: Timeline, last: EventTime): Timeline {
+function withLastEvent(before: Timeline, last: EventTime, plot: LazyPlot): Timeline {
   const { first, lanes, cuts, marks, commits, asked, answered } = before
   const { quiets, violations, thinned } = before
   let { samples, sampledEvery } = before
@@ -141,6 +157,7 @@ function withLastEvent(before: Timeline, last: EventTime): Timeline {
     answered,
     quiets,
     violations,
+    plot,
     samples,
     sampledEvery,
     thinned,

@@ -1,6 +1,7 @@
 import type { DebugState } from '../../../playground/debug/debugger'
 import { stepAt, storyOf } from '../../../playground/debug/story/story'
 import type { StoryStep } from '../../../playground/debug/story/story-step'
+import { plotUntil } from '../../../playground/debug/timeline/lazy-plot'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -16,8 +17,11 @@ export function useStory(): ShownStory {
   return useFrameStore(useStores().debugStore, shownStoryOf)
 }
 
-function shownStoryOf(state: DebugState): ShownStory {
+export function shownStoryOf(state: DebugState): ShownStory {
   const { timeline, length } = shownBranch(state)
-  const steps = storyOf(timeline)
+  // The servers stop a few events after a breakpoint's hit, which is the present for the user.
+  const pausedAt = state.shown === state.live ? state.pausedAt : null
+  const plot = pausedAt === null ? timeline.plot : plotUntil(timeline.plot, pausedAt)
+  const steps = storyOf({ plot, violations: timeline.violations })
   return { steps, current: stepAt(steps, state.moment?.event ?? length) }
 }

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import type { TimelineMark, Stretch } from '../../../playground/debug/timeline/mark'
+import { noPlot } from '../../../playground/debug/timeline/lazy-plot'
 import type { Timeline } from '../../../playground/debug/timeline/timeline-data'
 import { append, emptyList, type List } from '../../../core/lib/persistent-list'
 import { drawTimeline, timeText } from './timeline-picture'
@@ -35,6 +36,7 @@ const timeline: Timeline = {
   answered: emptyList(),
   quiets: emptyList(),
   violations: [{ type: 'violation', event: 75, invariant: 'Log Matching' }],
+  plot: noPlot,
   samples: listOf({ event: 0, at: 0 }),
   sampledEvery: 128,
   thinned: { commits: 0, commands: 0, marks: 0 },

@@ -3,8 +3,8 @@ import { useState, type SubmitEvent } from 'react'
 import { endpoints, createHttp } from '../../../playground/api/http'
 import { parameters, statuses, type Endpoint } from '../../../playground/api/endpoint'
 import { RequestError } from '../../../core/lib/request-error'
-import { FeedList } from '../feed/FeedList'
-import { feedRows, type FeedRow } from '../feed/feed-rows'
+import { EventList } from '../story/EventList'
+import { eventRows, type EventRow } from '../story/event-rows'
 import { goToEvent } from '../../actions/event-actions'
 import { Dialog } from '../../parts/Dialog'
 import { Problem, Section } from '../../parts/Section'
@@ -31,7 +31,7 @@ interface Answer {
   readonly headers: readonly (readonly [string, string])[]
   readonly body: string
   /** The events from the request to the answer, oldest first. */
-  readonly rows: readonly FeedRow[]
+  readonly rows: readonly EventRow[]
 }
 
 /** Sends HTTP requests to the cluster, and shows the answer and what happened for it. */
@@ -141,7 +141,7 @@ function AnswerView({ answer, onChoose }: AnswerViewProps) {
       </Section>
       {rows.length > 0 && (
         <Section title="Events that it caused" note="a click goes there">
-          <FeedList rows={rows} isOfOne={false} onChoose={onChoose} />
+          <EventList rows={rows} isOfOne={false} onChoose={onChoose} />
         </Section>
       )}
     </>
@@ -171,14 +171,14 @@ async function rowsFor(
   { cluster, clusterStore }: Stores,
   key: string,
   since: number,
-): Promise<readonly FeedRow[]> {
+): Promise<readonly EventRow[]> {
   const { world, recent } = clusterStore.getState()
   const last = world?.count ?? 0
   const steps = await cluster.events(Math.max(since + 1, last - maxEvents), last)
   const { eventsOfCommand } = await import('../../picture/space-time/command-events')
   const events = eventsOfCommand(steps, key)
   const told = recent.filter(({ event }) => events.has(event))
-  return feedRows(told, () => true, maxEvents).toReversed()
+  return eventRows(told, () => true, maxEvents).toReversed()
 }
 
 function requestOf({ method, path, body, header }: Asked): Request {

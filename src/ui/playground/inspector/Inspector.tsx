@@ -1,6 +1,6 @@
 import type { Selection } from '../../../playground/store/selection-store'
-import { EventsAt } from '../feed/EventsAt'
-import { Feed } from '../feed/Feed'
+import { EventsAt } from '../story/EventsAt'
+import { StoryList } from '../story/StoryList'
 import panel from '../../parts/Panel.module.css'
 import { Region, lazy } from '../../parts/Region'
 import { useStores } from '../../parts/stores'
@@ -19,7 +19,7 @@ export function Inspector() {
   const { clusterStore, viewStore } = useStores()
   const selection = useFrameStore(viewStore, (state) => state.selection)
   const hasWorld = useFrameStore(clusterStore, (state) => state.world !== null)
-  if (selection === null || !hasWorld) return <Feed />
+  if (selection === null || !hasWorld) return <StoryList />
   return <SelectionPanel selection={selection} />
 }
 

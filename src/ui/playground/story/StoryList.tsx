@@ -1,21 +1,108 @@
-import { useStory } from '../../actions/playback/use-story'
-import { useStores } from '../../parts/stores'
-import { useRequest } from '../../parts/use-request'
+import { memo, useLayoutEffect, useRef, useState } from 'react'
 
-/** The steps of the shown branch, oldest first. A click on one shows its moment. */
+import type { StoryStep } from '../../../playground/debug/story/story-step'
+import { lookAtEvent } from '../../../playground/store/selection-store'
+import { useStory } from '../../actions/playback/use-story'
+import { rove } from '../../parts/roving'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { useRequest } from '../../parts/use-request'
+import { AllEvents } from './AllEvents'
+import styles from './Story.module.css'
+import { reveal, useFollow } from './use-follow'
+import { VoteTable } from './VoteTable'
+
+/** The steps of the shown branch, oldest first, or on request its single events. It fills its box and scrolls in it. */
 export function StoryList() {
-  const { cluster } = useStores()
-  const { run } = useRequest('notice')
-  const { steps, current } = useStory()
+  const [isAll, setAll] = useState(false)
   return (
-    <ol aria-label="Story">
-      {steps.map(({ key, event, title }, i) => (
-        <li key={key} aria-current={i === current ? 'step' : undefined}>
-          <button type="button" onClick={() => run(() => cluster.goTo(event))}>
-            {title}
-          </button>
-        </li>
-      ))}
-    </ol>
+    <div className={styles.story}>
+      {isAll ? <AllEvents /> : <Steps />}
+      <button type="button" className={styles.more} onClick={() => setAll(!isAll)}>
+        {isAll ? 'Back to the story' : 'Show every event'}
+      </button>
+    </div>
   )
 }
+
+function Steps() {
+  const { steps, current } = useStory()
+  const isLive = useFrameStore(useStores().debugStore, ({ moment }) => moment === null)
+  const { paneProps } = useFollow(isLive, isLive ? steps : steps[current]?.key)
+  return (
+    <div className={styles.pane} {...paneProps}>
+      {steps.length === 0 ? (
+        <p className={styles.empty}>Nothing has happened yet. Send a command, or crash a server.</p>
+      ) : (
+        <ol aria-label="Story" onKeyDown={(pressed) => rove(pressed, pressed.currentTarget)}>
+          {steps.map((step, i) => (
+            <Row
+              key={step.key}
+              step={step}
+              place={i < current ? 'earlier' : i === current ? 'current' : 'later'}
+              isTabStop={i === Math.max(0, current)}
+            />
+          ))}
+        </ol>
+      )}
+    </div>
+  )
+}
+
+interface RowProps {
+  readonly step: StoryStep
+  readonly place: 'earlier' | 'current' | 'later'
+  readonly isTabStop: boolean
+}
+
+const Row = memo(function Row({ step, place, isTabStop }: RowProps) {
+  const { cluster, viewStore } = useStores()
+  const { run } = useRequest('notice')
+  const { kind, event, title, sentence, votes, whyEvent = event } = step
+  const [isOpen, setOpen] = useState(false)
+  const row = useRef<HTMLLIElement>(null)
+  useLayoutEffect(() => {
+    const pane = row.current?.closest(`.${styles.pane}`)
+    if (isOpen && pane != null) reveal(pane, row.current)
+  }, [isOpen])
+  return (
+    <li
+      ref={row}
+      aria-current={place === 'current' ? 'step' : undefined}
+      data-later={place === 'later'}
+      data-kind={kind}
+    >
+      <button
+        type="button"
+        className={styles.title}
+        title={sentence}
+        tabIndex={isTabStop ? 0 : -1}
+        onClick={() => run(() => cluster.goTo(event))}
+      >
+        {title}
+      </button>
+      {place === 'current' && (
+        <button
+          type="button"
+          className={styles.link}
+          tabIndex={-1}
+          onClick={() => lookAtEvent(viewStore, whyEvent)}
+        >
+          Why
+        </button>
+      )}
+      {votes !== undefined && (
+        <button
+          type="button"
+          className={styles.link}
+          tabIndex={-1}
+          aria-expanded={isOpen}
+          onClick={() => setOpen(!isOpen)}
+        >
+          Votes
+        </button>
+      )}
+      {isOpen && votes?.map((each) => <VoteTable key={each.term} votes={each} />)}
+    </li>
+  )
+})

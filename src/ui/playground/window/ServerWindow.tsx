@@ -5,7 +5,7 @@ import { lastIndex, type ServerId } from '../../../core/raft/index'
 import type { ClusterState, ClusterStore } from '../../../playground/store/cluster-store'
 import { logOf } from '../../../core/world/queries'
 import type { ServerSlot, World } from '../../../core/world/world'
-import { feedRows, isAbout } from '../feed/feed-rows'
+import { eventRows, isAbout } from '../story/event-rows'
 import { serverWhy } from '../inspector/server-words'
 import { LogGrid } from '../../picture/logs/LogGrid'
 import { offerOf } from '../../actions/action'
@@ -128,7 +128,7 @@ function Latest({ id }: { readonly id: ServerId }) {
   const { clusterStore } = useStores()
   const recent = useFrameStore(clusterStore, (state) => state.recent, restMs)
   // One step may have more sentences than that.
-  const rows = feedRows(recent, isAbout({ type: 'server', server: id }), 2).slice(0, 2)
+  const rows = eventRows(recent, isAbout({ type: 'server', server: id }), 2).slice(0, 2)
   return (
     <ol className={styles.latest} aria-label="What it did last">
       {rows.map(({ key, sentence }) => (

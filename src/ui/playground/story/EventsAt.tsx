@@ -5,8 +5,8 @@ import { Section } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { usePolled } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
-import { FeedList } from './FeedList'
-import { feedRows, isAbout } from './feed-rows'
+import { EventList } from './EventList'
+import { eventRows, isAbout } from './event-rows'
 
 const most = 12
 
@@ -16,7 +16,7 @@ export function EventsAt({ selection }: { readonly selection: Selection }) {
   const { run } = useRequest('notice')
   const show = (event: number) => cluster.goTo(event).then(() => lookAtEvent(viewStore, event))
   const rows = usePolled(
-    () => feedRows(clusterStore.getState().recent, isAbout(selection), most),
+    () => eventRows(clusterStore.getState().recent, isAbout(selection), most),
     250,
   )
   if (selection.type === 'message' || selection.type === 'event') return null
@@ -25,7 +25,7 @@ export function EventsAt({ selection }: { readonly selection: Selection }) {
       {rows.length === 0 ? (
         <p className={panel.note}>None recently.</p>
       ) : (
-        <FeedList
+        <EventList
           rows={rows}
           isOfOne={selection.type === 'server' || selection.type === 'client'}
           onChoose={(event) => run(() => show(event))}

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 
 import type { Sentence } from '../../../core/world/recorded-step'
 import type { Selection } from '../../../playground/debug/recording/shared-run'
-import { isAbout, isSelected } from './feed-rows'
+import { isAbout, isSelected } from './event-rows'
 
 const things = {
   S1: { type: 'server', server: 'S1' },

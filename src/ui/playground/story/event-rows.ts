@@ -4,32 +4,23 @@ import type { Peer } from '../../../core/server/messages'
 import type { Selection } from '../../../playground/store/selection-store'
 import type { About, Sentence } from '../../../core/world/recorded-step'
 
-export interface FeedRow {
+export interface EventRow {
   readonly key: string
   readonly event: number
   readonly sentence: Sentence
   /** The number of older sentences of the same kind that are merged into this one. */
   readonly more: number
-  /** Set if the row stands for the events from `from` to its own, and can be opened. */
-  readonly group?: {
-    readonly from: number
-    readonly label: string
-    readonly isOpen: boolean
-    readonly toggle: () => void
-  }
-  /** Whether it belongs to the open group above it. */
-  readonly isNested?: boolean
 }
 
 const cache = new WeakMap<RecordedStep, readonly Sentence[]>()
 
 /** The sentences that pass the filter, newest first. Consecutive equal ones are merged into one row. */
-export function feedRows(
+export function eventRows(
   recent: readonly RecordedStep[],
   isWanted: (sentence: Sentence) => boolean,
   most: number,
-): readonly FeedRow[] {
-  const rows: FeedRow[] = []
+): readonly EventRow[] {
+  const rows: EventRow[] = []
   for (let i = recent.length - 1; i >= 0 && rows.length < most; i--) {
     const step = recent[i]
     if (step === undefined) continue
@@ -48,10 +39,9 @@ export function feedRows(
   return rows
 }
 
-/** The row of the shown event, else the closed group that contains it, else the last row before it. */
-export function currentRow(rows: readonly FeedRow[], cursor: number): FeedRow | undefined {
-  const beginOf = ({ event, group }: FeedRow) => (group?.isOpen === false ? group.from : event)
-  return rows.find(({ event }) => event === cursor) ?? rows.find((row) => beginOf(row) <= cursor)
+/** The first row of the latest event up to the cursor. The rows are newest first. */
+export function currentRow(rows: readonly EventRow[], cursor: number): EventRow | undefined {
+  return rows.find(({ event }) => event <= cursor)
 }
 
 /** Returns a filter for sentences about the selection. */

@@ -7,7 +7,7 @@ import { clientId } from '../../../core/server/messages'
 import type { Applied } from '../../../core/world/apply'
 import type { Sentence } from '../../../core/world/recorded-step'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
-import { feedRows, isAbout } from './feed-rows'
+import { eventRows, isAbout } from './event-rows'
 
 const put: Operation = { type: 'put', key: 'x', value: '7' }
 const C1 = clientId('C1.k3f9')
@@ -63,7 +63,7 @@ const settled: RecordedStep = {
 
 describe('rows of the feed', () => {
   it('stand newest first, later lines of a step before earlier ones', () => {
-    const rows = feedRows([applied, settled], () => true, 10)
+    const rows = eventRows([applied, settled], () => true, 10)
     expect(rows.map(({ event, sentence }) => [event, sentence.about?.type])).toEqual([
       [14, 'client'],
       [11, 'entry'],
@@ -73,13 +73,13 @@ describe('rows of the feed', () => {
 
   it('tell the commits of one leader as one, with their number', () => {
     const again = { ...applied, event: 12 }
-    const rows = feedRows([applied, again], (line) => line.kind === 'commit', 10)
+    const rows = eventRows([applied, again], (line) => line.kind === 'commit', 10)
     expect(rows.map(({ event, more }) => [event, more])).toEqual([[12, 1]])
   })
 
   it('merge commits that follow each other, also below a newer row', () => {
     const isWanted = ({ kind, about }: Sentence) => kind === 'commit' || about?.type === 'client'
-    const rows = feedRows([applied, { ...applied, event: 12 }, settled], isWanted, 10)
+    const rows = eventRows([applied, { ...applied, event: 12 }, settled], isWanted, 10)
     expect(rows.map(({ event, more }) => [event, more])).toEqual([
       [14, 0],
       [12, 1],
@@ -87,11 +87,11 @@ describe('rows of the feed', () => {
   })
 
   it('are as many as asked for', () => {
-    expect(feedRows([applied, settled], () => true, 1)).toHaveLength(1)
+    expect(eventRows([applied, settled], () => true, 1)).toHaveLength(1)
   })
 
   it('are those of what is selected', () => {
-    const rows = feedRows([applied, settled], isAbout({ type: 'server', server: S1 }), 10)
+    const rows = eventRows([applied, settled], isAbout({ type: 'server', server: S1 }), 10)
     expect(rows.map(({ event }) => event)).toEqual([11, 11])
   })
 })

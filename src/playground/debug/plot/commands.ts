@@ -1,0 +1,358 @@
+import type { ClientResult } from '../../../core/client/client'
+import type { ClientStepReport } from '../../../core/client/report'
+import { decodeCommand } from '../../../core/kv/command'
+import type { Operation } from '../../../core/kv/operation'
+import {
+  commitRules,
+  currentConfiguration,
+  entryAt,
+  termAt,
+  type LogIndex,
+  type Position,
+  type RaftNode,
+  type ServerId,
+} from '../../../core/raft/index'
+import {
+  addressOf,
+  type ClientOutcome,
+  type ClientRead,
+  type ClientRequest,
+  type ClientResponse,
+} from '../../../core/server/messages'
+import type { ServerDecision } from '../../../core/server/step'
+import type { Applied } from '../../../core/world/applied'
+import { leaderOf, logOf } from '../../../core/world/queries'
+import type { World } from '../../../core/world/world'
+import type { Counts, EpisodeOf, Obstacle, Reach } from './episode'
+import {
+  advance,
+  amend,
+  countOf,
+  countsOf,
+  isAutomatic,
+  tally,
+  total,
+  type OpenCommand,
+  type Plot,
+} from './plot'
+import { reachOf, votersWhere } from './reach'
+
+/** This many commands in a row, each within `gapMs` of real time, are a load. They are only counted. */
+const load = { commands: 8, gapMs: 1200 }
+/** The most commands that are followed at a time. Older ones are only counted when they end. */
+const maxOpenCommands = 16
+
+type Sent = Pick<OpenCommand, 'id' | 'operation' | 'server'>
+
+/** The commands that a client sends in a step, and those that end in it. */
+export function afterClientStep(before: Plot, record: ClientStepReport, applied: Applied): Plot {
+  const { world, settled } = applied
+  const { client, inputs } = record
+  let plot = before
+  if (inputs.some(({ type }) => type === 'submit')) {
+    const given = inputs.flatMap((input) => (input.type === 'submit' ? [input.operation] : []))
+    const latest = world.clients[client]?.pending.slice(-given.length) ?? []
+    for (const { serial, operation, pinned } of latest)
+      if (given.includes(operation))
+        plot = send(plot, world, { id: `${client} ${serial}`, operation, server: pinned })
+  }
+  const counts: Counts[] = []
+  for (const { serial, operation, result } of settled) {
+    const command = find(plot, client, serial)
+    if (command === undefined) counts.push(countOf(operation, result))
+    else plot = end(plot, world.count, command, result)
+  }
+  return counts.length === 0 ? plot : tally(plot, world.count, total(counts))
+}
+
+/** A command that the user hands to a server, without a client. */
+export function afterRequest(plot: Plot, world: World, request: ClientRequest | ClientRead): Plot {
+  const { from, to: server, serial } = request
+  const operation: Operation | undefined =
+    request.type === 'ClientRead'
+      ? { type: 'get', key: request.key }
+      : sentIn(request.command)?.operation
+  if (operation === undefined || find(plot, from, serial) !== undefined) return plot
+  return send(plot, world, { id: `${from} ${serial}`, operation, server })
+}
+
+/** A command without a client ends when the server replies. */
+export function afterReplies(before: Plot, { world, sent, decisions }: Applied): Plot {
+  let plot = before
+  for (const { message } of sent) {
+    if (message.type !== 'ClientResponse' || message.to in world.clients) continue
+    const { to, serial, outcome } = message
+    const command = find(plot, to, serial)
+    if (command !== undefined) plot = end(plot, world.count, command, resultOf(outcome))
+    else if (serial > 0) plot = tally(plot, world.count, countOfReply(message, decisions))
+  }
+  return plot
+}
+
+/** Follows the open commands through one decision of a server. */
+export function followCommands(
+  plot: Plot,
+  world: World,
+  raft: RaftNode,
+  decision: ServerDecision,
+): Plot {
+  const { count: event } = world
+  switch (decision.type) {
+    case 'proposed': {
+      const id = commandAt(raft, decision.index)?.id
+      const command = plot.commands.find((each) => each.id === id)
+      // A retry in the same term adds a copy of the entry, which is no news.
+      if (command?.committedAt !== null || command.entry?.term === decision.term) return plot
+      const entry = { index: decision.index, term: decision.term }
+      const obstacle = reachOf(world, raft.id, commitRules(raft.rules)).isQuorum
+        ? null
+        : 'noMajority'
+      const copies = copiesOf(world, raft, entry)
+      const stored = { ...command, server: raft.id, entry, copies, isReplaced: false }
+      return progress(plot, event, { ...stored, obstacle })
+    }
+    case 'appended':
+      return plot.commands.reduce((next, command) => {
+        const { entry, committedAt } = command
+        const isNew = entry !== null && entry.index > decision.lastIndex - decision.added
+        if (!isNew || committedAt !== null || termAt(raft.log, entry.index) !== entry.term)
+          return next
+        return progress(next, event, { ...command, copies: copiesOf(world, raft, entry) })
+      }, plot)
+    case 'applied':
+      return raft.role.type === 'leader' ? afterCommit(plot, world, raft, decision) : plot
+    case 'readAnswered': {
+      const command = find(plot, decision.client, decision.serial)
+      return command === undefined ? plot : remember(plot, { ...command, server: raft.id })
+    }
+    case 'truncated': {
+      const isCut = ({ entry }: OpenCommand) =>
+        entry !== null && entry.index >= decision.fromIndex && entry.term === decision.oldTerm
+      const replaced = plot.commands.filter(isCut)
+      return replaced.reduce((next, each) => remember(next, { ...each, isReplaced: true }), plot)
+    }
+    default:
+      return plot
+  }
+}
+
+/** Moves the latest write's moment on while the followers learn of its commit, so that it shows on all of them. */
+export function afterCommitLearned(plot: Plot, world: World, raft: RaftNode, from: number): Plot {
+  const last = plot.episodes.at(-1)
+  if (last?.type !== 'command') return plot
+  const { entry, committedAt } = last.command
+  if (entry === null || committedAt === null) return plot
+  if (entry.index < from || entry.index > raft.commitIndex) return plot
+  const command = { ...last.command, copies: copiesOf(world, raft, entry) }
+  return advance(plot, { ...last, command }, world.count)
+}
+
+/** The command in an entry, with its client and serial number as an id. */
+export function commandAt(
+  { log }: Pick<RaftNode, 'log'>,
+  index: LogIndex,
+): Omit<Sent, 'server'> | undefined {
+  const entry = entryAt(log, index)
+  return entry?.type === 'command' ? sentIn(entry.command) : undefined
+}
+
+function sentIn(text: string): Omit<Sent, 'server'> | undefined {
+  const command = decodeCommand(text)
+  if (command?.type !== 'operation') return undefined
+  return { id: `${addressOf(command.client)} ${command.serial}`, operation: command.operation }
+}
+
+/** Counts a command towards a load, or tells it by itself. */
+function send(before: Plot, world: World, sent: Sent): Plot {
+  const { count: event, at, perMille } = world
+  const last = before.streak
+  const isPinned = sent.server !== null
+  const gapMs = (at - last.at) / (perMille === 0 ? 1000 : perMille)
+  const isSoon = last.count > 0 && gapMs <= load.gapMs
+  const isUnderLoad = isSoon && last.count >= load.commands && !last.isPinned
+  // A command to a certain server is the user's own.
+  if (isUnderLoad && isPinned) return tell(before, world, sent)
+  const hasActed = () =>
+    before.episodes.some(
+      (each) => each.event > last.event && each.type !== 'command' && !isAutomatic(each),
+    )
+  // A load goes on through faults, except while time is paused.
+  const goesOn = (isUnderLoad && perMille > 0) || (isSoon && !hasActed())
+  const streak = goesOn
+    ? { ...last, count: last.count + 1, event, at, isPinned: last.isPinned && isPinned }
+    : { count: 1, from: event, event, at, isPinned }
+  const plot = { ...before, streak }
+  if (streak.count < load.commands) return tell(plot, world, sent)
+  return streak.count === load.commands ? beginLoad(plot) : plot
+}
+
+function tell(plot: Plot, world: World, sent: Sent): Plot {
+  const { count: event } = world
+  const key = `command ${event} ${sent.id}`
+  const command: OpenCommand = {
+    ...sent,
+    key,
+    from: event,
+    entry: null,
+    copies: null,
+    obstacle: obstacleFor(world, sent.server),
+    committedAt: null,
+    isRepeat: false,
+    isReplaced: false,
+    result: null,
+  }
+  const commands = [...plot.commands.slice(1 - maxOpenCommands), command]
+  const facts = { type: 'command', command, isOutcome: false, waiting: null } as const
+  return advance({ ...plot, commands }, { ...facts, key, from: event, event }, event)
+}
+
+/** Replaces the episodes of the streak's first commands by a sum. */
+function beginLoad(plot: Plot): Plot {
+  const { from, event } = plot.streak
+  const own = plot.episodes.filter((each) => each.type === 'command' && each.command.from >= from)
+  const rest = {
+    ...plot,
+    episodes: plot.episodes.filter((each) => !own.includes(each)),
+    commands: plot.commands.filter((each) => each.from < from),
+  }
+  const counts = total(own.map(countsOf))
+  if (rest.episodes.at(-1)?.type === 'sum') return tally(rest, event, counts)
+  return advance(rest, { type: 'sum', key: `load ${from}`, from, event, counts }, event)
+}
+
+function obstacleFor(world: World, server: ServerId | null): Obstacle | null {
+  const asked = server ?? leaderOf(world)
+  if (asked === null) return 'noLeader'
+  const slot = world.servers[asked]
+  if (slot?.status !== 'up') return slot?.status === 'frozen' ? 'frozen' : 'down'
+  const isLeader = slot.server?.raft.role.type === 'leader'
+  return isLeader && !reachOf(world, asked).isQuorum ? 'noMajority' : null
+}
+
+/** Tells how far a command has come, unless the story has moved on since it was told. */
+function progress(before: Plot, event: number, command: OpenCommand): Plot {
+  const plot = remember(before, command)
+  const episode = episodeOf(plot, command)
+  if (episode === undefined || episode.command.result !== null) return plot
+  const { entry, obstacle } = episode.command
+  const isOtherEntry = entry !== null && entry !== command.entry
+  const isTold = (entry !== null || obstacle !== null) && hasTurned(plot, episode)
+  return isTold || isOtherEntry ? plot : advance(plot, { ...episode, command }, event)
+}
+
+function afterCommit(
+  plot: Plot,
+  world: World,
+  raft: RaftNode,
+  { client, serial, index, isRetry }: Extract<ServerDecision, { readonly type: 'applied' }>,
+): Plot {
+  const open = find(plot, client, serial)
+  if (open?.committedAt !== null || open.entry === null) return plot
+  const entry = { index, term: termAt(raft.log, index) ?? raft.currentTerm }
+  const command = {
+    ...open,
+    server: raft.id,
+    entry,
+    copies: copiesOf(world, raft, entry),
+    obstacle: null,
+    committedAt: world.count,
+    isRepeat: isRetry,
+  }
+  const told = conclude(plot, world.count, command)
+  return command.result === null ? told : forget(told, command)
+}
+
+function end(plot: Plot, event: number, open: OpenCommand, result: ClientResult): Plot {
+  const command = { ...open, result }
+  const episode = episodeOf(plot, command)
+  const isDone = result.type === 'done'
+  if (isDone && episode !== undefined && episode.command.committedAt !== null) {
+    const answered = { ...episode, command: { ...episode.command, result } }
+    const isLatest = episode === plot.episodes.at(-1)
+    return forget(isLatest ? advance(plot, answered, event) : amend(plot, answered), command)
+  }
+  // An entry that is still in some log may be committed after its client has given up.
+  const mayHappen = !isDone && command.entry !== null && command.committedAt === null
+  if (!mayHappen) return forget(conclude(plot, event, command), command)
+  // The replacement has told how the command ended.
+  return command.isReplaced ? remember(plot, command) : conclude(plot, event, command)
+}
+
+/** Tells an outcome: in the command's own episode if it came at once, else in a new one. */
+function conclude(plot: Plot, event: number, open: OpenCommand): Plot {
+  const told = episodeOf(plot, open)
+  const isOwn = told !== undefined && !hasWaited(plot, told, open)
+  const span = isOwn ? told : { key: `outcome ${event} ${open.id}`, from: event, isOutcome: true }
+  const command = { ...open, key: span.key }
+  const other = plot.commands.find(
+    (each) => each.id !== open.id && isStored(each) && each.result === null && !each.isReplaced,
+  )
+  const facts = { type: 'command', command, waiting: other?.operation ?? null } as const
+  return advance(remember(plot, command), { ...span, ...facts, event }, event)
+}
+
+function hasWaited(plot: Plot, told: EpisodeOf<'command'>, { result }: OpenCommand): boolean {
+  const { entry, obstacle } = told.command
+  if (told.command.result !== null || isStored(told.command)) return true
+  if (obstacle !== null) return told !== plot.episodes.at(-1) || result?.type === 'unknown'
+  return entry !== null && hasTurned(plot, told)
+}
+
+/** Whether a command is in the log of a leader that can't commit it. */
+function isStored({ entry, obstacle }: Pick<OpenCommand, 'entry' | 'obstacle'>): boolean {
+  return entry !== null && obstacle !== null
+}
+
+/** Whether a fault, an election or another change of the cluster has been told since a command's episode. */
+function hasTurned({ episodes }: Plot, since: EpisodeOf<'command'>): boolean {
+  return episodes.some(
+    ({ type, event }) => event > since.event && type !== 'command' && type !== 'sum',
+  )
+}
+
+function copiesOf({ servers }: World, raft: RaftNode, { index, term }: Position): Reach {
+  return votersWhere(currentConfiguration(raft), (id) => {
+    const slot = servers[id]
+    const log = slot === undefined ? null : logOf(slot)
+    return log !== null && (index < log.baseIndex || termAt(log, index) === term)
+  })
+}
+
+function find({ commands }: Plot, client: string, serial: number): OpenCommand | undefined {
+  return commands.find(({ id }) => id === `${client} ${serial}`)
+}
+
+function episodeOf({ episodes }: Plot, { key }: OpenCommand): EpisodeOf<'command'> | undefined {
+  const found = episodes.findLast((each) => each.key === key)
+  return found?.type === 'command' ? found : undefined
+}
+
+function remember(plot: Plot, command: OpenCommand): Plot {
+  const commands = plot.commands.map((each) => (each.id === command.id ? command : each))
+  return { ...plot, commands }
+}
+
+function forget(plot: Plot, { id }: OpenCommand): Plot {
+  return { ...plot, commands: plot.commands.filter((each) => each.id !== id) }
+}
+
+function resultOf(outcome: ClientOutcome): ClientResult {
+  if (outcome.type === 'redirect') return { type: 'redirected', leaderId: outcome.leaderId }
+  return outcome.type === 'malformed' ? { type: 'unknown' } : outcome
+}
+
+/** The reply doesn't name its operation. The decision does, unless the reply had to wait for the disk. */
+function countOfReply(
+  { to, serial, outcome }: ClientResponse,
+  all: readonly ServerDecision[],
+): Counts {
+  if (outcome.type !== 'done') return { failed: 1 }
+  const isLoggedRead = all.some(
+    (each) =>
+      each.type === 'applied' &&
+      each.kind === 'read' &&
+      each.client === to &&
+      each.serial === serial,
+  )
+  return outcome.mode !== 'log' || isLoggedRead ? { reads: 1 } : { writes: 1 }
+}

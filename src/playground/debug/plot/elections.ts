@@ -1,0 +1,217 @@
+import {
+  countVotes,
+  electionRules,
+  currentConfiguration,
+  votersOf,
+  type Decision,
+  type RaftNode,
+  type ServerId,
+} from '../../../core/raft/index'
+import type { Message } from '../../../core/server/messages'
+import type { ServerDecision } from '../../../core/server/step'
+import { leaderOf } from '../../../core/world/queries'
+import type { World } from '../../../core/world/world'
+import type { Ballot, Candidacy, EpisodeOf } from './episode'
+import { advance, amend, begin, lastTold, type Plot } from './plot'
+import { reachOf } from './reach'
+
+type Election = EpisodeOf<'election'>
+type DecisionOf<Type extends Decision['type']> = Extract<Decision, { readonly type: Type }>
+
+const maxCandidacies = 12
+
+/** Follows elections through one decision of a server. */
+export function followElections(
+  plot: Plot,
+  world: World,
+  raft: RaftNode,
+  decision: ServerDecision,
+): Plot {
+  const { id } = raft
+  switch (decision.type) {
+    case 'becamePreCandidate':
+    case 'becameCandidate':
+      return afterCandidacy(plot, world, raft, decision)
+    case 'timeoutNowTaken': {
+      if (!reachOf(world, id, electionRules(raft.rules)).isQuorum) return plot
+      const election = openElection(plot) ?? newElection(world.count, decision.term + 1)
+      return advance(plot, { ...election, handedOverBy: decision.from }, world.count)
+    }
+    case 'voteGranted':
+    case 'voteRefused': {
+      const { to: server, term, isPreVote } = decision
+      const ballot = decision.type === 'voteGranted' ? granted : decision.because
+      return withBallot(plot, { server, term, isPreVote }, id, ballot)
+    }
+    case 'voteRequestIgnored': {
+      const { from: server, term, leaderId } = decision
+      const asked = { server, term, isPreVote: false }
+      return withBallot(plot, asked, id, { type: 'leaderHeard', leaderId })
+    }
+    case 'voteCounted': {
+      const { from, term, isPreVote } = decision
+      if (!decision.granted) return plot
+      return withBallot(plot, { server: id, term, isPreVote }, from, counted)
+    }
+    case 'becameLeader':
+      return afterWin(plot, world, id, decision)
+    case 'becameFollower':
+      if (decision.wasRole === 'leader') return afterStepDown(plot, world.count, id, decision)
+      return decision.wasRole === 'follower' ? plot : closeNeedlessElection(plot, world)
+    default:
+      return plot
+  }
+}
+
+/** Notes a request for a vote, or a vote, that will not arrive. */
+export function afterLoss(plot: Plot, message: Message): Plot {
+  const isPreVote = message.type === 'PreVote' || message.type === 'PreVoteResponse'
+  if (message.type === 'RequestVote' || message.type === 'PreVote') {
+    const { from: server, to, term } = message
+    return withBallot(plot, { server, term, isPreVote }, to, { type: 'requestLost' })
+  }
+  if (!('voteGranted' in message) || !message.voteGranted) return plot
+  const { from, to: server, term } = message
+  return withBallot(plot, { server, term, isPreVote }, from, { type: 'voteLost' })
+}
+
+/** Ends the open election if its candidates have given up and the cluster has a leader. */
+export function closeNeedlessElection(plot: Plot, world: World): Plot {
+  const election = openElection(plot)
+  const leader = election === undefined ? null : leaderOf(world)
+  if (election === undefined || leader === null) return plot
+  const leadersTerm = world.servers[leader]?.server?.raft.currentTerm ?? 0
+  const goesOn = Object.values(world.servers).some(({ id, server }) => {
+    if (server === null || plot.stuck.includes(id)) return false
+    const { role, currentTerm } = server.raft
+    return role.type === 'candidate' || role.type === 'preCandidate' || currentTerm > leadersTerm
+  })
+  return goesOn ? plot : amend(plot, { ...election, end: { type: 'needless', leader } })
+}
+
+/** Tells of a leader whose election happened in events that were skipped. */
+export function afterUnseenElection(plot: Plot, world: World): Plot {
+  const leader = leaderOf(world)
+  const raft = leader === null ? undefined : world.servers[leader]?.server?.raft
+  if (raft?.role.type !== 'leader' || raft.currentTerm <= plot.ledTerm) return plot
+  const votes = countVotes(currentConfiguration(raft), raft.role.votes)
+  const open = openElection(plot)
+  const episodes = plot.episodes.filter((each) => each !== open)
+  return afterWin({ ...plot, episodes }, world, raft.id, { term: raft.currentTerm, ...votes })
+}
+
+const granted: Ballot = { type: 'granted' }
+const counted: Ballot = { type: 'counted' }
+
+function afterCandidacy(
+  plot: Plot,
+  world: World,
+  raft: RaftNode,
+  { type, term }: DecisionOf<'becameCandidate' | 'becamePreCandidate'>,
+): Plot {
+  const { id: server } = raft
+  const { count: event, servers } = world
+  const reach = reachOf(world, server, electionRules(raft.rules))
+  if (!reach.isQuorum && raft.role.type !== 'leader') {
+    if (plot.stuck.includes(server)) return plot
+    const stuck = { ...plot, stuck: [...new Set([...plot.stuck, server, ...reach.voters])] }
+    const last = lastTold(plot)
+    return last?.type === 'stuck' && last.reach.voters.length === reach.voters.length
+      ? advance(stuck, { ...last, servers: [...new Set([...last.servers, server])] }, event)
+      : begin(stuck, event, { type: 'stuck', servers: [server], reach })
+  }
+  const firstBallot = (id: ServerId): Ballot =>
+    id === server ? counted : { type: servers[id]?.server == null ? 'down' : 'unanswered' }
+  const ballots = Object.fromEntries(
+    votersOf(reach.configuration).map((id) => [id, firstBallot(id)]),
+  )
+  const election = openElection(plot) ?? reopened(plot) ?? newElection(event, term)
+  const candidacies = [
+    ...election.candidacies.filter((each) => each.server !== server || each.term !== term),
+    { server, term, isPreVote: type === 'becamePreCandidate', ballots },
+  ].slice(-maxCandidacies)
+  return advance(plot, { ...election, candidacies }, event)
+}
+
+function afterWin(
+  plot: Plot,
+  { count: event, servers }: World,
+  server: ServerId,
+  { term, votes, voters }: Omit<DecisionOf<'becameLeader'>, 'type'>,
+): Plot {
+  const old = Object.values(servers).find(
+    (slot) => slot.server?.raft.role.type === 'leader' && slot.server.raft.currentTerm < term,
+  )
+  const end = { type: 'won', server, term, votes, voters, oldLeader: old?.id ?? null } as const
+  const election = openElection(plot) ?? newElection(event, term)
+  const led = term < plot.ledTerm ? plot : { ...plot, ledTerm: term, leader: server }
+  return advance(led, { ...election, end }, event)
+}
+
+/** A leader's end belongs to the election or the repair that caused it, if there is one. */
+function afterStepDown(
+  before: Plot,
+  event: number,
+  server: ServerId,
+  { term, because, from: sender }: DecisionOf<'becameFollower'>,
+): Plot {
+  const plot = before.leader === server ? { ...before, leader: null } : before
+  const election = openElection(plot)
+  const isRunning = election?.candidacies.some((each) => each.term === term && !each.isPreVote)
+  if (election !== undefined && isRunning === true && because === 'higherTerm')
+    return advance(plot, { ...election, deposed: server }, event)
+  const resignation = { server, term, because, sender }
+  const last = lastTold(plot)
+  const isAfterRepair =
+    last?.type === 'links' && last.resignation === null && last.after.cuts.length === 0
+  return isAfterRepair && last.before.cuts.length > 0 && because === 'higherTerm'
+    ? advance(plot, { ...last, resignation }, event)
+    : begin(plot, event, { type: 'stepDown', ...resignation })
+}
+
+/** Which ballots replace which: a copy of a message may be lost, or refused, after another has counted. */
+function rankOf({ type }: Ballot): number {
+  const order = ['unanswered', 'down', 'requestLost', 'refused', 'granted', 'voteLost', 'counted']
+  return order.indexOf(order.includes(type) ? type : 'refused')
+}
+
+function withBallot(
+  plot: Plot,
+  { server, term, isPreVote }: Omit<Candidacy, 'ballots'>,
+  voter: ServerId,
+  ballot: Ballot,
+): Plot {
+  const election = lastElection(plot)
+  const own = election?.candidacies.find(
+    (each) => each.server === server && each.term === term && each.isPreVote === isPreVote,
+  )
+  const before = own?.ballots[voter]
+  if (election === undefined || own === undefined || before === undefined) return plot
+  const isKnownDown = before.type === 'down' && ballot.type === 'requestLost'
+  if (isKnownDown || rankOf(ballot) <= rankOf(before)) return plot
+  const changed = { ...own, ballots: { ...own.ballots, [voter]: ballot } }
+  const candidacies = election.candidacies.map((each) => (each === own ? changed : each))
+  return amend(plot, { ...election, candidacies })
+}
+
+function lastElection({ episodes }: Plot): Election | undefined {
+  return episodes.findLast((each) => each.type === 'election')
+}
+
+function openElection(plot: Plot): Election | undefined {
+  const last = lastElection(plot)
+  return last?.end === null ? last : undefined
+}
+
+/** Needless elections in a row are one. */
+function reopened(plot: Plot): Election | undefined {
+  const last = lastTold(plot)
+  const isNeedless = last?.type === 'election' && last.end?.type === 'needless'
+  return isNeedless ? { ...last, end: null } : undefined
+}
+
+function newElection(event: number, firstTerm: number): Election {
+  const span = { key: `election ${event}`, from: event, event }
+  const facts = { candidacies: [], handedOverBy: null, deposed: null, end: null }
+  return { type: 'election', firstTerm, ...span, ...facts }
+}

@@ -1,0 +1,224 @@
+import type { ClientResult } from '../../../core/client/client'
+import type { Operation } from '../../../core/kv/operation'
+import type {
+  Configuration,
+  Position,
+  ServerId,
+  StepDown,
+  VoteRefusal,
+} from '../../../core/raft/index'
+import type { DiskFault } from '../../../core/server/disk-fault'
+import type { LinkRules } from '../../../core/server/links'
+import type { Message } from '../../../core/server/messages'
+import type { WorldRecord } from '../../../core/world/record'
+import type { World } from '../../../core/world/world'
+
+/** The facts of one step of the story, without words. They describe the world at `event`. */
+export type Episode = Span & Facts
+export type EpisodeOf<Type extends Facts['type']> = Extract<Episode, { readonly type: Type }>
+
+interface Span {
+  /** Stays the same while the episode grows. */
+  readonly key: string
+  readonly from: number
+  readonly event: number
+}
+
+export type Facts =
+  | CommandFacts
+  | ElectionFacts
+  | SumFacts
+  | LinksFacts
+  /** Servers ask for votes, but reach too few voters to win. */
+  | { readonly type: 'stuck'; readonly servers: readonly ServerId[]; readonly reach: Reach }
+  | ({ readonly type: 'stepDown' } & Resignation)
+  | {
+      readonly type: 'crash'
+      readonly servers: readonly ServerId[]
+      readonly leader: ServerId | null
+      readonly failure: string | null
+      readonly fault: DiskFault | null
+      /** The voters that still run. */
+      readonly running: Reach
+      /** The end of the log before a disk fault, to tell after the restart what is missing. */
+      readonly lastIndex: number
+      readonly lastWrite: Operation | null
+    }
+  | {
+      readonly type: 'restart'
+      readonly servers: readonly ServerId[]
+      readonly fault: DiskFault | null
+      /** Whether recovery dropped an incomplete write. */
+      readonly isDropped: boolean
+      readonly lostEntries: number
+      readonly lostWrite: Operation | null
+    }
+  /** A record that says all that there is to tell. */
+  | {
+      readonly type: 'record'
+      readonly record: Extract<WorldRecord, { type: 'freeze' | 'thaw' | 'clock' | 'refused' }>
+    }
+  | {
+      readonly type: 'byHand'
+      readonly action: 'discard' | 'hold' | 'release' | 'duplicate'
+      /** The first message, and the number of all. */
+      readonly message: Message
+      readonly count: number
+    }
+  | { readonly type: 'options'; readonly before: Settings; readonly after: Settings }
+  | {
+      readonly type: 'replacement'
+      readonly servers: readonly ServerId[]
+      readonly fromIndex: number
+      readonly oldTerm: number
+      readonly writes: Writes
+      readonly wasCommitted: boolean
+    }
+  | {
+      readonly type: 'catchUp'
+      readonly servers: readonly ServerId[]
+      readonly leader: ServerId
+      readonly writes: Writes
+    }
+  | {
+      readonly type: 'snapshot'
+      readonly servers: readonly ServerId[]
+      /** The leader that sent it; null if the servers took it themselves. */
+      readonly sender: ServerId | null
+      readonly isByHand: boolean
+      readonly index: number
+      /** How many of the entries in the snapshot also stay in the log. */
+      readonly kept: number
+    }
+  | {
+      readonly type: 'members'
+      readonly server: ServerId
+      /** The index of the entry; null if the configuration was set by hand. */
+      readonly index: number | null
+      readonly before: Configuration
+      readonly after: Configuration
+      readonly reach: Reach
+    }
+
+export type Settings = Pick<World, 'options' | 'rules'>
+
+/** Some of the voters of a configuration, and whether they are enough to decide. */
+export interface Reach {
+  readonly voters: readonly ServerId[]
+  readonly configuration: Configuration
+  readonly isQuorum: boolean
+}
+
+/** The distinct commands in a part of a log: their number, and the first two. */
+export interface Writes {
+  readonly count: number
+  readonly first: readonly Operation[]
+}
+
+export interface Resignation {
+  readonly server: ServerId
+  readonly term: number
+  readonly because: StepDown
+  readonly sender: ServerId
+}
+
+interface LinksFacts {
+  readonly type: 'links'
+  readonly before: LinkRules
+  readonly after: LinkRules
+  /** The sides, if the cuts are exactly a partition. */
+  readonly sides: readonly (readonly ServerId[])[]
+  readonly leader: { readonly server: ServerId; readonly reach: Reach } | null
+  /** The leader that stepped down once the links were repaired. */
+  readonly resignation: Resignation | null
+}
+
+/** How far a client's command has come. */
+export interface Command {
+  /** The client and the serial number. */
+  readonly id: string
+  /** The event at which it was sent. */
+  readonly from: number
+  readonly operation: Operation
+  /** The server that handles it, or the only one that the client asks; null while there is none. */
+  readonly server: ServerId | null
+  readonly entry: Position | null
+  /** The voters whose logs hold the entry. */
+  readonly copies: Reach | null
+  readonly obstacle: Obstacle | null
+  /** The event at which a leader committed the entry. */
+  readonly committedAt: number | null
+  /** Whether the session had executed the command before. */
+  readonly isRepeat: boolean
+  readonly isReplaced: boolean
+  /** What the client was told, or why it gave up. */
+  readonly result: ClientResult | null
+}
+
+/** Why a command waits. */
+export type Obstacle = 'noLeader' | 'noMajority' | 'down' | 'frozen'
+
+interface CommandFacts {
+  readonly type: 'command'
+  readonly command: Command
+  /** Whether an earlier episode told that the command was sent. */
+  readonly isOutcome: boolean
+  /** Another write that waits meanwhile. */
+  readonly waiting: Operation | null
+}
+
+interface ElectionFacts {
+  readonly type: 'election'
+  readonly firstTerm: number
+  /** The latest ones, oldest first. */
+  readonly candidacies: readonly Candidacy[]
+  /** The leader that asked a successor to campaign. */
+  readonly handedOverBy: ServerId | null
+  /** The leader that stepped down for a candidate's term. */
+  readonly deposed: ServerId | null
+  /** Null while the election goes on. */
+  readonly end:
+    | {
+        readonly type: 'won'
+        readonly server: ServerId
+        readonly term: number
+        readonly votes: number
+        readonly voters: number
+        /** A leader of an older term that still leads. */
+        readonly oldLeader: ServerId | null
+      }
+    | { readonly type: 'needless'; readonly leader: ServerId }
+    | null
+}
+
+/** One server's attempt to win one term, with what became of its request to each voter. */
+export interface Candidacy {
+  readonly server: ServerId
+  readonly term: number
+  readonly isPreVote: boolean
+  readonly ballots: Readonly<Record<string, Ballot>>
+}
+
+export type Ballot =
+  | VoteRefusal
+  /** granted: the vote is given, but the candidate has not counted it. */
+  | { readonly type: 'counted' | 'granted' | 'unanswered' | 'down' | 'requestLost' | 'voteLost' }
+
+/** Many things, only counted. */
+interface SumFacts {
+  readonly type: 'sum'
+  readonly counts: Counts
+}
+
+export type Counted =
+  | 'writes'
+  | 'reads'
+  | 'failed'
+  | 'elections'
+  | 'replacements'
+  | 'snapshots'
+  | 'faults'
+  | 'changes'
+  /** Events that the page did not see. */
+  | 'skipped'
+export type Counts = { readonly [What in Counted]?: number }

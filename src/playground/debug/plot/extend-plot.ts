@@ -1,0 +1,111 @@
+import { get } from '../../../core/lib/persistent-map'
+import type { StepReport } from '../../../core/server/report'
+import type { Applied } from '../../../core/world/applied'
+import { committedLog } from '../../../core/world/committed'
+import { leaderOf } from '../../../core/world/queries'
+import type { AppliedRecord } from '../../../core/world/recorded-step'
+import type { World } from '../../../core/world/world'
+import { afterClientStep, afterReplies, afterRequest, followCommands } from './commands'
+import { afterLoss, afterUnseenElection, followElections } from './elections'
+import { afterCompaction, followEntries, withCommitted } from './entries'
+import {
+  afterBoot,
+  afterCrash,
+  afterHandling,
+  afterLinks,
+  afterOptions,
+  afterReturn,
+} from './faults'
+import { begin, emptyPlot, tally, type Plot } from './plot'
+
+/** The plot of a run that begins with this world. */
+export function newPlot(world: World): Plot {
+  const { links, options, rules, committed } = world
+  const leader = leaderOf(world)
+  const first: Plot = {
+    ...emptyPlot,
+    ledTerm: leader === null ? 0 : (world.servers[leader]?.server?.raft.currentTerm ?? 0),
+    leader,
+    links,
+    settings: { options, rules },
+  }
+  return withCommitted(first, committedLog(world), 1, committed.index)
+}
+
+/** Adds one event. For a heartbeat and other routine, the result is the same object. */
+export function extendPlot(plot: Plot, { record, applied }: AppliedRecord): Plot {
+  const { world, taken } = applied
+  const { count: event } = world
+  switch (record.type) {
+    case 'step':
+      return afterStep(plot, record, applied)
+    case 'clientStep':
+      return afterClientStep(plot, record, applied)
+    case 'crash':
+      return afterCrash(plot, world, record)
+    case 'boot':
+      return afterBoot(plot, world, record)
+    case 'links':
+      return afterLinks(plot, world)
+    case 'options':
+      return afterOptions(plot, world)
+    case 'discard':
+      return taken.reduce((before, { message }) => {
+        const next = afterLoss(before, message)
+        return record.reason === 'byHand' ? afterHandling(next, event, 'discard', message) : next
+      }, plot)
+    case 'hold':
+    case 'release':
+    case 'duplicate': {
+      const message = get(world.inFlight, record.message)?.message
+      return message === undefined ? plot : afterHandling(plot, event, record.type, message)
+    }
+    case 'speed':
+      // While time is paused, the user sends each command.
+      return record.perMille === 0 && plot.streak.count > 0
+        ? { ...plot, streak: emptyPlot.streak }
+        : plot
+    case 'thaw':
+      return begin(afterReturn(plot, world, [record.server]), event, { type: 'record', record })
+    case 'freeze':
+    case 'clock':
+    case 'refused':
+      return begin(plot, event, { type: 'record', record })
+    default:
+      return plot
+  }
+}
+
+/** Continues at a later world. The story says that events are missing if entries were committed in them. */
+export function plotAfterJump(before: Plot, world: World, skipped: number): Plot {
+  const known = Math.max(0, ...Object.values(before.committed))
+  const { index } = world.committed
+  const caughtUp = withCommitted(before, committedLog(world), known + 1, index)
+  // An open command may have ended meanwhile.
+  const changed = afterOptions(afterLinks({ ...caughtUp, commands: [] }, world), world)
+  const plot = { ...afterUnseenElection(changed, world), leader: leaderOf(world) }
+  const hasMissed = index > known && before.episodes.length > 0
+  return hasMissed ? tally(plot, world.count, { skipped }) : plot
+}
+
+function afterStep(before: Plot, { server, inputs }: StepReport, applied: Applied): Plot {
+  const { world, decisions, lost } = applied
+  const raft = world.servers[server]?.server?.raft
+  if (raft === undefined) return before
+  let plot = before
+  let isSnapshotAsked = false
+  for (const input of inputs) {
+    if (input.type !== 'ask') continue
+    if (input.ask.type === 'request') plot = afterRequest(plot, world, input.ask.request)
+    isSnapshotAsked ||= input.ask.type === 'snapshot'
+  }
+  for (const decision of decisions) {
+    if (decision.type === 'compacted')
+      plot = afterCompaction(plot, world.count, server, decision, isSnapshotAsked)
+    plot = followElections(plot, world, raft, decision)
+    if (plot.commands.length > 0) plot = followCommands(plot, world, raft, decision)
+    plot = followEntries(plot, world, raft, decision)
+  }
+  for (const { message } of lost) plot = afterLoss(plot, message)
+  return afterReplies(plot, applied)
+}

@@ -1,0 +1,204 @@
+import type { ClientResult } from '../../../core/client/client'
+import { describeOperation, describeResult } from '../../../core/explain/operation-words'
+import { capital, count, listed, quoted, shortOperation } from '../../../core/explain/words'
+import { definitionOf, type Operation } from '../../../core/kv/operation'
+import type { ReadMode } from '../../../core/raft/index'
+import type { Command, Counted, Counts, EpisodeOf, Reach } from '../plot/episode'
+import { reachText } from './reach-words'
+import type { StepWords } from './story-step'
+
+type Words = Pick<StepWords, 'title' | 'sentence'>
+type Done = Extract<ClientResult, { readonly type: 'done' }>
+
+/** A command on its way, waiting, or with its outcome. */
+export function commandWords(episode: EpisodeOf<'command'>): StepWords {
+  const { command, isOutcome } = episode
+  const kind = isOutcome ? 'outcome' : 'command'
+  const { operation, committedAt, copies, result } = command
+  if (result?.type === 'done' && operation.type === 'get')
+    return { kind, ...readWords(command, result) }
+  if (committedAt !== null && copies !== null)
+    return { kind, ...commitWords(episode, copies), whyEvent: committedAt }
+  return { kind, ...(result === null ? openWords(command) : endWords(command, result)) }
+}
+
+/** A command as the subject or object of a sentence: `x=2`, `“append 1 to x”`. */
+export function commandName(operation: Operation): string {
+  return operation.type === 'put' ? shortOperation(operation) : `“${describeOperation(operation)}”`
+}
+
+function openWords({ operation, server, copies, obstacle }: Command): Words {
+  const [full, name] = [describeOperation(operation), commandName(operation)]
+  const to = server ?? 'the leader'
+  const goes = `${full} goes to ${to}`
+  if (copies !== null) {
+    const stores = `${to} stores ${name} on ${reachText(copies)}`
+    const why = copies.isQuorum
+      ? `, but too few replies reach it, so the client waits.`
+      : '. That is no majority, so the client waits.'
+    return obstacle === null
+      ? {
+          title: goes,
+          sentence: `${stores} so far. It is committed once ${to} knows that a majority has it.`,
+        }
+      : { title: `${goes}, and waits`, sentence: `${stores}${why}` }
+  }
+  const sends = `A client sends ${full}`
+  switch (obstacle) {
+    case null:
+      return { title: goes, sentence: `${sends} to ${to}.` }
+    case 'noLeader':
+      return {
+        title: `${full} waits for a leader`,
+        sentence: `${sends}. No server leads, so the client waits.`,
+      }
+    case 'noMajority':
+      return {
+        title: `${goes}, and waits`,
+        sentence: `${sends} to ${to}, which reaches no majority.`,
+      }
+    case 'down':
+    case 'frozen':
+      return {
+        title: `${goes}, and waits`,
+        sentence: `${sends} to ${to}, which is ${obstacle}, so the client waits.`,
+      }
+  }
+}
+
+function commitWords({ command, isOutcome, waiting }: EpisodeOf<'command'>, copies: Reach): Words {
+  const { operation, server, result, isRepeat } = command
+  const [full, name] = [describeOperation(operation), commandName(operation)]
+  if (isRepeat) {
+    const sentence = `${server} knows ${name} from the client’s session, so it repeats the reply and does not execute it again.`
+    return { title: `${full} is a retry`, sentence }
+  }
+  const title = isOutcome ? `${full} is committed` : `${full} goes to ${server}, and is committed`
+  const stores = `${server} stores ${name} on ${reachText(copies)}`
+  const isMore = copies.voters.length > Math.floor(copies.configuration.voters.length / 2) + 1
+  const committed = !copies.isQuorum
+    ? `${stores} and commits it, although that is no majority.`
+    : isMore
+      ? `${stores}. A majority is enough, so it is committed.`
+      : `${stores}, so it is committed.`
+  return { title, sentence: `${committed}${afterCommitText(operation, result, waiting)}` }
+}
+
+function afterCommitText(
+  operation: Operation,
+  result: ClientResult | null,
+  waiting: Operation | null,
+): string {
+  if (result !== null && result.type !== 'done')
+    return ' Its client has given up, and does not know.'
+  if (result?.reply.type === 'expired') return ' Its session has ended, so nothing changes.'
+  if (result !== null && (operation.type !== 'put' || result.reply.type !== 'ok'))
+    return ` The reply: ${describeResult(operation, result)}.`
+  return waiting === null ? '' : ` ${commandName(waiting)} still waits.`
+}
+
+const readReasons: Readonly<Record<ReadMode, string>> = {
+  readIndex: 'after a majority has confirmed the leader',
+  lease: 'at once, because it trusts the leader’s lease',
+  local: 'from its own memory, which may be out of date',
+  log: 'after the read has gone through the log',
+}
+
+function readWords({ operation, server }: Command, result: Done): Words {
+  const { reply, mode } = result
+  if (reply.type !== 'ok') return endWords({ operation, server }, result)
+  const key = quoted(operation.key)
+  const value = reply.value === null ? null : quoted(reply.value)
+  const answer = value === null ? `that ${key} is absent` : `with ${key}=${value}`
+  return {
+    title: `${describeOperation(operation)} returns ${value ?? 'nothing'}`,
+    sentence: `${server ?? 'A server'} replies ${answer}, ${readReasons[mode]}.`,
+  }
+}
+
+/** A command that has ended without a commit that the story has seen. */
+function endWords(
+  { operation, server }: Pick<Command, 'operation' | 'server'>,
+  result: ClientResult,
+): Words {
+  const full = describeOperation(operation)
+  const asked = server ?? 'The server'
+  const refused = (why: string) => ({
+    title: `${server ?? 'The cluster'} refuses ${full}`,
+    sentence: `${asked} refuses ${full}, because ${why}.`,
+  })
+  switch (result.type) {
+    case 'done':
+      return {
+        title: `${full} is done`,
+        sentence: `The client gets the reply to ${full}: ${describeResult(operation, result)}.`,
+      }
+    case 'unknown': {
+      const doubt = definitionOf(operation).isRead
+        ? ''
+        : ' It cannot know whether the write happened.'
+      return {
+        title: `${full} gets no reply`,
+        sentence: `The client gets no reply to ${full} in time, and gives up.${doubt}`,
+      }
+    }
+    case 'noSession':
+      return {
+        title: `${full} is never sent`,
+        sentence: `The client gives up on ${full}, because no leader opened its session in time.`,
+      }
+    case 'expired':
+      return refused('the client’s session has ended')
+    case 'overloaded':
+      return refused('too many commands wait')
+    case 'redirected':
+      return refused(
+        result.leaderId === null
+          ? 'it does not lead and knows no leader'
+          : `it does not lead. It names ${result.leaderId} as the leader`,
+      )
+    case 'failed':
+      return refused(
+        result.because === 'transferring'
+          ? 'it is handing over its leadership'
+          : 'it has lost its leadership',
+      )
+  }
+}
+
+/** For each thing that is counted: its name, and what happened to it. */
+const countedWords = {
+  writes: ['write', 'committed'],
+  reads: ['read', 'answered'],
+  failed: ['command', 'unconfirmed'],
+  elections: ['election', ''],
+  faults: ['fault', ''],
+  replacements: ['replacement', ''],
+  snapshots: ['snapshot', ''],
+  changes: ['change', 'of members or options'],
+} as const satisfies Record<Exclude<Counted, 'skipped'>, readonly [string, string]>
+
+/** A load, endless elections or the early part of a long run, in numbers. */
+export function sumWords(counts: Counts): StepWords {
+  const { skipped = 0, writes = 0 } = counts
+  const parts = Object.entries(countedWords).flatMap(([what, [name, how]]) => {
+    const n = counts[what as Counted] ?? 0
+    return n === 0 ? [] : [`${count(n, name)} ${how}`.trim()]
+  })
+  const gap = `${count(skipped, 'event')} came too fast for the page to tell.`
+  const kind = 'load'
+  if (parts.length === 0 && skipped > 0)
+    return { kind, title: 'Some events are not told', sentence: gap }
+  if (parts.length === 0)
+    return {
+      kind,
+      title: 'Many commands are sent',
+      sentence: 'Many commands are sent at once, so the story only counts them.',
+    }
+  const title = `${skipped > 0 ? 'At least ' : ''}${parts.slice(0, 3).join(', ')}`
+  const isOnlyWrites = parts.length === 1 && writes > 0 && skipped === 0
+  const sentence = isOnlyWrites
+    ? `Under load, ${count(writes, 'write is', 'writes are')} committed.`
+    : `In short: ${listed(parts, 8)}.${skipped > 0 ? ` ${gap}` : ''}`
+  return { kind, title: capital(title), sentence }
+}

@@ -1,0 +1,205 @@
+import { listed } from '../../../core/explain/words'
+import type { Ballot, Candidacy, EpisodeOf, Resignation } from '../plot/episode'
+import { doing, reachText } from './reach-words'
+import type { StepWords, TermVotes, VoteAnswer } from './story-step'
+
+type Election = EpisodeOf<'election'>
+type Won = Extract<Election['end'], { readonly type: 'won' }>
+
+export function electionWords(election: Election): StepWords {
+  const { end, candidacies } = election
+  const kind = 'election'
+  const votes = candidacies.length === 0 ? {} : { votes: votesOf(election) }
+  const term = Math.max(election.firstTerm, ...candidacies.map((each) => each.term))
+  const servers = candidacies.filter((each) => each.term === term).map(({ server }) => server)
+  const ask = doing(servers, 'asks', 'ask')
+  if (end?.type === 'won') {
+    const title = `${end.server} wins term ${end.term} with ${end.votes} of ${end.voters} votes`
+    return { kind, title, sentence: winSentence(election, end), ...votes }
+  }
+  if (end !== null) {
+    const sentence = `${ask} for votes in term ${term}, but ${end.leader} stays the leader.`
+    return { kind, title: `${ask} for votes in vain`, sentence, ...votes }
+  }
+  const title = `${ask} for votes in term ${term}`
+  const { handedOverBy, deposed } = election
+  const cause =
+    handedOverBy === null
+      ? (failedTermsText(election, term) ?? `${doing(servers, 'times', 'time')} out.`)
+      : `${handedOverBy} hands over its leadership.`
+  const effect = deposed === null ? '' : ` ${deposed} steps down.`
+  return { kind, title, sentence: `${cause} ${title}.${effect}`, ...votes }
+}
+
+function winSentence(election: Election, { server, term, votes, voters, oldLeader }: Won): string {
+  const { candidacies, handedOverBy, deposed } = election
+  const wins = `wins term ${term} with ${votes} of ${voters} votes`
+  const rivals = candidacies.filter((each) => each.term === term && each.server !== server)
+  const effect =
+    oldLeader !== null
+      ? ` ${oldLeader} does not know, and still acts as leader.`
+      : rivals.length > 0
+        ? ` ${listed(rivals.map((each) => each.server).toSorted(), 4)} also tried.`
+        : deposed !== null && deposed !== handedOverBy && deposed !== server
+          ? ` ${deposed} has stepped down.`
+          : ''
+  if (handedOverBy !== null)
+    return `${handedOverBy} hands over its leadership, and ${server} ${wins}.`
+  const failed = failedTermsText(election, term)
+  if (failed !== null) return `${failed} ${server} ${wins}.${effect}`
+  return candidacies.length === 0
+    ? `${server} ${wins}.${effect}`
+    : `${server} times out, asks for votes and ${wins}.${effect}`
+}
+
+/** What became of the election's terms before this one; null if there were none. */
+function failedTermsText({ firstTerm, candidacies }: Election, term: number): string | null {
+  if (firstTerm >= term) return null
+  if (firstTerm < term - 1) return `Terms ${firstTerm} to ${term - 1} have no winner.`
+  const earlier = candidacies.filter((each) => each.term === firstTerm)
+  const ballots = earlier.flatMap((each) => Object.values(each.ballots))
+  if (ballots.some(({ type }) => type === 'voteLost'))
+    return `A vote is lost, and term ${firstTerm} has no winner.`
+  if (ballots.some(({ type }) => type === 'voted'))
+    return `The votes split, so term ${firstTerm} has no winner.`
+  return `Term ${firstTerm} has no winner.`
+}
+
+export function stuckWords({ servers, reach }: EpisodeOf<'stuck'>): StepWords {
+  const ask = `${doing(servers, 'asks', 'ask')} for votes`
+  const reaches = servers.length === 1 ? 'reaches' : 'each reaches'
+  return {
+    kind: 'election',
+    title: `${ask}, but cannot win`,
+    sentence: `${ask}, but ${reaches} only ${reachText(reach)}. That is no majority, so every try fails.`,
+  }
+}
+
+export function stepDownWords(resignation: Resignation): StepWords {
+  const title = `${resignation.server} steps down`
+  return { kind: 'stepDown', title, sentence: resignationSentence(resignation) }
+}
+
+export function resignationSentence({ server, term, because, sender }: Resignation): string {
+  switch (because) {
+    case 'higherTerm':
+      return `${server} hears of term ${term} from ${sender}, and steps down.`
+    case 'leaderOfTerm':
+      return `${server} steps down, because ${sender} also leads term ${term}.`
+    case 'quorumLost':
+      return `${server} steps down, because no majority has replied for an election timeout.`
+    case 'removed':
+      return `${server} steps down, because it is no longer a voter.`
+  }
+}
+
+function votesOf({ candidacies, end }: Election): readonly TermVotes[] {
+  const terms = [...new Set(candidacies.map(({ term }) => term))].toSorted((a, b) => a - b)
+  return terms.map((term) => {
+    const own = candidacies
+      .filter((each) => each.term === term)
+      .toSorted((a, b) => a.server.localeCompare(b.server))
+    const voters = [...new Set(own.flatMap(({ ballots }) => Object.keys(ballots)))].toSorted()
+    const isOver = end !== null || term !== terms.at(-1)
+    const isWinner = ({ server }: Candidacy) =>
+      end?.type === 'won' && end.server === server && end.term === term
+    return {
+      term,
+      candidates: own.map(({ server, isPreVote }) => (isPreVote ? `${server} (pre-vote)` : server)),
+      rows: voters.map((voter) => ({
+        voter,
+        answers: own.map(({ ballots }) => answerOf(ballots[voter], voter, isOver)),
+      })),
+      losers: own.filter((each) => !isWinner(each)).map((each) => loserSentence(each, isOver)),
+    }
+  })
+}
+
+function answerOf(ballot: Ballot | undefined, voter: string, isOver: boolean): VoteAnswer {
+  const no = (text: string) => ({ type: 'no', text }) as const
+  const missing = (text: string) => ({ type: 'missing', text }) as const
+  switch (ballot?.type) {
+    case 'counted':
+      return { type: 'yes', text: 'yes' }
+    case 'granted':
+      return { type: 'yes', text: isOver ? 'yes, not counted' : 'yes, on its way' }
+    case 'voted':
+      return no(`voted for ${ballot.votedFor === voter ? 'itself' : ballot.votedFor}`)
+    case 'logBehind':
+      return no('has a newer log')
+    case 'olderTerm':
+      return no(`is in term ${ballot.currentTerm}`)
+    case 'leaderHeard':
+      return no(
+        ballot.leaderId === null
+          ? 'waits for a lease to end'
+          : ballot.leaderId === voter
+            ? 'leads'
+            : `follows ${ballot.leaderId}`,
+      )
+    case 'voteLost':
+      return missing('yes, but lost')
+    case 'requestLost':
+      return missing('request lost')
+    case 'down':
+      return missing('down')
+    case 'unanswered':
+      return missing('no reply')
+    case undefined:
+      return missing('not asked')
+  }
+}
+
+/** `S4 got 1 of 5: S2 and S3 had already voted for S1.` */
+function loserSentence({ server, isPreVote, ballots }: Candidacy, isOver: boolean): string {
+  const all = Object.entries(ballots)
+  const got = all.filter(([, { type }]) => type === 'counted').length
+  const byReason = new Map<string, { reason: Reason; voters: string[] }>()
+  for (const [voter, ballot] of all) {
+    const reason = reasonOf(ballot, voter, isOver)
+    if (reason === null) continue
+    const voters = [...(byReason.get(reason[0])?.voters ?? []), voter]
+    byReason.set(reason[0], { reason, voters })
+  }
+  const reasons = [...byReason.values()]
+    .toSorted((a, b) => b.voters.length - a.voters.length)
+    .map(({ reason: [one, many = one], voters }) => doing(voters, one, many))
+  const score = `${server} ${isOver ? 'got' : 'has'} ${got} of ${all.length}${isPreVote ? ' pre-votes' : ''}`
+  return reasons.length === 0 ? `${score}.` : `${score}: ${reasons.join('; ')}.`
+}
+
+/** What a voter did instead of adding its vote, said of one voter and of several. */
+type Reason = readonly [one: string, many?: string]
+
+function reasonOf(ballot: Ballot, voter: string, isOver: boolean): Reason | null {
+  switch (ballot.type) {
+    case 'counted':
+      return null
+    case 'voted':
+      return ballot.votedFor === voter
+        ? ['had voted for itself', 'had voted for themselves']
+        : [`had already voted for ${ballot.votedFor}`]
+    case 'logBehind':
+      return ['had a newer log', 'had newer logs']
+    case 'olderTerm':
+      return ['was in a later term', 'were in a later term']
+    case 'leaderHeard':
+      if (ballot.leaderId === null) return ['waited for a lease to end']
+      return [ballot.leaderId === voter ? 'still led' : `still heard from ${ballot.leaderId}`]
+    case 'voteLost':
+      return ['said yes, but its vote was lost', 'said yes, but their votes were lost']
+    case 'requestLost':
+      return ['never got the request']
+    case 'down':
+      return ['was down', 'were down']
+    case 'granted':
+      return isOver
+        ? [
+            'said yes, but its vote did not arrive in time',
+            'said yes, but their votes did not arrive in time',
+          ]
+        : null
+    case 'unanswered':
+      return isOver ? ['did not reply'] : null
+  }
+}

@@ -1,0 +1,113 @@
+import { count, listed } from '../../../core/explain/words'
+import { isJoint, members, stagingOf, type Configuration } from '../../../core/raft/index'
+import { quorumText } from '../../../core/world/queries'
+import type { EpisodeOf, Writes } from '../plot/episode'
+import { commandName } from './command-words'
+import { doing, reachText } from './reach-words'
+import type { StepWords } from './story-step'
+
+export function replacementWords(episode: EpisodeOf<'replacement'>): StepWords {
+  const { servers, writes, fromIndex, wasCommitted } = episode
+  const what = writes.count === 0 ? `index ${fromIndex}` : writesText(writes)
+  const title = `${doing(servers, 'replaces', 'replace')} ${what}`
+  const was = writes.count > 1 ? 'They were' : 'It was'
+  const verdict = wasCommitted
+    ? `Index ${fromIndex} was committed, so a promise is broken.`
+    : `${was} never committed, so no promise is broken.`
+  return { kind: 'replacement', title, sentence: `${title} with the leader’s entries. ${verdict}` }
+}
+
+export function catchUpWords({ servers, leader, writes }: EpisodeOf<'catchUp'>): StepWords {
+  const title = doing(servers, 'catches up', 'catch up')
+  const what =
+    servers.length === 1 ? `${writesText(writes)}, which it lacked` : 'the entries that they lacked'
+  const whom = servers.length === 1 ? 'it' : 'them'
+  return { kind: 'repair', title, sentence: `${title}: ${leader} sends ${whom} ${what}.` }
+}
+
+function writesText({ count: n, first }: Writes): string {
+  return n <= first.length ? listed(first.map(commandName)) : count(n, 'command')
+}
+
+export function snapshotWords(episode: EpisodeOf<'snapshot'>): StepWords {
+  const { servers, sender, isByHand, index, kept } = episode
+  const kind = 'snapshot'
+  const isOne = servers.length === 1
+  if (sender !== null) {
+    const title = `${doing(servers, 'installs', 'install')} ${sender}’s snapshot`
+    const why = `${sender} no longer has the entries that ${isOne ? 'it lacks' : 'they lack'}`
+    return { kind, title, sentence: `${title} up to index ${index}, because ${why}.` }
+  }
+  const title = `${doing(servers, 'takes', 'take')} a snapshot`
+  const cause = isByHand
+    ? ` up to index ${index}`
+    : isOne
+      ? ', because its log has grown'
+      : ', because their logs have grown'
+  const [keeps, drops] = isOne ? ['It keeps', 'It drops'] : ['Each keeps', 'Each drops']
+  const tail =
+    kept === 1
+      ? 'the last entry'
+      : `the last ${isByHand ? count(kept, 'entry', 'entries') : 'entries'}`
+  const effect =
+    kept === 0
+      ? `${drops} the entries that the snapshot holds.`
+      : `${keeps} ${tail} too, for followers that are only a little behind.`
+  return { kind, title, sentence: `${title}${cause}. ${effect}` }
+}
+
+export function membersWords(episode: EpisodeOf<'members'>): StepWords {
+  const { server, index, before, after, reach } = episode
+  const kind = 'members'
+  const voters = listed(after.voters, 9)
+  if (index === null) {
+    const sentence = `${server} is set by hand to count ${voters} as the voters. No other server agreed to that.`
+    return { kind, title: `${server} gets other voters by hand`, sentence }
+  }
+  const { title, detail } = changeWords(before, after)
+  if (reach.isQuorum) return { kind, title, sentence: `${title}${detail}` }
+  const waits = `${server} reaches only ${reachText(reach)}, so the change is not committed.`
+  return { kind, title, sentence: `${title}, says ${server}’s log. ${waits}` }
+}
+
+function changeWords(
+  before: Configuration,
+  after: Configuration,
+): { title: string; detail: string } {
+  const majority = `A majority is now ${quorumText(after)}.`
+  if (isJoint(after)) {
+    const detail = `, on the way to ${listed(after.voters, 9)}. A decision needs ${quorumText(after)}.`
+    return { title: 'Joint consensus begins', detail }
+  }
+  if (isJoint(before))
+    return {
+      title: 'Joint consensus ends',
+      detail: `. The voters are ${listed(after.voters, 9)}. ${majority}`,
+    }
+  const promoted = after.voters.filter((id) => !before.voters.includes(id))
+  const removed = members(before).filter((id) => !members(after).includes(id))
+  const learners = after.learners.filter((id) => !before.learners.includes(id))
+  if (promoted.length > 0) {
+    const why = promoted.every((id) => stagingOf(before).includes(id))
+      ? ', because it has caught up'
+      : ''
+    return {
+      title: doing(promoted, 'becomes a voter', 'become voters'),
+      detail: `${why}. ${majority}`,
+    }
+  }
+  if (removed.length > 0)
+    return {
+      title: doing(removed, 'is removed', 'are removed'),
+      detail: ` from the cluster. ${majority}`,
+    }
+  return learners.some((id) => before.voters.includes(id))
+    ? {
+        title: doing(learners, 'becomes a learner', 'become learners'),
+        detail: `. It still gets the log. ${majority}`,
+      }
+    : {
+        title: doing(learners, 'joins as a learner', 'join as learners'),
+        detail: '. It gets the log, but does not count for a majority.',
+      }
+}

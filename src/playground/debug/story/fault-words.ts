@@ -1,0 +1,154 @@
+import { messageName } from '../../../core/explain/messages'
+import { count, listed, peerName } from '../../../core/explain/words'
+import { optionList, votersOf, type RaftOption } from '../../../core/raft/index'
+import { ruleNames, ruleWords } from '../../../core/raft/rule-table'
+import type { DiskFault } from '../../../core/server/disk-fault'
+import type { Message } from '../../../core/server/messages'
+import type { EpisodeOf, Reach } from '../plot/episode'
+import { commandName } from './command-words'
+import { doing, reachText } from './reach-words'
+import type { StepWords } from './story-step'
+
+export function crashWords(episode: EpisodeOf<'crash'>): StepWords {
+  const { servers, leader, failure, fault, running } = episode
+  const kind = 'fault'
+  const crashes = doing(servers, 'crashes', 'crash')
+  const subject = servers.length === 1 && leader !== null ? `The leader ${crashes}` : crashes
+  if (failure !== null) return { kind, title: crashes, sentence: `${subject}. ${failure}` }
+  if (fault !== null) {
+    const title = `${crashes} with ${fault.type === 'tearLast' ? 'a torn write' : 'a damaged disk'}`
+    return { kind, title, sentence: `${subject}, and its disk ${damageText(fault)}.` }
+  }
+  return { kind, title: subject, sentence: `${subject}. ${runningText(running, leader !== null)}` }
+}
+
+function runningText(running: Reach, hasLed: boolean): string {
+  const { length } = running.voters
+  const run = `${reachText(running)} still ${length === 1 ? 'runs' : 'run'}`
+  if (length === 0) return 'No voter runs, but the disks keep the logs.'
+  if (length === votersOf(running.configuration).length) return 'Every voter still runs.'
+  if (!running.isQuorum) return `Only ${run}. That is no majority.`
+  return `${run}, ${hasLed ? 'enough to elect another leader' : 'which is a majority'}.`
+}
+
+function damageText(fault: DiskFault): string {
+  switch (fault.type) {
+    case 'tearLast':
+      return 'holds only half of its last write'
+    case 'loseEntries':
+      return `loses the last ${fault.count === 1 ? 'entry' : count(fault.count, 'entry', 'entries')}`
+    case 'loseVote':
+      return 'loses its vote'
+    case 'flipBit':
+      return 'has a bit flipped'
+    case 'erase':
+      return 'is erased'
+    case 'several':
+      return listed(fault.faults.map(damageText))
+  }
+}
+
+export function restartWords(episode: EpisodeOf<'restart'>): StepWords {
+  const { servers, fault, isDropped, lostEntries, lostWrite } = episode
+  const restarts = doing(servers, 'restarts', 'restart')
+  const words = (title: string, sentence: string) => ({ kind: 'repair', title, sentence }) as const
+  const lost = lostWrite === null ? count(lostEntries, 'entry', 'entries') : commandName(lostWrite)
+  if (fault?.type === 'erase')
+    return words(
+      `${restarts} with an empty disk`,
+      `${restarts} with an empty disk. It has forgotten its term, its vote and its log.`,
+    )
+  if (isDropped || (fault?.type === 'tearLast' && lostEntries > 0)) {
+    const effect = lostEntries === 0 ? '' : `, so its log loses ${lost}`
+    const title = `${restarts}, and drops ${lostEntries === 0 ? 'its last write' : lost}`
+    return words(
+      title,
+      `${restarts} and finds its last write incomplete. It drops that write${effect}.`,
+    )
+  }
+  if (lostEntries > 0)
+    return words(
+      `${restarts} without ${lost}`,
+      `${restarts} without ${lost}, which its disk has lost.`,
+    )
+  if (fault?.type === 'loseVote')
+    return words(`${restarts} without its vote`, `${restarts}. Its disk has the term, but no vote.`)
+  const rest =
+    servers.length === 1
+      ? 'as a follower, with the term and the log from its disk'
+      : 'as followers, with the terms and the logs from their disks'
+  return words(restarts, `${restarts} ${rest}.`)
+}
+
+export function recordWords({ record }: EpisodeOf<'record'>): StepWords {
+  const { server } = record
+  switch (record.type) {
+    case 'freeze': {
+      const sentence = `${server} is frozen. It keeps its memory but does nothing, and its messages wait.`
+      return { kind: 'fault', title: `${server} is frozen`, sentence }
+    }
+    case 'thaw': {
+      const sentence = `${server} thaws. It goes on where it stopped, and reads the messages that waited.`
+      return { kind: 'repair', title: `${server} thaws`, sentence }
+    }
+    case 'refused': {
+      const title = `${server} does not start`
+      return { kind: 'fault', title, sentence: `${title}. ${record.reason}` }
+    }
+    case 'clock': {
+      const rate = record.ratePerMille / 1000
+      const title = `${server}’s clock ${rate === 1 ? 'is correct again' : `runs at ${rate}×`}`
+      if (rate === 1) return { kind: 'repair', title, sentence: `${title}.` }
+      const sentence = `${title}, so its timers run out ${rate > 1 ? 'early' : 'late'}.`
+      return { kind: 'fault', title, sentence }
+    }
+  }
+}
+
+const handling = {
+  discard: ['dropped', 'It never arrives.', 'They never arrive.'],
+  hold: ['held back', 'It waits until it is released.', 'They wait until they are released.'],
+  release: ['released', 'It is on its way again.', 'They are on their way again.'],
+  duplicate: ['duplicated', 'A copy follows it.', 'A copy follows each.'],
+} as const
+
+export function byHandWords({ action, message, count: n }: EpisodeOf<'byHand'>): StepWords {
+  const [done, ofOne, ofMany] = handling[action]
+  const title = `${n === 1 ? `${messageText(message)} is` : `${n} messages are`} ${done}`
+  const sentence = `${title} by hand. ${n === 1 ? ofOne : ofMany}`
+  return { kind: action === 'release' ? 'repair' : 'fault', title, sentence }
+}
+
+function messageText(message: Message): string {
+  const [from, to] = [peerName(message.from), peerName(message.to)]
+  const isVote = message.type === 'RequestVoteResponse' && message.voteGranted
+  return isVote ? `${from}’s vote for ${to}` : `${from}’s ${messageName(message)} to ${to}`
+}
+
+export function optionsWords({ before, after }: EpisodeOf<'options'>): StepWords {
+  const kind = 'options'
+  const rules = ruleNames.filter((name) => before.rules[name] !== after.rules[name])
+  const options = optionList
+    .filter(([name]) => before.options[name] !== after.options[name])
+    .map(([name, option]) => `${name} is now ${valueText(option, after.options[name])}`)
+  const [rule] = rules
+  if (rule !== undefined && rules.length === 1 && options.length === 0) {
+    const title = `A rule is switched ${after.rules[rule] === true ? 'on' : 'off'}`
+    return { kind, title, sentence: `${title}: “${ruleWords[rule].text}”.` }
+  }
+  const changes = [
+    ...rules.map((name) => `${name} is now ${after.rules[name] === true ? 'on' : 'off'}`),
+    ...options,
+  ]
+  if (changes.length === 1) {
+    const title = `The option ${listed(changes)}`
+    return { kind, title, sentence: `${title}, on all servers.` }
+  }
+  const title = `The ${options.length === 0 ? 'rules' : 'options'} change`
+  return { kind, title, sentence: `${title} on all servers: ${listed(changes, 3)}.` }
+}
+
+function valueText({ type }: RaftOption, value: string | number | boolean | undefined): string {
+  if (type === 'switch') return value === true ? 'on' : 'off'
+  return type === 'time' ? `${Number(value) / 1000} ms` : String(value ?? 0)
+}

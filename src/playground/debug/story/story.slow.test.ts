@@ -1,0 +1,145 @@
+import { describe, expect, it } from 'vitest'
+
+import { pageClientOptions } from '../../../core/client/client'
+import { allRules, fromMs, paperOptions, type RaftOptions } from '../../../core/raft/index'
+import { defaultLinks } from '../../../core/server/links'
+import { clientId } from '../../../core/server/messages'
+import { s1, s2, s3 } from '../../../core/server/testing/servers'
+import { newWorld } from '../../../core/world/new-world'
+import { leaderOf } from '../../../core/world/queries'
+import { createSimulation, headerOf } from '../../../runtime/sim/simulation'
+import { drawnRun } from '../testing/drawn-run'
+import { foldPlot } from '../timeline/fold-plot'
+import { extendTimeline, newTimeline } from '../timeline/timeline'
+import { storyOf } from './story'
+import type { StoryStep } from './story-step'
+
+const client = clientId('C1.story')
+
+/** Three simulated servers whose events are folded into a timeline. */
+function simulate(change: Partial<RaftOptions> = {}) {
+  const options = { ...paperOptions, ...change }
+  const cluster = { seed: 1, servers: [s1, s2, s3], options, rules: allRules, links: defaultLinks }
+  let timeline = newTimeline(newWorld(headerOf(cluster)))
+  let done = 0
+  const simulation = createSimulation({
+    ...cluster,
+    clients: [client],
+    clientOptions: pageClientOptions,
+    diskMinMs: 1,
+    diskMaxMs: 2,
+    isJudged: false,
+    watch(step) {
+      timeline = extendTimeline(timeline, { ...step, event: step.applied.world.count })
+      foldPlot(timeline.plot)
+    },
+  })
+  /** Sends two writes a second. */
+  function load(seconds: number): void {
+    for (let i = 0; i < seconds * 2; i++) {
+      const put = { type: 'put', key: 'x', value: `${i}` } as const
+      simulation.submit(client, put, null, ({ type }) => (done += type === 'done' ? 1 : 0))
+      simulation.run(500)
+    }
+  }
+  return {
+    simulation,
+    load,
+    done: () => done,
+    timeline: () => timeline,
+    story: () => storyOf(timeline),
+  }
+}
+
+const titles = (story: readonly StoryStep[]) => story.map(({ title }) => title)
+
+/** The writes that a story counts or tells. */
+function writesIn(story: readonly StoryStep[]): number {
+  const counted = story.flatMap(({ title }) => [
+    ...title.matchAll(/([\d,]+) writes? committed|is committed/gu),
+  ])
+  return counted.reduce((sum, [, n = '1']) => sum + Number(n.replace(',', '')), 0)
+}
+
+describe('a long run', () => {
+  it('sums up a load, and still tells a write to a certain server', () => {
+    const { simulation, load, story } = simulate()
+    simulation.run(1000)
+    load(20)
+    const leader = leaderOf(simulation.world())
+    simulation.submit(client, { type: 'put', key: 'mine', value: '1' }, leader, () => {})
+    simulation.run(200)
+    load(1)
+    expect(titles(story()).slice(1)).toEqual([
+      '40 writes committed',
+      `put mine=1 goes to ${leader}, and is committed`,
+      '2 writes committed',
+    ])
+  })
+
+  it('stays short for an hour of load and crashes, and loses no write from its sums', () => {
+    // Slow timers keep the number of heartbeats down.
+    const timers = {
+      heartbeatInterval: fromMs(500),
+      electionTimeoutMin: fromMs(1000),
+      electionTimeoutMax: fromMs(2000),
+    }
+    const { simulation, load, done, story, timeline } = simulate(timers)
+    for (let minute = 0; minute < 60; minute++) {
+      load(50)
+      const leader = leaderOf(simulation.world()) ?? s1
+      simulation.crash(leader, 'idle')
+      load(10)
+      simulation.restart(leader)
+    }
+    load(5)
+    expect(done()).toBeGreaterThan(7000)
+    expect(writesIn(story())).toBe(done())
+    expect(story().length).toBeLessThanOrEqual(120)
+    expect(story()[0]?.title).toMatch(/^[\d,]+ writes committed, \d+ elections, \d+ faults$/u)
+    const { state } = timeline().plot
+    expect(state.type === 'folded' ? state.versions.size : Infinity).toBeLessThanOrEqual(4096)
+  })
+
+  it('tells once that a server cannot win, however often it tries', () => {
+    const { simulation, story } = simulate()
+    simulation.crash(s1, 'idle')
+    simulation.crash(s2, 'idle')
+    simulation.run(1000)
+    const told = story()
+    simulation.run(60_000)
+    expect(titles(told)).toEqual(['S1 and S2 crash', 'S3 asks for votes, but cannot win'])
+    expect(story()).toBe(told)
+  })
+
+  it('sums up leaders that keep deposing each other', () => {
+    const { simulation, load, story } = simulate({ heartbeatInterval: fromMs(400), sticky: false })
+    simulation.run(60_000)
+    expect(story().length).toBeLessThanOrEqual(8)
+    expect(titles(story())).toContainEqual(expect.stringMatching(/^\d{2,} elections/u))
+    load(60)
+    expect(story().length).toBeLessThanOrEqual(8)
+    expect(titles(story())).toContainEqual(
+      expect.stringMatching(/^\d+ writes committed, \d+ elections/u),
+    )
+  })
+})
+
+it.each([1, 2, 3, 4, 5, 6, 7, 8])('the story of fuzzed run %i is well formed', (seed) => {
+  const run = drawnRun(seed)
+  let timeline = newTimeline(run[0]?.before ?? expect.unreachable())
+  const faults = new Set<string>()
+  for (const { step } of run) {
+    timeline = extendTimeline(timeline, step)
+    const story = storyOf(timeline)
+    if (new Set(story.map(({ key }) => key)).size < story.length)
+      faults.add(`${step.event}: a key twice`)
+    for (const [i, { from, event, title, sentence }] of story.entries()) {
+      const isInOrder = (story[i - 1]?.event ?? 0) < from && from <= event && event <= step.event
+      const isPlain = sentence.length <= 160 && !/undefined|null|NaN|nobody/u.test(title + sentence)
+      if (!isInOrder || !isPlain) faults.add(`${from} to ${event}: ${sentence}`)
+    }
+  }
+  expect(storyOf(timeline).length).toBeGreaterThan(0)
+  expect([...faults]).toEqual([])
+})

@@ -1,0 +1,330 @@
+import { readFileSync } from 'node:fs'
+
+import { beforeAll, describe, expect, it } from 'vitest'
+
+import { newWorld } from '../../../core/world/new-world'
+import { pausedIfForked, recordedStep, type RecordedStep } from '../../../core/world/recorded-step'
+import type { World } from '../../../core/world/world'
+import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
+import { parseScenario } from '../../../runtime/scenario/language/parse'
+import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
+import { runScenario } from '../../../runtime/scenario/run/run'
+import { openDebugger } from '../open-debugger'
+import { openLink } from '../sharing/share-run'
+import { foldPlot } from '../timeline/fold-plot'
+import {
+  eventTimeOf,
+  extendTimeline,
+  jumpTo,
+  newTimeline,
+  timelineUntil,
+} from '../timeline/timeline'
+import type { Timeline } from '../timeline/timeline-data'
+import { stepAt, storyOf } from './story'
+import type { StoryStep } from './story-step'
+
+const sentences = (story: readonly StoryStep[]) => story.map(({ sentence }) => sentence)
+const titles = (story: readonly StoryStep[]) => story.map(({ title }) => title)
+
+describe('the story of a partition with a write on each side', () => {
+  const steps: RecordedStep[] = []
+  /** The timeline and the world after each event. */
+  const timelines: Timeline[] = []
+  const worlds: World[] = []
+  const at = <T>(items: readonly T[], event: number): T => items.at(event) ?? expect.unreachable()
+  const storyAt = (event: number) => storyOf(at(timelines, event))
+
+  beforeAll(async () => {
+    const link = readFileSync('src/playground/debug/testing/partition-demo.link.txt', 'utf8')
+    const opened = await openLink(link.trim())
+    if (opened?.type !== 'opened') throw new Error(opened?.refusal)
+    const { header, records, stood } = opened.run
+    worlds.push(newWorld(header))
+    timelines.push(newTimeline(at(worlds, 0)))
+    for (const record of records) {
+      const step = recordedStep(pausedIfForked(at(worlds, -1), stood), record)
+      steps.push(step)
+      worlds.push(step.applied.world)
+      timelines.push(extendTimeline(at(timelines, -1), step))
+    }
+  })
+
+  it('has six steps from the partition on', () => {
+    expect(storyAt(-1).map(({ from, event, kind, title }) => [from, event, kind, title])).toEqual([
+      [13, 38, 'election', 'S1 wins term 1 with 3 of 5 votes'],
+      [120, 157, 'command', 'put x=1 goes to S1, and is committed'],
+      [197, 197, 'fault', 'A partition splits the network: S1 S2 | S3 S4 S5'],
+      [221, 235, 'election', 'S3 wins term 2 with 3 of 5 votes'],
+      [467, 482, 'command', 'put x=2 goes to S1, and waits'],
+      [597, 623, 'command', 'put x=3 goes to S3, and is committed'],
+      [1226, 1242, 'repair', 'The network heals; S1 steps down'],
+      [1251, 1253, 'replacement', 'S1 and S2 replace x=2'],
+    ])
+  })
+
+  it('says each with its cause', () => {
+    expect(sentences(storyAt(-1))).toEqual([
+      'S1 times out, asks for votes and wins term 1 with 3 of 5 votes. S4 and S5 also tried.',
+      'S1 stores x=1 on all 5 servers. A majority is enough, so it is committed.',
+      'A partition splits the network. S1 still leads, but reaches only S2.',
+      'S3 times out, asks for votes and wins term 2 with 3 of 5 votes. S1 does not know, and still acts as leader.',
+      'S1 stores x=2 on 2 of 5 servers. That is no majority, so the client waits.',
+      'S3 stores x=3 on 3 of 5 servers, so it is committed. x=2 still waits.',
+      'The network heals. S1 hears of term 2 from S3, and steps down.',
+      'S1 and S2 replace x=2 with the leader’s entries. It was never committed, so no promise is broken.',
+    ])
+  })
+
+  it('shows a write when every server knows of its commit, and explains it by the commit', () => {
+    const { event, whyEvent } = at(storyAt(-1), 1)
+    const known = Object.values(at(worlds, event).servers).map(
+      ({ server }) => server?.raft.commitIndex,
+    )
+    expect(known).toEqual([3, 3, 3, 3, 3])
+    expect(whyEvent).toBe(141)
+  })
+
+  it('says why S4 did not win', () => {
+    expect(at(storyAt(-1), 0).votes?.[0]?.losers[0]).toBe(
+      'S4 got 1 of 5: S1 and S5 had voted for themselves; S2 and S3 had already voted for S1.',
+    )
+  })
+
+  it('keeps a step’s key while the step grows', () => {
+    const latest = [120, 125, 141, 157].map((event) => at(storyAt(event), -1))
+    expect(titles(latest.slice(0, 3))).toEqual([
+      'put x=1 goes to the leader',
+      'put x=1 goes to S1',
+      'put x=1 goes to S1, and is committed',
+    ])
+    expect(new Set(latest.map(({ key }) => key)).size).toBe(1)
+  })
+
+  it('is the same array through heartbeats and retries', () => {
+    expect(storyAt(1225)).toBe(storyAt(623))
+    expect(storyAt(-1)).toBe(storyAt(1253))
+    expect(foldPlot(at(timelines, 1800).plot) === foldPlot(at(timelines, 1300).plot)).toBe(true)
+  })
+
+  it('is the same in a branch, wherever that begins', () => {
+    for (const event of [0, 20, 130, 230, 475, 610, 1230, 1251]) {
+      const cut = timelineUntil(at(timelines, -1), eventTimeOf(at(worlds, event)))
+      expect(storyOf(cut)).toEqual(storyAt(event))
+      expect(storyOf(steps.slice(event).reduce(extendTimeline, cut))).toEqual(storyAt(-1))
+    }
+  })
+
+  it('tells what it finds after skipped events, and that it missed some', () => {
+    const jumped = jumpTo(at(timelines, 160), at(worlds, 700))
+    expect(at(storyOf(jumped), -1).title).toBe(
+      'A partition splits the network: S1 S2 | S3 S4 S5; S3 wins term 2 with 3 of 5 votes; Some events are not told',
+    )
+    expect(storyOf(jumpTo(at(timelines, 1300), at(worlds, 2000)))).toBe(storyAt(1300))
+  })
+
+  it('finds the step of an event', () => {
+    expect([37, 38, 156, 157, 2000].map((event) => stepAt(storyAt(-1), event))).toEqual([
+      -1, 0, 0, 1, 7,
+    ])
+  })
+})
+
+async function storyOfScenario(text: string): Promise<readonly StoryStep[]> {
+  const parsed = parseScenario(text)
+  if (parsed.type === 'bad') throw new Error(JSON.stringify(parsed.errors))
+  const cluster = openDebugger(openSimulatedCluster(scenarioHeader))
+  expect((await runScenario(parsed.scenario, cluster)).failures).toEqual([])
+  await cluster.verify()
+  return storyOf(cluster.state().branches.at(-1)?.timeline ?? expect.unreachable())
+}
+
+const led = `cluster S1 S2 S3
+node S1 role=leader term=1 vote=S1 log=1:x~1 commit=1
+node S2 term=1 vote=S1 log=1:x~1 commit=1
+node S3 term=1 vote=S1 log=1:x~1 commit=1
+ready`
+
+describe('the story of', () => {
+  it.each<{ what: string; lines: string; told: readonly string[] }>([
+    {
+      what: 'a snapshot that keeps a tail',
+      lines: 'opt tail=1; put A x=2 @S1; settle; hb S1; settle; snapshot S2; snapshot S3',
+      told: [
+        'The option snapshotTail is now 1, on all servers.',
+        'S1 stores x=2 on all 3 servers. A majority is enough, so it is committed.',
+        'S2 and S3 take a snapshot up to index 2. Each keeps the last entry too, for followers that are only a little behind.',
+      ],
+    },
+    {
+      what: 'a snapshot that is sent',
+      lines: 'crash S3; put A x=2 @S1; settle; snapshot S1; restart S3; hb S1; settle',
+      told: [
+        'S3 crashes. 2 of 3 servers still run, which is a majority.',
+        'S1 stores x=2 on 2 of 3 servers, so it is committed.',
+        'S1 takes a snapshot up to index 2. It drops the entries that the snapshot holds.',
+        'S3 restarts as a follower, with the term and the log from its disk.',
+        'S3 installs S1’s snapshot up to index 2, because S1 no longer has the entries that it lacks.',
+      ],
+    },
+    {
+      what: 'a torn write',
+      lines: 'put A x=2 @S1; settle; crash S3 tear; restart S3; hb S1; settle; hb S1; settle',
+      told: [
+        'S1 stores x=2 on all 3 servers. A majority is enough, so it is committed.',
+        'S3 crashes, and its disk holds only half of its last write.',
+        'S3 restarts and finds its last write incomplete. It drops that write, so its log loses x=2.',
+        'S3 catches up: S1 sends it x=2, which it lacked.',
+      ],
+    },
+    {
+      what: 'a new member, and one that goes',
+      lines: 'add S4; settle; remove S2; settle',
+      told: [
+        'S4 joins as a learner. It gets the log, but does not count for a majority.',
+        'S4 becomes a voter, because it has caught up. A majority is now 3 of 4.',
+        'S2 is removed from the cluster. A majority is now 2 of 3.',
+      ],
+    },
+    {
+      what: 'a change of leader on request',
+      lines: 'transfer S1>S2; settle',
+      told: ['S1 hands over its leadership, and S2 wins term 2 with 2 of 3 votes.'],
+    },
+    {
+      what: 'a write whose leader crashes',
+      lines: 'opt noop=true; put A x=2 @S1; deliver AE *>S2; crash S1; timeout S2; settle',
+      told: [
+        'The option noop is now on, on all servers.',
+        'S1 stores x=2 on 2 of 3 servers so far. It is committed once S1 knows that a majority has it.',
+        'The leader S1 crashes. 2 of 3 servers still run, enough to elect another leader.',
+        'S2 times out, asks for votes and wins term 2 with 2 of 3 votes.',
+        'S2 stores x=2 on all 3 servers. A majority is enough, so it is committed.',
+      ],
+    },
+    {
+      what: 'reads',
+      lines: 'get A x @S1; settle; get B y @S2 mode=local; settle',
+      told: [
+        'S1 replies with x=1, after the read has gone through the log.',
+        'S2 replies that y is absent, from its own memory, which may be out of date.',
+      ],
+    },
+    {
+      what: 'a write to a follower',
+      lines: 'put A x=2 @S2; settle',
+      told: ['S2 refuses put x=2, because it does not lead. It names S1 as the leader.'],
+    },
+    {
+      what: 'a write whose replies are cut off',
+      lines: 'cut S2>S1; cut S3>S1; put A x=2 @S1; settle',
+      told: [
+        'The links S2 → S1, S3 → S1 are cut. S1 still leads, but reaches no other voter.',
+        'S1 stores x=2 on all 3 servers, but too few replies reach it, so the client waits.',
+      ],
+    },
+    {
+      what: 'a freeze',
+      lines: 'freeze S2; thaw S2',
+      told: [
+        'S2 is frozen. It keeps its memory but does nothing, and its messages wait.',
+        'S2 thaws. It goes on where it stopped, and reads the messages that waited.',
+      ],
+    },
+    {
+      what: 'a majority that crashes and restarts',
+      lines: 'crash S2; crash S3; restart S3; restart S2',
+      told: [
+        'S2 and S3 crash. Only 1 of 3 servers still runs. That is no majority.',
+        'S2 and S3 restart as followers, with the terms and the logs from their disks.',
+      ],
+    },
+    {
+      what: 'a server that times out alone',
+      lines: 'part S3|S1,S2; timeout S3; settle; timeout S3; settle',
+      told: [
+        'A partition splits the network. S1 still leads and reaches a majority, but not S3.',
+        'S3 asks for votes, but reaches only 1 of 3 servers. That is no majority, so every try fails.',
+      ],
+    },
+  ])('$what', async ({ lines, told }) => {
+    const story = await storyOfScenario(`${led}\n${lines.replaceAll('; ', '\n')}`)
+    expect(sentences(story)).toEqual(told)
+  })
+
+  it('a committed write that a disk loses has the violation, and the broken promise', async () => {
+    const loss =
+      'crash S3; put A x=2 @S1; settle; crash S1; crash S2 lose=1; restart S2; restart S3'
+    const rest = 'timeout S3; settle; put B y=1 @S3; settle; restart S1; hb S3; settle'
+    const story = await storyOfScenario(`${led}; ${loss}; ${rest}`.replaceAll('; ', '\n'))
+    expect(titles(story).slice(0, 7)).toEqual([
+      'S3 crashes',
+      'put x=2 goes to S1, and is committed',
+      'The leader S1 crashes',
+      'S2 crashes with a damaged disk',
+      'S2 restarts without x=2',
+      'S3 restarts',
+      'S3 wins term 2 with 2 of 3 votes; Leader Completeness is broken',
+    ])
+    expect(story[6]?.kind).toBe('violation')
+    expect(story.at(-1)?.sentence).toBe(
+      'S1 replaces x=2 with the leader’s entries. Index 2 was committed, so a promise is broken.',
+    )
+  })
+
+  it('a split vote is one step', async () => {
+    const story = await storyOfScenario(`cluster S1 S2 S3 S4
+timeout S1
+timeout S4
+deliver RV S1>S2
+deliver RV S4>S3
+settle
+timeout S4
+settle`)
+    expect(sentences(story)).toEqual([
+      'The votes split, so term 1 has no winner. S4 wins term 2 with 3 of 4 votes.',
+    ])
+    expect(story[0]?.votes?.flatMap(({ losers }) => losers)).toEqual([
+      'S1 got 2 of 4: S3 had already voted for S4; S4 had voted for itself.',
+      'S4 got 2 of 4: S1 had voted for itself; S2 had already voted for S1.',
+    ])
+  })
+
+  it('an election with a dropped vote is one step', async () => {
+    const story = await storyOfScenario(`cluster S1 S2 S3
+crash S3
+timeout S1
+deliver RV S1>S2
+drop RVR S2>S1
+timeout S2
+settle`)
+    expect(titles(story)).toEqual([
+      'S3 crashes',
+      'S2’s vote for S1 is dropped',
+      'S2 wins term 2 with 2 of 3 votes',
+    ])
+    expect(story[2]?.sentence).toMatch(/^A vote is lost, and term 1 has no winner\./u)
+    expect(story[2]?.votes?.[0]?.losers).toEqual([
+      'S1 got 1 of 3: S2 said yes, but its vote was lost; S3 was down.',
+    ])
+  })
+
+  it('a candidate with an old log names the refusal', async () => {
+    const lines =
+      'crash S3\nput A x=2 @S1\nsettle\ncrash S1\nrestart S3\ntimeout S3\nsettle\ntimeout S2\nsettle'
+    const story = await storyOfScenario(`${led}\n${lines}`)
+    const election = story.find(({ kind }) => kind === 'election')
+    expect(election?.votes?.[0]?.losers).toEqual([
+      'S3 got 1 of 3: S1 was down; S2 had a newer log.',
+    ])
+  })
+
+  it('many writes in a row is their sum, and a write after a fault is told again', async () => {
+    const puts = Array.from({ length: 40 }, (_, i) => `put P${i} x=${i} @S1\nsettle`).join('\n')
+    const story = await storyOfScenario(`${led}\n${puts}\ncrash S3\nput A y=1 @S1\nsettle`)
+    expect(titles(story)).toEqual([
+      '40 writes committed',
+      'S3 crashes',
+      'put y=1 goes to S1, and is committed',
+    ])
+  })
+})

@@ -1,0 +1,47 @@
+import { append, emptyList, slice, type List } from '../../../core/lib/persistent-list'
+import { extendPlot, newPlot, plotAfterJump } from '../plot/extend-plot'
+import { emptyPlot, type Plot } from '../plot/plot'
+import { lastOf } from './event-list'
+import type { LazyPlot, PlotVersion } from './lazy-plot'
+
+const maxVersions = 4096
+
+/** Folds the events that wait, which frees them, and returns the plot after the last. */
+export function foldPlot(lazy: LazyPlot): Plot {
+  const waiting: LazyPlot[] = [lazy]
+  for (let each = lazy; 'before' in each.state; each = each.state.before)
+    waiting.push(each.state.before)
+  let versions = emptyList<PlotVersion>()
+  for (const each of waiting.toReversed()) {
+    versions = versionsAfter(versions, each)
+    each.state = { type: 'folded', versions }
+  }
+  return lastOf(versions)?.plot ?? emptyPlot
+}
+
+function versionsAfter(versions: List<PlotVersion>, { event, state }: LazyPlot): List<PlotVersion> {
+  if (state.type === 'folded') return state.versions
+  if (state.type === 'start') return addVersion(versions, event, newPlot(state.world))
+  const before = lastOf(versions)?.plot ?? emptyPlot
+  const plot =
+    state.type === 'step'
+      ? extendPlot(before, state.step)
+      : plotAfterJump(before, state.world, event - state.before.event)
+  return plot === before ? versions : addVersion(versions, event, plot)
+}
+
+/**
+ * If there are too many versions, some of the older half are dropped: first those that only add to a sum. A branch from
+ * there then begins with a slightly older plot.
+ */
+function addVersion(before: List<PlotVersion>, event: number, plot: Plot): List<PlotVersion> {
+  const versions = append(before, [{ event, plot, digest: 0 as const }])
+  if (versions.size <= maxVersions) return versions
+  const all = slice(versions, 0, versions.size)
+  const older = all.slice(0, all.length >>> 1)
+  const latest = (i: number) => all[i]?.plot.episodes.at(-1)
+  const onlyAdds = (i: number) => latest(i)?.type === 'sum' && latest(i)?.key === latest(i - 1)?.key
+  const lean = older.filter((_, i) => i % 2 === 0 || !onlyAdds(i))
+  const kept = lean.length < older.length * 0.9 ? lean : older.filter((_, i) => i % 2 === 0)
+  return append(append(emptyList<PlotVersion>(), kept), all.slice(older.length))
+}

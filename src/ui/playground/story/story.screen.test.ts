@@ -1,0 +1,146 @@
+import { createElement, Profiler } from 'react'
+import { describe, expect, it } from 'vitest'
+
+import { s1, s2 } from '../../../core/server/testing/servers'
+import { logIndex, serverId } from '../../../core/raft/index'
+import { plainHeader } from '../../../core/world/testing/header'
+import type { Selection } from '../../../playground/debug/recording/shared-run'
+import { openApp, sees } from '../../app/testing/open-app'
+import { drawn } from '../../app/testing/clock'
+import { all, becomes, seesTexts, textsOf } from '../../app/testing/read-page'
+import { EventsAt } from './EventsAt'
+import { StoryList } from './StoryList'
+
+const story = `cluster S1 S2 S3
+timeout S1
+settle
+put c1.a x=1 @S1
+settle
+crash S3
+restart S3`
+const only = createElement(StoryList)
+
+describe('the story', () => {
+  it('tells the run oldest first, with the newest step marked', async () => {
+    await openApp('#/sandbox', { scenario: story, only })
+    await seesTexts('li', [
+      'S1 wins term 1 with 2 of 3 votes Votes',
+      'put x=1 goes to S1, and is committed',
+      'S3 crashes',
+      'S3 restarts Why',
+    ])
+  })
+
+  it('opens an election to its votes, and says why a candidate lost', async () => {
+    const scenario = 'cluster S1 S2 S3\ntimeout S1\ntimeout S3\nsettle'
+    const app = await openApp('#/sandbox', { scenario, only })
+    await app.press('Votes')
+    await seesTexts('li p, tr', [
+      'S3 got 1 of 3: S1 had voted for itself; S2 had already voted for S1.',
+      'term 1 for S1 for S3',
+      'S1 ✓ yes ✕ voted for itself',
+      'S2 ✓ yes ✕ voted for S1',
+      'S3 ✕ voted for itself ✓ yes',
+    ])
+    expect(textsOf('[aria-expanded=true]')).toEqual(['Votes'])
+    await app.press('Votes')
+    await seesTexts('tr', [])
+  })
+
+  it('goes to the step that is pressed, dims later ones, and leads to why', async () => {
+    const app = await openApp('#/sandbox', { scenario: story, only })
+    await app.press('S3 crashes')
+    await seesTexts('li[aria-current=step]', ['S3 crashes Why'])
+    expect(app.debugStore.getState().moment?.event).toBe(25)
+    await seesTexts('li[data-later=true]', ['S3 restarts'])
+    expect(textsOf('li > [tabindex="0"]')).toEqual(['S3 crashes'])
+    await app.press('Why')
+    await becomes(() => app.viewStore.getState().selection, { type: 'event', event: 25 })
+  })
+
+  it('is walked by the arrow keys, round its ends', async () => {
+    const { user } = await openApp('#/sandbox', { scenario: story, only })
+    await sees('Votes')
+    const buttons = all('ol button')
+    buttons[0]?.focus()
+    await user.keyboard('{ArrowDown}')
+    expect(document.activeElement).toBe(buttons[1])
+    await user.keyboard('{ArrowUp}{ArrowUp}')
+    expect(document.activeElement).toBe(buttons.at(-1))
+  })
+
+  it('does not render for heartbeats', async () => {
+    let renders = 0
+    const counted = createElement(Profiler, { id: 'story', onRender: () => renders++ }, only)
+    const { cluster } = await openApp('#/sandbox', { scenario: story, only: counted })
+    await sees('S3 restarts')
+    const before = renders
+    await cluster.request({ type: 'timeout', server: s1, timer: 'heartbeat' })
+    for (let i = 0; i < 4; i++) await cluster.request({ type: 'step' })
+    await drawn()
+    expect(renders).toBe(before)
+    await cluster.request({ type: 'crash', server: s2, fault: null })
+    await sees('S2 crashes')
+    expect(renders).toBeGreaterThan(before)
+  })
+
+  it('lists every event on request, also those after the shown moment', async () => {
+    const app = await openApp('#/sandbox', { scenario: 'cluster S1 S2\ntimeout S1\nsettle', only })
+    await app.press('Show every event')
+    await seesTexts('li', [
+      '4 S1 times out: it has not heard from a leader of term 0 §5.2',
+      '4 S1 becomes a candidate in term 1 and votes for itself §5.2',
+      '6 S2 moves to term 1 after a message from S1 §5.1',
+      '6 S2 votes for S1 in term 1: both logs end at (0, t0) §5.2, §5.4.1',
+      '8 S1 counts S2’s vote: 2 of 2 votes, needs 2 §5.2',
+      '8 S1 leads term 1 with 2 of 2 votes §5.2 Why',
+    ])
+    const rows = textsOf('li > button:first-child')
+    await app.press(/S2 votes/u)
+    await seesTexts('li[aria-current=step]', [
+      '6 S2 votes for S1 in term 1: both logs end at (0, t0) §5.2, §5.4.1 Why',
+    ])
+    await seesTexts('li > button:first-child', rows)
+    app.viewStore.setState({ selection: { type: 'server', server: serverId('S2') } })
+    await becomes(() => all('li[data-selected=true]').length, 2)
+    await app.press('Back to the story')
+    await seesTexts('li[data-later=true]', ['S1 wins term 1 with 2 of 2 votes Votes'])
+  })
+
+  it('says when nothing has happened', async () => {
+    await openApp('#/sandbox', { header: plainHeader, only })
+    await sees('Nothing has happened yet.')
+  })
+})
+
+describe('the events of a selection', () => {
+  const open = (selection: Selection) =>
+    openApp('#/sandbox', { scenario: story, only: createElement(EventsAt, { selection }) })
+
+  it('leave out the name of a server, and lead to their event', async () => {
+    const app = await open({ type: 'server', server: s2 })
+    await seesTexts('h3, li', [
+      'Events at S2',
+      '19 appends 1 entry from S1: its log now ends at index 1 §5.3',
+      '7 votes for S1 in term 1: both logs end at (0, t0) §5.2, §5.4.1',
+      '7 moves to term 1 after a message from S1 §5.1',
+    ])
+    await app.press(/votes for S1/u)
+    await becomes(
+      () => [app.debugStore.getState().moment?.event, app.viewStore.getState().selection],
+      [7, { type: 'event', event: 7 }],
+    )
+  })
+
+  it('are those of a link', async () => {
+    const scenario = 'cluster S1 S2 S3\ntimeout S1\ndrop RV'
+    const selection = { type: 'link', a: s2, b: s1 } as const
+    await openApp('#/sandbox', { scenario, only: createElement(EventsAt, { selection }) })
+    await seesTexts('h3, li', ['Events on S2–S1', '7 RequestVote from S1 to S2 is dropped by hand'])
+  })
+
+  it('are none for an entry that does not exist', async () => {
+    await open({ type: 'entry', server: s1, index: logIndex(9) })
+    await seesTexts('h3, p', ['Events at index 9', 'None recently.'])
+  })
+})
