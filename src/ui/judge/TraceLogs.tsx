@@ -2,10 +2,9 @@ import { useState } from 'react'
 
 import { observedEntry, unobserved, type ObservedServer } from '../../judge/trace-run/trace-run'
 import { shortNames } from '../../judge/trace-run/trace-words'
-import { variablesOf } from '../picture/logs/LogGrid'
+import { LogCell, variablesOf } from '../picture/logs/LogCell'
 import logStyles from '../picture/logs/LogGrid.module.css'
-import { LogCell } from '../picture/logs/LogRow'
-import { logLayout, widthOfLogs } from '../picture/logs/log-layout'
+import { logLayout, widthOfCell, type LogLayout } from '../picture/logs/log-layout'
 import { fitText } from '../picture/logs/log-texts'
 import { RoleGlyph } from '../parts/RoleGlyph'
 import { useMedia } from '../parts/use-media'
@@ -43,7 +42,7 @@ export function TraceLogs({ cursor }: CursorProps) {
       tabIndex={0}
       aria-label="Logs"
     >
-      <div className={logStyles.bar}>
+      <div className={logStyles.foot}>
         <h2>Logs</h2>
         <p className={logStyles.readout}>
           {isStated(step) ? 'solid: up to that server’s commitIndex' : 'as sent or acknowledged'}
@@ -54,7 +53,7 @@ export function TraceLogs({ cursor }: CursorProps) {
       <div className={logStyles.scroll}>
         <table
           className={logStyles.table}
-          style={{ width: widthOfLogs(layout, indexes.length) }}
+          style={{ width: layout.head + indexes.length * layout.wide }}
           role="grid"
           aria-label="Logs of all servers, one column an index"
           onClick={({ target }) => goToEntry(target)}
@@ -69,6 +68,7 @@ export function TraceLogs({ cursor }: CursorProps) {
                 server={servers[i] ?? unobserved}
                 indexes={indexes}
                 scale={cursor.scale}
+                form={layout.form}
                 focus={name === (step.message?.request ?? step.message)?.to ? focus : null}
               />
             ))}
@@ -91,10 +91,11 @@ interface RowProps {
   readonly server: ObservedServer
   readonly indexes: readonly number[]
   readonly scale: Scale
+  readonly form: LogLayout['form']
   readonly focus: number | null
 }
 
-function Row({ name, short, server, indexes, scale, focus }: RowProps) {
+function Row({ name, short, server, indexes, scale, form, focus }: RowProps) {
   return (
     <tr data-known={server.log !== null && 'stated' in server.log}>
       <th scope="row" title={name}>
@@ -109,15 +110,13 @@ function Row({ name, short, server, indexes, scale, focus }: RowProps) {
           <LogCell
             key={index}
             id={name}
-            column={index}
+            index={index}
             term={term}
-            state={isCommitted ? 'committed' : 'stored'}
-            seal={isCommitted ? 'known' : 'none'}
-            command={fitText(command || '?', commandLength)}
-            isSnapshotEnd={false}
+            state={term === null ? null : isCommitted ? 'committed' : 'stored'}
+            text={fitText(command || '?', commandLength)}
+            form={form}
+            isCommitted={isCommitted}
             isSelected={index === focus}
-            matchOf={null}
-            nextOf={null}
             label={`${name}, index ${index}, ${description}`}
           />
         )
@@ -152,19 +151,16 @@ function useColumns({ run, step }: Cursor, width: number) {
   // One more column shows that any log may be longer.
   const end =
     Math.max(run.firstIndex - 1, focus ?? -1, ...servers.map(({ log }) => log?.through ?? -1)) + 1
-  const lengths = {
-    commandLength,
-    termLength: String(Math.max(...servers.map(({ term }) => term ?? 0))).length,
-    valuesLength: 0,
-    votersLength: 0,
-    indexLength: String(end).length,
-  }
-  const layout = logLayout(
-    { ...lengths, rows: 0, columns: 0 },
-    isFlat ? 'inline' : 'stacked',
-    44 + 9 * Math.max(...names.map(({ length }) => length)),
+  const termLength = String(Math.max(...servers.map(({ term }) => term ?? 0))).length
+  const plain = logLayout(
+    { rows: 0, termLength, valuesLength: 0, notesLength: 0, head: 'name' },
+    13,
+    isFlat ? 28 : 42,
   )
-  const columns = Math.max(1, Math.floor((width - 40 - layout.head) / layout.pitch))
+  const longest = { text: ' '.repeat(commandLength), isQuiet: false, times: 1 }
+  const head = 44 + 9 * Math.max(...names.map(({ length }) => length))
+  const layout = { ...plain, head, wide: widthOfCell(longest, plain) }
+  const columns = Math.max(1, Math.floor((width - 40 - head) / layout.wide))
   // A finding may be about one entry in the middle of a long request.
   const finding = step.mark === 'forbidden' ? run.verdict.finding : null
   const by = paged.step === step ? paged.by : 0

@@ -1,5 +1,6 @@
 import { createContext, useContext } from 'react'
 
+import type { World } from '../../core/world/world'
 import type { Target } from '../../runtime/scenario/language/syntax'
 import { usualParts, type PicturePart } from '../../runtime/scenario/language/picture-parts'
 
@@ -15,8 +16,8 @@ export interface PictureSpec {
   readonly bareTerm: number
   /** Whether the column of values is there before the first write, so that the logs don't move then. */
   readonly hasWrites?: boolean
-  /** Whether cells show nothing but the commands of clients. */
-  readonly onlyCommands?: boolean
+  /** In a lesson: the world that the step's changes are marked against, or null. Absent elsewhere. */
+  readonly before?: World | null
 }
 
 /** The picture outside lessons. */

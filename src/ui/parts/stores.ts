@@ -1,5 +1,6 @@
 import { createContext, useContext } from 'react'
 
+import type { World } from '../../core/world/world'
 import type { Cluster } from '../../runtime/cluster/cluster'
 import type { Debugger } from '../../playground/debug/debugger'
 import { openDebugger } from '../../playground/debug/open-debugger'
@@ -20,6 +21,8 @@ export interface Stores {
   readonly clusterStore: ClusterStore
   readonly debugStore: DebugStore
   readonly viewStore: ViewStore
+  /** For a still of a lesson's step: the world that its changes are marked against. */
+  readonly before?: World | null
 }
 
 export const StoresContext = createContext<Stores | null>(null)

@@ -74,11 +74,10 @@ export function FirstRunSlide({ firstRun }: { readonly firstRun: FirstRun }) {
   )
 }
 
-/** A new visitor can read commands, but no terms in cells, sessions, no-ops or safety properties. */
+/** A new visitor knows nothing yet of safety rules or voters. */
 const plainPicture: PictureSpec = {
   ...usualSpec,
   parts: new Set([...usualSpec.parts].filter((part) => part !== 'verdict' && part !== 'members')),
-  onlyCommands: true,
 }
 
 /** After the crash come a partition and its end. */

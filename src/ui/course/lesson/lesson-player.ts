@@ -1,6 +1,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 
 import { createTaskQueue, type TaskQueue } from '../../../runtime/cluster/task-queue'
+import type { World } from '../../../core/world/world'
 import type { Debugger } from '../../../playground/debug/debugger'
 import type { Answer, Lesson, Question } from '../../../course/lesson/lesson'
 import { ending } from '../../../route'
@@ -24,6 +25,8 @@ export interface Playback {
   readonly isPaused: boolean
   /** A rehearsed picture that is shown while the servers are elsewhere. */
   readonly still: Stores | null
+  /** The world that the servers' changes are marked against. Null while they may be in another step. */
+  readonly before: World | null
   /** The answer whose reason is shown. */
   readonly chosen: Answer | null
   readonly problem: string | null
@@ -185,10 +188,10 @@ export class LessonPlayer {
           if (isLatest()) await cluster.request(move)
         // The last event has happened, so there is nothing left to pause.
         clock.setPaused(false)
-        set({ ...atRest, text, still: null })
+        set({ ...atRest, text, still: null, before: run.picture(index)?.before ?? null })
       })
     } catch (error) {
-      set({ ...atRest, index, problem: problemText(error) })
+      set({ ...atRest, index, before: null, problem: problemText(error) })
     }
   }
 
@@ -201,7 +204,7 @@ export class LessonPlayer {
     const chosen = isReplay
       ? before.chosen
       : (answers.find(({ isRight }) => isRight && isSolved) ?? null)
-    const start = { ...atRest, index, text, chosen, hasMotion, problem: null }
+    const start = { ...atRest, index, text, chosen, hasMotion, before: null, problem: null }
     const isReady = before.phase === 'ready'
     if (!isReplay && (before.text === '' || index !== before.index + 1)) {
       const isRecorded = isReady && this.live?.run.picture(index) != null
@@ -210,7 +213,12 @@ export class LessonPlayer {
     const { stores: still } = await this.rehearsed(index - 1)
     const banner = bannerOf(this.lesson, index)
     return banner === null
-      ? { ...start, phase: 'moving', still: isReady && !isReplay ? null : still }
+      ? {
+          ...start,
+          phase: 'moving',
+          still: isReady && !isReplay ? null : still,
+          before: stores.before ?? null,
+        }
       : { ...start, phase: 'covered', banner, still }
   }
 }
@@ -225,6 +233,7 @@ const nothingShown: Playback = {
   hasMotion: false,
   isPaused: false,
   still: null,
+  before: null,
   chosen: null,
   problem: null,
 }

@@ -40,6 +40,8 @@ interface Keyframe extends Point {
 /** A picture that was reached, so that the learner can go back to it. */
 export interface Picture extends Point {
   readonly world: World | null
+  /** The world of the step before, or after a rewind the one that the motion starts from. Null in the first step. */
+  readonly before: World | null
   readonly text: string
   /** The motion that led to it. */
   readonly keyframes: readonly Keyframe[]
@@ -124,11 +126,13 @@ async function playNext(run: Run, pacer: Pacer | undefined): Promise<Picture> {
   const keyframes: Keyframe[] = []
   run.motion = null
   await take(unseen)
+  const earlier = pictures.at(-1)?.world ?? null
+  const before = isRewind(lesson, pictures.length) ? scenario.world() : earlier
   await pacer?.begin()
   run.motion = { keyframes, pacer }
   await take(played)
   const text = scenario.say(next.say)
-  const picture = { ...present(cluster), world: scenario.world(), text, keyframes }
+  const picture = { ...present(cluster), world: scenario.world(), before, text, keyframes }
   pictures.push(picture)
   return picture
 }

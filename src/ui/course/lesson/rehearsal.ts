@@ -29,10 +29,11 @@ export function rehearse(lesson: Lesson): (step: number) => Promise<RehearsedSte
     const { question = null, look = null } = lesson.steps[step] ?? {}
     const { world } = stores.clusterStore.getState()
     const hasMotion = (run.picture(step)?.keyframes.length ?? 0) > 0
+    const still = stillOf(stores, selectionOf(question === null ? look : null, world))
     return {
       text,
       hasMotion,
-      stores: stillOf(stores, selectionOf(question === null ? look : null, world)),
+      stores: { ...still, before: run.picture(step)?.before ?? null },
     }
   }
   return stepAt

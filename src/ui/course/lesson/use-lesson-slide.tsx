@@ -35,11 +35,14 @@ interface LessonSlide {
 export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): LessonSlide {
   const stores = useStores()
   const { lesson } = player
-  const { index, text, phase, banner, still, problem, isAsking } = usePlayerState(player)
+  const { index, text, phase, banner, still, before, problem, isAsking } = usePlayerState(player)
   const puzzle = usePuzzle(player)
   const question = text === '' ? null : (lesson.steps[index]?.question ?? null)
   const hasLogs = useFrameStore((still ?? stores).clusterStore, ({ world }) => hasEntries(world))
-  const spec = useMemo(() => specOf(lesson, index, isAsking), [lesson, index, isAsking])
+  const spec = useMemo(
+    () => ({ ...specOf(lesson, index, isAsking), before }),
+    [lesson, index, isAsking, before],
+  )
   const view = viewOf(spec.parts)
   const words = (
     <>

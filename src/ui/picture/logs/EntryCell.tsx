@@ -5,10 +5,10 @@ import styles from './EntryCell.module.css'
 import { isQuiet as isQuietText } from './log-texts'
 
 /**
- * stacked: "term 2" above the text. inline: one line with the text only, for a message or a sentence. narrow: the
- * number of the term only, for a long log.
+ * stacked: "term 2" above the text. flat: the number of the term beside it, for low rows. inline: the text only, for
+ * a message or a sentence. narrow: the number of the term only, for a long log.
  */
-export type CellForm = 'stacked' | 'inline' | 'narrow'
+export type CellForm = 'stacked' | 'flat' | 'inline' | 'narrow'
 
 /** new: it has just come, or was just committed. gone: it was just replaced or lost. torn: half of it is on disk. */
 export type CellMark = 'new' | 'gone' | 'torn'
@@ -36,7 +36,7 @@ interface EntryCellProps {
  */
 export function EntryCell(props: EntryCellProps) {
   const { term, text, isCommitted, form = 'stacked', mark, times = 1 } = props
-  const isNumber = term !== null && form !== 'stacked' && (form === 'narrow' || text === '')
+  const isNumber = term !== null && (form === 'narrow' || text === '')
   const isQuiet = props.isQuiet ?? isQuietText(text)
   return (
     <span
@@ -46,7 +46,8 @@ export function EntryCell(props: EntryCellProps) {
       data-committed={isCommitted}
       data-mark={mark}
     >
-      {form === 'stacked' && term !== null && <small>{`term ${term}`}</small>}
+      {form === 'stacked' && term !== null && <small>{isNumber ? 'term' : `term ${term}`}</small>}
+      {form === 'flat' && term !== null && !isNumber && <small>{term}</small>}
       {isNumber && <b>{term}</b>}
       {!isNumber && text !== '' && (
         <span>
@@ -55,6 +56,13 @@ export function EntryCell(props: EntryCellProps) {
         </span>
       )}
       {props.children}
+      {mark === 'new' && <i />}
+      {mark === 'torn' && (
+        <svg viewBox="0 0 9 30" aria-hidden="true">
+          <path d="M9 0H5L1 5l5 5-5 5 5 5-5 5 4 5h4" />
+          <path d="M5 0L1 5l5 5-5 5 5 5-5 5 4 5" />
+        </svg>
+      )}
     </span>
   )
 }

@@ -1,4 +1,4 @@
-import { tintOf } from '../../parts/server-view'
+import { EntryCell } from './EntryCell'
 import styles from './LogCells.module.css'
 
 interface LogCellsProps {
@@ -22,9 +22,7 @@ export function LogCells({ terms, name }: LogCellsProps) {
     >
       {name !== undefined && <b>{name}</b>}
       {terms.map((term, i) => (
-        <span key={i} data-tint={tintOf(term)}>
-          {term}
-        </span>
+        <EntryCell key={i} term={term} text="" form="narrow" isCommitted={false} />
       ))}
       {terms.length === 0 && <small>empty</small>}
     </span>

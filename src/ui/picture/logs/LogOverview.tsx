@@ -21,6 +21,9 @@ export function LogOverview({ log, start, end, firstSeen, seen, onGo }: LogOverv
   const columns = end - start + 1
   const lastSeen = Math.min(end, firstSeen + seen - 1)
   const cut = firstIndex(log) - start
+  const runs = termRuns(log)
+    .filter(({ last }) => last >= start)
+    .map((run) => ({ ...run, first: Math.max(start, run.first) }))
   const share = (n: number) => `${(n / columns) * 100}%`
   const go = (event: PointerEvent<HTMLDivElement>) => {
     const box = event.currentTarget.getBoundingClientRect()
@@ -53,7 +56,7 @@ export function LogOverview({ log, start, end, firstSeen, seen, onGo }: LogOverv
       }}
     >
       {cut > 0 && <i data-cut style={{ left: 0, width: share(cut) }} />}
-      {termRuns(log).map((run) => (
+      {runs.map((run) => (
         <i
           key={run.first}
           data-tint={tintOf(run.term)}

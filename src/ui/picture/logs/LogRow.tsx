@@ -1,51 +1,34 @@
-import { memo } from 'react'
-
 import { describeEntry } from '../../../core/explain/operation-words'
 import { count } from '../../../core/explain/words'
 import { entryAt, lastIndex, logIndex, type Entry } from '../../../core/raft/index'
-import { halvesOf } from '../../../core/world/queries'
-import type { ServerSlot } from '../../../core/world/world'
-import { RetryGlyph } from '../../parts/MarkGlyph'
 import { RoleGlyph } from '../../parts/RoleGlyph'
-import type { Parts, PictureSpec } from '../../parts/picture-context'
-import { roleWords, tintOf } from '../../parts/server-view'
+import type { PictureSpec } from '../../parts/picture-context'
+import { roleWords } from '../../parts/server-view'
+import { EntryCell } from './EntryCell'
+import { LogCell, type LogCellProps } from './LogCell'
 import styles from './LogGrid.module.css'
 import { LogNotes, LogValues } from './LogState'
 import type { Copies } from './copies'
-import type { Column } from './log-columns'
-import { maxCommandLength } from './log-layout'
-import { cellText, fitText, isQuiet } from './log-texts'
-import {
-  cellOf,
-  storedOn,
-  type Cell,
-  type Disks,
-  type LogsView,
-  type RowView,
-  type CellState,
-} from './log-view'
-import { isCommand, serialText, slideText, snapshotTexts, type NotesColumn } from './slide-texts'
+import { progressText } from './entry-words'
+import { smallWidth, widthOfCell, type LogLayout } from './log-layout'
+import type { Aside, Piece } from './log-rows'
+import { rangeText } from './log-texts'
+import { cellOf, storedOn, type Cell, type Disks, type LogsView } from './log-view'
+import { serialText, snapshotTexts, type NotesColumn } from './slide-texts'
+import type { Grid } from './use-grid'
 
 /** What all rows have in common. */
-export interface Columns {
+export interface Shared {
   readonly view: LogsView
+  readonly grid: Grid
   readonly disks: Disks
-  readonly columns: readonly Column[]
-  /** The room for values in characters; 0 without that column. */
-  readonly valuesLength: number
-  /** Whether there is room for `notes`. */
-  readonly hasVoters: boolean
   readonly notes: NotesColumn
   readonly spec: PictureSpec
-  readonly slots: readonly ServerSlot[]
   readonly copies: Copies | null
 }
 
-interface LogRowProps extends Columns {
-  readonly row: RowView
-  readonly slot: ServerSlot | undefined
-  /** For the index of each retry, that of an earlier attempt. */
-  readonly retries: ReadonlyMap<number, number>
+interface LogRowProps extends Shared {
+  readonly row: Grid['rows'][number]
   /** Has `row` if the server is selected or marked, and the indexes of such entries. */
   readonly selected: readonly ('row' | number | null)[]
 }
@@ -55,49 +38,52 @@ interface LogRowProps extends Columns {
  * logs move on, changing a cell costs less than replacing it.
  */
 export function LogRow(props: LogRowProps) {
-  const { row, slot, view, columns, selected, valuesLength, hasVoters } = props
-  const { id } = row
-  const place = view.servers.indexOf(id)
+  const { row, view, grid, selected, spec } = props
+  const { id, slot, pieces } = row
+  const { layout, content } = grid
   return (
-    <tr data-status={row.status} aria-rowindex={place + 2}>
+    <tr data-status={row.status} aria-rowindex={view.servers.indexOf(id) + 2}>
       <th
         scope="row"
         className={styles.head}
-        // The leader's mark overlaps the row below.
-        style={{ zIndex: 2 + view.servers.length - place }}
         data-selected={selected.includes('row')}
         data-head={id}
       >
         <RowName {...props} />
         {view.marked !== null && row.matchIndex === 0 && (
           <i
-            className={styles.matchNone}
+            className={styles.match}
             data-row={view.marked}
             title={`matchIndex: ${view.marked} does not know yet which entries ${id} has`}
           />
         )}
       </th>
-      {columns.map((column, i) =>
-        column.type === 'entries' ? (
-          <LogCell key={i} {...cellProps(props, column, columns[i - 1])} />
-        ) : (
-          <td key={i} role="gridcell" className={styles.elided}>
-            {elidedText(row, column.type, columns[i - 1])}
+      {pieces.map((piece, i) =>
+        piece.type === 'gap' || piece.type === 'more' ? (
+          <td key={piece.place} role="gridcell" className={styles.elided}>
+            {elidedText(piece, lastIndex(row.log))}
           </td>
+        ) : (
+          <LogCell key={piece.place} {...cellProps(props, piece, pieces[i - 1])} />
         ),
       )}
-      {hasVoters && slot && <LogNotes lines={props.notes.linesOf(slot)} />}
-      {valuesLength > 0 && slot && <LogValues slot={slot} room={valuesLength} />}
+      {grid.aside > 0 && (
+        <td role="gridcell" className={styles.aside} data-aside={id}>
+          {row.aside && (
+            <Ghosts {...row.aside} layout={layout} hasTerms={spec.parts.has('terms')} />
+          )}
+        </td>
+      )}
+      {layout.notes > 0 && <LogNotes lines={props.notes.linesOf(slot)} />}
+      {layout.values > 0 && <LogValues slot={slot} room={content.valuesLength} />}
     </tr>
   )
 }
 
-function RowName({ row, slot, view, spec: { parts } }: LogRowProps) {
-  const isDown = row.status === 'down'
-  const hasRole = parts.has('roles') || isDown
-  const progress = parts.has('commit') ? progressOf(row) : ''
-  const term = `term ${(slot?.server?.raft ?? slot?.disk)?.currentTerm}`
-  const note = view.isLocal ? term : row.status === 'up' ? `commit ${row.commitIndex}` : progress
+function RowName({ row, grid, spec: { parts } }: LogRowProps) {
+  const hasRole = parts.has('roles') || row.status === 'down'
+  const progress = parts.has('commit') ? progressText(row) : ''
+  const term = `term ${(row.slot.server?.raft ?? row.slot.disk).currentTerm}`
   const words = [
     row.id,
     hasRole && roleWords[row.role],
@@ -112,166 +98,167 @@ function RowName({ row, slot, view, spec: { parts } }: LogRowProps) {
       aria-label={words.filter(Boolean).join(', ')}
       title={progress}
     >
-      <RoleGlyph role={isDown ? 'down' : hasRole ? row.role : 'follower'} />
       {row.id}
-      <small>{note}</small>
+      {hasRole && row.role !== 'follower' && <RoleGlyph role={row.role} />}
+      {grid.content.head === 'term' && <small>{term}</small>}
     </button>
   )
 }
 
-function cellProps(
-  props: LogRowProps,
-  { index, showsCommands }: Extract<Column, { type: 'entries' }>,
-  before: Column | undefined,
-): LogCellProps {
-  const { row, view, disks, retries, selected } = props
-  const entry = entryAt(row.log, logIndex(index))
-  const isOnQuorum =
-    entry !== undefined &&
-    index > row.commitIndex &&
-    storedOn(disks, view, index, entry.term).isQuorum
-  const cell = cellOf(row, view, index, isOnQuorum)
-  const retryOf = retries.get(index)
-  const hasText = entry !== undefined && showsCommands && retryOf === undefined
+function Ghosts(props: Aside & { readonly layout: LogLayout; readonly hasTerms: boolean }) {
+  const { ghosts, lines, layout, hasTerms } = props
+  return (
+    <div>
+      {ghosts.map((ghost, i) => (
+        <span key={i} style={{ width: widthOfCell(ghost, layout) - layout.gap }}>
+          <EntryCell
+            {...ghost}
+            term={hasTerms ? ghost.term : null}
+            form={layout.form}
+            isCommitted={false}
+            mark="gone"
+          />
+        </span>
+      ))}
+      <small>
+        {lines.map((line) => (
+          <span key={line}>{`${line} `}</span>
+        ))}
+      </small>
+    </div>
+  )
+}
+
+function cellProps(props: LogRowProps, piece: Piece, before: Piece | undefined): LogCellProps {
+  const { row, view, grid, selected, spec } = props
+  const { first, last, place, span } = piece
+  const within = (index: 'row' | number | null) =>
+    typeof index === 'number' && first <= index && index <= last ? index : null
+  const chosen = selected.map(within).find((index) => index !== null)
+  const index = chosen ?? (piece.type === 'snapshot' ? last : first)
+  const width = grid.widths.slice(place, place + span).reduce((sum, each) => sum + each, 0)
   const length = lastIndex(row.log)
-  const endsOutOfView = before?.type !== 'entries' && length > 0 && length < index
-  const retry = retryOf === undefined ? '' : `, a retry of index ${retryOf}`
-  const usual: LogCellProps = {
+  const endsOutOfView = (before?.type ?? 'gap') === 'gap' && length > 0 && length < first
+  const empty: LogCellProps = {
     id: row.id,
-    column: index,
-    term: cell?.term ?? null,
-    state: cell?.state ?? 'stored',
-    seal: sealOf(row, cell, index),
-    command: hasText ? fitText(cellText(entry), maxCommandLength) : '',
-    isRetry: retryOf !== undefined,
+    index,
+    span,
+    state: null,
+    term: null,
+    text: '',
+    form: grid.layout.form,
+    isCommitted: false,
     note: endsOutOfView ? `← ${count(length, 'entry', 'entries')}` : '',
-    isSnapshotEnd: index === row.log.baseIndex,
-    isSelected: selected.includes(index),
-    matchOf: row.matchIndex === index ? view.marked : null,
-    nextOf: row.nextIndex === index ? view.marked : null,
-    label: labelOf(row, index, entry, cell, view.isLocal, props.spec.parts) + retry,
+    isSelected: chosen !== undefined,
+    leader: view.marked,
+    matchIndex: within(row.matchIndex),
+    nextIndex: within(row.nextIndex),
+    label: `${row.id}, index ${rangeText(first, last)}, no entry`,
   }
-  return view.isLocal ? onSlide(usual, props, showsCommands, before?.type !== 'entries') : usual
-}
-
-/** A cell with the parts that a slide draws. It has the room to repeat the command of a retry. */
-function onSlide(
-  cell: LogCellProps,
-  {
-    row,
-    slot,
-    slots,
-    columns,
-    copies,
-    spec: { parts, bareTerm, onlyCommands = false },
-  }: LogRowProps,
-  showsCommand: boolean,
-  isFirst: boolean,
-): LogCellProps {
-  if (slot === undefined) return cell
-  const { column, state, term } = cell
-  const hasCommit = parts.has('commit')
-  const serial = parts.has('sessions') ? serialText(entryAt(row.log, logIndex(column))) : ''
-  const isInBlock = state === 'snapshot' && parts.has('snapshot')
-  const [title, values] = (isInBlock && isFirst && snapshotTexts(slot, parts.has('terms'))) || []
-  const hasCommand = isCommand(entryAt(row.log, logIndex(column)))
-  const text =
-    showsCommand && (hasCommand || !onlyCommands) ? slideText(slots, slot, column, bareTerm) : ''
+  if (piece.type === 'empty') return empty
+  if (piece.type === 'entry') return { ...empty, ...entryProps(props, piece, width) }
+  const [title, holds] = snapshotTexts(row.slot, spec.parts)
+  const fits = (text: string) => smallWidth(text, grid.layout) + grid.layout.gap <= width
+  const kept = row.log.baseIndex < last ? `; the log keeps index ${row.log.baseIndex + 1} on` : ''
+  const values = spec.parts.has('snapshot') ? `, ${holds}` : ''
   return {
-    ...cell,
-    state: hasCommit || state === 'snapshot' ? state : 'applied',
-    seal: hasCommit ? cell.seal : 'none',
-    command: values ?? text,
-    isQuiet: !hasCommand,
-    // Without sessions, a retry counts like any other command.
-    isRetry: cell.isRetry === true && slot.server?.raft.rules.executeOnce !== false,
-    hidesTerm: onlyCommands || !parts.has('terms'),
-    subtitle: title ?? serial,
-    span: !isInBlock
-      ? undefined
-      : isFirst
-        ? columns.filter((each) => each.type === 'entries' && each.index <= row.log.baseIndex)
-            .length
-        : 0,
-    isCounted: copies?.index === column && copies.term === term,
-    label: [cell.label, serial, values].filter(Boolean).join(', '),
+    ...empty,
+    state: 'snapshot',
+    text: fits(title) ? title : fits('snapshot') ? 'snapshot' : '…',
+    subtitle: fits(holds) ? holds : '',
+    mark: row.change.isSnapshotNew ? 'new' : undefined,
+    label: `${row.id}, snapshot to index ${last}, term ${row.snapshotTerm}${values}${kept}`,
   }
 }
 
-/** Says that a log goes on after the column `before`: `⋯` in a gap, `+12 →` at the end. */
-function elidedText(row: RowView, type: 'gap' | 'more', before: Column | undefined): string {
-  const hidden = before?.type === 'entries' ? lastIndex(row.log) - before.index : 0
+function entryProps(props: LogRowProps, piece: Piece, width: number): Partial<LogCellProps> {
+  const { row, view, grid, disks, copies, spec } = props
+  const { first, last, text, isQuiet, times } = piece
+  const entry = entryAt(row.log, logIndex(first))
+  if (entry === undefined) return {}
+  const isOnQuorum = last > row.commitIndex && storedOn(disks, view, last, entry.term).isQuorum
+  const cell = cellOf(row, view, last, isOnQuorum)
+  if (cell === null) return {}
+  const hasCommit = spec.parts.has('commit')
+  const [knew, knows] = row.change.committed
+  const isNew = last >= row.change.firstNew || (hasCommit && last > knew && first <= knows)
+  const isTorn = last >= (row.tear?.first ?? Infinity)
+  const isWide = widthOfCell(piece, grid.layout) <= width
+  const serial = spec.parts.has('sessions') ? serialText(entry) : ''
+  const label = [labelOf(props, piece, entry, cell), serial, isTorn && row.tear?.words]
+  return {
+    state: hasCommit ? cell.state : 'applied',
+    term: spec.parts.has('terms') || !isWide || text === '' ? entry.term : null,
+    text,
+    isQuiet,
+    times,
+    form: isWide ? grid.layout.form : 'narrow',
+    // A crashed server knows nothing, but its disk has lost nothing.
+    isCommitted:
+      !hasCommit || cell.seal === 'known' || (row.status === 'down' && cell.state === 'committed'),
+    mark: isTorn ? 'torn' : isNew ? 'new' : undefined,
+    subtitle: isWide ? serial : '',
+    isCounted: copies?.index === first && copies.term === entry.term,
+    label: label.filter(Boolean).join(', '),
+  }
+}
+
+/** Says that a log goes on: `···` in a gap, `+12` at the end. */
+function elidedText({ type, last }: Piece, length: number): string {
+  const hidden = length - last
   if (hidden <= 0) return ''
   if (type === 'gap') return '···'
-  return `${hidden < 1000 ? `+${hidden}` : `${Math.floor(hidden / 1000)}k+`} →`
-}
-
-/** The state of the commit bar under a cell. The bar ends at the server's commit index. */
-function sealOf(row: RowView, cell: Cell | null, column: number) {
-  if (cell === null) return 'none'
-  return cell.seal === 'known' && column === row.commitIndex ? 'last' : cell.seal
-}
-
-function progressOf(row: RowView): string {
-  if (row.status === 'down') return 'on disk'
-  if (row.status !== 'up') return row.status
-  return row.lastApplied === row.commitIndex
-    ? `commit ${row.commitIndex}`
-    : `applied ${row.lastApplied} of ${row.commitIndex}`
+  return hidden < 100 ? `+${hidden}` : '→'
 }
 
 const spoken = {
-  snapshot: 'committed, compacted',
+  snapshot: 'committed',
   stored: 'not committed',
   majority: 'stored on a majority, not committed',
   committed: 'committed',
   applied: 'applied',
 }
 
-function labelOf(
-  row: RowView,
-  column: number,
-  entry: Entry | undefined,
-  cell: Cell | null,
-  isLocal: boolean,
-  parts: Parts,
-): string {
-  const { id, snapshotIndex, snapshotTerm } = row
-  if (cell?.state === 'snapshot') {
-    return `${id}, index ${column}, ${spoken.snapshot}: snapshot through ${snapshotIndex}, term ${snapshotTerm}`
-  }
-  if (entry === undefined || cell === null) return `${id}, index ${column}, no entry`
-  const unknown = cell.seal === 'unknown' ? `, ${id} does not know yet` : ''
+function labelOf(props: LogRowProps, piece: Piece, entry: Entry, cell: Cell): string {
+  const { row, view, spec } = props
+  const { first, last, times, retryOf } = piece
+  const isMixed = row.runs.some((run) => run.first === first && run.isMixed)
   const state =
-    isLocal && cell.state === 'stored' ? 'not known to be committed' : spoken[cell.state]
-  const differs = cell.differs ? ', differs from the leader' : ''
-  const term = parts.has('terms') ? `, term ${entry.term}` : ''
-  const commit = parts.has('commit') ? `, ${state}${unknown}` : ''
-  return `${id}, index ${column}${term}, ${describeEntry(entry)}${commit}${differs}`
+    view.isLocal && cell.state === 'stored' ? 'not known to be committed' : spoken[cell.state]
+  const words = [
+    `${row.id}, index ${rangeText(first, last)}`,
+    spec.parts.has('terms') && `term ${entry.term}`,
+    isMixed ? `${times} retries` : describeEntry(entry),
+    times > 1 && !isMixed && `sent ${times} times`,
+    spec.parts.has('commit') && state,
+    spec.parts.has('commit') && cell.seal === 'unknown' && `${row.id} does not know yet`,
+    cell.differs && 'differs from the leader',
+    retryOf !== undefined && !isMixed && `a retry of index ${retryOf}`,
+  ]
+  return words.filter(Boolean).join(', ')
 }
 
-/** The header: each column's index and width. `conflict` is the first index at which logs differ. */
-export function LogAxis(props: Columns & { readonly conflict: number | null }) {
-  const { view, columns, conflict, valuesLength, hasVoters } = props
-  const narrowest = Math.min(...columns.map(({ width }) => width))
-  // Every fifth index is written, even if it reaches over its neighbours. The others need the room.
-  const neededWidth = 2 * 6.6 * String(view.end).length - narrowest + 4
+/** The header: each column's indexes and width. The first index at which logs differ is marked. */
+export function LogAxis({ view, grid, notes }: Shared) {
+  const { layout, columns, widths } = grid
+  const isTight = smallWidth(String(grid.end), layout) + 4 > Math.min(...widths)
   const indexes = columns.map((column, i) => {
-    const style = { width: column.width }
-    if (column.type !== 'entries') return <td key={i} role="gridcell" style={style} />
-    const { index } = column
-    const isCut = index > 1 && index === view.start && view.start <= view.reference.baseIndex
+    const width = widths[i] ?? 0
+    if (column.type !== 'entries') return <td key={i} role="gridcell" style={{ width }} />
+    const { first, last } = column
+    const text = first > 1 && first === view.start ? `≤${last}` : rangeText(first, last)
+    // Every fifth index is written, even if it reaches over its neighbours. The others need the room.
+    const isFifth = first === last && first % 5 === 0
+    const isLeftOut = !isFifth && smallWidth(text, layout) + (isTight ? 8 : 0) > width
     return (
       <th
         key={i}
         scope="col"
-        aria-colindex={index + 1}
-        style={style}
-        data-conflict={index === conflict}
+        aria-colindex={first + 1}
+        style={{ width }}
+        data-conflict={!view.isLocal && first === grid.conflict}
       >
-        <span className={column.width < neededWidth && index % 5 !== 0 ? 'vh' : undefined}>
-          {isCut ? `≤${index}` : index}
-        </span>
+        <span className={isLeftOut ? 'vh' : undefined}>{text}</span>
       </th>
     )
   })
@@ -282,12 +269,17 @@ export function LogAxis(props: Columns & { readonly conflict: number | null }) {
           index
         </th>
         {indexes}
-        {hasVoters && (
-          <th scope="col" className={styles.voters}>
-            {props.notes.title}
+        {grid.aside > 0 && (
+          <th scope="col" style={{ width: grid.aside }}>
+            <span className="vh">lost or replaced</span>
           </th>
         )}
-        {valuesLength > 0 && (
+        {layout.notes > 0 && (
+          <th scope="col" className={styles.notes}>
+            {notes.title}
+          </th>
+        )}
+        {layout.values > 0 && (
           <th scope="col" className={styles.values}>
             values
           </th>
@@ -297,134 +289,8 @@ export function LogAxis(props: Columns & { readonly conflict: number | null }) {
   )
 }
 
-interface LogCellProps {
-  readonly id: string
-  readonly column: number
-  /** Null if the log has no entry at this index. */
-  readonly term: number | null
-  readonly state: CellState
-  readonly seal: 'none' | 'known' | 'unknown' | 'last'
-  readonly command: string
-  readonly isRetry?: boolean
-  /** Whether the text is drawn smaller, because it is no command. */
-  readonly isQuiet?: boolean
-  readonly hidesTerm?: boolean
-  /** A small line: a command's client and serial number, or where a snapshot ends. */
-  readonly subtitle?: string
-  /** Over how many columns the block of a snapshot reaches from here: 0 in all but its first. */
-  readonly span?: number | undefined
-  /** Whether it is one of the copies that are counted. */
-  readonly isCounted?: boolean
-  /** Stands in an empty cell, and may reach over the next ones. */
-  readonly note?: string
-  /** Whether this is the last entry that the snapshot replaces. */
-  readonly isSnapshotEnd: boolean
-  readonly isSelected: boolean
-  /** The leader, if this is its matchIndex or nextIndex for this server, else null. */
-  readonly matchOf: string | null
-  readonly nextOf: string | null
-  readonly label: string
-}
-
-/**
- * One entry of one server. All props are primitive values, so that React draws a cell again only if it has
- * changed.
- */
-export const LogCell = memo(function LogCell(props: LogCellProps) {
-  const { id, column, term, state, seal, command, isSelected, matchOf, nextOf, label } = props
-  const isCut = state === 'snapshot'
-  return (
-    <td
-      id={`log-${id}-${column}`}
-      role="gridcell"
-      aria-colindex={column + 1}
-      aria-label={label}
-      title={term === null ? undefined : label}
-      aria-selected={isSelected}
-      data-column={column}
-      data-server={id}
-      data-entry={term === null ? undefined : `${id}:${column}`}
-      data-state={term === null ? undefined : state}
-      data-seal={seal}
-      data-counted={props.isCounted}
-      className={styles.cell}
-    >
-      {props.span !== undefined && props.span > 0 && (
-        <span className={styles.block} style={{ width: `calc(${props.span}00% - 2px)` }}>
-          <small>{props.subtitle}</small>
-          {command}
-        </span>
-      )}
-      {term !== null && isCut && props.span === undefined && (
-        <span className={styles.cut} data-tint={tintOf(term)} data-end={props.isSnapshotEnd}>
-          {props.isSnapshotEnd && term}
-        </span>
-      )}
-      {term !== null && !isCut && (
-        <span className={styles.entry} data-tint={tintOf(term)} data-retry={props.isRetry}>
-          {props.hidesTerm !== true && <b>{term}</b>}
-          {props.isRetry && <RetryGlyph />}
-          {command !== '' && <span data-quiet={props.isQuiet ?? isQuiet(command)}>{command}</span>}
-          {props.subtitle && <small>{props.subtitle}</small>}
-        </span>
-      )}
-      {props.note && <small className={styles.note}>{props.note}</small>}
-      {matchOf !== null && (
-        <i
-          className={styles.match}
-          data-row={matchOf}
-          title={`matchIndex: ${matchOf} knows that ${id} has all entries up to ${column}`}
-        />
-      )}
-      {nextOf !== null && (
-        <i
-          className={styles.next}
-          data-row={nextOf}
-          title={`nextIndex: the next entry that ${nextOf} sends to ${id} is ${column}`}
-        />
-      )}
-    </td>
-  )
-})
-
-/**
- * On how many disks the leader's entry is, in bold from a majority on. During joint consensus one number for
- * the old and one for the new voters: `2+1`.
- */
-export function LogStored({ view, disks, columns, valuesLength, hasVoters }: Columns) {
-  const voters = halvesOf(view.configuration).map((half) => half.voters.length)
-  const cells = columns.map((column, i) => {
-    if (column.type !== 'entries') return <td key={i} role="gridcell" />
-    const { index } = column
-    const entry = entryAt(view.reference, logIndex(index))
-    const stored = entry === undefined ? null : storedOn(disks, view, index, entry.term)
-    return (
-      <td
-        key={i}
-        role="gridcell"
-        aria-colindex={index + 1}
-        data-majority={stored?.isQuorum === true}
-      >
-        {stored?.on.join('+')}
-      </td>
-    )
-  })
-  return (
-    <tfoot>
-      <tr aria-rowindex={view.servers.length + 2} className={styles.stored}>
-        <th scope="row" aria-colindex={1} title={`of ${voters.join('+')} voters`}>
-          stored on<span className="vh">, of {voters.join('+')}</span>
-        </th>
-        {cells}
-        {hasVoters && <td role="gridcell" className={styles.voters} />}
-        {valuesLength > 0 && <td role="gridcell" className={styles.values} />}
-      </tr>
-    </tfoot>
-  )
-}
-
 /** The number of copies, below the column of their entry. The line is there even if nothing is counted. */
-export function LogCopies({ view, columns, copies }: Columns) {
+export function LogCopies({ view, grid: { columns }, copies }: Shared) {
   return (
     <tfoot>
       <tr aria-rowindex={view.servers.length + 2} className={styles.copies}>
@@ -433,7 +299,7 @@ export function LogCopies({ view, columns, copies }: Columns) {
         </th>
         {columns.map((column, i) => (
           <td key={i} role="gridcell">
-            {column.type === 'entries' && column.index === copies?.index && (
+            {column.type === 'entries' && column.first === copies?.index && (
               <b
                 data-majority={copies.isMajority}
                 data-edge={i === 0 ? 'start' : i === columns.length - 1 ? 'end' : undefined}

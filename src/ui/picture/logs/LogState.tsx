@@ -29,7 +29,7 @@ export function LogValues({ slot, room }: { readonly slot: ServerSlot; readonly 
 /** Lines beside a log: the voters of its last configuration, or the server's sessions. */
 export function LogNotes({ lines }: { readonly lines: readonly string[] }) {
   return (
-    <td role="gridcell" className={styles.voters}>
+    <td role="gridcell" className={styles.notes}>
       <div>
         {lines.map((line) => (
           <span key={line}>{line}</span>

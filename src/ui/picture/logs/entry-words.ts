@@ -1,7 +1,9 @@
 import { describeEntry } from '../../../core/explain/operation-words'
+import { count } from '../../../core/explain/words'
 import { entryAt, lastIndex, logIndex, termAt, type ServerId } from '../../../core/raft/index'
 import { countText, neededText } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
+import type { Selection } from '../../../playground/store/selection-store'
 import {
   cellOf,
   disksOf,
@@ -13,7 +15,7 @@ import {
   type Stored,
 } from './log-view'
 
-/** One entry in words, for the line above the logs and for the inspector. */
+/** One entry in words, for the line below the logs and for the inspector. */
 export interface EntryWords {
   readonly term: number | null
   readonly command: string
@@ -32,7 +34,9 @@ export function entryWords(world: World, id: ServerId, index: number): EntryWord
     return {
       term: null,
       command: isCut ? snapshotText(row) : 'no entry',
-      fate: isCut ? `committed; compacted at ${id}` : `${id}’s log ends at ${lastIndex(row.log)}`,
+      fate: isCut
+        ? `committed; in the snapshot of ${id}`
+        : `${id}’s log ends at ${lastIndex(row.log)}`,
       stored: '',
     }
   }
@@ -53,7 +57,7 @@ export function entryWords(world: World, id: ServerId, index: number): EntryWord
     case 'majority':
     case 'stored': {
       const fate = cell.differs
-        ? overwritten(view, index)
+        ? whyReplaced(view, index)
         : index <= view.commitIndex
           ? 'not committed: another entry is committed at this index'
           : notCommitted(world, view, stored, entry.term)
@@ -63,6 +67,35 @@ export function entryWords(world: World, id: ServerId, index: number): EntryWord
     case undefined:
       return { ...words, fate: '' }
   }
+}
+
+/** The line below the logs about a selected entry or server. Null if neither is selected. */
+export function selectionWords(
+  world: World,
+  selection: Selection | null,
+): { readonly name: string; readonly text: string } | null {
+  if (selection?.type !== 'entry' && selection?.type !== 'server') return null
+  const { server } = selection
+  if (selection.type === 'entry') {
+    const { term, command, fate, stored } = entryWords(world, server, selection.index)
+    const copies =
+      stored !== '' && selection.index <= world.committed.index ? `; stored on ${stored}` : ''
+    const text = `${term === null ? '' : `term ${term}, `}${command}, ${fate}${copies}`
+    return { name: `${server}, index ${selection.index}`, text }
+  }
+  const row = rowView(world, server)
+  const marks = row.role === 'leader' ? '; ● matchIndex, ▲ nextIndex' : ''
+  const text = `${count(lastIndex(row.log), 'entry', 'entries')}, ${progressText(row)}${marks}`
+  return { name: server, text }
+}
+
+/** How far a server has committed and applied its log. */
+export function progressText(row: RowView): string {
+  if (row.status === 'down') return 'on disk'
+  if (row.status !== 'up') return row.status
+  return row.lastApplied === row.commitIndex
+    ? `commit ${row.commitIndex}`
+    : `applied ${row.lastApplied} of ${row.commitIndex}`
 }
 
 /** `snapshot through 120, term 3`. */
@@ -80,7 +113,7 @@ function committed(id: string, isKnown: boolean, isDown: boolean): string {
     : `committed, ${id} does not know yet`
 }
 
-function overwritten(view: LogsView, index: number): string {
+function whyReplaced(view: LogsView, index: number): string {
   return index <= lastIndex(view.reference)
     ? `not committed: ${view.leader} has another entry here`
     : `not committed: ${view.leader} does not have it`

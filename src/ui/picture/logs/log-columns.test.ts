@@ -1,20 +1,18 @@
-import { describe, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 
-import { leaderLog } from '../../../core/world/testing/sample-log'
-import { columnsSeen, evenColumns, followedIndex, placesFrom, shareWidth } from './log-columns'
+import { columnsSeen, followedColumn, placesFrom, shareWidth, type Wish } from './log-columns'
 import type { LogLayout } from './log-layout'
 
 const span = { start: 3, end: 30, seen: 8 }
 
 it.each([
-  [50, 40, 4],
-  [250, 40, 11],
-  [325, 40, 13],
+  [50, 40, 3],
+  [200, 40, 8],
+  [240, 40, 8],
   [500, 40, 21],
-  [200, 24, 9],
-  [200, 80, 7],
-])('%i pixels, with commands of %i, hold %i columns', (room, pitch, columns) => {
-  expect(columnsSeen(room, { pitch, narrow: 20 } as LogLayout)).toBe(columns)
+  [200, 80, 4],
+])('%i pixels, with commands of %i, hold %i columns', (room, wide, columns) => {
+  expect(columnsSeen(room, { wide, narrow: 20 } as LogLayout)).toBe(columns)
 })
 
 it.each([
@@ -26,7 +24,7 @@ it.each([
 ])(
   'with a conflict at %s and a leader’s log of %i, the view starts at %i',
   (conflict, newest, first) => {
-    expect(followedIndex(span, conflict, newest)).toBe(first)
+    expect(followedColumn(span, conflict, newest)).toBe(first)
   },
 )
 
@@ -40,37 +38,14 @@ it.each([
   expect(placesFrom(span, first, pinned).join(' ')).toBe(places)
 })
 
-describe('shareWidth', () => {
-  /** The indexes that show their commands. Index 5 is a no-op, and each command needs about 10 more pixels. */
-  function withCommands(room: number, conflict: number | null, retry = 0): readonly number[] {
-    const logs = [{ log: leaderLog, retries: new Map([[retry, 1]]) }]
-    return shareWidth([2, 3, 4, 5, 6, 'more'], logs, { room, narrow: 20, conflict }).flatMap(
-      (column) => (column.type === 'entries' && column.showsCommands ? column.index : []),
-    )
-  }
-
-  it.each([
-    ['none without room', 120, null, []],
-    ['the newest first, and no-ops last', 145, null, [4, 6]],
-    ['those at a conflict before the newest', 145, 2, [2, 3]],
-    ['only two at a conflict', 157, 2, [2, 3, 6]],
-    ['the newest if the conflict is out of view', 145, 1, [4, 6]],
-    ['all with much room', 600, null, [2, 3, 4, 5, 6]],
-  ])('shows commands: %s', (_, room, conflict, indexes) => {
-    expect(withCommands(room, conflict)).toEqual(indexes)
-  })
-
-  it('shows no command of a retry', () => {
-    expect(withCommands(600, null, 4)).toEqual([2, 3, 5, 6])
-  })
-})
-
 it.each([
-  ['term', false],
-  ['inline', true],
-])('on a slide, cells of the form %s show commands: %s', (form, showsCommands) => {
-  expect(evenColumns([4, 'gap'], { pitch: 40, form } as LogLayout)).toEqual([
-    { type: 'entries', index: 4, width: 40, showsCommands },
-    { type: 'gap', width: 40 },
-  ])
+  ['nobody without room', 100, [20, 20, 20, 20, 20]],
+  ['a conflict first', 130, [50, 20, 20, 20, 20]],
+  ['the newest command next', 160, [50, 20, 50, 20, 20]],
+  ['a no-op after all commands, and the rest evenly', 200, [50, 50, 50, 25, 25]],
+  ['no column more than it wants', 900, [50, 50, 50, 50, 50]],
+])('the width goes to %s', (_, room, widths) => {
+  const ranks = ['urgent', 'command', 'command', 'quiet', 'none'] as const
+  const wishes = ranks.map((rank): Wish => ({ rank, width: 50 }))
+  expect(shareWidth(wishes, room, 20)).toEqual(widths)
 })

@@ -1,22 +1,28 @@
 import { expect, it } from 'vitest'
 
-import { fitLogs, widthOfLogs } from './log-layout'
+import { fitLogs, widthBeside, type LogLayout } from './log-layout'
 
-const texts = { commandLength: 3, valuesLength: 6, votersLength: 0, indexLength: 2, termLength: 1 }
+const texts = { valuesLength: 4, notesLength: 0, termLength: 1, head: 'name' } as const
 
 it.each([
-  { rows: 1, columns: 1, width: 660, height: 440, form: 'stacked' },
-  { rows: 7, columns: 12, width: 660, height: 440, form: 'stacked' },
-  { rows: 5, columns: 5, width: 390, height: 200, form: 'stacked' },
-  { rows: 5, columns: 4, width: 390, height: 150, form: 'inline' },
-  { rows: 7, columns: 12, width: 390, height: 200, form: 'term' },
+  { rows: 1, columns: 4, width: 620, height: 440, form: 'stacked', font: 20 },
+  { rows: 5, columns: 5, width: 620, height: 314, form: 'stacked', font: 16 },
+  { rows: 9, columns: 5, width: 620, height: 340, form: 'stacked', font: 12 },
+  { rows: 3, columns: 9, width: 620, height: 440, form: 'stacked', font: 13 },
+  { rows: 5, columns: 5, width: 374, height: 200, form: 'stacked', font: 12 },
+  { rows: 5, columns: 4, width: 374, height: 150, form: 'flat', font: 12 },
 ])(
-  '$rows logs of $columns fit into $width × $height as $form',
-  ({ rows, columns, form, ...box }) => {
-    const layout = fitLogs({ ...texts, rows, columns }, box, 52)
-    expect(layout.form).toBe(form)
-    expect(layout.zoom).toBeGreaterThanOrEqual(0.8)
-    expect(widthOfLogs(layout, columns) * layout.zoom).toBeLessThanOrEqual(box.width)
-    expect(rows * layout.rowHeight * layout.zoom).toBeLessThan(box.height)
+  '$rows logs of $columns fit into $width × $height as $form, in a font of $font',
+  ({ rows, columns, form, font, ...box }) => {
+    const widthOf = ({ wide }: LogLayout) => columns * wide
+    const layout = fitLogs({ ...texts, rows }, box, widthOf, 'readable')
+    expect(layout).toMatchObject({ form, font })
+    expect(widthBeside(layout) + widthOf(layout)).toBeLessThanOrEqual(box.width)
+    expect(rows * layout.rowHeight).toBeLessThan(box.height)
   },
 )
+
+it('long logs keep a large font, since a smaller one would not show them whole either', () => {
+  const box = { width: 620, height: 314 }
+  expect(fitLogs({ ...texts, rows: 5 }, box, () => Infinity, 'readable').font).toBe(16)
+})

@@ -1,130 +1,131 @@
 import type { Size } from '../../parts/use-size'
-
-/** stacked: the term above the command, as in Figure 6. inline: beside it. term: without the command. */
-type CellForm = 'stacked' | 'inline' | 'term'
+import { lengthOf } from './log-texts'
 
 /** What the logs have to show. Lengths are in characters, and 0 if there is no such text. */
 export interface LogContent {
   readonly rows: number
-  readonly columns: number
-  readonly commandLength: number
   readonly valuesLength: number
-  readonly votersLength: number
-  readonly indexLength: number
+  readonly notesLength: number
+  /** 0 where terms are not shown. */
   readonly termLength: number
+  /** name: `S1`. term: with the server's term. */
+  readonly head: 'none' | 'name' | 'term'
   /** Whether cells have a third line, for a client's serial number. */
   readonly hasSerials?: boolean
-  /** Whether a line below the logs counts copies. */
-  readonly hasCopies?: boolean
+  /** Whether a line stands below the logs. */
+  readonly hasFoot?: boolean
 }
 
-/** The measures of the log grid in pixels, before `zoom`. */
+/** The measures of the log grid in pixels. All follow from the size of the font. */
 export interface LogLayout {
-  readonly form: CellForm
-  /** The widths of the column of names, of an entry's column, and of the columns after the entries. */
+  /** stacked: the term above the command, as in Figure 6. flat: beside it, where rows are low. */
+  readonly form: 'stacked' | 'flat'
+  readonly font: number
+  /** The widths of the column of names, and of the columns after the entries. */
   readonly head: number
-  readonly pitch: number
-  /** The width of a column whose cells have shrunk to their term. It is `pitch` where cells don't shrink. */
-  readonly narrow: number
   readonly values: number
-  readonly voters: number
+  readonly notes: number
+  /** The width of a column with a short command, and of one whose cells have shrunk to their term. */
+  readonly wide: number
+  readonly narrow: number
+  /** What a column needs beside the text of its cell. */
+  readonly margin: number
+  /** The space between two cells. */
+  readonly gap: number
   readonly cellHeight: number
   readonly rowHeight: number
-  readonly zoom: number
 }
 
-/** A longer command is shortened. */
-export const maxCommandLength = 9
-
-const characterWidth = 7.3
+/** No text is smaller. */
+const minFont = 12
 const axisHeight = 24
-const copiesHeight = 24
-/** Text that is scaled below this can't be read. */
-const minZoom = 0.8
-/** Short logs have room for this many entries, so that the first ones don't change the scale. */
-export const minColumns = 4
-/** Longer logs scroll. */
-const maxColumns = 14
+const footHeight = 30
+/** The least heights of rows, and the usual one in units of the font. */
+const rowHeights = { flat: 19, stacked: 33, withSerials: 50, usual: 3.6 }
 
-/** The logs at their natural size. */
-export function logLayout(content: LogContent, form: CellForm, head: number): LogLayout {
-  const widthOf = (length: number, padding: number) =>
-    length === 0 ? 0 : textWidth(length) + padding
-  const command = Math.max(44, widthOf(content.commandLength, 10))
-  const term = textWidth(content.termLength) + 6
-  const cell = { stacked: command, inline: command + term, term: Math.max(26, term + 2) }[form]
-  const pitch = Math.max(cell, widthOf(content.indexLength, 8))
-  const cellHeight = form === 'stacked' ? (content.hasSerials === true ? 42 : 30) : 20
+/**
+ * The logs as large as their box allows. The font gets smaller if that lets `columnsWidth` fit. If it can't fit,
+ * the font stays large, and older cells shrink. `smallest` is the least font that is worth the fit.
+ */
+export function fitLogs(
+  content: LogContent,
+  { width, height }: Size,
+  columnsWidth: (layout: LogLayout) => number,
+  smallest: 'readable' | 'steady',
+): LogLayout {
+  const perRow = (height - heightBeside(content)) / Math.max(1, content.rows)
+  const lines = content.hasSerials === true ? rowHeights.usual + 1 : rowHeights.usual
+  const most = Math.min(perRow / lines, 28, Math.max(18, width / 30))
+  const largest = Math.max(minFont, Math.floor(most))
+  const steady = Math.min(largest, Math.max(minFont, Math.round(width / 40)))
+  for (let font = largest; font >= (smallest === 'steady' ? steady : minFont); font--) {
+    const layout = logLayout(content, font, Math.min(perRow, lines * font))
+    if (widthBeside(layout) + columnsWidth(layout) <= width) return layout
+  }
+  return logLayout(content, steady, Math.min(perRow, lines * steady))
+}
+
+/** The logs in this font, with rows that are at most `room` pixels high if they can be. */
+export function logLayout(content: LogContent, font: number, room: number): LogLayout {
+  const least = content.hasSerials === true ? rowHeights.withSerials : rowHeights.flat
+  const rowHeight = Math.max(least, Math.floor(room))
+  const form = rowHeight < rowHeights.stacked ? 'flat' : 'stacked'
+  const gap = Math.round(font * 0.36)
+  const term = content.termLength * 0.63 * font
+  const small = smallFont(font)
+  const widthOf = (length: number, letter: number) =>
+    length === 0 ? 0 : Math.ceil(length * letter + font)
+  const heads = { none: 0, name: 3.2, term: form === 'flat' ? 7 : 4 }
+  const margin = Math.ceil(gap + 0.4 * font + 3 + (form === 'flat' ? term + 4 : 0))
   return {
     form,
-    head,
-    pitch,
-    narrow: pitch,
-    values: widthOf(content.valuesLength, 24),
-    voters: Math.ceil(widthOf(content.votersLength, 16) * 0.8),
-    cellHeight,
-    rowHeight: cellHeight + 9,
-    zoom: 1,
+    font,
+    head: Math.ceil(heads[content.head] * font),
+    values: widthOf(content.valuesLength, 0.6 * Math.max(minFont, 0.95 * font)),
+    notes: widthOf(content.notesLength, 0.55 * small),
+    wide: Math.ceil(Math.max(3.9 * font, (2.6 + 0.6 * content.termLength) * small + 8)) + gap,
+    narrow: Math.ceil(Math.max(1.4 * font, term + 5)) + gap,
+    margin,
+    gap,
+    cellHeight: Math.min(rowHeight - 4, Math.max(Math.round(rowHeight * 0.84), 30)),
+    rowHeight,
   }
 }
 
-/** The logs in a pane. With `isLow`, rows are as low as two lines of text can be. */
-export function paneLogs(content: LogContent, isLow: boolean): LogLayout {
-  const cellHeight = isLow ? 26 : 30
-  const narrow = Math.max(20, textWidth(content.termLength) + 5)
-  return {
-    ...logLayout(content, 'stacked', 52 + 6 * Math.max(2, content.indexLength)),
-    pitch: Math.max(narrow, textWidth(Math.max(3, content.commandLength)) + 8),
-    narrow,
-    cellHeight,
-    rowHeight: cellHeight + (isLow ? 6 : 8),
-  }
+/** The text of a cell. */
+export interface CellText {
+  readonly text: string
+  readonly isQuiet: boolean
+  readonly times: number
 }
 
-export function textWidth(length: number): number {
-  return Math.ceil(length * characterWidth)
+/** The width of a column whose cell shows this text. */
+export function widthOfCell({ text, isQuiet, times }: CellText, layout: LogLayout): number {
+  const { font, margin, wide } = layout
+  const letter = isQuiet ? 0.54 * Math.max(minFont, 0.85 * font) : 0.63 * font
+  const count = times > 1 ? smallWidth(` ×${times}`, layout) : 0
+  return Math.max(wide, Math.ceil(lengthOf(text) * letter + count + margin))
 }
 
-/** The logs scaled to fill a box. Every row is in view. Cells lose their commands only if these can't be read. */
-export function fitLogs(content: LogContent, box: Size, head: number): LogLayout {
-  const isLong = content.columns > maxColumns
-  const columns = Math.max(minColumns, content.columns)
-  const maxZoom = Math.max(1.8, box.height / 280, Math.min(box.width / 520, box.height / 180))
-  // Cells get narrower before a short log scrolls.
-  const narrowed = (layout: LogLayout) => {
-    const room = (box.width - 16) / minZoom - widthOfLogs(layout, 0)
-    const least = Math.max(20, textWidth(Math.max(content.termLength, content.indexLength)) + 5)
-    const pitch = Math.min(layout.pitch, Math.max(least, Math.floor(room / columns)))
-    return { ...layout, pitch, narrow: pitch }
-  }
-  const fit = (form: CellForm) => {
-    const natural = logLayout(content, form, head)
-    const layout = form === 'term' && !isLong ? narrowed(natural) : natural
-    const byWidth = (box.width - 16) / widthOfLogs(layout, columns)
-    const byHeight =
-      box.height /
-      (axisHeight +
-        (content.hasCopies === true ? copiesHeight : 0) +
-        content.rows * layout.rowHeight)
-    const least = isLong ? 1 : form === 'term' ? minZoom : 0
-    const zoom = Math.min(maxZoom, byHeight, Math.max(least, byWidth))
-    // Low rows take some of the height that is left.
-    const spare =
-      form === 'stacked' ? 0 : Math.min(10, Math.floor(layout.rowHeight * (byHeight / zoom - 1)))
-    return {
-      ...layout,
-      zoom,
-      cellHeight: layout.cellHeight + spare,
-      rowHeight: layout.rowHeight + spare,
-    }
-  }
-  const term = fit('term')
-  const stacked = fit('stacked')
-  if (content.hasSerials === true) return stacked
-  if (content.commandLength === 0) return stacked.zoom >= 1.3 ? stacked : term
-  return [stacked, fit('inline')].find(({ zoom }) => zoom >= Math.min(minZoom, term.zoom)) ?? term
+/** The width of small print, such as an index. */
+export function smallWidth(text: string, { font }: LogLayout): number {
+  return Math.ceil(text.length * 0.56 * smallFont(font))
 }
 
-export function widthOfLogs({ head, pitch, values, voters }: LogLayout, columns: number): number {
-  return head + columns * pitch + values + voters
+function smallFont(font: number): number {
+  return Math.max(minFont, 0.8 * font)
+}
+
+/** The width of all that is no entry. */
+export function widthBeside({ head, values, notes }: LogLayout): number {
+  return head + values + notes
+}
+
+function heightBeside({ hasFoot }: LogContent): number {
+  return axisHeight + (hasFoot === true ? footHeight : 0)
+}
+
+/** The height in which every row is still in view. */
+export function leastHeight(content: LogContent): number {
+  return heightBeside(content) + content.rows * rowHeights.flat
 }

@@ -5,6 +5,7 @@ import {
   lastIndex,
   logIndex,
   termAt,
+  type Entry,
   type Log,
 } from '../../../core/raft/index'
 import { commandText } from './log-texts'
@@ -47,13 +48,23 @@ export function retriesIn(log: Log, indexes: readonly number[]): ReadonlyMap<num
     const last = Math.min(wanted, lastIndex(log))
     for (next = Math.max(next, wanted - lookBack); next <= last; next++) {
       const entry = entryAt(log, logIndex(next))
-      const command = entry?.type === 'command' ? decodeCommand(entry.command) : null
-      if (entry === undefined || command === null) continue
-      const key = `${command.client} ${command.serial} ${commandText(entry)}`
+      const key = entry === undefined ? null : attemptKey(entry)
+      if (key === null) continue
       const earlier = attempts.get(key)
       if (earlier === undefined) attempts.set(key, next)
       else retries.set(next, earlier)
     }
   }
   return retries
+}
+
+const keys = new WeakMap<Entry, string | null>()
+
+/** The same text for all attempts of one command. Null for an entry that no client has sent. */
+export function attemptKey(entry: Entry): string | null {
+  if (!keys.has(entry)) {
+    const command = entry.type === 'command' ? decodeCommand(entry.command) : null
+    keys.set(entry, command && `${command.client} ${command.serial} ${commandText(entry)}`)
+  }
+  return keys.get(entry) ?? null
 }

@@ -13,16 +13,14 @@ import {
 import type { Server } from '../../../core/server/server'
 import { halvesOf, logOf, placedOf } from '../../../core/world/queries'
 import type { ServerSlot, World } from '../../../core/world/world'
-import { maxCommandLength, type LogContent } from './log-layout'
+
+/** A longer command is shortened. */
+export const maxCommandLength = 11
 
 /** The text of an entry's cell: `x=5`. A no-op has none. */
 export function commandText(entry: Entry): string {
   if (entry.type === 'noop') return ''
-  if (entry.type === 'configuration') {
-    const { configuration } = entry
-    if (isJoint(configuration)) return 'old+new'
-    return `{${configuration.voters.map((id) => id.slice(1)).join('')}}`
-  }
+  if (entry.type === 'configuration') return isJoint(entry.configuration) ? 'old+new' : 'members'
   const command = decodeCommand(entry.command)
   if (command === null) return '?'
   return command.type === 'register' ? sessionText : shortOperation(command.operation)
@@ -48,7 +46,7 @@ export function isQuiet(text: string): boolean {
  */
 export function fitText(text: string, room: number): string {
   if (lengthOf(text) <= room || isQuiet(text)) return text
-  const [, key = '', sign = ''] = /^([^=→+−…\s]*)([=→+−]?)/u.exec(text) ?? []
+  const [, key = '', sign = ''] = /^([^=+−…\s]*)([=+−]?)/u.exec(text) ?? []
   let kept = key + sign
   if (lengthOf(kept) < room) return `${kept}…`
   kept = key
@@ -103,18 +101,16 @@ export function voterTexts(slot: ServerSlot): readonly string[] {
 export function textLengths(
   world: World | null,
   valuesRoom: number,
-): Pick<LogContent, 'commandLength' | 'valuesLength' | 'votersLength' | 'termLength'> {
+): { readonly valuesLength: number; readonly votersLength: number; readonly termLength: number } {
   const slots = Object.values(world?.servers ?? {})
   const newest = slots.flatMap((slot) => tailOf(logOf(slot), lastIndex(logOf(slot))))
-  const commands = newest.map(commandText).map((text) => (text === sessionText ? ' ' : text))
   const values = slots.map(({ server }) => (server ? valueTexts(server, valuesRoom).join(' ') : ''))
   const hasValues = longest(values) > 0 || newest.some(({ type }) => type === 'command')
   const lists = slots.map((slot) => placedOf(slot).configuration)
   const hasVoters = lists.some(isJoint) || new Set(lists.map(asText).filter(Boolean)).size > 1
   return {
-    commandLength: Math.min(maxCommandLength, longest(commands)),
     termLength: longest(newest.map(({ term }) => String(term))),
-    valuesLength: hasValues ? Math.min(valuesRoom, Math.max(6, longest(values))) : 0,
+    valuesLength: hasValues ? Math.min(valuesRoom, Math.max(4, longest(values))) : 0,
     votersLength: hasVoters ? Math.max(7, longest(slots.flatMap(voterTexts))) : 0,
   }
 }
@@ -127,4 +123,9 @@ export function longest(texts: readonly string[]): number {
 function tailOf(log: Log, last: number): readonly Entry[] {
   const length = Math.min(tailLength, last)
   return Array.from({ length }, (_, i) => entryAt(log, logIndex(last - i)) ?? []).flat()
+}
+
+/** `4`, `4–12`. */
+export function rangeText(first: number, last: number): string {
+  return first === last ? String(first) : `${first}–${last}`
 }

@@ -47,8 +47,8 @@ export interface LogsView {
   /** Whether a row shows only what its own server knows, and nothing that takes a look at all servers. */
   readonly isLocal: boolean
   /**
-   * The first index that is drawn. It is 1, or if every log has been compacted, the last entry that all of them
-   * have compacted, which stands for those before it.
+   * The first index that is drawn. It is 1, or if every server has a snapshot, the last entry that all snapshots
+   * cover, which stands for those before it.
    */
   readonly start: number
   /** The last index that is drawn: the end of the longest log, or the largest nextIndex. */
@@ -127,7 +127,8 @@ export function logsView(
   for (const slot of Object.values(world.servers)) {
     const log = logOf(slot)
     end = Math.max(end, lastIndex(log))
-    if (lastIndex(log) > 0) base = Math.min(base, log.baseIndex)
+    const snapshot = slot.server?.raft.snapshot ?? diskOf(slot).snapshot
+    if (lastIndex(log) > 0) base = Math.min(base, snapshot?.lastIncludedIndex ?? log.baseIndex)
   }
   const marked = showsProgress === true ? leader : showsProgress || null
   for (const { nextIndex } of Object.values(progressOf(world, marked)))

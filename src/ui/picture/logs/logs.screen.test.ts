@@ -3,6 +3,8 @@ import { describe, expect, it } from 'vitest'
 
 import { logIndex } from '../../../core/raft/index'
 import { s1, s2 } from '../../../core/server/testing/servers'
+import { storyOf } from '../../../playground/debug/story/story'
+import { shownBranch } from '../../../playground/store/debug-store'
 import { openApp, textOf } from '../../app/testing/open-app'
 import {
   all,
@@ -16,6 +18,7 @@ import {
 import { inLesson, threeInStep } from '../testing/pictures'
 import { LogCells } from './LogCells'
 import { LogGrid } from './LogGrid'
+import { Logs } from './Logs'
 
 /** S1 leads term 3. It knows that index 2 is committed, and S2 does not. S3 has a stale entry, and S5 is down. */
 const diverged = `cluster S1 S2 S3 S4 S5
@@ -28,8 +31,8 @@ ready
 `
 
 const entries = (server: string) =>
-  rowsOf(`td[data-entry][data-server=${server}]`, 'aria-label', 'data-state', 'data-seal')
-const readout = '[aria-label=Logs] h2 + p'
+  rowsOf(`td[data-entry][data-server=${server}]`, 'aria-label', 'data-state')
+const readout = '[data-testid=log-readout]'
 
 async function openLogs(scenario: string, only: ReactNode = createElement(LogGrid)) {
   const app = await openApp('#/sandbox', { scenario, only })
@@ -40,19 +43,13 @@ async function openLogs(scenario: string, only: ReactNode = createElement(LogGri
 describe('the logs of the playground', () => {
   it('show what each server stores, knows to be committed, and has applied', async () => {
     await openLogs(diverged)
-    expect(textsOf(readout)).toMatchInlineSnapshot(`
+    expect(textsOf('tbody tr')).toMatchInlineSnapshot(`
       [
-        "S1: 4 entries, 2 committed. Conflict at index 2.",
-      ]
-    `)
-    expect(textsOf('tbody tr, tfoot tr')).toMatchInlineSnapshot(`
-      [
-        "S1 commit 2 1 x=1 3 x=2 3 y=3 3 y=4 x=2",
-        "S2 commit 1 1 x=1 3 x=2 3 y=3 x=1",
-        "S3 commit 1 1 x=1 2 z=9 x=1",
-        "S4 commit 2 1 3 x=2 3 y=3 x=2",
-        "S5 on disk 1 x=1 down",
-        "stored on , of 5 5 3 3 1",
+        "S1 term 1 x=1 term 3 x=2 term 3 y=3 term 3 y=4 x=2",
+        "S2 term 1 x=1 term 3 x=2 term 3 y=3 x=1",
+        "S3 term 1 x=1 term 2 z=9 x=1",
+        "S4 snapshot 1 term 3 x=2 term 3 y=3 x=2",
+        "S5 term 1 x=1 down",
       ]
     `)
     expect(attributesOf('tbody th button', 'aria-label')).toMatchInlineSnapshot(`
@@ -66,22 +63,24 @@ describe('the logs of the playground', () => {
     `)
     expect(['S1', 'S2', 'S3', 'S4', 'S5'].flatMap(entries)).toMatchInlineSnapshot(`
       [
-        "S1, index 1, term 1, put x=1, applied | applied | known",
-        "S1, index 2, term 3, put x=2, applied | applied | last",
-        "S1, index 3, term 3, put y=3, stored on a majority, not committed | majority | none",
-        "S1, index 4, term 3, put y=4, not committed | stored | none",
-        "S2, index 1, term 1, put x=1, applied | applied | last",
-        "S2, index 2, term 3, put x=2, committed, S2 does not know yet | committed | unknown",
-        "S2, index 3, term 3, put y=3, stored on a majority, not committed | majority | none",
-        "S3, index 1, term 1, put x=1, applied | applied | last",
-        "S3, index 2, term 2, put z=9, not committed, differs from the leader | stored | none",
-        "S4, index 1, committed, compacted: snapshot through 1, term 1 | snapshot | known",
-        "S4, index 2, term 3, put x=2, applied | applied | last",
-        "S4, index 3, term 3, put y=3, stored on a majority, not committed | majority | none",
-        "S5, index 1, term 1, put x=1, committed, S5 does not know yet | committed | unknown",
+        "S1, index 1, term 1, put x=1, applied | applied",
+        "S1, index 2, term 3, put x=2, applied | applied",
+        "S1, index 3, term 3, put y=3, stored on a majority, not committed | majority",
+        "S1, index 4, term 3, put y=4, not committed | stored",
+        "S2, index 1, term 1, put x=1, applied | applied",
+        "S2, index 2, term 3, put x=2, committed, S2 does not know yet | committed",
+        "S2, index 3, term 3, put y=3, stored on a majority, not committed | majority",
+        "S3, index 1, term 1, put x=1, applied | applied",
+        "S3, index 2, term 2, put z=9, not committed, differs from the leader | stored",
+        "S4, snapshot to index 1, term 1 | snapshot",
+        "S4, index 2, term 3, put x=2, applied | applied",
+        "S4, index 3, term 3, put y=3, stored on a majority, not committed | majority",
+        "S5, index 1, term 1, put x=1, committed, S5 does not know yet | committed",
       ]
     `)
-    expect(attributesOf('tfoot [data-majority=true]', 'aria-colindex')).toEqual(['2', '3', '4'])
+    expect(attributesOf('td:has([data-committed=true])', 'data-entry').join(' ')).toBe(
+      'S1:1 S1:2 S2:1 S3:1 S4:2 S5:1',
+    )
     expect(textsOf('[data-conflict=true]')).toEqual(['2'])
     expect(attributesOf('[data-values]', 'aria-label')).toMatchInlineSnapshot(`
       [
@@ -115,10 +114,10 @@ describe('the logs of the playground', () => {
     await becomes(() => attributesOf('td[aria-selected=true]', 'id'), ['log-S1-3'])
     expect([...readouts, ...textsOf(readout)]).toMatchInlineSnapshot(`
       [
-        "S2, index 2 term 3, put x=2, committed, S2 does not know yet",
-        "S3, index 2 term 2, put z=9, not committed: S1 has another entry here",
-        "S3, index 1 term 1, put x=1, committed and applied",
-        "S4, index 1 snapshot through 1, term 1, committed; compacted at S4",
+        "S2, index 2 term 3, put x=2, committed, S2 does not know yet; stored on 3 of 5",
+        "S3, index 2 term 2, put z=9, not committed: S1 has another entry here; stored on 1 of 5",
+        "S3, index 1 term 1, put x=1, committed and applied; stored on 5 of 5",
+        "S4, index 1 snapshot through 1, term 1, committed; in the snapshot of S4",
         "S4, index 4 no entry, S4’s log ends at 3",
         "S1, index 3 term 3, put y=3, stored on 3 of 5, not committed: S1 does not know of the majority yet",
       ]
@@ -127,10 +126,10 @@ describe('the logs of the playground', () => {
 
   it('show the indexes of a leader while it is selected', async () => {
     const app = await openLogs(`${threeInStep}put A x=2 @S1\ndeliver AE S1>S2\ndeliver AER`)
-    expect(all('tbody i')).toEqual([])
+    expect(all('tbody i[title]')).toEqual([])
     await app.press(/^S1, leader/u)
     await becomes(() => attributesOf('th[data-selected=true]', 'data-head'), ['S1'])
-    expect(attributesOf('tbody i', 'title')).toMatchInlineSnapshot(`
+    expect(attributesOf('tbody i[title]', 'title')).toMatchInlineSnapshot(`
       [
         "matchIndex: S1 knows that S2 has all entries up to 2",
         "nextIndex: the next entry that S1 sends to S2 is 3",
@@ -140,16 +139,48 @@ describe('the logs of the playground', () => {
     `)
   })
 
-  it('mark a retry with the index of its first attempt', async () => {
-    await openLogs(`${threeInStep}incr c.a n @S1\nsettle\nincr c.b n @S1 seq=1\nsettle`)
-    expect(entries('S1')).toMatchInlineSnapshot(`
+  it('draw the attempts of one command as one cell, and keep the indexes true', async () => {
+    const attempts = ['b', 'c', 'd'].map((call) => `incr c.${call} n @S1 seq=1`).join('\n')
+    const app = await openLogs(
+      `${threeInStep}incr c.a n @S1\ndeliver AE S1>S2\ncrash S2\nrestart S2\n${attempts}`,
+    )
+    expect(textsOf('thead tr, tbody tr')).toMatchInlineSnapshot(`
       [
-        "S1, index 1, term 1, put x=1, applied | applied | known",
-        "S1, index 2, term 1, increment n by 1, applied | applied | known",
-        "S1, index 3, term 1, increment n by 1, applied, a retry of index 2 | applied | last",
+        "index 1 2 3–5 6 values",
+        "S1 term 1 x=1 term 1 n+1 ×4 x=1",
+        "S2 term 1 x=1 term 1 n+1 empty",
+        "S3 term 1 x=1 x=1",
       ]
     `)
-    expect(textsOf('[title="The client sent the same command again."]')).toEqual(['retry'])
+    await app.user.click(await one('#log-S1-2'))
+    await app.user.keyboard('{ArrowRight}')
+    await becomes(() => rowsOf('td[aria-selected=true]', 'id', 'colspan'), ['log-S1-3 | 2'])
+  })
+
+  it('mark what the current step has changed, also after a jump, and nothing before it', async () => {
+    const { cluster, debugStore } = await openLogs(`${diverged}hb S1\nsettle`)
+    const step = storyOf(shownBranch(debugStore.getState()).timeline).find(
+      ({ kind }) => kind === 'replacement',
+    )
+    const ghosts = () => textsOf('[data-aside]').filter(Boolean)
+    await cluster.goTo(step?.event ?? 0)
+    await becomes(ghosts, ['term 2 z=9 was at index 2'])
+    expect(attributesOf('td:has([data-mark=new])', 'data-entry')).toContain('S3:2')
+    await cluster.goTo((step?.from ?? 0) - 1)
+    await becomes(() => textsOf('#log-S3-2'), ['term 2 z=9'])
+    expect(ghosts()).toEqual([])
+  })
+
+  it('draw a snapshot over the entries that it covers, and a torn record', async () => {
+    await openLogs(`${threeInStep}put A x=2 @S1\nsettle\nsnapshot S1\ncrash S2 tear`)
+    expect(textsOf('tbody tr')).toMatchInlineSnapshot(`
+      [
+        "S1 snapshot 1–2 x=2",
+        "S2 term 1 x=1 term 1 x=2 torn record down",
+        "S3 term 1 x=1 term 1 x=2 x=1",
+      ]
+    `)
+    expect(attributesOf('td:has([data-mark=torn])', 'data-entry')).toEqual(['S2:2'])
   })
 
   it('follow the end of a long log until the user looks elsewhere', async () => {
@@ -160,9 +191,7 @@ node S2 term=1 vote=S1 log=${log} commit=100
 node S3 term=1 log=1,1
 ready`)
     const range = () => attributesOf('[role=slider]', 'aria-valuetext')[0]
-    expect(textOf(await one('tbody tr:last-child'))).toMatchInlineSnapshot(
-      `"S3 commit 0 ← 2 entries"`,
-    )
+    expect(textOf(await one('tbody tr:last-child'))).toMatchInlineSnapshot(`"S3 ← 2 entries"`)
     const ranges = [range()]
     const slider = await one('[role=slider]')
     slider.focus()
@@ -173,17 +202,17 @@ ready`)
     }
     expect(ranges).toMatchInlineSnapshot(`
       [
-        "index 62 to 100 of 100",
-        "index 1 to 39 of 100",
-        "index 2 to 40 of 100",
-        "index 41 to 79 of 100",
-        "index 40 to 78 of 100",
+        "index 86 to 100 of 100",
+        "index 1 to 15 of 100",
+        "index 2 to 16 of 100",
+        "index 17 to 31 of 100",
+        "index 16 to 30 of 100",
       ]
     `)
-    expect(textsOf('tbody td').filter((text) => text.includes('→'))).toMatchInlineSnapshot(`
+    expect(textsOf('tbody td').filter((text) => /^[+→]/u.test(text))).toMatchInlineSnapshot(`
       [
-        "+23 →",
-        "+23 →",
+        "+71",
+        "+71",
       ]
     `)
     await app.press('Follow')
@@ -199,18 +228,18 @@ describe('the logs of a lesson', () => {
     await openLogs(diverged, inLesson({ show: ['copies', 'snapshot'], look }, slide))
     expect(entries('S2')).toMatchInlineSnapshot(`
       [
-        "S2, index 1, term 1, put x=1, applied | applied | last",
-        "S2, index 2, term 3, put x=2, not known to be committed | stored | none",
-        "S2, index 3, term 3, put y=3, not known to be committed | stored | none",
+        "S2, index 1, term 1, put x=1, applied | applied",
+        "S2, index 2, term 3, put x=2, not known to be committed | stored",
+        "S2, index 3, term 3, put y=3, not known to be committed | stored",
       ]
     `)
     expect(textsOf('tbody tr')).toMatchInlineSnapshot(`
       [
-        "S1 term 3 1 x=1 3 x=2 3 y=3 3 y=4 x=2",
-        "S2 term 3 1 x=1 3 x=2 3 y=3 x=1",
-        "S3 term 2 1 x=1 2 z=9 x=1",
-        "S4 term 3 snapshot to index 1, term 1 x=1 3 x=2 3 y=3 x=2",
-        "S5 term 1 1 x=1 down",
+        "S1 term 1 x=1 term 3 x=2 term 3 y=3 term 3 y=4 x=2",
+        "S2 term 1 x=1 term 3 x=2 term 3 y=3 x=1",
+        "S3 term 1 x=1 term 2 z=9 x=1",
+        "S4 snapshot to index 1, term 1 x=1 term 3 x=2 term 3 y=3 x=2",
+        "S5 term 1 x=1 down",
       ]
     `)
     expect(attributesOf('[data-counted=true]', 'id')).toEqual(['log-S1-3', 'log-S2-3', 'log-S4-3'])
@@ -223,12 +252,24 @@ describe('the logs of a lesson', () => {
     expect(textsOf('td[data-entry]')).toEqual(['x=1', 'x=2', 'y=3'])
     expect(entries('S2')).toMatchInlineSnapshot(`
       [
-        "S2, index 1, put x=1 | applied | none",
-        "S2, index 2, put x=2 | applied | none",
-        "S2, index 3, put y=3 | applied | none",
+        "S2, index 1, put x=1 | applied",
+        "S2, index 2, put x=2 | applied",
+        "S2, index 3, put y=3 | applied",
       ]
     `)
     expect(attributesOf('tbody th button', 'aria-label')).toEqual(['S2'])
+  })
+
+  it.each([
+    [false, ['S2:2']],
+    [true, []],
+  ])('with an open question (%s), mark the new entries %j', async (isAsking, marked) => {
+    const { clusterStore } = await openLogs(threeInStep)
+    const before = clusterStore.getState().world
+    const logs = createElement(Logs, { size: 'slide', only: s2, before })
+    await openLogs(`${threeInStep}put A x=2 @S1\ndeliver AE S1>S2`, inLesson({ isAsking }, logs))
+    await one('#log-S2-2[data-entry]')
+    expect(attributesOf('td:has([data-mark=new])', 'data-entry')).toEqual(marked)
   })
 
   it('show serial numbers and sessions', async () => {
@@ -236,9 +277,9 @@ describe('the logs of a lesson', () => {
     expect(textsOf('thead tr, tbody tr')).toMatchInlineSnapshot(`
       [
         "index 1 2 3 4 sessions values",
-        "S1 term 1 1 x=1 1 n+1 c #1 c #1 → 1 n=1 x=1",
-        "S2 term 1 1 x=1 1 n+1 c #1 none x=1",
-        "S3 term 1 1 x=1 1 n+1 c #1 none x=1",
+        "S1 term 1 x=1 term 1 n+1 c #1 c #1 → 1 n=1 x=1",
+        "S2 term 1 x=1 term 1 n+1 c #1 none x=1",
+        "S3 term 1 x=1 term 1 n+1 c #1 none x=1",
       ]
     `)
   })
@@ -248,9 +289,9 @@ describe('the logs of a lesson', () => {
     expect(textsOf('thead tr, tbody tr')).toMatchInlineSnapshot(`
       [
         "index 1 2 3 4 voters values",
-        "S1 term 1 1 x=1 1 remove S3 S1 S2 x=1",
-        "S2 term 1 1 x=1 1 remove S3 S1 S2 x=1",
-        "S3 term 1 1 x=1 S1 S2 S3 x=1",
+        "S1 term 1 x=1 term 1 S3 leaves S1 S2 x=1",
+        "S2 term 1 x=1 term 1 S3 leaves S1 S2 x=1",
+        "S3 term 1 x=1 S1 S2 S3 x=1",
       ]
     `)
   })

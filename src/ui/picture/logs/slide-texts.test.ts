@@ -14,7 +14,8 @@ import { followerRole, sampleWorld } from '../../../core/world/testing/sample-wo
 import type { PicturePart } from '../../../runtime/scenario/language/picture-parts'
 import { usualSpec } from '../../parts/picture-context'
 import type { LogContent } from './log-layout'
-import { isCommand, notesColumn, serialText, slideContent, slideText } from './slide-texts'
+import { logsView } from './log-view'
+import { isCommand, notesColumn, serialText, logContent, entryText } from './slide-texts'
 
 const three = configurationOf([s1, s2, s3])
 const four = configurationOf([s1, s2, s3, s4])
@@ -34,27 +35,27 @@ function change(configuration: Configuration): Entry {
 }
 
 it.each([
-  ['add S4', [four]],
-  ['S4 learner', [learning]],
-  ['S4 voter', [learning, four]],
-  ['remove S4', [four, three]],
-  ['remove S4', [learning, three]],
-  ['remove S3', [learning, { ...learning, voters: [s1, s2] }]],
+  ['+S4 votes', [four]],
+  ['+S4 learner', [learning]],
+  ['S4 votes', [learning, four]],
+  ['S4 leaves', [four, three]],
+  ['S4 leaves', [learning, three]],
+  ['S3 leaves', [learning, { ...learning, voters: [s1, s2] }]],
   ['members', [configurationOf([s1, s2, s4])]],
   ['members', [three]],
-])('a slide calls the last configuration entry "%s"', (text, configurations) => {
-  expect(slideText([], slotWith(configurations.map(change)), configurations.length, 0)).toBe(text)
+])('a cell calls the last configuration entry "%s"', (text, configurations) => {
+  expect(entryText([], slotWith(configurations.map(change)), configurations.length, 0)).toBe(text)
 })
 
 it('a server that joins learns what its first entry changed from the others', () => {
   const joining = slotWith([change(four)], [])
-  expect(slideText([joining], joining, 1, 0)).toBe('members')
-  expect(slideText([slotWith([change(four)])], joining, 1, 0)).toBe('add S4')
+  expect(entryText([joining], joining, 1, 0)).toBe('members')
+  expect(entryText([slotWith([change(four)])], joining, 1, 0)).toBe('+S4 votes')
 })
 
 it('names a no-op only after the bare terms', () => {
   const slot = slotWith([{ type: 'noop', term: term(2) }])
-  expect([1, 2].map((bareTerm) => slideText([], slot, 1, bareTerm))).toEqual(['no-op', ''])
+  expect([1, 2].map((bareTerm) => entryText([], slot, 1, bareTerm))).toEqual(['no-op', ''])
 })
 
 it.each<[string, boolean, Entry | undefined]>([
@@ -83,13 +84,21 @@ it.each<[PicturePart[], string]>([
   expect(notesColumn(sampleWorld(), new Set(parts)).title).toBe(title)
 })
 
-it.each<[PicturePart[], boolean, Partial<LogContent>]>([
-  [[], true, { commandLength: 3, valuesLength: 0, votersLength: 0, hasSerials: false }],
-  [['values', 'members'], false, { valuesLength: 4, votersLength: 9, hasCopies: false }],
-  [['values', 'copies'], true, { valuesLength: 6, hasCopies: true }],
-  [['sessions'], false, { votersLength: 13, hasSerials: true }],
-])('with the parts %j, the logs keep room for what they show', (parts, hasWrites, content) => {
-  const usual = { valuesLength: 4, votersLength: 9 } as LogContent
-  const spec = { ...usualSpec, parts: new Set(parts), hasWrites }
-  expect(slideContent(usual, sampleWorld(), spec)).toMatchObject(content)
+it.each<[PicturePart[], Partial<LogContent>]>([
+  [[], { valuesLength: 0, notesLength: 0, termLength: 0, hasSerials: false, hasFoot: false }],
+  [['values', 'terms', 'copies'], { valuesLength: 11, termLength: 1, hasFoot: true }],
+  [['sessions'], { notesLength: 12, hasSerials: true }],
+])('with the parts %j, the logs keep room for what they show', (parts, content) => {
+  const world = sampleWorld()
+  const spec = { ...usualSpec, parts: new Set(parts) }
+  const view = logsView(world, { isLocal: true })
+  expect(logContent(world, view, spec, 'name', 11)).toMatchObject(content)
+})
+
+it('a write to an absent key reads as a put, unless the key may be there', () => {
+  const operation = { type: 'cas', key: 'x', expected: null, value: '1' } as const
+  const command = encodeCommand({ type: 'operation', client, serial: 1, lowest: 0, operation })
+  const create: Entry = { type: 'command', term: term(1), command }
+  const slot = slotWith([create, create])
+  expect([1, 2].map((index) => entryText([], slot, index, 0))).toEqual(['x=1', 'x=1 if new'])
 })

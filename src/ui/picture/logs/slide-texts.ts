@@ -1,5 +1,6 @@
 import { peerName, quoted } from '../../../core/explain/words'
 import { decodeCommand } from '../../../core/kv/command'
+import type { Operation } from '../../../core/kv/operation'
 import type { Session } from '../../../core/kv/session'
 import { decodeStore } from '../../../core/kv/snapshot'
 import { emptyStore } from '../../../core/kv/store'
@@ -15,6 +16,7 @@ import {
   termAt,
   type Configuration,
   type Entry,
+  type Log,
 } from '../../../core/raft/index'
 import { declaredClient } from '../../../runtime/scenario/language/syntax'
 import { diskOf } from '../../../core/world/disk-of'
@@ -23,36 +25,38 @@ import type { ServerSlot, World } from '../../../core/world/world'
 import type { Parts, PictureSpec } from '../../parts/picture-context'
 import { isCampaign } from '../../parts/server-view'
 import { voteText } from '../../parts/vote-text'
-import { maxCommandLength, type LogContent } from './log-layout'
-import { cellText, fitText, lengthOf, longest, voterTexts } from './log-texts'
+import type { LogContent } from './log-layout'
+import {
+  cellText,
+  fitText,
+  longest,
+  maxCommandLength,
+  rangeText,
+  textLengths,
+  voterTexts,
+} from './log-texts'
+import type { LogsView } from './log-view'
 
-/** What the logs of a slide have to show. `usual` is what they would show in a pane. */
-export function slideContent(
-  usual: LogContent,
+/** What the logs have to show with these parts of the picture. `valuesRoom` is in characters. */
+export function logContent(
   world: World | null,
-  { parts, bareTerm, hasWrites = false }: PictureSpec,
+  view: LogsView,
+  { parts, hasWrites = false }: PictureSpec,
+  head: LogContent['head'],
+  valuesRoom: number,
 ): LogContent {
-  const slots = Object.values(world?.servers ?? {})
+  const { valuesLength, votersLength, termLength } = textLengths(world, valuesRoom)
   const notes = notesColumn(world, parts)
-  const lengths = slots.flatMap((slot) =>
-    Array.from({ length: 16 }, (_, i) => {
-      const index = Math.max(0, lastIndex(logOf(slot)) - i)
-      const length = lengthOf(slideText(slots, slot, index, bareTerm))
-      return isCommand(entryAt(logOf(slot), logIndex(index))) ? length : Math.ceil(0.6 * length)
-    }),
-  )
+  const lines = Object.values(world?.servers ?? {}).flatMap(notes.linesOf)
+  const voters = parts.has('members') ? votersLength : 0
   return {
-    ...usual,
-    commandLength: Math.min(maxCommandLength, Math.max(0, ...lengths)),
-    valuesLength: parts.has('values') ? Math.max(usual.valuesLength, hasWrites ? 6 : 0) : 0,
-    votersLength:
-      notes.title !== 'voters'
-        ? Math.max(13, longest(slots.flatMap(notes.linesOf)) + 2)
-        : parts.has('members')
-          ? usual.votersLength
-          : 0,
+    rows: view.servers.length,
+    head,
+    termLength: parts.has('terms') ? termLength : 0,
+    valuesLength: parts.has('values') ? Math.max(valuesLength, hasWrites ? 4 : 0) : 0,
+    notesLength: notes.title === 'voters' ? voters : Math.max(12, longest(lines)),
     hasSerials: parts.has('sessions'),
-    hasCopies: parts.has('copies'),
+    hasFoot: !view.isLocal || parts.has('copies'),
   }
 }
 
@@ -78,16 +82,23 @@ export function notesColumn(world: World | null, parts: Parts): NotesColumn {
   return { title: 'votes', linesOf }
 }
 
-/** The text of a cell on a slide, in plain words. `bareTerm` is that of the picture's spec. */
-export function slideText(
+/**
+ * The text of a cell, with what the rest of the log adds to it. `bareTerm` is that of the picture's spec. `log` is
+ * given if it is not the slot's own.
+ */
+export function entryText(
   slots: readonly ServerSlot[],
-  slot: ServerSlot,
+  slot: ServerSlot & { readonly log?: Log },
   index: number,
   bareTerm: number,
 ): string {
-  const entry = entryAt(logOf(slot), logIndex(index))
+  const log = slot.log ?? logOf(slot)
+  const entry = entryAt(log, logIndex(index))
   if (entry === undefined || (entry.type === 'noop' && entry.term <= bareTerm)) return ''
-  if (entry.type !== 'configuration') return fitText(cellText(entry), maxCommandLength)
+  if (entry.type !== 'configuration') {
+    const text = fitText(cellText(entry), maxCommandLength)
+    return mayFindKey(log, index) ? `${text} if new` : text
+  }
   // A server that joins doesn't know the first members, but the others that have the entry do.
   const before = [slot, ...slots]
     .filter((each) => termAt(logOf(each), logIndex(index)) === entry.term)
@@ -98,7 +109,21 @@ export function slideText(
 
 /** Whether an entry has a client's operation. The text of the others is drawn smaller. */
 export function isCommand(entry: Entry | undefined): boolean {
-  return entry?.type === 'command' && decodeCommand(entry.command)?.type === 'operation'
+  return operationOf(entry) !== null
+}
+
+function operationOf(entry: Entry | undefined): Operation | null {
+  const command = entry?.type === 'command' ? decodeCommand(entry.command) : null
+  return command?.type === 'operation' ? command.operation : null
+}
+
+/** Whether an entry sets a key only if it is absent, and an earlier entry may have set it. If none has, it is a put. */
+function mayFindKey(log: Log, index: number): boolean {
+  const operationAt = (at: number) => operationOf(entryAt(log, logIndex(at)))
+  const operation = operationAt(index)
+  if (operation?.type !== 'cas' || operation.expected !== null) return false
+  if (log.baseIndex > 0 || index > lookBack) return true
+  return Array.from({ length: index }, (_, i) => operationAt(i)?.key).includes(operation.key)
 }
 
 /** How many entries are read for the configuration before an entry, so that a log's length doesn't matter. */
@@ -123,10 +148,11 @@ function changeText(before: Configuration | null, after: Configuration): string 
   if (isJoint(before)) return 'new'
   const known = members(before)
   const changes = [...new Set([...known, ...members(after)])].flatMap((id) => {
-    if (after.learners.includes(id)) return before.learners.includes(id) ? [] : `${id} learner`
-    if (!after.voters.includes(id)) return `remove ${id}`
-    if (before.learners.includes(id)) return `${id} voter`
-    return known.includes(id) ? [] : `add ${id}`
+    const sign = known.includes(id) ? '' : '+'
+    if (after.learners.includes(id))
+      return before.learners.includes(id) ? [] : `${sign}${id} learner`
+    if (!after.voters.includes(id)) return `${id} leaves`
+    return before.voters.includes(id) ? [] : `${sign}${id} votes`
   })
   return changes.length === 1 ? changes.join('') : 'members'
 }
@@ -174,16 +200,18 @@ function answerText({ reply }: Session['replies'][number]): string {
 
 const maxValues = 4
 
-/** What a server's snapshot holds: where it ends, and its values. Null without one that replaces entries. */
-export function snapshotTexts(slot: ServerSlot, hasTerms: boolean): readonly string[] | null {
+/** The two lines of a server's snapshot. If a lesson asks for its contents, the second has its values. */
+export function snapshotTexts(slot: ServerSlot, parts: Parts): readonly [string, string] {
   const snapshot = slot.server?.raft.snapshot ?? diskOf(slot).snapshot
-  if (snapshot === null || logOf(slot).baseIndex === 0) return null
+  if (snapshot === null) return ['', '']
   const { lastIncludedIndex, lastIncludedTerm } = snapshot
+  if (!parts.has('snapshot')) return ['snapshot', rangeText(1, lastIncludedIndex)]
   const values = [...entries(decodeStore(chunksOf(snapshot))?.values ?? emptyStore().values)]
     .map(([key, value]) => `${quoted(key)}=${quoted(value)}`)
     .toSorted()
+  const term = parts.has('terms') ? `, term ${lastIncludedTerm}` : ''
   return [
-    `snapshot to index ${lastIncludedIndex}${hasTerms ? `, term ${lastIncludedTerm}` : ''}`,
+    `snapshot to index ${lastIncludedIndex}${term}`,
     [...values.slice(0, maxValues), ...(values.length > maxValues ? ['…'] : [])].join(' ') ||
       'no values',
   ]

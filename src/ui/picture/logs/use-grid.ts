@@ -1,42 +1,55 @@
-import type { RefObject } from 'react'
+import { useRef, type RefObject } from 'react'
 
 import { lastIndex } from '../../../core/raft/index'
 import type { World } from '../../../core/world/world'
-import { usePicture } from '../../parts/picture-context'
-import { useMedia } from '../../parts/use-media'
+import { usePicture, type PictureSpec } from '../../parts/picture-context'
 import { useSize, type Size } from '../../parts/use-size'
 import {
   columnsSeen,
-  evenColumns,
-  followedIndex,
+  followedColumn,
   lastPage,
   placesFrom,
   shareWidth,
-  type Column,
-  type LogWithRetries,
-  type Span,
+  type Place,
 } from './log-columns'
-import { fitLogs, minColumns, paneLogs, widthOfLogs, type LogLayout } from './log-layout'
-import { firstConflict, retriesIn } from './log-story'
-import { textLengths } from './log-texts'
-import { rowView, type LogsView, type RowView } from './log-view'
-import { slideContent } from './slide-texts'
+import { foldsOf } from './log-folds'
+import { fitLogs, leastHeight, widthBeside, type LogContent, type LogLayout } from './log-layout'
+import {
+  asideWidth,
+  piecesOf,
+  rowsOf,
+  wishesOf,
+  type Column,
+  type Piece,
+  type Row,
+} from './log-rows'
+import { firstConflict } from './log-story'
+import type { LogsView } from './log-view'
+import { logContent } from './slide-texts'
 import { useColumnScroll, type ColumnScroll } from './use-column-scroll'
 
 /** The part of the logs that is in view, and its measures. */
 export interface Grid {
   readonly layout: LogLayout
+  readonly content: LogContent
+  /** The width of the table, of each of its columns of entries, and of the column of ghosts. */
   readonly width: number
-  readonly valuesLength: number
-  readonly span: Span
+  readonly widths: readonly number[]
+  readonly aside: number
+  readonly minHeight: number
   readonly scroll: ColumnScroll
   readonly columns: readonly Column[]
-  readonly rows: readonly (LogWithRetries & { readonly row: RowView })[]
+  readonly rows: readonly (Row & { readonly pieces: readonly Piece[] })[]
+  /** The first and the last index in view, and the last one that has a column. */
+  readonly firstSeen: number
+  readonly lastSeen: number
+  readonly end: number
   /** The first index at which two logs differ, or null. */
   readonly conflict: number | null
   readonly isInView: (index: number) => boolean
   /** Scrolls just far enough to show an index. */
   readonly show: (index: number) => void
+  readonly centre: (index: number) => void
 }
 
 interface MeasuredGrid {
@@ -46,62 +59,100 @@ interface MeasuredGrid {
   readonly grid: Grid
 }
 
-/** Chooses the columns that are drawn, and their widths. */
+/** Short logs have room for this many entries, so that the first ones don't change the scale. */
+const minColumns = 4
+/** More columns than this never show all their commands. */
+const maxWhole = 24
+/** The size before the first layout, and the space beside the table. */
+const firstSize = { width: 360, height: 220 }
+const sideMargins = 16
+
+/** Chooses the columns that are drawn, and their widths. `before` is the world that changes are marked against. */
 export function useGrid(
   world: World | null,
+  before: World | null,
   view: LogsView,
-  isSlide: boolean,
-  hasNames: boolean,
+  head: LogContent['head'],
 ): MeasuredGrid {
-  const [box, boxSize] = useSize<HTMLElement>()
-  const [scroller, scrollerSize] = useSize<HTMLDivElement>()
-  const isLow = useMedia('(max-height: 879px)') && view.servers.length > 5
-  const { start } = view
-  const end = Math.max(view.end, isSlide ? start + minColumns - 1 : 0)
-  const lengths = textLengths(world, (boxSize?.width ?? 0) < (isSlide ? 480 : 600) ? 11 : 16)
+  const [box, size] = useSize<HTMLElement>()
+  const scroller = useRef<HTMLDivElement>(null)
   const spec = usePicture()
-  const usual = {
-    ...lengths,
-    rows: view.servers.length,
-    columns: end - start + 1,
-    indexLength: String(view.end).length,
-  }
-  const content = isSlide ? slideContent(usual, world, spec) : usual
-  const layout = isSlide
-    ? fitLogs(content, slideRoom(boxSize, hasNames), hasNames ? nameWidth : 0)
-    : paneLogs(content, isLow)
-  const fullWidth = scrollerSize?.width ?? 0
-  const room = fullWidth - widthOfLogs(layout, 0)
-  const span = { start, end, seen: columnsSeen(room, layout) }
+  const measured = size === null || size.width === 0 ? firstSize : size
+  const plan = planGrid({ world, before, view, spec, head }, measured)
+  const { layout, content, span, aside, conflict, columnOf, indexOf } = plan
+  const { start, end } = span
 
-  const logs = view.servers.map((id) => rowView(world, id, view.marked))
-  const conflict = firstConflict(logs.map(({ log }) => log))
-  const followed = followedIndex(span, conflict, lastIndex(view.reference))
+  const pinned = conflict === null ? null : columnOf(conflict)
+  const followed = followedColumn(span, pinned, columnOf(lastIndex(view.reference)))
   const step = layout.narrow
   const scroll = useColumnScroll(scroller, { min: start, max: lastPage(span), followed, step })
-  const places = placesFrom(span, scroll.first, scroll.isFollowing ? conflict : null)
-  const indexes = places.filter((place) => typeof place === 'number')
-  const rows = logs.map((row) => ({ row, log: row.log, retries: retriesIn(row.log, indexes) }))
-  const columns = isSlide
-    ? evenColumns(places, layout)
-    : shareWidth(places, rows, { room, narrow: step, conflict })
-  const natural = columns.reduce((sum, { width }) => sum + width, widthOfLogs(layout, 0))
-  const width = isSlide || layout.values === 0 ? natural : Math.max(natural, fullWidth)
+  const places = placesFrom(span, scroll.first, scroll.isFollowing ? pinned : null)
+  const { columns, rows, wishesIn } = plan.drawnIn(places)
+  const widths = shareWidth(wishesIn(layout), plan.forColumns, layout.narrow)
+  const natural = widths.reduce((sum, width) => sum + width, widthBeside(layout) + aside)
+  const width = view.isLocal || layout.values === 0 ? natural : Math.max(natural, plan.fullWidth)
 
-  const isInView = (index: number) => indexes.includes(index)
+  const isInView = (index: number) => places.includes(columnOf(index))
   const show = (index: number) => {
-    if (!isInView(index)) scroll.scrollTo(index < scroll.first ? index : index - span.seen + 2)
+    const column = columnOf(index)
+    if (!isInView(index)) scroll.scrollTo(column < scroll.first ? column : column - span.seen + 2)
   }
-  const { valuesLength } = content
-  const grid = { layout, width, valuesLength, span, scroll, columns, rows, conflict }
-  return { box, scroller, grid: { ...grid, isInView, show } }
+  const centre = (index: number) => scroll.scrollTo(columnOf(index) - Math.floor(span.seen / 2))
+  const seen = {
+    firstSeen: indexOf(scroll.first),
+    lastSeen: indexOf(scroll.first + span.seen) - 1,
+    end: indexOf(end + 1) - 1,
+  }
+  const sizes = { layout, content, width, widths, aside, minHeight: leastHeight(content) }
+  const grid = { ...sizes, ...seen, scroll, columns, rows, conflict, isInView, show, centre }
+  return { box, scroller, grid }
 }
 
-/** The width of a server's name without its commit index. */
-const nameWidth = 52
+interface Pictured {
+  readonly world: World | null
+  readonly before: World | null
+  readonly view: LogsView
+  readonly spec: PictureSpec
+  readonly head: LogContent['head']
+}
 
-/** A single log has a height of its own. Before the first layout, the logs have about their natural size. */
-function slideRoom(box: Size | null, hasNames: boolean): Size {
-  const { width, height } = box === null || box.width === 0 ? { width: 360, height: 220 } : box
-  return { width, height: hasNames ? height : 90 }
+/** All that doesn't depend on where the user has scrolled to: the rows, their columns, and the size of the font. */
+function planGrid({ world, before, view, spec, head }: Pictured, box: Size) {
+  const fullWidth = box.width - sideMargins
+  const isSlide = view.isLocal
+  const content = logContent(world, view, spec, head, fullWidth < 700 ? 11 : 16)
+  const logs = rowsOf(world, before, view, spec, fullWidth < 700 ? 1 : 3)
+  const slots = Object.values(world?.servers ?? {})
+  const conflict = firstConflict(logs.map(({ log }) => log))
+
+  const { columnOf, indexOf } = foldsOf(logs)
+  const start = columnOf(view.start)
+  const lastEntry = Math.max(view.end, ...logs.map(({ log }) => lastIndex(log)))
+  const end = Math.max(columnOf(lastEntry), start + minColumns - 1)
+  const count = end - start + 1
+  const drawnIn = (places: readonly Place[]) => {
+    const columns = places.map((place): Column => {
+      if (typeof place !== 'number') return { type: place }
+      return { type: 'entries', first: indexOf(place), last: indexOf(place + 1) - 1 }
+    })
+    const rows = logs.map((row) => ({ ...row, pieces: piecesOf(row, columns, slots, spec) }))
+    const pieces = rows.flatMap((row) => row.pieces)
+    const wishesIn = (layout: LogLayout) => wishesOf(columns, pieces, layout, conflict)
+    return { columns, rows, wishesIn }
+  }
+
+  const whole =
+    count > maxWhole ? null : drawnIn(placesFrom({ start, end, seen: count }, start, null))
+  const wholeWidth = (each: LogLayout) =>
+    whole?.wishesIn(each).reduce((sum, { width }) => sum + width, asideWidth(logs, each)) ??
+    Infinity
+  const room = { width: fullWidth, height: box.height }
+  const layout = fitLogs(content, room, wholeWidth, isSlide ? 'readable' : 'steady')
+  const aside = asideWidth(logs, layout)
+  const forColumns = fullWidth - widthBeside(layout) - aside
+  // A slide has no strip to scroll with, so it gives up commands to show every entry.
+  const isAllSeen = isSlide && count * layout.narrow <= forColumns && count <= maxWhole
+  const span = { start, end, seen: isAllSeen ? count : columnsSeen(forColumns, layout) }
+  const sizes = { layout, content, span, aside, fullWidth, forColumns }
+  return { ...sizes, conflict, columnOf, indexOf, drawnIn }
 }

@@ -1,7 +1,9 @@
 import { useState } from 'react'
+import { shallow } from 'zustand/vanilla/shallow'
 
 import type { ServerId } from '../../../core/raft/index'
 import type { World } from '../../../core/world/world'
+import { drawnRole } from '../../parts/server-view'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { logRestMs } from './log-view'
@@ -18,11 +20,40 @@ export function useLogsWorld(): { readonly world: World | null; readonly isBusy:
   const [drawn, setDrawn] = useState({ committed: 0, isBusy: false })
   const isStill = isPaused || isPast
   const restMs = isStill ? 0 : drawn.isBusy ? busyRestMs : logRestMs
-  const { world } = useFrameStore(clusterStore, (state) => ({ world: state.world }), restMs)
+  const [steady] = useState(steadyWorlds)
+  const { world } = useFrameStore(clusterStore, (state) => ({ world: steady(state.world) }), restMs)
   const committed = world?.committed.index ?? 0
   if (committed !== drawn.committed)
     setDrawn({ committed, isBusy: committed - drawn.committed > busyEntries })
   return { world, isBusy: drawn.isBusy && !isStill }
+}
+
+/** Returns a function that keeps returning one world while the logs look the same, as they do after a heartbeat. */
+export function steadyWorlds(): (world: World | null) => World | null {
+  let last: { readonly world: World | null; readonly parts: readonly unknown[] } | undefined
+  return (world) => {
+    const parts = world === null ? [] : drawnParts(world)
+    if (last === undefined || !shallow(last.parts, parts)) last = { world, parts }
+    return last.world
+  }
+}
+
+/** Everything that the logs draw or tell of a world. */
+function drawnParts(world: World): readonly unknown[] {
+  const servers = Object.values(world.servers).flatMap((slot): unknown[] => {
+    const { server, disk } = slot
+    const stored = [slot.id, slot.status, slot.fault, disk.log, disk.snapshot]
+    if (server === null) return [...stored, disk, slot.writing]
+    const { log, snapshot, commitIndex, currentTerm, votedFor, rules, role } = server.raft
+    const progress = Object.values(role.type === 'leader' ? role.progress : {})
+    return [
+      stored,
+      [log, snapshot, commitIndex, currentTerm, votedFor, rules, server.lastApplied],
+      [drawnRole(world, slot), role.type === 'follower' ? null : role.votes],
+      progress.flatMap(({ matchIndex, nextIndex }) => [matchIndex, nextIndex]),
+    ].flat()
+  })
+  return [world.header, world.rules, world.committed.index, ...servers]
 }
 
 /** The selected server if it is a leader, also one of an old term. */

@@ -1,13 +1,16 @@
 import type { ReactNode } from 'react'
 
 import { LogGrid } from '../logs/LogGrid'
+import { Logs } from '../logs/Logs'
 import { Region, lazy } from '../../parts/Region'
 import {
   PictureContext,
+  usePicture,
   usualSpec,
   type Parts,
   type PictureSpec,
 } from '../../parts/picture-context'
+import { useStores } from '../../parts/stores'
 import { PictureKey } from '../stage/PictureKey'
 import { SlideStage } from '../stage/SlideStage'
 import styles from './SlidePicture.module.css'
@@ -65,7 +68,7 @@ export function SlidePicture(props: SlidePictureProps) {
           {view !== 'ring' && (
             <div className={styles.logs}>
               <Region name="The logs">
-                <LogGrid size="slide" showsTerms={view === 'logs' || inset === 'fields'} />
+                <SlideLogs showsTerms={view === 'logs' || inset === 'fields'} />
               </Region>
             </div>
           )}
@@ -85,6 +88,14 @@ export function SlidePicture(props: SlidePictureProps) {
       </div>
     </PictureContext>
   )
+}
+
+/** A lesson tells the logs what to mark its changes against. Elsewhere the story of the run does. */
+function SlideLogs({ showsTerms }: { readonly showsTerms: boolean }) {
+  const { before: ofStep } = usePicture()
+  const { before = ofStep } = useStores()
+  if (before === undefined) return <LogGrid size="slide" showsTerms={showsTerms} />
+  return <Logs size="slide" showsTerms={showsTerms} before={before} />
 }
 
 /** A picture can't be empty: without logs there is a ring. */

@@ -10,7 +10,7 @@ import { rehearse } from '../../course/lesson/rehearsal'
 import { tagOf } from '../links/tag'
 import { copiesOf } from '../logs/copies'
 import { cellOf, logsView, rowView } from '../logs/log-view'
-import { notesColumn, slideText, snapshotTexts } from '../logs/slide-texts'
+import { notesColumn, entryText, snapshotTexts } from '../logs/slide-texts'
 import { MessageBody } from '../message-card/MessageBody'
 import { compareLogs } from '../message-card/comparison'
 import { lookedAt } from '../message-card/looked-at'
@@ -33,7 +33,7 @@ async function pictureOf(before: string, after = '', sentence = 'Look.') {
   const slot = (id: string) => world.servers[serverId(id)] ?? expect.fail(`no ${id}`)
   const cells = (id: string) =>
     Array.from({ length: lastIndex(logOf(slot(id))) }, (_, i) =>
-      slideText(Object.values(world.servers), slot(id), i + 1, spec.bareTerm),
+      entryText(Object.values(world.servers), slot(id), i + 1, spec.bareTerm),
     )
   const name = (id: string) => spokenOnSlide(world, serverId(id), spec).replaceAll('\u00a0', ' ')
   return { state, world, spec, slot, cells, name }
@@ -94,7 +94,7 @@ describe('the logs', () => {
     const { cells } = await pictureOf(
       `${led}; demote S4; settle; promote S4; settle; remove S2; settle`,
     )
-    expect(cells('S1')).toEqual(['x=1', 'S4 learner', 'S4 voter', 'remove S2'])
+    expect(cells('S1')).toEqual(['x=1', '+S4 learner', 'S4 votes', 'S2 leaves'])
     expect(cells('S4')).toEqual(cells('S1'))
   })
 
@@ -136,7 +136,10 @@ describe('the logs', () => {
 
   it('show what a snapshot holds, not the newer values', async () => {
     const { slot } = await pictureOf(`${led}; snapshot S1; put A x=2 @S1; settle`)
-    expect(snapshotTexts(slot('S1'), true)).toEqual(['snapshot to index 1, term 1', 'x=1'])
+    expect(snapshotTexts(slot('S1'), new Set(['snapshot', 'terms']))).toEqual([
+      'snapshot to index 1, term 1',
+      'x=1',
+    ])
   })
 })
 

@@ -11,6 +11,7 @@ export function specOf(lesson: Lesson, index: number, isAsking = true): PictureS
     parts: step.parts,
     look: step.look,
     isAsking: isAsking && step.question !== null,
+    before: null,
     hasWrites: lesson.scenario.lines.some(({ statement }) => statement?.type === 'write'),
     bareTerm: isBare ? Math.max(0, ...declared.map(({ term }) => term)) : 0,
   }

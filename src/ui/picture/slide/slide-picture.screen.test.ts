@@ -52,10 +52,10 @@ it.each([
 })
 
 it.each([
-  ['', 'short'],
-  ['hide ring', 'long'],
+  ['', 'name'],
+  ['hide ring', 'term'],
 ])(
-  'with “%s” the names beside the logs are %s, because terms must stand somewhere',
+  'with “%s” the head of a log is of the kind “%s”, because terms must stand somewhere',
   async (lines, names) => {
     const picture = await draw(`say "Look."; ${lines}`)
     expect(picture.querySelector('[data-names]')?.getAttribute('data-names')).toBe(names)

@@ -17,6 +17,7 @@ export function stillOf(stores: Stores, selection: Selection | null): Stores {
     ...stores,
     cluster: { ...stores.cluster, worldNow: () => at },
     clusterStore: createStore(() => shown),
+    debugStore: createStore(() => stores.debugStore.getState()),
     viewStore: createViewStore({ selection }),
   }
 }
@@ -40,8 +41,11 @@ export async function showAside(
   const isDrawn =
     ':has([data-server][data-role], [data-view=logs] [data-head], [data-timing] [aria-busy=false], [role=alert])'
   const lacksInset = '[data-inset]:not([data-inset=futures], :has([data-ready], [role=alert]))'
+  const lacksMarks = '[data-loading=true]'
   do await new Promise(requestAnimationFrame)
-  while (element.querySelector(`[data-slide]:not(${isDrawn}), ${lacksInset}`) !== null)
+  while (
+    element.querySelector(`[data-slide]:not(${isDrawn}), ${lacksInset}, ${lacksMarks}`) !== null
+  )
   const remove = () => {
     root.unmount()
     element.remove()

@@ -59,7 +59,6 @@ export function PictureKey({ view: room }: PictureKeyProps) {
   const isOnSlide = room !== undefined
   const spec = usePicture()
   const parts = new Set(spec.parts).add('ring').add('logs')
-  if (spec.onlyCommands === true) parts.delete('terms')
   if (room === 'ring') parts.delete('logs')
   if (room === 'logs') parts.delete('ring')
   const leader = useSelectedLeader()

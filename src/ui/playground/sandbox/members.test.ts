@@ -129,13 +129,13 @@ describe('logs that have lost their beginning', () => {
   const view = logsView(world)
   const row = rowView(world, serverId('S1'))
 
-  it('are drawn from the first index that anybody holds', () => {
+  it('are drawn from the last index that all snapshots cover', () => {
     expect([view.start, view.end]).toEqual([1, 15])
     const kept = ['S1', 'S2', 'S3', 'S4'].map((id) => serverId(id))
     const slots = kept.flatMap((id) => world.servers[id] ?? [])
     const servers = Object.fromEntries(slots.map((slot) => [slot.id, slot]))
     const cut = logsView({ ...world, servers })
-    expect([cut.start, cut.end]).toEqual([6, 15])
+    expect([cut.start, cut.end]).toEqual([8, 15])
   })
 
   it('have a snapshot in place of what is cut off', () => {

@@ -1,0 +1,95 @@
+import { memo, type CSSProperties } from 'react'
+
+import { EntryCell, type CellForm, type CellMark } from './EntryCell'
+import styles from './LogGrid.module.css'
+import type { LogLayout } from './log-layout'
+import type { CellState } from './log-view'
+
+export interface LogCellProps {
+  readonly id: string
+  readonly index: number
+  /** Over how many columns it reaches. */
+  readonly span?: number
+  /** Null if the log has no entry at this index. */
+  readonly state: CellState | null
+  /** Null where terms are not shown. */
+  readonly term: number | null
+  readonly text: string
+  readonly form: CellForm
+  readonly isCommitted: boolean
+  readonly isQuiet?: boolean
+  readonly times?: number
+  readonly mark?: CellMark | undefined
+  /** A small line: a command's client and serial number, or what a snapshot holds. */
+  readonly subtitle?: string
+  /** Whether it is one of the copies that are counted. */
+  readonly isCounted?: boolean
+  /** Stands in an empty cell, and may reach over the next ones. */
+  readonly note?: string
+  readonly isSelected: boolean
+  /** The leader whose matchIndex or nextIndex for this server is here, and that index. */
+  readonly leader?: string | null
+  readonly matchIndex?: number | null
+  readonly nextIndex?: number | null
+  readonly label: string
+}
+
+/** A cell of the table. All props are primitive values, so that React draws it again only if it has changed. */
+export const LogCell = memo(function LogCell(props: LogCellProps) {
+  const { id, index, state, text, subtitle, leader, matchIndex, nextIndex, label } = props
+  const small = subtitle ? <small>{subtitle}</small> : null
+  return (
+    <td
+      id={`log-${id}-${index}`}
+      role="gridcell"
+      colSpan={props.span}
+      aria-colindex={index + 1}
+      aria-label={label}
+      title={state === null ? undefined : label}
+      aria-selected={props.isSelected}
+      data-column={index}
+      data-server={id}
+      data-entry={state === null ? undefined : `${id}:${index}`}
+      data-state={state ?? undefined}
+      data-counted={props.isCounted}
+      className={styles.cell}
+    >
+      {state === 'snapshot' && (
+        <span className={styles.snapshot} data-mark={props.mark}>
+          <small>{text}</small>
+          {subtitle && <b>{subtitle}</b>}
+        </span>
+      )}
+      {state !== 'snapshot' && state !== null && <EntryCell {...props}>{small}</EntryCell>}
+      {props.note && <small className={styles.note}>{props.note}</small>}
+      {matchIndex != null && (
+        <i
+          className={styles.match}
+          data-row={leader}
+          title={`matchIndex: ${leader} knows that ${id} has all entries up to ${matchIndex}`}
+        />
+      )}
+      {nextIndex != null && (
+        <i
+          className={styles.next}
+          data-row={leader}
+          title={`nextIndex: the next entry that ${leader} sends to ${id} is ${nextIndex}`}
+        />
+      )}
+    </td>
+  )
+})
+
+/** The measures that the style sheet reads. */
+export function variablesOf(layout: LogLayout): CSSProperties & Record<`--${string}`, string> {
+  return {
+    '--font': `${layout.font}px`,
+    '--rowhead': `${layout.head}px`,
+    '--pitch': `${layout.wide}px`,
+    '--gap': `${layout.gap}px`,
+    '--values': `${layout.values}px`,
+    '--notes': `${layout.notes}px`,
+    '--cell-height': `${layout.cellHeight}px`,
+    '--rowh': `${layout.rowHeight}px`,
+  }
+}

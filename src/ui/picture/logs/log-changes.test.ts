@@ -1,0 +1,99 @@
+import { describe, expect, it } from 'vitest'
+
+import { serverId } from '../../../core/raft/index'
+import type { World } from '../../../core/world/world'
+import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
+import { parseScenario } from '../../../runtime/scenario/language/parse'
+import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
+import { runScenario } from '../../../runtime/scenario/run/run'
+import { usualSpec } from '../../parts/picture-context'
+import { openStores } from '../../parts/stores'
+import { logChange, tearOf } from './log-changes'
+import { rowsOf } from './log-rows'
+import { logsView } from './log-view'
+import { steadyWorlds } from './use-logs'
+
+/** S1 leads term 3. S2 lacks an entry, and S3 has two stale ones. */
+const start = `cluster S1 S2 S3
+node S1 role=leader term=3 vote=S1 log=1:x~1,3:x~2 commit=1
+node S2 term=3 vote=S1 log=1:x~1 commit=1
+node S3 term=2 log=1:x~1,2:z~8,2:z~9 commit=1
+ready`
+const repaired = 'hb S1; settle; hb S1; settle'
+const s3 = serverId('S3')
+
+async function after(lines: string): Promise<World> {
+  const parsed = parseScenario(`${start}\n${lines.replaceAll('; ', '\n')}`)
+  if (parsed.type === 'bad') throw new Error(parsed.errors[0]?.sentence)
+  const { cluster, clusterStore } = openStores(openSimulatedCluster(scenarioHeader), {})
+  expect((await runScenario(parsed.scenario, cluster)).failures).toEqual([])
+  const { world } = clusterStore.getState()
+  if (world === null) throw new Error('no world')
+  return world
+}
+
+describe('what has changed', () => {
+  it('is the new, the committed and the replaced entries', async () => {
+    const [was, is] = [await after(''), await after(repaired)]
+    const changes = ['S1', 'S2', 'S3'].map((id) => logChange(was, is, serverId(id)))
+    expect(changes).toMatchObject([
+      { firstNew: 3, committed: [1, 2], gone: null },
+      { firstNew: 2, committed: [1, 2], gone: null },
+      { firstNew: 2, committed: [1, 2], gone: { first: 2 } },
+    ])
+  })
+
+  it('is nothing without the earlier world', async () => {
+    expect(logChange(null, await after(repaired), s3)).toMatchObject({
+      firstNew: Infinity,
+      gone: null,
+    })
+  })
+
+  it('has no ghost of entries that went into a snapshot', async () => {
+    const [was, is] = [await after(repaired), await after(`${repaired}; snapshot S3`)]
+    expect(logChange(was, is, s3)).toMatchObject({ isSnapshotNew: true, gone: null })
+    expect(logChange(is, is, s3).isSnapshotNew).toBe(false)
+  })
+
+  it.each([
+    [repaired, 3, 'z=8 z=9 were at index 2–3'],
+    [repaired, 1, 'z=8 +1, were at index 2–3'],
+    ['crash S3 lose=1', 3, 'z=9 was at index 3'],
+    ['crash S3 erase', 3, 'x=1 z=8 z=9 were at index 1–3'],
+    ['crash S3 tear', 3, 'torn record'],
+    ['crash S3; restart S3', 3, ''],
+  ])('after “%s”, with room for %i ghosts, reads “%s”', async (lines, room, words) => {
+    const [was, is] = [await after(''), await after(lines)]
+    const { ghosts = [], lines: note = [] } =
+      rowsOf(is, was, logsView(is), usualSpec, room)[2]?.aside ?? {}
+    expect([...ghosts.map(({ text }) => text), ...note].join(' ')).toBe(words)
+  })
+})
+
+it.each([
+  ['crash S3', undefined],
+  ['crash S3 tear', 3],
+  ['timeout S3; crash S3 tear', Infinity],
+  [`${repaired}; put A y=1 @S1; opt disk=hand; deliver AE S1>S3; crash S3`, 3],
+])('after “%s”, the entries from %s on are torn', async (lines, first) => {
+  const slot = (await after(lines)).servers[s3]
+  expect(slot && tearOf(slot)?.first).toBe(first)
+})
+
+it('the logs keep their world through heartbeats, but not through a write', async () => {
+  const { cluster, clusterStore } = openStores(openSimulatedCluster(scenarioHeader), {})
+  const parsed = parseScenario(
+    `${start}; ${repaired}; ${repaired}; put A y=1 @S1`.replaceAll('; ', '\n'),
+  )
+  if (parsed.type === 'bad') throw new Error('bad scenario')
+  const steady = steadyWorlds()
+  const drawn = new Map<number, World | null>()
+  await runScenario(parsed.scenario, cluster, {
+    before: async () => true,
+    after: ({ number }) => void drawn.set(number, steady(clusterStore.getState().world)),
+  })
+  expect(drawn.get(9)).not.toBe(drawn.get(5))
+  expect(drawn.get(13)).toBe(drawn.get(9))
+  expect(drawn.get(14)).not.toBe(drawn.get(13))
+})

@@ -1,0 +1,92 @@
+import {
+  entryAt,
+  firstIndex,
+  lastIndex,
+  lastPosition,
+  logIndex,
+  termAt,
+  type Log,
+  type ServerId,
+} from '../../../core/raft/index'
+import type { DiskFault } from '../../../core/server/disk-fault'
+import type { ServerSlot, World } from '../../../core/world/world'
+import { rowView } from './log-view'
+
+/** What has happened to one server's log between two worlds of one branch. */
+export interface LogChange {
+  /** The entries from this index on are new. Infinity if none is marked. */
+  readonly firstNew: number
+  /** The server has learned that the entries after the first index, up to the second, are committed. */
+  readonly committed: readonly [number, number]
+  readonly isSnapshotNew: boolean
+  /** The earlier log, whose entries from `first` on were replaced or lost. */
+  readonly gone: { readonly log: Log; readonly first: number } | null
+}
+
+const unchanged: LogChange = {
+  firstNew: Infinity,
+  committed: [0, 0],
+  isSnapshotNew: false,
+  gone: null,
+}
+
+/** If more entries than this were committed, an outline on each would tell nothing. */
+const maxOutlined = 8
+
+/** The change of a server's log. Without the earlier world, nothing is marked. */
+export function logChange(before: World | null, after: World | null, id: ServerId): LogChange {
+  if (before === null || after === null) return unchanged
+  const [was, is] = [rowView(before, id), rowView(after, id)]
+  const first = firstDifference(was.log, is.log)
+  const isGone = first <= lastIndex(was.log)
+  const isBusy = after.committed.index - before.committed.index > maxOutlined
+  return {
+    firstNew: isBusy ? Infinity : first,
+    committed: isBusy ? unchanged.committed : [was.commitIndex, is.commitIndex],
+    isSnapshotNew: is.snapshotIndex > was.snapshotIndex,
+    gone: isGone ? { log: was.log, first } : null,
+  }
+}
+
+/**
+ * The first entry of `was` that `is` doesn't have, or the index after its end. A compacted entry can't be compared,
+ * and counts as kept. Two logs never agree again after a difference (§5.3), so it is found by binary search.
+ */
+function firstDifference(was: Log, is: Log): number {
+  let low = Math.max(firstIndex(was), is.baseIndex)
+  let high = lastIndex(was) + 1
+  while (low < high) {
+    const middle = logIndex(Math.floor((low + high) / 2))
+    if (termAt(was, middle) === termAt(is, middle)) low = middle + 1
+    else high = middle
+  }
+  return high
+}
+
+/** A write that is not whole on the disk of a server that is down. */
+export interface Tear {
+  /** The log with the entries of that write. They begin at `first`, which is Infinity if it had none. */
+  readonly log: Log
+  readonly first: number
+  readonly words: string
+}
+
+export function tearOf({ server, disk, writing, fault }: ServerSlot): Tear | null {
+  if (server !== null) return null
+  if (writing !== null && fault === null) {
+    const first = lastIndex(disk.log) + 1
+    const isAppend = firstDifference(disk.log, writing.log) === first
+    const hasEntries = isAppend && entryAt(writing.log, logIndex(first)) !== undefined
+    return hasEntries ? { log: writing.log, first, words: 'unfinished write' } : null
+  }
+  if (!isTorn(fault)) return null
+  // After a newer term or a snapshot, the last record on the disk is not that of the last entry.
+  const { index, term } = lastPosition(disk.log)
+  const isOfEntry =
+    writing === null && term === disk.currentTerm && index > (disk.snapshot?.lastIncludedIndex ?? 0)
+  return { log: disk.log, first: isOfEntry ? index : Infinity, words: 'torn record' }
+}
+
+function isTorn(fault: DiskFault | null): boolean {
+  return fault?.type === 'several' ? fault.faults.every(isTorn) : fault?.type === 'tearLast'
+}

@@ -1,0 +1,167 @@
+import { entryAt, lastIndex, logIndex, termAt } from '../../../core/raft/index'
+import type { ServerSlot, World } from '../../../core/world/world'
+import type { PictureSpec } from '../../parts/picture-context'
+import { logChange, tearOf, type LogChange, type Tear } from './log-changes'
+import type { Wish } from './log-columns'
+import { runsOf, type FoldedLog } from './log-folds'
+import { smallWidth, widthOfCell, type CellText, type LogLayout } from './log-layout'
+import { retriesIn } from './log-story'
+import { cellText, fitText, isQuiet, maxCommandLength, rangeText } from './log-texts'
+import { rowView, type LogsView, type RowView } from './log-view'
+import { entryText, isCommand, snapshotTexts } from './slide-texts'
+
+/** A server's log with all that is drawn on it. */
+export interface Row extends RowView, FoldedLog {
+  readonly slot: ServerSlot
+  readonly change: LogChange
+  readonly tear: Tear | null
+  /** What stands after its last cell, or null. */
+  readonly aside: Aside | null
+}
+
+/** The ghosts of entries that are gone, and a note in one or two lines. */
+export interface Aside {
+  readonly ghosts: readonly (CellText & { readonly term: number })[]
+  readonly lines: readonly string[]
+}
+
+/** The rows of a world, with what has changed since the world `before`. */
+export function rowsOf(
+  world: World | null,
+  before: World | null,
+  view: LogsView,
+  spec: PictureSpec,
+  maxGhosts: number,
+): readonly Row[] {
+  return view.servers.flatMap((id) => {
+    const slot = world?.servers[id]
+    if (slot === undefined) return []
+    const row = rowView(world, id, view.marked)
+    const tear = tearOf(slot)
+    const log = tear?.log ?? row.log
+    const change = logChange(before, world, id)
+    const ends = [row.commitIndex, row.snapshotIndex, row.matchIndex ?? 0]
+    const breaks = [...ends.map((index) => index + 1), row.nextIndex ?? 0, tear?.first ?? 0]
+    // A lesson speaks of single entries, and without sessions each attempt is executed.
+    const folds = spec.before === undefined && world?.rules.executeOnce === true
+    const runs = folds ? runsOf(log, breaks).filter(({ first, last }) => last > first) : []
+    const torn = tear && { ghosts: [], lines: tear.words.split(' ') }
+    const aside = ghostsOf(change, spec, maxGhosts) ?? torn
+    return { ...row, log, slot, change, tear, runs, aside }
+  })
+}
+
+/** One ghost for each command that is gone. If there are too many, those of users are drawn. */
+function ghostsOf({ gone }: LogChange, { bareTerm }: PictureSpec, most: number): Aside | null {
+  if (gone === null) return null
+  const { log, first } = gone
+  const all = runsOf(log, [], first).flatMap((run) => {
+    const entry = entryAt(log, logIndex(run.first))
+    if (entry === undefined) return []
+    const isBare = entry.type === 'noop' && entry.term <= bareTerm
+    const text = run.isMixed ? 'retries' : fitText(cellText(entry), maxCommandLength)
+    const times = run.last - run.first + 1
+    const quiet = run.isMixed || !isCommand(entry)
+    return { term: entry.term, text: isBare ? '' : text, isQuiet: quiet, times }
+  })
+  const chosen = all.toSorted((a, b) => Number(a.isQuiet) - Number(b.isQuiet)).slice(0, most)
+  const ghosts = all.filter((ghost) => chosen.includes(ghost))
+  const last = lastIndex(log)
+  const more = ghosts.reduce((left, { times }) => left - times, last - first + 1)
+  const verb = more > 0 ? `+${more}, were` : ghosts.length > 1 ? 'were' : 'was'
+  return { ghosts, lines: [`${verb} at`, `index ${rangeText(first, last)}`] }
+}
+
+/** The width of the column after the entries, or 0 if no row has anything there. */
+export function asideWidth(rows: readonly Row[], layout: LogLayout): number {
+  const widths = rows.map(({ aside }) => {
+    if (aside === null) return 0
+    const lines = layout.form === 'flat' ? [aside.lines.join(' ')] : aside.lines
+    const note = Math.max(...lines.map((line) => smallWidth(line, layout)))
+    return aside.ghosts.reduce((sum, ghost) => sum + widthOfCell(ghost, layout), note + layout.gap)
+  })
+  return Math.max(0, ...widths)
+}
+
+/** A column of the grid: the indexes that it stands for, or a sign that some are left out. */
+export type Column =
+  | { readonly type: 'entries'; readonly first: number; readonly last: number }
+  | { readonly type: 'gap' | 'more' }
+
+/** What a row has in one or more columns. */
+export interface Piece extends CellText {
+  readonly type: 'entry' | 'snapshot' | 'empty' | 'gap' | 'more'
+  /** Its first column among those in view, and how many it covers. */
+  readonly place: number
+  readonly span: number
+  /** Its indexes, also those out of view. For a gap and for `more`, the last index before it. */
+  readonly first: number
+  readonly last: number
+  /** The index of an earlier attempt of the same command. */
+  readonly retryOf?: number | undefined
+}
+
+/** The pieces of a row in these columns. A snapshot and a run of retries are one piece each. */
+export function piecesOf(
+  row: Row,
+  columns: readonly Column[],
+  slots: readonly ServerSlot[],
+  spec: PictureSpec,
+): readonly Piece[] {
+  const indexes = columns.flatMap((column) => (column.type === 'entries' ? column.first : []))
+  const hasSessions = row.slot.server?.raft.rules.executeOnce !== false
+  const retries = retriesIn(row.log, hasSessions ? indexes : [])
+  const pieces: Piece[] = []
+  columns.forEach((column, place) => {
+    const before = pieces.at(-1)
+    const plain = { place, span: 1, text: '', isQuiet: true, times: 1 }
+    if (column.type !== 'entries') {
+      const last = before?.last ?? 0
+      pieces.push({ ...plain, type: column.type, first: last, last })
+    } else if (before !== undefined && before.type !== 'gap' && column.first <= before.last) {
+      pieces[pieces.length - 1] = { ...before, span: before.span + 1 }
+    } else if (column.first <= row.snapshotIndex) {
+      const text = snapshotTexts(row.slot, spec.parts)[0]
+      pieces.push({ ...plain, type: 'snapshot', first: 1, last: row.snapshotIndex, text })
+    } else if (termAt(row.log, logIndex(column.first)) === null) {
+      pieces.push({ ...plain, ...column, type: 'empty' })
+    } else {
+      const run = row.runs.find(({ first, last }) => first <= column.first && column.first <= last)
+      const { first, last } = run ?? column
+      const retryOf = retries.get(first)
+      const text = entryText(slots, { ...row.slot, log: row.log }, first, spec.bareTerm)
+      const isAgain = retryOf !== undefined && run === undefined
+      const texts = {
+        text: run?.isMixed === true ? 'retries' : isAgain ? `${text} again` : text,
+        isQuiet: retryOf !== undefined || !isCommand(entryAt(row.log, logIndex(first))),
+        times: last - first + 1,
+      }
+      pieces.push({ ...plain, ...texts, type: 'entry', first, last, retryOf })
+    }
+  })
+  return pieces
+}
+
+/** How wide each column would like to be. `conflict` is the first index at which logs differ. */
+export function wishesOf(
+  columns: readonly Column[],
+  pieces: readonly Piece[],
+  layout: LogLayout,
+  conflict: number | null,
+): readonly Wish[] {
+  return columns.map((column, at): Wish => {
+    if (column.type !== 'entries') return { width: smallWidth('+000', layout), rank: 'none' }
+    const own = pieces.filter(
+      ({ place, span, text }) => text !== '' && place <= at && at < place + span,
+    )
+    const needs = own.map((piece) => Math.ceil(widthOfCell(piece, layout) / piece.span))
+    const label = smallWidth(rangeText(column.first, column.last), layout) + layout.gap
+    const isShared = own.length > 0 && own.every(({ span }) => span > 1)
+    const width = Math.max(isShared ? layout.narrow : layout.wide, label, ...needs)
+    if (own.length === 0) return { width, rank: 'none' }
+    const isUrgent = column.first === conflict || own.some(({ type }) => type === 'snapshot')
+    if (isUrgent || column.last > column.first) return { width, rank: 'urgent' }
+    const isBookkeeping = own.every(({ text, retryOf }) => isQuiet(text) || retryOf !== undefined)
+    return { width, rank: isBookkeeping ? 'quiet' : 'command' }
+  })
+}

@@ -1,0 +1,34 @@
+import { useEffect, useState } from 'react'
+
+import type { World } from '../../../core/world/world'
+import { shownBranch } from '../../../playground/store/debug-store'
+import { useStory } from '../../actions/playback/use-story'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+
+/**
+ * The world before the current step of the story. It is null if there is none, and undefined while it loads: the
+ * world of another step or branch is never returned.
+ */
+export function useWorldBefore(): World | null | undefined {
+  const { cluster, debugStore } = useStores()
+  const { steps, current } = useStory()
+  const { branch, run } = useFrameStore(debugStore, (state) => ({
+    branch: state.shown,
+    run: shownBranch(state).header.run,
+  }))
+  const event = (steps[current]?.from ?? 0) - 1
+  const key = `${run} ${branch} ${event}`
+  const [loaded, setLoaded] = useState<{ key: string; world: World | null } | null>(null)
+  useEffect(() => {
+    let isWanted = event >= 0
+    const keep = (world: World | null) => isWanted && setLoaded({ key, world })
+    // An old world may no longer be stored. Then nothing is marked.
+    if (isWanted) cluster.worldAt(event, branch).then(keep, () => keep(null))
+    return () => {
+      isWanted = false
+    }
+  }, [cluster, event, branch, key])
+  if (event < 0) return null
+  return loaded?.key === key ? loaded.world : undefined
+}
