@@ -16,6 +16,8 @@
    * @property {number} [position] where the step stands in today's lesson, counted from 1
    * @property {number} [positions] how many steps the lesson has today
    * @property {string} [name] the name of the lesson's step, if it has one
+   * @property {number} [storyStep] in a run, the last step of its story that has happened; 0 before the first
+   * @property {number} [storySteps] how many steps that story has
    * @property {string} text the sentences that are shown
    * @property {boolean} isPlaying
    * @property {number} height the pixels that the frame needs to show everything
@@ -70,6 +72,13 @@
     }
     previous() {
       this.#send({ raft: 'previous' })
+    }
+    /** In a run, `next` and `previous` move by events, and these by the steps of its story. */
+    nextStep() {
+      this.#send({ raft: 'nextStep' })
+    }
+    previousStep() {
+      this.#send({ raft: 'previousStep' })
     }
     play() {
       this.#send({ raft: 'play' })

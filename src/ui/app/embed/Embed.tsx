@@ -47,7 +47,7 @@ export function Embed(options: EmbedOptions) {
 }
 
 function FramedLink({ link }: { readonly link: LinkPage }) {
-  const { problem } = useLink(link)
+  const { problem } = useLink(link, false)
   if (problem !== null) return <FramedProblem text={problem} />
   return <p className={styles.problem}>Opening the link…</p>
 }
@@ -56,7 +56,15 @@ function FramedLink({ link }: { readonly link: LinkPage }) {
 function FramedProblem({ text }: { readonly text: string }) {
   const fail = () => tell({ raft: 'problem', text })
   const moves = { goTo: fail, next: fail, previous: fail, play: fail, pause: fail }
-  useCommands({ step: 0, steps: 0, text, isPlaying: false, ...moves })
+  useCommands({
+    step: 0,
+    steps: 0,
+    text,
+    isPlaying: false,
+    ...moves,
+    nextStep: fail,
+    previousStep: fail,
+  })
   useEffect(() => tell({ raft: 'problem', text }), [text])
   return (
     <section className={styles.problem} aria-label="What happens" data-panel="narration">

@@ -53,6 +53,8 @@ export function FramedLesson({ name, lesson, options }: FramedLessonProps) {
     },
     next: () => player.goTo(position.getState().step + 1),
     previous: () => player.previous(),
+    nextStep: () => frame.next(),
+    previousStep: () => frame.previous(),
     play() {
       setAuto(true)
       player.setPaused(false)

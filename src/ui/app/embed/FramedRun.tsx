@@ -1,4 +1,5 @@
-import { grouped } from '../../../core/explain/words'
+import { useState } from 'react'
+
 import { leaderOf } from '../../../core/world/queries'
 import { hasEntries } from '../../course/lesson/use-lesson-slide'
 import { headlineOf } from '../../picture/stage/stage-words'
@@ -12,18 +13,25 @@ import { useShownSentence } from '../../controls/time/shown-sentence'
 import { usePlayback } from '../../actions/playback/use-playback'
 import { useReplay } from '../../controls/time/use-replay'
 import { useShown } from '../../actions/playback/use-shown'
+import { useStory } from '../../actions/playback/use-story'
 import { FramePanel } from './FramePanel'
 import type { EmbedOptions } from './embed-options'
 import type { FramePlayer } from './use-frame'
 
 /** What happens in a recorded run, or in a cluster that runs. */
 export function FramedRun({ options }: { readonly options: EmbedOptions }) {
-  const { cluster, clusterStore, viewStore } = useStores()
+  const { cluster, clusterStore, debugStore, viewStore } = useStores()
   const playback = usePlayback()
   useReplay(playback)
   const isLive = useFrameStore(viewStore, ({ route }) => route.page === 'sandbox')
   const { event, last, isPast } = useShown(100)
-  const sentence = useShownSentence().text
+  const { steps, current } = useStory()
+  const playingTo = useFrameStore(debugStore, (state) => state.playingTo)
+  const told = steps.find((step) => step.event === playingTo) ?? steps[current]
+  // A page that moves by single events expects their sentences.
+  const [isByEvents, setByEvents] = useState(false)
+  const ofEvent = useShownSentence().text
+  const sentence = isByEvents ? ofEvent : (told?.sentence ?? ofEvent)
   const headline = useFrameStore(clusterStore, ({ world }) => headlineOf(world).sentence)
   const text = isLive ? headline : sentence
   const { run, send: ask } = useRequest('notice')
@@ -33,14 +41,23 @@ export function FramedRun({ options }: { readonly options: EmbedOptions }) {
     if (moment === null || moment.isEnd) await cluster.move('start')
     send({ type: 'toggle' })
   }
+  function move(unit: 'event' | 'step', go: () => Promise<void>): void {
+    setByEvents(unit === 'event')
+    run(go)
+  }
+  const hasNext = current + 1 < steps.length
+  const hasPrevious = event > (steps[0]?.event ?? Infinity)
   const player: FramePlayer = {
     step: event,
     steps: last,
+    story: { storyStep: current + 1, storySteps: steps.length },
     text,
     isPlaying: isLive && !isPast ? state !== 'paused' : isReplaying,
-    goTo: (step) => run(() => cluster.goTo(step)),
-    next: () => run(() => cluster.move('next')),
-    previous: () => run(() => cluster.move('previous')),
+    goTo: (step) => move('event', () => cluster.goTo(step)),
+    next: () => move('event', () => cluster.move('next')),
+    previous: () => move('event', () => cluster.move('previous')),
+    nextStep: () => hasNext && move('step', () => cluster.playNextStep()),
+    previousStep: () => hasPrevious && move('step', () => cluster.move('previousStep')),
     play: () => (isLive ? ask({ type: 'play' }) : run(replay)),
     pause: () => (isLive ? ask({ type: 'pause' }) : stopReplay()),
   }
@@ -52,15 +69,20 @@ export function FramedRun({ options }: { readonly options: EmbedOptions }) {
         <Crash />
       ) : (
         <>
-          <button type="button" className="btn" disabled={event <= 1} onClick={player.previous}>
+          <button
+            type="button"
+            className="btn"
+            disabled={!hasPrevious}
+            onClick={player.previousStep}
+          >
             Back
           </button>
-          <button type="button" className="btn ink" disabled={event >= last} onClick={player.next}>
+          <button type="button" className="btn ink" disabled={!hasNext} onClick={player.nextStep}>
             Next
           </button>
         </>
       )}
-      <span>{isLive ? 'Nothing is saved' : `${grouped(event)} of ${grouped(last)}`}</span>
+      <span>{isLive ? 'Nothing is saved' : `${current + 1} of ${steps.length}`}</span>
     </FramePanel>
   )
 }

@@ -2,6 +2,8 @@ import { createElement } from 'react'
 import { describe, expect, it } from 'vitest'
 
 import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
+import { storyOf } from '../../../playground/debug/story/story'
+import { shownBranch } from '../../../playground/store/debug-store'
 import { replaceGlobal, controlScrolling } from '../testing/browser-outputs'
 import { sees, textOf, waitFor, type openApp } from '../testing/open-app'
 import { all, find } from '../testing/read-page'
@@ -134,19 +136,38 @@ describe('a lesson in a frame', () => {
 })
 
 describe('a run in a frame', () => {
-  it('goes from event to event', async () => {
+  const twoSteps = `${election}\ncrash S3`
+
+  it('goes through its story with Back and Next, and so it does for the page around it', async () => {
+    const frame = await openFrame('#/debug', { scenario: twoSteps })
+    await frame.cluster.caughtUp()
+    const [won, crashed] = storyOf(shownBranch(frame.cluster.state()).timeline)
+    await waitFor(() =>
+      expect(stepRow()).toBe('Back | (Next) | 2 of 2 | Play | Open in the playground'),
+    )
+    await frame.press('Back')
+    await frame.reports({ storyStep: 1, storySteps: 2, step: won?.event, text: won?.sentence })
+    await sees(won?.sentence ?? 'the election')
+    expect(stepRow()).toMatch('(Back) | Next | 1 of 2')
+    await frame.press('Next')
+    await frame.reports({ storyStep: 2, step: crashed?.event, text: crashed?.sentence })
+    frame.send({ raft: 'previousStep' })
+    await frame.reports({ storyStep: 1 })
+    frame.send({ raft: 'nextStep' })
+    await frame.reports({ storyStep: 2 })
+  })
+
+  it('goes from event to event for the page around it', async () => {
     const frame = await openFrame('#/debug', { scenario: election })
     await frame.cluster.caughtUp()
     const last = frame.clusterStore.getState().world?.count ?? 0
-    await waitFor(() =>
-      expect(stepRow()).toBe(`Back | (Next) | ${last} of ${last} | Play | Open in the playground`),
-    )
-    await frame.press('Back')
+    await frame.reports({ step: last, steps: last })
+    frame.send({ raft: 'previous' })
     await frame.reports({ step: last - 1, steps: last })
     frame.send({ raft: 'goTo', step: 1 })
-    await waitFor(() => expect(stepRow()).toMatch(`(Back) | Next | 1 of ${last}`))
-    await frame.press('Next')
-    // Events 2 and 3 are only hashes, which Next passes.
+    await frame.reports({ step: 1, storyStep: 0 })
+    frame.send({ raft: 'next' })
+    // Events 2 and 3 are only hashes, which `next` passes.
     await frame.reports({ step: 4, text: 'C1 arrives.' })
   })
 

@@ -10,6 +10,7 @@ const commandSchema = v.variant('raft', [
     ]),
   }),
   v.object({ raft: v.picklist(['ping', 'state', 'next', 'previous', 'play', 'pause']) }),
+  v.object({ raft: v.picklist(['nextStep', 'previousStep']) }),
 ])
 
 type FrameCommand = v.InferOutput<typeof commandSchema>
@@ -22,8 +23,15 @@ export interface LessonStepState {
   readonly name?: string
 }
 
+/** Where the shown moment stands in a run's story. */
+export interface StoryState {
+  /** The last step that has happened, counted from 1. It is 0 before the first. */
+  readonly storyStep: number
+  readonly storySteps: number
+}
+
 /** What a frame tells the page around it. */
-interface FrameState extends Partial<LessonStepState> {
+interface FrameState extends Partial<LessonStepState>, Partial<StoryState> {
   readonly raft: 'state'
   /** The step or event that is shown, and how many there are. A lesson counts by its published numbers, as `goTo` does. */
   readonly step: number
@@ -51,4 +59,4 @@ export function readCommand(
 }
 
 const unknownCommand =
-  'Expected {raft: "goTo", step: 3} or with the name of a step, or raft: "ping", "state", "next", "previous", "play" or "pause".'
+  'Expected {raft: "goTo", step: 3} or with the name of a step, or raft: "ping", "state", "next", "previous", "nextStep", "previousStep", "play" or "pause".'

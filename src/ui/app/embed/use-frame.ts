@@ -1,12 +1,18 @@
 import { useEffect, useEffectEvent, useRef, useState } from 'react'
 
-import { readCommand, type FrameMessage, type LessonStepState } from './frame-messages'
+import {
+  readCommand,
+  type FrameMessage,
+  type LessonStepState,
+  type StoryState,
+} from './frame-messages'
 
 /** What a frame shows: a lesson, a recorded run or a cluster that runs. Steps are counted from 1. */
 export interface FramePlayer {
   readonly step: number
   readonly steps: number
   readonly lessonStep?: LessonStepState
+  readonly story?: StoryState
   readonly text: string
   readonly isPlaying: boolean
   /** Takes a number from 1 to `steps`. */
@@ -15,13 +21,16 @@ export interface FramePlayer {
   goToNamed?(name: string | number): boolean
   next(): void
   previous(): void
+  /** These move by the steps of a run's story, or of a lesson. In a run, `next` and `previous` move by events. */
+  nextStep(): void
+  previousStep(): void
   play(): void
   pause(): void
 }
 
 /** Lets the page around the frame control it, and tells that page what is shown. */
 export function useCommands(player: FramePlayer): void {
-  const { step, steps, lessonStep, text, isPlaying } = player
+  const { step, steps, lessonStep, story, text, isPlaying } = player
   const height = useRef(0)
   const width = useRef(0)
   const state = useEffectEvent((): FrameMessage => {
@@ -30,6 +39,7 @@ export function useCommands(player: FramePlayer): void {
       step,
       steps,
       ...lessonStep,
+      ...story,
       text,
       isPlaying,
       height: height.current,
@@ -65,7 +75,10 @@ export function useCommands(player: FramePlayer): void {
       observer.disconnect()
     }
   }, [])
-  useEffect(() => tell(state()), [step, steps, lessonStep?.position, text, isPlaying])
+  useEffect(
+    () => tell(state()),
+    [step, steps, lessonStep?.position, story?.storyStep, story?.storySteps, text, isPlaying],
+  )
 }
 
 /** Returns null, or a sentence that says why the player can't go there. */
