@@ -42,6 +42,10 @@ export const pageActions = {
   themeDark: shows('Theme: dark', { theme: 'dark' }),
   themeAuto: shows('Theme: system', { theme: 'auto' }),
   share: { ...opens('Share, save and open…', 'share'), hint: 'Share' },
+  makeLesson: {
+    label: 'Make it a lesson',
+    run: async (page: ActionPage) => (await import('./make-lesson')).makeLesson(page),
+  },
   options: opens('Options and rules…', 'options'),
   rules: opens('Show what breaks without a rule…', 'rules'),
   voters: opens('Change voters…', 'voters'),

@@ -3,7 +3,8 @@ import { RequestError } from '../../../core/lib/request-error'
 import { scenarioOf, type WrittenScenario } from '../../../runtime/scenario/from-run/run-from'
 import { newWorld } from '../../../core/world/new-world'
 import { recordedStep, pausedIfForked } from '../../../core/world/recorded-step'
-import type { Debugger } from '../debugger'
+import type { World } from '../../../core/world/world'
+import type { Branch, Debugger } from '../debugger'
 
 /** The number of records folded before the page gets the thread back. */
 const recordsPerYield = 500
@@ -15,10 +16,31 @@ export async function writtenRun(
   cluster: Debugger,
   yieldToPage: (part: number) => Promise<void>,
 ): Promise<WrittenScenario> {
+  const { first, steps } = await shownRun(cluster, yieldToPage, 'moment')
+  return scenarioOf(first, steps, (done) =>
+    yieldToPage(steps.length === 0 ? 1 : done / steps.length),
+  )
+}
+
+interface ShownRun {
+  readonly first: World
+  readonly steps: readonly RecordedStep[]
+  readonly violations: Branch['violations']
+  /** Whether the run has more events than these. */
+  readonly isCut: boolean
+}
+
+/** The events of the branch that is shown, up to the moment that is shown or to its end. */
+export async function shownRun(
+  cluster: Debugger,
+  yieldToPage: (part: number) => Promise<void>,
+  until: 'moment' | 'end',
+): Promise<ShownRun> {
   const { shown, moment, branches } = cluster.state()
   const branch = branches.find(({ id }) => id === shown)
   if (branch === undefined) throw new RequestError('That branch is not kept any more.')
-  const { header, records, stood } = await cluster.recording(moment?.event ?? branch.length, shown)
+  const last = (until === 'moment' ? moment?.event : null) ?? branch.length
+  const { header, records, stood } = await cluster.recording(last, shown)
   const first = newWorld(header)
   const steps: RecordedStep[] = []
   let world = first
@@ -28,7 +50,5 @@ export async function writtenRun(
     world = step.applied.world
     steps.push(step)
   }
-  return scenarioOf(first, steps, (done) =>
-    yieldToPage(steps.length === 0 ? 1 : done / steps.length),
-  )
+  return { first, steps, violations: branch.violations, isCut: records.length > maxRecords }
 }

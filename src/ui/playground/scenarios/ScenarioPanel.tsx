@@ -5,7 +5,6 @@ import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
 import { parseScenario } from '../../../runtime/scenario/language/parse'
 import type { ScenarioError } from '../../../runtime/scenario/language/reading'
 import type { Scenario } from '../../../runtime/scenario/language/syntax'
-import { asLesson } from '../../../course/lesson/as-lesson'
 import { isLesson } from '../../../course/lesson/lesson'
 import type { SteppedState } from '../../../runtime/scenario/run/stepped-scenario'
 import { navigate } from '../../../playground/store/navigate'
@@ -17,6 +16,7 @@ import controls from '../../parts/Controls.module.css'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
+import { useRequest } from '../../parts/use-request'
 import { useSpoken } from '../../parts/use-spoken'
 import styles from './Scenario.module.css'
 import { stateOf, stateWords } from './scenario-state'
@@ -130,10 +130,16 @@ interface LessonButtonProps {
   readonly name: string
 }
 
-/** Shows a scenario with sentences as learners will see it. Gives one without them places for sentences. */
+/** Shows a scenario with sentences as learners will see it. Gives one without them those of its story. */
 function LessonButton({ scenario, text, name }: LessonButtonProps) {
   const { viewStore } = useStores()
   const hasSentences = isLesson(scenario)
+  const { run } = useRequest('notice')
+  async function addSentences(): Promise<void> {
+    const { narrate } = await import('../../../playground/debug/lesson/narrate')
+    const { lines } = await narrate(scenario)
+    openScenario(`${lines.join('\n')}\n`, name)
+  }
   function preview(): void {
     navigate(viewStore, lessonPage(scenarioLink(text)))
   }
@@ -141,7 +147,7 @@ function LessonButton({ scenario, text, name }: LessonButtonProps) {
     <button
       type="button"
       className={controls.small}
-      onClick={hasSentences ? preview : () => openScenario(asLesson(scenario), name)}
+      onClick={hasSentences ? preview : () => run(addSentences)}
     >
       {hasSentences ? 'Play as a lesson' : 'Make it a lesson'}
     </button>

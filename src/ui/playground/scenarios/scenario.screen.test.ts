@@ -207,7 +207,9 @@ describe('the scenario in the page', () => {
 
   it('becomes a lesson, and is played as one', async () => {
     press('Make it a lesson')
-    await waitFor(() => expect(written()).toContain('say "This is how it begins."'))
+    await waitFor(() =>
+      expect(written()).toMatch(/say "The run begins with 3 servers."[^]*say "S1 /),
+    )
     await waitFor(() => press('Play as a lesson'))
     expect(stores.viewStore.getState().route).toMatchObject({
       page: 'lesson',

@@ -1,0 +1,82 @@
+import type { World } from '../../../core/world/world'
+import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
+import type { Statement } from '../../../runtime/scenario/language/syntax'
+import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
+import { startScenario } from '../../../runtime/scenario/run/run'
+import { storyOf } from '../story/story'
+import type { StoryStep } from '../story/story-step'
+import { extendTimeline, newTimeline, withViolation } from '../timeline/timeline'
+import type { Timeline } from '../timeline/timeline-data'
+import { newWorld } from '../../../core/world/new-world'
+
+/** A scenario that runs in the simulator while it is written, with the story that it tells so far. */
+export interface Rehearsal {
+  /** Carries out a line. Returns false if that is not possible, or if an expectation fails. */
+  play(statement: Statement): Promise<boolean>
+  /** The lines that were carried out. */
+  lines(): readonly Statement[]
+  world(): World
+  story(): readonly StoryStep[]
+  /** Returns a function that takes back all lines after this moment. */
+  save(): Promise<() => Promise<void>>
+  close(): Promise<void>
+}
+
+/** `declared` are the lines that decide on the initial world. They still have to be played. */
+export function startRehearsal(declared: readonly Statement[]): Rehearsal {
+  const cluster = openSimulatedCluster(scenarioHeader)
+  const lineOf = (statement: Statement) => ({ number: 1, statement, columns: [], comment: null })
+  const running = startScenario({ lines: declared.map(lineOf) }, cluster)
+  const marks = new Map<string, Timeline>()
+  let lines: readonly Statement[] = []
+  let world = newWorld(scenarioHeader)
+  let timeline = newTimeline(world)
+  cluster.subscribe((event) => {
+    if (event.type === 'world') timeline = newTimeline((world = event.world))
+    if (event.type === 'records') {
+      world = event.world
+      timeline = event.steps.reduce(extendTimeline, timeline)
+    }
+    if (event.type === 'audit')
+      for (const { event: at, invariant } of event.audit.violations)
+        timeline = withViolation(timeline, at, invariant)
+  })
+
+  async function take(statement: Statement): Promise<boolean> {
+    const { failures } = await running.take(lineOf(statement))
+    if (statement.type === 'mark') marks.set(statement.name, timeline)
+    if (statement.type === 'fork') timeline = marks.get(statement.name) ?? timeline
+    return failures.length === 0
+  }
+
+  return {
+    async play(statement) {
+      const isDone = await take(statement)
+      if (isDone) lines = [...lines, statement]
+      return isDone
+    },
+    lines: () => lines,
+    world: () => world,
+    story: () => storyOf(timeline),
+    async save() {
+      const [name, before, saved] = [`saved ${marks.size}`, lines, world]
+      await take({ type: 'mark', name })
+      return async () => {
+        if (world !== saved) await take({ type: 'fork', name })
+        lines = before
+      }
+    },
+    close() {
+      running.end()
+      return cluster.close()
+    },
+  }
+}
+
+/** Whether two stories have the same steps. Their sentences may differ in details, such as an index. */
+export function isSameStory(a: readonly StoryStep[], b: readonly StoryStep[]): boolean {
+  return (
+    a.length === b.length &&
+    a.every(({ kind, title }, i) => kind === b[i]?.kind && title === b[i].title)
+  )
+}

@@ -1,0 +1,35 @@
+import { grouped } from '../../core/explain/words'
+import { lessonOf } from '../../playground/debug/lesson/run-lesson'
+import { tellRun } from '../../playground/debug/lesson/told-run'
+import { shownRun } from '../../playground/debug/sharing/written-run'
+import { addNotice } from '../../playground/store/cluster-store'
+import { navigate, setPresenting } from '../../playground/store/navigate'
+import { openScenario } from '../../playground/store/scenario-store'
+import type { Stores } from '../parts/stores'
+
+/**
+ * Opens the shown branch, up to its end, as a lesson in the editor. What was typed there becomes a draft. `onProgress`
+ * gets a number from 0 to 1.
+ */
+export async function makeLesson(
+  { cluster, clusterStore, viewStore }: Stores,
+  onProgress: (part: number) => void = () => {},
+): Promise<void> {
+  async function breathe(part: number): Promise<void> {
+    onProgress(part)
+    await new Promise((resolve) => setTimeout(resolve))
+  }
+  const { first, steps, violations, isCut } = await shownRun(cluster, breathe, 'end')
+  const { text, form, notes } = await lessonOf(tellRun(first, steps, violations), breathe)
+  openScenario(text, 'my-lesson')
+  setPresenting(viewStore, false)
+  navigate(viewStore, { page: 'edit', name: null, step: null })
+  const [why] = notes
+  if (form === 'exact' && why !== undefined) addNotice(clusterStore, why, 'info')
+  if (isCut)
+    addNotice(
+      clusterStore,
+      `The lesson has the first ${grouped(steps.length)} events of the run.`,
+      'info',
+    )
+}
