@@ -100,7 +100,7 @@ test('a reload shows the fork of a linked run, and Back leads to the link', asyn
   const link = readFileSync('src/playground/debug/testing/stale-read.link.txt', 'utf8').trim()
   await raft.visit(`./${link.slice(link.indexOf('#'))}`)
   await debug.forkHere.click()
-  await expect(raft.page).toHaveURL(/#\/debug$/)
+  await expect(raft.page).toHaveURL(/#\/sandbox$/)
   await debug.untilPresent()
   await raft.crash('S2')
   await debug.openBranches()

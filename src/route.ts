@@ -397,6 +397,11 @@ export function fragmentIn(text: string): string | undefined {
   return bare?.replaceAll(/[\r\n]+[ \t]*/g, '').replaceAll('&amp;', '&')
 }
 
+/** The page that shows the run of a link: the story, unless the link names another panel. */
+export function pageOfRun(link: string): PageNamed<'debug'> {
+  return debugPage(debugTabs.find((tab) => tab === fieldOf(link, 'panel')) ?? 'story', link)
+}
+
 export function debugPage(tab: DebugTab = 'next', link: string | null = null): PageNamed<'debug'> {
   return { page: 'debug', tab, link }
 }

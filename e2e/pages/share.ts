@@ -52,6 +52,7 @@ export class Share {
   async download(button: 'Download run' | 'ShiViz log' | 'Download as SVG'): Promise<Dropped> {
     if (await this.page.getByRole('button', { name: button }).isHidden())
       await this.page.getByText('Save as a file').click()
+    if (button === 'ShiViz log') await this.page.getByText('For other tools').click()
     const coming = this.page.waitForEvent('download')
     await this.page.getByRole('button', { name: button }).click()
     const download: Download = await coming

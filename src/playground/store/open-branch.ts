@@ -56,7 +56,7 @@ export async function keepOpenBranch(
     const { route } = view.getState()
     const isLinkShown = route.page === 'debug' && route.link !== null
     if (isLinkShown && current !== undefined && !seen.has(shown) && isUserFork(current))
-      navigate(view, debugPage(route.tab))
+      navigate(view, route.tab === 'story' ? { page: 'sandbox' } : debugPage(route.tab))
     seen.add(shown)
     const now = JSON.stringify([branch, current?.length])
     if (now === latest) return

@@ -8,6 +8,7 @@ import styles from '../../parts/Dialog.module.css'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useRequest } from '../../parts/use-request'
+import { MakeLesson } from './MakeLesson'
 import { OpenButton } from './OpenButton'
 import own from './ShareDialog.module.css'
 import { ShareExports } from './ShareExports'
@@ -69,6 +70,7 @@ function ShareForm({ onClose }: Pick<ShareDialogProps, 'onClose'>) {
             <>
               <ShareExtent shown={shown} extent={extent} onChange={setExtent} />
               <ShareLinkRow shown={shown} extent={extent} />
+              <MakeLesson />
             </>
           )}
           <details className={own.fold}>

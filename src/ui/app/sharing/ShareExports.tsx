@@ -43,6 +43,8 @@ interface ExportFormat {
   readonly label: string
   /** The end of the file's name. */
   readonly ending: string
+  /** Whether its button is one click further. */
+  readonly isRare?: true
   /** Returns the file, and a sentence about it. */
   readonly write: (source: ExportSource) => Promise<readonly [Blob, string]>
 }
@@ -60,6 +62,7 @@ const exportFormats: readonly ExportFormat[] = [
   {
     label: 'ShiViz log',
     ending: 'shiviz.log',
+    isRare: true,
     write: async ({ steps }) => {
       const { shivizLog } = await import('../../picture/space-time/shiviz')
       const file = new Blob([shivizLog(await steps())], { type: 'text/plain' })
@@ -69,6 +72,7 @@ const exportFormats: readonly ExportFormat[] = [
   {
     label: 'Playwright test',
     ending: 'spec.ts',
+    isRare: true,
     write: async ({ run, diskChanges }) => {
       const { testOfRun } = await import('../../../playground/debug/sharing/recorded-test')
       const file = new Blob([await testOfRun(await run(), diskChanges())], { type: 'text/plain' })
@@ -140,19 +144,24 @@ export function ShareExports({ shown, extent }: ShareExportsProps) {
       .then(setNote, (error: unknown) => setProblem(problemText(error)))
       .finally(() => setIsBusy(false))
   }
+  const buttonOf = (format: ExportFormat) => (
+    <button
+      key={format.ending}
+      type="button"
+      className="btn"
+      disabled={isBusy}
+      onClick={() => choose(format)}
+    >
+      {format.label}
+    </button>
+  )
   return (
     <div className={styles.exports}>
-      {exportFormats.map((format) => (
-        <button
-          key={format.ending}
-          type="button"
-          className="btn"
-          disabled={isBusy}
-          onClick={() => choose(format)}
-        >
-          {format.label}
-        </button>
-      ))}
+      {exportFormats.filter(({ isRare }) => !isRare).map(buttonOf)}
+      <details>
+        <summary>For other tools</summary>
+        {exportFormats.filter(({ isRare }) => isRare).map(buttonOf)}
+      </details>
       <p>{note}</p>
       <Problem text={problem} />
     </div>

@@ -8,23 +8,18 @@ import { ShareExtent } from './ShareExtent'
 
 const { header } = sampleWorld()
 const names = ['calm', 'rough']
-const opens = 'It opens in review at event'
+const opens = 'The link opens this run as you see it, paused at event'
+const question = 'How much of the run should it contain?'
 
 it.each([
-  [
-    1000,
-    1000,
-    null,
-    [
-      'The run up to this moment, event 1000. It opens paused, with the same selection, view and breakpoints.',
-    ],
-  ],
+  [1000, 1000, null, [`${opens} 1000.`]],
   [
     1001,
     1001,
     null,
     [
-      `${opens} 1001, paused, with`,
+      `${opens} 1001.`,
+      question,
       'Up to this moment, event 1001',
       'Only the last 100 events before it',
     ],
@@ -34,7 +29,8 @@ it.each([
     9,
     { names, roles: { event: 5 } },
     [
-      `${opens} 5, paused, with`,
+      `${opens} 5.`,
+      question,
       'Both branches, calm and rough, side by side',
       'Only calm, up to event 5',
       'Only calm, all 9 events',
@@ -45,8 +41,8 @@ it.each([
     9,
     { names, roles: null },
     [
-      'calm and rough have no events in common, so only calm is shared.',
-      `${opens} 5, paused, with`,
+      `${opens} 5. calm and rough have no events in common, so only calm is shared.`,
+      question,
       'Up to this moment, event 5',
       'The whole branch, 9 events',
     ],

@@ -16,15 +16,13 @@ export function ShareExtent({ shown, extent, onChange }: ShareExtentProps) {
   const alone = aloneWords(shown)
   return (
     <>
-      {alone !== null && <p className={styles.text}>{alone}</p>}
-      {choices.length === 1 ? (
-        <p className={styles.text}>
-          The run up to this moment, event {moment}. It opens paused, with the same selection, view
-          and breakpoints.
-        </p>
-      ) : (
+      <p className={styles.text}>
+        The link opens this run as you see it, paused at event {moment}.
+        {alone !== null && ` ${alone}`}
+      </p>
+      {choices.length > 1 && (
         <fieldset className={styles.set}>
-          <legend>It opens in review at event {moment}, paused, with</legend>
+          <legend>How much of the run should it contain?</legend>
           {choices.map(([value, words]) => (
             <label key={value}>
               <input

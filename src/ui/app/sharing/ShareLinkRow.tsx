@@ -4,6 +4,8 @@ import { maxLinkLength } from '../../../playground/debug/recording/run-link'
 import { sizeText } from '../../../playground/debug/recording/shared-run'
 import { shareAsLink } from '../../../playground/debug/sharing/share-run'
 import { longest, withWords } from '../../../playground/debug/sharing/scenario-link'
+import { panelOf } from '../../../playground/store/navigate'
+import type { Route } from '../../../route'
 import { EmbedCode } from '../../playground/sharing/EmbedCode'
 import { CopyLink } from '../../parts/CopyLink'
 import { Problem } from '../../parts/Section'
@@ -85,6 +87,15 @@ function Link({ link: bare }: { readonly link: string }) {
   )
 }
 
+/** The address that opens a run with the panel in front that its author has there, and in Present if the author is. */
+function addressOf(fragment: string, route: Route): string {
+  const panel = panelOf(route)
+  const page = `${location.origin}${location.pathname}${route.isPresenting ? '?present' : ''}`
+  // The text of a scenario and the report of chaos are not in the link.
+  const isKept = panel !== 'story' && panel !== 'scenario' && panel !== 'chaos'
+  return `${page}${fragment}${isKept ? `&panel=${panel}` : ''}`
+}
+
 /** The state of the link. */
 type ShareLink =
   | { readonly type: 'making'; readonly done: number }
@@ -108,8 +119,8 @@ function useShareLink(shown: Shown, extent: Extent): ShareLink {
       if (eventsIn(shown, extent) > maxEvents) return say({ type: 'made', link: null })
       const run = await sharedFrom(stores, shown, extent)
       const fragment = await shareAsLink(run, (done) => say({ type: 'making', done }))
-      const page = `${location.origin}${location.pathname}`
-      say({ type: 'made', link: fragment === null ? null : `${page}${fragment}` })
+      const { route } = stores.viewStore.getState()
+      say({ type: 'made', link: fragment === null ? null : addressOf(fragment, route) })
     }
     make().catch((error: unknown) => say({ type: 'failed', problem: problemText(error) }))
     return () => {

@@ -2,7 +2,7 @@ import { RequestError } from '../../../core/lib/request-error'
 import { wordsIn } from '../../../playground/debug/sharing/scenario-link'
 import { addNotice } from '../../../playground/store/cluster-store'
 import { navigate } from '../../../playground/store/navigate'
-import { debugPage, fieldOf, type LinkPage, type Page } from '../../../route'
+import { debugPage, fieldOf, pageOfRun, type LinkPage, type Page } from '../../../route'
 import type { Stores } from '../../parts/stores'
 import { openScenarioLink } from './open-scenario'
 import { showRun } from '../../playground/sharing/show-run'
@@ -16,15 +16,18 @@ export async function openLink(
   route: LinkPage,
   stores: Stores,
   onProgress: (done: number) => void,
+  hasPanels: boolean,
 ): Promise<void> {
   const { cluster, clusterStore, viewStore } = stores
-  const { title, note } = wordsIn(route.link)
-  const words = [title, note].filter((text) => text !== null).join(': ')
-  if (words !== '') addNotice(clusterStore, words, 'info')
   const page = await load(route, stores, onProgress)
   const { route: now, dialog } = viewStore.getState()
   if (now.page === 'link' && now.link === route.link) {
     navigate(viewStore, page)
+    const { title, note } = wordsIn(route.link)
+    const words = [title, note].filter((text) => text !== null).join(': ')
+    // Where the story is listed, these words stand above it.
+    const hasStory = hasPanels && !now.isPresenting && page.page === 'debug' && page.link !== null
+    if (words !== '' && !hasStory) addNotice(clusterStore, words, 'info')
     // The file may have been a history.
     viewStore.setState({ dialog })
   }
@@ -45,7 +48,7 @@ async function load(
     }
     case 'file':
       await openAnyFile(await fetchFile(fieldOf(link, 'file') ?? ''), stores, onProgress)
-      return debugPage('next', link)
+      return pageOfRun(link)
     case 'scenario':
       return openScenarioLink(link, stores)
     case 'chaos':
@@ -61,7 +64,7 @@ async function load(
         if (work?.of != null) onProgress((1 + work.done / work.of) / 2)
       })
       await showRun(opened, stores).finally(unwatch)
-      return debugPage('next', link)
+      return pageOfRun(link)
     }
   }
 }

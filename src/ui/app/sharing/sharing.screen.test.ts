@@ -8,8 +8,10 @@ import { openLink as readLink } from '../../../playground/debug/sharing/share-ru
 import { parseRoute, type LinkPage as Link } from '../../../route'
 import { ruleRunStore } from '../../../playground/store/rule-run-store'
 import { scenarioRunStore } from '../../../playground/store/scenario-run-store'
-import { scenarioStore } from '../../../playground/store/scenario-store'
+import { editScenario, scenarioStore } from '../../../playground/store/scenario-store'
 import { emptyHeader } from '../../../runtime/scenario/run/first-world'
+import { navigate, setPresenting } from '../../../playground/store/navigate'
+import { LinkTitle } from '../../playground/sharing/LinkTitle'
 import { scenarioShown, shownNow, type Shown } from '../../playground/sharing/shared-from'
 import { replaceGlobal, savedBy } from '../testing/browser-outputs'
 import { controls, openApp, sees, textOf, waitFor, type OpenedApp } from '../testing/open-app'
@@ -51,7 +53,12 @@ async function openSharing(address = '#/sandbox', scenario = election): Promise<
 function openLink(link: string): Promise<OpenedApp> {
   return openApp(link, {
     header: emptyHeader,
-    only: createElement(LinkPage, { link: parseRoute(link) as Link }),
+    only: createElement(
+      Fragment,
+      null,
+      createElement(LinkPage, { link: parseRoute(link) as Link }),
+      createElement(LinkTitle),
+    ),
   })
 }
 
@@ -90,7 +97,7 @@ describe('the link of a run', () => {
     sender.viewStore.setState({ selection: selection as never, stage: 'space' })
     const sent = worldOf(sender)
     await share(sender)
-    await sees(`The run up to this moment, event ${sent.count}. It opens paused`)
+    await sees(`The link opens this run as you see it, paused at event ${sent.count}.`)
     const { value: bare } = await linkField()
     await sees(`${bare.length} characters. Nothing is sent to a server`)
     await sender.user.type(find('[aria-label="Title for the reader"]'), 'Hi')
@@ -110,13 +117,29 @@ describe('the link of a run', () => {
     await waitFor(() =>
       expect(reader.viewStore.getState().route).toMatchObject({
         page: 'debug',
-        tab: 'next',
+        tab: 'story',
         link: hash,
       }),
     )
     expect(worldHash(worldOf(reader))).toBe(worldHash(sent))
     expect(reader.viewStore.getState()).toMatchObject({ selection, stage: 'space', compared: null })
-    expect(noticesOf(reader)).toEqual(['Hi: S2'])
+    expect(noticesOf(reader)).toEqual([])
+    await sees('Hi S2')
+    navigate(reader.viewStore, { page: 'sandbox' })
+    await waitFor(() => expect(textOf()).not.toContain('Hi S2'))
+  })
+
+  it('keeps the panel that is in front, and Present', async () => {
+    const sender = await openSharing('#/debug/branches')
+    setPresenting(sender.viewStore, true)
+    await share(sender)
+    const { search, hash } = new URL((await linkField()).value)
+    expect(search).toBe('?present')
+    sender.close()
+    const reader = await openLink(hash)
+    await waitFor(() =>
+      expect(reader.viewStore.getState().route).toMatchObject({ tab: 'branches' }),
+    )
   })
 
   it('ends at a moment of the past, unless the whole branch is chosen', async () => {
@@ -124,7 +147,7 @@ describe('the link of a run', () => {
     const { count } = worldOf(app)
     await app.cluster.goTo(8)
     await share(app)
-    expect(textOf(find('legend'))).toBe('It opens in review at event 8, paused, with')
+    await sees('The link opens this run as you see it, paused at event 8.')
     expect(choices()).toEqual([
       '● Up to this moment, event 8',
       `○ The whole branch, ${count} events`,
@@ -185,6 +208,17 @@ describe('the link of a run', () => {
   })
 })
 
+it('makes a lesson of the run, and keeps what was typed in the editor as a draft', async () => {
+  const app = await openSharing()
+  editScenario('cluster S1 # mine')
+  await share(app)
+  await app.press('Make it a lesson')
+  await arrivesAt('#/edit')
+  const { text, drafts } = scenarioStore.getState()
+  expect(text).toMatch(/^timeout S2\nsettle\nexpect leader=S2 committed=0\nsay "S2 /mu)
+  expect(drafts.map((draft) => draft.text)).toContain('cluster S1 # mine')
+})
+
 describe('a file', () => {
   it('is saved in each format, and the run and the picture open again', async () => {
     const app = await openSharing()
@@ -215,8 +249,8 @@ describe('a file', () => {
       const reader = await openSharing('#/sandbox', 'cluster S1')
       await share(reader)
       await reader.user.upload(find('input[type=file]'), file)
-      await arrivesAt('#/debug')
       await waitFor(() => expect(worldHash(worldOf(reader))).toBe(worldHash(sent)))
+      await arrivesAt('#/sandbox')
       expect(noticesOf(reader)).toEqual([])
       reader.close()
     }

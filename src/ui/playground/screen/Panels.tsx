@@ -1,5 +1,6 @@
 import { useEffect, useRef, type ComponentType } from 'react'
 
+import { listedBranches } from '../../../playground/debug/branches/branch-relations'
 import type { StageView } from '../../../playground/debug/recording/shared-run'
 import { chaosStoreOf } from '../../../playground/store/chaos-store'
 import { panelOf, showPanel } from '../../../playground/store/navigate'
@@ -12,6 +13,7 @@ import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { cardStore } from '../../picture/message-card/card-store'
 import { SelectionPanel } from '../inspector/Inspector'
+import { LinkTitle } from '../sharing/LinkTitle'
 import { StoryList } from '../story/StoryList'
 import { hasOwnCard, tabsOf } from './panel-tabs'
 import styles from './Panels.module.css'
@@ -72,6 +74,7 @@ export function Panels({ className }: { readonly className: string | undefined }
         data-beside={front !== 'story'}
       >
         <div className={styles.story}>
+          <LinkTitle />
           <Region name="The story">
             <StoryList />
           </Region>
@@ -132,7 +135,7 @@ const views: readonly StageView[] = ['ring', 'space', 'history', 'compare']
 function ViewMenu() {
   const { debugStore, viewStore } = useStores()
   const shown = useFrameStore(viewStore, (state) => state.stage)
-  const hasBranches = useFrameStore(debugStore, (state) => state.branches.length > 1)
+  const hasBranches = useFrameStore(debugStore, (state) => listedBranches(state).length > 1)
   return (
     <MenuButton name="View" text={viewWords[shown]}>
       {views.map((view) => (

@@ -21,7 +21,7 @@ export async function showRun(
   for (const complaint of complaints.concat(run.failure ?? [])) addNotice(clusterStore, complaint)
 }
 
-/** Opens a file that holds a run, and shows it in the debugger. Rejects with the reason if it can't. */
+/** Opens a file that holds a run, and shows it with its story. Rejects with the reason if it can't. */
 export async function openRunFile(
   file: File,
   stores: Stores,
@@ -30,11 +30,11 @@ export async function openRunFile(
   const { viewStore } = stores
   const { openFile } = await import('../../../playground/debug/sharing/share-run')
   const opened = await openFile(file, onProgress)
-  const { route, lastPages } = viewStore.getState()
+  const { route } = viewStore.getState()
   // The history entry that is left must keep the cluster that it showed. A link shows only progress meanwhile.
-  if (opened.type !== 'refused' && route.page !== 'link') navigate(viewStore, lastPages.debug)
+  if (opened.type !== 'refused' && route.page !== 'link') navigate(viewStore, { page: 'sandbox' })
   await showRun(opened, stores)
-  if (route.page === 'link' && route.kind !== 'file') navigate(viewStore, lastPages.debug)
+  if (route.page === 'link' && route.kind !== 'file') navigate(viewStore, { page: 'sandbox' })
 }
 
 function swapped({ a, b }: { readonly a: string; readonly b: string }) {

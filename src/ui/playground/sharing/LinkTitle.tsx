@@ -1,0 +1,19 @@
+import { wordsIn } from '../../../playground/debug/sharing/scenario-link'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import styles from './LinkTitle.module.css'
+
+/** The title and the note of the link whose run is shown. They leave with the link's address. */
+export function LinkTitle() {
+  const link = useFrameStore(useStores().viewStore, ({ route }) =>
+    route.page === 'debug' ? route.link : null,
+  )
+  const { title, note } = wordsIn(link ?? '')
+  if (title === null && note === null) return null
+  return (
+    <p className={styles.title} data-link-title>
+      {title !== null && <b>{title} </b>}
+      {note}
+    </p>
+  )
+}
