@@ -5,7 +5,7 @@ import { openApp, sees, textOf } from './testing/open-app'
 describe('an address opens its page', () => {
   it.each([
     ['#/sandbox', 'No leader. Writes have to wait.'],
-    ['#/debug', 'Open your own Raft’s trace'],
+    ['#/debug', 'The first event happens next.'],
     ['#/learn', 'Learn how Raft works'],
     ['#/learn/figure-8', 'When may a leader tell a client “done”?'],
     ['#/learn/test-5', 'The final test'],
@@ -27,7 +27,8 @@ describe('an address opens its page', () => {
 
   it('the sandbox shows the cluster that is open, and crashes its leader', async () => {
     const app = await openApp('#/sandbox', { scenario: 'cluster S1 S2 S3\ntimeout S2\nsettle' })
-    await app.press(/^Crash (the )?leader/u)
+    await app.press('Crash')
+    await app.press('Crash leader')
     expect(app.requests).toMatchObject([{ type: 'crash', server: 'S2' }])
     await sees('2 of 3 running')
   })
