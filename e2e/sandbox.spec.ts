@@ -14,7 +14,7 @@ test('the four main actions are in view among at most 28 controls', async ({ raf
   expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(28)
 
   await view.button('Send').click()
-  await expect(view.button(/^Client C1, put x=1, S\d: done$/)).toBeVisible()
+  await expect(view.button(/^Client C1, put x=1 at S\d, done, index \d+$/)).toBeVisible()
   await expect(view.values).toHaveText(Array<string>(5).fill('x=1'))
   await expect(view.entriesWith('S3', 'x=1').first()).toBeVisible()
 
@@ -31,25 +31,25 @@ test('the main actions are on the server, the link and the message', async ({ ra
   await expect(view.message('S1 to S2')).toHaveCount(0)
 
   await view.link('S3', 'S4').press('Enter')
-  await view.button('Drop half of its messages').click()
-  await expect(view.button('Drop none of its messages')).toBeVisible()
-  await expect(view.linkLabel('S3', 'S4')).toHaveText('50 % dropped')
+  await view.button('Drop half: this link').click()
+  await expect(view.button('Drop none: this link')).toBeVisible()
+  await expect(view.linkLabel('S3', 'S4')).toHaveText('S3–S4: 50 % dropped')
   await view.choose('Partition', 'Heal all')
   await expect(view.link('S3', 'S4')).toHaveText('Link S3–S4')
   await expect(view.linkLabel('S3', 'S4')).toHaveCount(0)
-  await view.button('Cut this link').click()
+  await view.button('Cut: this link').click()
   await expect(view.headline).toContainText('S3–S4 cut')
 
   await view.server('S2').click()
-  await view.button('Cut off this server').click()
+  await view.button('Isolate: S2').click()
   await expect(view.headline).toContainText('5 links are cut')
-  await view.button('Reconnect this server').click()
+  await view.button('Reconnect: S2').click()
   await expect(view.headline).toContainText('S3–S4 cut')
-  await view.button('Put to this server').click()
-  await expect(view.button(/^Client C1, put x=1, waits/)).toBeVisible()
-  await view.button('Crash this server').click()
+  await view.button('Put here: S2').click()
+  await expect(view.button(/^Client C1, put x=1 at S2, waits/)).toBeVisible()
+  await view.button('Crash: S2').click()
   await expect(view.button('S2 crashed: restart')).toBeVisible()
-  await view.button('Restart this server').click()
+  await view.button('Restart: S2').click()
   await expect(view.server('S2')).toHaveAttribute('data-role', 'follower')
 })
 
@@ -70,7 +70,7 @@ test('by mouse: put on both sides of a partition, heal, go back to the replaceme
   const rival = await raft.untilLeader({ after: old.term })
 
   await view.server(old.id).click()
-  await view.button('Put').click()
+  await view.button('Put here').click()
   await view.showPanel('Commands')
   await expect(commands.first()).toHaveText(
     `put x=2 to ${old.id} waiting: ${old.id} reaches 2 of 5 and needs 3`,
@@ -123,7 +123,7 @@ test('a stale answer is marked on the card of its client', async ({ raft, view }
   ]
   const text = [...lines, 'get B x @S3 mode=local', 'get C x @S1 mode=local'].join('\n')
   await raft.visit(`./#/scenario?${new URLSearchParams({ text })}`)
-  await expect(view.button('Client B, get x, S3: no x, stale')).toBeVisible()
-  await expect(view.button('Client C, get x, S1: x=1')).toBeVisible()
+  await expect(view.button('Client B, get x at S3, no x, stale')).toBeVisible()
+  await expect(view.button('Client C, get x at S1, x=1')).toBeVisible()
   await expect(view.button(/^Client C1/)).toHaveCount(0)
 })

@@ -152,7 +152,7 @@ export class Screen {
 
   /** The words that are drawn on a link. */
   linkLabel(a: string, b: string): Locator {
-    return this.page.locator(`[data-label="${a}-${b}"]`)
+    return this.page.locator('[data-fault]', { hasText: `${a}–${b}` })
   }
 
   /** Opens the fold with exactly this title, unless it is open. */

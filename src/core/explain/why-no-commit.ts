@@ -7,9 +7,14 @@ import type { World } from '../world/world'
 
 /**
  * What keeps a command from being committed in this world, such as `S2 reaches 2 of 5 and needs 3`. Null if
- * nothing does. `server` is the server that is asked; null stands for whichever server leads.
+ * nothing does. `server` is the server that is asked; null stands for whichever server leads. The brief
+ * form leaves out what is needed.
  */
-export function whyNoCommit(world: World, server: ServerId | null): string | null {
+export function whyNoCommit(
+  world: World,
+  server: ServerId | null,
+  form: 'full' | 'brief' = 'full',
+): string | null {
   if (server === null) return whyNoLeaderCommits(world)
   const slot = world.servers[server]
   if (slot === undefined) return `there is no server ${server}`
@@ -20,7 +25,8 @@ export function whyNoCommit(world: World, server: ServerId | null): string | nul
   const isReached = (id: ServerId) => isUp(world, id) && canTalk(world, server, id)
   if (hasQuorum(configuration, isReached)) return null
   const reached = countText(configuration, ({ voters }) => voters.filter(isReached).length)
-  return `${server} reaches ${reached} and needs ${neededText(configuration)}`
+  const needed = form === 'full' ? ` and needs ${neededText(configuration)}` : ''
+  return `${server} reaches ${reached}${needed}`
 }
 
 /** Whether any message can pass in each direction. */

@@ -92,7 +92,7 @@ describe('actions on a server', () => {
     ['timeOut', 'S2', 'while S2 waits for its disk', ['Time out', { type: 'timeout', server: 'S2', timer: 'election' }]],
     ['timeOut', 'S2', 'after S2 has failed', ['Time out', 'S2 does nothing any more: its disk is full.']],
     ['compact', 'S2', 'while S2 waits for its disk', ['Compact', { type: 'snapshot', server: 'S2' }]],
-    ['put', 'S2', 'in the sample', ['Put', { type: 'put', key: 'x', value: '10', server: 'S2', mode: null, as: null }]],
+    ['put', 'S2', 'in the sample', ['Put here', { type: 'put', key: 'x', value: '10', server: 'S2', mode: null, as: null }]],
     ['compact', 'S2', 'in the sample', ['Compact', { type: 'snapshot', server: 'S2' }]],
     ['compact', 'S2', 'with nothing applied', ['Compact', 'S2 has applied no entry yet.']],
     ['compact', 'S2', 'while S2 is frozen', ['Compact', 'S2 is frozen.']],
@@ -113,12 +113,12 @@ describe('actions on a server', () => {
     ['makeLeader', 'S2', members, ['Make leader', 'S2 is not a voter.']],
     ['makeLeader', 'S2', 'without a leader', ['Make leader', 'There is no leader.']],
     ['popOut', 'S2', 'in the sample', ['Pop out', 'This browser can’t connect windows.']],
-    ['cutOffOrReconnect', 'S2', 'without cuts', ['Cut off', partition('S2', 'S1 S3 S4 S5')]],
-    ['cutOffOrReconnect', 'S2', 'while S1 → S2 is cut', ['Cut off', partition('S2', 'S1 S3 S4 S5')]],
-    ['cutOffOrReconnect', 'S2', 'in the sample', ['Cut off', ...s2CutOff.map(cut)]],
+    ['cutOffOrReconnect', 'S2', 'without cuts', ['Isolate', partition('S2', 'S1 S3 S4 S5')]],
+    ['cutOffOrReconnect', 'S2', 'while S1 → S2 is cut', ['Isolate', partition('S2', 'S1 S3 S4 S5')]],
+    ['cutOffOrReconnect', 'S2', 'in the sample', ['Isolate', ...s2CutOff.map(cut)]],
     ['cutOffOrReconnect', 'S2', 'while S2 is cut off', ['Reconnect', healAll]],
     ['cutOffOrReconnect', 'S2', 'while S2 and S1–S3 are cut', ['Reconnect', ...s2CutOff.map(heal)]],
-    ['cutOffOrReconnect', 'S1', 'with S1 as the only server', ['Cut off', 'There is only one server.']],
+    ['cutOffOrReconnect', 'S1', 'with S1 as the only server', ['Isolate', 'There is only one server.']],
     ['changeSide', 'S3', 'while S2 is cut off', ['Move to the other side', partition('S1 S4 S5', 'S2 S3')]],
     ['changeSide', 'S3', 'in the sample', ['Move to the other side', 'There is no partition.']],
     ['promote', 'S2', members, ['Promote', { type: 'promote', server: 'S2' }]],
@@ -145,9 +145,9 @@ describe('actions on a server', () => {
   })
 
   it.each([
-    ['S1', 'in the sample', 'Crash S1, Freeze S1, Send S1’s heartbeats, Cut off S1'],
-    ['S2', 'while S2 is frozen', 'Crash S2, Thaw S2, Time out S2, Cut off S2'],
-    ['S2', 'while S2 is down', 'Restart S2, Freeze S2, Time out S2, Cut off S2'],
+    ['S1', 'in the sample', 'Crash S1, Freeze S1, Send S1’s heartbeats, Isolate S1'],
+    ['S2', 'while S2 is frozen', 'Crash S2, Thaw S2, Time out S2, Isolate S2'],
+    ['S2', 'while S2 is down', 'Restart S2, Freeze S2, Time out S2, Isolate S2'],
     ['S2', 'while S2 is cut off', 'Crash S2, Freeze S2, Time out S2, Reconnect S2'],
   ] as const)('the search names %s %s: %s', (server, when, expected) => {
     const subject = { world: worlds[when], slot: slotIn(worlds[when], server) }
@@ -414,7 +414,7 @@ describe('actions of the inspector and the debugger', () => {
     otherName: 'main',
   }
   const live = { ...branch, isLive: true, isShownAtEnd: true, otherId: null, otherName: null }
-  const fault = { label: 'S2 frozen', verb: 'Thaw', requests: [] }
+  const fault = { label: 'S2 frozen', place: null, verb: 'Thaw', requests: [] }
   // prettier-ignore
   it.each<[Outcome, Offer]>([
     [['Go to this event'], offerOf(actions.event.goTo, event)],

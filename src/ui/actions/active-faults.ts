@@ -2,6 +2,7 @@ import type { DiskChange } from '../../playground/debug/debugger'
 import { isBetweenServers, sidesText } from '../../core/explain/network-words'
 import { count, peerName } from '../../core/explain/words'
 import { entries } from '../../core/lib/persistent-map'
+import type { ServerId } from '../../core/raft/index'
 import { defaultLinkRule, faultsOf, type LinkRule, type LinkRules } from '../../core/server/links'
 import type { Peer } from '../../core/server/messages'
 import { partitionOf } from '../../core/world/partition'
@@ -11,11 +12,19 @@ import type { ServerSlot, World } from '../../core/world/world'
 /** Something that is wrong with the cluster until the user ends it. */
 export interface ActiveFault {
   readonly label: string
+  /** What it breaks; null if it has no one place. */
+  readonly place: FaultPlace | null
   /** What ending it is called. */
   readonly verb: string
   /** The requests that end it, and no other fault. */
   readonly requests: readonly Request[]
 }
+
+/** A fault of a server has a `label` that is enough beside that server. */
+export type FaultPlace =
+  | { readonly type: 'partition' }
+  | { readonly type: 'server'; readonly server: ServerId; readonly label: string }
+  | { readonly type: 'link'; readonly from: Peer; readonly to: Peer }
 
 /** Every fault of a world. Slow and full disks are not part of a world, so they come from the debugger. */
 export function activeFaults(world: World, disks: readonly DiskChange[]): readonly ActiveFault[] {
@@ -60,10 +69,10 @@ export function diskState(world: World, slot: ServerSlot, disks: readonly DiskCh
   return { delayMs, isFull }
 }
 
-/** `disk full`, `disk +200 ms`; null for a disk that works. */
-export function diskWords({ delayMs, isFull }: ReturnType<typeof diskState>): string | null {
-  if (isFull) return 'disk full'
-  return delayMs > 0 ? `disk +${delayMs} ms` : null
+/** `disk full`, `disk +200 ms`, or both; null for a disk that works. */
+function diskWords({ delayMs, isFull }: ReturnType<typeof diskState>): string | null {
+  const words = [isFull && 'full', delayMs > 0 && `+${delayMs} ms`].filter(Boolean)
+  return words.length === 0 ? null : `disk ${words.join(', ')}`
 }
 
 const healCuts: Request = { type: 'heal', from: null, to: null }
@@ -72,9 +81,10 @@ const maxNamedCuts = 4
 
 function cutFaults(world: World): readonly ActiveFault[] {
   const { cuts } = world.links
-  const heal = (label: string, keys: readonly string[]) =>
+  const heal = (label: string, place: FaultPlace | null, keys: readonly string[]) =>
     fault(
       label,
+      place,
       'Heal',
       ...(keys.length === cuts.length
         ? [healCuts]
@@ -86,10 +96,16 @@ function cutFaults(world: World): readonly ActiveFault[] {
   return [
     ...(sides.length === 0
       ? []
-      : [heal(`partition ${sidesText(sides)}`, cuts.filter(isBetweenServers))]),
+      : [
+          heal(
+            `partition ${sidesText(sides)}`,
+            { type: 'partition' },
+            cuts.filter(isBetweenServers),
+          ),
+        ]),
     ...(links.length > maxNamedCuts
-      ? [heal(`${links.length} links cut`, others)]
-      : links.map(({ name, keys }) => heal(`${name} cut`, keys))),
+      ? [heal(`${links.length} links cut`, null, others)]
+      : links.map(({ name, keys }) => heal(`${name} cut`, linkPlace(keys[0]), keys))),
   ]
 }
 
@@ -97,7 +113,8 @@ function ruleFaults(links: LinkRules): readonly ActiveFault[] {
   const wordsOf = (key: string) => ruleWords(links.single[key] ?? defaultLinkRule).join(', ')
   const faulty = Object.keys(links.single).filter((key) => wordsOf(key) !== '')
   const own = byLink(faulty, (there, back) => wordsOf(there) === wordsOf(back)).map(
-    ({ name, keys }) => fault(`${name}: ${wordsOf(keys[0])}`, 'Heal', ...keys.map(resetLink)),
+    ({ name, keys }) =>
+      fault(`${name}: ${wordsOf(keys[0])}`, linkPlace(keys[0]), 'Heal', ...keys.map(resetLink)),
   )
   return [...generalFaults(links), ...own]
 }
@@ -111,7 +128,7 @@ function generalFaults(links: LinkRules): readonly ActiveFault[] {
       // A network that was made faster stays so.
       const healed = isSlow(rule) ? null : { ...rule, lossPercent: 0, duplicatePercent: 0 }
       const label = `${ruleWords(rule).join(', ')} ${names[type]}`
-      return fault(label, 'Heal', { type: 'link', which: { type }, rule: healed })
+      return fault(label, null, 'Heal', { type: 'link', which: { type }, rule: healed })
     })
 }
 
@@ -121,18 +138,18 @@ function serverFaults(
   disks: readonly DiskChange[],
 ): readonly ActiveFault[] {
   const { id: server, status, clock } = slot
+  const own = (label: string, verb: string, request: Request) =>
+    fault(`${server} ${label}`, { type: 'server', server, label }, verb, request)
   if (status === 'down' || status === 'refused') {
-    const label = `${server} ${status === 'down' ? 'crashed' : 'can’t start'}`
-    return [fault(label, 'Restart', { type: 'restart', server })]
+    const label = status === 'down' ? 'crashed' : 'can’t start'
+    return [own(label, 'Restart', { type: 'restart', server })]
   }
   const disk = diskWords(diskState(world, slot, disks))
   const rate = clock.ratePerMille / 1000
   return [
-    status === 'frozen' && fault(`${server} frozen`, 'Thaw', { type: 'thaw', server }),
-    rate !== 1 &&
-      fault(`${server} clock ${rate}×`, 'Reset', { type: 'skewClock', server, rate: 1 }),
-    disk !== null &&
-      fault(`${server} ${disk}`, 'Reset', { type: 'disk', server, delayMs: 0, isFull: false }),
+    status === 'frozen' && own('frozen', 'Thaw', { type: 'thaw', server }),
+    rate !== 1 && own(`clock ${rate}×`, 'Reset', { type: 'skewClock', server, rate: 1 }),
+    disk !== null && own(disk, 'Reset', { type: 'disk', server, delayMs: 0, isFull: false }),
   ].filter((found) => found !== false)
 }
 
@@ -142,9 +159,9 @@ function heldFaults(world: World): readonly ActiveFault[] {
     if (isHeld) releases.push({ type: 'release', message: id })
   return [
     releases.length > 0 &&
-      fault(`${count(releases.length, 'message')} held`, 'Release', ...releases),
+      fault(`${count(releases.length, 'message')} held`, null, 'Release', ...releases),
     world.disk === 'hand' &&
-      fault('disk writes held', 'Release', { type: 'setDisk', disk: 'auto' }),
+      fault('disk writes held', null, 'Release', { type: 'setDisk', disk: 'auto' }),
   ].filter((found) => found !== false)
 }
 
@@ -172,6 +189,10 @@ function endsOf(key: string): Omit<Extract<LinkChoice, { readonly type: 'one' }>
   return { from, to }
 }
 
+function linkPlace(key: string): FaultPlace {
+  return { type: 'link', ...endsOf(key) }
+}
+
 function resetLink(key: string): Request {
   return { type: 'link', which: { type: 'one', ...endsOf(key) }, rule: null }
 }
@@ -184,6 +205,11 @@ function isFaulty(rule: LinkRule): boolean {
   return ruleWords(rule).length > 0
 }
 
-function fault(label: string, verb: string, ...requests: readonly Request[]): ActiveFault {
-  return { label, verb, requests }
+function fault(
+  label: string,
+  place: FaultPlace | null,
+  verb: string,
+  ...requests: readonly Request[]
+): ActiveFault {
+  return { label, place, verb, requests }
 }

@@ -46,7 +46,7 @@ export const serverActions = {
     requests: ({ slot }) => [{ type: 'timeout', server: slot.id, timer: timerOf(slot) }],
   },
   put: {
-    label: 'Put',
+    label: 'Put here',
     searchLabel: ({ slot }) => `Put to ${slot.id}`,
     hint: ({ world, slot }) => `Sends “put x ${nextValue(world)}” to ${slot.id} only`,
     requests: ({ world, slot }) => [nextPut(world, slot.id)],
@@ -90,8 +90,8 @@ export const serverActions = {
     run: ({ clusterStore }, { slot }) => popOut([slot.id], clusterStore),
   },
   cutOffOrReconnect: {
-    label: (subject) => (isCutOff(subject) ? 'Reconnect' : 'Cut off'),
-    searchLabel: (subject) => `${isCutOff(subject) ? 'Reconnect' : 'Cut off'} ${subject.slot.id}`,
+    label: (subject) => (isCutOff(subject) ? 'Reconnect' : 'Isolate'),
+    searchLabel: (subject) => `${isCutOff(subject) ? 'Reconnect' : 'Isolate'} ${subject.slot.id}`,
     whyNot: ({ world }) => whyNoOtherServer(world),
     requests: cutOffOrReconnect,
   },

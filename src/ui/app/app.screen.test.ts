@@ -1,4 +1,4 @@
-import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { sampleWorld } from '../../core/world/testing/sample-world'
 import { serverId } from '../../core/raft/index'
 import type { ViewStore } from '../../playground/store/selection-store'
@@ -69,16 +69,6 @@ describe('the screen', () => {
     viewStore.setState({ selection: { type: 'server', server: serverId('S2') } })
     for (const name of ['matchIndex', 'nextIndex'])
       await waitFor(() => expect(marksOf(name)).toEqual([]))
-  })
-
-  it('a small stage has no zoom button while a selection has buttons on it', async () => {
-    const narrow = vi.spyOn(HTMLElement.prototype, 'clientWidth', 'get').mockReturnValue(390)
-    onTestFinished(() => narrow.mockRestore())
-    await open()
-    await waitFor(() => expect(all('[data-kind=phone] [aria-label="Zoom in"]')).toHaveLength(1))
-    viewStore.setState({ selection: { type: 'server', server: serverId('S1') } })
-    await waitFor(() => expect(all('[aria-label=Selection]')).toHaveLength(1))
-    expect(all('[data-kind=phone] [aria-label="Zoom in"]')).toEqual([])
   })
 
   it('keys select and act', async () => {

@@ -2,15 +2,15 @@ import { unobserved, type ObservedServer, type TraceMessage } from '../../judge/
 import { clip, labelOf, shortNames } from '../../judge/trace-run/trace-words'
 import { serverId } from '../../core/raft/index'
 import { headingOf, pathOf, pointAt } from '../picture/layout/lane'
-import { kindFor } from '../picture/layout/ring'
+import { Notes } from '../picture/layout/Notes'
+import { fullDisc } from '../picture/layout/ring'
 import { layoutStage, type StageLayout } from '../picture/layout/stage-layout'
-import { Arrow } from '../picture/links/FlightBody'
 import linkStyles from '../picture/links/LinkLine.module.css'
-import { MessageGlyph, reachOf } from '../parts/MessageGlyph'
-import { roleWords, tintOf } from '../parts/server-view'
+import { MessageGlyph } from '../parts/MessageGlyph'
+import { roleWords } from '../parts/server-view'
 import { useSize } from '../parts/use-size'
 import { Disc } from '../picture/stage/ServerDisc'
-import nodeStyles from '../picture/stage/ServerNode.module.css'
+import { ServerLabel } from '../picture/stage/ServerLabel'
 import stageStyles from '../picture/stage/Stage.module.css'
 import styles from './Trace.module.css'
 import { isStated, placeName, type Cursor, type CursorProps } from './use-cursor'
@@ -19,11 +19,16 @@ import { isStated, placeName, type Cursor, type CursorProps } from './use-cursor
 export function TraceRing({ cursor }: CursorProps) {
   const { run, step } = cursor
   const [element, size] = useSize<HTMLDivElement>()
-  const layout = size && layoutStage(run.servers.map(serverId), [], size, kindFor(size, false))
-  const names = shortNames(run.servers, 4)
+  const layout = size && layoutStage(run.servers.map(serverId), size)
   return (
     <>
-      <div ref={element} className={stageStyles.stage} role="group" aria-label="Servers">
+      <div
+        ref={element}
+        className={stageStyles.stage}
+        style={{ fontSize: layout?.font }}
+        role="group"
+        aria-label="Servers"
+      >
         {layout !== null && (
           <>
             <svg className={linkStyles.layer} aria-hidden="true">
@@ -37,15 +42,7 @@ export function TraceRing({ cursor }: CursorProps) {
               />
               <Messages cursor={cursor} layout={layout} />
             </svg>
-            {run.servers.map((name, i) => (
-              <Server
-                key={name}
-                name={name}
-                short={names[i] ?? ''}
-                layout={layout}
-                server={step.servers.get(name) ?? unobserved}
-              />
-            ))}
+            <Servers cursor={cursor} layout={layout} />
           </>
         )}
       </div>
@@ -61,50 +58,55 @@ export function TraceRing({ cursor }: CursorProps) {
   )
 }
 
-interface ServerProps {
-  readonly name: string
-  readonly short: string
-  readonly layout: StageLayout
-  readonly server: ObservedServer
+function Servers({
+  cursor: { run, step },
+  layout,
+}: CursorProps & { readonly layout: StageLayout }) {
+  const shorts = shortNames(run.servers, 4)
+  const { disc } = layout
+  const servers = run.servers.map((name, i) => {
+    const [server, short] = [step.servers.get(name) ?? unobserved, shorts[i] ?? '']
+    const { x = 0, y = 0 } = layout.servers.get(name) ?? {}
+    const term = disc < fullDisc ? `term ${server.term ?? '?'}` : ''
+    const lines = [short === name ? '' : clip(name, 18), term, voteOf(server)].filter(Boolean)
+    return { name, short, server, x, y, lines }
+  })
+  return (
+    <>
+      {servers.map(({ name, short, server, x, y }) => (
+        <div
+          key={name}
+          className={stageStyles.still}
+          style={{ left: x - disc / 2, top: y - disc / 2, width: disc, height: disc }}
+          role="img"
+          title={name}
+          aria-label={[name, wordOf(server), `term ${server.term ?? 'unknown'}`, voteOf(server)]
+            .filter(Boolean)
+            .join(', ')}
+        >
+          <Disc
+            name={short}
+            disc={disc}
+            term={server.term}
+            view={{ role: server.role ?? 'outside', status: 'up', votes: '' }}
+          />
+        </div>
+      ))}
+      <Notes layout={layout}>
+        {servers.map(({ name, server, lines }) => (
+          <ServerLabel key={name} id={name} word={wordOf(server)} lines={lines} />
+        ))}
+      </Notes>
+    </>
+  )
 }
 
-function Server({ name, short, layout, server: { role, term, state } }: ServerProps) {
-  const { disc, kind, isTerse } = layout
-  const { x = 0, y = 0, side } = layout.servers.get(name) ?? {}
-  const word = role === null ? 'role unknown' : roleWords[role]
-  const vote = state?.votedFor == null ? null : `voted for ${clip(state.votedFor, 8)}`
-  return (
-    <div
-      className={stageStyles.still}
-      style={{ left: x - disc / 2, top: y - disc / 2, width: disc, height: disc }}
-      role="img"
-      title={name}
-      aria-label={`${name}, ${word}, term ${term ?? 'unknown'}${vote === null ? '' : `, ${vote}`}`}
-    >
-      <Disc
-        name={short}
-        disc={disc}
-        view={{ role: role ?? 'outside', status: 'up', votes: '', standing: 'voter' }}
-      />
-      <div className={nodeStyles.label} data-side={side} data-kind={kind}>
-        {short !== name && kind !== 'phone' && (
-          <span className={nodeStyles.note}>{clip(name, 18)}</span>
-        )}
-        {kind !== 'phone' && (
-          <span className={role === null ? nodeStyles.note : nodeStyles.role}>{word}</span>
-        )}
-        {role !== 'down' && (
-          <span className="chip" data-tint={tintOf(term ?? 0)}>
-            {isTerse ? 't' : 'term '}
-            {term ?? '?'}
-          </span>
-        )}
-        {vote !== null && role !== 'down' && (
-          <span className={nodeStyles.note}>{isTerse ? vote.replace('voted ', '') : vote}</span>
-        )}
-      </div>
-    </div>
-  )
+function wordOf({ role }: ObservedServer): string {
+  return role === null ? 'role unknown' : roleWords[role]
+}
+
+function voteOf({ role, state }: ObservedServer): string {
+  return state?.votedFor == null || role === 'down' ? '' : `voted for ${clip(state.votedFor, 8)}`
 }
 
 /** The most messages that are drawn in one direction of a link. */
@@ -120,7 +122,8 @@ function messagesAt({ run, step, current }: Cursor): readonly TraceMessage[] {
 
 function Messages({ cursor, layout }: CursorProps & { readonly layout: StageLayout }) {
   const { current, goTo } = cursor
-  const [scale, aside] = layout.isTerse ? [0.7, 5] : [1, 10]
+  const isTerse = layout.servers.size > 5 || layout.font <= 12
+  const [scale, aside] = isTerse ? [0.8, 5] : [1, 10]
   const all = messagesAt(cursor)
   return all.map((message) => {
     const { from, to, content, sent } = message
@@ -148,8 +151,7 @@ function Messages({ cursor, layout }: CursorProps & { readonly layout: StageLayo
       >
         <title>{`${placeName(cursor.scale, sent)}: ${message.name}, ${labelOf(message)}`}</title>
         {mark !== null && <circle r="18" />}
-        <Arrow heading={heading} reach={reachOf(drawn)} />
-        <MessageGlyph message={drawn} />
+        <MessageGlyph message={drawn} heading={heading} />
         {mark !== null && (
           <text
             x={dx * 24}
@@ -158,7 +160,7 @@ function Messages({ cursor, layout }: CursorProps & { readonly layout: StageLayo
             textAnchor={dx > 0.4 ? 'start' : dx < -0.4 ? 'end' : 'middle'}
           >
             {cursor.scale.numberOf(sent)}
-            {isCurrent && current.length < 3 && !layout.isTerse && `: ${labelOf(message)}`}
+            {isCurrent && current.length < 3 && !isTerse && `: ${labelOf(message)}`}
           </text>
         )}
       </g>

@@ -3,7 +3,7 @@ import type { DrawnRole } from './server-view'
 /**
  * The symbol of a server's role: a filled disc with a crown for the leader, a dashed ring for a candidate
  * (dotted before the election), a plain ring for a follower, a dashed square for a learner, faded if it is not
- * a member, hatched if it is down.
+ * a member, crossed out in red if it is down.
  */
 export function RoleGlyph({
   role,
@@ -24,10 +24,10 @@ export type GlyphRole = DrawnRole
 const shapes = {
   leader: (
     <>
-      <circle cx="8" cy="8" r="7.5" fill="var(--leader)" />
+      <circle cx="8" cy="8" r="7.5" fill="var(--strong, var(--text))" />
       <path
         transform="translate(8 8.7) scale(.46)"
-        fill="var(--leader-ink)"
+        fill="var(--on-strong)"
         d="M-9 5V-4l4.4 3.4L0-7l4.6 6.4L9-4v9z"
       />
     </>
@@ -38,7 +38,7 @@ const shapes = {
       cy="8"
       r="6.5"
       fill="none"
-      stroke="var(--candidate)"
+      stroke="var(--strong, var(--muted))"
       strokeWidth="2.4"
       pathLength="24"
       strokeDasharray="1.8 1.2"
@@ -50,7 +50,7 @@ const shapes = {
       cy="8"
       r="6.5"
       fill="none"
-      stroke="var(--pre-candidate)"
+      stroke="var(--strong, var(--muted))"
       strokeWidth="2.4"
       strokeLinecap="round"
       pathLength="24"
@@ -58,7 +58,14 @@ const shapes = {
     />
   ),
   follower: (
-    <circle cx="8" cy="8" r="6.5" fill="none" stroke="var(--follower)" strokeWidth="1.75" />
+    <circle
+      cx="8"
+      cy="8"
+      r="6.5"
+      fill="none"
+      stroke="var(--strong, var(--muted))"
+      strokeWidth="1.75"
+    />
   ),
   learner: (
     <rect
@@ -68,7 +75,7 @@ const shapes = {
       height="12"
       rx="2.5"
       fill="none"
-      stroke="var(--learner)"
+      stroke="var(--strong, var(--muted))"
       strokeWidth="1.75"
       pathLength="48"
       strokeDasharray="4 2"
@@ -87,8 +94,8 @@ const shapes = {
   ),
   down: (
     <>
-      <circle cx="8" cy="8" r="6.5" fill="none" stroke="var(--down)" strokeWidth="1.25" />
-      <path d="M3.2 9.6 9.6 3.2M4.8 12.1 12.1 4.8M8.6 13.2l4.6-4.6" stroke="var(--down)" />
+      <circle cx="8" cy="8" r="6.5" fill="none" stroke="var(--bad)" strokeWidth="1.25" />
+      <path d="m5 5 6 6m0-6-6 6" stroke="var(--bad)" strokeWidth="1.75" />
     </>
   ),
 }

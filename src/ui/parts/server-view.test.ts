@@ -41,12 +41,6 @@ describe('what the stage shows of a server', () => {
     expect(spokenServer('S5', viewOf('S5', { status: 'frozen' }))).toContain('frozen, follower')
   })
 
-  it('a clock that is wrong is said', () => {
-    const { clock } = sampleWorld().servers[serverId('S2')] ?? {}
-    if (clock === undefined) throw new Error('no clock')
-    expect(viewOf('S2', { clock: { ...clock, ratePerMille: 250 } }).note).toBe('clock at 0.25×')
-  })
-
   it('somebody campaigns', () => {
     expect(isCampaign(sampleWorld())).toBe(true)
     expect(isCampaign(null)).toBe(false)

@@ -125,14 +125,12 @@ function tallyOf({ servers }: World, slot: ServerSlot): string {
 }
 
 function noteOf(world: World, slot: ServerSlot): string {
-  const { status, clock, id, server } = slot
+  const { status, id, server } = slot
   if (status === 'frozen') return `${count(waitingFor(world, id), 'message')} waiting`
   if (status === 'refused') return 'see the inspector'
   if (status === 'down') return `term ${slot.disk.currentTerm} on disk`
-  if (clock.ratePerMille !== 1000) return `clock at ${clock.ratePerMille / 1000}×`
   const role = server?.raft.role
-  if (role?.type === 'leader' && role.transfer !== null)
-    return `transferring to ${role.transfer.to}`
+  if (role?.type === 'leader' && role.transfer !== null) return `makes ${role.transfer.to} leader`
   return ''
 }
 

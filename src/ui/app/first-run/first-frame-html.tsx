@@ -1,4 +1,3 @@
-import type { ReactNode } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 
 import {
@@ -11,11 +10,9 @@ import { newWorld } from '../../../core/world/new-world'
 import { App } from '../App'
 import { StoresContext, openStores } from '../../parts/stores'
 import { FirstSizeContext, type Size } from '../../parts/use-size'
-import { HeroStage } from '../../picture/stage/HeroStage'
 
-/** Any sizes of the picture on a large and on a small screen. `first-frame.ts` moves everything to its place. */
-const large: Size = { width: 852, height: 852 }
-const small: Size = { width: 350, height: 450 }
+/** Any size of the picture. `first-frame.ts` moves everything to its place. */
+const size: Size = { width: 640, height: 640 }
 
 /**
  * The first page as HTML, with the world before its servers have started. The build puts it into `index.html`
@@ -26,15 +23,14 @@ export function firstFrameHtml(): string {
   const stores = openStores(createStillCluster(newWorld(header)), {
     route: { page: 'intro', isPresenting: false },
   })
-  const draw = (size: Size, part: ReactNode) =>
-    renderToStaticMarkup(
-      <FirstSizeContext value={size}>
-        <StoresContext value={stores}>{part}</StoresContext>
-      </FirstSizeContext>,
-    )
-  const page = draw(large, <App />)
-  const smallStage = draw(small, <HeroStage />)
-  const html = `<div id="first-frame" hidden inert>${page}<template>${smallStage}</template></div>`
+  const page = renderToStaticMarkup(
+    <FirstSizeContext value={size}>
+      <StoresContext value={stores}>
+        <App />
+      </StoresContext>
+    </FirstSizeContext>,
+  )
+  const html = `<div id="first-frame" hidden inert>${page}</div>`
   // The page's policy allows styles only from files and scripts.
   return html.replaceAll(/ style="[^"]*"/g, '')
 }

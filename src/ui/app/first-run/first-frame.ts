@@ -2,7 +2,6 @@ import { getItem } from '../../../runtime/adapters/web-storage'
 import type { ServerId } from '../../../core/raft/index'
 import { isRouteLike, parseRoute } from '../../../route'
 import { pathOf } from '../../picture/layout/lane'
-import { kindFor } from '../../picture/layout/ring'
 import { layoutStage } from '../../picture/layout/stage-layout'
 
 /**
@@ -43,10 +42,7 @@ function reduceToServers(frame: HTMLElement): void {
   const caption = document.createElement('p')
   caption.textContent = 'Starting your cluster…'
   caption.style.cssText = 'text-align: center; color: var(--muted)'
-  frame.replaceChildren(
-    ...frame.querySelectorAll('header, [role=group][data-kind], template'),
-    caption,
-  )
+  frame.replaceChildren(...frame.querySelectorAll('header, [data-stage]'), caption)
   frame.dataset['returning'] = ''
   frame.style.cssText = `display: grid; height: 100dvh; background: var(--surface);
     grid-template: 'head' var(--head) '.' min(440px, 70dvh) / 100%`
@@ -64,16 +60,12 @@ function keptView({ pathname }: URL): Readonly<Record<string, unknown>> {
 
 /** Puts the servers and their links where `HeroStage` does. */
 function arrange(frame: HTMLElement): void {
-  const stage = frame.querySelector('[role=group][data-kind]')
-  const small = frame.querySelector('template')
-  if (stage === null || small === null) return
+  const stage = frame.querySelector('[data-stage]')
+  if (stage === null) return
   const size = { width: stage.clientWidth, height: stage.clientHeight }
-  const kind = kindFor(size, true)
-  if (kind === 'smallHero') stage.replaceWith(small.content)
-
   const discs = [...frame.querySelectorAll<HTMLElement>('[data-place]')]
   const ids = discs.map(({ dataset }) => dataset['place'] as ServerId)
-  const { servers, disc, links, line } = layoutStage(ids, [], size, kind)
+  const { servers, disc, links, line } = layoutStage(ids, size)
   for (const { dataset, style } of discs) {
     const { x = 0, y = 0 } = servers.get(dataset['place'] ?? '') ?? {}
     style.left = `${x - disc / 2}px`

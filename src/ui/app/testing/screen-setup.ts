@@ -70,6 +70,16 @@ beforeEach(() => {
   }
 })
 
+// Nothing is painted, so an animation stays at the last keyframe that it has reached when it starts.
+HTMLElement.prototype.animate = function (frames, timing) {
+  if (Array.isArray(frames) && typeof timing === 'object') {
+    const part = -(timing.delay ?? 0) / Number(timing.duration)
+    const reached = frames.findLast(({ offset }) => (offset ?? 0) <= part)
+    this.style.transform = String(reached?.['transform'] ?? '')
+  }
+  return { cancel() {} } as Animation
+}
+
 // The items of a menu are always there to be pressed.
 HTMLElement.prototype.showPopover = () => {}
 HTMLElement.prototype.hidePopover = () => {}

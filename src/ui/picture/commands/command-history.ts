@@ -2,21 +2,12 @@ import type { Client, ClientResult } from '../../../core/client/client'
 import type { Debugger } from '../../../playground/debug/debugger'
 import { between, countThrough } from '../../../playground/debug/timeline/event-list'
 import type { Timeline } from '../../../playground/debug/timeline/timeline-data'
-import { decodeCommand } from '../../../core/kv/command'
 import type { Operation } from '../../../core/kv/operation'
 import { slice, type List } from '../../../core/lib/persistent-list'
-import {
-  entriesBetween,
-  lastIndex,
-  logIndex,
-  type Log,
-  type LogIndex,
-  type ServerId,
-} from '../../../core/raft/index'
-import { addressOf } from '../../../core/server/messages'
-import { committedLog } from '../../../core/world/committed'
+import type { LogIndex, ServerId } from '../../../core/raft/index'
 import { logOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
+import { commandId, commandsIn, committedIndexOf } from './command-entries'
 
 /** A command of one of the run's clients, and what had happened to it at some moment. */
 export interface SentCommand {
@@ -63,8 +54,6 @@ interface Source {
 const maxCached = 500
 /** Two for each server of the largest cluster. */
 const maxTruncations = 18
-/** A client has at most so many pending commands, so their entries are this near to the end of a log. */
-const searchedEntries = 1024
 
 /**
  * Returns a function that reads the last commands up to a world of a branch, newest first. It keeps no list of its own:
@@ -129,11 +118,7 @@ async function readEach<T>(
   return (await Promise.all(found)).flat()
 }
 
-function commandId(client: string, serial: number): string {
-  return `${client}/${serial}`
-}
-
-function waitingOf({ id: client, pending }: Client): readonly Found[] {
+export function waitingOf({ id: client, pending }: Client): readonly Found[] {
   return pending.map(({ serial, operation, submittedAt, pinned }) => {
     const id = commandId(client, serial)
     return { id, client, serial, operation, submittedAt, pinned, end: null }
@@ -206,28 +191,4 @@ async function removedAt({ run, branch }: Source, event: number) {
   return [...commandsIn(logOf(before))]
     .filter(([, index]) => index >= (truncation?.fromIndex ?? Infinity))
     .map(([id, index]) => ({ id, place: { server, index } }))
-}
-
-/** The index of a command's first entry, if that is committed. */
-export function committedIndexOf(world: World, id: string): LogIndex | null {
-  const index = commandsIn(committedLog(world)).get(id)
-  return index !== undefined && index <= world.committed.index ? index : null
-}
-
-const indexCache = new WeakMap<Log, ReadonlyMap<string, LogIndex>>()
-
-/** The index of each recent command in a log, by its id. A retry adds a later entry, which is not executed. */
-export function commandsIn(log: Log): ReadonlyMap<string, LogIndex> {
-  const known = indexCache.get(log)
-  if (known !== undefined) return known
-  const found = new Map<string, LogIndex>()
-  const first = Math.max(log.baseIndex, lastIndex(log) - searchedEntries) + 1
-  for (const [i, entry] of entriesBetween(log, logIndex(first), lastIndex(log)).entries()) {
-    const command = entry.type === 'command' ? decodeCommand(entry.command) : null
-    if (command?.type !== 'operation') continue
-    const id = commandId(addressOf(command.client), command.serial)
-    if (!found.has(id)) found.set(id, logIndex(first + i))
-  }
-  indexCache.set(log, found)
-  return found
 }

@@ -8,10 +8,11 @@ import type { Request } from '../../../core/world/request'
 import { plainHeader } from '../../../core/world/testing/header'
 import { parseCommand } from '../../controls/command-bar/parse-command'
 import { openStores } from '../../parts/stores'
-import { lastRequestOf } from '../stage/client-requests'
-import { clientTexts } from '../stage/client-texts'
+import { usualSpec } from '../../parts/picture-context'
+import { cardOf } from './command-card'
 import { commandReader } from './command-history'
 import { commandRow } from './command-outcome'
+import { pageCommandReader } from './page-commands'
 
 const [S1, S2, S3] = [serverId('S1'), serverId('S2'), serverId('S3')]
 
@@ -26,6 +27,10 @@ async function sandbox(header = plainHeader) {
     (await rows()).map(({ command, target, outcome }) =>
       `${command} ${target} | ${outcome}`.replace(/, [\d.]+ ms/, ''),
     )
+  const cards = async () =>
+    (await pageCommandReader(cluster)(world()))
+      .map((each) => cardOf(each, world(), usualSpec))
+      .map(({ request, server, outcome }) => `${request} at ${server}, ${outcome}`)
   const stepUntil = async (isThere: () => boolean | Promise<boolean>) => {
     for (let left = 5000; !(await isThere()); left--) {
       if (left === 0) throw new Error(`Not reached: ${(await texts()).join('; ')}`)
@@ -51,7 +56,7 @@ async function sandbox(header = plainHeader) {
   await ask({ type: 'timeout', server: S1, timer: 'election' })
   await send('put x 1')
   await until('committed at index 3')
-  return { cluster, clusterStore, world, rows, texts, stepUntil, until, send, ask, split }
+  return { cluster, clusterStore, world, rows, texts, cards, stepUntil, until, send, ask, split }
 }
 
 const first = 'put x=1 to any server | S1: committed at index 3'
@@ -73,18 +78,33 @@ describe('a put on each side of a partition', () => {
   ]
 
   it('waits on the minority and commits on the majority', async () => {
-    const { texts, rows, clusterStore, world } = await bothSides()
+    const { texts, rows } = await bothSides()
     expect(await texts()).toEqual(waitsAndCommits)
     expect((await rows()).map(({ selection }) => selection)).toEqual([
       { type: 'entry', server: S3, index: 5 },
       { type: 'entry', server: S1, index: 4 },
       { type: 'entry', server: S1, index: 3 },
     ])
-    const [client = ''] = Object.keys(world().clients)
-    expect(clientTexts(lastRequestOf(clusterStore.getState(), client))).toMatchObject({
-      request: 'put x=3',
-      answer: 'S3: done',
-    })
+  })
+
+  it('has a card for each of the two writes, also in the past', async () => {
+    const { cluster, world, cards, ask, until } = await bothSides()
+    const done = 'put x=3 at S3, done, index 5'
+    const { count } = world()
+    await ask(heal)
+    await until('replaced')
+    expect(await cards()).toEqual(['put x=2 at S1, replaced', done])
+    await cluster.goTo(count)
+    expect(await cards()).toEqual(['put x=2 at S1, waits: S1 reaches 1 of 3', done])
+  })
+
+  it('keeps the card of a waiting write behind many that are done', async () => {
+    const { cards, send, until } = await bothSides()
+    for (const value of [4, 5, 6, 7]) {
+      await send(`put x ${value} @S3`)
+      await until(`x=${value} to S3 | S3: committed`)
+    }
+    expect((await cards())[0]).toBe('put x=2 at S1, waits: S1 reaches 1 of 3')
   })
 
   it('is replaced after the heal, but not in the past or in a fork of it', async () => {

@@ -6,13 +6,8 @@ import { lastIndex, type LogIndex, type ServerId } from '../../../core/raft/inde
 import type { Selection } from '../../../playground/store/selection-store'
 import { countText, logOf, placedOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
-import {
-  commandsIn,
-  committedIndexOf,
-  type CommandEnd,
-  type EntryPlace,
-  type SentCommand,
-} from './command-history'
+import { commandsIn, committedIndexOf } from './command-entries'
+import type { CommandEnd, EntryPlace, SentCommand } from './command-history'
 
 /** A command as the list shows it. */
 export interface CommandRow extends Outcome {

@@ -8,7 +8,6 @@ import { clientId, type Peer } from '../../../core/server/messages'
 import type { Request } from '../../../core/world/request'
 import { plainHeader } from '../../../core/world/testing/header'
 import { openStores } from '../../parts/stores'
-import { linkMarks } from '../stage/link-marks'
 import { activeFaults, healAll } from '../../actions/active-faults'
 import { endFault } from '../../actions/fault-actions'
 
@@ -69,7 +68,8 @@ it.each<readonly [readonly string[], readonly Request[]]>([
       { type: 'freeze', server: S3 },
     ],
   ],
-  [['S2 disk full'], [{ ...slowDisk, isFull: true }]],
+  [['S2 disk full'], [{ ...slowDisk, delayMs: 0, isFull: true }]],
+  [['S2 disk full, +200 ms'], [{ ...slowDisk, isFull: true }]],
   [['disk writes held'], [{ type: 'setDisk', disk: 'hand' }]],
 ])('shows %j, and each chip ends its own fault only', async (expected, requests) => {
   expect((await after(...requests)).labels()).toEqual(expected)
@@ -122,16 +122,12 @@ it('Heal all leaves the links as in a new cluster, and crashed servers down', as
   expect(healAll(world())).toEqual([])
 })
 
-it('a fault of all links puts only its loss on each', async () => {
-  const { world } = await after(all('servers', { ...half, duplicatePercent: 5, delayMaxMs: 90 }))
-  expect(linkMarks(world(), null).map(({ lines }) => lines)).toEqual([['50 %'], ['50 %'], ['50 %']])
-})
-
-it('a link is labelled with its faults, and with the server that the user picked', async () => {
-  const { world } = await after(one(S2, S3, half), one(S3, S2, half), one(S1, S3, half))
-  expect(linkMarks(world(), S2)).toEqual([
-    { a: S1, b: S3, kind: 'faulty', lines: ['50 % dropped', 'to S3'] },
-    { a: S2, b: S3, kind: 'faulty', lines: ['50 % dropped'] },
-    { a: C1, b: S2, kind: 'picked', lines: ['to S2'] },
+it('each fault knows what it breaks', async () => {
+  const { faults } = await after(partition, all('servers', half), one(S2, S3, half), slowDisk)
+  expect(faults().map(({ place }) => place)).toEqual([
+    { type: 'partition' },
+    null,
+    { type: 'link', from: S2, to: S3 },
+    { type: 'server', server: S2, label: 'disk +200 ms' },
   ])
 })

@@ -5,32 +5,32 @@ import { sampleWorld } from '../../../core/world/testing/sample-world'
 import { openApp } from '../../app/testing/open-app'
 import { all, attributesOf, becomes, one } from '../../app/testing/read-page'
 import { threeInStep } from '../testing/pictures'
-import { FaultChips } from './FaultChips'
+import { Stage } from '../stage/Stage'
 import { endFault } from '../../actions/fault-actions'
 
 it('each fault has a chip that ends it', async () => {
   const scenario = `${threeInStep}cut S1>S2\nfreeze S3\ndisk S2 full`
-  const app = await openApp('#/sandbox', { scenario, only: createElement(FaultChips) })
-  await one('button')
-  expect(attributesOf('button', 'aria-label')).toMatchInlineSnapshot(`
+  const app = await openApp('#/sandbox', { scenario, only: createElement(Stage) })
+  await one('[data-fault]')
+  expect(attributesOf('[data-fault]', 'aria-label')).toMatchInlineSnapshot(`
     [
-      "S1 → S2 cut: heal",
       "S2 disk full: reset",
       "S3 frozen: thaw",
+      "S1 → S2 cut: heal",
     ]
   `)
   for (const left of [2, 1, 0]) {
-    await app.user.click(await one('button'))
-    await becomes(() => all('button').length, left)
+    const chip = await one('[data-fault]')
+    chip.click()
+    await becomes(() => all('[data-fault]').length, left)
   }
   expect(app.requests.map((request) => JSON.stringify(request))).toMatchInlineSnapshot(`
     [
-      "{"type":"heal","from":null,"to":null}",
       "{"type":"disk","server":"S2","delayMs":0,"isFull":false}",
       "{"type":"thaw","server":"S3"}",
+      "{"type":"heal","from":null,"to":null}",
     ]
   `)
-  expect(all('[aria-label="Active faults"]')).toEqual([])
 })
 
 it('a fault that can only be ended in paused time pauses a running cluster for just that long', async () => {

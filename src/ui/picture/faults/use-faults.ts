@@ -1,6 +1,19 @@
 import type { DiskChange } from '../../../playground/debug/debugger'
+import { activeFaults, type ActiveFault } from '../../actions/active-faults'
 import { useStores } from '../../parts/stores'
+import { useDataStore } from '../../parts/use-data-store'
 import { useFrameStore } from '../../parts/use-frame-store'
+import { logRestMs } from '../logs/log-view'
+
+/** The faults of the moment that is shown. */
+export function useFaults(): readonly ActiveFault[] {
+  const disks = useDiskChanges()
+  return useDataStore(
+    useStores().clusterStore,
+    ({ world }) => (world === null ? [] : activeFaults(world, disks)),
+    logRestMs,
+  )
+}
 
 /** The disks that were made slow or full in the branch that is shown. */
 export function useDiskChanges(): readonly DiskChange[] {

@@ -4,7 +4,7 @@ import { micros, serverId } from '../../../core/raft/index'
 import { sampleMessages } from '../../../core/world/testing/sample-messages'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
 import type { InFlight } from '../../../core/world/world'
-import { chooseFlights, detailOf, isDead, partGone } from './detail'
+import { chooseFlights, isDead, isDrawn, partGone } from './detail'
 
 function flight(sentMs: number, dueMs: number): InFlight {
   const [first] = sampleMessages()
@@ -12,20 +12,20 @@ function flight(sentMs: number, dueMs: number): InFlight {
   return { ...first, sentAt: micros(sentMs * 1000), due: micros(dueMs * 1000) }
 }
 
-describe('how much of a message is drawn', () => {
+describe('whether a message is drawn', () => {
   it.each([
-    { perMille: 50, ms: 15, expected: 'full', why: '15 ms at 1/20 take 300 ms on the screen' },
-    { perMille: 100, ms: 15, expected: 'body', why: '150 ms: a body without its arrow' },
-    { perMille: 1000, ms: 15, expected: 'none', why: 'at full speed bodies would flicker' },
-    { perMille: 0, ms: 15, expected: 'full', why: 'while time is paused, all is drawn' },
+    { perMille: 50, ms: 15, expected: true, why: '15 ms at 1/20 take 300 ms on the screen' },
+    { perMille: 100, ms: 15, expected: true, why: '150 ms are enough to be seen' },
+    { perMille: 1000, ms: 15, expected: false, why: 'at full speed bodies would flicker' },
+    { perMille: 0, ms: 15, expected: true, why: 'while time is paused, all is drawn' },
     {
       perMille: 1000,
       ms: 400,
-      expected: 'full',
+      expected: true,
       why: 'a slow link shows its messages at any speed',
     },
   ])('$why', ({ perMille, ms, expected }) => {
-    expect(detailOf(flight(0, ms), perMille)).toBe(expected)
+    expect(isDrawn(flight(0, ms), perMille)).toBe(expected)
   })
 })
 

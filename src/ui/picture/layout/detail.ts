@@ -1,24 +1,17 @@
-import { messageName } from '../../../core/explain/messages'
 import { serverId } from '../../../core/raft/index'
 import { isCut, isServer } from '../../../core/server/links'
 import type { Message } from '../../../core/server/messages'
 import type { ClusterState } from '../../../playground/store/cluster-store'
 import type { InFlight, World } from '../../../core/world/world'
 
-/** How much of a message is drawn: the shape with arrow and tail, the shape alone, or nothing. */
-export type Detail = 'full' | 'body' | 'none'
-
 /** The speed of the picture. A past moment stands still, though its world has the speed of that time. */
 export function shownPerMille({ world, present }: Pick<ClusterState, 'world' | 'present'>): number {
   return present === null ? (world?.perMille ?? 0) : 0
 }
 
-/** Depends on how long the flight takes on the screen, because a short one would only flicker. */
-export function detailOf(flight: InFlight, perMille: number): Detail {
-  if (perMille === 0) return 'full'
-  const screenMs = (flight.due - flight.sentAt) / perMille
-  if (screenMs >= 250) return 'full'
-  return screenMs >= 100 ? 'body' : 'none'
+/** Whether a flight takes long enough on the screen to be drawn. A short one would only flicker. */
+export function isDrawn({ due, sentAt }: InFlight, perMille: number): boolean {
+  return perMille === 0 || (due - sentAt) / perMille >= 100
 }
 
 /** The part of its way that a message has gone, 0 to 1. A message that waits at its receiver stays at 1. */
@@ -33,17 +26,26 @@ export function isDead({ to }: InFlight, world: World): boolean {
   return isServer(to) && world.servers[serverId(to)]?.server === null
 }
 
+/** The part of its way at which a message on a cut link ends. */
+export const cutPart = 0.46
+
 /** Whether the message has reached a cut or a server that is down, where it will be lost. */
 export function isSwallowed(flight: InFlight, world: World, part: number): boolean {
   return (
-    (part > 0.46 && isCut(world.links, flight.from, flight.to)) ||
+    (part > cutPart && isCut(world.links, flight.from, flight.to)) ||
     (part >= 1 && isDead(flight, world))
   )
 }
 
-/** The name beside a message. It has to fit between two servers. */
-export function labelOf(message: Message): string {
-  return messageName(message).replace('acknowledgement', 'ack')
+/** Whether a message is a heartbeat, or a reply that tells its leader nothing new. */
+export function isQuiet({ message, from, to }: InFlight, world: World | null): boolean {
+  if (message.type === 'AppendEntries') return message.entries.length === 0
+  if (message.type !== 'AppendEntriesResponse' || !message.success) return false
+  const role = world?.servers[serverId(to)]?.server?.raft.role
+  return (
+    role?.type !== 'leader' ||
+    message.matchIndex <= (role.progress[serverId(from)]?.matchIndex ?? 0)
+  )
 }
 
 /** The most messages that are drawn at the same time. */

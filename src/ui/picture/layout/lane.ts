@@ -24,28 +24,17 @@ export const sideStep = 8
 /** How far a line can be bent, in the order in which the bends are tried. */
 const bends = [0, 20, -20, 40, -40, 70, -70, 110, -110, 150, -150, 200, -200]
 
-/**
- * The line of a link between the centres of two discs. It is bent around other discs if necessary, but never
- * above or to the left of `edge`, where it would be invisible. Clients stand in that corner.
- */
-export function linkLine(from: Disc, to: Disc, others: readonly Disc[], edge = -Infinity): Lane {
+/** The line of a link between the centres of two discs. It is bent around other discs if necessary. */
+export function linkLine(from: Point, to: Point, others: readonly Disc[]): Lane {
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1
   const normal = { x: -(to.y - from.y) / length, y: (to.x - from.x) / length }
   const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 }
   for (const offset of bends) {
     const bend = { x: middle.x + normal.x * offset, y: middle.y + normal.y * offset }
     const line = { from, to, bend }
-    if (isInside(line, edge) && others.every((disc) => isClear(line, disc))) return line
+    if (others.every((disc) => isClear(line, disc))) return line
   }
   return { from, to, bend: middle }
-}
-
-function isInside(line: Lane, edge: number): boolean {
-  for (let i = 1; i < 32; i++) {
-    const { x, y } = pointAt(line, i / 32)
-    if (Math.min(x, y) < edge) return false
-  }
-  return true
 }
 
 function isClear(line: Lane, disc: Disc): boolean {

@@ -5,7 +5,7 @@ import { sideAt } from './sides'
 import { layoutStage } from './stage-layout'
 
 const servers = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)
-const layout = layoutStage(servers, [], { width: 704, height: 386 }, 'desktop')
+const layout = layoutStage(servers, { width: 704, height: 386 })
 const sidesOf = (...sides: readonly string[]) => sides.map((side) => side.split(' ').map(serverId))
 const placeOf = (id: string) => layout.servers.get(id) ?? { x: 0, y: 0 }
 const beside = (id: string) => ({ x: placeOf(id).x + 70, y: placeOf(id).y })

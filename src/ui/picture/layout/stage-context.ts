@@ -1,15 +1,19 @@
 import { createContext, useContext } from 'react'
+import type { StoreApi } from 'zustand/vanilla'
 
 import type { Side } from '../../../core/world/partition'
 import type { FrameLoop } from './frame-loop'
+import type { Box } from './place-notes'
 import type { StageLayout } from './stage-layout'
 
 /** The context that all parts of one stage share. */
 interface StageShared {
-  /** Whether the picture has to speak for itself: it names votes and messages. */
+  /** Whether the picture has to speak for itself: it names roles, votes and messages. */
   readonly isOnSlide: boolean
   readonly layout: StageLayout
   readonly loop: FrameLoop
+  /** Where the labels, chips and cards are, so that messages can keep clear of them. */
+  readonly notes: StoreApi<readonly Box[]>
   /** The link whose button has the focus, such as `S1-S2`. */
   readonly focusedLink: string | null
   /** The sides of the network while it is partitioned. */

@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'react'
 
 import { entries } from '../../../core/lib/persistent-map'
+import { serverId } from '../../../core/raft/index'
 import { isCut } from '../../../core/server/links'
 import { useStores } from '../../parts/stores'
 import styles from './BusyLinks.module.css'
-import { peerOf } from './Links'
-import { detailOf, shownPerMille } from '../layout/detail'
+import { isDrawn, shownPerMille } from '../layout/detail'
 import { pathOf } from '../layout/lane'
 import { useStage } from '../layout/stage-context'
 
@@ -20,7 +20,7 @@ export function BusyLinks() {
     <svg className={styles.layer} aria-hidden="true">
       {busy.map((key) => {
         const [a = '', b = ''] = key.split('>')
-        const line = layout.line(peerOf(a), peerOf(b))
+        const line = layout.line(serverId(a), serverId(b))
         return line === null ? null : <path key={key} className={styles.busy} d={pathOf(line)} />
       })}
     </svg>
@@ -45,8 +45,8 @@ function useBusyLinks(): readonly string[] {
       const now = performance.now()
       for (const [, flight] of entries(world.inFlight)) {
         const { from, to } = flight
-        const isDrawn = detailOf(flight, shownPerMille(clusterStore.getState())) !== 'none'
-        if (!flight.isStray && !isDrawn && !isCut(world.links, from, to))
+        const isFast = !isDrawn(flight, shownPerMille(clusterStore.getState()))
+        if (!flight.isStray && isFast && !isCut(world.links, from, to))
           lastSeen.set(from < to ? `${from}>${to}` : `${to}>${from}`, now)
       }
       for (const [key, seen] of lastSeen) if (now - seen > staysMs) lastSeen.delete(key)

@@ -1,21 +1,24 @@
-import { useRef, useLayoutEffect, useState, type KeyboardEvent } from 'react'
+import { useRef, useLayoutEffect, useMemo, useState, type KeyboardEvent } from 'react'
 
 import { entries } from '../../../core/lib/persistent-map'
 import type { ClusterState } from '../../../playground/store/cluster-store'
 import type { InFlight } from '../../../core/world/world'
-import { MessageGlyph } from '../../parts/MessageGlyph'
+import { Icon } from '../../parts/Icon'
 import { Region, lazy } from '../../parts/Region'
 import { rove } from '../../parts/roving'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
+import { useMedia } from '../../parts/use-media'
 import { FlightBody } from './FlightBody'
 import styles from './Flights.module.css'
-import { detailOf, partGone, chooseFlights, isDead, shownPerMille } from '../layout/detail'
-import { pointAt } from '../layout/lane'
+import { isDrawn, isQuiet, partGone, chooseFlights, isDead, shownPerMille } from '../layout/detail'
+import { headingOf, pointAt } from '../layout/lane'
+import { lowStage } from '../layout/ring'
 import { useStage } from '../layout/stage-context'
 import type { StageLayout } from '../layout/stage-layout'
 import { maxTags } from './tag'
-import { flightIntervalMs, useFlying } from './use-flying'
+import { MessageShape } from './MessageShape'
+import { fly, stillIntervalMs, translation, useFlying } from './use-flying'
 
 const MessageCard = lazy(async () => ({
   default: (await import('../message-card/MessageCard')).MessageCard,
@@ -23,7 +26,7 @@ const MessageCard = lazy(async () => ({
 
 /**
  * The messages in flight, drawn above the links. For keyboards and screen readers they are a list of buttons
- * with one tab stop. The frame loop moves them, and React only adds and removes them.
+ * with one tab stop. `useFlying` moves them, and React only adds and removes them.
  */
 export function Flights() {
   const { layout, isOnSlide } = useStage()
@@ -35,8 +38,8 @@ export function Flights() {
   const flights = useFlights(layout)
   const perMille = useFrameStore(clusterStore, shownPerMille)
   const list = useRef<HTMLUListElement>(null)
-  const isPaused = useFrameStore(clusterStore, ({ world }) => world?.perMille === 0)
-  const areNamed = isOnSlide && isPaused && flights.length <= maxTags
+  const mostNamed = layout.size.height < lowStage ? maxTags.onLowStage : maxTags.usual
+  const areNamed = isOnSlide && perMille === 0 && flights.length <= mostNamed
   useFlying(list, flights, areNamed)
   const onKeyDown = (event: KeyboardEvent) => rove(event, list.current)
   return (
@@ -50,13 +53,7 @@ export function Flights() {
         onKeyDown={onKeyDown}
       >
         {flights.map((flight, i) => (
-          <FlightBody
-            key={flight.id}
-            flight={flight}
-            detail={detailOf(flight, perMille)}
-            isFirst={i === 0}
-            isNamed={areNamed}
-          />
+          <FlightBody key={flight.id} flight={flight} isFirst={i === 0} isNamed={areNamed} />
         ))}
       </ul>
       {needsCard && layer !== null && (
@@ -86,26 +83,44 @@ function isSeen({ sentAt, due }: InFlight, now: number): boolean {
 }
 
 function LostBody({ flight }: { readonly flight: InFlight }) {
+  const { cluster, clusterStore } = useStores()
   const { layout, loop } = useStage()
+  const isCalm = useMedia('(prefers-reduced-motion: reduce)')
+  const perMille = useFrameStore(clusterStore, shownPerMille)
   const element = useRef<HTMLDivElement>(null)
+  const lane = useMemo(() => layout.lane(flight.from, flight.to), [layout, flight])
   useLayoutEffect(() => {
-    const lane = layout.lane(flight.from, flight.to)
-    const { current } = element
-    if (lane === null || current === null) return
-    return loop.add((now) => {
-      const part = partGone(flight, now)
-      const { x, y } = pointAt(lane, Math.min(0.5, part))
-      current.style.transform = `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`
-      current.dataset['state'] = part < 0.5 ? 'flying' : 'lost'
-      current.hidden = !isSeen(flight, now)
-    }, flightIntervalMs)
-  }, [flight, layout, loop])
+    const [body, cross] = element.current?.querySelectorAll<HTMLElement>(':scope > div') ?? []
+    if (lane === null || body === undefined || cross === undefined) return
+    cross.style.transform = translation(pointAt(lane, 0.5))
+    const isFlying = perMille > 0 && !isCalm
+    if (isFlying)
+      fly(body, flight, { lane, start: 0, end: 0.5 }, { now: cluster.worldNow(), perMille })
+    return loop.add(
+      (now) => {
+        const part = partGone(flight, now)
+        if (!isFlying) body.style.transform = translation(pointAt(lane, isCalm ? 0.5 : part))
+        body.hidden = part >= 0.5
+        cross.hidden = part < 0.5 || !isSeen(flight, now)
+      },
+      isFlying ? 2 * stillIntervalMs : stillIntervalMs,
+    )
+  }, [flight, lane, loop, cluster, perMille, isCalm])
+  if (lane === null) return null
+  const form = isQuiet(flight, null) ? 'quiet' : 'brief'
   return (
-    <div ref={element} className={styles.lost} data-state="flying" aria-hidden="true">
-      <svg viewBox="-20 -20 40 40">
-        <MessageGlyph message={flight.message} />
-        <path className={styles.cross} d="M-6-6l12 12m0-12l-12 12" />
-      </svg>
+    <div ref={element} aria-hidden="true">
+      {/* A new element for each speed has no animation of the last. */}
+      <div key={perMille} className={styles.flight}>
+        <span className={styles.body}>
+          <MessageShape message={flight.message} heading={headingOf(lane)} form={form} />
+        </span>
+      </div>
+      <div className={styles.flight}>
+        <span className={styles.cross}>
+          <Icon name="close" />
+        </span>
+      </div>
     </div>
   )
 }
@@ -125,7 +140,7 @@ function useFlights(layout: StageLayout): readonly InFlight[] {
     const drawn: InFlight[] = []
     for (const [, flight] of entries(inFlight)) {
       const isOver = flight.isStray || (flight.due <= world.at && isDead(flight, world))
-      if (!isOver && detailOf(flight, perMille) !== 'none') drawn.push(flight)
+      if (!isOver && isDrawn(flight, perMille)) drawn.push(flight)
     }
     const flights = chooseFlights(drawn.filter(({ from, to }) => layout.lane(from, to) !== null))
     last.current = { inFlight, perMille, layout, flights }

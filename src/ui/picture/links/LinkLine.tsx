@@ -1,6 +1,6 @@
 import { memo } from 'react'
 
-import { isCut } from '../../../core/server/links'
+import { isCut, ruleOf } from '../../../core/server/links'
 import type { Peer } from '../../../core/server/messages'
 import { select } from '../../../playground/store/selection-store'
 import type { World } from '../../../core/world/world'
@@ -9,31 +9,25 @@ import { useFrameStore } from '../../parts/use-frame-store'
 import styles from './LinkLine.module.css'
 import { headingOf, pathOf, pointAt, type Lane } from '../layout/lane'
 import { useStage } from '../layout/stage-context'
-
-interface LinkLineProps {
-  readonly a: Peer
-  readonly b: Peer
-  /** A client has a link only to the server that it sends to. */
-  readonly isClientLink: boolean
-}
+import type { Link } from '../layout/stage-layout'
 
 /**
- * A link as a line. It is dotted if one end is down, and has a gap with ✕ if it is cut, or an arrow into ✕ if
- * only one direction is. Between the sides of a partition it is faint, because these show that it is cut.
+ * A link as a quiet line. It is dotted if one end is down, and red if it has a fault: dashed if it loses messages,
+ * with a gap and ✕ if it is cut, or an arrow into ✕ if only one direction is. No link crosses a partition.
  */
-export const LinkLine = memo(function LinkLine({ a, b, isClientLink }: LinkLineProps) {
+export const LinkLine = memo(function LinkLine({ a, b }: Link) {
   const { clusterStore, viewStore } = useStores()
   const { layout, focusedLink, sides } = useStage()
   const id = `${a}-${b}`
-  const state = useFrameStore(clusterStore, ({ world }) => linkState(world, a, b, isClientLink))
+  const state = useFrameStore(clusterStore, ({ world }) => linkState(world, a, b))
   const isSelected = useFrameStore(viewStore, ({ selection }) => {
     if (selection?.type !== 'link') return false
     return (selection.a === a && selection.b === b) || (selection.a === b && selection.b === a)
   })
   const line = layout.line(a, b)
-  if (line === null || state === 'none') return null
   const isHot = isSelected || focusedLink === id
-  const isFaint = sides.length > 0 && !isClientLink && !isHot
+  const isAcross = sides.length > 0 && state === 'cut'
+  if (line === null || (isAcross && !isHot)) return null
   return (
     <g data-link={id} data-cut={state} className={styles.link}>
       {isHot && <path className={styles.halo} d={pathOf(line)} />}
@@ -42,12 +36,11 @@ export const LinkLine = memo(function LinkLine({ a, b, isClientLink }: LinkLineP
           className={styles.line}
           d={`${pathOf(part(line, 0, gapFrom))}${pathOf(part(line, gapTo, 1))}`}
           data-state="cut"
-          data-faint={isFaint}
         />
       ) : (
         <path className={styles.line} d={pathOf(line)} data-state={state} data-hot={isHot} />
       )}
-      {state === 'cut' && !isFaint && <Cross {...pointAt(line, 0.5)} />}
+      {state === 'cut' && <Cross {...pointAt(line, 0.5)} />}
       {state === 'there' && <OneWay line={line} heading={headingOf(line)} />}
       {state === 'back' && <OneWay line={line} heading={headingOf(line) + 180} />}
       <path
@@ -62,22 +55,18 @@ export const LinkLine = memo(function LinkLine({ a, b, isClientLink }: LinkLineP
 const gapFrom = 0.46
 const gapTo = 0.54
 
-/** none: no link to draw; there, back: only that direction is cut. */
-type LinkState = 'none' | 'ok' | 'off' | 'cut' | 'there' | 'back'
+/** there, back: only that direction is cut. off: one end is down. */
+type LinkState = 'ok' | 'off' | 'lossy' | 'cut' | 'there' | 'back'
 
-export function linkState(world: World | null, a: Peer, b: Peer, isClientLink: boolean): LinkState {
+export function linkState(world: World | null, a: Peer, b: Peer): LinkState {
   if (world === null) return 'ok'
   const there = isCut(world.links, a, b)
   const back = isCut(world.links, b, a)
-  if (isClientLink && !there && !back) {
-    const client = world.clients[a]
-    const asks = client?.leaderHint === b || client?.pending.some(({ askedOf }) => askedOf === b)
-    if (asks !== true) return 'none'
-  }
   if (there && back) return 'cut'
   if (there || back) return there ? 'there' : 'back'
-  const isOff = [a, b].some((peer) => Object.hasOwn(world.servers, peer) && isDown(world, peer))
-  return isOff ? 'off' : 'ok'
+  if (isDown(world, a) || isDown(world, b)) return 'off'
+  const loss = ruleOf(world.links, a, b).lossPercent + ruleOf(world.links, b, a).lossPercent
+  return loss > 0 ? 'lossy' : 'ok'
 }
 
 /** A server that is starting is not: it gets the messages that arrive meanwhile. */
@@ -97,7 +86,7 @@ function part(line: Lane, start: number, end: number): Lane {
 }
 
 function Cross({ x, y }: { readonly x: number; readonly y: number }) {
-  return <path className={styles.cross} d={`M${x - 5} ${y - 5}l10 10m0-10l-10 10`} />
+  return <path className={styles.cross} d={`M${x - 6} ${y - 6}l12 12m0-12l-12 12`} />
 }
 
 /** An arrow that ends at a cross, on the side of the link where messages are lost. */

@@ -1,32 +1,87 @@
 import { messageName, termOf } from '../../../core/explain/messages'
-import { count } from '../../../core/explain/words'
+import { shortOperation } from '../../../core/explain/words'
+import { decodeCommand } from '../../../core/kv/command'
 import type { Message } from '../../../core/server/messages'
-import type { Size } from '../../parts/use-size'
-import { commandText, fitText } from '../logs/log-texts'
 import type { Parts } from '../../parts/picture-context'
+import { cellText, fitText } from '../logs/log-texts'
 
-/** The two lines of a message on a slide, and their size. */
-interface Tag extends Size {
+/** What is written in a message. With no text, mark or entry, it is a dot. */
+export interface Tag {
   readonly title: string
+  /** The second line. */
   readonly detail: string
   /** Of a reply: whether it agrees. */
   readonly isYes: boolean | null
+  /** The first entries, each with its own term, and the number of the others. */
+  readonly cells: readonly { readonly term: number; readonly text: string }[]
+  readonly more: number
 }
 
-/** More messages than this would cover each other, and are drawn as shapes. */
-export const maxTags = 5
+/** More messages than this would cover each other with their names. */
+export const maxTags = { usual: 5, onLowStage: 2 }
 
+const maxCells = 2
+const cellRoom = 8
+
+/** A message with its name and its term, for a lesson that stands still. */
 export function tagOf(message: Message, parts: Parts): Tag {
+  const brief = briefTagOf(message)
   const term = parts.has('terms') ? termOf(message) : null
-  const load = loadOf(message)
-  const detail = term === null ? '' : [`term ${term}`, load].filter(Boolean).join(', ')
-  const isYes =
-    'voteGranted' in message ? message.voteGranted : 'success' in message ? message.success : null
+  if (termOf(message) === null) return brief
+  const detail = term === null ? '' : `term ${term}`
+  if (term === null && brief.cells.length > 0) return brief
   // A lesson that has not come to terms or roles has not named the messages either.
-  const isUnnamed = !parts.has('roles') && isYes === null
-  const title = (term === null && load) || (isUnnamed ? 'update' : slideName(message))
-  const width = Math.max(5.7 * title.length + (isYes === null ? 0 : 11), 4.8 * detail.length) + 8
-  return { title, detail, isYes, width: Math.ceil(width), height: detail === '' ? 18 : 27 }
+  const isUnnamed = !parts.has('roles') && brief.isYes === null
+  return { ...brief, title: isUnnamed ? 'update' : slideName(message), detail }
+}
+
+/** A message in motion: only what it carries or asks for. */
+export function briefTagOf(message: Message): Tag {
+  const entries = message.type === 'AppendEntries' ? message.entries : []
+  const cells = entries
+    .slice(0, entries.length > maxCells ? 1 : maxCells)
+    .map((entry) => ({ term: entry.term, text: fitText(cellText(entry), cellRoom) }))
+  const more = entries.length - cells.length
+  return { title: briefTitle(message), detail: '', isYes: answerOf(message), cells, more }
+}
+
+function briefTitle(message: Message): string {
+  switch (message.type) {
+    case 'RequestVote':
+      return 'vote?'
+    case 'PreVote':
+      return 'pre-vote?'
+    case 'RequestVoteResponse':
+      return 'vote'
+    case 'PreVoteResponse':
+      return 'pre-vote'
+    case 'InstallSnapshot':
+      return 'snapshot'
+    case 'TimeoutNow':
+      return 'time out'
+    case 'ReadIndex':
+      return 'read?'
+    case 'ClientRead':
+      return fitText(`get ${message.key}`, cellRoom)
+    case 'ClientRequest': {
+      const command = decodeCommand(message.command)
+      if (command?.type !== 'operation') return 'session'
+      return fitText(shortOperation(command.operation), cellRoom)
+    }
+    case 'InstallSnapshotResponse':
+    case 'ReadIndexResponse':
+      return 'reply'
+    case 'AppendEntries':
+    case 'AppendEntriesResponse':
+    case 'ClientResponse':
+      return ''
+  }
+}
+
+function answerOf(message: Message): boolean | null {
+  if (message.type === 'ClientResponse') return message.outcome.type === 'done'
+  if ('voteGranted' in message) return message.voteGranted
+  return 'success' in message ? message.success : null
 }
 
 /** The name of a message in the words of the course. */
@@ -35,13 +90,4 @@ export function slideName(message: Message): string {
     message.type === 'InstallSnapshotResponse' ||
     (message.type === 'AppendEntriesResponse' && message.success)
   return isReply ? 'reply' : messageName(message)
-}
-
-function loadOf(message: Message): string {
-  if (message.type !== 'AppendEntries') return ''
-  const [first, second] = message.entries
-  if (first === undefined) return ''
-  return first.type === 'command' && second === undefined
-    ? fitText(commandText(first), 9)
-    : count(message.entries.length, 'entry', 'entries')
 }

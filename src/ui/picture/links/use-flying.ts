@@ -1,74 +1,165 @@
 import { useLayoutEffect, type RefObject } from 'react'
 
-import type { InFlight } from '../../../core/world/world'
-import { useStage } from '../layout/stage-context'
-import { reachOf } from '../../parts/MessageGlyph'
-import { usePicture } from '../../parts/picture-context'
+import { isCut } from '../../../core/server/links'
+import type { InFlight, World } from '../../../core/world/world'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
 import { useMedia } from '../../parts/use-media'
-import { isSwallowed, partGone } from '../layout/detail'
+import { cutPart, isSwallowed, partGone, shownPerMille } from '../layout/detail'
+import { pointAt, type Lane, type Point } from '../layout/lane'
+import type { Box } from '../layout/place-notes'
+import { useStage } from '../layout/stage-context'
+import type { StageLayout } from '../layout/stage-layout'
 import { placeFlights } from './place-flights'
-import { tagOf } from './tag'
 
 /** With reduced motion a message doesn't move. It is drawn here, before the middle. */
 const calmPart = 0.38
-/** While time is paused on a slide, a new message is drawn this far, where it is clear which link it is on. */
-const slidePart = 0.4
+/** While time stands still, a new message is drawn this far, where it is clear which link it is on. */
+const leastPart = { onSlide: 0.4, elsewhere: 0.2 }
+/** While time stands still, a message glides to its new place in this time. */
+const glideMs = 180
+/** How often places are checked while the compositor doesn't move the messages. */
+export const stillIntervalMs = 50
 
-/** Messages are moved 30 times a second. */
-export const flightIntervalMs = 100 / 3
+/** A message with its element. `lead` is its head start on those behind it in the queue, as a part of its lane. */
+interface Body {
+  readonly flight: InFlight
+  readonly lane: Lane
+  readonly lead: number
+  readonly element: HTMLElement
+}
 
-const linkOf = ({ from, to }: InFlight) => `${from}>${to}`
-
-/** Moves the items of the list, one for each flight, by CSS transform only. */
+/**
+ * Moves the items of the list, one for each flight. While time runs, each gets one animation for its whole way, which
+ * the compositor plays at the display's rate. While time stands still, they are placed so that they cover nothing.
+ */
 export function useFlying(
   list: RefObject<HTMLElement | null>,
   flights: readonly InFlight[],
   areNamed: boolean,
 ): void {
-  const { layout, loop, isOnSlide } = useStage()
-  const { parts } = usePicture()
+  const { cluster, clusterStore } = useStores()
+  const { layout, loop, notes, isOnSlide } = useStage()
   const isCalm = useMedia('(prefers-reduced-motion: reduce)')
+  const perMille = useFrameStore(clusterStore, shownPerMille)
+  const links = useFrameStore(clusterStore, ({ world }) => world?.links)
+  const noteBoxes = useFrameStore(notes, (boxes) => (perMille === 0 ? boxes : null))
   useLayoutEffect(() => {
-    const bodies = flights.flatMap((flight, i) => {
-      const [lane, element] = [layout.lane(flight.from, flight.to), list.current?.children[i]]
-      if (lane === null || !(element instanceof HTMLElement)) return []
-      const tag = areNamed ? tagOf(flight.message, parts) : null
-      const width = (tag?.width ?? 2 * reachOf(flight.message)) + 8
-      const behind = flights.filter(
-        (other) => linkOf(other) === linkOf(flight) && other.place > flight.place,
-      )
-      const lead =
-        (behind.length * (areNamed ? 48 : 36)) /
-        (Math.hypot(lane.to.x - lane.from.x, lane.to.y - lane.from.y) || 1)
-      return [{ flight, lane, lead, style: element.style, width, height: (tag?.height ?? 16) + 8 }]
-    })
-    const side = (areNamed ? 1 : 0.8) * layout.disc
-    const discs = [...layout.servers.values()].map((at) => ({ ...at, width: side, height: side }))
-    const byLink = [...new Set(flights.map(linkOf))].map((link) =>
-      bodies.filter(({ flight }) => linkOf(flight) === link),
-    )
-    if (bodies.length === 0) return
-    return loop.add((now, world) => {
-      // Moving messages only avoid those on their own link: they would jump at every crossing.
-      const isPaused = world.perMille === 0
-      const least = isOnSlide ? slidePart : 0
-      for (const group of isPaused ? [bodies] : byLink) {
-        const boxes = group.map((body) => ({
-          ...body,
-          // Messages that were sent at the same time stand in the order of their queue.
-          part: isCalm
-            ? calmPart + body.lead
-            : Math.max(isPaused ? least + body.lead : 0, partGone(body.flight, now)),
-        }))
-        const points = placeFlights(boxes, isPaused ? discs : [], layout.size.height)
-        group.forEach(({ flight, style }, i) => {
-          const { x = 0, y = 0 } = points[i] ?? {}
-          style.transform = `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`
-          style.visibility = isSwallowed(flight, world, partGone(flight, now))
-            ? 'hidden'
-            : 'visible'
-        })
+    const bodies = bodiesOf(flights, list.current, layout, areNamed)
+    if (bodies.length === 0 || links === undefined) return
+    if (perMille > 0 && !isCalm) {
+      for (const { element, flight, lane, lead } of bodies) {
+        const isLost = isCut(links, flight.from, flight.to)
+        const way = { lane, start: Math.min(lead, 0.3), end: isLost ? cutPart : 1 }
+        fly(element, flight, way, { now: cluster.worldNow(), perMille })
       }
-    }, flightIntervalMs)
-  }, [list, flights, areNamed, layout, loop, isCalm, isOnSlide, parts])
+      return
+    }
+    const least = isOnSlide ? leastPart.onSlide : leastPart.elsewhere
+    const partOf = ({ flight, lead }: Body, now: number) =>
+      isCalm ? calmPart + lead : Math.max(least + lead, partGone(flight, now))
+    const obstacles = [...discBoxes(layout), ...(noteBoxes ?? [])]
+    const sized = bodies.map((body) => ({ ...body, ...sizeOf(body.element) }))
+    return loop.add((now, world) => {
+      const boxes = sized.map((body) => ({ ...body, part: partOf(body, now) }))
+      const points = placeFlights(boxes, obstacles, layout.size.height)
+      bodies.forEach((body, i) => stand(body, points[i] ?? body.lane.from, { world, now, isCalm }))
+    }, stillIntervalMs)
+  }, [
+    list,
+    flights,
+    areNamed,
+    layout,
+    loop,
+    isCalm,
+    isOnSlide,
+    perMille,
+    links,
+    noteBoxes,
+    cluster,
+  ])
+}
+
+function bodiesOf(
+  flights: readonly InFlight[],
+  list: HTMLElement | null,
+  layout: StageLayout,
+  areNamed: boolean,
+): readonly Body[] {
+  return flights.flatMap((flight, i) => {
+    const [lane, element] = [layout.lane(flight.from, flight.to), list?.children[i]]
+    if (lane === null || !(element instanceof HTMLElement)) return []
+    const behind = flights.filter(
+      ({ from, to, place }) => from === flight.from && to === flight.to && place > flight.place,
+    )
+    const length = Math.hypot(lane.to.x - lane.from.x, lane.to.y - lane.from.y) || 1
+    const lead = (behind.length * (areNamed ? 4 : 2.5) * layout.font) / length
+    return { flight, lane, lead, element }
+  })
+}
+
+function discBoxes({ servers, disc }: StageLayout): readonly Box[] {
+  return [...servers.values()].map((at) => ({ ...at, width: 0.9 * disc, height: 0.9 * disc }))
+}
+
+/** With room for the tip. */
+function sizeOf(element: HTMLElement) {
+  const { offsetWidth = 0, offsetHeight = 0 } = element.querySelector('span') ?? {}
+  return { width: offsetWidth + 10, height: offsetHeight + 10 }
+}
+
+/** A part of a lane. A message that stops before the end of its lane disappears there. */
+interface Way {
+  readonly lane: Lane
+  readonly start: number
+  readonly end: number
+}
+
+const animations = new WeakMap<Element, { readonly key: string; readonly animation: Animation }>()
+
+/** Starts the animation of a message, unless the same one is running. */
+export function fly(
+  element: HTMLElement,
+  { sentAt, due }: InFlight,
+  { lane, start, end }: Way,
+  { now, perMille }: { readonly now: number; readonly perMille: number },
+): void {
+  const key = JSON.stringify([lane, end, due, perMille])
+  const running = animations.get(element)
+  if (running?.key === key) return
+  running?.animation.cancel()
+  // Several points, because a lane may be bent.
+  const frames = [0, 0.2, 0.4, 0.6, 0.8, 0.97, 1].map((offset) => ({
+    offset,
+    transform: translation(pointAt(lane, start + (end - start) * offset)),
+    opacity: offset === 1 && end < 1 ? 0 : 1,
+  }))
+  const timing = { duration: (end * (due - sentAt)) / perMille, delay: (sentAt - now) / perMille }
+  element.style.transform = ''
+  element.style.visibility = ''
+  animations.set(element, { key, animation: element.animate(frames, { ...timing, fill: 'both' }) })
+}
+
+/** Puts a message at a point. It glides there from where it stood, except in a picture for paper. */
+function stand(
+  { element, flight, lane }: Body,
+  point: Point,
+  { world, now, isCalm }: { readonly world: World; readonly now: number; readonly isCalm: boolean },
+): void {
+  const { style } = element
+  const [before, transform] = [style.transform, translation(point)]
+  style.visibility = isSwallowed(flight, world, partGone(flight, now)) ? 'hidden' : ''
+  if (before === transform) return
+  const running = animations.get(element)
+  running?.animation.cancel()
+  animations.delete(element)
+  style.transform = transform
+  const hasFlown = before === '' && running !== undefined
+  if (isCalm || hasFlown || element.closest('[inert]') !== null) return
+  const frames = { transform: [before || translation(lane.from), transform] }
+  animations.set(element, { key: '', animation: element.animate(frames, glideMs) })
+}
+
+export function translation({ x, y }: Point): string {
+  return `translate(${Math.round(x)}px, ${Math.round(y)}px)`
 }

@@ -174,7 +174,7 @@ function usePlace(
   layer: HTMLElement,
   { from, to }: InFlight,
 ): void {
-  const { layout, isOnSlide } = useStage()
+  const { layout } = useStage()
   const pausedAt = useFrameStore(useStores().clusterStore, ({ world }) =>
     world?.perMille === 0 ? world.at : null,
   )
@@ -182,15 +182,15 @@ function usePlace(
     const { current } = card
     const stage = layer.closest('[role=group]')
     if (current === null || stage === null) return
-    const zoom = isOnSlide ? stage.clientWidth / layout.size.width : 1
-    current.style.setProperty('--scale', String(Math.min(1.8, Math.max(1, zoom * 0.85))))
+    current.style.setProperty('--scale', String(Math.min(1.8, Math.max(1, layout.font / 18))))
     const place = () => {
       const ends = `[data-server="${CSS.escape(from)}"], [data-server="${CSS.escape(to)}"]`
       const message = boxesOf(layer, selectedMessage, 20_000, 10)
       const servers = boxesOf(stage, ends, 3000, 8)
-      const others = boxesOf(stage, '[data-server], [data-side], [data-message] button', 60, 0)
+      const others = boxesOf(stage, '[data-server], [data-note], [data-message] button', 60, 0)
       const controls = boxesOf(document, '#root :is(.btn, input, select)', 60, 0)
       const words = boxesOf(document, '[data-panel=narration]', 4000, 0)
+      const logNames = boxesOf(document, 'th[scope=row]', 2000, 4)
       // A negative cost draws the card onto the stage.
       const room = boxesOf(stage, ':scope > *', -500, 0).slice(0, 1)
       const near = message[0] ?? servers[0] ?? stage.getBoundingClientRect()
@@ -198,7 +198,7 @@ function usePlace(
       const { x, y } = placeCard(
         current.getBoundingClientRect(),
         { x: near.x + near.width / 2, y: near.y + near.height / 2 },
-        [...message, ...servers, ...others, ...controls, ...words, ...room],
+        [...message, ...servers, ...others, ...controls, ...words, ...logNames, ...room],
         { width, height },
       )
       current.style.setProperty('translate', `${x}px ${y}px`)
@@ -213,7 +213,7 @@ function usePlace(
       removeEventListener('resize', place)
       removeEventListener('scroll', place)
     }
-  }, [card, layer, layout, isOnSlide, from, to, pausedAt])
+  }, [card, layer, layout, from, to, pausedAt])
 }
 
 function boxesOf(root: ParentNode, selector: string, cost: number, room: number): Obstacle[] {

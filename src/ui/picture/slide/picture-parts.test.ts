@@ -145,16 +145,14 @@ describe('the logs', () => {
 
 describe('a message', () => {
   it.each([
-    ['put A x=2 @S1', '', 'AppendEntries', 'term 1, x=2'],
-    ['put A x=2 @S1', 'hide terms', 'x=2', ''],
-    ['timeout S2; deliver RV', '', 'vote', 'term 2'],
-  ])('after %s; %s reads %s', async (before, after, title, detail) => {
+    ['put A x=2 @S1', '', 'AppendEntries', 'term 1', ['x=2']],
+    ['put A x=2 @S1', 'hide terms', '', '', ['x=2']],
+    ['timeout S2; deliver RV', '', 'vote', 'term 2', []],
+  ])('after %s; %s reads %s', async (before, after, title, detail, texts) => {
     const { world, spec } = await pictureOf(`${led}; ${before}`, after)
     const tags = [...entries(world.inFlight)].map(([, { message }]) => tagOf(message, spec.parts))
-    expect(tags).toMatchObject([
-      { title, detail },
-      { title, detail },
-    ])
+    const tag = { title, detail, cells: texts.map((text) => ({ term: 1, text })) }
+    expect(tags).toMatchObject([tag, tag])
   })
 
   it.each([

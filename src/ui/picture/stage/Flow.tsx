@@ -1,25 +1,24 @@
-import { ReactFlow, ViewportPortal } from '@xyflow/react'
+import { ReactFlow, ViewportPortal, type Node } from '@xyflow/react'
 import '@xyflow/react/dist/base.css'
 import { useMemo, type TouchEvent } from 'react'
 
 import { select } from '../../../playground/store/selection-store'
 import { useStores } from '../../parts/stores'
 import { BusyLinks } from '../links/BusyLinks'
-import { ClientNode, RequestLines } from './ClientNode'
+import { EndFaultChip } from '../faults/EndFaultChip'
 import { Flights } from '../links/Flights'
 import { Halves } from './Halves'
 import { Links } from '../links/Links'
 import { SelectionBar } from './SelectionBar'
 import { ServerNode } from './ServerNode'
-import { SideNode } from './SideNode'
 import styles from './Stage.module.css'
-import { StageLabels } from './StageLabels'
+import { StageNotes } from './StageNotes'
 import { StageTools } from './StageTools'
-import { flowNodes } from './flow-nodes'
 import { useStage } from '../layout/stage-context'
+import type { StageLayout } from '../layout/stage-layout'
 import { useMoving } from './use-moving'
 
-const nodeTypes = { server: ServerNode, client: ClientNode, side: SideNode }
+const nodeTypes = { server: ServerNode }
 
 /** Up to this many pixels, a press is a click and not a drag. */
 const clickDistance = 4
@@ -29,7 +28,7 @@ export function Flow() {
   const { viewStore } = useStores()
   const { layout } = useStage()
   const { sides, handlers } = useMoving()
-  const nodes = useMemo(() => flowNodes(layout, sides), [layout, sides])
+  const nodes = useMemo(() => flowNodes(layout), [layout])
   const { width, height } = layout.size
   return (
     <ReactFlow
@@ -64,15 +63,29 @@ export function Flow() {
           <BusyLinks />
           <Links />
           <Halves />
-          <RequestLines />
-          <StageLabels />
         </div>
+        <StageNotes sides={sides} Chip={EndFaultChip}>
+          <SelectionBar />
+        </StageNotes>
         <Flights />
-        <SelectionBar />
       </ViewportPortal>
       <StageTools />
     </ReactFlow>
   )
+}
+
+function flowNodes({ servers, disc }: StageLayout): Node[] {
+  return [...servers].map(([server, { x, y }]) => ({
+    id: server,
+    type: 'server',
+    data: { server },
+    position: { x: x - disc / 2, y: y - disc / 2 },
+    width: disc,
+    height: disc,
+    draggable: true,
+    dragHandle: 'button',
+    domAttributes: { 'aria-roledescription': undefined },
+  }))
 }
 
 /** One finger scrolls the page, unless it is on a server. Two fingers zoom and pan the stage. */

@@ -3,65 +3,52 @@ import { configurationIn, halvesOf, type Half } from '../../../core/world/querie
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import styles from './Halves.module.css'
+import { Note } from '../layout/Notes'
+import { pointsOf } from '../layout/sides'
 import { hullOf, outlineAround } from '../layout/outline'
 import { useStage } from '../layout/stage-context'
 
-/** The distances of the lines from the discs: outside the timers, inside the labels, and apart from each other. */
+/** The distances of the lines from the discs: outside the timers, and apart from each other. */
 const rooms: Readonly<Record<Half['name'], number>> = { voters: 0, old: 10.5, new: 15 }
 
-/**
- * During joint consensus, draws a line around the old voters and one around the new ones, with the majority
- * that each needs. On a slide they are areas, which the legend explains.
- */
+/** During joint consensus, draws a line around the old voters and a dashed one around the new ones. */
 export function Halves() {
-  const { clusterStore } = useStores()
-  const { layout, isOnSlide } = useStage()
-  const configuration = useFrameStore(clusterStore, ({ world }) =>
-    world === null ? null : configurationIn(world),
-  )
-  if (configuration === null || !isJoint(configuration)) return null
-  const halves = halvesOf(configuration)
+  const { layout } = useStage()
   return (
-    <>
-      <svg className={styles.layer} aria-hidden="true">
-        {halves.map(({ name, voters }) => {
-          const points = [...layout.servers].flatMap(([id, place]) =>
-            voters.some((voter) => voter === id) ? [place] : [],
-          )
-          const path = outlineAround(hullOf(points), layout.disc / 2 + rooms[name])
-          return <path key={name} className={styles.half} data-half={name} d={path} />
-        })}
-      </svg>
-      {!isOnSlide && (
-        <ul className={styles.key} data-kind={layout.kind} aria-label="Joint consensus">
-          {halves.map(({ name, voters, needed }) => (
-            <li key={name}>
-              <svg width="22" height="8" viewBox="0 0 22 8" aria-hidden="true">
-                <path className={styles.half} data-half={name} d="M0 4h22" />
-              </svg>
-              <span>
-                {name} {layout.kind === 'phone' ? '≥' : 'majority'} {needed} of {voters.length}
-              </span>
-            </li>
-          ))}
-        </ul>
-      )}
-    </>
+    <svg className={styles.layer} aria-hidden="true">
+      {useHalves().map(({ name, voters }) => {
+        const path = outlineAround(hullOf(pointsOf(voters, layout)), layout.disc / 2 + rooms[name])
+        return <path key={name} className={styles.half} data-half={name} d={path} />
+      })}
+    </svg>
   )
 }
 
-/** The items of a slide's legend for the two areas. */
-export function HalvesLegend() {
+/** Explains the two lines, with the majority that each needs. */
+export function HalvesKey() {
+  const { size } = useStage().layout
+  const halves = useHalves()
+  if (halves.length === 0) return null
+  return (
+    <Note at={{ x: size.width, y: 0 }}>
+      <ul className={styles.key} aria-label="Joint consensus">
+        {halves.map(({ name, voters, needed }) => (
+          <li key={name}>
+            <svg width="22" height="8" viewBox="0 0 22 8" aria-hidden="true">
+              <path className={styles.half} data-half={name} d="M0 4h22" />
+            </svg>
+            {`${name} majority ${needed} of ${voters.length}`}
+          </li>
+        ))}
+      </ul>
+    </Note>
+  )
+}
+
+/** Empty outside joint consensus. */
+function useHalves(): readonly Half[] {
   const configuration = useFrameStore(useStores().clusterStore, ({ world }) =>
     world === null ? null : configurationIn(world),
   )
-  if (configuration === null || !isJoint(configuration)) return null
-  return halvesOf(configuration).map(({ name, voters, needed }) => (
-    <li key={name}>
-      <svg width="22" height="18" aria-hidden="true">
-        <rect className={styles.half} data-half={name} y="2" width="22" height="14" rx="7" />
-      </svg>
-      {name} majority: {needed} of {voters.length}
-    </li>
-  ))
+  return configuration !== null && isJoint(configuration) ? halvesOf(configuration) : []
 }

@@ -1,10 +1,16 @@
 import { useMemo } from 'react'
 
-import { kindFor } from '../layout/ring'
+import { serverId } from '../../../core/raft/index'
+import { Notes } from '../layout/Notes'
 import { StageContext } from '../layout/stage-context'
 import { layoutStage } from '../layout/stage-layout'
 import { Links } from '../links/Links'
 import { Region, lazy } from '../../parts/Region'
+import { roleWord, serverView } from '../../parts/server-view'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { MiniLog } from './MiniLog'
+import { ServerLabel } from './ServerLabel'
 import styles from './Stage.module.css'
 import { StillServers } from './StillServers'
 import { useStageBox } from './use-stage-box'
@@ -15,17 +21,18 @@ const Flights = lazy(async () => ({ default: (await import('../links/Flights')).
 
 /** The stage of the first page: the cluster as a picture, without anything to move. It does without React Flow. */
 export function HeroStage() {
-  const { element, size, servers, loop } = useStageBox()
+  const { element, size, servers, loop, notes } = useStageBox()
   const shared = useMemo(() => {
     if (size === null) return null
-    const layout = layoutStage(servers, [], size, kindFor(size, true))
-    return { layout, loop, focusedLink: null, sides: [], isOnSlide: false }
-  }, [servers, size, loop])
+    const layout = layoutStage(servers, size)
+    return { layout, loop, notes, focusedLink: null, sides: [], isOnSlide: false }
+  }, [servers, size, loop, notes])
   return (
     <div
       ref={element}
       className={styles.stage}
-      data-kind={shared?.layout.kind}
+      style={{ fontSize: shared?.layout.font }}
+      data-stage
       role="group"
       aria-label="Servers"
     >
@@ -36,11 +43,31 @@ export function HeroStage() {
           </Region>
           <Links />
           <StillServers />
+          <Notes layout={shared.layout} places={notes}>
+            {servers.map((id) => (
+              <Label key={id} id={id} />
+            ))}
+          </Notes>
           <Region name="The messages" isSmall>
             <Flights />
           </Region>
         </StageContext>
       )}
     </div>
+  )
+}
+
+/** The role of a server, and the end of its log. */
+function Label({ id }: { readonly id: string }) {
+  const word = useFrameStore(useStores().clusterStore, ({ world }) => {
+    const view = serverView(world, serverId(id))
+    return view === null ? '' : roleWord(view)
+  })
+  return (
+    <ServerLabel id={id} word={word}>
+      <span aria-hidden="true">
+        <MiniLog server={id} room={7} />
+      </span>
+    </ServerLabel>
   )
 }

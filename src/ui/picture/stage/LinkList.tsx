@@ -6,7 +6,7 @@ import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { linkState } from '../links/LinkLine'
 import styles from './Stage.module.css'
-import { faultLines } from './link-marks'
+import { faultLines } from '../faults/link-faults'
 import type { Link } from '../layout/stage-layout'
 
 interface LinkListProps {
@@ -40,7 +40,7 @@ interface LinkButtonProps {
 
 function LinkButton({ link: { a, b }, isFirst, onFocus }: LinkButtonProps) {
   const { clusterStore, viewStore } = useStores()
-  const state = useFrameStore(clusterStore, ({ world }) => linkState(world, a, b, false))
+  const state = useFrameStore(clusterStore, ({ world }) => linkState(world, a, b))
   const faults = useFrameStore(clusterStore, ({ world }) =>
     world === null ? [] : faultLines(world, a, b),
   )
@@ -48,7 +48,7 @@ function LinkButton({ link: { a, b }, isFirst, onFocus }: LinkButtonProps) {
     return selection?.type === 'link' && selection.a === a && selection.b === b
   })
   const said = {
-    none: '',
+    lossy: '',
     ok: '',
     off: '',
     cut: ', cut',

@@ -1,35 +1,20 @@
-import { messageName } from '../../../core/explain/messages'
-import { entries } from '../../../core/lib/persistent-map'
 import type { PicturePart } from '../../../runtime/scenario/language/picture-parts'
-import type { Message } from '../../../core/server/messages'
 import { partitionOf } from '../../../core/world/partition'
 import type { World } from '../../../core/world/world'
-import { maxTags, slideName } from '../links/tag'
 import { retriesIn } from '../logs/log-story'
 import { cellOf, logsView, rowView, type LogsView } from '../logs/log-view'
 import { useSelectedLeader } from '../logs/use-logs'
 import { MarkGlyph, type MarkKind } from '../../parts/MarkGlyph'
-import { MessageGlyph } from '../../parts/MessageGlyph'
 import { usePicture, type Parts } from '../../parts/picture-context'
 import { leaseLeft } from '../../parts/server-view'
 import { useStores } from '../../parts/stores'
 import { usePolled } from '../../parts/use-frame-store'
-import { HalvesLegend } from './Halves'
 import styles from './PictureKey.module.css'
 
 interface PictureKeyProps {
   /** What a slide has room for. Absent outside slides. */
   readonly view?: 'ring' | 'logs' | 'both'
 }
-
-interface Shown {
-  readonly marks: ReadonlySet<MarkKind>
-  /** One message of each kind by its name, and when it was last seen. */
-  readonly messages: ReadonlyMap<string, { readonly message: Message; readonly at: number }>
-}
-
-/** How long a kind of message stays in the legend after the last one has arrived, while time runs. */
-const lingerMs = 6000
 
 /** Each mark with its words, and the parts of the picture without which it is not drawn. */
 const markWords: readonly (readonly [MarkKind, string, ...PicturePart[]])[] = [
@@ -63,21 +48,14 @@ export function PictureKey({ view: room }: PictureKeyProps) {
   if (room === 'logs') parts.delete('ring')
   const leader = useSelectedLeader()
   const { clusterStore } = useStores()
-  const { marks, messages } = usePolled<Shown>((before) => {
+  const marks = usePolled((): ReadonlySet<MarkKind> => {
     const { world } = clusterStore.getState()
-    if (world === null) return { marks: new Set(), messages: new Map() }
-    const now = performance.now()
-    const earlier = world.perMille === 0 ? [] : [...(before?.messages ?? [])]
-    const seen = new Map(earlier.filter(([, { at }]) => now - at < lingerMs))
-    const flights = [...entries(world.inFlight)].filter(([, { isStray }]) => !isStray)
-    const areNamed = isOnSlide && world.perMille === 0 && flights.length <= maxTags
-    for (const [, { message }] of areNamed || room === 'logs' ? [] : flights)
-      seen.set((isOnSlide ? slideName : messageName)(message), { message, at: now })
+    if (world === null) return new Set()
     const view = logsView(world, {
       showsProgress: isOnSlide ? parts.has('indexes') : (leader ?? false),
       isLocal: isOnSlide,
     })
-    return { marks: marksIn(world, view, parts.has('lease')), messages: seen }
+    return marksIn(world, view, parts.has('lease'))
   }, 300)
   return (
     <ul className={styles.key} aria-label="Legend">
@@ -85,15 +63,6 @@ export function PictureKey({ view: room }: PictureKeyProps) {
         <li key={kind}>
           <MarkGlyph kind={kind} />
           {words}
-        </li>
-      ))}
-      {isOnSlide && parts.has('ring') && parts.has('members') && <HalvesLegend />}
-      {[...messages].map(([name, { message }]) => (
-        <li key={name}>
-          <svg width="22" height="18" viewBox="-16 -13 32 26" aria-hidden="true">
-            <MessageGlyph message={message} />
-          </svg>
-          {name}
         </li>
       ))}
     </ul>

@@ -3,10 +3,12 @@ import { useEffect, useRef, type ReactNode } from 'react'
 import { micros, type ServerId } from '../../../core/raft/index'
 import { ownTime } from '../../../core/server/own-clock'
 import type { World } from '../../../core/world/world'
-import { leaseLeft, type ServerView } from '../../parts/server-view'
+import { leaseLeft, tintOf, type ServerView } from '../../parts/server-view'
+import { usePicture } from '../../parts/picture-context'
 import { useMedia } from '../../parts/use-media'
 import styles from './ServerDisc.module.css'
-import { haloRoom } from '../layout/ring'
+import type { Point } from '../layout/lane'
+import { fullDisc, haloRoom } from '../layout/ring'
 import { useStage } from '../layout/stage-context'
 
 /**
@@ -20,25 +22,23 @@ interface ServerDiscProps {
   readonly id: ServerId
   readonly view: ServerView
   readonly isSelected: boolean
+  /** Whether it has just become a voter. */
+  readonly isChanged: boolean
 }
 
-/**
- * A server's disc: filled with a crown for the leader, dashed with its votes for a candidate (dotted before the
- * election), a plain ring for a follower, a dashed square for a learner, faded if it is not a member, hatched
- * if it is down. The arc around it shows the time left on its election timer.
- */
-export function ServerDisc({ id, view, arc, isSelected }: ServerDiscProps) {
-  const { layout, isOnSlide } = useStage()
-  const { disc } = layout
-  // There the labels are nearer.
-  const halo = isOnSlide && layout.kind === 'phone' ? 10.5 : haloRoom
+/** A server's disc on the stage. The arc around it shows the time left on its election timer. */
+export function ServerDisc({ id, view, arc, isSelected, isChanged }: ServerDiscProps) {
+  const { disc, font } = useStage().layout
+  const term = usePicture().parts.has('terms') ? view.term : null
   const hasTimer =
     view.status === 'up' && ['follower', 'candidate', 'preCandidate'].includes(view.role)
+  const ring = disc / 2 + 0.42 * font
   return (
-    <Disc name={id} disc={disc} view={view}>
-      {isSelected && <circle className={styles.halo} r={disc / 2 + halo} />}
+    <Disc name={id} disc={disc} view={view} term={term}>
+      {isSelected && <circle className={styles.halo} r={disc / 2 + Math.min(haloRoom, font)} />}
+      {isChanged && <circle className={styles.changed} r={ring + 0.28 * font} />}
       {arc !== null && (hasTimer || arc === 'lease') && (
-        <TimerArc id={id} kind={arc} radius={disc / 2 + 6} width={disc > 90 ? 4.5 : 3.5} />
+        <TimerArc id={id} kind={arc} radius={ring} width={0.25 * font} />
       )}
     </Disc>
   )
@@ -48,64 +48,55 @@ interface DiscProps {
   readonly name: string
   /** The diameter. */
   readonly disc: number
-  readonly view: Pick<ServerView, 'role' | 'status' | 'votes' | 'standing'>
+  readonly view: Pick<ServerView, 'role' | 'status' | 'votes'>
+  /** Null where terms are not shown. Then every disc has the colour of term 1. */
+  readonly term: number | null
   /** Drawn behind the disc. */
   readonly children?: ReactNode
 }
 
-/** The drawing alone, which needs no cluster. */
-export function Disc({ name, disc, view, children }: DiscProps) {
-  const radius = disc / 2
-  const scale = disc / 68
+/**
+ * The one drawing of a server, in the colour of its term: solid with a crown for a leader, and pale for all others.
+ * A candidate is dashed and has its votes (dotted before the election), a learner is a square, a server that is not a
+ * member is hollow, and one that is down is grey with a red cross. It needs no cluster.
+ */
+export function Disc({ name, disc, view, term, children }: DiscProps) {
   const { role, status, votes } = view
-  const isAsking = role === 'candidate' || role === 'preCandidate'
-  const nameY = role === 'leader' ? 12.9 : isAsking ? 1.4 : 6.8
+  const radius = disc / 2
+  const hasTerm = term !== null && role !== 'down' && disc >= fullDisc
+  const hasSign = role === 'leader' || role === 'down' || votes !== ''
+  const nameSize = Math.max(14, disc * (hasTerm ? 0.25 : 0.3))
+  const nameY = nameSize * 0.35 + disc * ((hasSign ? 0.08 : 0) - (hasTerm ? 0.09 : 0))
+  const termSize = Math.max(12, disc * 0.16)
+  const sign = `translate(0 ${disc * (hasTerm ? -0.27 : -0.21)}) scale(${disc / 68})`
   return (
     <svg
       className={styles.disc}
       viewBox={`${-radius} ${-radius} ${disc} ${disc}`}
       data-shape={role}
       data-status={status}
-      data-standing={view.standing}
+      data-tint={role === 'down' ? 0 : tintOf(term ?? 1)}
       aria-hidden="true"
     >
       {children}
       {role === 'learner' ? (
         <Square half={radius * 0.86} />
       ) : (
-        <>
-          <circle className={styles.pad} r={radius} />
-          <circle className={styles.shape} r={radius - 0.9} pathLength="32" />
-        </>
-      )}
-      {role === 'down' && (
-        <>
-          <Hatch radius={radius} />
-          <rect
-            className={styles.pad}
-            x={-17 * scale}
-            y={-13 * scale}
-            width={34 * scale}
-            height={25 * scale}
-            rx="5"
-          />
-        </>
+        <circle className={styles.shape} r={radius - 1} pathLength="32" />
       )}
       {role === 'leader' && (
-        <path
-          className={styles.crown}
-          transform={`translate(0 ${-13.6 * scale}) scale(${scale})`}
-          d="M-9 5V-4l4.4 3.4L0-7l4.6 6.4L9-4v9z"
-        />
+        <path className={styles.crown} transform={sign} d="M-9 5-11-5l6 4 5-7 5 7 6-4-2 10z" />
       )}
-      <text
-        className={styles.name}
-        y={nameY * scale}
-        fontSize={Math.max(15, (disc >= 90 ? 18.5 : 20) * scale)}
-      >
+      {role === 'down' && <path className={styles.cross} transform={sign} d="M-6-6 6 6M6-6-6 6" />}
+      <Ballots votes={votes} disc={disc} />
+      <text className={styles.name} y={nameY} fontSize={nameSize}>
         {name}
       </text>
-      {isAsking && <Ballots votes={votes} disc={disc} />}
+      {hasTerm && (
+        <text className={styles.term} y={nameY + termSize * 1.15} fontSize={termSize}>
+          {`term ${term}`}
+        </text>
+      )}
       {status === 'frozen' && <Frozen radius={radius} />}
     </svg>
   )
@@ -127,7 +118,7 @@ function Square({ half }: { readonly half: number }) {
 }
 
 /** An arc moves slowly, and repainting it is the most expensive part of a frame. */
-const arcIntervalMs = 100
+const arcIntervalMs = 200
 
 interface TimerArcProps {
   readonly id: ServerId
@@ -180,7 +171,7 @@ function timeLeft(world: World, id: ServerId, now: number, kind: Arc): number {
 
 function Ballots({ votes, disc }: { readonly votes: string; readonly disc: number }) {
   const { radius, at } = placeBallots(votes.length, disc)
-  const size = radius * 0.95
+  const size = radius * 0.8
   return at.map(({ x, y }, i) =>
     votes[i] === 'n' ? (
       <path
@@ -200,53 +191,27 @@ function Ballots({ votes, disc }: { readonly votes: string; readonly disc: numbe
   )
 }
 
-/** Diagonal lines inside a circle. An SVG pattern would need an id that is unique on the page. */
-function Hatch({ radius }: { readonly radius: number }) {
-  const path: string[] = []
-  for (let offset = -radius + 4; offset < radius; offset += 6) {
-    const half = Math.sqrt(Math.max(0, (radius - 1.5) ** 2 - offset ** 2))
-    const [cx, cy] = [offset * Math.SQRT1_2, offset * Math.SQRT1_2]
-    const reach = half * Math.SQRT1_2
-    path.push(
-      `M${(cx - reach).toFixed(1)} ${(cy + reach).toFixed(1)}L${(cx + reach).toFixed(1)} ${(cy - reach).toFixed(1)}`,
-    )
-  }
-  return <path className={styles.hatch} d={path.join('')} />
-}
-
 /** A pause sign at the edge of the disc. */
 function Frozen({ radius }: { readonly radius: number }) {
   const at = radius * 0.72
   return (
-    <g transform={`translate(${at} ${-at})`}>
+    <g transform={`translate(${at} ${-at}) scale(${Math.max(0.8, radius / 36)})`}>
       <circle className={styles.badge} r="10" />
       <path className={styles.bars} d="M-3-4v8M3-4v8" />
     </g>
   )
 }
 
-/** The positions of a candidate's votes in its disc: one for each voter, in rows of five. */
-interface Ballot {
-  readonly x: number
-  readonly y: number
-}
-
+/** The positions of a candidate's votes in its disc: one for each voter, in an arc above its name. */
 export function placeBallots(
   voters: number,
   disc: number,
-): { readonly radius: number; readonly at: readonly Ballot[] } {
-  const scale = disc / 68
-  const perRow = voters <= 5 ? 5 : Math.ceil(voters / 2)
-  const radius = (voters <= 5 ? 3.7 : 3) * scale
-  const pitch = (voters <= 5 ? 10.5 : 8.8) * scale
+): { readonly radius: number; readonly at: readonly Point[] } {
+  const radius = disc * (voters <= 5 ? 0.052 : 0.035)
+  const orbit = disc * 0.35
   const at = Array.from({ length: voters }, (_, i) => {
-    const row = Math.floor(i / perRow)
-    const inRow = Math.min(perRow, voters - row * perRow)
-    const column = i - row * perRow
-    return {
-      x: (column - (inRow - 1) / 2) * pitch,
-      y: (voters <= 5 ? 14.3 : 9 + row * 8.8) * scale,
-    }
+    const angle = ((i - (voters - 1) / 2) * 2.7 * radius) / orbit
+    return { x: orbit * Math.sin(angle), y: -orbit * Math.cos(angle) }
   })
   return { radius, at }
 }

@@ -1,37 +1,35 @@
-import { useStage } from '../layout/stage-context'
 import { usePicture } from '../../parts/picture-context'
-import { ClientNode, RequestLines } from './ClientNode'
+import { FaultChip } from '../faults/FaultChip'
+import { useStage } from '../layout/stage-context'
+import { BusyLinks } from '../links/BusyLinks'
+import { Flights } from '../links/Flights'
+import { Links } from '../links/Links'
 import { Halves } from './Halves'
-import { SideNode } from './SideNode'
-import styles from './Stage.module.css'
+import { SlideServer } from './SlideServer'
 import { StageFrame } from './StageFrame'
-import { StillFlow } from './StillFlow'
-import { flowNodes } from './flow-nodes'
+import { StageNotes } from './StageNotes'
+import { StillServers } from './StillServers'
 
-/** The stage of lessons, slides and frames. It grows with its box, and does without React Flow. */
+/** The stage of lessons, slides and frames, where nothing is dragged. It does without React Flow. */
 export function SlideStage() {
-  const { parts } = usePicture()
   return (
     <StageFrame isOnSlide>
-      <StillFlow>
-        {parts.has('members') && <Halves />}
-        <RequestLines />
-        <ClientsAndSides />
-      </StillFlow>
+      <Layers />
     </StageFrame>
   )
 }
 
-function ClientsAndSides() {
-  const { layout, sides } = useStage()
-  return flowNodes(layout, sides).map((node) => {
-    if (node.type === 'server') return null
-    const { id, position, width, height, zIndex } = node
-    const box = { left: position.x, top: position.y, width, height, zIndex }
-    return (
-      <div key={id} className={styles.still} style={box}>
-        {node.type === 'client' ? <ClientNode data={node.data} /> : <SideNode data={node.data} />}
-      </div>
-    )
-  })
+function Layers() {
+  const { sides } = useStage()
+  const { parts } = usePicture()
+  return (
+    <>
+      {parts.has('links') && <BusyLinks />}
+      {parts.has('links') && <Links />}
+      {parts.has('members') && <Halves />}
+      <StillServers Node={SlideServer} />
+      <StageNotes sides={sides} Chip={FaultChip} />
+      <Flights />
+    </>
+  )
 }

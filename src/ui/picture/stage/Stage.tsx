@@ -1,7 +1,7 @@
 import { Flow } from './Flow'
 import { StageFrame } from './StageFrame'
 
-/** The picture of the cluster: servers, clients, links, and the messages in flight. */
+/** The picture of the cluster: servers, links, faults, commands, and the messages in flight. */
 export function Stage() {
   return (
     <StageFrame isOnSlide={false}>

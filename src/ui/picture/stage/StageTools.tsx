@@ -1,25 +1,18 @@
 import { useReactFlow, useStore } from '@xyflow/react'
 import { useEffect } from 'react'
 
-import { useStage } from '../layout/stage-context'
 import { Icon } from '../../parts/Icon'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useMedia } from '../../parts/use-media'
 import styles from './StageTools.module.css'
 
-/** Buttons to zoom, and to undo what was zoomed or moved. Each is there only while it has an effect. */
+/** Buttons for a stage that was pinched to zoom, or whose servers were moved. Otherwise there are none. */
 export function StageTools() {
   const { viewStore } = useStores()
   const { zoomTo, getZoom, setViewport } = useReactFlow()
   const isZoomed = useStore(({ transform: [, , zoom] }) => zoom > 1)
   const isMoved = useFrameStore(viewStore, ({ moved }) => Object.keys(moved).length > 0)
-  // A small stage has no room for these buttons beside those of a selection.
-  const { kind } = useStage().layout
-  const isCrowded = useFrameStore(
-    viewStore,
-    ({ route, selection }) => kind === 'phone' && route.page === 'sandbox' && selection !== null,
-  )
   const isCalm = useMedia('(prefers-reduced-motion: reduce)')
   // While the stage is resized, React Flow centres it in the old size and leaves it there.
   const isShifted = useStore(({ transform: [x, y, zoom] }) => zoom === 1 && (x !== 0 || y !== 0))
@@ -27,7 +20,6 @@ export function StageTools() {
     if (isShifted) void setViewport({ x: 0, y: 0, zoom: 1 })
   }, [isShifted, setViewport])
   const how = { duration: isCalm ? 0 : 180 }
-  if (isCrowded) return null
   return (
     <div className={styles.tools}>
       {isMoved && (
@@ -49,9 +41,13 @@ export function StageTools() {
             icon="slower"
             onClick={() => void zoomTo(getZoom() / zoomStep, how)}
           />
+          <Tool
+            name="Zoom in"
+            icon="faster"
+            onClick={() => void zoomTo(getZoom() * zoomStep, how)}
+          />
         </>
       )}
-      <Tool name="Zoom in" icon="faster" onClick={() => void zoomTo(getZoom() * zoomStep, how)} />
     </div>
   )
 }

@@ -11,11 +11,11 @@ export function StillServers({
   readonly Node?: ComponentType<ComponentProps<typeof ServerNode>>
 }) {
   const { servers, disc } = useStage().layout
-  return [...servers].map(([server, { x, y, side }]) => {
+  return [...servers].map(([server, { x, y }]) => {
     const box = { left: x - disc / 2, top: y - disc / 2, width: disc, height: disc }
     return (
       <div key={server} className={styles.still} style={box} data-place={server}>
-        <Node data={{ server, side }} />
+        <Node data={{ server }} />
       </div>
     )
   })

@@ -8,8 +8,10 @@ import { runScenario } from '../../../runtime/scenario/run/run'
 import { textLengths, valueTexts, voterTexts } from '../logs/log-texts'
 import { serverView } from '../../parts/server-view'
 import { openStores } from '../../parts/stores'
-import { activeClients, lastRequestOf } from './client-requests'
-import { clientTexts } from './client-texts'
+import { usualSpec } from '../../parts/picture-context'
+import { scenarioCommands } from '../commands/client-requests'
+import { cardOf } from '../commands/command-card'
+import { isNewVoter } from './new-voter'
 
 /** The page's stores after S1 was elected and these lines have run. */
 async function after(lines: string) {
@@ -20,11 +22,11 @@ async function after(lines: string) {
   if (!('scenario' in parsed)) throw new Error(JSON.stringify(parsed))
   expect((await runScenario(parsed.scenario, cluster)).failures).toEqual([])
   const { world } = clusterStore.getState()
-  const cards = () => {
-    const state = clusterStore.getState()
-    return activeClients(state).map((id) => {
-      const { request, answer } = clientTexts(lastRequestOf(state, id))
-      return `${id} ${request}, ${answer}`
+  const cards = (spec = usualSpec) => {
+    const { world: shown, recent } = clusterStore.getState()
+    return scenarioCommands({ world: shown!, recent }).map((command) => {
+      const { client, request, server, outcome } = cardOf(command, shown!, spec)
+      return `${client} ${request} at ${server}, ${outcome}`
     })
   }
   return { cluster, world, slots: Object.values(world?.servers ?? {}), cards }
@@ -35,18 +37,26 @@ describe('the clients on the stage', () => {
     ['hb S1', []],
     [
       'mark a; put A x=1 @S1; mark b; fork a; put B x=2 @S1; fork b; settle',
-      ['A put x=1, S1: done'],
+      ['A put x=1 at S1, done, index 1'],
     ],
-    ['put A x=1 @S1', ['A put x=1, waits for S1']],
-    ['put A x=1 @S2', ['A put x=1, S2: ask S1']],
-    ['put A x=1 @S1; crash S1', ['A put x=1, S1: no answer']],
-    ['get A x @S2 mode=local', ['A get x, S2: no x']],
+    ['put A x=1 @S1', ['A put x=1 at S1, waits for S1']],
+    ['put A x=1 @S2', ['A put x=1 at S2, ask S1']],
+    ['put A x=1 @S1; crash S1', ['A put x=1 at S1, no answer: S1 is down']],
+    ['part S1|S2,S3; put A x=1 @S1', ['A put x=1 at S1, waits: S1 reaches 1 of 3']],
+    [
+      'part S1|S2,S3; put A x=1 @S1; timeout S2; settle; put B x=2 @S2; settle; heal; hb S2; settle',
+      ['A put x=1 at S1, replaced', 'B put x=2 at S2, done, index 1'],
+    ],
+    ['get A x @S2 mode=local', ['A get x at S2, no x']],
     [
       'put A x=1 @S1; settle; get B x @S1 mode=readindex; settle',
-      ['A put x=1, S1: done', 'B get x, S1: x=1'],
+      ['A put x=1 at S1, done, index 1', 'B get x at S1, x=1'],
     ],
-    ['put A x=1 @S1; mark m; settle; put B x=2 @S1; fork m', ['A put x=1, waits for S1']],
-    ['put A x=1 @S1; mark m; settle; fork m; put B x=2 @S1; fork m', ['A put x=1, waits for S1']],
+    ['put A x=1 @S1; mark m; settle; put B x=2 @S1; fork m', ['A put x=1 at S1, waits for S1']],
+    [
+      'put A x=1 @S1; mark m; settle; fork m; put B x=2 @S1; fork m',
+      ['A put x=1 at S1, waits for S1'],
+    ],
   ])('after %s', async (lines, cards) => {
     expect((await after(lines)).cards()).toEqual(cards)
   })
@@ -55,7 +65,12 @@ describe('the clients on the stage', () => {
     const asked = (await after('put A x=1 @S1')).world?.count ?? 0
     const { cluster, cards } = await after('put A x=1 @S1; settle; put B x=2 @S1')
     await cluster.goTo(asked)
-    expect(cards()).toEqual(['A put x=1, waits for S1'])
+    expect(cards()).toEqual(['A put x=1 at S1, waits for S1'])
+  })
+
+  it('give no reason while a question is open', async () => {
+    const { cards } = await after('part S1|S2,S3; put A x=1 @S1')
+    expect(cards({ ...usualSpec, isAsking: true })).toEqual(['A put x=1 at S1, waits for S1'])
   })
 
   it('leave with their scenario', async () => {
@@ -82,6 +97,15 @@ it('each row has its own lists of voters while they differ', async () => {
   const { world, slots } = await after('put A x=1 @S1; settle; joint S1 S1,S2')
   expect(textLengths(world, 11).votersLength).toBe('old S1 S2 S3'.length)
   expect(slots.map(voterTexts)).toEqual([['old S1 S2 S3', 'new S1 S2'], ['S1 S2 S3'], ['S1 S2 S3']])
+})
+
+it.each([
+  ['', false],
+  ['; promote S3; settle', true],
+  ['; promote S3; settle; put B x=2 @S1', false],
+])('a learner is marked as a new voter until the next entry: "%s" %s', async (lines, isMarked) => {
+  const { world } = await after(`put A x=1 @S1; settle; demote S3; settle${lines}`)
+  expect(['S2', 'S3'].map((id) => isNewVoter(world, serverId(id)))).toEqual([false, isMarked])
 })
 
 it('a leader’s tally includes the votes after the majority', async () => {

@@ -1,11 +1,18 @@
 import { isJoint, micros, type ServerId } from '../../../core/raft/index'
 import { ownTime } from '../../../core/server/own-clock'
-import { configurationIn, halvesOf } from '../../../core/world/queries'
+import { configurationIn, halvesOf, serversOf } from '../../../core/world/queries'
 import type { ServerSlot, World } from '../../../core/world/world'
 import { copiesOf } from '../logs/copies'
 import type { Parts, PictureSpec } from '../../parts/picture-context'
-import { leaseLeft, roleWord, serverView, type ServerView } from '../../parts/server-view'
+import {
+  leaseLeft,
+  roleWord,
+  roleWords,
+  serverView,
+  type ServerView,
+} from '../../parts/server-view'
 import { voteText } from '../../parts/vote-text'
+import { isNewVoter } from './new-voter'
 
 /** Without roles, every running server is drawn as a follower is. */
 export function viewWith(view: ServerView, parts: Parts): ServerView {
@@ -13,8 +20,22 @@ export function viewWith(view: ServerView, parts: Parts): ServerView {
   return { ...view, role: 'follower', standing: 'voter' }
 }
 
-/** The word beside the disc; empty for a role that is hidden. */
-export function slideWord(view: ServerView, parts: Parts): string {
+/**
+ * The word beside the disc. A slide names every role, unless there are many followers. Elsewhere the disc is enough
+ * for a leader and a follower. A fault has its chip instead.
+ */
+export function labelWord(world: World, id: ServerId, parts: Parts, isOnSlide: boolean): string {
+  const view = serverView(world, id)
+  if (view?.status === 'starting') return 'starting'
+  if (view === null || view.role === 'down' || !parts.has('roles')) return ''
+  if (view.role === 'follower' && isNewVoter(world, id)) return 'new voter'
+  if (view.role === 'follower' && serversOf(world).length > 5) return ''
+  const isPlain = view.role === 'follower' || view.role === 'leader'
+  return isPlain && !isOnSlide ? '' : roleWords[view.role]
+}
+
+/** The role in a spoken name; empty for one that is hidden. */
+function slideWord(view: ServerView, parts: Parts): string {
   return parts.has('roles') || view.status !== 'up' ? roleWord(view) : ''
 }
 

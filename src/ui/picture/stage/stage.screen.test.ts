@@ -1,6 +1,6 @@
 import { fireEvent } from '@testing-library/dom'
 import { createElement, Fragment, type ReactNode } from 'react'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it } from 'vitest'
 
 import { s1, s2 } from '../../../core/server/testing/servers'
 import { emptyHeader } from '../../../runtime/scenario/run/first-world'
@@ -24,7 +24,7 @@ import { Stage } from './Stage'
 const stage = createElement(Fragment, null, createElement(Stage), createElement(PictureKey))
 const slide = [createElement(SlideStage), createElement(PictureKey, { view: 'both' })]
 
-const labels = () => textsOf('button[data-server] + [data-side]')
+const labels = () => textsOf('[data-label]')
 const pressed = () => attributesOf('button[data-server][aria-pressed=true]', 'data-server')
 const legend = () => textsOf('[aria-label=Legend] li')
 const clients = () => rowsOf('[data-client]', 'aria-label', 'data-state')
@@ -55,11 +55,8 @@ describe('the stage', () => {
     `)
     expect(labels()).toMatchInlineSnapshot(`
       [
-        "leader term 3",
-        "follower term 4 log ends at (11, t3)",
-        "candidate term 4 log ends at (9, t3)",
+        "candidate 1 of 5 votes",
         "crashed term 3 on disk",
-        "follower term 3 log ends at (11, t2)",
       ]
     `)
     expect(attributesOf('[data-shape]:has([class*=crown])', 'data-shape')).toEqual(['leader'])
@@ -74,6 +71,15 @@ describe('the stage', () => {
         "granted",
         "open",
         "open",
+      ]
+    `)
+    expect(textsOf('[data-shape]')).toMatchInlineSnapshot(`
+      [
+        "S1 term 3",
+        "S2 term 4",
+        "S3 term 4",
+        "S4",
+        "S5 term 3",
       ]
     `)
     expect(attributesOf('[data-timer]', 'data-timer')).toEqual(['S2', 'S3', 'S5'])
@@ -96,9 +102,13 @@ describe('the stage', () => {
         "AppendEntries, S1 to S5, 4 entries",
       ]
     `)
-    expect(clients()).toMatchInlineSnapshot(`
+    expect(textsOf(flights)).toMatchInlineSnapshot(`
       [
-        "Client C1, idle | idle",
+        "",
+        "vote?",
+        "y=8",
+        "",
+        "no-op +3",
       ]
     `)
     expect(legend()).toMatchInlineSnapshot(`
@@ -109,11 +119,6 @@ describe('the stage', () => {
         "committed, not known here",
         "not known committed",
         "cut link",
-        "heartbeat",
-        "RequestVote",
-        "request",
-        "AppendEntries",
-        "acknowledgement",
       ]
     `)
   })
@@ -122,26 +127,8 @@ describe('the stage', () => {
     await openStage({ world: { ...sampleWorld(), perMille: 1000 } })
     await one('path[class*=busy]')
     expect(attributesOf(flights, 'aria-label')).toEqual([])
-    // Five messages fly, two of them between S1 and S2.
-    expect(all('path[class*=busy]')).toHaveLength(4)
-  })
-
-  it('uses few words on a phone', async () => {
-    Object.defineProperty(HTMLDivElement.prototype, 'clientWidth', {
-      configurable: true,
-      value: 360,
-    })
-    onTestFinished(() => void Reflect.deleteProperty(HTMLDivElement.prototype, 'clientWidth'))
-    await openStage({ world: sampleWorld(), isPhone: true })
-    expect(textsOf('div:has(> button[data-server]) > div')).toMatchInlineSnapshot(`
-      [
-        "leader t3",
-        "t4",
-        "candidate t4",
-        "crashed t3",
-        "t3",
-      ]
-    `)
+    // Four messages fly between servers, two of them between S1 and S2.
+    expect(all('path[class*=busy]')).toHaveLength(3)
   })
 
   it('selects what is clicked, and lets go at the second click', async () => {
@@ -182,7 +169,7 @@ describe('the stage', () => {
     const { cluster } = await openStage({ scenario })
     const rule = { lossPercent: 20, duplicatePercent: 0, delayMinMs: 10, delayMaxMs: 20 }
     await cluster.request({ type: 'link', which: { type: 'one', from: s1, to: s2 }, rule })
-    await one('[data-label=S1-S2]')
+    await one('[aria-label^="S1 → S2"]')
     expect(textsOf('[aria-label=Links] button')).toMatchInlineSnapshot(`
       [
         "Link S1–S2, 20 % dropped, to S2",
@@ -190,19 +177,20 @@ describe('the stage', () => {
         "Link S2–S3, cut from S3 to S2",
       ]
     `)
-    expect(attributesOf('[data-link^=S]', 'data-cut')).toEqual(['ok', 'there', 'back'])
-    expect(textsOf('[data-label]')).toMatchInlineSnapshot(`
+    expect(attributesOf('[data-link^=S]', 'data-cut')).toEqual(['lossy', 'there', 'back'])
+    expect(textsOf('[data-fault]')).toMatchInlineSnapshot(`
       [
-        "20 % dropped to S2",
         "disk full",
+        "frozen",
+        "S1 → S3 cut",
+        "S3 → S2 cut",
+        "S1 → S2: 20 % dropped",
       ]
     `)
-    expect(attributesOf('[data-label]', 'data-label')).toEqual(['S1-S2', 'S2'])
     expect(labels()).toMatchInlineSnapshot(`
       [
-        "leader term 1",
-        "follower term 1",
-        "frozen term 1 0 messages waiting",
+        "disk full",
+        "frozen 0 messages waiting",
       ]
     `)
   })
@@ -212,19 +200,26 @@ describe('the stage', () => {
     await one('[data-client][data-state=wrong]')
     expect(clients()).toMatchInlineSnapshot(`
       [
-        "Client A, put x=2, S1: done | done",
-        "Client B, get x, S3: x=1, stale | wrong",
-        "Client C, put x=3, waits for S1 | waiting",
-        "Client D, put x=4, S2: ask S1 | failed",
+        "Client A, put x=2 at S1, done, index 2 | done",
+        "Client B, get x at S3, x=1, stale | wrong",
+        "Client C, put x=3 at S1, waits for S1 | waiting",
+        "Client D, put x=4 at S2, ask S1 | failed",
       ]
     `)
-    expect(attributesOf('[aria-label^="Side of"]', 'aria-label')).toMatchInlineSnapshot(`
-      [
-        "Side of the partition: S1 S2",
-        "Side of the partition: S3",
-      ]
-    `)
-    expect(attributesOf('svg > path[data-state]', 'data-state')).toEqual(['waiting', 'answered'])
+    expect(all('[data-divide]')).toHaveLength(1)
+    expect(attributesOf('[data-link]', 'data-link')).toEqual(['S1-S2'])
+    expect(attributesOf('button[data-fault]', 'aria-label')).toEqual(['partition S1 S2 | S3: heal'])
+  })
+
+  it('isolates a server with two clicks, and has its other actions behind More', async () => {
+    await openStage({ scenario: threeInStep })
+    const offered = '[aria-label=Selection] button'
+    click(/^S2, /u)
+    await seesTexts(offered, ['Crash', 'Isolate', 'Put here', 'Time out', 'More…'])
+    click('Isolate: S2')
+    await one('[aria-label="partition S1 S3 | S2: heal"]')
+    click('More: S2')
+    await one('[aria-label="Freeze: S2"]')
   })
 
   it('shows both majorities of joint consensus', async () => {
@@ -249,14 +244,14 @@ describe('the stage of a lesson', () => {
     await one(flights)
     expect(labels()).toMatchInlineSnapshot(`
       [
-        "leader term 1 entry 2: 2 of 3 copies",
-        "follower term 1",
-        "follower term 1",
+        "leader entry 2: 2 of 3 copies",
+        "follower",
+        "follower",
       ]
     `)
     expect(textsOf(flights)).toMatchInlineSnapshot(`
       [
-        "AppendEntries term 1, x=2",
+        "AppendEntries term 1 x=2",
         "reply term 1",
       ]
     `)
@@ -289,7 +284,8 @@ describe('the stage of a lesson', () => {
         "reply",
       ]
     `)
-    expect(all('[data-timer], [data-link], [aria-label=Links], .chip')).toEqual([])
+    expect(all('[data-timer], [data-link], [aria-label=Links], button[data-fault]')).toEqual([])
+    expect(textsOf('[data-shape], [data-fault]')).toEqual(['S1', 'S2', 'S3', 'crashed'])
     expect(legend()).toEqual([])
   })
 
@@ -298,9 +294,9 @@ describe('the stage of a lesson', () => {
     await openStage({ scenario }, inLesson({ show: ['lease'] }, ...slide))
     expect(labels()).toMatchInlineSnapshot(`
       [
-        "leader term 1 lease 110 ms",
-        "follower term 1 no vote for 110 ms",
-        "follower term 1 no vote for 110 ms",
+        "leader lease 110 ms",
+        "follower no vote for 110 ms",
+        "follower no vote for 110 ms",
       ]
     `)
     expect(attributesOf('[data-arc]', 'data-arc')).toEqual(['lease', 'time', 'time'])

@@ -8,10 +8,15 @@ export async function runOutTimer(server: string, wait: Wait = sleep): Promise<v
   const arcs = document.querySelectorAll(`[data-timer="${CSS.escape(server)}"]`)
   if (arcs.length === 0) return
   const easing = matchMedia('(prefers-reduced-motion: reduce)').matches ? 'steps(3)' : 'linear'
-  const stroke = 'var(--candidate)'
+  const stroke = 'var(--warn)'
   const animations = Array.from(arcs, (arc) => {
-    const full = { stroke, strokeDasharray: arc.getAttribute('stroke-dasharray'), easing }
-    const empty = { stroke, strokeDasharray: '0 1' }
+    const full = {
+      stroke,
+      opacity: 1,
+      strokeDasharray: arc.getAttribute('stroke-dasharray'),
+      easing,
+    }
+    const empty = { stroke, opacity: 1, strokeDasharray: '0 1' }
     // It stays empty while the server takes its step.
     return arc.animate([full, { ...empty, offset: 0.8 }, empty], durationMs / 0.8)
   })

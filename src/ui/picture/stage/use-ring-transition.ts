@@ -35,7 +35,7 @@ function between(from: Ring | null, to: Ring | null, part: number): Ring | null 
   const mix = (a: number, b: number) => a + (b - a) * part * (2 - part)
   const places = to.places.map((place, i) => {
     const { x, y } = from.places[i] ?? place
-    return { ...place, x: mix(x, place.x), y: mix(y, place.y) }
+    return { x: mix(x, place.x), y: mix(y, place.y) }
   })
-  return { ...to, disc: mix(from.disc, to.disc), places }
+  return { disc: mix(from.disc, to.disc), places }
 }

@@ -4,8 +4,8 @@ import panel from '../../parts/Panel.module.css'
 import { Section, Fields, PanelHead } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore, usePolled } from '../../parts/use-frame-store'
-import { lastRequestOf } from '../../picture/stage/client-requests'
-import { clientTexts } from '../../picture/stage/client-texts'
+import { lastRequestOf } from '../../picture/commands/client-requests'
+import { answerText, requestText } from '../../picture/commands/client-texts'
 
 const most = 12
 
@@ -64,15 +64,15 @@ function ScenarioClient({ id }: { readonly id: string }) {
   const { clusterStore } = useStores()
   const last = useFrameStore(clusterStore, (state) => lastRequestOf(state, id))
   if (last === null) return <PanelHead title={peerName(id)}>no longer exists</PanelHead>
-  const { request, answer } = clientTexts(last)
+  const { operation, result } = last
   return (
     <>
       <PanelHead title={peerName(id)}>client</PanelHead>
       <Fields
         of={[
-          ['last request', request],
+          ['last request', requestText(operation)],
           ['serial', last.serial],
-          ['answer', answer],
+          ['answer', result === null ? 'none yet' : answerText(operation, result)],
         ]}
       />
     </>

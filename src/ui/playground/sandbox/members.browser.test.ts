@@ -58,14 +58,17 @@ const tools = '[aria-label=Tools]'
 const text = (selector: string) => all(selector).map(({ textContent }) => textContent.trim())
 
 describe('a change of members', () => {
-  it('draws a line around each half, and says what each needs, briefly on a narrow stage', () => {
+  it('draws a line around each half, and says what each needs', () => {
     expect(all('path[data-half]').map(({ dataset }) => dataset['half'])).toEqual([
       'old',
       'new',
       'old',
       'new',
     ])
-    expect(text('[aria-label="Joint consensus"] li')).toEqual(['old ≥ 2 of 3', 'new ≥ 2 of 3'])
+    expect(text('[aria-label="Joint consensus"] li')).toEqual([
+      'old majority 2 of 3',
+      'new majority 2 of 3',
+    ])
   })
 
   it('tells learners and strangers from followers', () => {

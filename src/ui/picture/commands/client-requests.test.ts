@@ -1,14 +1,15 @@
 import { expect, it } from 'vitest'
 
 import type { RecordedStep } from '../../../core/world/recorded-step'
-import { activeClients, lastRequestOf } from './client-requests'
+import { lastRequestOf } from './client-requests'
 
 /** Steps that have only the fields that requests are read from. */
 function shownAfter(...steps: readonly (readonly [record: object, applied?: object])[]) {
   const recent = steps.map(
-    ([record, applied = { sent: [] }], i) => ({ record, applied, event: i + 1 }) as RecordedStep,
+    ([record, applied = { sent: [] }], i) =>
+      ({ record, applied: { world: { servers: {} }, ...applied }, event: i + 1 }) as RecordedStep,
   )
-  return { world: null, recent }
+  return { recent }
 }
 
 function read(from: string) {
@@ -43,26 +44,14 @@ it.each([
     serial: 2,
     operation: { type: 'get', key: 'x' },
     server: 'S1',
+    entry: null,
     result,
     event,
   })
 })
 
-it('keeps the newest command if an older one is settled later, with the server that answered last', () => {
-  const taken = [
-    { message: { type: 'ClientResponse', serial: 5, from: 'S1' } },
-    { message: { type: 'ClientResponse', serial: 5, from: 'S2' } },
-    { message: { type: 'ClientResponse', serial: 4, from: 'S3' } },
-  ]
-  const settled = [5, 4].map((serial) => ({ serial, operation: null, result: expired }))
-  const shown = shownAfter([
-    { type: 'clientStep', client: 'A' },
-    { taken, settled },
-  ])
-  expect(lastRequestOf(shown, 'A')).toMatchObject({ serial: 5, server: 'S2' })
-})
-
-it('shows the eight clients that asked last, in the order of their first requests', () => {
-  const names = ['A', 'B', 'C', 'D', 'E', 'F', 'G', 'H', 'I', 'A']
-  expect(activeClients(shownAfter(...names.map(read))).join('')).toBe('ACDEFGHI')
+it('remembers the eight clients that asked last', () => {
+  const names = ['A', 'B', 'C', 'D', 'E', 'F', 'G', 'H', 'I']
+  const shown = shownAfter(...[...names, 'A'].map(read))
+  expect(names.filter((name) => lastRequestOf(shown, name) !== null).join('')).toBe('ACDEFGHI')
 })

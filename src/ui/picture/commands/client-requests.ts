@@ -1,0 +1,125 @@
+import type { ClientResult } from '../../../core/client/client'
+import { decodeCommand } from '../../../core/kv/command'
+import type { Operation } from '../../../core/kv/operation'
+import { termAt, type LogIndex, type ServerId } from '../../../core/raft/index'
+import type { ClientOutcome, ClientRead, ClientRequest } from '../../../core/server/messages'
+import type { ClusterState } from '../../../playground/store/cluster-store'
+import type { RecordedStep } from '../../../core/world/recorded-step'
+import { logOf } from '../../../core/world/queries'
+import type { World } from '../../../core/world/world'
+import type { CommandState } from './command-card'
+import { commandId, commandsIn, committedIndexOf } from './command-entries'
+
+/** The latest request of a scenario's client, and what came of it. */
+interface LastRequest {
+  readonly serial: number
+  /** Null if the client asks for a session. */
+  readonly operation: Operation | null
+  /** The server that was asked. */
+  readonly server: ServerId
+  /** The entry that this server made of it. */
+  readonly entry: { readonly index: LogIndex; readonly term: number | null } | null
+  /** Null while the client waits. */
+  readonly result: ClientResult | null
+  /** The event of the last change. */
+  readonly event: number
+}
+
+type Requests = ReadonlyMap<string, LastRequest>
+type Recent = Pick<ClusterState, 'recent'>
+
+/** The most clients that are remembered, and how many of those that have their answer still matter. */
+const maxClients = 8
+const maxAnswered = 3
+
+/** The commands of a scenario's clients that matter now, in the order of their last changes. */
+export function scenarioCommands({
+  world,
+  recent,
+}: Recent & { readonly world: World }): readonly CommandState[] {
+  const all = [...requestsAfter(recent)].toSorted(([, a], [, b]) => a.event - b.event)
+  const answered = all.filter(([, { result }]) => result !== null).slice(-maxAnswered)
+  return all
+    .filter((each) => each[1].result === null || answered.includes(each))
+    .map(([client, request]) => {
+      const { serial, operation, server, result, event } = request
+      const id = commandId(client, serial)
+      const [index, isReplaced] = [committedIndexOf(world, id), isReplacedIn(world, id, request)]
+      return { client, serial, operation, server, result, index, isReplaced, event }
+    })
+}
+
+/** Whether its server has another entry in the place of the request's, and no log has a copy. */
+function isReplacedIn(world: World, id: string, { server, entry, result }: LastRequest): boolean {
+  const slot = world.servers[server]
+  if (entry === null || slot === undefined || result?.type === 'done') return false
+  const log = logOf(slot)
+  const isGone = entry.index > log.baseIndex && termAt(log, entry.index) !== entry.term
+  return isGone && !Object.values(world.servers).some((each) => commandsIn(logOf(each)).has(id))
+}
+
+export function lastRequestOf({ recent }: Recent, id: string): LastRequest | null {
+  return requestsAfter(recent).get(id) ?? null
+}
+
+const foldCache = new WeakMap<RecordedStep, Requests>()
+
+/** A scenario's clients have no state in the world, so their requests are read from steps. */
+function requestsAfter(steps: readonly RecordedStep[]): Requests {
+  const known = steps.findLastIndex((step) => foldCache.has(step))
+  const [from, last] = [steps[known], steps.at(-1)]
+  const before = from && foldCache.get(from)
+  if (before !== undefined && from === last) return before
+  const requests = new Map(before)
+  for (const step of steps.slice(known + 1)) fold(requests, step)
+  const newestFirst = [...requests].toSorted(([, a], [, b]) => b.event - a.event)
+  for (const [id] of newestFirst.slice(maxClients)) requests.delete(id)
+  if (last !== undefined) foldCache.set(last, requests)
+  return requests
+}
+
+function fold(requests: Map<string, LastRequest>, { record, applied, event }: RecordedStep): void {
+  if (record.type === 'crash') {
+    for (const [id, request] of requests) {
+      if (request.server === record.server && request.result === null)
+        requests.set(id, { ...request, result: { type: 'unknown' }, event })
+    }
+  } else if (record.type === 'step') {
+    for (const input of record.inputs) {
+      if (input.type !== 'ask' || input.ask.type !== 'request') continue
+      const { from, to: server, serial } = input.ask.request
+      const operation = operationOf(input.ask.request)
+      const entry = entryOf(applied.world, server, commandId(from, serial))
+      requests.set(from, { serial, operation, server, entry, result: null, event })
+    }
+    for (const { message } of applied.sent) {
+      if (message.type !== 'ClientResponse') continue
+      const request = requests.get(message.to)
+      if (
+        request?.result === null &&
+        request.serial === message.serial &&
+        request.server === message.from
+      )
+        requests.set(message.to, { ...request, result: resultOf(message.outcome), event })
+    }
+  }
+}
+
+function entryOf(world: World, server: ServerId, id: string): LastRequest['entry'] {
+  const slot = world.servers[server]
+  const index = slot && commandsIn(logOf(slot)).get(id)
+  return slot === undefined || index === undefined
+    ? null
+    : { index, term: termAt(logOf(slot), index) }
+}
+
+function operationOf(request: ClientRequest | ClientRead): Operation | null {
+  if (request.type === 'ClientRead') return { type: 'get', key: request.key }
+  const command = decodeCommand(request.command)
+  return command?.type === 'operation' ? command.operation : null
+}
+
+function resultOf(outcome: ClientOutcome): ClientResult {
+  if (outcome.type === 'redirect') return { type: 'redirected', leaderId: outcome.leaderId }
+  return outcome.type === 'malformed' ? { type: 'overloaded' } : outcome
+}

@@ -1,0 +1,38 @@
+import type { ClientResult } from '../../../core/client/client'
+import { quoted, shortOperation } from '../../../core/explain/words'
+import type { Operation } from '../../../core/kv/operation'
+
+/** The first line of a command's card. A lesson about sessions gives the serial number. */
+export function requestText(operation: Operation | null, serial: number | null = null): string {
+  if (operation === null) return 'register'
+  if (serial !== null) return `#${serial} ${shortOperation(operation)}`
+  if (operation.type === 'get' || operation.type === 'delete' || operation.type === 'exists')
+    return `${operation.type} ${quoted(operation.key)}`
+  // Other commands have signs of their own.
+  return `${operation.type === 'put' ? 'put ' : ''}${shortOperation(operation)}`
+}
+
+const failures = {
+  unknown: 'no answer',
+  noSession: 'no answer',
+  expired: 'no session',
+  overloaded: 'refused',
+  failed: 'failed',
+  mismatch: 'no match',
+  notANumber: 'no number',
+  tooLong: 'too long',
+  forgotten: 'forgotten',
+}
+
+/** A server's answer in a word or two. */
+export function answerText(operation: Operation | null, result: ClientResult): string {
+  if (result.type === 'redirected')
+    return result.leaderId === null ? 'not leader' : `ask ${result.leaderId}`
+  if (result.type !== 'done') return failures[result.type]
+  const { reply } = result
+  if (reply.type !== 'ok') return failures[reply.type]
+  if (operation === null || operation.type === 'put' || operation.type === 'delete') return 'done'
+  if (operation.type === 'exists') return reply.value === 'true' ? 'yes' : 'no'
+  const key = quoted(operation.key)
+  return reply.value === null ? `no ${key}` : `${key}=${quoted(reply.value)}`
+}

@@ -1,0 +1,80 @@
+import type { ClientResult } from '../../../core/client/client'
+import { canTalk, whyNoCommit } from '../../../core/explain/why-no-commit'
+import type { Operation } from '../../../core/kv/operation'
+import type { ServerId } from '../../../core/raft/index'
+import { clientId } from '../../../core/server/messages'
+import type { World } from '../../../core/world/world'
+import type { PictureSpec } from '../../parts/picture-context'
+import { answerText, requestText } from './client-texts'
+
+/** What is known of a command at one moment, whether a scenario or the page has sent it. */
+export interface CommandState {
+  readonly client: string
+  readonly serial: number
+  /** Null if the client asks for a session. */
+  readonly operation: Operation | null
+  /** The server that its card stands beside. */
+  readonly server: ServerId | null
+  /** Null while the client waits. */
+  readonly result: ClientResult | null
+  /** The index at which it is committed. */
+  readonly index: number | null
+  /** Whether its entry was replaced, and no log has another. */
+  readonly isReplaced: boolean
+  /** The event of the answer, where a serial number may be answered twice. */
+  readonly event: number | null
+}
+
+/** A command and its outcome, as the stage writes them. */
+export interface CommandCard extends Pick<CommandState, 'client' | 'serial' | 'server' | 'event'> {
+  readonly request: string
+  readonly outcome: string
+  readonly state: 'waiting' | 'done' | 'replaced' | 'failed'
+  /** What the card is called if its value turns out to be wrong. Null if it shows no value. */
+  readonly wrongWord: 'stale' | 'wrong' | null
+}
+
+export function cardOf(command: CommandState, world: World, spec: PictureSpec): CommandCard {
+  const { client, serial, server, event, operation } = command
+  const request = requestText(operation, spec.parts.has('sessions') ? serial : null)
+  const wrongWord = operation?.type === 'get' ? 'stale' : 'wrong'
+  return {
+    client,
+    serial,
+    server,
+    event,
+    request,
+    wrongWord: showsNoValue(operation) ? null : wrongWord,
+    ...outcomeOf(command, world, spec),
+  }
+}
+
+/** A put or delete returns the value before it, which the card doesn't show. */
+function showsNoValue(operation: Operation | null): boolean {
+  return operation?.type === 'put' || operation?.type === 'delete'
+}
+
+function outcomeOf(
+  command: CommandState,
+  world: World,
+  { parts, isAsking }: PictureSpec,
+): Pick<CommandCard, 'state' | 'outcome'> {
+  const { operation, server, result, index } = command
+  if (command.isReplaced) return { state: 'replaced', outcome: 'replaced' }
+  if (result === null || result.type === 'unknown') {
+    const word = result === null ? 'waits' : 'no answer'
+    // The reason would answer an open question, or speak of leaders before the lesson has.
+    const reason = isAsking || !parts.has('roles') ? null : obstacleOf(command, world)
+    const plain = result === null && server !== null ? `waits for ${server}` : word
+    return { state: 'waiting', outcome: reason === null ? plain : `${word}: ${reason}` }
+  }
+  const isDone = result.type === 'done' && result.reply.type === 'ok'
+  const hasIndex = isDone && index !== null && showsNoValue(operation) && parts.has('commit')
+  const outcome = answerText(operation, result) + (hasIndex ? `, index ${index}` : '')
+  return { state: isDone ? 'done' : 'failed', outcome }
+}
+
+function obstacleOf({ client, server, index }: CommandState, world: World): string | null {
+  if (server !== null && !canTalk(world, clientId(client), server)) return `cut off from ${server}`
+  return index === null ? whyNoCommit(world, server, 'brief') : null
+}

@@ -1,0 +1,94 @@
+import type { Size } from '../../parts/use-size'
+import type { Disc, Point } from './lane'
+
+/** A rectangle. The point is its middle. */
+export type Box = Point & Size
+
+/** A label, a chip or a card, and where it belongs. */
+export interface NoteWish extends Size {
+  /** The note stays as near to the edge of this circle as it can. Around a point, the radius is 0. */
+  readonly anchor: Disc
+  /** Of equally near places, the note takes the nearest to this point. */
+  readonly towards: Point
+}
+
+/** What is on the stage before the notes. */
+export interface Ground {
+  readonly size: Size
+  readonly discs: readonly Disc[]
+  readonly boxes: readonly Box[]
+  /** Points of a straight line. A note covers or crosses it only if it would otherwise be far from its anchor. */
+  readonly linePoints: readonly Point[]
+}
+
+const stepPx = 6
+/** The space between two notes, and to the edge of the stage. */
+const margin = 3
+
+/** In pixels of distance from the anchor. */
+const costs = { direction: 0.2, line: 90, nearerDisc: 70, overlap: 2000, overlapPerPx: 200 }
+
+/** Places the notes in turn, each as near to its anchor as it can be without covering a disc or an earlier note. */
+export function placeNotes(wishes: readonly NoteWish[], ground: Ground): readonly Box[] {
+  const boxes = [...ground.boxes]
+  return wishes.map((wish) => {
+    const box = bestPlace(wish, { ...ground, boxes })
+    boxes.push(box)
+    return box
+  })
+}
+
+function bestPlace(wish: NoteWish, ground: Ground): Box {
+  const { anchor, towards, width, height } = wish
+  let best = { box: { ...towards, width, height }, cost: Infinity }
+  const ys = stepsFrom(anchor.y, height, ground.size.height)
+  for (const x of stepsFrom(anchor.x, width, ground.size.width)) {
+    for (const y of ys) {
+      const box = { x, y, width, height }
+      const away = gapTo(box, anchor) + costs.direction * Math.hypot(x - towards.x, y - towards.y)
+      if (away >= best.cost) continue
+      const cost = away + coveringCost(box, anchor, ground)
+      if (cost < best.cost) best = { box, cost }
+    }
+  }
+  return best.box
+}
+
+/** The middles of a note along one axis that keep it on the stage, the nearest to `start` first. */
+function stepsFrom(start: number, length: number, room: number): readonly number[] {
+  const [least, most] = [margin + length / 2, room - margin - length / 2]
+  const steps = [least, Math.max(least, most)]
+  for (let at = start % stepPx; at < most; at += stepPx) if (at > least) steps.push(at)
+  return steps.toSorted((a, b) => Math.abs(a - start) - Math.abs(b - start))
+}
+
+function coveringCost(box: Box, anchor: Disc, { discs, boxes, linePoints }: Ground): number {
+  const overlapCost = (depth: number) =>
+    depth > 0 ? costs.overlap + depth * costs.overlapPerPx : 0
+  let cost = linePoints.some((point) => gapTo(box, point) < 6) ? costs.line : 0
+  if (anchor.radius > 0 && sideOf(box, linePoints) !== sideOf(anchor, linePoints))
+    cost += costs.line
+  for (const disc of discs) {
+    cost += overlapCost(disc.radius - gapTo(box, disc))
+    // A note that is nearer to another server would be read as that server's.
+    if (anchor.radius > 0 && gapTo(box, disc) < gapTo(box, anchor) - 1) cost += costs.nearerDisc
+  }
+  for (const other of boxes) {
+    const across = (box.width + other.width) / 2 - Math.abs(box.x - other.x)
+    const down = (box.height + other.height) / 2 - Math.abs(box.y - other.y)
+    cost += overlapCost(Math.min(across, down) + margin)
+  }
+  return cost
+}
+
+function sideOf({ x, y }: Point, line: readonly Point[]): number {
+  const [from, to] = [line[0], line.at(-1)]
+  if (from === undefined || to === undefined) return 0
+  return Math.sign((to.x - from.x) * (y - from.y) - (to.y - from.y) * (x - from.x))
+}
+
+/** The distance from the edge of a box to a point; 0 inside. */
+function gapTo({ x, y, width, height }: Box, point: Point): number {
+  const across = Math.max(0, Math.abs(point.x - x) - width / 2)
+  return Math.hypot(across, Math.max(0, Math.abs(point.y - y) - height / 2))
+}

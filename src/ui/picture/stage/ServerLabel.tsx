@@ -1,0 +1,31 @@
+import type { ReactNode } from 'react'
+
+import { Note } from '../layout/Notes'
+import styles from './ServerNode.module.css'
+
+interface ServerLabelProps {
+  readonly id: string
+  /** Its role; empty if the disc says enough. */
+  readonly word: string
+  readonly lines?: readonly string[]
+  readonly children?: ReactNode
+}
+
+/** The words beside a server. They are hidden from screen readers, because the name of its button says the same. */
+export function ServerLabel({ id, word, lines = [], children }: ServerLabelProps) {
+  return (
+    <Note at={id} className={styles.label} data-label={id}>
+      {word !== '' && (
+        <b data-quiet={word === 'follower'} aria-hidden="true">
+          {word}
+        </b>
+      )}
+      {children}
+      {lines.map((line) => (
+        <small key={line} aria-hidden="true">
+          {line}
+        </small>
+      ))}
+    </Note>
+  )
+}

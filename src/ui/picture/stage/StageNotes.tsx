@@ -1,0 +1,105 @@
+import { useMemo, type ComponentType, type ReactNode } from 'react'
+
+import { serverId, type ServerId } from '../../../core/raft/index'
+import type { Side } from '../../../core/world/partition'
+import { windowsStore } from '../../../playground/store/cluster-store'
+import type { FaultPlace } from '../../actions/active-faults'
+import { usePicture } from '../../parts/picture-context'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { CommandCards } from '../commands/CommandCards'
+import type { FaultChipProps } from '../faults/FaultChip'
+import { useFaults } from '../faults/use-faults'
+import { divideOf, type Divide } from '../layout/divide'
+import { pointAt, type Point } from '../layout/lane'
+import { Note, Notes } from '../layout/Notes'
+import { fullDisc } from '../layout/ring'
+import { useStage } from '../layout/stage-context'
+import type { StageLayout } from '../layout/stage-layout'
+import linkStyles from '../links/LinkLine.module.css'
+import { HalvesKey } from './Halves'
+import { ServerLabel } from './ServerLabel'
+import { labelWord, slideNotes } from './slide-labels'
+
+interface StageNotesProps {
+  readonly sides: readonly Side[]
+  readonly Chip: ComponentType<FaultChipProps>
+  /** More notes, which get their places last. */
+  readonly children?: ReactNode
+}
+
+/** Says each thing where it acts: roles and commands beside their servers, and faults on what they break. */
+export function StageNotes({ sides, Chip, children }: StageNotesProps) {
+  const { layout, notes, isOnSlide } = useStage()
+  const { parts } = usePicture()
+  const divide = useMemo(() => divideOf(sides, layout), [sides, layout])
+  // A lesson holds messages and writes to show them one by one. That is no fault for its reader.
+  const faults = useFaults().filter(({ verb }) => !isOnSlide || verb !== 'Release')
+  const chipsOf = (id: string) =>
+    faults
+      .filter(({ place }) => place?.type === 'server' && place.server === id)
+      .map((fault) => <Chip key={fault.label} fault={fault} />)
+  const others = faults.filter(({ place }) => place?.type !== 'server')
+  return (
+    <>
+      {divide !== null && (
+        <svg className={linkStyles.layer} aria-hidden="true">
+          <path className={linkStyles.divide} d={divide.path} data-divide />
+        </svg>
+      )}
+      <Notes layout={layout} places={notes} linePoints={divide?.points}>
+        {[...layout.servers.keys()].map((id) => (
+          <Label key={id} id={serverId(id)} chips={chipsOf(id)} />
+        ))}
+        <CommandCards />
+        {others.map((fault) => (
+          <Note key={fault.label} at={anchorOf(fault.place, layout, divide)}>
+            <Chip fault={fault} />
+          </Note>
+        ))}
+        {parts.has('members') && <HalvesKey />}
+        {children}
+      </Notes>
+    </>
+  )
+}
+
+function Label({ id, chips }: { readonly id: ServerId; readonly chips: readonly ReactNode[] }) {
+  const { clusterStore } = useStores()
+  const { layout, isOnSlide } = useStage()
+  const spec = usePicture()
+  const word = useFrameStore(clusterStore, ({ world }) =>
+    world === null ? '' : labelWord(world, id, spec.parts, isOnSlide),
+  )
+  const notes = useFrameStore(clusterStore, ({ world }) =>
+    world === null ? [] : slideNotes(world, id, spec),
+  )
+  const isOut = useFrameStore(windowsStore, ({ servers }) => servers.includes(id))
+  const term = useFrameStore(clusterStore, ({ world }) => {
+    const raft = world?.servers[id]?.server?.raft
+    const isMissing = raft !== undefined && layout.disc < fullDisc && spec.parts.has('terms')
+    return isMissing ? `term ${raft.currentTerm}` : ''
+  })
+  const lines = [term, ...notes, isOut ? 'own window' : ''].filter(Boolean)
+  if (word === '' && lines.length === 0 && chips.length === 0) return null
+  return (
+    <ServerLabel id={id} word={word} lines={lines}>
+      {chips}
+    </ServerLabel>
+  )
+}
+
+/** A fault of a client's link stands at its server. One without a place stands in the corner. */
+function anchorOf(
+  place: FaultPlace | null,
+  layout: StageLayout,
+  divide: Divide | null,
+): Point | string {
+  if (place?.type === 'partition' && divide !== null) return divide.end
+  if (place?.type !== 'link') return { x: 0, y: 0 }
+  const line = layout.line(place.from, place.to)
+  if (line === null) return layout.servers.has(place.from) ? place.from : place.to
+  // Beside the middle, where the link has its cross.
+  const { x, y } = pointAt(line, 0.5)
+  return { x, y: y + 1.6 * layout.font }
+}

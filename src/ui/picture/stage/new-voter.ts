@@ -1,0 +1,16 @@
+import { lastIndex, type ServerId } from '../../../core/raft/index'
+import { logOf, membersOf, standingOf } from '../../../core/world/queries'
+import type { World } from '../../../core/world/world'
+
+/** Whether the newest entry of the cluster made this server a voter. It stays marked until the next entry. */
+export function isNewVoter(world: World | null, id: ServerId): boolean {
+  const holder = world && membersOf(world).of
+  const slot = holder === null ? undefined : world?.servers[holder]
+  const [before, last] = slot?.server?.raft.configurations.slice(-2) ?? []
+  if (slot === undefined || before === undefined || last === undefined) return false
+  return (
+    last.index === lastIndex(logOf(slot)) &&
+    standingOf(last.configuration, id) === 'voter' &&
+    standingOf(before.configuration, id) !== 'voter'
+  )
+}

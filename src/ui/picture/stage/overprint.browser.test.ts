@@ -1,0 +1,142 @@
+import { createElement, Fragment, type ReactNode } from 'react'
+import { expect, it } from 'vitest'
+
+import { serverId } from '../../../core/raft/index'
+import { leaderOf } from '../../../core/world/queries'
+import type { Request } from '../../../core/world/request'
+import { plainHeader } from '../../../core/world/testing/header'
+import { chapters, readLesson } from '../../../course/lesson/course'
+import { storyOf } from '../../../playground/debug/story/story'
+import { shownBranch } from '../../../playground/store/debug-store'
+import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
+import { rehearse } from '../../course/lesson/rehearsal'
+import '../../parts/base.css'
+import { PictureContext, usualSpec } from '../../parts/picture-context'
+import { StoresContext, openStores, type Stores } from '../../parts/stores'
+import '../../parts/tokens.css'
+import { specOf } from '../slide/picture-spec'
+import { viewOf } from '../slide/SlidePicture'
+import { showAside, stillOf } from '../slide/still'
+import { SlideStage } from './SlideStage'
+import { Stage } from './Stage'
+
+/** The boxes that the stage gets beside or above the logs, at 1280×720 and at 390×844. */
+const boxes = { laptop: { width: 640, height: 440 }, phone: { width: 390, height: 250 } }
+
+/** One picture in each box. */
+function framed(name: string, stores: Stores, stage: ReactNode, spec = usualSpec): ReactNode[] {
+  const picture = createElement(PictureContext, { value: spec }, stage)
+  return Object.entries(boxes).map(([screen, size]) =>
+    createElement(
+      'div',
+      { title: `${name}, ${screen}`, 'data-slide': true, style: { ...size, display: 'flex' } },
+      createElement(StoresContext, { value: stores }, picture),
+    ),
+  )
+}
+
+/** Draws all pictures at once, and says what overprints in them and which words they have. */
+async function draw(pictures: readonly ReactNode[]) {
+  const { element, remove } = await showAside('', createElement(Fragment, null, ...pictures))
+  await document.fonts.ready
+  await new Promise(requestAnimationFrame)
+  const frames = [...element.querySelectorAll<HTMLElement>('[data-slide]')]
+  const faults = frames.flatMap((frame) => faultsIn(frame).map((text) => `${frame.title}: ${text}`))
+  const words = element.innerText
+  remove()
+  return { faults, words }
+}
+
+function faultsIn(frame: HTMLElement): readonly string[] {
+  const parts = (selector: string) =>
+    [...frame.querySelectorAll(selector)].map((part) => ({
+      name: part.textContent,
+      box: part.getBoundingClientRect(),
+    }))
+  const [notes, discs] = [parts('[data-note]'), parts('[data-server]')]
+  const edge = frame.getBoundingClientRect()
+  const isInside = ({ left, top, right, bottom }: DOMRect) =>
+    left >= edge.left && top >= edge.top && right <= edge.right && bottom <= edge.bottom
+  return [
+    ...[...notes, ...discs]
+      .filter(({ box }) => !isInside(box))
+      .map(({ name }) => `${name} is cut off`),
+    ...notes.flatMap(({ name, box }, i) =>
+      [
+        ...notes.slice(i + 1).filter((other) => overlap(box, other.box)),
+        ...discs.filter((disc) => touchesDisc(box, disc.box)),
+      ].map((other) => `${name} covers ${other.name}`),
+    ),
+  ]
+}
+
+function overlap(a: DOMRect, b: DOMRect): boolean {
+  return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
+}
+
+function touchesDisc(box: DOMRect, disc: DOMRect): boolean {
+  const [x, y] = [disc.x + disc.width / 2, disc.y + disc.height / 2]
+  const across = Math.max(box.left - x, 0, x - box.right)
+  return Math.hypot(across, Math.max(box.top - y, 0, y - box.bottom)) < disc.width / 2
+}
+
+const coreLessons = chapters.filter(({ isCore }) => isCore).flatMap(({ files }) => files)
+
+it.each(coreLessons)('nothing overprints on the stage of the lesson $name', async (file) => {
+  const lesson = readLesson(file)
+  const rehearsed = rehearse(lesson)
+  const pictures: ReactNode[] = []
+  for (const step of lesson.steps.keys()) {
+    const spec = specOf(lesson, step)
+    if (viewOf(spec.parts) === 'logs' || spec.parts.has('timing')) continue
+    const { stores } = await rehearsed(step)
+    pictures.push(...framed(`step ${step + 1}`, stores, createElement(SlideStage), spec))
+  }
+  expect((await draw(pictures)).faults).toEqual([])
+})
+
+/** Five servers: a partition, a write on each side, the heal, and the replacement. */
+async function playPartitionDemo(): Promise<Stores> {
+  const servers = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)
+  const [S1, S3] = [serverId('S1'), serverId('S3')]
+  const stores = openStores(openSimulatedCluster({ ...plainHeader, servers }), {})
+  const world = () => stores.clusterStore.getState().world!
+  async function play(request: Request, isThere: () => boolean): Promise<void> {
+    // A put is answered only when time goes on.
+    stores.cluster.request(request).catch(() => {})
+    do await stores.cluster.request({ type: 'step' })
+    while (!isThere())
+  }
+  const put = (value: string, server: typeof S1): Request => ({
+    type: 'put',
+    key: 'x',
+    value,
+    server,
+    mode: null,
+    as: null,
+  })
+  const waiting = () => Object.values(world().clients).flatMap(({ pending }) => pending).length
+  const second = () => world().servers[serverId('S2')]?.server?.raft
+  await play({ type: 'timeout', server: S1, timer: 'election' }, () => world().committed.index > 0)
+  await play(put('1', S1), () => world().committed.index > 2 && waiting() === 0)
+  await play({ type: 'partition', groups: [servers.slice(0, 2), servers.slice(2)] }, () => true)
+  await play({ type: 'timeout', server: S3, timer: 'election' }, () => leaderOf(world()) === S3)
+  await play(put('2', S1), () => waiting() === 1)
+  await play(put('3', S3), () => world().committed.index > 4 && waiting() === 1)
+  await play({ type: 'heal', from: null, to: null }, () => (second()?.commitIndex ?? 0) > 4)
+  await play({ type: 'step' }, () => world().servers[S1]?.server?.raft.commitIndex === 5)
+  return stores
+}
+
+it('nothing overprints on the stage at any step of the partition demo', async () => {
+  const stores = await playPartitionDemo()
+  const pictures: ReactNode[] = []
+  for (const { event, title } of storyOf(shownBranch(stores.cluster.state()).timeline)) {
+    await stores.cluster.goTo(event)
+    pictures.push(...framed(title, stillOf(stores, null), createElement(Stage)))
+  }
+  const { faults, words } = await draw(pictures)
+  expect(faults).toEqual([])
+  for (const word of ['Partition', 'waits: S1 reaches 2 of 5', 'replaced'])
+    expect(words).toContain(word)
+})
