@@ -66,7 +66,7 @@ const table: readonly (readonly [string, string | null, ServerDecision])[] = [
     { type: 'becameFollower', term: t(2), because: 'removed', from: S2, wasRole: 'leader' },
   ],
   [
-    'would vote for S3 in term 4: both logs end at (9, t3)',
+    'would vote for S3 in term 4: both logs end at index 9 in term 3',
     'thesis §9.6',
     { type: 'voteGranted', to: S3, term: t(4), isPreVote: true, mine: end, theirs: end },
   ],
@@ -172,7 +172,7 @@ const table: readonly (readonly [string, string | null, ServerDecision])[] = [
     },
   ],
   [
-    'replaces everything up to (9, t2) by a snapshot of 1,234 characters: its log begins after index 7',
+    'replaces everything up to index 9 in term 2 by a snapshot of 1,234 characters: its log begins after index 7',
     '§7',
     {
       type: 'compacted',
@@ -198,7 +198,7 @@ const table: readonly (readonly [string, string | null, ServerDecision])[] = [
     { type: 'snapshotPieceTaken', from: S1, lastIncludedIndex: i(9), nextOffset: 4096 },
   ],
   [
-    'installs S1’s snapshot: its log starts after (9, t2)',
+    'installs S1’s snapshot: its log starts after index 9 in term 2',
     '§7',
     { type: 'snapshotInstalled', from: S1, lastIncludedIndex: i(9), lastIncludedTerm: t(2) },
   ],
@@ -223,7 +223,7 @@ const table: readonly (readonly [string, string | null, ServerDecision])[] = [
     { type: 'snapshotNotInstalled', from: S1, lastIncludedIndex: i(9), because: 'gap' },
   ],
   [
-    'has nothing to compact: everything applied is already in its snapshot',
+    'takes no snapshot: everything applied is already in its snapshot',
     '§7',
     { type: 'nothingToCompact' },
   ],

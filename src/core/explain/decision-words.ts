@@ -48,7 +48,7 @@ export function describeDecision(decision: ServerDecision, speaker: SentenceCont
     case 'snapshotPieceTaken':
     case 'snapshotInstalled':
     case 'snapshotNotInstalled':
-      return describeSnapshot(decision)
+      return describeSnapshot(decision, speaker)
     case 'asked':
     case 'configurationTaken':
     case 'transferStarted':

@@ -1,5 +1,5 @@
 import type { Decision, Position, Timer, VoteRefusal, Rules } from '../raft/index'
-import { phrase, roleName, type Phrase, type SentenceContext } from './words'
+import { phrase, positionText, roleName, type Phrase, type SentenceContext } from './words'
 
 type DecisionOf<T extends Decision['type']> = Extract<Decision, { readonly type: T }>
 type ElectionDecision = DecisionOf<
@@ -38,7 +38,7 @@ export function describeElection(decision: ElectionDecision, speaker: SentenceCo
     case 'becameFollower':
       return becameFollower(decision)
     case 'voteGranted':
-      return voteGranted(decision)
+      return voteGranted(decision, speaker)
     case 'voteRefused':
       return voteRefused(decision, decision.because, speaker)
     case 'voteRequestIgnored': {
@@ -100,7 +100,11 @@ function becameFollower({ term, because, from, wasRole }: DecisionOf<'becameFoll
   }
 }
 
-function voteGranted({ to, term, isPreVote, mine, theirs }: DecisionOf<'voteGranted'>): Phrase {
+function voteGranted(
+  { to, term, isPreVote, mine, theirs }: DecisionOf<'voteGranted'>,
+  { isTranscript }: SentenceContext,
+): Phrase {
+  const position = (end: Position) => positionText(end.index, end.term, isTranscript)
   const isSame = mine.index === theirs.index && mine.term === theirs.term
   const logs = isSame
     ? `both logs end at ${position(mine)}`
@@ -113,8 +117,9 @@ function voteGranted({ to, term, isPreVote, mine, theirs }: DecisionOf<'voteGran
 function voteRefused(
   { to, term, isPreVote }: DecisionOf<'voteRefused'>,
   because: VoteRefusal,
-  { self }: SentenceContext,
+  { self, isTranscript }: SentenceContext,
 ): Phrase {
+  const position = (end: Position) => positionText(end.index, end.term, isTranscript)
   const refuses = isPreVote ? `would not vote for ${to} in term ${term}` : `refuses ${to}`
   switch (because.type) {
     case 'olderTerm':
@@ -168,10 +173,6 @@ function voteIgnored({ from, term, because }: DecisionOf<'voteIgnored'>): Phrase
 
 function votes({ votes: n, voters }: { readonly votes: number; readonly voters: number }): string {
   return `${n} of ${voters} votes`
-}
-
-function position({ index, term }: Position): string {
-  return `(${index}, t${term})`
 }
 
 /** How many votes are needed from this many voters, by the rules in force. */

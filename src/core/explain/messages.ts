@@ -32,7 +32,7 @@ export const messageWords = {
     summary: candidatePosition,
   },
   PreVoteResponse: {
-    name: 'PreVote response',
+    name: 'PreVote reply',
     short: ({ voteGranted }) => (voteGranted ? 'pre-vote' : 'refused pre-vote'),
     shape: 'pre-vote',
     code: 'PVR',
@@ -45,7 +45,7 @@ export const messageWords = {
     summary: candidatePosition,
   },
   RequestVoteResponse: {
-    name: 'RequestVote response',
+    name: 'RequestVote reply',
     short: ({ voteGranted }) => (voteGranted ? 'vote' : 'refused vote'),
     shape: 'vote',
     code: 'RVR',
@@ -60,8 +60,8 @@ export const messageWords = {
       `${count(entries.length, 'entry', 'entries')} after index ${prevLogIndex}`,
   },
   AppendEntriesResponse: {
-    name: 'AppendEntries response',
-    short: ({ success }) => (success ? 'acknowledgement' : 'refusal'),
+    name: 'AppendEntries reply',
+    short: ({ success }) => (success ? 'reply' : 'refusal'),
     shape: 'response',
     code: 'AER',
     content: (sent) => (sent.success ? `stored up to ${sent.matchIndex}` : 'refused'),
@@ -75,9 +75,8 @@ export const messageWords = {
       `snapshot through ${lastIncludedIndex}${done ? '' : `, from ${offset} on`}`,
   },
   InstallSnapshotResponse: {
-    name: 'InstallSnapshot response',
-    short: ({ matchIndex }) =>
-      matchIndex === null ? 'answer to a piece' : 'snapshot acknowledgement',
+    name: 'InstallSnapshot reply',
+    short: ({ matchIndex }) => (matchIndex === null ? 'answer to a piece' : 'snapshot reply'),
     shape: 'snapshot response',
     code: 'ISR',
     content: ({ matchIndex, nextOffset }) =>
@@ -95,7 +94,7 @@ export const messageWords = {
     content: ({ id }) => `read ${id}`,
   },
   ReadIndexResponse: {
-    name: 'ReadIndex response',
+    name: 'ReadIndex reply',
     short: ({ readIndex }) => (readIndex === null ? 'refused ReadIndex' : 'read index'),
     code: 'RIR',
     content: ({ readIndex }) => (readIndex === null ? 'does not lead' : `index ${readIndex}`),
@@ -116,7 +115,7 @@ export const messageWords = {
     content: ({ key }) => `get ${shortened(key)}`,
   },
   ClientResponse: {
-    name: 'Client response',
+    name: 'Client reply',
     short: () => 'answer',
     shape: 'answer',
     content: ({ outcome }) => outcome.type,
@@ -124,9 +123,15 @@ export const messageWords = {
 } as const satisfies { readonly [Type in Message['type']]: MessageWords<MessageOf<Type>> }
 
 /** In sentences, after “a” or “the”: `vote`, `heartbeat`. */
-export function messageName(message: Message): string {
+export function messageName(message: Message, isTranscript = false): string {
   const { name, short } = wordsOf(message)
-  return isHeartbeat(message) ? 'heartbeat' : (short?.(message) ?? name)
+  const shown = isHeartbeat(message) ? 'heartbeat' : (short?.(message) ?? name)
+  return isTranscript ? (transcriptNames[shown] ?? shown) : shown
+}
+
+const transcriptNames: Readonly<Record<string, string>> = {
+  reply: 'acknowledgement',
+  'snapshot reply': 'snapshot acknowledgement',
 }
 
 /** A message in flight as screen readers announce it: "AppendEntries, S1 to S2, 3 entries". */
@@ -151,7 +156,7 @@ function wordsOf(message: Message): MessageWords<Message> {
   return messageWords[message.type]
 }
 
-/** As a heading: `RequestVote response`, `Heartbeat`. */
+/** As a heading: `RequestVote reply`, `Heartbeat`. */
 export function messageTitle(message: Message): string {
   return isHeartbeat(message) ? 'Heartbeat' : wordsOf(message).name
 }

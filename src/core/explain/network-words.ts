@@ -1,6 +1,6 @@
 import { get } from '../lib/persistent-map'
 import { faultsOf, type LinkRule, type LinkRules } from '../server/links'
-import type { Message, Peer } from '../server/messages'
+import type { Peer } from '../server/messages'
 import type { DiscardReason } from '../server/report'
 import type { Applied } from '../world/apply'
 import { partitionOf, type Side } from '../world/partition'
@@ -10,9 +10,20 @@ import { messageName } from './messages'
 import { capital, peerName } from './words'
 
 /** What happens to messages between servers: losses, cuts, and the user's actions on them. */
-export function describeDiscard(reason: DiscardReason, { taken }: Applied): readonly Sentence[] {
+export function describeDiscard(
+  reason: DiscardReason,
+  { taken }: Applied,
+  isTranscript: boolean,
+): readonly Sentence[] {
   return taken.map(({ message, from, to }) =>
-    ofMessage(message, from, to, lostBecause[reason], 'loss', reason === 'byHand'),
+    ofMessage(
+      messageName(message, isTranscript),
+      from,
+      to,
+      lostBecause[reason],
+      'loss',
+      reason === 'byHand',
+    ),
   )
 }
 
@@ -34,11 +45,14 @@ const handling = {
 export function describeHandled(
   record: HandledRecord | DuplicateRecord,
   { world }: Applied,
+  isTranscript: boolean,
 ): readonly Sentence[] {
   const flying = get(world.inFlight, record.message)
   if (flying === undefined) return []
   const { message, from, to } = flying
-  return [ofMessage(message, from, to, handling[record.type], 'other', true)]
+  return [
+    ofMessage(messageName(message, isTranscript), from, to, handling[record.type], 'other', true),
+  ]
 }
 
 /** What changed in the link rules, if the earlier ones are still known. */
@@ -121,7 +135,7 @@ function describeRule(rule: LinkRule): string {
 }
 
 function ofMessage(
-  message: Message,
+  name: string,
   from: Peer,
   to: Peer,
   text: string,
@@ -129,7 +143,7 @@ function ofMessage(
   isMilestone: boolean,
 ): Sentence {
   return {
-    subject: `${capital(messageName(message))} from ${peerName(from)} to ${peerName(to)}`,
+    subject: `${capital(name)} from ${peerName(from)} to ${peerName(to)}`,
     text,
     section: null,
     about: { type: 'link', a: from, b: to },

@@ -16,16 +16,16 @@ import { count, peerName, quoted, phrase, type Phrase } from './words'
 
 /**
  * The sentence for a record without a decision: a heartbeat is sent, an answer has nothing new, a
- * client retries. Feeds leave these records out, but a single event is always shown with its
+ * client retries. Lists leave these records out, but a single event is always shown with its
  * sentence.
  */
-export function quietSentence({ record, applied }: AppliedRecord): Sentence {
+export function quietSentence({ record, applied, isTranscript = false }: AppliedRecord): Sentence {
   switch (record.type) {
     case 'step':
       return sentence(
         record.server,
         { type: 'server', server: record.server },
-        ofStep(record, applied),
+        ofStep(record, applied, isTranscript),
       )
     case 'clientStep': {
       const about = { type: 'client', client: record.client } as const
@@ -45,7 +45,7 @@ function sentence(subject: string, about: About | null, phrase: Phrase): Sentenc
   return { subject, ...phrase, about, kind: 'other', isMilestone: false }
 }
 
-function ofStep({ inputs, server }: StepReport, applied: Applied): Phrase {
+function ofStep({ inputs, server }: StepReport, applied: Applied, isTranscript: boolean): Phrase {
   const { world, taken, divergence } = applied
   const slot = world.servers[server]
   if (divergence !== null) return phrase('took a step that its recording does not explain', null)
@@ -56,7 +56,8 @@ function ofStep({ inputs, server }: StepReport, applied: Applied): Phrase {
     ({ type }) => type === 'AppendEntries' || type === 'InstallSnapshot',
   )
   const [message] = taken
-  if (message !== undefined) return ofMessage(message.message, slot?.server?.raft ?? null, sends)
+  if (message !== undefined)
+    return ofMessage(message.message, slot?.server?.raft ?? null, sends, isTranscript)
   if (heartbeats.length > 0)
     return phrase(`sends heartbeats to ${receivers(heartbeats)} as the leader`, '§5.2')
   const [first] = inputs
@@ -113,12 +114,18 @@ const timers = {
   transfer: 'transfer',
 }
 
-function ofMessage(message: Message, raft: RaftNode | null, sends: readonly Message[]): Phrase {
+function ofMessage(
+  message: Message,
+  raft: RaftNode | null,
+  sends: readonly Message[],
+  isTranscript: boolean,
+): Phrase {
+  const name = messageName(message, isTranscript)
   const from = peerName(message.from)
   const own = raft?.currentTerm
   if ('term' in message && own !== undefined && message.term < own) {
     return phrase(
-      `ignores ${from}’s ${messageName(message)} of term ${message.term}: it is term ${own} by now`,
+      `ignores ${from}’s ${name} of term ${message.term}: it is term ${own} by now`,
       '§5.1',
     )
   }
@@ -142,7 +149,7 @@ function ofMessage(message: Message, raft: RaftNode | null, sends: readonly Mess
       return phrase(`takes ${from}’s read of ${quoted(message.key)} in, to be confirmed`, '§8')
     case 'AppendEntries':
       return phrase(
-        `takes ${from}’s ${messageName(message)}: its log ends at index ${raft === null ? 0 : lastIndex(raft.log)}`,
+        `takes ${from}’s ${name}: its log ends at index ${raft === null ? 0 : lastIndex(raft.log)}`,
         '§5.3',
       )
     case 'PreVote':
@@ -153,7 +160,7 @@ function ofMessage(message: Message, raft: RaftNode | null, sends: readonly Mess
     case 'ReadIndex':
     case 'ClientRequest':
     case 'ClientResponse':
-      return phrase(`takes ${from}’s ${messageName(message)}, and nothing changes`, null)
+      return phrase(`takes ${from}’s ${name}, and nothing changes`, null)
   }
 }
 

@@ -16,6 +16,7 @@ import { count, peerName, speed } from './words'
 export function describeRecord(
   record: Exclude<WorldRecord, { readonly type: 'step' }>,
   applied: Applied,
+  isTranscript: boolean,
 ): readonly Sentence[] {
   switch (record.type) {
     case 'crash':
@@ -47,7 +48,7 @@ export function describeRecord(
     case 'clientStep':
       return describeClientStep(record, applied)
     case 'discard':
-      return describeDiscard(record.reason, applied)
+      return describeDiscard(record.reason, applied, isTranscript)
     case 'links':
       return [describeLinks(record, applied)]
     case 'options':
@@ -55,7 +56,7 @@ export function describeRecord(
     case 'hold':
     case 'release':
     case 'duplicate':
-      return describeHandled(record, applied)
+      return describeHandled(record, applied, isTranscript)
     case 'advance':
       // Each step by hand advances the time, and the event after it matters more.
       return [{ ...network('Time', `moves on to ${record.at / 1000} ms`), isMilestone: false }]

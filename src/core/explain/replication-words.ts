@@ -26,7 +26,7 @@ export type ReplicationDecision = Extract<
 /** How entries get into logs and are committed. */
 export function describeReplication(
   decision: ReplicationDecision,
-  { isJoint, rules }: SentenceContext,
+  { isTranscript, isJoint, rules }: SentenceContext,
 ): Phrase {
   switch (decision.type) {
     case 'appended':
@@ -40,7 +40,7 @@ export function describeReplication(
       )
     case 'truncated':
       return phrase(
-        `removes ${range(decision.fromIndex, decision.toIndex)}: ` +
+        `${isTranscript === true ? 'removes' : 'replaces'} ${range(decision.fromIndex, decision.toIndex)}: ` +
           `term ${decision.oldTerm} here, term ${decision.newTerm} at the leader`,
         '§5.3',
       )

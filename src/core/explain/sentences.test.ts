@@ -89,7 +89,7 @@ const table: readonly (readonly [string, ServerDecision])[] = [
     { type: 'becameFollower', term: t(2), because: 'leaderOfTerm', from: S1, wasRole: 'follower' },
   ],
   [
-    'S2 votes for S3 in term 4: the candidate’s log ends at (9, t3), its own at (7, t2) (§5.2, §5.4.1).',
+    'S2 votes for S3 in term 4: the candidate’s log ends at index 9 in term 3, its own at index 7 in term 2 (§5.2, §5.4.1).',
     { type: 'voteGranted', to: S3, term: t(4), isPreVote: false, ...ends },
   ],
   [
@@ -113,7 +113,7 @@ const table: readonly (readonly [string, ServerDecision])[] = [
     },
   ],
   [
-    'S2 refuses S3: the candidate’s log ends at (9, t3), its own at (11, t3) (§5.4.1).',
+    'S2 refuses S3: the candidate’s log ends at index 9 in term 3, its own at index 11 in term 3 (§5.4.1).',
     {
       type: 'voteRefused',
       to: S3,
@@ -175,7 +175,7 @@ const table: readonly (readonly [string, ServerDecision])[] = [
     { type: 'appended', from: S1, prevLogIndex: i(8), added: 0, lastIndex: i(11) },
   ],
   [
-    'S2 removes 9 to 11: term 2 here, term 3 at the leader (§5.3).',
+    'S2 replaces 9 to 11: term 2 here, term 3 at the leader (§5.3).',
     { type: 'truncated', fromIndex: i(9), toIndex: i(11), oldTerm: t(2), newTerm: t(3) },
   ],
   [

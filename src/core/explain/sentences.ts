@@ -23,8 +23,8 @@ export function sentenceText({ subject, text, section }: Sentence): string {
  * else. Consecutive entries that were appended or applied in one step share a line.
  */
 export function sentencesOf(step: AppliedRecord): readonly Sentence[] {
-  const { record, applied } = step
-  if (record.type !== 'step') return describeRecord(record, applied)
+  const { record, applied, isTranscript = false } = step
+  if (record.type !== 'step') return describeRecord(record, applied, isTranscript)
   const { server } = record
   const raft = applied.world.servers[server]?.server?.raft
   const { role } = raft ?? {}
@@ -32,6 +32,7 @@ export function sentencesOf(step: AppliedRecord): readonly Sentence[] {
     self: server,
     leaderId: role?.type === 'follower' ? role.leaderId : null,
     isJoint: false,
+    isTranscript,
     rules: raft?.rules ?? applied.world.rules,
   }
   const worth = applied.decisions.filter((decision) => !isRoutine(decision))
@@ -59,7 +60,8 @@ export function sentencesOf(step: AppliedRecord): readonly Sentence[] {
     const entry = isEntry && raft !== undefined ? entryAt(raft.log, first.index) : undefined
     return {
       subject: server,
-      text: entry === undefined ? text : `${text}: ${describeEntry(entry, step.equals)}`,
+      text:
+        entry === undefined ? text : `${text}: ${describeEntry(entry, isTranscript ? ' = ' : '=')}`,
       section,
       about: aboutOf(server, first),
       kind: first.type === 'committed' ? 'commit' : 'other',

@@ -6,6 +6,7 @@ import {
   grouped,
   peerName,
   phrase,
+  positionText,
   quoted,
   type Phrase,
   type SentenceContext,
@@ -17,7 +18,10 @@ type ServiceDecision = Extract<
 >
 
 /** What happens around Raft: the store, the disk, the clients. */
-export function describeService(decision: ServiceDecision, { leaderId }: SentenceContext): Phrase {
+export function describeService(
+  decision: ServiceDecision,
+  { leaderId, isTranscript }: SentenceContext,
+): Phrase {
   switch (decision.type) {
     case 'applied':
       return applied(decision)
@@ -35,7 +39,10 @@ export function describeService(decision: ServiceDecision, { leaderId }: Sentenc
       return phrase(`refuses ${peerName(decision.client)}’s request: ${why}${known}`, section)
     }
     case 'nothingToCompact':
-      return phrase('has nothing to compact: everything applied is already in its snapshot', '§7')
+      return phrase(
+        `${isTranscript === true ? 'has nothing to compact' : 'takes no snapshot'}: everything applied is already in its snapshot`,
+        '§7',
+      )
   }
 }
 
@@ -129,11 +136,14 @@ function readAnswered({ client, key, mode, readIndex, value }: ReadAnswered): Ph
 }
 
 /** Log compaction, and the transfer of snapshots (§7). */
-export function describeSnapshot(decision: SnapshotDecision): Phrase {
+export function describeSnapshot(
+  decision: SnapshotDecision,
+  { isTranscript }: SentenceContext,
+): Phrase {
   switch (decision.type) {
     case 'compacted':
       return phrase(
-        `replaces everything up to (${decision.lastIncludedIndex}, t${decision.lastIncludedTerm}) by a snapshot of ` +
+        `replaces everything up to ${positionText(decision.lastIncludedIndex, decision.lastIncludedTerm, isTranscript)} by a snapshot of ` +
           `${characters(decision.length)}: its log begins after index ${decision.baseIndex}`,
         '§7',
       )
@@ -146,7 +156,7 @@ export function describeSnapshot(decision: SnapshotDecision): Phrase {
       )
     case 'snapshotInstalled':
       return phrase(
-        `installs ${decision.from}’s snapshot: its log starts after (${decision.lastIncludedIndex}, t${decision.lastIncludedTerm})`,
+        `installs ${decision.from}’s snapshot: its log starts after ${positionText(decision.lastIncludedIndex, decision.lastIncludedTerm, isTranscript)}`,
         '§7',
       )
     case 'snapshotNotInstalled':

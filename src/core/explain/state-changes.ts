@@ -137,7 +137,7 @@ function field(name: string, text: string): Field {
 
 function logText(log: Log): string {
   const last = lastIndex(log)
-  const end = `ends at (${last}, t${termAt(log, last) ?? 0})`
+  const end = `ends at (${last}, term ${termAt(log, last) ?? 0})`
   return log.baseIndex === 0 ? end : `from ${log.baseIndex + 1}, ${end}`
 }
 

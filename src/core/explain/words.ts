@@ -85,8 +85,15 @@ export interface SentenceContext {
   readonly leaderId: ServerId | null
   /** Whether its configuration is joint, so that both halves must agree (§6). */
   readonly isJoint: boolean
+  /** See `AppliedRecord`. */
+  readonly isTranscript?: boolean
   /** Rules that are switched off require fewer votes. */
   readonly rules: Pick<Rules, 'majorityElects' | 'bothHalvesDecide'>
+}
+
+/** The place of an entry: `index 9 in term 3`. */
+export function positionText(index: number, term: number, isTranscript = false): string {
+  return isTranscript ? `(${index}, t${term})` : `index ${index} in term ${term}`
 }
 
 export function phrase(text: string, section: string | null): Phrase {

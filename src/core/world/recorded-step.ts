@@ -1,4 +1,3 @@
-import type { Equals } from '../kv/spelling'
 import type { LogIndex, ServerId } from '../raft/index'
 import type { ClientId, Peer } from '../server/messages'
 import { apply, type Applied } from './apply'
@@ -9,8 +8,8 @@ import type { World } from './world'
 export interface AppliedRecord {
   readonly record: WorldRecord
   readonly applied: Applied
-  /** How its sentences write a put. By default as the screen does. */
-  readonly equals?: Equals
+  /** Whether its sentences go into a transcript. That keeps its wording, because programs read it. */
+  readonly isTranscript?: boolean
 }
 
 /** One record with its place in the run. */

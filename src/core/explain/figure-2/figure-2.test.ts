@@ -101,7 +101,7 @@ describe('RequestVote', () => {
     expect(linesOf(follower([1, 2, 2], 2), voteAsked(3, [9, 1]))).toEqual([
       'All 2 true: 3 > 2 is true: follower of term 3',
       'RequestVote 1 false: 3 < 3 is false',
-      'RequestVote 2 false*: votedFor is null; (9, t1) is behind (3, t2): refused',
+      'RequestVote 2 false*: votedFor is null; (9, term 1) is behind (3, term 2): refused',
       'Followers 1 done: answers S2',
       'Followers 2 false: the timer runs on',
       'State 1 done: currentTerm = 3: write 4 is out, 1 message waits for it',
@@ -134,7 +134,7 @@ describe('PreVote', () => {
       'All 2 notReached: term 3 is only asked about: nobody takes it on',
       'PreVote 1 false: 3 < 2 is false',
       'PreVote 2 false: it knows no leader',
-      'PreVote 3 false*: 3 is a term not begun here; (1, t1) is behind (2, t2): refused',
+      'PreVote 3 false*: 3 is a term not begun here; (1, term 1) is behind (2, term 2): refused',
     ])
   })
 
@@ -256,7 +256,7 @@ describe('a timer', () => {
       'Candidates 1a done*: 1 → 2',
       'Candidates 1b done: votedFor = S1',
       expect.stringMatching(/^Candidates 1c done: \d+(\.\d)? ms$/),
-      'Candidates 1d done: to S2 and S3: its log ends at (1, t1)',
+      'Candidates 1d done: to S2 and S3: its log ends at (1, term 1)',
       'Candidates 2 false: its own vote alone does not decide',
       'State 1 done: currentTerm = 2, votedFor = S1: write 2 is out, 2 messages wait for it',
     ])
@@ -272,7 +272,7 @@ describe('what changed', () => {
     expect(changes).toEqual(
       expect.arrayContaining([
         'currentTerm: 2 → 3',
-        'log: ends at (3, t2), cut from 2 → ends at (2, t3)',
+        'log: ends at (3, term 2), cut from 2 → ends at (2, term 3)',
         'commitIndex: 0 → 2',
         'lastApplied: 0 → 2',
         'leader: unknown → S2',

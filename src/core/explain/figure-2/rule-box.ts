@@ -103,9 +103,9 @@ export function messagesIn<T extends RaftMessage['type']>(
   return messages.filter((each): each is MessageOf<T> => each.type === type)
 }
 
-/** `(9, t3)`. */
+/** `(9, term 3)`. */
 export function place({ index, term }: Position): string {
-  return `(${index}, t${term})`
+  return `(${index}, term ${term})`
 }
 
 /** World or server time: `243 ms`. */

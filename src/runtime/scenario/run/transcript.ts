@@ -61,7 +61,7 @@ const untold: ReadonlySet<WorldRecord['type']> = new Set([
 
 function followedFrom({ record, applied }: RecordedStep): readonly Followed[] {
   if (untold.has(record.type)) return []
-  const says = describeStep({ record, applied, equals: ' = ' })
+  const says = describeStep({ record, applied, isTranscript: true })
   if (record.type !== 'step' && record.type !== 'boot') return [{ says, state: null }]
   const { server } = applied.world.servers[record.server] ?? {}
   const state = server == null ? null : digest(server)

@@ -98,7 +98,7 @@ describe('the stage', () => {
         "Heartbeat, S1 to S2, term 3",
         "RequestVote, S3 to S5, term 4, log ends at 9, term 3",
         "Client request, C1 to S1, y=8",
-        "AppendEntries response, S2 to S1, stored up to 11",
+        "AppendEntries reply, S2 to S1, stored up to 11",
         "AppendEntries, S1 to S5, 4 entries",
       ]
     `)

@@ -14,12 +14,12 @@ describe('messages of members, snapshots and reads', () => {
     expect([...new Set(flights.map(spokenFlight))]).toEqual([
       'Client read, C1 to S1, get x',
       'InstallSnapshot, S1 to S5, snapshot through 8, from 0 on',
-      'InstallSnapshot response, S5 to S1, has 16',
+      'InstallSnapshot reply, S5 to S1, has 16',
       expect.stringMatching(/^PreVote, S3 to S[14], term 4, log ends at 13, term 3$/),
       expect.stringMatching(/^PreVote, S3 to S[14], term 4, log ends at 13, term 3$/),
-      'PreVote response, S4 to S3, refused',
+      'PreVote reply, S4 to S3, refused',
       'ReadIndex, S2 to S1, read 1',
-      'ReadIndex response, S1 to S2, index 12',
+      'ReadIndex reply, S1 to S2, index 12',
       'TimeoutNow, S1 to S4, term 3',
     ])
   })
