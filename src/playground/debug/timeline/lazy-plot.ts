@@ -42,6 +42,7 @@ export function plotFrom(world: World): LazyPlot {
 }
 
 export function plotWithStep(before: LazyPlot, step: RecordedStep): LazyPlot {
+  if (before === noPlot) return before
   const { world } = step.applied
   const waiting = before.state.type === 'folded' ? 1 : before.waiting + 1
   if (waiting > maxWaiting) return plotFrom(world)

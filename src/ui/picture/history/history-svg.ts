@@ -9,6 +9,7 @@ import {
 } from '../../../judge/linearizability/explain-history'
 import { flatHistory } from '../../../judge/linearizability/history'
 import type { Recorded } from '../../../playground/debug/debugger'
+import { noPlot } from '../../../playground/debug/timeline/lazy-plot'
 import { extendTimeline, newTimeline } from '../../../playground/debug/timeline/timeline'
 import { count } from '../../../core/explain/words'
 import { emptyMap } from '../../../core/lib/persistent-map'
@@ -56,7 +57,7 @@ export function historySvg(history: ExplainedHistory, bands: readonly Band[] = [
 export function runHistorySvg({ header, records, stood }: Recorded, isReplayExact = true): string {
   let world = newWorld(header)
   let clients = clientHistoryFrom(world)
-  let timeline = newTimeline(world)
+  let timeline = { ...newTimeline(world), plot: noPlot }
   for (const record of records) {
     const step = recordedStep(pausedIfForked(world, stood), record)
     ;({ world } = step.applied)

@@ -1,4 +1,4 @@
-import { memo, useLayoutEffect, useRef, useState } from 'react'
+import { memo, useLayoutEffect, useRef, useState, type ReactNode } from 'react'
 
 import type { StoryStep } from '../../../playground/debug/story/story-step'
 import { lookAtEvent } from '../../../playground/store/selection-store'
@@ -15,17 +15,37 @@ import { VoteTable } from './VoteTable'
 /** The steps of the shown branch, oldest first, or on request its single events. It fills its box and scrolls in it. */
 export function StoryList() {
   const [isAll, setAll] = useState(false)
+  const wasPressed = useRef(false)
+  // The button is drawn anew in the other list, and keeps the focus.
+  const keepFocus = (button: HTMLButtonElement | null) => {
+    if (button === null || !wasPressed.current) return
+    wasPressed.current = false
+    button.focus({ preventScroll: true })
+  }
+  const press = () => {
+    wasPressed.current = true
+    setAll(!isAll)
+  }
+  const toggle = (
+    <button ref={keepFocus} type="button" className={styles.more} onClick={press}>
+      {isAll ? 'Back to the story' : 'Show every event'}
+    </button>
+  )
   return (
     <div className={styles.story}>
-      {isAll ? <AllEvents /> : <Steps />}
-      <button type="button" className={styles.more} onClick={() => setAll(!isAll)}>
-        {isAll ? 'Back to the story' : 'Show every event'}
-      </button>
+      {isAll ? (
+        <>
+          <AllEvents />
+          {toggle}
+        </>
+      ) : (
+        <Steps end={toggle} />
+      )}
     </div>
   )
 }
 
-function Steps() {
+function Steps({ end }: { readonly end: ReactNode }) {
   const { steps, current } = useStory()
   const isLive = useFrameStore(useStores().debugStore, ({ moment }) => moment === null)
   const { paneProps } = useFollow(isLive, isLive ? steps : steps[current]?.key)
@@ -45,6 +65,7 @@ function Steps() {
           ))}
         </ol>
       )}
+      {end}
     </div>
   )
 }

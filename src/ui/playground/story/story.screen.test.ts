@@ -91,19 +91,20 @@ describe('the story', () => {
       '4 S1 times out: it has not heard from a leader of term 0 §5.2',
       '4 S1 becomes a candidate in term 1 and votes for itself §5.2',
       '6 S2 moves to term 1 after a message from S1 §5.1',
-      '6 S2 votes for S1 in term 1: both logs end at (0, t0) §5.2, §5.4.1',
+      '6 S2 votes for S1 in term 1: both logs end at index 0 in term 0 §5.2, §5.4.1',
       '8 S1 counts S2’s vote: 2 of 2 votes, needs 2 §5.2',
       '8 S1 leads term 1 with 2 of 2 votes §5.2 Why',
     ])
     const rows = textsOf('li > button:first-child')
     await app.press(/S2 votes/u)
     await seesTexts('li[aria-current=step]', [
-      '6 S2 votes for S1 in term 1: both logs end at (0, t0) §5.2, §5.4.1 Why',
+      '6 S2 votes for S1 in term 1: both logs end at index 0 in term 0 §5.2, §5.4.1 Why',
     ])
     await seesTexts('li > button:first-child', rows)
     app.viewStore.setState({ selection: { type: 'server', server: serverId('S2') } })
     await becomes(() => all('li[data-selected=true]').length, 2)
     await app.press('Back to the story')
+    await becomes(() => document.activeElement?.textContent, 'Show every event')
     await seesTexts('li[data-later=true]', ['S1 wins term 1 with 2 of 2 votes Votes'])
   })
 
@@ -122,7 +123,7 @@ describe('the events of a selection', () => {
     await seesTexts('h3, li', [
       'Events at S2',
       '19 appends 1 entry from S1: its log now ends at index 1 §5.3',
-      '7 votes for S1 in term 1: both logs end at (0, t0) §5.2, §5.4.1',
+      '7 votes for S1 in term 1: both logs end at index 0 in term 0 §5.2, §5.4.1',
       '7 moves to term 1 after a message from S1 §5.1',
     ])
     await app.press(/votes for S1/u)

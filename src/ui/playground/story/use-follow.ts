@@ -26,7 +26,7 @@ export function useFollow(isLive: boolean, news: unknown): Follow {
     if (pane === null || isHeld) return undefined
     const follow = () => {
       if (!isLive) reveal(pane, pane.querySelector('[aria-current]'))
-      else if (!hasScrolledAway.current) pane.scrollTop = pane.scrollHeight
+      else if (!hasScrolledAway.current) reveal(pane, pane.querySelector('ol > :last-child'))
     }
     follow()
     // The pane may get its size later, in a tab that was hidden.
@@ -37,7 +37,7 @@ export function useFollow(isLive: boolean, news: unknown): Follow {
   const paneProps: Follow['paneProps'] = {
     ref,
     onScroll({ currentTarget: { scrollHeight, scrollTop, clientHeight } }) {
-      hasScrolledAway.current = scrollHeight - scrollTop - clientHeight > margin
+      hasScrolledAway.current = scrollHeight - scrollTop - clientHeight > 2 * margin
     },
     onPointerEnter: ({ pointerType }) => setInside(pointerType === 'mouse'),
     onPointerLeave: () => setInside(false),
