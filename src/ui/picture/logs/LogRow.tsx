@@ -11,7 +11,7 @@ import { LogNotes, LogValues } from './LogState'
 import type { Copies } from './copies'
 import { progressText } from './entry-words'
 import { smallWidth, widthOfCell, type LogLayout } from './log-layout'
-import type { Aside, Piece } from './log-rows'
+import { noteLines, type Aside, type Piece } from './log-rows'
 import { rangeText } from './log-texts'
 import { cellOf, storedOn, type Cell, type Disks, type LogsView } from './log-view'
 import { serialText, snapshotTexts, type NotesColumn } from './slide-texts'
@@ -106,7 +106,7 @@ function RowName({ row, grid, spec: { parts } }: LogRowProps) {
 }
 
 function Ghosts(props: Aside & { readonly layout: LogLayout; readonly hasTerms: boolean }) {
-  const { ghosts, lines, layout, hasTerms } = props
+  const { ghosts, layout, hasTerms } = props
   return (
     <div>
       {ghosts.map((ghost, i) => (
@@ -121,7 +121,7 @@ function Ghosts(props: Aside & { readonly layout: LogLayout; readonly hasTerms: 
         </span>
       ))}
       <small>
-        {lines.map((line) => (
+        {noteLines(props, layout).map((line) => (
           <span key={line}>{`${line} `}</span>
         ))}
       </small>

@@ -68,16 +68,21 @@ function ghostsOf({ gone }: LogChange, { bareTerm }: PictureSpec, most: number):
   const ghosts = all.filter((ghost) => chosen.includes(ghost))
   const last = lastIndex(log)
   const more = ghosts.reduce((left, { times }) => left - times, last - first + 1)
-  const verb = more > 0 ? `+${more}, were` : ghosts.length > 1 ? 'were' : 'was'
-  return { ghosts, lines: [`${verb} at`, `index ${rangeText(first, last)}`] }
+  const indexes = `index ${rangeText(first, last)}`
+  if (more > 0) return { ghosts, lines: [`and ${more} more`, `at ${indexes}`] }
+  return { ghosts, lines: [ghosts.length > 1 ? 'were at' : 'was at', indexes] }
+}
+
+/** The note in two lines, or in one where rows are too low for two. */
+export function noteLines({ lines }: Aside, { rowHeight }: LogLayout): readonly string[] {
+  return rowHeight < 25 ? [lines.join(' ')] : lines
 }
 
 /** The width of the column after the entries, or 0 if no row has anything there. */
 export function asideWidth(rows: readonly Row[], layout: LogLayout): number {
   const widths = rows.map(({ aside }) => {
     if (aside === null) return 0
-    const lines = layout.form === 'flat' ? [aside.lines.join(' ')] : aside.lines
-    const note = Math.max(...lines.map((line) => smallWidth(line, layout)))
+    const note = Math.max(...noteLines(aside, layout).map((line) => smallWidth(line, layout)))
     return aside.ghosts.reduce((sum, ghost) => sum + widthOfCell(ghost, layout), note + layout.gap)
   })
   return Math.max(0, ...widths)
@@ -159,9 +164,11 @@ export function wishesOf(
     const isShared = own.length > 0 && own.every(({ span }) => span > 1)
     const width = Math.max(isShared ? layout.narrow : layout.wide, label, ...needs)
     if (own.length === 0) return { width, rank: 'none' }
-    const isUrgent = column.first === conflict || own.some(({ type }) => type === 'snapshot')
+    // A snapshot over several columns has room for its name anyway.
+    const isSnapshot = own.some(({ type, span }) => type === 'snapshot' && span < 3)
+    const isUrgent = column.first === conflict || isSnapshot
     if (isUrgent || column.last > column.first) return { width, rank: 'urgent' }
-    const isBookkeeping = own.every(({ text, retryOf }) => isQuiet(text) || retryOf !== undefined)
+    const isBookkeeping = own.every(({ type, text }) => type === 'snapshot' || isQuiet(text))
     return { width, rank: isBookkeeping ? 'quiet' : 'command' }
   })
 }

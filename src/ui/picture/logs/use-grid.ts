@@ -128,7 +128,9 @@ function planGrid({ world, before, view, spec, head }: Pictured, box: Size) {
   const { columnOf, indexOf } = foldsOf(logs)
   const start = columnOf(view.start)
   const lastEntry = Math.max(view.end, ...logs.map(({ log }) => lastIndex(log)))
-  const end = Math.max(columnOf(lastEntry), start + minColumns - 1)
+  // Ghosts take the place of the empty columns.
+  const least = logs.some(({ aside }) => aside !== null) ? 1 : minColumns
+  const end = Math.max(columnOf(lastEntry), start + least - 1)
   const count = end - start + 1
   const drawnIn = (places: readonly Place[]) => {
     const columns = places.map((place): Column => {

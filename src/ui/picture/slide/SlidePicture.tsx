@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react'
 
-import { LogGrid } from '../logs/LogGrid'
 import { Logs } from '../logs/Logs'
 import { Region, lazy } from '../../parts/Region'
 import {
@@ -14,6 +13,9 @@ import { useStores } from '../../parts/stores'
 import { PictureKey } from '../stage/PictureKey'
 import { SlideStage } from '../stage/SlideStage'
 import styles from './SlidePicture.module.css'
+
+// A lesson doesn't need the story of a run.
+const LogGrid = lazy(async () => ({ default: (await import('../logs/LogGrid')).LogGrid }))
 
 const SlideHistory = lazy(async () => ({
   default: (await import('../history/SlideHistory')).SlideHistory,
