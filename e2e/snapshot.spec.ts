@@ -24,7 +24,7 @@ test('a follower that missed what was compacted installs the snapshot, and keeps
   const { snapshot } = await raft.server(leader.id)
   const through = snapshot?.lastIncludedIndex ?? 0
   expect(through).toBeGreaterThan(40)
-  await expect(view.logs).toContainText(`1 to ${through} in a snapshot`)
+  await expect(view.logs).toContainText(`1–${through}`)
 
   await raft.restart(behind)
   await debug.fire(leader.id, 'heartbeat')

@@ -16,7 +16,7 @@ export class Panes {
   /** The texts in the logs that don't fit into their cells. */
   clippedTexts(): Promise<readonly string[]> {
     return this.page
-      .locator('[data-entry] > span > span, [data-values] > div')
+      .locator('[data-entry] > span:not([data-mark]), [data-values] > div')
       .evaluateAll((texts) =>
         texts.filter((text) => text.scrollWidth > text.clientWidth).map((text) => text.textContent),
       )

@@ -1,46 +1,23 @@
-const entry = { x: -10, y: -8, width: 20, height: 11, rx: 2 }
-const filled = <rect {...entry} fill="var(--t1)" stroke="var(--cell-edge)" />
-const bar = <path d="M-10 6.5h20" stroke="var(--text)" strokeWidth="3" />
-const retry = (
-  <path
-    d="M4 1.2a4.2 4.2 0 1 1-1-4L4.3-1.6M4.5-4.6v3.2H1.3"
-    fill="none"
-    stroke="currentColor"
-    strokeWidth="1.3"
-  />
-)
+const entry = { x: -9, y: -6.5, width: 18, height: 13, rx: 3 }
+const dashed = { ...entry, fill: 'none', strokeDasharray: '3 2' }
 
 const shapes = {
-  retry,
-  snapshot: (
+  committed: <rect {...entry} fill="var(--t1)" />,
+  stored: <rect {...dashed} stroke="var(--t1)" />,
+  changed: (
     <>
-      <path d="M-10-6h20m-20 3.5h20M-10 1h20" stroke="var(--muted)" strokeWidth="1.5" />
-      {bar}
+      <rect x="-7" y="-5" width="14" height="10" rx="2" fill="var(--t1)" />
+      <rect x="-10" y="-8" width="20" height="16" rx="4" fill="none" stroke="var(--text)" />
     </>
   ),
-  committed: (
+  gone: (
     <>
-      {filled}
-      {bar}
+      <rect {...dashed} stroke="var(--bad)" />
+      <path d="M-5 0H5" stroke="var(--bad)" strokeWidth="2" />
     </>
   ),
-  unknown: (
-    <>
-      {filled}
-      <path d="M-10 5h20m-20 3h20" stroke="var(--text)" />
-    </>
-  ),
-  stored: <rect {...entry} y={-6} fill="none" stroke="var(--text)" strokeDasharray="3 2" />,
-  term: (
-    <>
-      <rect {...entry} height={16} fill="var(--t1)" />
-      <text y="4" fontSize="11" textAnchor="middle" fill="var(--on-strong)">
-        1
-      </text>
-    </>
-  ),
-  matchIndex: <circle r="4.5" fill="var(--leader)" />,
-  nextIndex: <path d="M0-5l5 9h-10z" fill="var(--leader)" />,
+  matchIndex: <circle r="4.5" fill="var(--text)" />,
+  nextIndex: <path d="M0-5l5 9h-10z" fill="var(--text)" />,
   cut: <path d="M-11 0h5M6 0h5M-3-3l6 6m0-6l-6 6" stroke="var(--bad)" strokeWidth="1.75" />,
   lease: <path d="M0-6.5a6.5 6.5 0 1 1-6.5 6.5" fill="none" stroke="var(--ok)" strokeWidth="2.5" />,
   timer: (
@@ -49,15 +26,6 @@ const shapes = {
 }
 
 export type MarkKind = keyof typeof shapes
-
-/** The sign of a command that a client has sent again. */
-export function RetryGlyph() {
-  return (
-    <svg width="11" height="11" viewBox="-5.5 -5.5 11 11" aria-hidden="true">
-      {retry}
-    </svg>
-  )
-}
 
 /** A sample of a mark in the logs or on the stage, for legends. */
 export function MarkGlyph({ kind }: { readonly kind: MarkKind }) {

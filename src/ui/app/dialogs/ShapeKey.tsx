@@ -60,11 +60,10 @@ const messages: readonly (readonly [Message, string])[] = [
 
 const marks: readonly (readonly [MarkKind, string])[] = [
   ['cut', 'cut link; an arrow if only one direction is cut'],
-  ['term', 'an entry: its term and its command; a new leader’s no-op has no command'],
-  ['stored', 'an entry that is not committed'],
-  ['committed', 'the bar marks committed entries'],
-  ['unknown', 'committed, but this server does not know that yet'],
-  ['snapshot', 'entries that a snapshot has replaced'],
+  ['committed', 'a solid entry: this server knows that it is committed'],
+  ['stored', 'a dashed entry: not committed, or this server does not know that yet'],
+  ['changed', 'an outline: the entry is new or newly committed in this step'],
+  ['gone', 'struck out: the entry was replaced or lost in this step'],
   ['matchIndex', 'matchIndex: the last entry that the leader knows is stored there'],
   ['nextIndex', 'nextIndex: the next entry that the leader sends'],
 ]

@@ -16,7 +16,7 @@ import type { Request } from '../../../core/world/request'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
 import { plainHeader } from '../../../core/world/testing/header'
 import type { World } from '../../../core/world/world'
-import { cellText } from '../../picture/stage/MiniLog'
+import { cellText } from '../../picture/logs/log-texts'
 import { greeting } from './FirstRunPage'
 import {
   committedIn,
@@ -114,7 +114,7 @@ describe('the first writes of a first visit', () => {
     expect(valuesIn(world())).toEqual({ x: '1', y: '2' })
     const log = leaderIn(world())?.raft.log
     const cells = log && entriesBetween(log, firstIndex(log), lastIndex(log)).map(cellText)
-    expect(cells).toEqual(['', '', 'x=1', 'y=2'])
+    expect(cells).toEqual(['no-op', 'session', 'x=1', 'y=2'])
   })
 
   it('are none where something was asked for or written', async () => {

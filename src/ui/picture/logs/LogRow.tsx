@@ -13,7 +13,7 @@ import { progressText } from './entry-words'
 import { smallWidth, widthOfCell, type LogLayout } from './log-layout'
 import { noteLines, type Aside, type Piece } from './log-rows'
 import { rangeText } from './log-texts'
-import { cellOf, storedOn, type Cell, type Disks, type LogsView } from './log-view'
+import { cellOf, isSolid, storedOn, type Cell, type Disks, type LogsView } from './log-view'
 import { serialText, snapshotTexts, type NotesColumn } from './slide-texts'
 import type { Grid } from './use-grid'
 
@@ -193,9 +193,7 @@ function entryProps(props: LogRowProps, piece: Piece, width: number): Partial<Lo
     isQuiet,
     times,
     form: isWide ? grid.layout.form : 'narrow',
-    // A crashed server knows nothing, but its disk has lost nothing.
-    isCommitted:
-      !hasCommit || cell.seal === 'known' || (row.status === 'down' && cell.state === 'committed'),
+    isCommitted: !hasCommit || isSolid(row, cell),
     mark: isTorn ? 'torn' : isNew ? 'new' : undefined,
     subtitle: isWide ? serial : '',
     isCounted: copies?.index === first && copies.term === entry.term,

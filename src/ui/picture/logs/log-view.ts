@@ -209,6 +209,11 @@ export function cellOf(
   }
 }
 
+/** Whether a cell is drawn solid. A crashed server knows nothing, but its disk has lost nothing. */
+export function isSolid({ status }: RowView, { seal, state }: Cell): boolean {
+  return seal === 'known' || (status === 'down' && state === 'committed')
+}
+
 /** The log on each server's disk. */
 export type Disks = Readonly<Record<string, Log>>
 

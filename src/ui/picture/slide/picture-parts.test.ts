@@ -73,7 +73,7 @@ describe('a server’s label and name', () => {
 })
 
 it.each([
-  ['', ['election timer', 'entry of term 1', 'committed']],
+  ['', ['election timer', 'committed']],
   ['hide ring terms', ['committed']],
   ['hide timers terms commit', []],
 ])('lists in the legend only what is drawn: %s', async (after, words) => {

@@ -1,19 +1,8 @@
-import { shortOperation } from '../../../core/explain/words'
-import { decodeCommand } from '../../../core/kv/command'
-import {
-  entryAt,
-  firstIndex,
-  lastIndex,
-  logIndex,
-  serverId,
-  type Entry,
-} from '../../../core/raft/index'
-import type { World } from '../../../core/world/world'
-import { fitText } from '../logs/log-texts'
-import { cellOf, logsView, rowView } from '../logs/log-view'
-import { tintOf } from '../../parts/server-view'
-import { useStores } from '../../parts/stores'
-import { useFrameStore } from '../../parts/use-frame-store'
+import { entryAt, firstIndex, lastIndex, logIndex, serverId } from '../../../core/raft/index'
+import { EntryCell } from '../logs/EntryCell'
+import { cellText, fitText } from '../logs/log-texts'
+import { cellOf, isSolid, logsView, rowView } from '../logs/log-view'
+import { useLogsWorld } from '../logs/use-logs'
 import styles from './MiniLog.module.css'
 
 interface MiniLogProps {
@@ -22,58 +11,21 @@ interface MiniLogProps {
   readonly room: number
 }
 
-/**
- * A server's newest entries in small, above a bar that marks the committed ones. The bar is hollow where the
- * server doesn't know that they are.
- */
-export function MiniLog({ server, room }: MiniLogProps) {
-  const { clusterStore } = useStores()
-  const cells = useFrameStore(clusterStore, (state) => newest(state.world, server))
-  return (
-    <span className={styles.log}>
-      {cells.map((cell) => {
-        const [index, term, seal, text] = cell.split(' ', 4)
-        return (
-          <span
-            key={index}
-            className={styles.cell}
-            data-tint={tintOf(Number(term))}
-            data-seal={seal}
-          >
-            {fitText(text ?? '', room)}
-          </span>
-        )
-      })}
-    </span>
-  )
-}
-
 const shown = 2
 
-/** The last entries as `index term seal text`. They are text so that equal logs compare as equal. */
-function newest(world: World | null, server: string): readonly string[] {
-  const id = serverId(server)
-  if (world?.servers[id] === undefined) return []
+/** A server's newest entries in small. */
+export function MiniLog({ server, room }: MiniLogProps) {
+  const { world } = useLogsWorld()
   const view = logsView(world)
-  const row = rowView(world, id)
-  const { log } = row
-  const last = lastIndex(log)
-  const cells: string[] = []
-  for (let index = Math.max(firstIndex(log), last - shown + 1); index <= last; index++) {
-    const entry = entryAt(log, logIndex(index))
-    if (entry === undefined) continue
-    const seal = cellOf(row, view, index, false)?.seal ?? 'none'
-    const text = cellText(entry).replaceAll(' ', '\u00a0')
-    cells.push(`${index} ${entry.term} ${seal} ${text}`)
-  }
-  return cells
-}
-
-/** Only what a new visitor can read: a no-op or a session has no text, and setting an absent key reads as a put. */
-export function cellText(entry: Entry): string {
-  const command = entry.type === 'command' ? decodeCommand(entry.command) : null
-  if (command?.type !== 'operation') return ''
-  const { operation } = command
-  const isCreate = operation.type === 'cas' && operation.expected === null
-  return isCreate ? shortOperation({ ...operation, type: 'put' }) : shortOperation(operation)
+  const row = rowView(world, serverId(server))
+  const first = Math.max(firstIndex(row.log), lastIndex(row.log) - shown + 1)
+  const cells = Array.from({ length: shown }, (_, i) => {
+    const index = first + i
+    const entry = entryAt(row.log, logIndex(index))
+    const cell = cellOf(row, view, index, false)
+    if (entry === undefined || cell === null) return null
+    const text = fitText(cellText(entry), room)
+    return <EntryCell key={index} term={entry.term} text={text} isCommitted={isSolid(row, cell)} />
+  })
+  return <span className={styles.log}>{cells}</span>
 }

@@ -1,8 +1,7 @@
 import type { PicturePart } from '../../../runtime/scenario/language/picture-parts'
 import { partitionOf } from '../../../core/world/partition'
 import type { World } from '../../../core/world/world'
-import { retriesIn } from '../logs/log-story'
-import { cellOf, logsView, rowView, type LogsView } from '../logs/log-view'
+import { cellOf, isSolid, logsView, rowView, type LogsView } from '../logs/log-view'
 import { useSelectedLeader } from '../logs/use-logs'
 import { MarkGlyph, type MarkKind } from '../../parts/MarkGlyph'
 import { usePicture, type Parts } from '../../parts/picture-context'
@@ -20,12 +19,8 @@ interface PictureKeyProps {
 const markWords: readonly (readonly [MarkKind, string, ...PicturePart[]])[] = [
   ['timer', 'election timer', 'ring', 'timers'],
   ['lease', 'lease', 'ring'],
-  ['term', 'entry of term 1', 'logs', 'terms'],
-  ['snapshot', 'in a snapshot', 'logs'],
   ['committed', 'committed', 'logs', 'commit'],
-  ['unknown', 'committed, not known here', 'logs', 'commit'],
   ['stored', 'not known committed', 'logs', 'commit'],
-  ['retry', 'retry', 'logs'],
   ['matchIndex', 'matchIndex', 'logs'],
   ['nextIndex', 'nextIndex', 'logs'],
   ['cut', 'cut link', 'ring', 'links'],
@@ -35,7 +30,6 @@ const markWords: readonly (readonly [MarkKind, string, ...PicturePart[]])[] = [
 export function legendOf(marks: ReadonlySet<MarkKind>, parts: Parts) {
   return markWords
     .filter(([kind, , ...needed]) => marks.has(kind) && needed.every((part) => parts.has(part)))
-    .filter(([kind]) => kind !== 'snapshot' || !parts.has('snapshot'))
     .map(([kind, words]) => ({ kind, words }))
 }
 
@@ -69,25 +63,20 @@ export function PictureKey({ view: room }: PictureKeyProps) {
   )
 }
 
-const sealMarks = { none: 'stored', known: 'committed', unknown: 'unknown' } as const
 const lastColumns = 16
 
 export function marksIn(world: World, view: LogsView, hasLease = false): ReadonlySet<MarkKind> {
   const marks = new Set<MarkKind>()
   for (const id of view.servers) {
     const row = rowView(world, id, view.marked)
-    const isRetryMarked = !view.isLocal || world.rules.executeOnce
-    if (isRetryMarked && retriesIn(row.log, [view.end]).size > 0) marks.add('retry')
     if (row.role === 'follower' || row.role === 'candidate') marks.add('timer')
     const slot = world.servers[id]
     if (hasLease && slot && (leaseLeft(slot, world.at) ?? 0) > 0) marks.add('lease')
     if (row.matchIndex !== null) marks.add('matchIndex').add('nextIndex')
     for (let index = Math.max(view.start, view.end - lastColumns); index <= view.end; index++) {
       const cell = cellOf(row, view, index, false)
-      if (cell?.state === 'snapshot') marks.add('snapshot')
-      else if (cell !== null) marks.add('term')
-      if (cell?.state === 'stored' || (cell?.state !== 'snapshot' && cell && cell.seal !== 'none'))
-        marks.add(sealMarks[cell.seal])
+      if (cell !== null && index > row.snapshotIndex)
+        marks.add(isSolid(row, cell) ? 'committed' : 'stored')
     }
   }
   if (world.links.cuts.length > 0 && partitionOf(world).length === 0) marks.add('cut')

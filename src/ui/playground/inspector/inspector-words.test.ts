@@ -53,14 +53,12 @@ describe('messages in words', () => {
 describe('the legend', () => {
   it('holds what is on the screen', () => {
     expect([...marksIn(world, logsView(world))].toSorted().join(' ')).toBe(
-      'committed cut matchIndex nextIndex stored term timer unknown',
+      'committed cut matchIndex nextIndex stored timer',
     )
   })
 
   it('holds nothing else', () => {
     const onSlide = logsView(world, { isLocal: true, showsProgress: false })
-    expect([...marksIn(world, onSlide)].toSorted().join(' ')).toBe(
-      'committed cut stored term timer',
-    )
+    expect([...marksIn(world, onSlide)].toSorted().join(' ')).toBe('committed cut stored timer')
   })
 })
