@@ -9,11 +9,18 @@ import { LogCell, type LogCellProps } from './LogCell'
 import styles from './LogGrid.module.css'
 import { LogNotes, LogValues } from './LogState'
 import type { Copies } from './copies'
-import { progressText } from './entry-words'
 import { smallWidth, widthOfCell, type LogLayout } from './log-layout'
 import { noteLines, type Aside, type Piece } from './log-rows'
 import { rangeText } from './log-texts'
-import { cellOf, isSolid, storedOn, type Cell, type Disks, type LogsView } from './log-view'
+import {
+  cellOf,
+  isSolid,
+  progressText,
+  storedOn,
+  type Cell,
+  type Disks,
+  type LogsView,
+} from './log-view'
 import { serialText, snapshotTexts, type NotesColumn } from './slide-texts'
 import type { Grid } from './use-grid'
 

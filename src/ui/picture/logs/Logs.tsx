@@ -1,4 +1,4 @@
-import { useEffect, useEffectEvent, type KeyboardEvent } from 'react'
+import { useEffect, useEffectEvent, type ComponentType, type KeyboardEvent } from 'react'
 
 import { lastIndex, logIndex, serverId, type ServerId } from '../../../core/raft/index'
 import { select, type Selection } from '../../../playground/store/selection-store'
@@ -8,10 +8,8 @@ import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { variablesOf } from './LogCell'
 import styles from './LogGrid.module.css'
-import { LogOverview } from './LogOverview'
 import { LogRow, LogAxis, LogCopies, type Shared } from './LogRow'
 import { copiesOf } from './copies'
-import { selectionWords } from './entry-words'
 import { moveInGrid } from './grid-keys'
 import { disksOf, logsView, type LogsView } from './log-view'
 import { notesColumn } from './slide-texts'
@@ -27,13 +25,15 @@ export interface LogsProps {
   readonly only?: ServerId
   /** What differs from this earlier world is marked. Null marks nothing, and undefined means that it is loading. */
   readonly before: World | null | undefined
+  /** The line below the logs. It is passed in, so that a lesson doesn't load it. */
+  readonly Foot?: ComponentType<PartProps> | undefined
 }
 
 /**
  * All logs, aligned by index, as large as their box allows. Only the visible columns are drawn, so the length of a
  * log doesn't matter. The table is one tab stop, and the arrow keys move the selected entry.
  */
-export function Logs({ size, only, showsTerms = false, before }: LogsProps) {
+export function Logs({ size, only, showsTerms = false, before, Foot }: LogsProps) {
   const isSlide = size !== undefined
   const { world, isBusy } = useLogsWorld()
   const { parts, isAsking } = usePicture()
@@ -65,12 +65,12 @@ export function Logs({ size, only, showsTerms = false, before }: LogsProps) {
           <LogTable world={world} view={view} grid={grid} />
         </div>
       </div>
-      {!isSlide && <LogFoot world={world} view={view} grid={grid} />}
+      {Foot && <Foot world={world} view={view} grid={grid} />}
     </section>
   )
 }
 
-interface PartProps {
+export interface PartProps {
   readonly world: World | null
   readonly view: LogsView
   readonly grid: Grid
@@ -170,34 +170,4 @@ function pick(target: EventTarget): Selection | null {
   if (row !== undefined) return { type: 'server', server: serverId(row) }
   if (server === undefined) return null
   return { type: 'entry', server: serverId(server), index: logIndex(Number(column)) }
-}
-
-/** The small print about what is selected, and the strip of a long log. */
-function LogFoot({ world, view, grid }: PartProps) {
-  const selection = useFrameStore(useStores().viewStore, (state) => state.selection)
-  const words = world && selectionWords(world, selection)
-  return (
-    <div className={styles.foot}>
-      {words && (
-        <p className={styles.readout} title={words.text} data-testid="log-readout">
-          <b>{words.name}</b> {words.text}
-        </p>
-      )}
-      {grid.scroll.overflow > 0 && (
-        <LogOverview
-          log={view.reference}
-          start={view.start}
-          end={grid.end}
-          firstSeen={grid.firstSeen}
-          seen={grid.lastSeen - grid.firstSeen + 1}
-          onGo={grid.centre}
-        />
-      )}
-      {!grid.scroll.isFollowing && (
-        <button type="button" className={styles.follow} onClick={() => grid.scroll.scrollTo(null)}>
-          Follow
-        </button>
-      )}
-    </div>
-  )
 }

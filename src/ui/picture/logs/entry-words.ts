@@ -8,6 +8,7 @@ import {
   cellOf,
   disksOf,
   logsView,
+  progressText,
   rowView,
   storedOn,
   type LogsView,
@@ -87,15 +88,6 @@ export function selectionWords(
   const marks = row.role === 'leader' ? '; ● matchIndex, ▲ nextIndex' : ''
   const text = `${count(lastIndex(row.log), 'entry', 'entries')}, ${progressText(row)}${marks}`
   return { name: server, text }
-}
-
-/** How far a server has committed and applied its log. */
-export function progressText(row: RowView): string {
-  if (row.status === 'down') return 'on disk'
-  if (row.status !== 'up') return row.status
-  return row.lastApplied === row.commitIndex
-    ? `commit ${row.commitIndex}`
-    : `applied ${row.lastApplied} of ${row.commitIndex}`
 }
 
 /** `snapshot through 120, term 3`. */

@@ -301,3 +301,12 @@ function emptyRow(id: ServerId): RowView {
     nextIndex: null,
   }
 }
+
+/** How far a server has committed and applied its log. */
+export function progressText(row: RowView): string {
+  if (row.status === 'down') return 'on disk'
+  if (row.status !== 'up') return row.status
+  return row.lastApplied === row.commitIndex
+    ? `commit ${row.commitIndex}`
+    : `applied ${row.lastApplied} of ${row.commitIndex}`
+}

@@ -1,8 +1,19 @@
-import { entryAt, firstIndex, lastIndex, logIndex, serverId } from '../../../core/raft/index'
+import {
+  emptyLog,
+  entryAt,
+  firstIndex,
+  lastIndex,
+  logIndex,
+  serverId,
+  type Log,
+} from '../../../core/raft/index'
+import { committedThrough } from '../../../core/world/committed'
+import { logOf } from '../../../core/world/queries'
+import type { World } from '../../../core/world/world'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
 import { EntryCell } from '../logs/EntryCell'
 import { cellText, fitText } from '../logs/log-texts'
-import { cellOf, isSolid, logsView, rowView } from '../logs/log-view'
-import { useLogsWorld } from '../logs/use-logs'
 import styles from './MiniLog.module.css'
 
 interface MiniLogProps {
@@ -15,17 +26,24 @@ const shown = 2
 
 /** A server's newest entries in small. */
 export function MiniLog({ server, room }: MiniLogProps) {
-  const { world } = useLogsWorld()
-  const view = logsView(world)
-  const row = rowView(world, serverId(server))
-  const first = Math.max(firstIndex(row.log), lastIndex(row.log) - shown + 1)
+  const { log, solid } = useFrameStore(useStores().clusterStore, ({ world }) =>
+    logIn(world, server),
+  )
+  const first = Math.max(firstIndex(log), lastIndex(log) - shown + 1)
   const cells = Array.from({ length: shown }, (_, i) => {
     const index = first + i
-    const entry = entryAt(row.log, logIndex(index))
-    const cell = cellOf(row, view, index, false)
-    if (entry === undefined || cell === null) return null
+    const entry = entryAt(log, logIndex(index))
+    if (entry === undefined) return null
     const text = fitText(cellText(entry), room)
-    return <EntryCell key={index} term={entry.term} text={text} isCommitted={isSolid(row, cell)} />
+    return <EntryCell key={index} term={entry.term} text={text} isCommitted={index <= solid} />
   })
   return <span className={styles.log}>{cells}</span>
+}
+
+/** A server's log, and its last solid entry. A crashed server knows nothing, but its disk has lost nothing. */
+function logIn(world: World | null, server: string): { readonly log: Log; readonly solid: number } {
+  const slot = world?.servers[serverId(server)]
+  if (world === null || slot === undefined) return { log: emptyLog, solid: 0 }
+  const log = logOf(slot)
+  return { log, solid: slot.server?.raft.commitIndex ?? committedThrough(world, log) }
 }
