@@ -41,10 +41,11 @@ export async function showAside(
   const isDrawn =
     ':has([data-server][data-role], [data-view=logs] [data-head], [data-timing] [aria-busy=false], [role=alert])'
   const lacksInset = '[data-inset]:not([data-inset=futures], :has([data-ready], [role=alert]))'
-  const lacksMarks = '[data-loading=true]'
+  const lacksLogs =
+    ':is([data-view=both], [data-view=logs]):not(:has([data-loading=false], [role=alert]))'
   do await new Promise(requestAnimationFrame)
   while (
-    element.querySelector(`[data-slide]:not(${isDrawn}), ${lacksInset}, ${lacksMarks}`) !== null
+    element.querySelector(`[data-slide]:not(${isDrawn}), ${lacksInset}, ${lacksLogs}`) !== null
   )
   const remove = () => {
     root.unmount()

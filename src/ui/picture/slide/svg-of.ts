@@ -87,7 +87,7 @@ function dashes({ borderTopStyle }: CSSStyleDeclaration, line: number): Attribut
   return borderTopStyle === 'dashed' ? { 'stroke-dasharray': `${2 * line} ${1.5 * line}` } : {}
 }
 
-/** The box that a style sheet adds to the end of an element: the bar below committed entries. */
+/** The box that a style sheet adds to the end of an element: the outline of a new snapshot. */
 function drawAfter(element: Element, { x, y }: DOMRect, into: SVGElement): void {
   const style = getComputedStyle(element, '::after')
   if (style.content === 'none' || style.position !== 'absolute') return
