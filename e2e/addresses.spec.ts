@@ -77,7 +77,7 @@ test('a reload shows the branch that was open', async ({ raft, debug, view }) =>
   await raft.put('x', 'of my cluster')
   await raft.pause()
   await debug.goTo(past)
-  await debug.forkHere.click()
+  await debug.pressInDetails('Branch here')
   await debug.untilPresent()
   await raft.crash('S2')
   await debug.openBranches()
@@ -88,7 +88,7 @@ test('a reload shows the branch that was open', async ({ raft, debug, view }) =>
   expect((await raft.server('S1')).values).toEqual({ x: 'before the fork' })
   await debug.goTo(1)
   expect((await debug.where()).event).toBe(1)
-  await debug.backToOwn.click()
+  await debug.liveToOwn.click()
   await raft.until(({ servers }) => servers.every(({ values }) => values['x'] === 'of my cluster'))
 })
 
@@ -99,7 +99,7 @@ test('a reload shows the fork of a linked run, and Back leads to the link', asyn
 }) => {
   const link = readFileSync('src/playground/debug/testing/stale-read.link.txt', 'utf8').trim()
   await raft.visit(`./${link.slice(link.indexOf('#'))}`)
-  await debug.forkHere.click()
+  await debug.pressInDetails('Branch here')
   await expect(raft.page).toHaveURL(/#\/sandbox$/)
   await debug.untilPresent()
   await raft.crash('S2')

@@ -40,22 +40,22 @@ test('50 events on and 50 back lead to the same state', async ({ raft, debug, vi
   await raft.pause()
   await expect(view.playback).toHaveText('Paused')
   // Time may have been paused between two events, where the way back doesn't stop.
-  await debug.press('ArrowRight', 1)
+  await debug.press('Shift+ArrowRight', 1)
   const start = await debug.where()
 
-  await debug.press('ArrowRight', 50)
+  await debug.press('Shift+ArrowRight', 50)
   const end = await debug.where()
   expect(end.event).toBeGreaterThanOrEqual(start.event + 50)
   expect(end.hash).not.toBe(start.hash)
-  await debug.press('ArrowLeft', 50)
+  await debug.press('Shift+ArrowLeft', 50)
 
   expect(await debug.where()).toMatchObject({
     event: start.event,
     hash: start.hash,
     isPast: true,
   })
-  await expect(view.playback).toHaveText('Review')
-  await debug.press('ArrowRight', 50)
+  await expect(view.playback).toHaveAttribute('data-state', 'past')
+  await debug.press('Shift+ArrowRight', 50)
   expect(await debug.where()).toMatchObject({ hash: end.hash, event: end.event, isPast: false })
   expect(end.branches).toHaveLength(1)
 })
@@ -77,7 +77,6 @@ test('time pauses when S2 becomes leader, and goes on from that moment', async (
 
   await expect.poll(async () => (await raft.state()).mode).toBe('review')
   await expect(view.playback).toHaveText('Paused')
-  await expect(debug.forkHere).toBeHidden()
   const { stop, event } = await debug.where()
   expect(stop?.sentence).toContain('S2 becomes leader')
   expect(event).toBe(stop?.event)

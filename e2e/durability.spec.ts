@@ -56,13 +56,13 @@ test('a person leaves their cluster for a fork, and comes back to it by a button
   await raft.put('x', 'before the fork')
   const past = (await debug.where()).event
   await raft.put('x', 'of my cluster')
-  await expect(debug.backToOwn).toBeHidden()
+  await expect(debug.liveToOwn).toBeHidden()
   await forkAt(past, raft, debug)
   expect(await raft.put('y', 'of the fork')).toMatchObject({ type: 'done' })
   await raft.untilConverged()
 
-  await debug.backToOwn.click()
-  await expect(debug.backToOwn).toBeHidden()
+  await debug.pressInDetails('Back to my cluster')
+  await raft.until(({ servers }) => servers[0]?.values['x'] === 'of my cluster')
   // Time was still paused.
   await raft.play()
   expect(await raft.put('z', 'after it')).toMatchObject({ type: 'done' })
@@ -76,11 +76,10 @@ test('a person leaves their cluster for a fork, and comes back to it by a button
   await raft.reload()
   await debug.openBranches()
   await debug.branch('another way').click()
-  await expect(debug.forkHere).toBeVisible()
-  await debug.forkHere.click()
+  await debug.pressInDetails('Branch here')
   await debug.untilPresent()
   expect((await raft.server('S1')).values).toEqual({ x: 'before the fork', y: 'of the fork' })
-  await debug.backToOwn.click()
+  await debug.liveToOwn.click()
   await raft.until(({ servers }) => servers.every(({ values }) => values['z'] === 'after it'))
 })
 
@@ -139,7 +138,7 @@ async function playFromStop(raft: RaftPage): Promise<void> {
 async function forkAt(event: number, raft: RaftPage, debug: Debug): Promise<void> {
   await raft.pause()
   await debug.goTo(event)
-  await debug.forkHere.click()
+  await debug.pressInDetails('Branch here')
   await debug.untilPresent()
   await raft.play()
 }

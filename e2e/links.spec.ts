@@ -28,7 +28,7 @@ test('a scenario written into an address runs, and the own cluster waits', async
   await elsewhere.share.openAt(link)
   await elsewhere.until(({ servers }) => servers.length === 4 && servers[1]?.term === 1, null)
 
-  await debug.backToOwn.click()
+  await debug.liveToOwn.click()
   await raft.until(({ servers }) => servers.some(({ values }) => values['mine'] === '1'), null)
 })
 

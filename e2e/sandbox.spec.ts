@@ -94,7 +94,7 @@ test('by mouse: put on both sides of a partition, heal, go back to the replaceme
   const replacement = view.eventRows(new RegExp(`${old.id}.* replaces? `))
   await replacement.click()
   await raft.until(({ mode }) => mode === 'review')
-  await view.button('Previous event').click()
+  await view.button('Previous step').click()
   await expect(lost).toBeInViewport()
   await expect(replacement).toBeVisible()
 

@@ -30,7 +30,7 @@ test('a link copied here and opened elsewhere shows the same moment, in review, 
   expect(await elsewhere.debug.where()).toMatchObject({ event: 60, isPast: true, hash: here.hash })
   await expect(elsewhere.screen.server('S3')).toHaveAttribute('aria-pressed', 'true')
   await expect(elsewhere.screen.notices).toHaveCount(0)
-  await elsewhere.debug.backToOwn.click()
+  await elsewhere.debug.liveToOwn.click()
   await elsewhere.until(({ mode }) => mode === 'live')
 })
 

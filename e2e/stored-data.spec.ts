@@ -100,13 +100,13 @@ test('two tabs keep each other’s theme, folds, panes, scenarios, branches and 
       const { event } = await tab.debug.where()
       await tab.crash('S2')
       await tab.debug.goTo(event)
-      await tab.debug.forkHere.click()
+      await tab.debug.pressInDetails('Branch here')
       await tab.debug.untilPresent()
       await tab.crash('S3')
       await tab.debug.openBranches()
       await tab.debug.rename('fork 1', `fork of ${cluster}`)
       await tab.disks.untilKept(`fork of ${cluster}`, cluster)
-      await tab.debug.backToOwn.click()
+      await tab.debug.pressInDetails('Back to my cluster')
     }
   })
 

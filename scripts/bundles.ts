@@ -37,7 +37,6 @@ const bundles = {
   sandbox: [
     'ui/playground/screen/Screen.tsx',
     'ui/picture/message-card/MessageCard.tsx',
-    'ui/playground/debugger/BranchStrip.tsx',
     'ui/playground/debugger/RuleBand.tsx',
     'ui/playground/debugger/StopBand.tsx',
   ],
@@ -87,6 +86,7 @@ const bundles = {
     'ui/playground/inspector/LinkPanel.tsx',
     'ui/playground/inspector/MessagePanel.tsx',
     'ui/playground/inspector/ServerPanel.tsx',
+    'ui/playground/transport/TimeDetails.tsx',
   ],
   course: [
     'ui/course/exam/ExamPage.tsx',

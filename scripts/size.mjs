@@ -15,7 +15,7 @@ import { root } from './install.mjs'
 const slide = ['Notices.tsx', 'Overlays.tsx']
 const shell = [...slide, 'Verdicts.tsx']
 const lesson = [...slide, 'LessonPage.tsx']
-const bands = ['BranchStrip.tsx', 'RuleBand.tsx', 'StopBand.tsx']
+const bands = ['RuleBand.tsx', 'StopBand.tsx']
 const sandbox = [...shell, ...bands, 'Screen.tsx', 'MessageCard.tsx', 'ReloadOffer.tsx']
 const pictures = ['SlideHistory.tsx', 'SlideMessage.tsx', 'ElectionTiming.tsx', 'SlideFate.tsx']
 

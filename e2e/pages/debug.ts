@@ -19,8 +19,8 @@ export class Debug {
   readonly firstName: Locator
   readonly secondName: Locator
   readonly differencesOnly: Locator
-  readonly forkHere: Locator
-  readonly backToOwn: Locator
+  /** *Live*, where it leads from a run that the user didn't make to the own cluster. */
+  readonly liveToOwn: Locator
   private readonly page: Page
 
   constructor(page: Page) {
@@ -32,8 +32,18 @@ export class Debug {
     this.firstName = this.first.locator('option:checked')
     this.secondName = this.second.locator('option:checked')
     this.differencesOnly = this.compare.getByRole('button', { name: 'Differences only' })
-    this.forkHere = page.getByRole('button', { name: 'Fork here' })
-    this.backToOwn = page.getByRole('button', { name: 'Back to my cluster' })
+    this.liveToOwn = page.locator('button[data-way="own"]')
+  }
+
+  /** Presses a button of the time bar's details, and closes them again. */
+  async pressInDetails(name: 'Branch here' | 'Back to my cluster'): Promise<void> {
+    const more = this.page.getByRole('button', { name: 'More time controls' })
+    await more.click()
+    await this.page
+      .getByRole('group', { name: 'Events of the run' })
+      .getByRole('button', { name })
+      .click()
+    await more.click()
   }
 
   async where(): Promise<Whereabouts> {

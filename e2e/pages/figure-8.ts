@@ -101,8 +101,8 @@ export class Figure8 {
   async backTo(event: number): Promise<void> {
     const { debug } = this
     await debug.goTo(event)
-    await debug.forkHere.click()
-    await expect(debug.forkHere).toBeHidden()
+    await debug.pressInDetails('Branch here')
+    await debug.untilPresent()
     expect(await debug.logs()).toEqual({ S1: '1,2,4', S2: '1,2', S3: '1,2', S4: '1', S5: '1,3' })
   }
 

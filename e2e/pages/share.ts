@@ -28,7 +28,7 @@ export class Share {
     this.whole = dialog.getByRole('radio', { name: /^The whole branch/ })
     this.both = dialog.getByRole('radio', { name: /^Both branches, / })
     this.alone = dialog.getByText(/is shared\.$/)
-    this.review = page.getByTestId('playback').filter({ hasText: 'Review' })
+    this.review = page.locator('[data-testid="playback"][data-state="past"]')
   }
 
   async openDialog(): Promise<void> {

@@ -1,7 +1,7 @@
 import { inPerMille } from '../../core/world/request'
 
 /** The speeds that the user steps through, in thousandths of real time: 1/100× to 1×. */
-const speeds: readonly number[] = [10, 20, 50, 100, 200, 500, 1000]
+export const speeds: readonly number[] = [10, 20, 50, 100, 200, 500, 1000]
 
 /** Slow enough to watch the first election. */
 export const firstPerMille = 50

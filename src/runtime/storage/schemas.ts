@@ -103,4 +103,5 @@ export const leftRun = v.object({
   length: v.number(),
   at: v.number(),
   text: v.string(),
+  shown: v.optional(v.number()),
 })

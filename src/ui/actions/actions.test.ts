@@ -303,19 +303,16 @@ describe('actions on time', () => {
     ['next', {}, null],
     ['previous', { event: 2 }, null],
     ['previous', { event: 1 }, 'There is no earlier event.'],
-    ['previousMilestone', { event: 7, earliest: 7 }, 'There is no earlier event.'],
-    ['nextMilestone', { event: 317 }, null],
-    ['nextMilestone', {}, 'This is the end of the run.'],
+    ['previousStep', { event: 7, earliest: 7 }, 'There is no earlier event.'],
+    ['nextStep', {}, null],
     ['firstError', { firstError: 7 }, null],
     ['firstError', { firstError: 7, ...past }, 'The first error is shown.'],
     ['firstError', {}, 'This branch has no error.'],
     ['fork', past, null],
     ['fork', {}, 'Go back to an earlier event first.'],
-    ['backToPresent', past, null],
-    ['backToPresent', { isPast: true }, null],
-    ['backToPresent', { ...past, isVisit: true }, null],
-    ['backToPresent', { isPast: true, isVisit: true }, 'The present is shown.'],
-    ['backToPresent', {}, 'The present is shown.'],
+    ['live', { wayToLive: 'present' }, null],
+    ['live', { wayToLive: 'own' }, null],
+    ['live', {}, 'The present is shown.'],
     ['backToLesson', { isAway: true, hasLeftLesson: true }, null],
     ['backToLesson', { isAway: true }, 'No lesson was left.'],
     ['backToLesson', { hasLeftLesson: true }, 'No lesson was left.'],
@@ -325,8 +322,8 @@ describe('actions on time', () => {
     ['nextBranch', {}, 'There is only one branch.'],
     ['stopRunning', { isBusy: true }, null],
     ['stopRunning', {}, 'The debugger is not running.'],
-    ['nextStep', { isPresenting: true }, null],
-    ['previousStep', {}, 'Nothing is being presented.'],
+    ['remoteNext', { isPresenting: true }, null],
+    ['remotePrevious', {}, 'Nothing is being presented.'],
   ])('%s with %j: %s', (id, state, whyNot) => {
     const offer = offerOf<TimeSubject>(actions.time[id], { ...sampleState(), ...state })
     expect(offer.whyNot).toBe(whyNot)
@@ -338,6 +335,7 @@ describe('actions on time', () => {
     [{ isPlaying: true, isPast: true }, 'Pause'],
     [{ isPast: true }, 'Replay'],
     [{}, 'Play'],
+    [{ isBusy: true }, 'Stop'],
   ])('the play button with %j says %s', (state, label) => {
     expect(offerOf(actions.time.toggle, { ...sampleState(), ...state }).label).toBe(label)
   })

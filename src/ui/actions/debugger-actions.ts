@@ -5,6 +5,7 @@ import type { DebugState } from '../../playground/debug/debugger'
 import { shownBranch } from '../../playground/store/debug-store'
 import { showPanel } from '../../playground/store/navigate'
 import type { Action } from './action'
+import { backToOwn } from '../parts/stores'
 import { showBranch } from './time-actions'
 
 /** What the user can do in the debugger as a whole. The search has "Play or pause" and "Start of the run" instead. */
@@ -75,7 +76,7 @@ export const branchActions = {
     searchLabel: ({ name }) => `Continue branch ${name}`,
     whyNot: ({ isLive }) => (isLive ? 'Its servers are running already.' : null),
     run: async (page, { id }) => {
-      if (id === page.debugStore.getState().own) return page.cluster.backToOwn()
+      if (id === page.debugStore.getState().own) return backToOwn(page)
       await showBranch(page, id)
       return page.cluster.fork()
     },

@@ -31,11 +31,11 @@ describe('keys', () => {
     { press: { key: 'c', isInDialog: true }, expected: null, why: 'a dialog has its own keys' },
     { press: { key: 'c', hasKeys: false }, expected: null, why: 'keys can be switched off' },
     { press: { key: 'Escape', hasKeys: false }, expected: 'clear', why: 'Esc always leaves' },
-    { press: { key: 'ArrowRight' }, expected: 'next', why: 'an arrow goes to the next event' },
+    { press: { key: 'ArrowRight' }, expected: 'nextStep', why: 'an arrow goes to the next step' },
     {
       press: { key: 'ArrowLeft', hasShift: true },
-      expected: 'previousMilestone',
-      why: 'with Shift to a milestone',
+      expected: 'previous',
+      why: 'with Shift to an event',
     },
     {
       press: { key: 'ArrowRight', ownsArrows: true },

@@ -9,6 +9,7 @@ import type { ViewState } from '../../playground/store/selection-store'
 import type { Stores } from '../parts/stores'
 import type { PageSubject } from './page-actions'
 import { isTimePaused } from './paused'
+import { wayToLive, type WayToLive } from './playback/live'
 import { playbacks, type Playback } from './playback/playbacks'
 import { shownOf, type Shown } from './playback/use-shown'
 import { toolSubjectOf, type ToolSubject } from './tool-actions'
@@ -19,8 +20,7 @@ export interface TimeSubject extends Shown {
   readonly isPlaying: boolean
   /** The speed of the current or the next play. */
   readonly perMille: number
-  /** Whether another branch is shown, while the servers are still those of the user's own cluster. */
-  readonly isVisit: boolean
+  readonly wayToLive: WayToLive
   /** Whether the debugger is running on, or searching. */
   readonly isBusy: boolean
   readonly branches: number
@@ -51,10 +51,9 @@ export function actionStateOf(stores: Stores): ActionState {
 }
 
 export function debugPart(state: DebugState) {
-  const shown = shownOf(state)
   return {
-    ...shown,
-    isVisit: shown.isAway && state.live === state.own,
+    ...shownOf(state),
+    wayToLive: wayToLive(state),
     isBusy: state.work !== null,
     branches: listedBranches(state).length,
   }

@@ -4,7 +4,9 @@ import type { Move } from '../../playground/debug/debugger'
 import { showMode } from '../../playground/store/navigate'
 import { backToOwn, type Stores } from '../parts/stores'
 import { plainKey, type Action, type ActionPage } from './action'
-import { backToPresent, moveThroughRun } from './playback/use-move'
+import { goLive } from './playback/live'
+import { timeDetailsStore } from './playback/time-details-store'
+import { moveThroughRun } from './playback/use-move'
 import type { PlaybackEvent } from './playback/playback.machine'
 import { playbacks } from './playback/playbacks'
 import type { TimeSubject } from './subjects'
@@ -12,7 +14,8 @@ import type { TimeSubject } from './subjects'
 /** What the user can do to time: play it, move through the run, and change between branches. */
 export const timeActions = {
   toggle: {
-    label: ({ isPlaying, isPast }) => (isPlaying ? 'Pause' : isPast ? 'Replay' : 'Play'),
+    label: ({ isBusy, isPlaying, isPast }) =>
+      isBusy ? 'Stop' : isPlaying ? 'Pause' : isPast ? 'Replay' : 'Play',
     searchLabel: 'Play or pause',
     key: {
       codes: [' ', '.'],
@@ -36,45 +39,44 @@ export const timeActions = {
       stepSpeed(perMille, 'faster') === perMille ? 'This is the highest speed.' : null,
     run: (page) => sendToPlayback(page, { type: 'faster' }),
   },
-  next: {
-    label: 'Next event',
+  nextStep: {
+    label: 'Next step',
     key: {
       codes: ['arrowright'],
       shown: '→',
-      help: 'next event; at the end, make it happen',
+      help: 'next step of the story; at the end, run on until there is one',
       repeats: true,
       inLesson: 'next',
+    },
+    run: moves('nextStep'),
+  },
+  previousStep: {
+    label: 'Previous step',
+    key: {
+      codes: ['arrowleft'],
+      shown: '←',
+      help: 'previous step of the story',
+      repeats: true,
+      inLesson: 'previous',
+    },
+    whyNot: whyNotBack,
+    run: moves('previousStep'),
+  },
+  next: {
+    label: 'Next event',
+    key: {
+      codes: ['shift+arrowright'],
+      shown: 'Shift →',
+      help: 'next event; at the end, make it happen',
+      repeats: true,
     },
     run: moves('next'),
   },
   previous: {
     label: 'Previous event',
-    key: {
-      codes: ['arrowleft'],
-      shown: '←',
-      help: 'previous event',
-      repeats: true,
-      inLesson: 'previous',
-    },
+    key: { codes: ['shift+arrowleft'], shown: 'Shift ←', help: 'previous event', repeats: true },
     whyNot: whyNotBack,
     run: moves('previous'),
-  },
-  nextMilestone: {
-    label: 'Next milestone',
-    key: { codes: ['shift+arrowright'], shown: 'Shift →', help: 'next milestone', repeats: true },
-    whyNot: ({ event, last }) => (event >= last ? 'This is the end of the run.' : null),
-    run: moves('nextMilestone'),
-  },
-  previousMilestone: {
-    label: 'Previous milestone',
-    key: {
-      codes: ['shift+arrowleft'],
-      shown: 'Shift ←',
-      help: 'previous milestone',
-      repeats: true,
-    },
-    whyNot: whyNotBack,
-    run: moves('previousMilestone'),
   },
   start: {
     label: 'Start of the run',
@@ -85,7 +87,7 @@ export const timeActions = {
   goToEvent: {
     label: 'Go to an event…',
     key: plainKey('G', 'go to an event by its number'),
-    run: focusEventField,
+    run: () => timeDetailsStore.setState({ isOpen: true, wantsField: true }),
   },
   firstError: {
     label: 'First error',
@@ -97,18 +99,22 @@ export const timeActions = {
     run: ({ cluster }, { firstError }) => cluster.goTo(firstError ?? 0),
   },
   fork: {
-    label: 'Fork here',
+    label: 'Branch here',
     hint: 'Continue from this moment in a new branch',
-    key: plainKey('F', 'fork here: continue from this moment in a new branch'),
+    key: plainKey('F', 'branch here: continue from this moment in a new branch'),
     whyNot: ({ isPast }) => (isPast ? null : 'Go back to an earlier event first.'),
     run: ({ cluster }) => cluster.fork(),
   },
-  backToPresent: {
-    label: 'Back to the present',
-    // The servers of an opened run don't run, so its present is its end.
-    whyNot: ({ isPast, isVisit, event, last }) =>
-      !isPast || (isVisit && event >= last) ? 'The present is shown.' : null,
-    run: ({ cluster }, { isVisit }) => (isVisit ? cluster.move('end') : backToPresent(cluster)),
+  live: {
+    label: 'Live',
+    searchLabel: 'Live: back to the present',
+    hint: ({ wayToLive }) =>
+      wayToLive === 'own'
+        ? 'Back to your own cluster. This run stays as a branch.'
+        : 'Back to the present',
+    key: plainKey('L', 'live: back to the present'),
+    whyNot: ({ wayToLive }) => (wayToLive === null ? 'The present is shown.' : null),
+    run: goLive,
   },
   backToLesson: {
     label: 'Back to the lesson',
@@ -135,31 +141,31 @@ export const timeActions = {
     run: ({ cluster }: ActionPage) => cluster.stopRunning(),
   },
   // A presenter's remote control sends Page Down and Page Up.
-  nextStep: {
+  remoteNext: {
     label: 'Next step',
     searchLabel: null,
     key: {
       codes: ['pagedown'],
       shown: 'Page Down',
-      help: 'next step of the lesson',
+      help: 'next step, in a lesson or in Present',
       isQuiet: true,
       inLesson: 'next',
     },
     whyNot: whyNotPresenting,
-    run: moves('next'),
+    run: moves('nextStep'),
   },
-  previousStep: {
+  remotePrevious: {
     label: 'Previous step',
     searchLabel: null,
     key: {
       codes: ['pageup'],
       shown: 'Page Up',
-      help: 'previous step of the lesson',
+      help: 'previous step, in a lesson or in Present',
       isQuiet: true,
       inLesson: 'previous',
     },
     whyNot: whyNotPresenting,
-    run: moves('previous'),
+    run: moves('previousStep'),
   },
   /** Only a lesson can do this, through `inLesson`. */
   toggleMotion: {
@@ -180,13 +186,6 @@ function whyNotBack({ event, earliest }: TimeSubject): string | null {
 
 function whyNotPresenting({ isPresenting }: TimeSubject): string | null {
   return isPresenting ? null : 'Nothing is being presented.'
-}
-
-function focusEventField(): void {
-  const field = document.getElementById('go-to-event')
-  // On a phone the field is in a popover.
-  field?.closest<HTMLElement>('[popover]')?.showPopover()
-  field?.focus()
 }
 
 async function showNextBranch(page: ActionPage): Promise<void> {

@@ -41,8 +41,15 @@ export function useOpenLesson(): (name: string | null) => void {
 
 /** Leads back to the user's own cluster. A lesson is left, because its words are about other servers. */
 export async function backToOwn({ cluster, viewStore }: Stores): Promise<void> {
+  leaveLink(viewStore)
   await cluster.backToOwn()
   if (modeOf(viewStore.getState().route) === 'learn') navigate(viewStore, { page: 'sandbox' })
+}
+
+/** Takes a link's address and words off the page, before another run is shown. The browser's Back returns to it. */
+export function leaveLink(viewStore: ViewStore): void {
+  const { route } = viewStore.getState()
+  if (route.page === 'debug' && route.link !== null) navigate(viewStore, { page: 'sandbox' })
 }
 
 /** Creates the stores that the components read. */

@@ -27,7 +27,7 @@ export const beforeReload = 'before reload'
 /** How many such runs are stored besides the branches. */
 const maxReloads = 3
 /** The names that a reload, chaos and the futures of an entry give their branches. */
-const generatedName = /^(continued|chaos \d+|entry \d+ lost)( \(\d+\))?$/u
+const generatedName = /^(continued|after reload|chaos \d+|entry \d+ lost)( \(\d+\))?$/u
 
 /**
  * Stores each branch, so that a later page can open it. The own cluster's branch is left out,

@@ -3,16 +3,21 @@ import { beforeEach, describe, expect, it } from 'vitest'
 import { s1, s2 } from '../../../core/server/testing/servers'
 import { plainHeader } from '../../../core/world/testing/header'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
-import { shownBranch } from '../../store/debug-store'
-import type { Debugger } from '../debugger'
+import type { Branch, Debugger } from '../debugger'
 import { openDebugger } from '../open-debugger'
 import { storyOf } from '../story/story'
 import { paceOf } from './step-pace'
 
 let debug: Debugger
 
-const story = () => storyOf(shownBranch(debug.state()).timeline)
-const shown = () => debug.state().moment?.event ?? shownBranch(debug.state()).length
+function branch(): Branch {
+  const found = debug.state().branches.find(({ id }) => id === debug.state().shown)
+  if (found === undefined) throw new Error('no branch is shown')
+  return found
+}
+
+const story = () => storyOf(branch().timeline)
+const shown = () => debug.state().moment?.event ?? branch().length
 
 async function steps(count: number): Promise<void> {
   for (let i = 0; i < count; i++) await debug.request({ type: 'step' })
@@ -75,6 +80,40 @@ describe('after the last step', () => {
     await debug.move('nextStep')
     expect(debug.state().moment).toMatchObject({ branch: live, event: last })
     expect(debug.state().branches).toHaveLength(2)
+  })
+})
+
+describe('playing a step', () => {
+  /** Resolves once a time between two events is shown. */
+  const inFlight = () =>
+    new Promise<void>((resolve) => {
+      debug.watch(({ moment }) => {
+        if (moment !== null && debug.worldNow() > moment.world.at) resolve()
+      })
+    })
+
+  beforeEach(() => debug.move('start'))
+
+  it('shows the time between its events, and stops on the step', async () => {
+    await Promise.all([inFlight(), debug.playNextStep()])
+    expect(shown()).toBe(story()[0]?.event)
+    expect(debug.worldNow()).toBe(debug.state().moment?.world.at)
+    expect(debug.state().playingTo).toBeNull()
+  })
+
+  it('counts a second press as one more step', async () => {
+    void debug.playNextStep()
+    await inFlight()
+    await debug.playNextStep()
+    expect(shown()).toBe(story()[1]?.event)
+  })
+
+  it('gives way to the user who goes elsewhere', async () => {
+    const played = debug.playNextStep()
+    await inFlight()
+    await debug.goTo(60)
+    await played
+    expect(shown()).toBe(60)
   })
 })
 

@@ -45,12 +45,25 @@ it('continues with the faults, events and breakpoints of the last moment before 
   const { cluster } = openPage('second')
   await continueRun(cluster, last(left))
   const { branches, moment } = cluster.state()
-  expect(branches.map(({ name }) => name)).toEqual(['main', 'before reload', 'continued'])
+  expect(branches.map(({ name }) => name)).toEqual(['after reload', 'before reload', 'main'])
+  expect(cluster.state()).toMatchObject({ own: branches[2]?.id, live: branches[2]?.id })
   expect(branches[1]).toMatchObject({ earliest: 0, length: before.count, divergence: null })
   expect(worldHash(await cluster.worldAt(before.count, 'first'))).toBe(worldHash(before))
   expect([moment, cluster.state().breakpoints]).toEqual([null, breakpoints])
   const after = await liveWorld(cluster)
   expect([after.links.cuts, after.servers[s3]?.status]).toEqual([['S1>S2'], 'down'])
+})
+
+it('goes to the past moment that was shown, and keeps what came after it', async () => {
+  const first = openPage('first')
+  await makeScene(first.cluster)
+  const { count } = await liveWorld(first.cluster)
+  await first.cluster.goTo(8)
+  const { cluster } = openPage('second')
+  await continueRun(cluster, last(first.leave()))
+  const { own, moment } = cluster.state()
+  expect(moment).toMatchObject({ branch: own, event: 8 })
+  expect((await liveWorld(cluster)).count).toBeGreaterThanOrEqual(count)
 })
 
 it('keeps a fork that runs, with the run that it left', async () => {

@@ -11,6 +11,8 @@ import { beforeReload, keptRun, maxEvents, sizeOf } from '../branches/kept-branc
 /** A branch as the page left it, with the text of its run file. */
 export interface LeftRun extends KeptBranch {
   readonly text: string
+  /** The past event that was shown. Without it, the present was. */
+  readonly shown?: number | undefined
 }
 
 /** The most characters of a run. Session storage has room for two of them. */
@@ -111,14 +113,16 @@ function leftRuns(
   tapes: ReadonlyMap<string, Tape>,
   touched: ReadonlySet<string>,
 ): readonly LeftRun[] {
-  const { own, live, shown, branches, breakpoints } = cluster.state()
+  const { own, live, shown, moment, branches, breakpoints } = cluster.state()
   const world = tapes.get(own)?.last
   const isPaused = world !== undefined && world.perMille === 0 && world.at > 0
   const isOwnKept =
     touched.has(own) ||
     branches.some(({ parent }) => parent?.branch === own) ||
     (shown === own &&
-      (isPaused || breakpoints.some(({ breakpoint }) => breakpoint.type !== 'violation')))
+      (isPaused ||
+        moment !== null ||
+        breakpoints.some(({ breakpoint }) => breakpoint.type !== 'violation')))
   const ids = [...(isOwnKept ? [own] : []), ...(live === own ? [] : [live])]
   return ids.flatMap((id) => {
     const [tape, branch] = [tapes.get(id), branches.find((each) => each.id === id)]
@@ -128,14 +132,19 @@ function leftRuns(
     for (const parts = [...tape.parts, partFrom(tape.last)]; parts[0]; parts.shift()) {
       const records = parts.flatMap((part) => part.records)
       const text = encodeRunFile({ ...keptRun({ ...parts[0], records }, kept), breakpoints })
-      if (text.length <= maxLength) return [{ ...kept, at: Date.now(), text }]
+      const past = moment?.branch === id ? { shown: moment.event } : {}
+      if (text.length <= maxLength) return [{ ...kept, ...past, at: Date.now(), text }]
     }
     return []
   })
 }
 
-/** Continues the servers from the end of a run in a new branch, with its breakpoints, and at its speed unless it was paused. */
-export async function continueRun(cluster: Debugger, { id, text }: LeftRun): Promise<void> {
+/**
+ * Continues the servers from the end of a run, with its breakpoints. The run of the own cluster becomes the own cluster
+ * again, and any other a new branch. A past moment is shown again, with time paused. Otherwise time runs if it did.
+ */
+export async function continueRun(cluster: Debugger, left: LeftRun): Promise<void> {
+  const { id, text, shown } = left
   const { openFile } = await import('./share-run')
   const opened = await openFile(new Blob([text]))
   if (opened.type === 'refused') throw new RequestError(opened.refusal)
@@ -144,10 +153,26 @@ export async function continueRun(cluster: Debugger, { id, text }: LeftRun): Pro
   else await cluster.open(opened.run)
   const perMille = cluster.state().moment?.world.perMille ?? 0
   cluster.setBreakpoints(breakpoints)
+  await (left.name === beforeReload ? continueAsOwn(cluster) : continueAsBranch(cluster))
+  if (perMille > 0) await cluster.request({ type: 'setSpeed', speed: perMille / 1000 })
+  if (shown !== undefined) await cluster.goTo(shown)
+  else if (perMille > 0) await cluster.request({ type: 'play' })
+}
+
+/** What the servers have done since the reload stays as a branch. */
+async function continueAsOwn(cluster: Debugger): Promise<void> {
+  const { own, branches } = cluster.state()
+  const name = branches.find(({ id }) => id === own)?.name ?? 'main'
+  await cluster.forkAsOwn()
+  giveName(cluster, own, 'after reload')
+  giveName(cluster, cluster.state().own, name)
+}
+
+async function continueAsBranch(cluster: Debugger): Promise<void> {
   await cluster.fork()
-  const { live, branches } = cluster.state()
-  cluster.rename(live, freeName({ branches: () => branches }, 'continued'))
-  if (perMille === 0) return
-  await cluster.request({ type: 'setSpeed', speed: perMille / 1000 })
-  await cluster.request({ type: 'play' })
+  giveName(cluster, cluster.state().live, 'continued')
+}
+
+function giveName(cluster: Debugger, branch: string, name: string): void {
+  cluster.rename(branch, freeName({ branches: () => cluster.state().branches }, name))
 }

@@ -8,6 +8,8 @@ export type PlaybackEvent =
   /** The cluster has accepted a speed, perhaps while it is paused. */
   | { readonly type: 'speed'; readonly perMille: number }
   | { readonly type: 'toggle' }
+  /** The user has chosen a speed. */
+  | { readonly type: 'choose'; readonly perMille: number }
   | { readonly type: 'faster' }
   | { readonly type: 'slower' }
 
@@ -60,6 +62,7 @@ export const playbackMachine = setup({
       { target: '.paused' },
     ],
     speed: { actions: assign(({ event }) => ({ perMille: event.perMille })) },
+    choose: { actions: [{ type: 'goTo', params: ({ event }) => event.perMille }, 'askSpeed'] },
     faster: {
       actions: [
         { type: 'goTo', params: ({ context }) => stepSpeed(context.perMille, 'faster') },

@@ -16,7 +16,7 @@ export interface Playback {
   /** Whether a recording of the past is playing. */
   readonly isReplaying: boolean
   readonly stopReplay: () => void
-  /** `toggle` plays or pauses what is shown: the past, a paused scenario, or the cluster. */
+  /** `toggle` plays or pauses what is shown: the past, a paused scenario, or the cluster. It stops the debugger's work. */
   readonly send: (event: PlaybackEvent) => void
 }
 

@@ -11,12 +11,24 @@ export function useMove(): (to: Move) => void {
   return useCallback((to) => run(() => moveThroughRun(cluster, to)), [cluster, run])
 }
 
-/** At the end of the run, `next` executes the next line of a running scenario. */
+/**
+ * A move as a button or a key makes it. `nextStep` plays the events that lead to the step, unless motion is reduced.
+ * At the end of the run, moving on executes the next line of a running scenario.
+ */
 export async function moveThroughRun(cluster: Debugger, to: Move): Promise<void> {
-  const { moment, live, shown, pausedAt } = cluster.state()
-  if (to === 'next' && moment === null && moveScenario('step', live)) return
+  const { moment, live, shown, pausedAt, work } = cluster.state()
+  const isOn = to === 'next' || to === 'nextStep'
+  if (isOn && moment === null && moveScenario('step', live)) return
+  // Moves wait for each other, and running on may take long.
+  if (work !== null && isOn) return
+  if (work !== null) cluster.stopRunning()
   if (to === 'end' && shown === live && pausedAt !== null) await backToPresent(cluster)
+  else if (to === 'nextStep' && !isMotionReduced()) await cluster.playNextStep()
   else await cluster.move(to)
+}
+
+function isMotionReduced(): boolean {
+  return matchMedia('(prefers-reduced-motion: reduce)').matches
 }
 
 /** Shows what the user takes for the present, which after a breakpoint is its hit. */

@@ -65,9 +65,11 @@ export function startPlayback({ cluster, clusterStore, debugStore }: Stores): St
     isReplaying: false,
     stopReplay: () => set({ isReplaying: false }),
     send(event) {
-      const { moment, live } = debugStore.getState()
+      const { moment, live, work, playingTo } = debugStore.getState()
       const isToggle = event.type === 'toggle'
-      if (isToggle && isAtPause(debugStore.getState())) cluster.resume().catch(showProblem)
+      if (isToggle && work !== null) cluster.stopRunning()
+      else if (isToggle && playingTo !== null) cluster.goTo(playingTo).catch(showProblem)
+      else if (isToggle && isAtPause(debugStore.getState())) cluster.resume().catch(showProblem)
       else if (isToggle && moment !== null) set({ isReplaying: !get().isReplaying })
       else if (!isToggle || !moveScenario('goOn', live)) actor.send(event)
     },

@@ -20,7 +20,7 @@ export function sampleState(): ActionState {
     isPast: false,
     isLive: true,
     isAway: false,
-    isVisit: false,
+    wayToLive: null,
     isBusy: false,
     hasLeftLesson: false,
     isPresenting: false,

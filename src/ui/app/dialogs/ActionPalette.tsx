@@ -84,7 +84,7 @@ function Search({ onChoose }: SearchProps) {
         aria-autocomplete="list"
         autoComplete="off"
         spellCheck={false}
-        placeholder="crash S2, next milestone, theme …"
+        placeholder="crash S2, next step, theme …"
         value={text}
         onChange={({ target }) => {
           setText(target.value)

@@ -36,7 +36,7 @@ export function HelpDialog({ isOpen, onClose }: HelpDialogProps) {
       <p className={styles.text}>
         You can pause time and go back: drag the timeline, or press ←. In <b>Debug</b> you choose
         what happens next. If you do something in the past, a new <b>branch</b> starts. The old one
-        stays, and you can compare the two. <b>Fork here</b> continues the servers from the moment
+        stays, and you can compare the two. <b>Branch here</b> continues the servers from the moment
         that is shown.
       </p>
       <p className={styles.text}>

@@ -10,7 +10,6 @@ import { filterActions, paletteActions } from './palette-actions'
 const breakpoints: readonly SetBreakpoint[] = [
   { id: 1, breakpoint: { type: 'term', above: 4 }, isOn: true },
 ]
-/** The run has gone on since the shown event, so there is a next milestone. */
 const present = { ...sampleState(), event: 300 }
 const words = (state: ActionState, text = '') =>
   filterActions(paletteActions(state, breakpoints), text).map(({ searchLabel }) => searchLabel)
@@ -37,12 +36,12 @@ describe('what can be done, by name', () => {
     },
     { text: 'theme dark', expected: ['Theme: dark'], why: 'in any order of words' },
     {
-      text: 'mile',
-      expected: ['Next milestone', 'Previous milestone'],
+      text: 'previ',
+      expected: ['Previous step', 'Previous event'],
       why: 'by a part of a word',
     },
     { text: 'until', expected: ['Run until a term exceeds 4'], why: 'breakpoints are run to' },
-    { text: 'fork', expected: [], why: 'the present needs no fork' },
+    { text: 'branch here', expected: [], why: 'the present needs no branch' },
     { text: 'nothing like that', expected: [], why: 'and nothing else' },
   ])('$text: $why', ({ text, expected }) => {
     expect(words(present, text)).toEqual(expected)
@@ -55,8 +54,8 @@ describe('what can be done, by name', () => {
   })
 
   it('has the ways out of the past only there, and a stop only while something runs', () => {
-    expect(words({ ...present, isPast: true }, 'fork')).toEqual(['Fork here'])
-    expect(words({ ...present, isPast: true })).toContain('Back to the present')
+    expect(words({ ...present, isPast: true }, 'branch here')).toEqual(['Branch here'])
+    expect(words({ ...present, wayToLive: 'present' })).toContain('Live: back to the present')
     expect(words({ ...present, isAway: true }, 'my')).toEqual(['Back to my cluster'])
     expect(words({ ...present, isBusy: true })).toContain('Stop running')
     expect(words({ ...present, isBusy: true }, 'until')).toEqual([])
@@ -128,12 +127,15 @@ describe('what can be done, by name', () => {
   })
 
   it('shows every key but those that act on the selection or a lesson, or switch the view', () => {
-    const all = paletteActions({ ...present, isPast: true, branches: 2, event: 5 }, breakpoints)
+    const all = paletteActions(
+      { ...present, isPast: true, wayToLive: 'present' as const, branches: 2, event: 5 },
+      breakpoints,
+    )
     const shown = all.map(({ key }) => key)
     const missing = keyBindings.filter(({ key }) => !shown.includes(key)).map(({ id }) => id)
     expect(missing).toEqual([
-      'nextStep',
-      'previousStep',
+      'remoteNext',
+      'remotePrevious',
       'toggleMotion',
       'select',
       'crashOrRestart',

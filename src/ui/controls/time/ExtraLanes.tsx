@@ -17,12 +17,16 @@ export function addLane(name: string, Lane: ComponentType<LaneProps>): void {
   lanes.setState({ [name]: Lane })
 }
 
+export function useHasLanes(): boolean {
+  return useFrameStore(lanes, (all) => Object.keys(all).length > 0)
+}
+
 /** The lanes that lazily loaded parts have added. `left` is where the axis begins, in pixels. */
 export function ExtraLanes({ view, width, left }: LaneProps & { readonly left: number }) {
   const all = useFrameStore(lanes, (state) => state)
   if (width === 0) return null
   return (
-    <div style={{ marginLeft: left, maxWidth: width }}>
+    <div style={{ marginLeft: left, maxWidth: width, overflowX: 'clip' }}>
       {Object.entries(all).map(([name, Lane]) => (
         <Lane key={name} view={view} width={width} />
       ))}

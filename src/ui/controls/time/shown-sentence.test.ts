@@ -3,8 +3,10 @@ import { beforeEach, expect, it } from 'vitest'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { s1, s2, s3 } from '../../../core/server/testing/servers'
 import { plainHeader } from '../../../core/world/testing/header'
+import { storyOf } from '../../../playground/debug/story/story'
+import { shownBranch } from '../../../playground/store/debug-store'
 import { openStores, type Stores } from '../../parts/stores'
-import { latestSentence, pastSentence } from './shown-sentence'
+import { sentenceOf } from './shown-sentence'
 
 let stores: Stores
 
@@ -13,9 +15,9 @@ beforeEach(async () => {
   await stores.cluster.request({ type: 'timeout', server: s1, timer: 'election' })
 })
 
-function caption(): string {
+function caption(isReplaying = false): string {
   const { debugStore, clusterStore } = stores
-  return (pastSentence(debugStore.getState()) ?? latestSentence(clusterStore.getState())).text
+  return sentenceOf(debugStore.getState(), clusterStore.getState(), isReplaying).text
 }
 
 async function captions(to: 'next' | 'previous', steps: number): Promise<string[]> {
@@ -28,6 +30,8 @@ async function captions(to: 'next' | 'previous', steps: number): Promise<string[
 }
 
 it('says what each step did, the same forwards and backwards', async () => {
+  // The election's step ends on the latest candidate until it is won.
+  await stores.cluster.move('next')
   const forwards = await captions('next', 120)
   expect(await captions('previous', 120)).toEqual(forwards.toReversed())
   expect(forwards).toContain('S1 sends heartbeats to S2, S3 as the leader (§5.2).')
@@ -41,11 +45,36 @@ it('steps over messages to a crashed server in both directions', async () => {
   expect(await captions('previous', 40)).toEqual(forwards.toReversed())
 })
 
-it('names the event of an older sentence while time runs', async () => {
+const story = () => storyOf(shownBranch(stores.debugStore.getState()).timeline)
+
+it('tells a step on its moment, and during a replay also after it', async () => {
+  await captions('next', 30)
   await stores.cluster.request({ type: 'crash', server: s2, fault: null })
-  const state = stores.clusterStore.getState()
-  const world = state.world && { ...state.world, perMille: 50, count: 153 }
-  const { text, event } = latestSentence({ ...state, world })
-  expect(event).toBeLessThan(153)
-  expect(text).toBe(`At event ${event}: S2 crashes: its memory is lost, its disk stays.`)
+  await captions('next', 10)
+  const { event = 0, sentence } = story().at(-1) ?? {}
+  await stores.cluster.goTo(event)
+  expect(caption()).toBe(sentence)
+  await stores.cluster.move('next')
+  expect(caption()).not.toBe(sentence)
+  expect(caption(true)).toBe(sentence)
+})
+
+it('tells the last step while time runs', async () => {
+  await captions('next', 60)
+  const { debugStore, clusterStore } = stores
+  const state = clusterStore.getState()
+  const lately = state.lately.map((step) => ({
+    ...step,
+    applied: { ...step.applied, world: { ...step.applied.world, perMille: 50 } },
+  }))
+  const { text } = sentenceOf(debugStore.getState(), { ...state, lately }, false)
+  expect(text).toBe(story().at(-1)?.sentence)
+})
+
+it('says that running on found nothing, until a single event is asked for', async () => {
+  await captions('next', 60)
+  await stores.cluster.move('nextStep')
+  expect(caption()).toBe('Nothing new has happened. S1 leads term 1.')
+  await stores.cluster.move('next')
+  expect(caption()).toContain('(§5.')
 })

@@ -1,60 +1,60 @@
-import type { DebugState } from '../../../playground/debug/debugger'
-import { isStoppingPlace } from '../../../playground/debug/moves/stopping-places'
 import { describeStep } from '../../../core/explain/sentences'
-import { grouped } from '../../../core/explain/words'
+import type { DebugState } from '../../../playground/debug/debugger'
+import { eventBetweenSteps } from '../../../playground/debug/moves/between-steps'
+import { stepAt, storyOf } from '../../../playground/debug/story/story'
 import type { ClusterState } from '../../../playground/store/cluster-store'
-import type { RecordedStep } from '../../../core/world/recorded-step'
+import { shownBranch } from '../../../playground/store/debug-store'
+import { usePlayback } from '../../actions/playback/use-playback'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
+import { headlineOf } from '../../picture/stage/stage-words'
 
-/** How often the sentence may change while time runs, so that it can be read, in milliseconds. */
-const readMs = 500
+/** How often the sentence may change while time runs, in milliseconds. */
+const readMs = 250
 
-/** A sentence and its event. `event` is null if there is none. */
+/** A sentence and its event. `event` is null if it is about none. */
 export interface ShownSentence {
   readonly text: string
   readonly event: number | null
 }
 
-/** Describes the shown event. In the present, it describes the latest notable one. */
+/** The one sentence about the shown moment. It does not render for heartbeats. */
 export function useShownSentence(): ShownSentence {
   const { clusterStore, debugStore } = useStores()
-  const past = useFrameStore(debugStore, pastSentence)
-  const isPaused = useFrameStore(clusterStore, ({ world }) => world?.perMille === 0)
-  const latest = useFrameStore(clusterStore, latestSentence, isPaused ? 0 : readMs)
-  return past ?? latest
-}
-
-export function pastSentence({ moment }: DebugState): ShownSentence | null {
-  if (moment === null) return null
-  const step = moment.recent.at(-1)
-  return step?.event === moment.event
-    ? sentenceAbout(mainOf(moment.recent) ?? step)
-    : { text: 'Before the first event.', event: null }
-}
-
-/** The first of the last records that count as one step, such as a vote, its write and a hash. */
-export function mainOf(recent: readonly RecordedStep[]): RecordedStep | undefined {
-  const first = recent.findLastIndex((step, i) => {
-    const before = recent[i - 1]
-    return before === undefined || isStoppingPlace(before.applied.world, step)
-  })
-  return recent[first]
+  const { isReplaying } = usePlayback()
+  const isRunning = useFrameStore(
+    clusterStore,
+    ({ world, present }) => present === null && world?.perMille !== 0,
+  )
+  // The debugger's state changes with every change of the cluster's.
+  return useFrameStore(
+    debugStore,
+    (state) => sentenceOf(state, clusterStore.getState(), isReplaying),
+    isRunning ? readMs : 0,
+  )
 }
 
 /**
- * While time is paused this is the last step, because the user caused it. While time runs there are too many,
- * so it is the last notable event, with its number.
+ * The sentence of the story's step, or that of a single event if the user has moved to one. Events that pass by
+ * themselves are too many to be read, so they have their step's. Before the first step, it says who leads.
  */
-export function latestSentence({ world, recent, lately }: ClusterState): ShownSentence {
-  const last = world?.perMille === 0 ? mainOf(lately) : undefined
-  if (last !== undefined) return sentenceAbout(last)
-  const notable = recent.at(-1)
-  if (notable === undefined) return { text: '', event: null }
-  const { text, event } = sentenceAbout(notable)
-  return { text: `At event ${grouped(notable.event)}: ${text}`, event }
-}
-
-function sentenceAbout(step: RecordedStep): ShownSentence {
-  return { text: describeStep(step), event: step.event }
+export function sentenceOf(
+  state: DebugState,
+  { world, lately }: ClusterState,
+  isReplaying: boolean,
+): ShownSentence {
+  const { moment, playingTo, ranOn, work } = state
+  const { timeline, length } = shownBranch(state)
+  const story = storyOf(timeline)
+  const step = story[stepAt(story, playingTo ?? moment?.event ?? length)]
+  const isPassing = isReplaying || playingTo !== null || work !== null
+  const single = isPassing ? null : eventBetweenSteps(state, step, moment?.recent ?? lately)
+  if (single !== null) return { text: describeStep(single), event: single.event }
+  const now = headlineOf(moment?.world ?? world).sentence
+  const isQuiet = ranOn?.hasStep === false && ranOn.event >= (step?.event ?? 0)
+  if (isQuiet && !isPassing && moment === null && world?.perMille === 0)
+    return { text: `Nothing new has happened. ${now}`, event: null }
+  return step === undefined
+    ? { text: now, event: null }
+    : { text: step.sentence, event: step.event }
 }

@@ -122,7 +122,10 @@ function drawTicks(list: List<number>, view: View, width: number): readonly numb
   return drawn
 }
 
-/** The quiet stretches in view that are wide enough for a gap. */
+/** More gaps than this would hide the lanes. */
+const mostBreaks = 6
+
+/** The quiet stretches in view that are wide enough for a gap. None if there are too many. */
 function drawBreaks(view: View, width: number): readonly number[] {
   const drawn: number[] = []
   for (const { from, to } of view.folds) {
@@ -130,7 +133,7 @@ function drawBreaks(view: View, width: number): readonly number[] {
     const x = xOf(view, width, (from + to) / 2)
     if (x > 0 && x < width && x - (drawn.at(-1) ?? -Infinity) >= 16) drawn.push(x)
   }
-  return drawn
+  return drawn.length > mostBreaks ? [] : drawn
 }
 
 type Drawn = 'crash' | 'restart' | 'truncation' | 'note'

@@ -1,9 +1,9 @@
 import { useEffect, useRef } from 'react'
 
+import { mainOf } from '../../../playground/debug/moves/stopping-places'
 import { select } from '../../../playground/store/selection-store'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { mainOf } from './shown-sentence'
 
 /** While an event is selected, moving through the run selects the event that is shown. */
 export function useFollowTime(): void {

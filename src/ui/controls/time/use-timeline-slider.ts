@@ -1,11 +1,4 @@
-import {
-  useRef,
-  useState,
-  useCallback,
-  type HTMLAttributes,
-  type KeyboardEvent,
-  type PointerEvent,
-} from 'react'
+import { useRef, useState, useCallback, type HTMLAttributes, type PointerEvent } from 'react'
 
 import { countThrough } from '../../../playground/debug/timeline/event-list'
 import type { TimelineMark } from '../../../playground/debug/timeline/mark'
@@ -14,10 +7,10 @@ import { grouped } from '../../../core/explain/words'
 import { slice } from '../../../core/lib/persistent-list'
 import { addNotice } from '../../../playground/store/cluster-store'
 import { useStores } from '../../parts/stores'
-import { problemText, useRequest } from '../../parts/use-request'
+import { problemText } from '../../parts/use-request'
 import { useShownSentence } from './shown-sentence'
 import { eventAtX, eventsIn, exactEventAtX, xOf, type View } from './timeline-view'
-import { useMove } from '../../actions/playback/use-move'
+import { useMoveKeys } from './use-move-keys'
 import { useShown, type Shown } from '../../actions/playback/use-shown'
 
 /** The pointer goes to the end if it is at most this many pixels away from it. */
@@ -39,12 +32,12 @@ export function useTimelineSlider(
   width: number,
   scrub: Scrub,
 ): TimelineSlider {
-  const shown = useShown(100)
+  const shown = useShown(250)
   const { text } = useShownSentence()
   const { event, last, earliest } = shown
   const { props, hover } = useDrag({ timeline, view, width, shown }, scrub)
-  const onKeyDown = useSliderKeys({ view, width, shown })
-  const words = `Event ${grouped(event)} of ${grouped(last)}: ${text}`
+  const onKeyDown = useMoveKeys()
+  const words = `Event ${grouped(event)}: ${text}`
   return {
     hover,
     props: {
@@ -115,52 +108,6 @@ function targetOf({ timeline, view, width, shown }: Picture, x: number, isDrag: 
   const event = Math.min(Math.max(eventAtX(view, width, x), earliest), last)
   const isEnd = event >= last || (x >= width - atEnd && eventsIn(view).last >= last)
   return { event: isEnd ? last : event, isEnd }
-}
-
-function useSliderKeys({
-  view,
-  width,
-  shown,
-}: Omit<Picture, 'timeline'>): (key: KeyboardEvent) => void {
-  const { cluster } = useStores()
-  const { run } = useRequest('notice')
-  const move = useMove()
-  const { event, last, earliest } = shown
-  /** The target of Page Up and Page Down: a tenth of the width away. */
-  const pageAt = (way: -1 | 1) => {
-    const wanted = exactEventAtX(view, width, xOf(view, width, event) + (way * width) / 10)
-    return way < 0
-      ? Math.min(event - 1, Math.round(wanted))
-      : Math.max(event + 1, Math.round(wanted))
-  }
-  const goTo = (wanted: number) => run(() => cluster.goTo(wanted))
-  const goBy = (key: KeyboardEvent): (() => void) | null => {
-    switch (key.key) {
-      case 'ArrowRight':
-      case 'ArrowUp':
-        return () => move(key.shiftKey ? 'nextMilestone' : 'next')
-      case 'ArrowLeft':
-      case 'ArrowDown':
-        return () => move(key.shiftKey ? 'previousMilestone' : 'previous')
-      case 'PageUp':
-        return pageAt(1) >= last ? () => move('end') : () => goTo(pageAt(1))
-      case 'PageDown':
-        return () => goTo(Math.max(earliest, pageAt(-1)))
-      case 'Home':
-        return () => move('start')
-      case 'End':
-        return () => move('end')
-      default:
-        return null
-    }
-  }
-  return (key) => {
-    if (key.ctrlKey || key.metaKey || key.altKey) return
-    const go = goBy(key)
-    if (go === null) return
-    key.preventDefault()
-    go()
-  }
 }
 
 /** How near to a mark the pointer has to be, in pixels. */

@@ -45,7 +45,7 @@ export function Screen() {
       <div className={styles.screen} data-presenting={isPresenting}>
         {/* First in the page, so that Pause is a few presses of Tab away. */}
         <Region name="The time bar" area="foot">
-          <Transport />
+          <Transport size={isPresenting ? 'present' : 'usual'} />
         </Region>
         <main
           className={styles.main}

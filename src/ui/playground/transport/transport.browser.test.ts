@@ -14,6 +14,7 @@ import { StoresContext, openStores, type Stores } from '../../parts/stores'
 import { foldsOf, foldedPosition } from '../../controls/time/timeline-view'
 import '../../parts/tokens.css'
 import { Transport } from './Transport'
+import { timeDetailsStore } from '../../actions/playback/time-details-store'
 import { useShortcuts } from '../../actions/use-shortcuts'
 
 let root: Root
@@ -41,8 +42,9 @@ async function open(width: number, height: number): Promise<void> {
   root.render(createElement(StoresContext, { value: stores }, createElement(Page)))
   await stores.cluster.request({ type: 'timeout', server: s1, timer: 'election' })
   for (let i = 0; i < 30; i++) await stores.cluster.request({ type: 'step' })
+  timeDetailsStore.setState({ isOpen: true })
   await patiently(() => expect(slider()).not.toBeNull())
-  await patiently(() => expect(pill()).toBe('Paused'))
+  await patiently(() => expect(pill()).toBe('paused'))
 }
 
 afterEach(async () => {
@@ -51,8 +53,8 @@ afterEach(async () => {
   await stores.cluster.close()
 })
 
-const slider = () => document.querySelector<HTMLElement>('[role=slider]')
-const pill = () => document.querySelector('[data-testid=playback]')?.textContent
+const slider = () => document.querySelector<HTMLElement>('[aria-label=Timeline]')
+const pill = () => document.querySelector('[data-testid=playback]')?.getAttribute('data-state')
 const length = () => shownBranch(stores.debugStore.getState()).length
 const moment = () => stores.debugStore.getState().moment?.event ?? null
 /**
@@ -93,12 +95,12 @@ describe('the timeline on a wide screen', () => {
 
   it('goes where the pointer is let go, and back to the present at the end', async () => {
     await drag(0.2, 0.5)
-    await patiently(() => expect(pill()).toBe('Review'))
+    await patiently(() => expect(pill()).toBe('past'))
     await patiently(() => expect(partOf(moment())).toBeCloseTo(0.5, 1))
     expect(shown()).toBe(moment())
-    await patiently(() => expect(said()).toContain(`Event ${moment()} of ${length()}: `))
+    await patiently(() => expect(said()).toContain(`Event ${moment()}: `))
     await drag(0.5, 1)
-    await patiently(() => expect(pill()).toBe('Paused'))
+    await patiently(() => expect(pill()).toBe('paused'))
     expect(shown()).toBe(length())
   })
 
@@ -110,40 +112,42 @@ describe('the timeline on a wide screen', () => {
     await patiently(() => expect(sliderNow().textContent).toContain('S1 leads term 1'))
     await userEvent.click(sliderNow(), { position: { x: x + 3, y: 6 } })
     await patiently(() => expect(moment()).toBe(leads))
-    await patiently(() => expect(said()).toContain('S1 leads term 1'))
+    await patiently(() => expect(said()).toMatch(/S1 .*term 1/))
   })
 
   it('Space plays after a click on a button, and presses a button that Tab reached', async () => {
     await userEvent.click(button('Previous event'))
-    await patiently(() => expect(pill()).toBe('Review'))
+    await patiently(() => expect(pill()).toBe('past'))
     const before = moment()
-    await userEvent.keyboard('{Shift>}{Tab}{/Shift} ')
+    await userEvent.keyboard('{Shift>}{Tab}{/Shift}{Tab} ')
     await patiently(() => expect(moment()).toBeLessThan(before ?? 0))
-    expect(pill()).toBe('Review')
+    expect(pill()).toBe('past')
     await stores.cluster.goTo(4)
     await userEvent.click(button('Previous event'))
     await stores.cluster.settled()
     await userEvent.keyboard(' ')
-    await patiently(() => expect(pill()).toBe('Replaying'))
+    await patiently(() => expect(pill()).toBe('replaying'))
   })
 })
 
-describe('the strip of a phone', () => {
-  beforeEach(() => open(390, 844))
-
-  it('is a slider too', async () => {
-    await drag(0.1, 0.5)
-    await patiently(() => expect(pill()).toBe('Review'))
-    expect(moment()).toBeGreaterThan(1)
-    expect(moment()).toBeLessThan(length())
-  })
-
-  it('keeps what it has no room for one press away', async () => {
-    await stores.cluster.goTo(12)
-    await patiently(() => expect(pill()).toBe('Review'))
+describe.each([
+  [1280, 720],
+  [390, 844],
+  [844, 390],
+])('the bar at %i×%i', (width, height) => {
+  it('keeps its height and shows the whole sentence at every event', async () => {
+    await open(width, height)
     button('More time controls').click()
-    await page.getByRole('button', { name: 'Previous milestone' }).click()
-    await patiently(() => expect(moment()).toBeLessThan(12))
-    await userEvent.keyboard('{Escape}')
+    await patiently(() => expect(slider()).toBeNull())
+    const text = page.getByTestId('sentence').element()
+    const heights = new Set<number>()
+    for (let event = 0; event < 30; event++) {
+      await stores.cluster.goTo(event)
+      await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))
+      heights.add(page.getByRole('contentinfo').element().clientHeight)
+      expect(text.clientHeight).toBeLessThanOrEqual((text.parentElement?.clientHeight ?? 0) + 1)
+      expect(document.documentElement.scrollWidth).toBe(width)
+    }
+    expect(heights.size).toBe(1)
   })
 })

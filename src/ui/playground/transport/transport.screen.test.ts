@@ -6,11 +6,15 @@ import { s1, s2 } from '../../../core/server/testing/servers'
 import { plainHeader } from '../../../core/world/testing/header'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
 import { shownBranch } from '../../../playground/store/debug-store'
+import { storyOf } from '../../../playground/debug/story/story'
+import { navigate } from '../../../playground/store/navigate'
+import { debugPage } from '../../../route'
 import { useShortcuts } from '../../actions/use-shortcuts'
 import { controls, openApp, sees, waitFor, type OpenedApp } from '../../app/testing/open-app'
 import { all, attributesOf, becomes, seesTexts } from '../../app/testing/read-page'
 import { foldedPosition, foldsOf } from '../../controls/time/timeline-view'
 import styles from '../../controls/time/Timeline.module.css'
+import lineStyles from '../../controls/time/StoryLine.module.css'
 import { DialogContext } from '../../parts/Dialog'
 import { Transport } from './Transport'
 
@@ -28,12 +32,19 @@ async function open(width: number, height: number): Promise<void> {
   stores = await openApp('#/sandbox', { header: plainHeader, size: { width, height }, only })
   await stores.cluster.request({ type: 'timeout', server: s1, timer: 'election' })
   for (let i = 0; i < 30; i++) await stores.cluster.request({ type: 'step' })
-  await becomes(() => slider()?.getAttribute('aria-valuenow'), String(length()))
-  await becomes(pill, 'Paused')
+  await becomes(pill, 'paused')
 }
 
-const slider = () => document.querySelector<HTMLElement>('[role=slider]')
-const pill = () => document.querySelector('[data-testid=playback]')?.textContent
+async function openDetails(): Promise<void> {
+  await open(1440, 900)
+  await stores.press('More time controls')
+  await becomes(() => slider()?.getAttribute('aria-valuenow'), String(length()))
+}
+
+const slider = () => document.querySelector<HTMLElement>('[aria-label=Timeline]')
+const pill = () => attributesOf('[data-testid=playback]', 'data-state')[0]
+const sentence = () => all('[data-testid=sentence]')[0]?.textContent
+const story = () => storyOf(shownBranch(stores.debugStore.getState()).timeline)
 const length = () => shownBranch(stores.debugStore.getState()).length
 const moment = () => stores.debugStore.getState().moment?.event ?? null
 /**
@@ -55,44 +66,143 @@ function sliderNow(): HTMLElement {
 const disabled = () => attributesOf('button[aria-label]:disabled', 'aria-label')
 const playhead = () => all(`.${styles.playhead}`).map(({ style }) => style.transform)
 
-describe('the timeline on a wide screen', () => {
-  beforeEach(() => open(1440, 900))
+describe('the time bar', () => {
+  beforeEach(async () => {
+    await open(1280, 720)
+    await stores.cluster.request({ type: 'crash', server: s2, fault: null })
+    await stores.cluster.request({ type: 'step' })
+    await stores.cluster.request({ type: 'restart', server: s2 })
+    for (let i = 0; i < 10; i++) await stores.cluster.request({ type: 'step' })
+  })
 
-  it('tells where the run is, and what happened there', async () => {
-    const n = length().toLocaleString('en')
-    await waitFor(() => expect(said()).toMatch(new RegExp(`^Event ${n} of ${n}: .+\\.$`)))
+  const eventOf = (i: number) => story().at(i)?.event
+
+  it('has seven controls while the past is shown', async () => {
+    await stores.cluster.goTo(12)
+    await becomes(
+      () => attributesOf('button, input, [role=slider]', 'aria-label'),
+      [
+        'Previous step',
+        'Replay',
+        'Next step',
+        'Speed: 1/20×',
+        'Live',
+        'More time controls',
+        'Steps of the story',
+      ],
+    )
+  })
+
+  it('moves by steps with its buttons and the arrows, and tells each one', async () => {
+    await stores.user.keyboard('{Home}')
+    await becomes(moment, 0)
+    await stores.press('Next step')
+    await becomes(() => [moment(), sentence()], [eventOf(0), story()[0]?.sentence])
+    await stores.user.keyboard('{ArrowRight}')
+    await becomes(() => [moment(), sentence()], [eventOf(1), story()[1]?.sentence])
+    await stores.press('Previous step')
+    await becomes(moment, eventOf(0))
+  })
+
+  it('moves by single events with Shift, and tells those', async () => {
+    await stores.cluster.goTo(28)
+    await stores.user.keyboard('{Shift>}{ArrowLeft}{/Shift}')
+    await becomes(sentence, 'S3 appends 1 entry from S1: its log now ends at index 1 (§5.3).')
+    await stores.user.keyboard('{Shift>}{ArrowRight}{/Shift}')
+    await becomes(moment, 28)
+  })
+
+  it('has a dot for each step, which a click goes to', async () => {
+    const dots = `.${lineStyles.dot}`
+    await becomes(() => all(dots).length, story().length)
+    const [line] = all('[role=slider]') as [HTMLElement]
+    line.getBoundingClientRect = () => new DOMRect(0, 0, 900, 30)
+    const clientX = Number.parseFloat(all(dots).at(-2)?.style.left ?? '') * 9 + 5
+    fireEvent.pointerMove(line, { clientX, pointerType: 'mouse' })
+    await seesTexts(`.${lineStyles.hover}`, [story().at(-2)?.title ?? ''])
+    fireEvent.pointerDown(line, { clientX })
+    fireEvent.pointerUp(line, { clientX })
+    await becomes(moment, eventOf(-2))
+    await becomes(() => attributesOf(dots, 'data-current').indexOf('true'), story().length - 2)
+  })
+
+  it('leads back by Live, and keeps the focus when that button is gone', async () => {
+    await stores.cluster.goTo(12)
+    await stores.press('Live')
+    await becomes(pill, 'paused')
+    expect([moment(), document.activeElement?.getAttribute('aria-label')]).toEqual([null, 'Play'])
+  })
+
+  it('stays on a branch that the user has made, and names it', async () => {
+    await stores.cluster.goTo(12)
+    await stores.cluster.fork()
+    const { live, branches } = stores.cluster.state()
+    await stores.cluster.goTo(10)
+    await stores.press('Live')
+    await seesTexts('[data-testid=playback]', [`Paused ${branches[1]?.name}`])
+    expect(stores.cluster.state()).toMatchObject({ live, shown: live, moment: null })
+  })
+
+  it('says that it runs on, until Space stops it', async () => {
+    const running = stores.cluster.runUntil({ type: 'role', server: s2, role: 'leader' })
+    await new Promise<void>((resolve) => stores.cluster.watch(({ work }) => work && resolve()))
+    fireEvent.keyDown(document.body, { key: ' ' })
+    await running
+    expect(stores.cluster.state().stop).toBeNull()
+    stores.debugStore.setState({ work: { what: 'Running on', done: 0, of: null } })
+    await seesTexts('[data-testid=playback]', ['Running on…'])
+    expect(controls('Stop')).toHaveLength(1)
+  })
+
+  it('changes the speed, and asks to play', async () => {
+    const before = stores.requests.length
+    await stores.press('Speed: 1/20×')
+    await stores.press('1/50×')
+    await becomes(() => controls('Speed: 1/50×').length, 1)
+    await stores.press('Play')
+    expect(stores.requests.slice(before)).toEqual([
+      { type: 'setSpeed', speed: 0.02 },
+      { type: 'play' },
+    ])
+  })
+
+  it('opens its details for a number that is written', async () => {
+    await stores.user.keyboard('g')
+    await waitFor(() => expect(document.activeElement?.id).toBe('go-to-event'))
+    await stores.user.keyboard('5{Enter}')
+    await waitFor(() => expect(moment()).toBe(5))
+  })
+})
+
+describe('the details of the time bar', () => {
+  beforeEach(openDetails)
+
+  it('tell where the run is, and what happened there', async () => {
+    await waitFor(() => expect(said()).toMatch(new RegExp(`^Event ${length()}: .+\\.$`)))
     expect(slider()?.getAttribute('aria-valuemax')).toBe(String(length()))
   })
 
-  it('moves by keys while it has the focus', async () => {
+  it('have a timeline with the keys of the page, which leaves Ctrl to the browser', async () => {
     sliderNow().focus()
     await stores.user.keyboard('{Home}')
-    await waitFor(() => expect(moment()).toBe(0))
-    await stores.user.keyboard('{Shift>}{ArrowRight}{/Shift}')
-    await waitFor(() => expect(said()).toContain('S1 becomes a candidate in term 1'))
-    const candidate = moment()
+    await becomes(moment, 0)
     await stores.user.keyboard('{ArrowRight}')
-    await waitFor(() => expect(moment()).toBeGreaterThan(candidate ?? Infinity))
-    const after = moment()
-    await stores.user.keyboard('{ArrowRight}')
-    await waitFor(() => expect(moment()).toBeGreaterThan(after ?? Infinity))
-    await stores.user.keyboard('{ArrowLeft}')
-    await waitFor(() => expect(moment()).toBe(after))
-    await stores.user.keyboard('{PageUp}')
-    await waitFor(() => expect(partOf(moment()) - partOf(after)).toBeCloseTo(0.1, 1))
-    expect(moment()).toBeGreaterThan((after ?? Infinity) + 2)
+    await becomes(moment, story()[0]?.event)
+    await stores.cluster.goTo(28)
+    await stores.user.keyboard('{Control>}{Home}{/Control}{Shift>}{ArrowDown}{/Shift}')
+    await becomes(moment, 26)
     await stores.user.keyboard('{End}')
-    await waitFor(() => expect(moment()).toBeNull())
+    await becomes(moment, null)
   })
 
-  it('its sentence selects its event, and the selected event follows the time', async () => {
+  it('select the shown event, and the selected event follows the time', async () => {
     const selected = () => {
       const { selection } = stores.viewStore.getState()
       return selection?.type === 'event' ? selection.event : null
     }
     await stores.cluster.goTo(12)
-    await waitFor(() => expect(said()).toContain('Event 12 of'))
-    await stores.press(said()?.replace(/^Event 12 of \d+: /, '') ?? '')
+    await waitFor(() => expect(said()).toContain('Event 12:'))
+    await stores.press('Inspect the event')
     const first = selected()
     expect(first).not.toBeNull()
     await stores.press('Next event')
@@ -113,24 +223,16 @@ describe('the timeline on a wide screen', () => {
     })
   })
 
-  it('a number that is written is gone to', async () => {
-    await stores.user.keyboard('g')
-    await waitFor(() => expect(document.activeElement?.id).toBe('go-to-event'))
-    await stores.user.keyboard('5{Enter}')
-    await waitFor(() => expect(moment()).toBe(5))
-    await sees(`of ${length()}`)
-  })
-
   it('plays the recording on to its end', async () => {
     const seen: number[] = []
     await stores.cluster.goTo(length() - 12)
     const stop = stores.cluster.watch(({ moment: at }) => {
       if (at !== null) seen.push(at.event)
     })
-    await waitFor(() => expect(pill()).toBe('Review'))
+    await waitFor(() => expect(pill()).toBe('past'))
     await stores.press('Replay')
-    await waitFor(() => expect(pill()).toBe('Replaying'))
-    await waitFor(() => expect(pill()).toBe('Paused'))
+    await waitFor(() => expect(pill()).toBe('replaying'))
+    await waitFor(() => expect(pill()).toBe('paused'))
     stop()
     expect(moment()).toBeNull()
     expect(seen).toEqual(seen.toSorted((a, b) => a - b))
@@ -139,19 +241,19 @@ describe('the timeline on a wide screen', () => {
 
   it('a replay stops where it is paused', async () => {
     await stores.cluster.goTo(4)
-    await waitFor(() => expect(pill()).toBe('Review'))
+    await waitFor(() => expect(pill()).toBe('past'))
     await stores.press('Replay')
     await waitFor(() => expect(moment()).toBeGreaterThan(4))
     await stores.press('Pause')
-    await waitFor(() => expect(pill()).toBe('Review'))
+    await waitFor(() => expect(pill()).toBe('past'))
     expect(moment()).not.toBeNull()
   })
 
   it('forks from the moment that is shown', async () => {
     await stores.cluster.goTo(12)
-    await waitFor(() => expect(pill()).toBe('Review'))
-    await stores.press('Fork here')
-    await waitFor(() => expect(pill()).toBe('Paused'))
+    await waitFor(() => expect(pill()).toBe('past'))
+    await stores.press('Branch here')
+    await waitFor(() => expect(pill()).toBe('paused'))
     await seesTexts('nav [aria-current]', ['fork 1'])
     expect(shownBranch(stores.debugStore.getState()).base).toBe(12)
   })
@@ -162,7 +264,7 @@ describe('the timeline on a wide screen', () => {
     await stores.press('Zoom in')
     /** The numbers of the axis with their positions. */
     const axis = () =>
-      [...document.querySelectorAll('[role=slider] text')].map(
+      [...document.querySelectorAll('[aria-label=Timeline] text')].map(
         (text) => `${text.textContent} ${text.parentElement?.getAttribute('transform')}`,
       )
     await waitFor(() => expect(axis().some((text) => text.startsWith('20'))).toBe(true))
@@ -180,7 +282,7 @@ describe('the timeline on a wide screen', () => {
     fireEvent.pointerUp(sliderNow(), { clientX: 600 })
     await becomes(
       () => [moment(), length(), shown(), pill(), ...playhead()],
-      [41, 74, 41, 'Review', 'translateX(602px)'],
+      [41, 74, 41, 'past', 'translateX(602px)'],
     )
     fireEvent.pointerDown(sliderNow(), { clientX: 800, button: 2 })
     fireEvent.pointerUp(sliderNow(), { clientX: 800, button: 2 })
@@ -189,7 +291,7 @@ describe('the timeline on a wide screen', () => {
     fireEvent.pointerDown(sliderNow(), { clientX: 600 })
     fireEvent.pointerMove(sliderNow(), { clientX: 897 })
     fireEvent.pointerUp(sliderNow(), { clientX: 897 })
-    await becomes(() => [moment(), pill()], [null, 'Paused'])
+    await becomes(() => [moment(), pill()], [null, 'paused'])
   })
 
   it('names the event under a mouse, and a click near a mark goes to the mark', async () => {
@@ -208,79 +310,41 @@ describe('the timeline on a wide screen', () => {
     await seesTexts(hover, [])
   })
 
-  it('has buttons for events and milestones, which are off at the ends', async () => {
-    await becomes(disabled, ['Next milestone', 'Zoom out'])
-    await stores.press('Previous milestone')
-    await becomes(
-      said,
-      'Event 28 of 74: S1 knows that S3 has all entries up to index 1 (§5.3). S1 commits index 1: stored on 2 of 3 (§5.3).',
-    )
+  it('have buttons for single events and the ends', async () => {
+    await stores.cluster.goTo(28)
     await stores.press('Previous event')
+    await becomes(said, 'Event 26: S3 appends 1 entry from S1: its log now ends at index 1 (§5.3).')
+    await stores.press('Start of the run')
     await becomes(
-      said,
-      'Event 26 of 74: S3 appends 1 entry from S1: its log now ends at index 1 (§5.3).',
+      () => attributesOf('[aria-disabled=true]', 'aria-label'),
+      ['Previous step', 'Previous event'],
     )
-    await stores.cluster.goTo(0)
-    await becomes(disabled, ['Previous milestone', 'Previous event', 'Zoom out'])
-    await stores.press('Next milestone')
-    await becomes(
-      said,
-      'Event 9 of 74: S1 times out: it has not heard from a leader of term 0 (§5.2). S1 becomes a candidate in term 1 and votes for itself (§5.2).',
-    )
-    await stores.press('Back to the present')
+    await stores.press('End of the run')
     await becomes(moment, null)
-  })
-
-  it('goes back by Page Down and by Shift with an arrow, and leaves Ctrl to the browser', async () => {
-    sliderNow().focus()
-    await stores.user.keyboard('{PageDown}')
-    await becomes(
-      said,
-      'Event 64 of 74: S2 hears from its leader S1: their logs match up to index 1 (§5.2).',
-    )
-    await stores.user.keyboard('{Control>}{Home}{/Control}{Shift>}{ArrowDown}{/Shift}')
-    await becomes(
-      said,
-      'Event 28 of 74: S1 knows that S3 has all entries up to index 1 (§5.3). S1 commits index 1: stored on 2 of 3 (§5.3).',
-    )
   })
 
   it('forgets a typed number on Escape, and goes nowhere for a word', async () => {
     const field = () => all('#go-to-event').map((input) => (input as HTMLInputElement).value)
-    await stores.user.keyboard('g7{Escape}')
+    all('#go-to-event')[0]?.focus()
+    await stores.user.keyboard('7{Escape}')
     await becomes(field, [String(length())])
     await stores.user.keyboard('x{Enter}')
     await stores.cluster.settled()
     expect(moment()).toBeNull()
   })
 
-  it('changes the speed, and asks to play', async () => {
-    const speed = '[aria-label=Speed] span'
-    const before = stores.requests.length
-    await seesTexts(speed, ['1/20×'])
-    await stores.press('Slower')
-    await seesTexts(speed, ['1/50×'])
-    await stores.press('Faster')
-    await stores.press('Play')
-    expect(stores.requests.slice(before)).toEqual([
-      { type: 'setSpeed', speed: 0.02 },
-      { type: 'setSpeed', speed: 0.05 },
-      { type: 'play' },
-    ])
-  })
-
   it('zooms in no further than to forty events', async () => {
     await stores.press('Zoom in')
-    await becomes(disabled, ['Next milestone', 'Zoom in'])
+    await becomes(disabled, ['Zoom in'])
     await seesTexts('[data-axis] text', ['20 (0.03 s)'])
     await stores.press('Zoom out')
-    await becomes(disabled, ['Next milestone', 'Zoom out'])
+    await becomes(disabled, ['Zoom out'])
   })
 })
 
 it('the time bar of a running cluster is live, and asks to pause', async () => {
   stores = await openApp('#/sandbox', { world: sampleWorld(), only: createElement(Transport) })
-  await becomes(pill, 'Live')
+  await becomes(pill, 'playing')
   await stores.press('Pause')
   expect(stores.requests).toEqual([{ type: 'pause' }])
 })
@@ -300,46 +364,25 @@ settle`
     stores = await openApp('#/sandbox', { scenario, only: createElement(Transport) })
     stores.cluster.setBreakpoints([])
     await stores.cluster.goTo(1)
+    await stores.press('More time controls')
     await stores.press('First error')
-    await becomes(said, 'Event 7 of 17: S2 restarts with term 0 and 0 entries on its disk.')
+    await becomes(moment, 7)
     await becomes(() => controls('First error'), [])
     expect(controls('Back to the lesson')).toEqual([])
-    await stores.press('Back to my cluster')
+    await stores.press('Live')
+    await becomes(moment, null)
+    await sees('Live to my cluster')
+    await stores.press('Live')
     await becomes(() => shownBranch(stores.debugStore.getState()).name, 'main')
-    await becomes(() => controls('Back to my cluster'), [])
-  })
-})
-
-describe('the strip of a phone', () => {
-  beforeEach(() => open(390, 844))
-
-  it('has the ways out of the past at hand, and keeps the focus when they are gone', async () => {
-    await stores.cluster.goTo(12)
-    await becomes(() => controls('Fork here').length, 1)
-    await stores.press('Back to the present')
-    await waitFor(() => expect(pill()).toBe('Paused'))
-    expect(document.activeElement?.getAttribute('aria-label')).toBe('Play')
-    expect(controls('Fork here')).toEqual([])
+    await becomes(() => controls('Live'), [])
   })
 
-  it('says where the run is, and draws the term of its leader', async () => {
-    const place = 'p:has([data-testid=playback])'
-    await seesTexts(place, ['Paused event 74'])
-    await becomes(
-      () =>
-        all('[role=slider] rect').map((bar) =>
-          ['data-tint', 'x', 'width'].map((name) => bar.getAttribute(name)),
-        ),
-      [['1', '294.2', '605.8']],
-    )
-    await stores.cluster.goTo(12)
-    await seesTexts(place, ['Review 12 of 74'])
-    await becomes(
-      () => all('[role=slider] > div').map(({ style }) => style.transform),
-      ['translateX(207.7px)'],
-    )
-    await stores.press('Fork here')
-    await seesTexts(place, ['Paused event 15, fork 1'])
-    await seesTexts('#more-time', ['milestone 1/20× fork 1, event 15 events, all stored.'])
+  it('takes the address of its link away when the user’s cluster is back', async () => {
+    const scenario = 'cluster S1 S2 S3\nnode S1 term=1\nready'
+    stores = await openApp('#/sandbox', { scenario, only: createElement(Transport) })
+    navigate(stores.viewStore, debugPage('next', '#/run?d=abc'))
+    await becomes(() => location.hash, '#/run?d=abc')
+    await stores.press('Live')
+    await becomes(() => location.hash, '#/sandbox')
   })
 })

@@ -1,0 +1,93 @@
+import { useEffect } from 'react'
+
+import { lookAtEvent } from '../../../playground/store/selection-store'
+import { wayToLive } from '../../actions/playback/live'
+import { timeDetailsStore } from '../../actions/playback/time-details-store'
+import { useShown } from '../../actions/playback/use-shown'
+import { timeActions } from '../../actions/time-actions'
+import { useKeptWords } from '../../controls/time/KeptLine'
+import { NumberField } from '../../controls/time/NumberField'
+import { useShownSentence } from '../../controls/time/shown-sentence'
+import { MoveButton, WayButton } from '../../controls/time/TimeButtons'
+import { Timeline } from '../../controls/time/Timeline'
+import styles from '../../controls/time/Transport.module.css'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { useRequest } from '../../parts/use-request'
+import { BranchStrip } from '../debugger/BranchStrip'
+
+/** The run by single events: moves, the event's number, branches, and the timeline with a lane for each server. */
+export function TimeDetails() {
+  return (
+    <div className={styles.details} role="group" aria-label="Events of the run">
+      <div className={styles.row}>
+        <div className={styles.moves}>
+          <MoveButton to="start" />
+          <MoveButton to="previous" />
+          <EventField />
+          <MoveButton to="next" />
+          <MoveButton to="end" />
+        </div>
+        <InspectButton />
+        <WayButton action={timeActions.fork} />
+        <WayButton action={timeActions.firstError} />
+        <OwnButton />
+        <BranchName />
+      </div>
+      <Timeline />
+    </div>
+  )
+}
+
+/** The number of the shown event. The user can type another one to go there. */
+function EventField() {
+  const { cluster } = useStores()
+  const { run } = useRequest('notice')
+  const event = useShown(250).event
+  const wantsField = useFrameStore(timeDetailsStore, (state) => state.wantsField)
+  useEffect(() => {
+    if (!wantsField) return
+    document.getElementById('go-to-event')?.focus()
+    timeDetailsStore.setState({ wantsField: false })
+  }, [wantsField])
+  return (
+    <>
+      <span className={styles.of}>event</span>
+      <NumberField
+        label="Go to event"
+        value={event}
+        onSubmit={(wanted) => run(() => cluster.goTo(wanted))}
+      />
+    </>
+  )
+}
+
+/** Selects the event that the sentence is about. */
+function InspectButton() {
+  const { viewStore } = useStores()
+  const { event } = useShownSentence()
+  return (
+    <button
+      type="button"
+      className={styles.way}
+      disabled={event === null}
+      onClick={() => event !== null && lookAtEvent(viewStore, event)}
+    >
+      Inspect the event
+    </button>
+  )
+}
+
+/** *Live* doesn't leave a branch that the user has made, so this does. */
+function OwnButton() {
+  const way = useFrameStore(useStores().debugStore, wayToLive)
+  return way === 'own' ? null : <WayButton action={timeActions.backToOwn} />
+}
+
+function BranchName() {
+  return (
+    <div className={styles.branch} title={useKeptWords()}>
+      <BranchStrip />
+    </div>
+  )
+}
