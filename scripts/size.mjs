@@ -36,7 +36,7 @@ const pages = [
     budgetKb: 440,
     parts: [...sandbox, 'NextSection.tsx', 'StopWhen.tsx'],
   },
-  { name: 'sandbox as a slide', budgetKb: 390, parts: [...slide, 'Present.tsx'] },
+  { name: 'sandbox in Present', budgetKb: 390, parts: sandbox },
   { name: 'Figure 2', budgetKb: 390, parts: [...shell, 'Figure2Page.tsx'] },
   { name: 'whole course', budgetKb: 390, parts: [...shell, 'WholeCourse.tsx'] },
   { name: 'final test', budgetKb: 390, parts: [...slide, 'ExamPage.tsx'] },

@@ -50,6 +50,7 @@ export function Panels({ className }: { readonly className: string | undefined }
   }, [front])
   return (
     <aside className={`${className} ${styles.panels}`} aria-label="Panels">
+      <h2 className="vh">The story and the panels</h2>
       <div ref={tabs} className={styles.bar}>
         <Tabs
           name="tab"
