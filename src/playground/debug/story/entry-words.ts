@@ -1,4 +1,4 @@
-import { count, listed } from '../../../core/explain/words'
+import { count, grouped, listed } from '../../../core/explain/words'
 import { isJoint, members, stagingOf, type Configuration } from '../../../core/raft/index'
 import { quorumText } from '../../../core/world/queries'
 import type { EpisodeOf, Writes } from '../plot/episode'
@@ -45,10 +45,10 @@ export function snapshotWords(episode: EpisodeOf<'snapshot'>): StepWords {
       ? ', because its log has grown'
       : ', because their logs have grown'
   const [keeps, drops] = isOne ? ['It keeps', 'It drops'] : ['Each keeps', 'Each drops']
-  const tail =
-    kept === 1
-      ? 'the last entry'
-      : `the last ${isByHand ? count(kept, 'entry', 'entries') : 'entries'}`
+  const several = isByHand
+    ? `${kept === index ? 'all' : 'the last'} ${grouped(kept)} entries`
+    : 'the last entries'
+  const tail = kept === 1 ? 'the last entry' : several
   const effect =
     kept === 0
       ? `${drops} the entries that the snapshot holds.`
