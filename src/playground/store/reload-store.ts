@@ -1,5 +1,6 @@
 import { createStore } from 'zustand/vanilla'
 
+import { sectionOf } from '../../route'
 import { storageKeys } from '../../runtime/storage/keys'
 import { openStored } from '../../runtime/storage/stored'
 import { recordForReload, type LeftRun } from '../debug/sharing/before-reload'
@@ -28,9 +29,10 @@ export function keepAcrossReload(
 ): KeptAcrossReload {
   const stored = openStored(storageKeys.runsBeforeReload)
   const earlier = stored.read(name) ?? []
-  const left = recordForReload(cluster, () => view.getState().route.page === 'intro')
-  const current = () =>
-    left().filter(({ id }) => id === cluster.state().own || !bringsItsRun(view.getState().route))
+  const isIntroduction = () => sectionOf(view.getState().route) === null
+  const isRunRemade = () => isIntroduction() || bringsItsRun(view.getState().route)
+  const left = recordForReload(cluster, isIntroduction)
+  const current = () => left().filter(({ id }) => id === cluster.state().own || !isRunRemade())
   reloadStore.setState({ offer: earlier.at(-1) ?? null })
   const { own } = cluster.state()
   // The user has asked for a new cluster.

@@ -26,8 +26,8 @@ const SolutionPage = lazy(async () => ({
 const LessonEditor = lazy(async () => ({
   default: (await import('../course/editor/LessonEditor')).LessonEditor,
 }))
-const FirstRunSlide = lazy(async () => ({
-  default: (await import('./first-run/FirstRunSlide')).FirstRunSlide,
+const Introduction = lazy(async () => ({
+  default: (await import('./first-run/Introduction')).Introduction,
 }))
 const CheckPage = lazy(async () => ({ default: (await import('./CheckPage')).CheckPage }))
 const WorkshopPage = lazy(async () => ({
@@ -77,14 +77,14 @@ const views: { readonly [Name in PageName]: PageView<Name> } = {
   intro: {
     layout: 'page',
     part: null,
-    next: [FirstRunSlide, Screen],
+    next: [Introduction, Screen],
     needsOwnCluster: true,
     draw: (_, firstRun) => <FirstRunPage firstRun={firstRun} />,
   },
   tour: {
     layout: 'page',
-    part: FirstRunSlide,
-    draw: (_, firstRun) => firstRun?.isTold === true && <FirstRunSlide firstRun={firstRun} />,
+    part: Introduction,
+    draw: (_, firstRun) => firstRun !== null && <Introduction firstRun={firstRun} />,
   },
   sandbox: panels,
   debug: panels,

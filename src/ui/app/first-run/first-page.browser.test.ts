@@ -5,7 +5,7 @@ import { page } from 'vitest/browser'
 import { patiently } from '../../../core/lib/testing/patiently'
 import { defaultLinks } from '../../../core/server/links'
 import { newWorld } from '../../../core/world/new-world'
-import { sampleHeader, sampleWorld } from '../../../core/world/testing/sample-world'
+import { sampleHeader } from '../../../core/world/testing/sample-world'
 import type { World } from '../../../core/world/world'
 import { createStillCluster } from '../../../playground/store/still-cluster'
 import { App } from '../App'
@@ -47,17 +47,13 @@ const screens = [
   { screen: 'a small laptop at 200 % zoom', width: 640, height: 360 },
   { screen: 'a large screen', width: 1920, height: 1080 },
 ]
-const visits = [
-  { label: 'Crash the leader', world: newWorld({ ...sampleHeader, links: defaultLinks }) },
-  { label: 'Repair the cluster first', world: sampleWorld() },
-]
-const cases = screens.flatMap((screen) => visits.map((visit) => ({ ...screen, ...visit })))
+const label = 'Crash the leader'
 
-it.each(cases)('on $screen the first page shows the whole ring and $label', async (each) => {
-  const { width, height, label, world } = each
+it.each(screens)('on $screen the first page shows the whole ring and its button', async (each) => {
+  const { width, height } = each
   await page.viewport(width, height)
   await patiently(() => expect([innerWidth, innerHeight]).toEqual([width, height]))
-  render(world)
+  render(newWorld({ ...sampleHeader, links: defaultLinks }))
   await patiently(() => expect(boxesOf('button[data-server]')).toHaveLength(5))
   const discs = () => boxesOf('button[data-server]')
   await patiently(() => expect(Math.min(...discs().map((disc) => disc.width))).toBeGreaterThan(44))

@@ -1,8 +1,10 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
 
-import { serverId } from '../../../core/raft/index'
+import { lastIndex, serverId } from '../../../core/raft/index'
+import { logOf } from '../../../core/world/queries'
 import type { Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
+import { navigate } from '../../../playground/store/navigate'
 import { lessonPage } from '../../../route'
 import { controls, sees, textOf, waitFor, type OpenedApp } from '../testing/open-app'
 import { all, arrivesAt, find } from '../testing/read-page'
@@ -30,117 +32,118 @@ function roleOf(app: OpenedApp, id: string) {
   return app.clusterStore.getState().world?.servers[serverId(id)]?.server?.raft.role.type
 }
 
-/** Whether every client has its answer, and every server knows what is committed. */
-function isQuiet({ clusterStore }: OpenedApp): boolean {
-  const { servers, clients } = clusterStore.getState().world as World
-  const commits = new Set(Object.values(servers).map(({ server }) => server?.raft.commitIndex))
-  return commits.size === 1 && Object.values(clients).every(({ pending }) => pending.length === 0)
+const worldOf = ({ clusterStore }: OpenedApp) => clusterStore.getState().world as World
+
+/** What the introduction must leave as it was. */
+function summaryOf(app: OpenedApp) {
+  const { servers, clients, links } = worldOf(app)
+  const { live, own } = app.cluster.state()
+  return {
+    isOwn: live === own,
+    servers: Object.values(servers).map((slot) => [slot.status, lastIndex(logOf(slot))]),
+    waiting: Object.values(clients).flatMap(({ pending }) => pending),
+    cuts: links.cuts,
+  }
 }
 
 const timeOut = (app: OpenedApp, id: string) =>
   app.cluster.request({ type: 'timeout', server: serverId(id), timer: 'election' })
 
-/** A scenario would be another run than the visitor's own, which ends the introduction. */
-async function openWithLeader(): Promise<OpenedApp> {
-  const app = await openSlides('#/intro')
-  await timeOut(app, 'S1')
-  await runUntil(app, () => roleOf(app, 'S1') === 'leader')
-  return app
+async function elect(app: OpenedApp, id: string): Promise<void> {
+  await timeOut(app, id)
+  await runUntil(app, () => roleOf(app, id) === 'leader')
 }
 
-describe('the introduction', () => {
-  it('tells of a crash, an election, two leaders and their reunion', async () => {
-    const app = await openWithLeader()
-    await sees('Five servers keep one log. S1 leads. Crash it.')
-    expect(textOf(find('h1 ~ p'))).toMatchInlineSnapshot(
-      `"Real Raft: five Web Workers, each with its own database."`,
-    )
-    await waitFor(() => expect(asked(app, 'cas')).toHaveLength(1))
-    await runUntil(app, () => asked(app, 'cas').length === 2 && isQuiet(app))
-    expect(asked(app, 'cas')).toMatchObject([{ key: 'x' }, { key: 'y' }])
+/** Steps until the caption has this text. It is drawn only now and then. */
+async function runUntilSaid(app: OpenedApp, text: string): Promise<void> {
+  for (let rounds = 0; !caption().includes(text); rounds++) {
+    expect(rounds, caption()).toBeLessThan(40)
+    let events = 0
+    await runUntil(app, () => events++ === 15)
+    await new Promise((resolve) => setTimeout(resolve, 150))
+  }
+}
 
+/** Opens the first page over the visitor's own cluster, and waits for the servers of the introduction. */
+async function openWithLeader() {
+  const app = await openSlides('#/sandbox')
+  await app.cluster.request({ type: 'crash', server: serverId('S5'), fault: null })
+  await elect(app, 'S4')
+  const before = summaryOf(app)
+  navigate(app.viewStore, { page: 'intro' })
+  await waitFor(() => expect(summaryOf(app).isOwn).toBe(false))
+  await elect(app, 'S1')
+  await sees('Five servers keep one log. S1 leads. Crash it.')
+  return { app, before }
+}
+
+/** The parts of the introduction, each with what it must say. */
+const parts: readonly ((app: OpenedApp) => Promise<void>)[] = [
+  async (app) => {
     await app.press('Crash the leader')
     await sees(
       /S1 has crashed\. The server whose election timer ends first asks for votes: S\d in/u,
     )
-    expect(asked(app, 'crash')).toMatchObject([{ server: 'S1' }])
-    await waitFor(() => expect([stepRow(), speedOf(app)]).toEqual(['1 of 3', 0.125]))
+    await waitFor(() => expect(roleOf(app, 'S1')).toBeUndefined())
+  },
+  async (app) => {
     await timeOut(app, 'S2')
     await sees('S2 asks for votes in term 2. It has 1 and needs 3')
-    await waitFor(() => expect(speedOf(app)).toBe(0.04))
+    await waitFor(() => expect(speedOf(app)).toBe(0.01))
+  },
+  async (app) => {
     await runUntil(app, () => roleOf(app, 'S2') === 'leader')
-    await sees(/S2 leads term 2 after \d+ ms\. No committed entry was lost\./u)
-    await waitFor(() =>
-      expect([stepRow(), speedOf(app)]).toEqual(['Cut S2 off | Restart S1 | 1 of 3', 0.05]),
-    )
-    await app.press('Restart S1')
-    await waitFor(() => expect(stepRow()).toBe('Cut S2 off | 1 of 3'))
-
+    await sees('S2 wins term 2')
+    await runUntilSaid(app, 'A majority has stored x=1, so it is committed')
+    expect([stepRow(), speedOf(app)]).toEqual(['Cut S2 off', 0.05])
+  },
+  async (app) => {
     await app.press('Cut S2 off')
-    await sees('S2 still leads, but its heartbeats reach no majority.')
-    expect(asked(app, 'partition')).toMatchObject([
-      {
-        groups: [
-          ['S2', 'S1'],
-          ['S3', 'S4', 'S5'],
-        ],
-      },
+    await sees('S2 is cut off')
+    await waitFor(() => expect(worldOf(app).links.cuts).not.toEqual([]))
+    await elect(app, 'S5')
+    await sees('S5 leads term 3, and S2 does not know it.')
+    await runUntilSaid(app, 'Both take writes, but only S5 reaches a majority.')
+    expect(asked(app, 'put').slice(1)).toMatchObject([
+      { value: '2', server: 'S2' },
+      { value: '3', server: 'S5' },
     ])
-    expect(stepRow()).toBe('2 of 3')
-    await timeOut(app, 'S5')
-    await runUntil(app, () => roleOf(app, 'S5') === 'leader')
-    await sees('does not know it')
-    expect(caption()).toMatchInlineSnapshot(
-      `"S5 leads term 3, and S2 does not know it. Both take writes, but only S5 reaches a majority: S2 got z=9 and can’t commit it, so client B waits."`,
-    )
-    expect(asked(app, 'put')).toMatchObject([{ key: 'z', server: 'S2', as: { client: 'B' } }])
-    expect(stepRow()).toBe('Heal the network | 2 of 3')
-
+  },
+  async (app) => {
     await app.press('Heal the network')
-    await sees('The network is whole again.')
-    expect(caption()).toMatchInlineSnapshot(
-      `"The network is whole again. S2 is about to hear of term 3."`,
-    )
-    await runUntil(app, () => roleOf(app, 'S2') === 'follower')
-    await sees('S2 heard of')
-    expect(caption()).toMatchInlineSnapshot(
-      `"S2 heard of term 3 and follows S5. It never committed z=9, and now takes S5’s log. No client was told that z was saved."`,
-    )
-    expect(stepRow()).toBe('Learn it step by step | Open the sandbox | 3 of 3')
-    await app.press('Learn it step by step')
-    await arrivesAt('#/learn')
+    await sees('The network is whole again')
+    await runUntilSaid(app, 'It has S5’s entries in place of x=2')
+    expect(stepRow()).toBe('Learn it step by step | Open the sandbox')
+  },
+]
+
+describe('the introduction', () => {
+  it.each([1, 2, 4, 5])('leaves the visitor’s cluster as it was after %i parts', async (count) => {
+    const { app, before } = await openWithLeader()
+    for (const part of parts.slice(0, count)) await part(app)
+    await app.press(count === parts.length ? 'Open the sandbox' : 'Skip the introduction')
+    await arrivesAt('#/sandbox')
+    await waitFor(() => expect(summaryOf(app)).toEqual(before))
+    expect(app.cluster.state().speed).toBe(0.05)
   })
 
-  it('can be skipped, which brings the usual speed back', async () => {
-    const app = await openWithLeader()
+  it('also does so when it is left by the header', async () => {
+    const { app, before } = await openWithLeader()
     await app.press('Crash the leader')
-    await app.press('Skip the introduction')
-    expect(app.viewStore.getState().route.page).toBe('sandbox')
-    await waitFor(() => expect(speedOf(app)).toBe(0.05))
-  })
-
-  it('repairs a cluster that a visitor comes back with', async () => {
-    const app = await openSlides('#/intro', { scenario: 'cluster S1 S2 S3\ncrash S3' })
-    await app.press('Repair the cluster first')
-    await waitFor(() =>
-      expect(app.requests).toMatchObject([
-        { type: 'heal' },
-        { type: 'restart', server: 'S3' },
-        { type: 'play' },
-      ]),
-    )
+    await sees('S1 has crashed')
+    await app.press('Check')
+    await waitFor(() => expect(summaryOf(app)).toEqual(before))
   })
 
   it.each([
-    ['Learn it step by step', 'lessons'],
-    ['Open the sandbox', 'sandbox'],
-  ])('has nothing to crash before an election, and offers “%s”', async (way, page) => {
-    const app = await openSlides('#/intro', { scenario: 'cluster S1' })
-    await sees('One server elect')
-    await sees('Real Raft: one Web Worker, each')
+    ['Learn it step by step', '#/learn'],
+    ['Open the sandbox', '#/sandbox'],
+  ])('has nothing to crash before an election, and offers “%s”', async (way, address) => {
+    const app = await openSlides('#/intro')
+    await sees('Five servers elect')
     expect(controls('Crash the leader')[0]?.matches(':disabled')).toBe(true)
     await app.press(way)
-    expect(app.viewStore.getState().route.page).toBe(page)
+    await arrivesAt(address)
   })
 })
 

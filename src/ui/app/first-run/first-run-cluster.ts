@@ -1,0 +1,114 @@
+import { entriesBetween, firstIndex, lastIndex, type Log } from '../../../core/raft/index'
+import { newWorld } from '../../../core/world/new-world'
+import { logOf } from '../../../core/world/queries'
+import type { Request } from '../../../core/world/request'
+import type { World } from '../../../core/world/world'
+import type { Debugger } from '../../../playground/debug/debugger'
+import {
+  clusterFromSettings,
+  defaultSettings,
+  newHeader,
+} from '../../../runtime/cluster/reload/settings'
+import { firstPerMille } from '../../../runtime/cluster/speeds'
+import { createTaskQueue } from '../../../runtime/cluster/task-queue'
+
+/**
+ * The servers of the introduction. It never changes the user's own cluster: it only shows that one while it is as new,
+ * and works on a copy from its first request on. Each call waits for the earlier ones.
+ */
+export interface FirstRunCluster {
+  /** Shows five new servers, unless the user's own are as new. */
+  begin(): Promise<void>
+  request(...requests: readonly Request[]): Promise<void>
+  /** Sends a put to one server, and doesn't wait for the answer. */
+  write(put: Request): Promise<void>
+  /** Takes no more requests, and goes back to the user's own cluster unless another run is being opened. */
+  end(goesBack: boolean): Promise<void>
+}
+
+export const usualSpeed: Request = { type: 'setSpeed', speed: firstPerMille / 1000 }
+
+export function openFirstRunCluster(cluster: Debugger, shown: () => World | null): FirstRunCluster {
+  const queue = createTaskQueue()
+  let isOver = false
+  let copy: { readonly branch: string; readonly speedBefore: number } | null = null
+  /** Ends the time in which the debugger takes the branch for one that is only watched, and doesn't store it. */
+  let stopWatching = (): void => {}
+  const inTurn = (act: () => Promise<void>) => queue.run(async () => (isOver ? undefined : act()))
+
+  async function load(image: World): Promise<void> {
+    void cluster.byLesson(() => new Promise<void>((resolve) => (stopWatching = resolve)))
+    const { speed = (shown()?.perMille || firstPerMille) / 1000 } = cluster.state()
+    await cluster.load(image)
+    copy = { branch: cluster.state().live, speedBefore: speed }
+  }
+
+  async function leaveOwn(): Promise<void> {
+    const { live, own } = cluster.state()
+    const world = shown()
+    if (live === own && world !== null) await load(world)
+  }
+
+  async function goBack(): Promise<void> {
+    // A file that was opened meanwhile stays.
+    if (copy === null || cluster.state().shown !== copy.branch) return
+    // Play resumes at the speed that was set last.
+    await cluster.request({ type: 'setSpeed', speed: copy.speedBefore })
+    await cluster.backToOwn()
+  }
+
+  return {
+    begin: () =>
+      inTurn(async () => {
+        const { live, own, moment } = cluster.state()
+        if (live !== own || moment !== null) await cluster.backToOwn().then(cluster.caughtUp)
+        const world = shown()
+        if (world === null || isAsNew(world)) return
+        await load(
+          newWorld(newHeader('', 'introduction', clusterFromSettings('', defaultSettings))),
+        )
+        await cluster.request(usualSpeed)
+      }),
+    request: (...requests) =>
+      inTurn(async () => {
+        await leaveOwn()
+        for (const request of requests) await cluster.request(request)
+      }),
+    write: (put) =>
+      inTurn(async () => {
+        await leaveOwn()
+        // The caption tells what became of it.
+        cluster.request(put).catch(() => undefined)
+      }),
+    end(goesBack) {
+      isOver = true
+      return queue
+        .run(() => (goesBack ? goBack() : Promise.resolve()))
+        .finally(() => stopWatching())
+    },
+  }
+}
+
+/** Whether these are five usual servers that run, on a whole network, and that no client has used. */
+function isAsNew({ header, servers, links, options, rules, perMille, count }: World): boolean {
+  const slots = Object.values(servers)
+  const isUsed = slots.some((slot) => slot.status === 'down' || hasCommands(logOf(slot)))
+  const isPaused = perMille === 0 && count > 0
+  const usual = defaultSettings
+  const isUsual =
+    header.servers.length === usual.servers &&
+    slots.length === usual.servers &&
+    links.version === 0 &&
+    hasAll(options, usual.options) &&
+    hasAll(rules, usual.rules)
+  return isUsual && !isUsed && !isPaused
+}
+
+function hasCommands(log: Log): boolean {
+  const entries = entriesBetween(log, firstIndex(log), lastIndex(log))
+  return log.baseIndex > 0 || entries.some(({ type }) => type !== 'noop')
+}
+
+function hasAll<Settings extends object>(given: Settings, wanted: Settings): boolean {
+  return (Object.keys(wanted) as (keyof Settings)[]).every((name) => given[name] === wanted[name])
+}
