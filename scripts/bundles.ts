@@ -103,6 +103,7 @@ const bundles = {
     'ui/app/dialogs/NewClusterDialog.tsx',
     'ui/app/dialogs/OptionsDialog.tsx',
     'ui/app/dialogs/RealDialog.tsx',
+    'ui/app/dialogs/RuleDemos.tsx',
     'ui/app/dialogs/VotersDialog.tsx',
     'ui/app/sharing/ShareDialog.tsx',
     'ui/playground/http/HttpDialog.tsx',

@@ -42,7 +42,7 @@ export function App() {
   useTheme()
   return (
     <DialogContext value={open}>
-      <div className={styles.app} data-page={view.layout}>
+      <div className={styles.app}>
         {!isPresenting && (
           <Region name="The header" area="head">
             <Header hasCluster={view.hasCluster === true} canPresent={view.canPresent === true} />

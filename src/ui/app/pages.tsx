@@ -41,8 +41,6 @@ interface LazyPart {
 
 /** How a page is drawn, and what is drawn around it. */
 export interface PageView<Name extends PageName> {
-  /** How `App.module.css` arranges the page. */
-  readonly layout: 'screen' | 'page'
   /** Whether the header shows the verdict on the user's cluster, which doesn't belong above pictures of other servers. */
   readonly hasCluster?: true
   /** Whether `?present` shows the page larger and without the header. */
@@ -63,7 +61,6 @@ export interface PageView<Name extends PageName> {
 }
 
 const panels: PageView<'sandbox' | 'debug'> = {
-  layout: 'page',
   hasCluster: true,
   canPresent: true,
   part: Screen,
@@ -75,67 +72,56 @@ const panels: PageView<'sandbox' | 'debug'> = {
 /** The view of every page. `route.ts` has its address. */
 const views: { readonly [Name in PageName]: PageView<Name> } = {
   intro: {
-    layout: 'page',
     part: null,
     next: [Introduction, Screen],
     needsOwnCluster: true,
     draw: (_, firstRun) => <FirstRunPage firstRun={firstRun} />,
   },
   tour: {
-    layout: 'page',
     part: Introduction,
     draw: (_, firstRun) => firstRun !== null && <Introduction firstRun={firstRun} />,
   },
   sandbox: panels,
   debug: panels,
   lessons: {
-    layout: 'page',
     part: LearnPage,
     next: [LessonPage],
     draw: () => <LearnPage />,
   },
   lesson: {
-    layout: 'page',
     canPresent: true,
     part: LessonPage,
     draw: ({ name }) => <LessonPage name={name} />,
   },
   edit: {
-    layout: 'page',
     part: LessonEditor,
     draw: ({ name, step }) => <LessonEditor name={name} step={step} />,
   },
   exam: {
-    layout: 'page',
     canPresent: true,
     part: ExamPage,
     draw: (route) => <ExamPage route={route} />,
   },
   figure2: {
-    layout: 'page',
     part: Figure2Page,
     draw: ({ line }) => <Figure2Page line={line} />,
   },
-  wholeCourse: { layout: 'page', part: WholeCourse, draw: () => <WholeCourse /> },
+  wholeCourse: { part: WholeCourse, draw: () => <WholeCourse /> },
   solution: {
-    layout: 'page',
     part: SolutionPage,
     draw: ({ fragment }) => <SolutionPage key={fragment} link={fragment} />,
   },
   workshop: {
-    layout: 'page',
     part: WorkshopPage,
     isSilent: true,
     draw: (route) => <WorkshopPage route={route} />,
   },
   trace: {
-    layout: 'page',
     part: CheckPage,
     isSilent: true,
     draw: (route) => <CheckPage route={route} />,
   },
   link: {
-    layout: 'page',
     part: LinkPage,
     next: [Screen],
     isSilent: true,

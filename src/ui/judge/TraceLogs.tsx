@@ -45,7 +45,9 @@ export function TraceLogs({ cursor }: CursorProps) {
       <div className={logStyles.foot}>
         <h2>Logs</h2>
         <p className={logStyles.readout}>
-          {isStated(step) ? 'solid: up to that server’s commitIndex' : 'as sent or acknowledged'}
+          {isStated(step)
+            ? 'solid: up to that server’s commitIndex'
+            : 'as sent, or confirmed by a reply'}
         </p>
         <MoveButton name="Earlier entries" sign="‹" onMove={onEarlier} />
         <MoveButton name="Later entries" sign="›" onMove={onLater} />

@@ -3,6 +3,7 @@ import { flushSync } from 'react-dom'
 
 import { listedBranches } from '../../../playground/debug/branches/branch-relations'
 import { count } from '../../../core/explain/words'
+import { navigate } from '../../../playground/store/navigate'
 import { branchSubjectOf } from '../../actions/debugger-actions'
 import { isTimePaused } from '../../actions/paused'
 import { useTimeSubject } from '../../actions/use-time-subject'
@@ -21,12 +22,17 @@ interface ActionPaletteProps {
   readonly onClose: () => void
 }
 
-/** Finds any action by its name. */
+/** Finds any action or page by its name, or by another word for it. */
 export function ActionPalette({ isOpen, onClose }: ActionPaletteProps) {
   const { perform } = usePerform('notice')
+  const { viewStore } = useStores()
   const choose = (action: NamedOffer) => {
+    if (action.whyNot !== null) return
     // The action may open a dialog or move the focus, so this dialog has to be closed before.
     flushSync(onClose)
+    const { page } = viewStore.getState().route
+    if (action.needsSandbox && page !== 'sandbox' && page !== 'debug')
+      navigate(viewStore, { page: 'sandbox' })
     perform(action)
   }
   return (
@@ -84,7 +90,7 @@ function Search({ onChoose }: SearchProps) {
         aria-autocomplete="list"
         autoComplete="off"
         spellCheck={false}
-        placeholder="crash S2, next step, theme …"
+        placeholder="crash S2, partition, workshop …"
         value={text}
         onChange={({ target }) => {
           setText(target.value)
@@ -120,9 +126,11 @@ function Matches({ id, found, place, onChoose }: MatchesProps) {
           id={`${id}-${i}`}
           role="option"
           aria-selected={i === place}
+          aria-disabled={action.whyNot !== null}
           onClick={() => onChoose(action)}
         >
           <span>{action.searchLabel}</span>
+          {action.whyNot !== null && <span className="muted">{action.whyNot}</span>}
           {action.key !== undefined && <kbd>{action.key.shown}</kbd>}
         </li>
       ))}

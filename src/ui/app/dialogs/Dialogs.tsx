@@ -27,7 +27,7 @@ const parts: Readonly<Record<DialogName, ComponentType<DialogProps>>> = {
   })),
   options: lazy(async () => ({ default: (await import('./OptionsDialog')).OptionsDialog })),
   real: lazy(async () => ({ default: (await import('./RealDialog')).RealDialog })),
-  rules: lazy(async () => ({ default: (await import('./OptionsDialog')).RulesDialog })),
+  rules: lazy(async () => ({ default: (await import('./RuleDemos')).RuleDemos })),
   share: lazy(async () => ({ default: (await import('../sharing/ShareDialog')).ShareDialog })),
   voters: lazy(async () => ({ default: (await import('./VotersDialog')).VotersDialog })),
   disks: lazy(async () => ({ default: (await tools()).DisksDialog })),

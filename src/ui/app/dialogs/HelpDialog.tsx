@@ -11,69 +11,65 @@ interface HelpDialogProps {
   readonly onClose: () => void
 }
 
-/** Explains the shapes and the keys. */
+interface KeyLine {
+  readonly shown: string
+  readonly help: string
+}
+
+const allKeys: readonly KeyLine[] = [
+  { shown: 'Ctrl K', help: 'search for any action or page' },
+  ...keyBindings.map(({ key }) => key),
+  { shown: '↑ ↓', help: 'move between links or messages' },
+  { shown: 'W A S D', help: 'move the focused server on the stage' },
+]
+
+/** The keys that a beginner needs, as the screen writes them. */
+const firstKeys = ['Space or .', '→', '←', '/', '1 … 9', 'C', 'P', 'Esc', 'Ctrl K', '?']
+
+/** Says what the page is, and lists ten keys. All other keys and the symbols are one click further. */
 export function HelpDialog({ isOpen, onClose }: HelpDialogProps) {
   const open = useDialogs()
   const { viewStore } = useStores()
-  function showIntroduction(): void {
-    navigate(viewStore, { page: 'intro' })
-  }
   return (
     <Dialog title="Help" isOpen={isOpen} onClose={onClose}>
       <p className={styles.text}>
-        Each server is a real Raft server in its own Web Worker, with its own database. Select
-        anything to inspect it, and crash servers, cut links and drop messages as you like. No
-        committed entry gets lost.{' '}
+        Each server is a real Raft server in its own Web Worker, with its own database. Send
+        commands, crash servers and partition the network with the tools below the ring. Select
+        anything to inspect it.{' '}
         <button type="button" className={styles.link} onClick={() => open('real')}>
           {pageActions.real.label}
         </button>
       </p>
       <p className={styles.text}>
-        A command goes to <b>any server</b>, and the client looks for the leader. To ask one server
-        only, pick it under <b>to:</b>, end the command with its name, as in{' '}
-        <code>put x 7 @S1</code>, or select the server and press <b>Put</b>.
+        The story lists what has happened, and you can go back to any step. If you do something in
+        the past, a new <b>branch</b> starts, and the old one stays. <b>Live</b> leads back to your
+        running cluster.
       </p>
-      <p className={styles.text}>
-        You can pause time and go back: drag the timeline, or press ←. In <b>Debug</b> you choose
-        what happens next. If you do something in the past, a new <b>branch</b> starts. The old one
-        stays, and you can compare the two. <b>Branch here</b> continues the servers from the moment
-        that is shown.
-      </p>
-      <p className={styles.text}>
-        <b>Pop out</b>, under <b>More</b> in a server’s panel, moves it into a window of its own,
-        where it can be read from afar. Close that window, and the server has crashed. Open it
-        again, and the server recovers. With Ctrl K, you find <b>Pop out all servers</b>, which
-        fills a screen with them.
-      </p>
-      <div className={styles.columns}>
-        <section>
-          <h3>Keys</h3>
-          <dl className={styles.keys}>
-            {keyBindings.map(({ key }) => (
-              <Row key={key.shown} shown={key.shown} does={key.help} />
-            ))}
-            <Row shown="↑ ↓" does="move between links or messages" />
-            <Row shown="W A S D" does="move the focused server on the stage" />
-            <Row shown="Ctrl K" does="search all actions" />
-          </dl>
-        </section>
-        <section>
-          <h3>Symbols</h3>
-          <ShapeKey />
-        </section>
-      </div>
-      <button type="button" className="btn" onClick={showIntroduction}>
+      <Keys keys={firstKeys.flatMap((first) => allKeys.filter(({ shown }) => shown === first))} />
+      <details className={styles.more}>
+        <summary>More keys</summary>
+        <Keys keys={allKeys.filter(({ shown }) => !firstKeys.includes(shown))} />
+      </details>
+      <details className={styles.more}>
+        <summary>Symbols</summary>
+        <ShapeKey />
+      </details>
+      <button type="button" className="btn" onClick={() => navigate(viewStore, { page: 'intro' })}>
         Show the introduction again
       </button>
     </Dialog>
   )
 }
 
-function Row({ shown, does }: { readonly shown: string; readonly does: string }) {
+function Keys({ keys }: { readonly keys: readonly KeyLine[] }) {
   return (
-    <>
-      <dt>{shown}</dt>
-      <dd>{does}</dd>
-    </>
+    <dl className={styles.keys}>
+      {keys.map(({ shown, help }) => (
+        <div key={shown}>
+          <dt>{shown}</dt>
+          <dd>{help}</dd>
+        </div>
+      ))}
+    </dl>
   )
 }

@@ -25,7 +25,6 @@ import {
 interface OptionsDialogProps {
   readonly isOpen: boolean
   readonly onClose: () => void
-  readonly firstTab?: 'options' | 'rules'
 }
 
 const tabs = [
@@ -33,14 +32,9 @@ const tabs = [
   { id: 'rules', words: 'Rules' },
 ] as const
 
-/** The same dialog, opened at the rules. Each has a link that shows what breaks without it. */
-export function RulesDialog(props: OptionsDialogProps) {
-  return <OptionsDialog {...props} firstTab="rules" />
-}
-
 /** Everything about Raft that can be changed. */
-export function OptionsDialog({ isOpen, onClose, firstTab = 'options' }: OptionsDialogProps) {
-  const [tab, setTab] = useState(firstTab)
+export function OptionsDialog({ isOpen, onClose }: OptionsDialogProps) {
+  const [tab, setTab] = useState<'options' | 'rules'>('options')
   return (
     <Dialog title="Options and rules" isOpen={isOpen} onClose={onClose}>
       <Tabs

@@ -1,16 +1,15 @@
-import { useId, type MouseEvent } from 'react'
+import { useId } from 'react'
 
 import { capital, count } from '../../../core/explain/words'
 import { allRules, type Rules } from '../../../core/raft/index'
 import { ruleGroups, ruleNames, ruleWords, type RuleName } from '../../../core/raft/rule-table'
-import { navigate } from '../../../playground/store/navigate'
-import { ruleLink } from '../../../route'
 import type { Request } from '../../../core/world/request'
 import styles from '../../parts/Dialog.module.css'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
+import { DemoLink } from './RuleDemos'
 
 /** Every rule of Raft that can be switched off, to see what goes wrong without it. */
 export function RuleList() {
@@ -21,8 +20,8 @@ export function RuleList() {
   return (
     <>
       <p className={styles.text}>
-        If you turn a rule off, all servers break it from now on. The page keeps checking the
-        invariants, and pauses when one is violated. {offText(rules)}{' '}
+        If you turn a rule off, all servers break it from now on. The page keeps checking the safety
+        rules, and pauses when one is violated. {offText(rules)}{' '}
         {off.length > 0 && (
           <button
             type="button"
@@ -65,20 +64,11 @@ interface RuleRowProps {
   readonly name: RuleName
   readonly isOn: boolean
   readonly onChange: (isOn: boolean) => void
-  /** Called when the user follows the link to the rule’s run. */
 }
 
 function RuleRow({ name, isOn, onChange }: RuleRowProps) {
-  const { viewStore } = useStores()
   const id = useId()
   const { text, section, protects } = ruleWords[name]
-  const href = ruleLink(name)
-  const onFollow = (event: MouseEvent) => {
-    if (event.ctrlKey || event.metaKey || event.shiftKey) return
-    // The link takes over the dialog's history entry, and opens anew if it is the current address.
-    event.preventDefault()
-    navigate(viewStore, { page: 'link', kind: 'rule', link: href })
-  }
   return (
     <div className={styles.setting} data-type="rule" data-off={!isOn}>
       <input
@@ -95,14 +85,13 @@ function RuleRow({ name, isOn, onChange }: RuleRowProps) {
           {section} · {protects === 'liveness' ? 'progress' : protects}
         </span>
         {' · '}
-        <a
-          href={href}
+        <DemoLink
+          name={name}
           className={styles.inline}
           aria-label={`Show what breaks without: ${text}`}
-          onClick={onFollow}
         >
           Show&nbsp;what&nbsp;breaks
-        </a>
+        </DemoLink>
       </p>
     </div>
   )

@@ -33,7 +33,7 @@ const messages: readonly (readonly [Message, string])[] = [
   [{ type: 'AppendEntries', ...envelope, ...previous, entries: [] }, 'heartbeat: no entries'],
   [
     { type: 'AppendEntriesResponse', ...envelope, success: true, matchIndex: zero, round: 1 },
-    'response: an outline with ✓ or ✘',
+    'reply: an outline with ✓ or ✘',
   ],
   [
     {

@@ -6,7 +6,7 @@ import { ruleNames } from '../../../core/raft/rule-table'
 import { plainHeader } from '../../../core/world/testing/header'
 import { closeDialog } from '../../../playground/store/navigate'
 import { speak } from '../../../playground/store/spoken-store'
-import type { DialogName } from '../../parts/Dialog'
+import { DialogContext, type DialogName } from '../../parts/Dialog'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { controls, openApp, screen, sees, textOf } from '../testing/open-app'
@@ -16,7 +16,12 @@ import { Dialogs } from './Dialogs'
 function PageDialogs() {
   const { viewStore } = useStores()
   const open = useFrameStore(viewStore, ({ dialog }) => dialog)
-  return createElement(Dialogs, { open, onClose: (name) => closeDialog(viewStore, name) })
+  const dialogs = createElement(Dialogs, { open, onClose: (name) => closeDialog(viewStore, name) })
+  return createElement(
+    DialogContext,
+    { value: (dialog) => viewStore.setState({ dialog }) },
+    dialogs,
+  )
 }
 
 async function open(dialog: DialogName, scenario?: string) {
@@ -153,7 +158,8 @@ describe('Rules', () => {
   const summary = () => textsOf('[role=tabpanel] > p')[0]?.replace(/^.* violated\. /u, '')
 
   it('switches rules off, counts them, and switches all on again', async () => {
-    const { user, press, requests } = await open('rules')
+    const { user, press, requests } = await open('options')
+    await press('Rules')
     expect(summary()).toBe(`All ${ruleNames.length} rules are on.`)
     expect(textsOf('[data-type=rule]')[0]).toEqual(
       'A server votes for at most one candidate a term §5.2 · Election Safety · Show what breaks',
@@ -188,7 +194,9 @@ describe('Rules', () => {
 
   it('leads to the run that shows what breaks without a rule', async () => {
     const { press, viewStore } = await open('rules')
-    await press(/^Show what breaks without/u)
+    expect(all('[role=switch]')).toEqual([])
+    expect([all('dialog > ul a').length, all('dialog a').length]).toEqual([6, ruleNames.length])
+    await press(/^A server votes for at most one candidate a term Without it, Election Safety/u)
     expect(viewStore.getState().route).toEqual({
       page: 'link',
       kind: 'rule',
@@ -196,6 +204,12 @@ describe('Rules', () => {
       isPresenting: false,
     })
   })
+})
+
+it('Help lists ten keys, and the others one click further', async () => {
+  await open('help')
+  expect(all('dialog > dl dt')).toHaveLength(10)
+  expect(textsOf('details dt')).toContain('Delete')
 })
 
 describe('Change voters', () => {

@@ -95,7 +95,7 @@ export const optionWords: {
   maxInflightBytes: {
     group: 'Replication and flow',
     label: 'Window, bytes',
-    help: 'Unacknowledged entries for each follower.',
+    help: 'Entries sent to a follower that has not replied yet.',
     unit: 'B',
   },
   maxEntries: {
@@ -118,13 +118,13 @@ export const optionWords: {
   },
   snapshotThreshold: {
     group: 'Snapshots',
-    label: 'Compact after',
+    label: 'Snapshot after',
     help: 'Entries applied since the last snapshot; 0 turns this off (§7).',
     unit: 'entries',
   },
   snapshotThresholdBytes: {
     group: 'Snapshots',
-    label: 'Compact after, bytes',
+    label: 'Snapshot after, bytes',
     help: 'The same in bytes, but at least the size of the last snapshot; 0 turns this off.',
     unit: 'B',
   },

@@ -12,7 +12,9 @@ const breakpoints: readonly SetBreakpoint[] = [
 ]
 const present = { ...sampleState(), event: 300 }
 const words = (state: ActionState, text = '') =>
-  filterActions(paletteActions(state, breakpoints), text).map(({ searchLabel }) => searchLabel)
+  filterActions(paletteActions(state, breakpoints), text)
+    .filter(({ whyNot }) => whyNot === null)
+    .map(({ searchLabel }) => searchLabel)
 
 describe('what can be done, by name', () => {
   it.each<{ text: string; expected: readonly string[]; why: string }>([
@@ -147,5 +149,49 @@ describe('what can be done, by name', () => {
       'drop',
       'switchView',
     ])
+  })
+})
+
+describe('every ability and page is found', () => {
+  it.each([
+    ['partition', 'Partition: choose sides…'],
+    ['split', 'Partition: cut off the leader with a minority'],
+    ['isolate s2', 'Cut off S2'],
+    ['kill s2', 'Crash S2'],
+    ['chaos', 'Run chaos'],
+    ['snapshot', 'Take a snapshot on every server'],
+    ['compact', 'Take a snapshot on every server'],
+    ['disk', 'Disk faults'],
+    ['torn', 'Disk faults'],
+    ['latency', 'Network'],
+    ['drop', 'Drop 50 % of messages'],
+    ['load', 'Load'],
+    ['members', 'Add server'],
+    ['transfer', 'Make S2 leader'],
+    ['rename', 'branches'],
+    ['breakpoint', 'Breakpoints'],
+    ['scenario', 'scenario'],
+    ['embed', 'Share'],
+    ['shiviz', 'Share'],
+    ['speed', 'Faster'],
+    ['screen reader', 'Screen reader announcements: off'],
+    ['trace', 'Check a trace or a history'],
+    ['jepsen', 'Check a trace or a history'],
+    ['workshop', 'Workshop'],
+    ['figure 2', 'Figure 2'],
+    ['exam', 'The final test'],
+    ['print', 'The whole course'],
+    ['editor', 'Edit a lesson'],
+    ['tour', 'Introduction'],
+  ])('“%s” finds %s', (text, label) => {
+    expect(words(present, text).join('\n')).toContain(label)
+  })
+
+  it('also one on the cluster that doesn’t apply, with the reason', () => {
+    const all = paletteActions({ ...present, world: withoutLeader() }, [])
+    expect(filterActions(all, 'crash leader').at(-1)).toMatchObject({
+      searchLabel: 'Crash leader',
+      whyNot: 'There is no leader.',
+    })
   })
 })

@@ -3,18 +3,29 @@ import type { World } from '../../../core/world/world'
 import { lessonFiles, readLesson } from '../../../course/lesson/course'
 import type { SetBreakpoint } from '../../../playground/debug/breakpoints/breakpoint'
 import { navigate } from '../../../playground/store/navigate'
-import { lessonPage } from '../../../route'
-import { offerOf, offersOf, type Action, type Offer } from '../../actions/action'
+import type { ViewState } from '../../../playground/store/selection-store'
+import { lessonPage, tracePage, workshopPage, type Page } from '../../../route'
+import { offerOf, type Action, type Offer } from '../../actions/action'
 import { actions } from '../../actions/actions'
 import { lossPercents } from '../../actions/cluster-actions'
 import type { BranchSubject } from '../../actions/debugger-actions'
 import { diskFaultKinds } from '../../actions/fault-actions'
 import type { ActionState } from '../../actions/subjects'
+import { searchWords, type SearchWords } from './search-words'
 
 /** An offer that the palette can show. */
-export type NamedOffer = Offer & { readonly searchLabel: string }
+export interface NamedOffer extends Offer {
+  readonly searchLabel: string
+  /** Other words that find it. */
+  readonly words: string
+  /** Whether it acts on the cluster or its picture, so that the sandbox must be shown. */
+  readonly needsSandbox: boolean
+}
 
-/** All actions that apply now: first for time and the page, then for each server, each link, the cluster and each branch. */
+/**
+ * All actions that apply now: first for time and the page, then for each server, each link, the cluster and each branch.
+ * Those on the whole cluster are there even if they don't apply, so that the search can say why.
+ */
 export function paletteActions(
   state: ActionState,
   breakpoints: readonly SetBreakpoint[],
@@ -22,31 +33,99 @@ export function paletteActions(
 ): readonly NamedOffer[] {
   const { world, isBusy, isPaused } = state
   const runs = isBusy ? 'other' : null
+  const { command, viewRing, viewSpaceTime, viewHistory, viewCompare, ...anywhere } = actions.page
+  const views = { command, viewRing, viewSpaceTime, viewHistory, viewCompare }
+  const ofCluster =
+    world === null ? [] : named(actions.cluster, { world, isPaused }, searchWords.cluster)
   return [
-    ...offersOf(actions.time, state),
-    ...offersOf(actions.page, state),
-    ...offersOf(actions.tool, state),
+    ...named(actions.time, state, searchWords.time),
+    ...named(views, state, searchWords.page),
+    ...onAnyPage(named(anywhere, state, searchWords.page)),
+    ...onAnyPage(named(searchOnly, state, searchOnlyWords)),
+    ...named(actions.tool, state, searchWords.tool),
     ...lessonOffers(),
-    ...breakpoints.flatMap(({ breakpoint }) => offersOf(actions.breakpoint, { breakpoint, runs })),
+    ...breakpoints.flatMap(({ breakpoint }) => named(actions.breakpoint, { breakpoint, runs })),
     ...selectedEventOffers(state),
-    ...(world === null ? [] : clusterOffers(world, isPaused)),
-    ...branches.flatMap((branch) => offersOf(actions.branch, branch)),
-  ].filter(isListed)
+    ...(world === null ? [] : serverAndLinkOffers(world)),
+    ...ofCluster,
+    ...branches.flatMap((branch) => named(actions.branch, branch)),
+  ].filter((offer) => offer.whyNot === null || ofCluster.includes(offer))
 }
 
-/** The actions whose labels contain every typed word. Those where the words begin a word of the label come first. */
+/**
+ * The actions that have every typed word. The best match begins a word of the label, the next best one of the other
+ * words, and the worst is inside a word of the label. Actions that don't apply come last.
+ */
 export function filterActions(all: readonly NamedOffer[], text: string): readonly NamedOffer[] {
   const wanted = text
     .toLowerCase()
     .split(/\s+/)
     .filter((word) => word !== '')
   const found = all.flatMap((action) => {
-    const label = action.searchLabel.toLowerCase()
-    if (!wanted.every((each) => label.includes(each))) return []
-    const misses = wanted.filter((each) => !` ${label}`.includes(` ${each}`)).length
-    return [{ action, misses }]
+    const label = ` ${action.searchLabel.toLowerCase()}`
+    const ranks = wanted.map((word) =>
+      [
+        label.includes(` ${word}`),
+        ` ${action.words}`.includes(` ${word}`),
+        label.includes(word),
+      ].indexOf(true),
+    )
+    const rank = ranks.reduce((sum, each) => sum + each, action.whyNot === null ? 0 : 100)
+    return ranks.includes(-1) ? [] : [{ action, rank }]
   })
-  return found.toSorted((a, b) => a.misses - b.misses).map(({ action }) => action)
+  return found.toSorted((a, b) => a.rank - b.rank).map(({ action }) => action)
+}
+
+/** The offers of a group that have a name in the search. */
+function named<Subject>(
+  group: Readonly<Record<string, Action<Subject>>>,
+  subject: Subject,
+  words: Readonly<Record<string, string>> = {},
+): readonly NamedOffer[] {
+  return Object.entries(group).flatMap(([id, action]) => {
+    const { searchLabel, ...offer } = offerOf(action, subject)
+    if (searchLabel === null) return []
+    return [{ ...offer, searchLabel, words: words[id] ?? '', needsSandbox: true }]
+  })
+}
+
+function onAnyPage(offers: readonly NamedOffer[]): readonly NamedOffer[] {
+  return offers.map((offer) => ({ ...offer, needsSandbox: false }))
+}
+
+/** Pages and settings that are links or boxes elsewhere, so that the table has no action for them. */
+const searchOnly = {
+  workshop: goes('Workshop: write your own Raft', workshopPage()),
+  check: goes('Check a trace or a history', tracePage()),
+  sampleTrace: goes('Check: the sample trace', tracePage('sample')),
+  figure2: goes('Figure 2: all rules of Raft', { page: 'figure2', line: null }),
+  wholeCourse: goes('The whole course on one page', { page: 'wholeCourse' }),
+  exam: goes('The final test', lessonPage('test')),
+  editor: goes('Edit a lesson', { page: 'edit', name: null, step: null }),
+  introduction: goes('Introduction', { page: 'intro' }),
+  speechOff: sets('Screen reader announcements: off', { speech: 'off' }),
+  speechSome: sets('Screen reader announcements: milestones', { speech: 'milestones' }),
+  speechAll: sets('Screen reader announcements: everything', { speech: 'all' }),
+  keysOn: sets('Single-key shortcuts: on', { hasKeys: true }),
+  keysOff: sets('Single-key shortcuts: off', { hasKeys: false }),
+}
+
+const searchOnlyWords: SearchWords<typeof searchOnly> = {
+  workshop: 'code javascript exercise implement',
+  check: 'judge linearizability jepsen maelstrom edn file',
+  figure2: 'paper summary',
+  wholeCourse: 'print handout',
+  exam: 'exam quiz',
+  editor: 'editor author',
+  introduction: 'tour welcome',
+}
+
+function goes(label: string, page: Page): Action<ActionState> {
+  return { label, run: ({ viewStore }) => navigate(viewStore, page) }
+}
+
+function sets(label: string, view: Partial<ViewState>): Action<ActionState> {
+  return { label, run: ({ viewStore }) => viewStore.setState(view) }
 }
 
 /** This is not in the table, because every page with keys would then download all lessons. */
@@ -55,39 +134,36 @@ const openLesson: Action<(typeof lessonFiles)[number]> = {
   run: ({ viewStore }, file) => navigate(viewStore, lessonPage(file.name)),
 }
 
-let knownLessons: readonly Offer[] | undefined
+let knownLessons: readonly NamedOffer[] | undefined
 
 /** Reading the titles parses every lesson, which is too slow to repeat for each typed letter. */
-function lessonOffers(): readonly Offer[] {
-  knownLessons ??= lessonFiles.map((file) => offerOf(openLesson, file))
+function lessonOffers(): readonly NamedOffer[] {
+  knownLessons ??= onAnyPage(lessonFiles.flatMap((file) => named({ openLesson }, file)))
   return knownLessons
 }
 
 /** Only the inspector reads the event's record, so the search can't offer a replay without it. */
-function selectedEventOffers({ selection, event, isPast }: ActionState): readonly Offer[] {
+function selectedEventOffers({ selection, event, isPast }: ActionState): readonly NamedOffer[] {
   if (selection?.type !== 'event') return []
   const isShown = isPast && event === selection.event
-  return offersOf(actions.event, { event: selection.event, isShown, isRequested: false })
+  return named(actions.event, { event: selection.event, isShown, isRequested: false })
 }
 
-function clusterOffers(world: World, isPaused: boolean): readonly Offer[] {
+function serverAndLinkOffers(world: World): readonly NamedOffer[] {
   const servers = serversOf(world)
   const links = servers.flatMap((a, i) => servers.slice(i + 1).map((b) => ({ world, a, b })))
+  const slots = Object.values(world.servers)
+  const { crashWithFault } = actions.disk
   const offers = [
-    ...Object.values(world.servers).flatMap((slot) => offersOf(actions.server, { world, slot })),
-    ...links.flatMap((link) => offersOf(actions.link, link)),
-    ...offersOf(actions.cluster, { world, isPaused }),
-    ...Object.values(world.servers).flatMap((slot) =>
-      diskFaultKinds.map(([kind]) =>
-        offerOf(actions.disk.crashWithFault, { slot, kind, lost: 1, delayMs: 0, isFull: false }),
+    ...slots.flatMap((slot) => named(actions.server, { world, slot }, searchWords.server)),
+    ...links.flatMap((link) => named(actions.link, link)),
+    ...slots.flatMap((slot) =>
+      diskFaultKinds.flatMap(([kind]) =>
+        named({ crashWithFault }, { slot, kind, lost: 1, delayMs: 0, isFull: false }),
       ),
     ),
-    ...lossPercents.flatMap((percent) => offersOf(actions.loss, { world, percent })),
+    ...lossPercents.flatMap((percent) => named(actions.loss, { world, percent }, searchWords.loss)),
   ]
   // Their keys act on the selection, which may be another server or link.
   return offers.map((offer) => ({ ...offer, key: undefined }))
-}
-
-function isListed(offer: Offer): offer is NamedOffer {
-  return offer.searchLabel !== null && offer.whyNot === null
 }

@@ -1,4 +1,5 @@
 import { entriesBetween, firstIndex, lastIndex, type Log } from '../../../core/raft/index'
+import { defaultLinkRule } from '../../../core/server/links'
 import { newWorld } from '../../../core/world/new-world'
 import { logOf } from '../../../core/world/queries'
 import type { Request } from '../../../core/world/request'
@@ -26,6 +27,7 @@ export interface FirstRunCluster {
   end(goesBack: boolean): Promise<void>
 }
 
+export const play: Request = { type: 'play' }
 export const usualSpeed: Request = { type: 'setSpeed', speed: firstPerMille / 1000 }
 
 export function openFirstRunCluster(cluster: Debugger, shown: () => World | null): FirstRunCluster {
@@ -68,6 +70,7 @@ export function openFirstRunCluster(cluster: Debugger, shown: () => World | null
           newWorld(newHeader('', 'introduction', clusterFromSettings('', defaultSettings))),
         )
         await cluster.request(usualSpeed)
+        await cluster.request(play)
       }),
     request: (...requests) =>
       inTurn(async () => {
@@ -98,7 +101,8 @@ function isAsNew({ header, servers, links, options, rules, perMille, count }: Wo
   const isUsual =
     header.servers.length === usual.servers &&
     slots.length === usual.servers &&
-    links.version === 0 &&
+    [...links.cuts, ...Object.keys(links.single)].length === 0 &&
+    [links.servers, links.clients].every((rule) => hasAll(rule, defaultLinkRule)) &&
     hasAll(options, usual.options) &&
     hasAll(rules, usual.rules)
   return isUsual && !isUsed && !isPaused

@@ -9,7 +9,7 @@ import type { ViewState } from '../../../playground/store/selection-store'
 import { useStores, type Stores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { problemText } from '../../parts/use-request'
-import { openFirstRunCluster, usualSpeed, type FirstRunCluster } from './first-run-cluster'
+import { openFirstRunCluster, play, usualSpeed, type FirstRunCluster } from './first-run-cluster'
 import { glanceAt, splitRequest, writeRequest } from './first-run-words'
 import { firstRunMachine, type FirstRunEvent, type Story } from './first-run.machine'
 
@@ -71,7 +71,7 @@ function machineOn(servers: FirstRunCluster, stores: Stores) {
     actions: {
       crashLeader: ({ context }) => {
         const server = serverId(context.crashed ?? '')
-        run(servers.request({ type: 'crash', server, fault: null }, usualSpeed))
+        run(servers.request({ type: 'crash', server, fault: null }, usualSpeed, play))
         navigate(viewStore, { page: 'tour' })
       },
       writeFirst: ({ context }) => run(servers.write(writeRequest('first', context))),

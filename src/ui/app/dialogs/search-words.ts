@@ -1,0 +1,69 @@
+import type { actions } from '../../actions/actions'
+
+type Table = typeof actions
+export type SearchWords<Group> = Readonly<Partial<Record<keyof Group, string>>>
+
+/**
+ * Other words under which the search finds an action, also for what can be done in the panel or dialog that it opens.
+ * They are not in the table of actions, because every lesson downloads that.
+ */
+export const searchWords = {
+  time: {
+    toggle: 'resume stop time',
+    slower: 'speed',
+    faster: 'speed',
+    start: 'beginning rewind',
+    firstError: 'violation broken safety invariant',
+  },
+  page: {
+    command: 'send put get delete cas append incr write read key value',
+    present: 'projector slides full screen lecture',
+    learn: 'course tutorial puzzles practice glossary',
+    sandbox: 'playground cluster',
+    debugNext: 'debugger deliver drop hold duplicate message',
+    debugBranches: 'debugger fork rename',
+    debugScenario: 'debugger script editor',
+    viewSpaceTime: 'diagram messages sequence lamport',
+    viewHistory: 'linearizability clients operations',
+    viewCompare: 'difference fork',
+    themeDark: 'night colours',
+    share: 'link url export import download embed iframe file picture svg shiviz lesson',
+    options: 'pre-vote prevote check quorum lease readindex batch snapshot threshold',
+    rules: 'unsafe bug demo safety invariant',
+    voters: 'members joint consensus configuration',
+    newCluster: 'reset size number servers',
+    clusters: 'delete storage',
+    http: 'api rest curl',
+    help: 'shortcuts keyboard symbols legend',
+    real: 'about workers',
+  },
+  tool: {
+    chaos: 'random faults fuzz nemesis jepsen',
+    sides: 'split brain',
+    load: 'traffic throughput benchmark',
+    network: 'latency duplicate slow drop',
+    disks: 'corrupt tear fsync',
+    members: 'membership configuration',
+    settings: 'election heartbeat timer',
+    story: 'events steps feed',
+    breakpoints: 'debugger stop when',
+    commands: 'clients replies',
+  },
+  server: {
+    select: 'inspect details state votes clock',
+    crashOrRestart: 'kill recover',
+    freezeOrThaw: 'hang suspend',
+    timeOut: 'timeout election timer',
+    compact: 'compact snapshot',
+    makeLeader: 'transfer leadership',
+    cutOffOrReconnect: 'isolate disconnect partition',
+  },
+  cluster: {
+    halves: 'split brain halves',
+    healAll: 'partition repair',
+    snapshotAll: 'compact',
+    addServer: 'members join',
+    addLearner: 'members join',
+  },
+  loss: { set: 'loss lose' },
+} satisfies { readonly [Name in keyof Table]?: SearchWords<Table[Name]> }
