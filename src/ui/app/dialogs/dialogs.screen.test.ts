@@ -111,8 +111,8 @@ describe('Options', () => {
       'Batch, bytes: 262144 B',
       'Uncommitted entries: 8388608 B',
       'Snapshots',
-      'Compact after: 10000 entries',
-      'Compact after, bytes: 1048576 B',
+      'Snapshot after: 10000 entries',
+      'Snapshot after, bytes: 1048576 B',
       'Keep entries: 1000 entries',
       'Snapshot piece: 65536 characters',
     ])
