@@ -1,4 +1,10 @@
-import { entriesBetween, firstIndex, lastIndex, type Log } from '../../../core/raft/index'
+import {
+  entriesBetween,
+  firstIndex,
+  lastIndex,
+  paperOptions,
+  type Log,
+} from '../../../core/raft/index'
 import { defaultLinkRule } from '../../../core/server/links'
 import { newWorld } from '../../../core/world/new-world'
 import { logOf } from '../../../core/world/queries'
@@ -26,6 +32,9 @@ export interface FirstRunCluster {
   /** Takes no more requests, and goes back to the user's own cluster unless another run is being opened. */
   end(goesBack: boolean): Promise<void>
 }
+
+/** The settings of a new visitor's cluster. With check quorum, a leader that is cut off would step down. */
+const usual = { ...defaultSettings, options: paperOptions }
 
 export const play: Request = { type: 'play' }
 export const usualSpeed: Request = { type: 'setSpeed', speed: firstPerMille / 1000 }
@@ -55,8 +64,7 @@ export function openFirstRunCluster(cluster: Debugger, shown: () => World | null
     // A file that was opened meanwhile stays.
     if (copy === null || cluster.state().shown !== copy.branch) return
     // Play resumes at the speed that was set last.
-    await cluster.request({ type: 'setSpeed', speed: copy.speedBefore })
-    await cluster.backToOwn()
+    await cluster.request({ type: 'setSpeed', speed: copy.speedBefore }).finally(cluster.backToOwn)
   }
 
   return {
@@ -66,9 +74,7 @@ export function openFirstRunCluster(cluster: Debugger, shown: () => World | null
         if (live !== own || moment !== null) await cluster.backToOwn().then(cluster.caughtUp)
         const world = shown()
         if (world === null || isAsNew(world)) return
-        await load(
-          newWorld(newHeader('', 'introduction', clusterFromSettings('', defaultSettings))),
-        )
+        await load(newWorld(newHeader('', 'introduction', clusterFromSettings('', usual))))
         await cluster.request(usualSpeed)
         await cluster.request(play)
       }),
@@ -97,7 +103,6 @@ function isAsNew({ header, servers, links, options, rules, perMille, count }: Wo
   const slots = Object.values(servers)
   const isUsed = slots.some((slot) => slot.status === 'down' || hasCommands(logOf(slot)))
   const isPaused = perMille === 0 && count > 0
-  const usual = defaultSettings
   const isUsual =
     header.servers.length === usual.servers &&
     slots.length === usual.servers &&

@@ -124,7 +124,7 @@ describe('the introduction', () => {
     await app.press(count === parts.length ? 'Open the sandbox' : 'Skip the introduction')
     await arrivesAt('#/sandbox')
     await waitFor(() => expect(summaryOf(app)).toEqual(before))
-    expect(app.cluster.state().speed).toBe(0.05)
+    expect(speedOf(app)).toBe(0.05)
   })
 
   it('also does so when it is left by the header', async () => {
