@@ -8,14 +8,15 @@ test.describe('a new visitor', () => {
   test('goes back and forward through all places', async ({ raft, learn, view, scenario }) => {
     const { page } = raft
     await raft.open({ speed: 0.3 })
-    await view.button('Learn it step by step').click()
+    await page.getByRole('link', { name: 'Learn it step by step' }).click()
     await expect(page).toHaveURL(/#\/learn$/)
-    await view.button('Sandbox').click()
+    await page.getByRole('link', { name: 'Sandbox', exact: true }).click()
     await expect(page).toHaveURL(/#\/sandbox$/)
     await scenario.show()
     await expect(page).toHaveURL(/#\/debug\/scenario$/)
     // A dialog that was closed leaves no step behind.
-    await view.button('Help').click()
+    await view.button('Menu').click()
+    await view.button('Help and keys').click()
     await view.button('Close').click()
     await raft.reload()
     await expect(scenario.text).toBeVisible()
@@ -24,12 +25,12 @@ test.describe('a new visitor', () => {
       await expect(page).toHaveURL(before)
     }
     await view.crashLeader.click()
-    await expect(view.caption).toContainText('No committed entry was lost.')
+    await expect(view.caption).toContainText('so it is committed')
     await learn.expectFewControls()
     expect(await view.axe()).toEqual([])
     await view.button('Skip the introduction').click()
+    await expect(page).toHaveURL(/#\/sandbox$/)
     await page.goBack()
-    await view.button('Repair the cluster first').click()
     await expect(view.crashLeader).toBeEnabled()
   })
 })

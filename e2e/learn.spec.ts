@@ -167,7 +167,7 @@ test('Inspect shows the events and the timeline beside the lesson', async ({
 test('a lecture is given with a clicker, to its end', async ({ raft, learn, view }) => {
   await raft.visit('./?speed=0#/learn/figure-8/on-a-majority')
   await learn.expectStep(figure8.say(tempting - 1))
-  await learn.teach('Present')
+  await learn.present()
   await expect(learn.all).toBeHidden()
   await expect(view.text(figure8.title).first()).toBeVisible()
   await expect(view.caption).toContainText(`${tempting - 1} of ${figure8.steps}`)

@@ -141,21 +141,17 @@ test.describe('to a new visitor', () => {
     view,
   }) => {
     await raft.open({ speed: 0.3 })
-    // As in a newcomer's cluster, where a leader that is cut off goes on leading.
-    await raft.setOptions({ checkQuorum: false })
     await expect(view.crashLeader).toBeEnabled()
     await view.crashLeader.press('Enter')
     await expect(view.captionText).toBeFocused()
-    await expect(view.caption).toContainText(
-      /S\d leads term \d+ after \d+ ms\. No committed entry was lost\./,
-    )
+    await expect(view.caption).toContainText(/S\d leads term \d+\. A majority has stored x=1/)
     await expect(view.leaders).toHaveCount(1)
 
     await view.button(/^Cut S\d off$/).click()
-    await expect(view.caption).toContainText(/got z=9 and can’t commit it/)
-    await expect(view.logs).toContainText('z=9')
+    await expect(view.caption).toContainText(/Both take writes/)
+    await expect(view.logs).toContainText('x=2')
     await view.button('Heal the network').click()
-    await expect(view.caption).toContainText(/It never committed z=9/)
+    await expect(view.caption).toContainText(/in place of x=2/)
   })
 
   test('the greeting writes nothing where it is switched off', async ({ raft }) => {
@@ -170,9 +166,12 @@ test.describe('to a new visitor', () => {
     await raft.open({ speed: 0.3 })
     await view.crashLeader.dblclick()
     await expect(view.captionText).toBeFocused()
-    await expect(view.caption).toContainText(/No committed entry was lost\./)
+    await expect(view.caption).toContainText(/so it is committed/)
+    expect((await raft.state()).servers.filter(({ role }) => role === 'down')).toHaveLength(1)
     await view.button('Skip the introduction').click()
-    await expect(view.headline).toContainText('4 of 5 running')
+    await expect(view.commandLine).toBeVisible()
+    const { servers } = await raft.untilConverged()
+    expect(servers.map(({ values }) => values)).toEqual(Array<unknown>(5).fill({}))
   })
 })
 

@@ -35,7 +35,7 @@ test('two tabs share progress, test answers and workshop drafts', async ({
     await expect(workshopA.headline).toHaveText('Forbidden')
     await workshopA.prepend('// typed in A\n')
     await expect(workshopB.code).toContainText('// typed in A')
-    await workshopA.press('Back to Workshop')
+    await workshopA.press(/^Workshop$/)
     await workshopB.replace('votedFor !== me', 'votedFor === from')
     await workshopB.runButton.press('Enter')
     await expect(workshopA.main).toContainText(/done\s*A generous voter/)

@@ -208,7 +208,7 @@ async function openCluster(context, address) {
       timeoutMs: 60_000,
     })
   })
-  const skip = page.getByRole('button', { name: 'Open the sandbox' })
+  const skip = page.getByRole('link', { name: 'Open the sandbox' })
   await skip.or(logs(page)).first().waitFor()
   if (await skip.isVisible()) await skip.click()
   await logs(page).waitFor()

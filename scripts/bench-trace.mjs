@@ -17,7 +17,7 @@ export async function trace(context, address) {
     await page.goto(`${address}?cluster=trace#/trace`)
     await page.evaluate("addEventListener('change', () => performance.mark('chosen'), true)")
     await page
-      .getByLabel('Trace to open')
+      .getByLabel('File to check')
       .setInputFiles({ name: 'long.jsonl', mimeType: 'text/plain', buffer })
     const shown = await page.waitForFunction(
       () =>

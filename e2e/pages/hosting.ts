@@ -91,7 +91,8 @@ export class Hosting {
   }
 
   async openHelp(page: Page): Promise<void> {
-    await page.getByRole('button', { name: 'Help', exact: true }).click()
+    await page.getByRole('button', { name: 'Menu', exact: true }).click()
+    await page.getByRole('button', { name: 'Help and keys' }).click()
     await expect(page.getByRole('dialog')).toBeVisible()
   }
 
@@ -103,6 +104,7 @@ export class Hosting {
 
   async openClusters(page: Page): Promise<void> {
     await page.getByRole('button', { name: 'Menu', exact: true }).click()
+    await page.getByRole('group', { name: 'Menu' }).getByText('More', { exact: true }).click()
     await page.getByRole('button', { name: 'Saved clusters…' }).click()
   }
 

@@ -28,6 +28,7 @@ export class Http {
 
   async openConsole(): Promise<void> {
     await this.page.getByRole('button', { name: 'Menu', exact: true }).click()
+    await this.page.getByRole('group', { name: 'Menu' }).getByText('More', { exact: true }).click()
     await this.page.getByRole('button', { name: 'HTTP console…' }).click()
   }
 

@@ -23,12 +23,12 @@ export class Learn {
     this.reason = page.getByRole('group').getByRole('status')
     this.missing = page.getByText(/^There is no lesson/)
     this.next = page.getByRole('navigation', { name: 'Steps' }).locator('[data-next]')
-    this.all = page.getByRole('button', { name: 'All lessons' })
+    this.all = page.getByRole('banner').getByRole('link', { name: 'Learn' })
     this.goal = page.getByRole('region', { name: 'Goal' })
   }
 
   async show(): Promise<void> {
-    await this.page.getByRole('button', { name: 'Learn', exact: true }).click()
+    await this.all.click()
   }
 
   card(title: string): Locator {
@@ -155,7 +155,11 @@ export class Learn {
     await button.press('Enter')
   }
 
-  async teach(item: 'Present' | 'Print' | 'Edit' | 'Embed…'): Promise<void> {
+  async present(): Promise<void> {
+    await this.page.getByRole('button', { name: 'Present', exact: true }).click()
+  }
+
+  async teach(item: 'Print' | 'Edit' | 'Embed…'): Promise<void> {
     await this.page.getByRole('button', { name: 'Teach', exact: true }).click()
     await this.page
       .getByRole('group', { name: 'Teach' })

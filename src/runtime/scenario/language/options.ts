@@ -95,6 +95,8 @@ export const optionAliases: Readonly<Record<string, string>> = {
   'Uncommitted entries': 'maxUncommittedBytes',
   'Compact after': 'snapshotThreshold',
   'Compact after, bytes': 'snapshotThresholdBytes',
+  'Snapshot after': 'snapshotThreshold',
+  'Snapshot after, bytes': 'snapshotThresholdBytes',
   'Keep entries': 'tail',
   'Snapshot piece': 'maxSnapshotPiece',
 }

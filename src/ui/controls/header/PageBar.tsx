@@ -13,7 +13,7 @@ export function PageBar({ title, children }: PageBarProps) {
   return (
     <div className={styles.bar}>
       <h1 title={title}>{title}</h1>
-      {children}
+      <div className={styles.tools}>{children}</div>
     </div>
   )
 }
