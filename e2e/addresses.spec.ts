@@ -8,9 +8,9 @@ test.describe('a new visitor', () => {
   test('goes back and forward through all places', async ({ raft, learn, view, scenario }) => {
     const { page } = raft
     await raft.open({ speed: 0.3 })
-    await page.getByRole('link', { name: 'Learn it step by step' }).click()
+    await view.pageLink('Learn it step by step').click()
     await expect(page).toHaveURL(/#\/learn$/)
-    await page.getByRole('link', { name: 'Sandbox', exact: true }).click()
+    await view.pageLink('Sandbox').click()
     await expect(page).toHaveURL(/#\/sandbox$/)
     await scenario.show()
     await expect(page).toHaveURL(/#\/debug\/scenario$/)

@@ -83,6 +83,10 @@ export class Screen {
     return this.page.getByRole('button', { name, exact: true })
   }
 
+  pageLink(name: string): Locator {
+    return this.page.getByRole('link', { name, exact: true })
+  }
+
   radio(name: string): Locator {
     return this.page.getByRole('radio', { name })
   }

@@ -12,7 +12,10 @@ it('Check has a sample of a trace', async () => {
 it('Check has a sample of a history', async () => {
   const app = await openApp('#/check')
   await app.press('Try a sample history')
-  await sees(/not linearizable/iu, await one('dialog[open]'))
+  await sees(
+    'process 2 read register=1 (line 10) after process 0 read register=2',
+    await one('dialog[open]'),
+  )
 })
 
 it.each([

@@ -7,7 +7,7 @@ import type { TraceRun, TraceStep } from '../../judge/trace-run/trace-run'
 import { reasonOf } from '../../core/lib/reason-of'
 import historyStyles from '../picture/history/History.module.css'
 import { HistoryPanel } from '../picture/history/HistoryPanel'
-import screenStyles from '../playground/screen/Screen.module.css'
+import paneStyles from '../parts/Panes.module.css'
 import { Region } from '../parts/Region'
 import { Tabs } from '../parts/Tabs'
 import { useFrame } from '../parts/use-media'
@@ -28,7 +28,7 @@ interface TraceScreenProps extends MappingProps {
   readonly hasKeys: boolean
 }
 
-/** Arranges the views of a trace as `Screen` does those of a cluster. */
+/** Arranges the views of a trace. */
 export function TraceScreen({ run, first, hasKeys, ...mapping }: TraceScreenProps) {
   const history = useExplained(run)
   const opening = openingOf(run, history)
@@ -54,8 +54,8 @@ export function TraceScreen({ run, first, hasKeys, ...mapping }: TraceScreenProp
           {panels.verdict}
         </aside>
       )}
-      <main className={`${screenStyles.main} ${styles.main}`}>
-        <div className={screenStyles.switch} role="group" aria-label="View">
+      <main className={`${paneStyles.main} ${styles.main}`}>
+        <div className={paneStyles.switch} role="group" aria-label="View">
           {views.map(([id, words]) => (
             <button key={id} type="button" aria-pressed={id === stage} onClick={() => choose(id)}>
               {words}
@@ -115,7 +115,7 @@ function Tabbed({ panels }: { readonly panels: Readonly<Record<Tab, ReactNode>> 
       <Tabs
         name="tab"
         label="Panels"
-        className={screenStyles.tabs}
+        className={paneStyles.tabs}
         tabs={tabs}
         chosen={tab}
         onChoose={setTab}
@@ -125,14 +125,14 @@ function Tabbed({ panels }: { readonly panels: Readonly<Record<Tab, ReactNode>> 
         role="tabpanel"
         tabIndex={0}
         aria-labelledby={`tab-${tab}`}
-        className={screenStyles.panel}
+        className={paneStyles.panel}
       >
         {/* Hidden and not removed, so that a half-written mapping stays. */}
         {tabs.map(({ id }) => (
           <div
             key={id}
             hidden={id !== tab}
-            className={id === 'logs' ? undefined : screenStyles.padded}
+            className={id === 'logs' ? undefined : paneStyles.padded}
           >
             {panels[id]}
           </div>

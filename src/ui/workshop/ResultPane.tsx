@@ -2,7 +2,7 @@ import { useState } from 'react'
 import { useStore } from 'zustand'
 
 import { defaultSeeds } from '../../workshop/protocol'
-import screenStyles from '../playground/screen/Screen.module.css'
+import paneStyles from '../parts/Panes.module.css'
 import { Icon } from '../parts/Icon'
 import { Region } from '../parts/Region'
 import { useStores } from '../parts/stores'
@@ -118,7 +118,7 @@ function FailedRun({ cursor, lines, hasLogs }: FailedRunProps) {
     <>
       <div className={styles.failure} data-view={view}>
         <div className={`${traceStyles.main} ${styles.picture}`}>
-          <div className={screenStyles.switch} role="group" aria-label="View">
+          <div className={paneStyles.switch} role="group" aria-label="View">
             {views.map(([id, words]) => (
               <button key={id} type="button" aria-pressed={id === view} onClick={() => setView(id)}>
                 {words}

@@ -5,7 +5,7 @@ import { useStore } from 'zustand'
 
 import { PageBar } from '../controls/header/PageBar'
 import { goToPlace } from '../parts/editor/text-editor'
-import screenStyles from '../playground/screen/Screen.module.css'
+import paneStyles from '../parts/Panes.module.css'
 import { Icon } from '../parts/Icon'
 import { Tabs } from '../parts/Tabs'
 import { useStores } from '../parts/stores'
@@ -53,7 +53,7 @@ export function TaskPage({ task, draftId }: TaskPageProps) {
     <Tabs
       name="pane"
       label="Panes"
-      className={screenStyles.tabs}
+      className={paneStyles.tabs}
       tabs={isWide ? tabs.slice(1) : tabs}
       chosen={tab}
       onChoose={setTab}

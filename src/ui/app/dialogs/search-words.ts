@@ -56,11 +56,11 @@ export const searchWords = {
     timeOut: 'timeout election timer',
     compact: 'compact snapshot',
     makeLeader: 'transfer leadership',
-    cutOffOrReconnect: 'isolate disconnect partition',
+    cutOffOrReconnect: 'isolate disconnect',
   },
   cluster: {
     halves: 'split brain halves',
-    healAll: 'partition repair',
+    healAll: 'repair',
     snapshotAll: 'compact',
     addServer: 'members join',
     addLearner: 'members join',

@@ -41,11 +41,11 @@ export function showFirstFrame(address: URL): boolean {
 function reduceToServers(frame: HTMLElement): void {
   const caption = document.createElement('p')
   caption.textContent = 'Starting your cluster…'
-  caption.style.cssText = 'text-align: center; color: var(--muted)'
+  caption.style.cssText = 'grid-area: 3 / 1; text-align: center; color: var(--muted)'
   frame.replaceChildren(...frame.querySelectorAll('header, [data-stage]'), caption)
   frame.dataset['returning'] = ''
   frame.style.cssText = `display: grid; height: 100dvh; background: var(--surface);
-    grid-template: 'head' var(--head) '.' min(440px, 70dvh) / 100%`
+    grid-template: 'head head' auto '. .' ${innerWidth < 600 ? '300px / 1fr 0' : '71dvh / 1fr 1fr'}`
 }
 
 /**

@@ -98,6 +98,9 @@ const parts: readonly ((app: OpenedApp) => Promise<void>)[] = [
     expect([stepRow(), speedOf(app)]).toEqual(['Cut S2 off', 0.05])
   },
   async (app) => {
+    // S5 can win only with the whole log.
+    const lengths = () => summaryOf(app).servers.map(([, length]) => length)
+    await runUntil(app, () => new Set(lengths().slice(1)).size === 1)
     await app.press('Cut S2 off')
     await sees('S2 is cut off')
     await waitFor(() => expect(worldOf(app).links.cuts).not.toEqual([]))
