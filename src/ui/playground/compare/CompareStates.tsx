@@ -2,8 +2,8 @@ import { Fragment, useState } from 'react'
 
 import type { Log } from '../../../core/raft/index'
 import { Icon } from '../../parts/Icon'
-import { tintOf } from '../../parts/server-view'
 import { EntryCell } from '../../picture/logs/EntryCell'
+import { Disc } from '../../picture/stage/ServerDisc'
 import styles from './CompareView.module.css'
 import { columnsOf, termsOf, cellsOf } from './compare-words'
 import type { FieldPair, ServerDifference } from './differences-state'
@@ -49,7 +49,7 @@ export function CompareStates({ compared, names }: CompareStatesProps) {
             <tr key={state.server} data-server={state.server} data-same={state.isSame}>
               <th scope="row">
                 {!state.isSame && <Diamond />}
-                {state.server}
+                <span className="vh">{state.server}</span>
               </th>
               <Side state={state} side="a" name={names.a} />
               <Side state={state} side="b" name={names.b} />
@@ -60,6 +60,9 @@ export function CompareStates({ compared, names }: CompareStatesProps) {
     </details>
   )
 }
+
+/** In pixels, as in the style sheet. */
+const discSize = 48
 
 interface SideProps {
   readonly state: ServerDifference
@@ -75,6 +78,7 @@ function Side({ state, side, name }: SideProps) {
     const found = fields.find((each) => each.name === name)
     return { text: found?.[side] ?? '–', differs: found?.isSame === false }
   }
+  const view = state.views[side]
   const commit = field('commitIndex')
   const term = field('currentTerm')
   const shown = [
@@ -84,13 +88,14 @@ function Side({ state, side, name }: SideProps) {
   ]
   return (
     <td data-side={side} data-name={name} data-log={mine === null ? undefined : termsOf(mine)}>
+      {view !== null && (
+        <span className={styles.disc}>
+          <Disc name={server} disc={discSize} view={view} term={view.term} />
+        </span>
+      )}
       <div className={styles.fields}>
         <span data-differs={field('role').differs}>{field('role').text}</span>
-        <span data-differs={term.differs}>
-          <span className="chip" data-tint={tintOf(Number(term.text) || 0)}>
-            term {term.text}
-          </span>
-        </span>
+        <span data-differs={term.differs}>term {term.text}</span>
         {shown
           .filter(({ words, differs }) => differs || words === 'commit')
           .map(({ words, text, differs }) => (

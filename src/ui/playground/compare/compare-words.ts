@@ -98,7 +98,8 @@ export function timeWords(
 ): string {
   const ms = Math.round(duration / 1000)
   const time = ms < 1000 ? `${ms} ms` : `${(ms / 1000).toFixed(1)} s`
-  const shown = `Both are shown at the same time, ${time} after they ${parting === null ? 'begin' : 'part'}.`
+  const since = ms === 0 ? '' : `, ${time} after they ${parting === null ? 'begin' : 'part'}`
+  const shown = `Both are shown at the same time${since}.`
   const longer = (['a', 'b'] as const).filter((side) => goesOn[side]).map((side) => names[side])
   if (longer.length === 0) return shown
   return `${shown} Later events of ${longer.join(' and ')} are not compared.`

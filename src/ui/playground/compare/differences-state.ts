@@ -14,13 +14,15 @@ import {
 import { committedThrough } from '../../../core/world/committed'
 import { diskOf } from '../../../core/world/disk-of'
 import type { ServerSlot, World } from '../../../core/world/world'
-import { drawnRole, roleWord } from '../../parts/server-view'
+import { drawnRole, roleWord, serverView, type ServerView } from '../../parts/server-view'
 
 /** One server's state in two worlds. */
 export interface ServerDifference {
   readonly server: ServerId
   /** All fields, equal or not, always in the same order. */
   readonly fields: readonly FieldPair[]
+  /** Null where a branch doesn't have this server. */
+  readonly views: { readonly a: ServerView | null; readonly b: ServerView | null }
   readonly logs: { readonly a: Log | null; readonly b: Log | null }
   /** How far each log is committed, even if the server is down or doesn't know it. */
   readonly committed: { readonly a: number; readonly b: number }
@@ -68,7 +70,8 @@ export function stateDifferences(a: World, b: World): readonly ServerDifference[
     const log = logDifference(logs.a, logs.b)
     const values = valueDifferences(valuesOf(one), valuesOf(other))
     const isSame = log === null && values.length === 0 && fields.every((field) => field.isSame)
-    return { server, fields, logs, committed, log, values, isSame }
+    const views = { a: serverView(a, server), b: serverView(b, server) }
+    return { server, views, fields, logs, committed, log, values, isSame }
   })
 }
 
