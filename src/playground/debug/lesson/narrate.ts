@@ -5,7 +5,7 @@ import { headLines, openingLine, sayLine } from './lesson-lines'
 import { startRehearsal } from './rehearsal'
 
 /** A scenario with sentences, and the story of its last branch. */
-export interface Narrated {
+interface Narrated {
   readonly lines: readonly string[]
   readonly story: readonly StoryStep[]
 }

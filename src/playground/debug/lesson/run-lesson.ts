@@ -10,7 +10,7 @@ import { shortFormOf } from './short-form'
 import type { ToldRun } from './told-run'
 
 /** The text of a lesson that was made from a run. */
-export interface RunLesson {
+interface RunLesson {
   readonly text: string
   /** exact: it has a line for each message, because short lines didn't tell the same story. */
   readonly form: 'short' | 'exact'

@@ -13,7 +13,7 @@ import { isSameStory, startRehearsal, type Rehearsal } from './rehearsal'
 import type { Scene, ToldRun } from './told-run'
 
 /** The lines of a lesson, or the first step of the run that short lines can't bring about. */
-export type ShortForm =
+type ShortForm =
   | {
       readonly type: 'written'
       readonly lines: readonly string[]

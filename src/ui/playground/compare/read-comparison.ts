@@ -8,7 +8,7 @@ import { compare, type Comparison } from './differences'
 import { stateDifferences, type ServerDifference } from './differences-state'
 import { outcomeOf, type Outcome } from './outcome'
 
-export type Side = 'a' | 'b'
+type Side = 'a' | 'b'
 export type Both<T> = Readonly<Record<Side, T>>
 
 /** Two branches, compared up to the latest world time that both have reached. */
