@@ -32,8 +32,8 @@ const bundles = {
     'ui/app/first-run/use-first-run.ts',
     'ui/app/sharing/OpenRun.tsx',
     'ui/controls/header/MenuItems.tsx',
-    'ui/picture/logs/LogGrid.tsx',
   ],
+  logs: ['ui/picture/logs/LogGrid.tsx'],
   sandbox: [
     'ui/playground/screen/Screen.tsx',
     'ui/picture/message-card/MessageCard.tsx',

@@ -316,19 +316,21 @@ it('the stage of the first page shows the last two entries of each server', asyn
   await openStage({ scenario }, createElement(HeroStage))
   expect(labels()).toMatchInlineSnapshot(`
     [
-      "leader x=2 y=3",
-      "follower x=1 x=2",
-      "follower x=1 x=2",
+      "leader term 1 x=2 term 1 y=3",
+      "follower term 1 x=1 term 1 x=2",
+      "follower term 1 x=1 term 1 x=2",
     ]
   `)
-  expect(attributesOf('[data-seal]', 'data-seal')).toMatchInlineSnapshot(`
+  expect(attributesOf('[data-committed]', 'data-committed')).toMatchInlineSnapshot(`
     [
-      "known",
-      "none",
-      "known",
-      "unknown",
-      "known",
-      "unknown",
+      "true",
+      "false",
+      "true",
+      "false",
+      "true",
+      "false",
+      "false",
+      "false",
     ]
   `)
 })
