@@ -4,7 +4,7 @@ import type { DebugState } from '../../../playground/debug/debugger'
 import { stepAt, storyOf } from '../../../playground/debug/story/story'
 import type { StoryStep } from '../../../playground/debug/story/story-step'
 import { shownBranch } from '../../../playground/store/debug-store'
-import { useMove } from '../../actions/playback/use-move'
+import { backToPresent, useMove } from '../../actions/playback/use-move'
 import { useStory } from '../../actions/playback/use-story'
 import { tintOf } from '../../parts/server-view'
 import { useStores } from '../../parts/stores'
@@ -150,7 +150,8 @@ function usePointer(axis: StoryAxis, steps: readonly StoryStep[], onHold: (is: b
     const step = steps[place]
     if (step !== undefined) run(() => cluster.goTo(step.event))
     else if (place < 0) run(() => cluster.goTo(0))
-    else if (cluster.state().moment !== null) move('end')
+    else if (cluster.state().shown === cluster.state().live) run(() => backToPresent(cluster))
+    else move('end')
   }
 
   function letGo(): void {
