@@ -175,10 +175,11 @@ describe('the sample, in which n1 votes twice', () => {
       'n2 sends AppendEntriesReply to n1: accepted, term 1',
     ])
     expect(textsOf('[aria-label=Servers] [role=img]')).toEqual([
-      'n1 leader term 1',
-      'n2 follower term 1',
-      'n3 follower term 1',
+      'n1 term 1',
+      'n2 term 1',
+      'n3 term 1',
     ])
+    expect(textsOf('[aria-label=Servers] [data-label]')).toEqual(['leader', 'follower', 'follower'])
     expect(cells()).toMatchInlineSnapshot(`
       [
         "n1, index 1, term 1, x=1, from line 12, announced as committed | committed",

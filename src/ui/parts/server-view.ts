@@ -143,10 +143,7 @@ function waitingFor(world: World, id: ServerId): number {
   return waiting
 }
 
-/**
- * Whether a server is asking for votes. The stage shows the ends of all logs then, because votes depend on
- * them.
- */
+/** Whether any server is asking for votes. */
 export function isCampaign(world: World | null): boolean {
   return serversOf(world).some((id) => {
     const role = world?.servers[id]?.server?.raft.role.type

@@ -45,8 +45,6 @@ export const fileColours: Readonly<Record<string, string>> = {
   focus: '#0b57d0',
   inset: '#eef0f3',
   select: '#e9ebf0',
-  'cell-edge': '#14181d',
-  'pre-candidate': '#a68900',
   t1: '#1f51b5',
   t2: '#00785f',
   t3: '#712087',

@@ -6,13 +6,13 @@ import { MessageGlyph } from '../../parts/MessageGlyph'
 import { RoleGlyph, type GlyphRole } from '../../parts/RoleGlyph'
 
 const roles: readonly (readonly [GlyphRole, string])[] = [
-  ['leader', 'leader: filled, with a crown'],
+  ['leader', 'leader: solid, with a crown; the colour is the term'],
   ['candidate', 'candidate: dashed, with its votes inside'],
   ['preCandidate', 'pre-candidate: dotted, asks whether it could win an election'],
   ['follower', 'follower; the arc is its election timer'],
   ['learner', 'learner: a dashed square, has no vote'],
-  ['outside', 'not a member: faded'],
-  ['down', 'crashed: hatched'],
+  ['outside', 'not a member: hollow'],
+  ['down', 'crashed: a red cross'],
 ]
 
 const envelope = { from: serverId('S1'), to: serverId('S2'), term: term(3) }
@@ -24,16 +24,16 @@ const noop = { type: 'noop', term: term(3) } as const
 const messages: readonly (readonly [Message, string])[] = [
   [
     { type: 'RequestVote', ...envelope, ...lastLog, isTransfer: false },
-    'RequestVote: a square; PreVote is dotted',
+    'a request is solid; this one asks for a vote',
   ],
   [
     { type: 'AppendEntries', ...envelope, ...previous, entries: [noop, noop, noop] },
-    'AppendEntries: a tick for each entry',
+    'AppendEntries: a cell for each entry',
   ],
-  [{ type: 'AppendEntries', ...envelope, ...previous, entries: [] }, 'heartbeat: no entries'],
+  [{ type: 'AppendEntries', ...envelope, ...previous, entries: [] }, 'heartbeat: a dot'],
   [
     { type: 'AppendEntriesResponse', ...envelope, success: true, matchIndex: zero, round: 1 },
-    'reply: an outline with ✓ or ✘',
+    'a reply is pale, with ✓ or ✘',
   ],
   [
     {
@@ -48,13 +48,12 @@ const messages: readonly (readonly [Message, string])[] = [
       done: true,
       round: 1,
     },
-    'InstallSnapshot: stacked blocks',
+    'InstallSnapshot',
   ],
-  [{ type: 'TimeoutNow', ...envelope }, 'TimeoutNow: a triangle'],
-  [{ type: 'ReadIndex', ...envelope, id: 1 }, 'ReadIndex: a hexagon'],
+  [{ type: 'TimeoutNow', ...envelope }, 'TimeoutNow'],
   [
     { type: 'ClientRead', from: clientId('C1'), to: envelope.to, serial: 1, key: 'x', mode: null },
-    'client request: a diamond; a read has a ?',
+    'a client’s message is grey, because it has no term',
   ],
 ]
 

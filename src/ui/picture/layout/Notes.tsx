@@ -63,16 +63,17 @@ interface NoteProps extends ComponentProps<'div'> {
   readonly at: string | Point
   /** By default, a server's note stands outside the ring. */
   readonly towards?: Point | undefined
+  readonly isMenu?: boolean
 }
 
 /** Something that is written beside a server or at a point. A `path` with `data-tail` in it becomes a line to there. */
-export function Note({ at, towards, className = '', ...attributes }: NoteProps) {
+export function Note({ at, towards, isMenu = false, className = '', ...attributes }: NoteProps) {
   const layout = useContext(LayoutContext)
   const point = typeof at === 'string' ? layout?.servers.get(at) : at
   if (layout === null || point === undefined) return null
   const isServer = typeof at === 'string'
   const anchor = { ...point, radius: isServer ? layout.disc / 2 : 0 }
-  const wish = { anchor, towards: towards ?? (isServer ? outside(point, layout) : point) }
+  const wish = { anchor, isMenu, towards: towards ?? (isServer ? outside(point, layout) : point) }
   return (
     <div
       {...attributes}
@@ -96,7 +97,7 @@ function arrangeNotes(
 ): readonly Box[] {
   const elements = [...layer.querySelectorAll<HTMLElement>('[data-note]')]
   const wishes = elements.map(({ dataset, offsetWidth, offsetHeight }): NoteWish => ({
-    ...(JSON.parse(dataset['note'] ?? '') as Pick<NoteWish, 'anchor' | 'towards'>),
+    ...(JSON.parse(dataset['note'] ?? '') as Omit<NoteWish, 'width' | 'height'>),
     width: offsetWidth,
     height: offsetHeight,
   }))

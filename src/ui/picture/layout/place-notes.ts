@@ -10,6 +10,8 @@ export interface NoteWish extends Size {
   readonly anchor: Disc
   /** Of equally near places, the note takes the nearest to this point. */
   readonly towards: Point
+  /** A menu is drawn on top, so it covers other notes rather than a disc. */
+  readonly isMenu: boolean
 }
 
 /** What is on the stage before the notes. */
@@ -47,7 +49,7 @@ function bestPlace(wish: NoteWish, ground: Ground): Box {
       const box = { x, y, width, height }
       const away = gapTo(box, anchor) + costs.direction * Math.hypot(x - towards.x, y - towards.y)
       if (away >= best.cost) continue
-      const cost = away + coveringCost(box, anchor, ground)
+      const cost = away + coveringCost(box, wish, ground)
       if (cost < best.cost) best = { box, cost }
     }
   }
@@ -62,7 +64,11 @@ function stepsFrom(start: number, length: number, room: number): readonly number
   return steps.toSorted((a, b) => Math.abs(a - start) - Math.abs(b - start))
 }
 
-function coveringCost(box: Box, anchor: Disc, { discs, boxes, linePoints }: Ground): number {
+function coveringCost(
+  box: Box,
+  { anchor, isMenu }: NoteWish,
+  { discs, boxes, linePoints }: Ground,
+): number {
   const overlapCost = (depth: number) =>
     depth > 0 ? costs.overlap + depth * costs.overlapPerPx : 0
   let cost = linePoints.some((point) => gapTo(box, point) < 6) ? costs.line : 0
@@ -76,7 +82,7 @@ function coveringCost(box: Box, anchor: Disc, { discs, boxes, linePoints }: Grou
   for (const other of boxes) {
     const across = (box.width + other.width) / 2 - Math.abs(box.x - other.x)
     const down = (box.height + other.height) / 2 - Math.abs(box.y - other.y)
-    cost += overlapCost(Math.min(across, down) + margin)
+    cost += overlapCost(Math.min(across, down) + margin) * (isMenu ? 0.02 : 1)
   }
   return cost
 }

@@ -58,7 +58,7 @@ export function SlidePicture(props: SlidePictureProps) {
   const inset = insetOf(spec)
   return (
     <PictureContext value={spec}>
-      <div className={styles.box} data-slide data-terms={spec.parts.has('terms')}>
+      <div className={styles.box} data-slide>
         <div className={styles.picture} data-view={view} data-inset={inset}>
           {view !== 'logs' && (
             <div className={styles.ring}>

@@ -93,7 +93,7 @@ export function SpaceTimeLanes({ layout, lit }: LayerProps & { readonly lit: Lit
 const roleEdges = {
   leader: { stroke: token('text') },
   candidate: { stroke: token('text'), strokeDasharray: '4 3' },
-  preCandidate: { stroke: token('pre-candidate'), strokeDasharray: '1.5 2.5' },
+  preCandidate: { stroke: token('text'), strokeDasharray: '1.5 2.5' },
 }
 
 /** A bar shows a server's role by its width and edges, and the term by colour. */
@@ -101,7 +101,7 @@ function RoleBar({ layout, bar, u }: LayerProps & { readonly bar: Bar; readonly 
   const { role, term } = bar
   if (role === 'down') return null
   return (
-    <g stroke={token('cell-edge')}>
+    <g stroke={token('text')}>
       <rect {...barBox(layout, bar, u)} fill={termColour(term)} strokeWidth="0.75" />
       {role !== 'follower' && (
         <path d={barEdges(layout, bar, u)} strokeWidth="1.25" {...roleEdges[role]} />
@@ -148,7 +148,7 @@ function TermChip({ term, x, y }: Readonly<Record<'term' | 'x' | 'y', number>>) 
   const width = chipWidth(term)
   return (
     <g transform={`translate(${round(x)} ${round(y)})`} fill={termColour(term)} textAnchor="middle">
-      <rect x={-width / 2} y="-7" width={width} height="14" rx="2" stroke={token('cell-edge')} />
+      <rect x={-width / 2} y="-7" width={width} height="14" rx="2" stroke={token('text')} />
       <text y="4" fill={token('on-strong')} fontFamily={token('mono')} fontWeight="600">
         {term}
       </text>

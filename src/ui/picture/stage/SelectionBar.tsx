@@ -45,6 +45,7 @@ function Buttons({ subject }: { readonly subject: Subject }) {
     <Note
       at={line === null ? server : pointAt(line, 0.5)}
       className={`${styles.selection} nopan`}
+      isMenu
       data-wide={isOpen || layout.size.height < tallStage}
       role="group"
       aria-label="Selection"

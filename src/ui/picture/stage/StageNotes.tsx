@@ -5,6 +5,7 @@ import type { Side } from '../../../core/world/partition'
 import { windowsStore } from '../../../playground/store/cluster-store'
 import type { FaultPlace } from '../../actions/active-faults'
 import { usePicture } from '../../parts/picture-context'
+import { isCampaign, serverView } from '../../parts/server-view'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { CommandCards } from '../commands/CommandCards'
@@ -71,9 +72,12 @@ function Label({ id, chips }: { readonly id: ServerId; readonly chips: readonly 
   const word = useFrameStore(clusterStore, ({ world }) =>
     world === null ? '' : labelWord(world, id, spec.parts, isOnSlide),
   )
-  const notes = useFrameStore(clusterStore, ({ world }) =>
-    world === null ? [] : slideNotes(world, id, spec),
-  )
+  const notes = useFrameStore(clusterStore, ({ world }) => {
+    if (world === null) return []
+    // Outside a lesson, votes matter only during an election.
+    if (isOnSlide || isCampaign(world)) return slideNotes(world, id, spec)
+    return [serverView(world, id)?.note ?? '']
+  })
   const isOut = useFrameStore(windowsStore, ({ servers }) => servers.includes(id))
   const term = useFrameStore(clusterStore, ({ world }) => {
     const raft = world?.servers[id]?.server?.raft
