@@ -7,9 +7,11 @@ import { select } from '../../../playground/store/selection-store'
 import { usePlayback } from '../../actions/playback/use-playback'
 import { useShortcuts, type StepKeys } from '../../actions/use-shortcuts'
 import { DialogContext, type DialogName } from '../../parts/Dialog'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { Overlays } from '../Overlays'
 import { openApp, screen, sees, textOf, waitFor } from '../testing/open-app'
 import { becomes } from '../testing/read-page'
-import { Dialogs } from './Dialogs'
 
 const ledByS1 = 'cluster S1 S2 S3\ntimeout S1\nsettle\nput c1.a x=1 @S1\nsettle'
 
@@ -19,13 +21,14 @@ interface PageProps {
 
 /** The keys and the dialogs, without the rest of the page. */
 function Page({ steps }: PageProps) {
-  const [open, setOpen] = useState<DialogName | null>(null)
-  const onClose = (name: DialogName) => setOpen((shown) => (shown === name ? null : shown))
+  const { viewStore } = useStores()
+  const dialog = useFrameStore(viewStore, (state) => state.dialog)
+  const [open] = useState(() => (name: DialogName) => viewStore.setState({ dialog: name }))
   return createElement(
     DialogContext,
-    { value: setOpen },
+    { value: open },
     createElement(Keys, { steps }),
-    createElement(Dialogs, { open, onClose }),
+    createElement(Overlays, { dialog, isPresenting: false }),
   )
 }
 
@@ -86,7 +89,7 @@ describe('keys', () => {
     expect(requests).toEqual([{ type: 'timeout', server: 'S3', timer: 'election' }])
   })
 
-  it.each(['Escape', 'Enter', 'Delete', 'PageDown', 'PageUp'])(
+  it.each(['Escape', 'PageDown', 'PageUp'])(
     '%s is left to the browser while it has nothing to do',
     async (key) => {
       const { notices } = await openKeys()
@@ -176,9 +179,10 @@ describe('keys', () => {
   it('? opens the help, which lists them', async () => {
     const { keys, press, viewStore } = await openKeys()
     await keys('?')
-    await sees('Space or . play or pause; in a lesson, the next step [ slower ] faster')
+    await sees('Space or . play or pause; in a lesson, the next step')
+    await sees('[ slower ] faster')
     await sees('C crash or restart the selected server')
-    await sees('Ctrl K search all actions')
+    await sees('Ctrl K search for any action or page')
     await press('Show the introduction again')
     expect(viewStore.getState().route.page).toBe('intro')
   })

@@ -51,7 +51,11 @@ describe('what can be done, by name', () => {
 
   it('puts what begins with the word before what only holds it', () => {
     const found = words(present, 'lin')
-    expect(found.slice(0, 3)).toEqual(['Lesson: Linearizable reads', 'Heal all links', 'View: history'])
+    expect(found.slice(0, 3)).toEqual([
+      'Lesson: Linearizable reads',
+      'Heal all links',
+      'View: history',
+    ])
     expect(words(present, 'li')[0]).toBe('Theme: light')
   })
 
@@ -156,7 +160,7 @@ describe('every ability and page is found', () => {
   it.each([
     ['partition', 'Partition: choose sides…'],
     ['split', 'Partition: cut off the leader with a minority'],
-    ['isolate s2', 'Cut off S2'],
+    ['cut off s2', 'Isolate S2'],
     ['kill s2', 'Crash S2'],
     ['chaos', 'Run chaos'],
     ['snapshot', 'Take a snapshot on every server'],

@@ -56,7 +56,7 @@ export const searchWords = {
     timeOut: 'timeout election timer',
     compact: 'compact snapshot',
     makeLeader: 'transfer leadership',
-    cutOffOrReconnect: 'isolate disconnect',
+    cutOffOrReconnect: 'cut off disconnect',
   },
   cluster: {
     halves: 'split brain halves',

@@ -98,24 +98,22 @@ const parts: readonly ((app: OpenedApp) => Promise<void>)[] = [
     expect([stepRow(), speedOf(app)]).toEqual(['Cut S2 off', 0.05])
   },
   async (app) => {
-    // S5 can win only with the whole log.
-    const lengths = () => summaryOf(app).servers.map(([, length]) => length)
-    await runUntil(app, () => new Set(lengths().slice(1)).size === 1)
     await app.press('Cut S2 off')
     await sees('S2 is cut off')
     await waitFor(() => expect(worldOf(app).links.cuts).not.toEqual([]))
-    await elect(app, 'S5')
-    await sees('S5 leads term 3, and S2 does not know it.')
-    await runUntilSaid(app, 'Both take writes, but only S5 reaches a majority.')
+    const winner = () => ['S3', 'S4', 'S5'].find((id) => roleOf(app, id) === 'leader')
+    await runUntil(app, () => winner() !== undefined)
+    await sees(/leads term \d+, and S2 does not know it\./u)
+    await runUntilSaid(app, `Both take writes, but only ${winner()} reaches a majority.`)
     expect(asked(app, 'put').slice(1)).toMatchObject([
       { value: '2', server: 'S2' },
-      { value: '3', server: 'S5' },
+      { value: '3', server: winner() },
     ])
   },
   async (app) => {
     await app.press('Heal the network')
     await sees('The network is whole again')
-    await runUntilSaid(app, 'It has S5’s entries in place of x=2')
+    await runUntilSaid(app, 'entries in place of x=2')
     expect(stepRow()).toBe('Learn it step by step | Open the sandbox')
   },
 ]

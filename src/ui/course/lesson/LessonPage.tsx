@@ -3,7 +3,7 @@ import { useEffect, useMemo } from 'react'
 import { chapterAfter, lessonAfter, progressName, readLesson } from '../../../course/lesson/course'
 import type { Lesson } from '../../../course/lesson/lesson'
 import { practiceOf } from '../../../course/practice/practice'
-import { ending, isLinked } from '../../../route'
+import { ending, isLinked, sections } from '../../../route'
 import { GlossaryButton } from './Glossary'
 import { useOpenLesson, useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -24,7 +24,11 @@ export function LessonPage({ name }: { readonly name: string }) {
   const lesson = useLesson(name)
   if (lesson !== null) return <PlayedLesson key={name} name={name} lesson={lesson} />
   const text = <p>There is no lesson “{name}”.</p>
-  return <SlidePage title="Lesson not found" view="none" text={text} />
+  return (
+    <SlidePage title="Lesson not found" view="none" text={text}>
+      <a href={sections.Learn}>All lessons</a>
+    </SlidePage>
+  )
 }
 
 /** Null if there is no such lesson. */

@@ -150,7 +150,7 @@ describe('a lesson', () => {
   it('shows the answer before it goes on in a lecture hall, and keeps no score there', async () => {
     const app = await openLesson(link, 'asks')
     await says('S1 asks in round 1.')
-    await app.press('Present')
+    setPresenting(app.viewStore, true)
     await app.press('Show the answer')
     expect(find('[data-size]').dataset['size']).toBe('hall')
     expect(verdict()).toBe('Right. It asked first.')
@@ -186,7 +186,7 @@ describe('a lesson', () => {
   it('says that there is no such lesson, and leads to the list', async () => {
     const app = await openLesson('paxos')
     await sees('There is no lesson “paxos”.')
-    await app.press('Learn')
+    await app.press('All lessons')
     await arrivesAt('#/learn')
   })
 
