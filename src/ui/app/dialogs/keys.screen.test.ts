@@ -230,7 +230,7 @@ describe('the search', () => {
     const { search, press, cluster, debugStore } = await openKeys()
     await cluster.move('start')
     await search('back')
-    await press('Live: back to the present')
+    await press(/^Live: back to the present/u)
     await becomes(() => debugStore.getState().moment, null)
   })
 })

@@ -64,7 +64,11 @@ export function openFirstRunCluster(cluster: Debugger, shown: () => World | null
     // A file that was opened meanwhile stays.
     if (copy === null || cluster.state().shown !== copy.branch) return
     // Play resumes at the speed that was set last.
-    await cluster.request({ type: 'setSpeed', speed: copy.speedBefore }).finally(cluster.backToOwn)
+    try {
+      await cluster.request({ type: 'setSpeed', speed: copy.speedBefore })
+    } finally {
+      await cluster.backToOwn()
+    }
   }
 
   return {

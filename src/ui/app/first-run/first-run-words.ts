@@ -12,6 +12,7 @@ import type { Server } from '../../../core/server/server'
 import { leaderOf, quorumText, serversOf, configurationIn } from '../../../core/world/queries'
 import type { Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
+import { firstPerMille } from '../../../runtime/cluster/speeds'
 import { splitVoteIn, listed } from '../../picture/stage/stage-words'
 import type { Glance, Story } from './first-run.machine'
 
@@ -70,7 +71,8 @@ export function nextTimeout(
     if (next === null || at < next.at) next = { id, at }
   }
   if (next === null) return null
-  const speed = Math.max(1, world.perMille)
+  // Time is paused for a moment while the cluster is copied.
+  const speed = world.perMille === 0 ? firstPerMille : world.perMille
   return { id: next.id, seconds: Math.max(0, next.at - now) / 1000 / speed }
 }
 

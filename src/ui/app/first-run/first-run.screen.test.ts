@@ -73,6 +73,8 @@ async function openWithLeader() {
   navigate(app.viewStore, { page: 'intro' })
   await waitFor(() => expect(summaryOf(app).isOwn).toBe(false))
   await elect(app, 'S1')
+  // S2 can win the next election only with the leader's no-op.
+  await runUntil(app, () => summaryOf(app).servers.every(([, length]) => length === 1))
   await sees('Five servers keep one log. S1 leads. Crash it.')
   return { app, before }
 }

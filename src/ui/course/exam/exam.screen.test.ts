@@ -24,7 +24,7 @@ async function answer(app: OpenedApp, number: number, isRight: boolean): Promise
   await says(asked.lesson.steps[0]?.say.text ?? '')
   for (const choice of choicesFor(asked, isRight))
     await app.press(answerWords(choice), questionForm())
-  if (asked.question.isBuilt) await app.press('Check')
+  if (asked.question.isBuilt) await app.press('Check', questionForm())
   await sees(isRight ? /^Right\./u : /^Not quite\./u, find('[role=status]', questionForm()))
 }
 
