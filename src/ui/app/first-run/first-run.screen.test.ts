@@ -34,6 +34,9 @@ function roleOf(app: OpenedApp, id: string) {
 
 const worldOf = ({ clusterStore }: OpenedApp) => clusterStore.getState().world as World
 
+const leadersOf = (app: OpenedApp) =>
+  Object.keys(worldOf(app).servers).filter((id) => roleOf(app, id) === 'leader')
+
 /** What the introduction must leave as it was. */
 function summaryOf(app: OpenedApp) {
   const { servers, clients, links } = worldOf(app)
@@ -73,8 +76,6 @@ async function openWithLeader() {
   navigate(app.viewStore, { page: 'intro' })
   await waitFor(() => expect(summaryOf(app).isOwn).toBe(false))
   await elect(app, 'S1')
-  // S2 can win the next election only with the leader's no-op.
-  await runUntil(app, () => summaryOf(app).servers.every(([, length]) => length === 1))
   await sees('Five servers keep one log. S1 leads. Crash it.')
   return { app, before }
 }
@@ -94,22 +95,25 @@ const parts: readonly ((app: OpenedApp) => Promise<void>)[] = [
     await waitFor(() => expect(speedOf(app)).toBe(0.01))
   },
   async (app) => {
-    await runUntil(app, () => roleOf(app, 'S2') === 'leader')
-    await sees('S2 wins term 2')
+    // The servers' seed is random, and so is the winner.
+    await runUntil(app, () => leadersOf(app).length === 1)
+    const [leader] = leadersOf(app)
+    await sees(`${leader} wins term`)
     await runUntilSaid(app, 'A majority has stored x=1, so it is committed')
-    expect([stepRow(), speedOf(app)]).toEqual(['Cut S2 off', 0.05])
+    expect([stepRow(), speedOf(app)]).toEqual([`Cut ${leader} off`, 0.05])
   },
   async (app) => {
-    await app.press('Cut S2 off')
-    await sees('S2 is cut off')
+    const [rival] = leadersOf(app)
+    await app.press(`Cut ${rival} off`)
+    await sees(`${rival} is cut off`)
     await waitFor(() => expect(worldOf(app).links.cuts).not.toEqual([]))
-    const winner = () => ['S3', 'S4', 'S5'].find((id) => roleOf(app, id) === 'leader')
-    await runUntil(app, () => winner() !== undefined)
-    await sees(/leads term \d+, and S2 does not know it\./u)
-    await runUntilSaid(app, `Both take writes, but only ${winner()} reaches a majority.`)
+    await runUntil(app, () => leadersOf(app).length === 2)
+    const winner = leadersOf(app).find((id) => id !== rival)
+    await sees(`and ${rival} does not know it.`)
+    await runUntilSaid(app, `Both take writes, but only ${winner} reaches a majority.`)
     expect(asked(app, 'put').slice(1)).toMatchObject([
-      { value: '2', server: 'S2' },
-      { value: '3', server: winner() },
+      { value: '2', server: rival },
+      { value: '3', server: winner },
     ])
   },
   async (app) => {
