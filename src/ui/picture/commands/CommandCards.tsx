@@ -20,7 +20,7 @@ export function CommandCards() {
   const pageClients = useFrameStore(useStores().clusterStore, ({ world }) =>
     Object.keys(world?.clients ?? {}),
   )
-  if (cards === null) return <span data-loading="true" hidden />
+  if (cards === null) return <span data-reading hidden />
   const most = Math.max(2, Math.floor((size.width * size.height) / font ** 2 / roomPerCard))
   const waiting = cards.filter(({ state }) => state === 'waiting')
   const others = cards.filter(({ state }) => state !== 'waiting').toReversed()

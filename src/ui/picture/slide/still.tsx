@@ -45,7 +45,9 @@ export async function showAside(
     ':is([data-view=both], [data-view=logs]):not(:has([data-loading=false], [role=alert]))'
   do await new Promise(requestAnimationFrame)
   while (
-    element.querySelector(`[data-slide]:not(${isDrawn}), ${lacksInset}, ${lacksLogs}`) !== null
+    element.querySelector(
+      `[data-slide]:not(${isDrawn}), ${lacksInset}, ${lacksLogs}, [data-reading]`,
+    ) !== null
   )
   const remove = () => {
     root.unmount()
