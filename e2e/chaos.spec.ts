@@ -26,11 +26,11 @@ test('chaos fails without majorityCommits, and its file and link open', async ({
   cluster,
   page,
 }) => {
-  const { section, button, commitRate } = chaosIn(page)
+  const { tab, section, button, commitRate } = chaosIn(page)
   await cluster.setRule('majorityCommits', false)
   // It ends at the first broken invariant.
   await expect(cluster.chaos({ seed: 1, faults: 30 })).rejects.toThrow('seed 1 failed')
-  await page.getByRole('tab', { name: 'Chaos' }).click()
+  await tab.click()
   await expect(section).toContainText('Failed')
   const [violation = ''] = await page.evaluate(() => window.raft.state().violations)
   await expect(cluster).toBreak(violation.split(':')[0] as never)
