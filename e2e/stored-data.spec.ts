@@ -66,7 +66,7 @@ test('two tabs share progress, test answers and workshop drafts', async ({
   })
 })
 
-test('two tabs keep each other’s theme, folds, panes, scenarios, branches and traces', async ({
+test('two tabs keep each other’s settings, folds, scenarios, branches and traces', async ({
   raft: a,
   otherTab: b,
 }) => {
@@ -75,11 +75,16 @@ test('two tabs keep each other’s theme, folds, panes, scenarios, branches and 
   await a.open({ speed: 0 })
   await b.share.openAt('./?speed=0&cluster=second')
 
-  await test.step('the theme and the folds', async () => {
+  await test.step('settings and folds', async () => {
     await b.screen.chooseDarkTheme()
     await expect(a.screen.isDark).toBeVisible()
     await b.screen.server('S1').click()
     await b.screen.unfold('More')
+    // Storing this setting must not undo the fold of the other tab.
+    await a.screen.button('Menu').click()
+    await a.screen.unfold('More')
+    await a.screen.radio('off').check()
+    await a.screen.press('Escape')
   })
 
   await test.step('scenario drafts', async () => {
@@ -115,7 +120,7 @@ test('two tabs keep each other’s theme, folds, panes, scenarios, branches and 
     await expect(traceA.verdict).toHaveText('Forbidden')
     await b.share.drop({ name: 'of-b.jsonl', text: sampleTrace })
     await expect(traceB.verdict).toHaveText('Forbidden')
-    await traceB.press('Close')
+    await traceB.press('Sandbox')
   })
 
   await test.step('all is there after a reload', async () => {
@@ -125,6 +130,10 @@ test('two tabs keep each other’s theme, folds, panes, scenarios, branches and 
     await expect(traceA.body).toContainText(/of-b\.jsonl.*of-a\.jsonl/)
     await go(a, '#/sandbox')
     await expect(a.screen.isDark).toBeVisible()
+    await a.screen.button('Menu').click()
+    await a.screen.unfold('More')
+    await expect(a.screen.radio('off')).toBeChecked()
+    await a.screen.press('Escape')
     await a.screen.server('S1').click()
     await expect(a.screen.button('Demote')).toBeVisible()
     await scenarioA.show()

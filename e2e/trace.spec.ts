@@ -17,8 +17,9 @@ test('the sample trace opens at its verdict, and leaves the cluster alone', asyn
 
   await trace.proof.first().click()
   await expect(trace.line).toHaveValue('39')
-  for (const key of ['1', 'c', 'f', 'Control+k', 'ArrowRight', 'ArrowRight'])
-    await page.keyboard.press(key)
+  await view.press('1', 'c', 'f', 'ArrowRight', 'ArrowRight', 'Control+k')
+  await expect(view.wanted).toBeFocused()
+  await view.press('Escape')
   await trace.press('Ring')
   await expect(trace.servers.first()).toHaveAccessibleName('n1, crashed, term unknown')
   await expect(trace.body).not.toContainText(/S1|invariants|replay|Fork/, { useInnerText: true })

@@ -138,7 +138,9 @@ export class Learn {
   /** Expects at most 15 controls outside the picture. */
   async expectFewControls(): Promise<void> {
     const controls = await this.page
-      .locator(':is(a[href], button, input, select, summary, textarea):not([data-slide] *)')
+      .locator(
+        ':is(a[href], button, input, select, summary, textarea):not([data-slide] *, [data-stage] *)',
+      )
       .filter({ visible: true })
       .allInnerTexts()
     expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(15)

@@ -161,7 +161,8 @@ export class Screen {
 
   /** Opens the fold with exactly this title, unless it is open. */
   async unfold(title: string): Promise<void> {
-    const summary = this.page.locator('summary').filter({ hasText: new RegExp(`^${title}\\s*$`) })
+    const hasText = new RegExp(`^${title}\\s*$`)
+    const summary = this.page.locator('summary').filter({ hasText, visible: true })
     if ((await summary.locator('..').getAttribute('open')) === null) await summary.click()
   }
 
