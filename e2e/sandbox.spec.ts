@@ -112,6 +112,47 @@ test('by mouse: put on both sides of a partition, heal, go back to the replaceme
   await expect(picker).toHaveText('to any')
 })
 
+test('by mouse in Present: partition, a write on each side, heal, the replaced entry, and back', async ({
+  raft,
+  view,
+}) => {
+  // Slow enough that the client waits a minute for its answer.
+  await raft.open({ speed: 0.1 })
+  await raft.untilLeader()
+  await raft.setOptions({ checkQuorum: false })
+  await view.button('Present').click()
+  await expect(view.button('Stop presenting')).toBeVisible()
+  await view.button('Send').click()
+  await expect(view.card('put x=1')).toContainText('done')
+
+  const old = await raft.untilLeader()
+  await view.choose('Partition', 'Cut off the leader with a minority')
+  const rival = await raft.untilLeader({ after: old.term })
+  await view.server(old.id).click()
+  await view.button(`Put here: ${old.id}`).click()
+  const lost = view.entriesWith(old.id, 'x=2').first()
+  await expect(lost).toBeInViewport({ ratio: 1 })
+  await view.sendTo(rival.id)
+  await view.button('Send').click()
+  await expect(view.card(`put x=3 at ${rival.id}`)).toContainText('done')
+  await expect(view.card(`put x=2 at ${old.id}`)).toHaveAttribute('data-state', 'waiting')
+
+  await view.button(/^partition .*: heal$/).click()
+  await expect(view.entriesWith(old.id, 'x=3').first()).toBeInViewport({ ratio: 1 })
+  await expect(lost).toHaveCount(0)
+  await expect(view.card('put x=2')).toContainText('replaced')
+  await view.expectNoScroll()
+
+  await raft.pause()
+  let steps = await view.backTo(new RegExp(`${old.id}.* replaces? x=2 `))
+  await expect(view.struckOut(old.id).filter({ hasText: 'x=2' })).toBeInViewport({ ratio: 1 })
+  steps += await view.backTo(new RegExp(`${rival.id} stores x=3 .* committed`))
+  await expect(lost).toBeInViewport({ ratio: 1 })
+  steps += await view.backTo(/^A partition splits the network/)
+  await expect(lost).toHaveCount(0)
+  expect(steps).toBeLessThanOrEqual(10)
+})
+
 test('a stale answer is marked on the card of its client', async ({ raft, view }) => {
   const lines = [
     'cluster S1 S2 S3',

@@ -16,9 +16,14 @@ export class Panes {
   /** The texts in the logs that don't fit into their cells. */
   clippedTexts(): Promise<readonly string[]> {
     return this.page
-      .locator('[data-entry] > span:not([data-mark]), [data-values] > div')
+      .locator('[data-entry] :is(b, small), [data-values] span')
       .evaluateAll((texts) =>
-        texts.filter((text) => text.scrollWidth > text.clientWidth).map((text) => text.textContent),
+        texts.flatMap((text) => {
+          const cell = text.closest('[data-entry] > *, [data-values] > *')?.getBoundingClientRect()
+          const { left, right } = text.getBoundingClientRect()
+          const fits = cell !== undefined && left >= cell.left && right <= cell.right
+          return fits ? [] : [text.textContent]
+        }),
       )
   }
 }

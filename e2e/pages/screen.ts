@@ -15,6 +15,8 @@ export class Screen {
   /** The rows of the list of commands, newest first, once More has opened it. */
   readonly commands: Locator
   readonly playback: Locator
+  /** The large sentence of the time bar. */
+  readonly sentence: Locator
   readonly verdicts: Locator
   readonly crashLeader: Locator
   readonly caption: Locator
@@ -41,6 +43,7 @@ export class Screen {
     this.commandTarget = page.getByRole('button', { name: /^Send: to / })
     this.commands = page.getByRole('list', { name: 'Commands' }).getByRole('button')
     this.playback = page.getByTestId('playback')
+    this.sentence = page.getByTestId('sentence')
     this.verdicts = page.getByRole('list', { name: 'Verdicts' })
     this.crashLeader = page.getByRole('button', { name: 'Crash the leader' })
     this.caption = page.getByRole('region', { name: 'What happens' })
@@ -105,6 +108,16 @@ export class Screen {
     return this.logs.locator(`[data-entry^="${server}:"]`, { hasText: command })
   }
 
+  /** The entries that are struck out beside a server's log, because they were just replaced or lost. */
+  struckOut(server: string): Locator {
+    return this.logs.locator(`[data-aside="${server}"] [data-mark="gone"]`)
+  }
+
+  /** The card of a command on the stage, such as `put x=2 at S1`. */
+  card(command: string): Locator {
+    return this.stage.getByRole('button', { name: new RegExp(`^Client \\w+, ${command}`) })
+  }
+
   /** A button in the row of tools. */
   tool(name: string | RegExp): Locator {
     return this.page
@@ -146,6 +159,25 @@ export class Screen {
   /** The steps of the story with these words. */
   eventRows(words: string | RegExp): Locator {
     return this.page.getByRole('list', { name: 'Story' }).getByRole('button', { name: words })
+  }
+
+  /** Clicks Back until the large sentence has these words. Returns the number of clicks. */
+  async backTo(words: RegExp): Promise<number> {
+    const shownEvent = () => this.page.evaluate(() => window.raft.where().event)
+    for (let clicks = 0; ; clicks++) {
+      if (words.test(await this.sentenceOnceDrawn())) return clicks
+      const event = await shownEvent()
+      await this.button('Previous step').click()
+      await expect.poll(shownEvent).toBeLessThan(event)
+    }
+  }
+
+  private async sentenceOnceDrawn(): Promise<string> {
+    await this.page.evaluate(async () => {
+      await window.raft.settled()
+      for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame)
+    })
+    return this.sentence.innerText()
   }
 
   /** Clicks an empty corner of the picture. */
@@ -326,14 +358,14 @@ export class Screen {
 
   /** The labels on the stage that show this role. */
   roles(word: string): Locator {
-    return this.stage.locator('span').filter({ hasText: new RegExp(`^${word}$`) })
+    return this.stage.locator('[data-label]').getByText(word, { exact: true })
   }
 
   /** Labels that extend beyond the edge of the stage. */
   async cutOffWords(): Promise<readonly string[]> {
     return this.stage.evaluate((stage) => {
       const edge = stage.getBoundingClientRect()
-      return [...stage.querySelectorAll('span')].flatMap((words) => {
+      return [...stage.querySelectorAll('span, [data-note]')].flatMap((words) => {
         const { left, right, top, bottom } = words.getBoundingClientRect()
         const isInside =
           left >= edge.left && right <= edge.right && top >= edge.top && bottom <= edge.bottom
