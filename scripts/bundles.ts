@@ -19,10 +19,17 @@ const bundles = {
     // These are small. Without them here, their other importers would load a lesson or the editor to get them.
     'core/lib/xml-text.ts',
     'playground/debug/sharing/scenario-link.ts',
+    'runtime/scenario/language/words.ts',
+    'ui/controls/header/PageBar.tsx',
     'ui/parts/CopyLink.tsx',
     'ui/parts/save-file.ts',
     'ui/playground/debugger/next-words.ts',
     'ui/playground/debugger/use-foreseen.ts',
+  ],
+  // A trace is judged by these too, and must not wait for the course.
+  linearizability: [
+    'judge/linearizability/client-history.ts',
+    'judge/linearizability/linearizability.ts',
   ],
   lesson: ['ui/course/lesson/LessonPage.tsx'],
   learn: ['ui/course/pages/LearnPage.tsx'],
@@ -41,11 +48,17 @@ const bundles = {
     'ui/playground/debugger/StopBand.tsx',
   ],
   offer: ['ui/app/ReloadOffer.tsx'],
+  window: ['ui/playground/window/open-server-window.tsx'],
+  // The editor and frames need these, and little else of the later bundles.
+  scenario: [
+    'playground/store/scenario-store.ts',
+    'playground/store/until.ts',
+    'runtime/scenario/from-run/rename.ts',
+  ],
   services: [
     'playground/api/serve-api.ts',
     'playground/debug/verdicts/watch-clients.ts',
     'playground/store/keep-runs.ts',
-    'playground/store/scenario-store.ts',
     'runtime/adapters/disk/disk-indexeddb.ts',
     'runtime/cluster/live/checker-thread.ts',
     'runtime/cluster/live/live-requests.ts',
@@ -113,6 +126,9 @@ const bundles = {
   embed: ['ui/app/embed/open-embed.tsx'],
 } satisfies Record<string, readonly string[]>
 
+/** The bundles that are not split, because their importers need most of them. */
+const inOneFile = ['start', 'common', 'linearizability', 'playback', 'scenario']
+
 interface ModuleGraph {
   getModuleInfo(id: string): { readonly importedIds: readonly string[] } | null
 }
@@ -138,7 +154,7 @@ export function createChunkNames(): (id: string, graph: ModuleGraph) => string |
 function chunkOf(importers: readonly string[]): string | null {
   const [first, ...others] = importers
   if (first === undefined) return null
-  if (['start', 'common', 'playback'].includes(first)) return first
+  if (inOneFile.includes(first)) return first
   if (['lesson', 'learn', 'sandbox'].every((name) => importers.includes(name))) return 'common'
   const sharers = others.filter((name) => splitFor(first).includes(name))
   if (first === 'lesson' || sharers.length > 0) return [first, ...sharers].join('-')
