@@ -12,7 +12,7 @@ import { isTimePaused } from './paused'
 import { wayToLive, type WayToLive } from './playback/live'
 import { playbacks, type Playback } from './playback/playbacks'
 import { shownOf, type Shown } from './playback/use-shown'
-import { toolSubjectOf, type ToolSubject } from './tool-actions'
+import type { ToolSubject } from './tool-actions'
 
 /** The state that the actions on time depend on. */
 export interface TimeSubject extends Shown {
@@ -28,13 +28,16 @@ export interface TimeSubject extends Shown {
   readonly isPresenting: boolean
 }
 
-/** The state that any action depends on. Keys and the search take their subjects from it. */
-export interface ActionState extends TimeSubject, PageSubject, ToolSubject {
+/** The state that keys take their subjects from. No tool has a key, so a lesson doesn't load the tools. */
+export interface KeyState extends TimeSubject, PageSubject {
   readonly world: World | null
   readonly isPaused: boolean
 }
 
-export function actionStateOf(stores: Stores): ActionState {
+/** The state that any action depends on. The search takes its subjects from it. */
+export interface ActionState extends KeyState, ToolSubject {}
+
+export function keyStateOf(stores: Stores): KeyState {
   const cluster = stores.clusterStore.getState()
   const view = stores.viewStore.getState()
   const debug = debugPart(stores.debugStore.getState())
@@ -44,7 +47,6 @@ export function actionStateOf(stores: Stores): ActionState {
     ...viewPart(view),
     ...(playback === undefined ? beforePlayback(stores) : playbackPart(playback, debug.isPast)),
     selection: view.selection,
-    ...toolSubjectOf(stores.cluster),
     world: cluster.world,
     isPaused: isTimePaused(cluster),
   }

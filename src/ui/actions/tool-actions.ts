@@ -1,4 +1,3 @@
-import type { Debugger } from '../../playground/debug/debugger'
 import { chaosStoreOf, isChaosRunning } from '../../playground/store/chaos-store'
 import { loadOf } from '../../playground/store/load-store'
 import { showPanel } from '../../playground/store/navigate'
@@ -12,13 +11,6 @@ export interface ToolSubject {
   readonly isChaosRunning: boolean
   /** The puts a second of the steady load, or 0. */
   readonly loadRate: number
-}
-
-export function toolSubjectOf(cluster: Debugger): ToolSubject {
-  return {
-    isChaosRunning: isChaosRunning(chaosStoreOf(cluster).getState()),
-    loadRate: loadOf(cluster).store.getState().rate,
-  }
 }
 
 export function useToolSubject(): ToolSubject {

@@ -3,7 +3,7 @@ import { useEffectEvent, useLayoutEffect } from 'react'
 import { addNotice, type ClusterStore } from '../../playground/store/cluster-store'
 import { useStores } from '../parts/stores'
 import { bindingOf, type Press } from './shortcuts'
-import { actionStateOf } from './subjects'
+import { keyStateOf } from './subjects'
 import { usePerform } from './use-perform'
 
 /** What the keys through time do in a lesson. */
@@ -40,7 +40,7 @@ export function useShortcuts(steps?: StepKeys): void {
         if (!event.repeat) step()
         return
       }
-      const state = actionStateOf(stores)
+      const state = keyStateOf(stores)
       if (state.world === null) return
       const found = binding.offer(state, event.key)
       const offer = binding.changesRun && stepKeys()?.isWatched === true ? onlyWatched : found

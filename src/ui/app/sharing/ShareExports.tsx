@@ -11,7 +11,8 @@ import { saveFile } from '../../parts/save-file'
 import { useStores } from '../../parts/stores'
 import { problemText } from '../../parts/use-request'
 import { useSpoken } from '../../parts/use-spoken'
-import { pictureOf, stillOf } from '../../picture/slide/still'
+import { stillOf } from '../../picture/slide/still'
+import { pictureOf } from '../../picture/slide/svg-of'
 import styles from './ShareDialog.module.css'
 import {
   lastEventOf,

@@ -4,10 +4,7 @@ import { createRoot } from 'react-dom/client'
 import { createStore } from 'zustand/vanilla'
 
 import { createViewStore, type Selection } from '../../../playground/store/selection-store'
-import { StoresContext, type Stores } from '../../parts/stores'
-import { SlidePicture } from './SlidePicture'
-import styles from './SlidePicture.module.css'
-import { svgOf } from './svg-of'
+import type { Stores } from '../../parts/stores'
 
 /** Everything that draws the moment that is shown now. It doesn't change any more. */
 export function stillOf(stores: Stores, selection: Selection | null): Stores {
@@ -54,19 +51,4 @@ export async function showAside(
     element.remove()
   }
   return { element, remove }
-}
-
-/** The servers and their logs as an SVG file. */
-export async function pictureOf(still: Stores): Promise<string> {
-  const { element, remove } = await showAside(
-    styles.file,
-    <StoresContext value={still}>
-      <SlidePicture />
-    </StoresContext>,
-  )
-  try {
-    return svgOf(element)
-  } finally {
-    remove()
-  }
 }

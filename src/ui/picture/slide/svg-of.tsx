@@ -1,4 +1,23 @@
 import { withoutIllegalXml } from '../../../core/lib/xml-text'
+import { StoresContext, type Stores } from '../../parts/stores'
+import { SlidePicture } from './SlidePicture'
+import styles from './SlidePicture.module.css'
+import { showAside } from './still'
+
+/** The servers and their logs as an SVG file. */
+export async function pictureOf(still: Stores): Promise<string> {
+  const { element, remove } = await showAside(
+    styles.file,
+    <StoresContext value={still}>
+      <SlidePicture />
+    </StoresContext>,
+  )
+  try {
+    return svgOf(element)
+  } finally {
+    remove()
+  }
+}
 
 /**
  * Draws a part of the page as an SVG file, just as it is laid out now. The file has shapes and text only, without
