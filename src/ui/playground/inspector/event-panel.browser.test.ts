@@ -119,10 +119,12 @@ describe('the panel of an event', () => {
     expect(stores.cluster.state().branches[1]?.parent?.event).toBe(chosen.event)
   })
 
-  it('is reached from the feed, and says so of an event that is not there', async () => {
+  it('is reached from the list of events, and says so of an event that is not there', async () => {
+    await click('Show every event')
+    await patiently(() => expect(text()).toContain('Back to the story'))
     await patiently(() => expect(rows('ol [aria-current] button')).toContain('Why'))
     const all = [...document.querySelectorAll('ol li')]
-    const oldest = all.at(-1)
+    const [oldest] = all
     oldest?.querySelector('button')?.click()
     await patiently(() => expect(oldest?.ariaCurrent).toBe('step'))
     expect(stores.cluster.state().moment?.event).toBe(parseInt(oldest?.textContent ?? ''))
