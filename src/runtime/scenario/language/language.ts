@@ -414,7 +414,7 @@ const spellings: LanguageSection = {
     'cluster S1, S2, S3': 'commas between words, a colon after the keyword, a semicolon at the end',
     'expect S1.term == 2 and leader = S1': 'spaces around operators; also `≠`, `≤` and `≥`',
     'cut S1 -> S2': 'or `→`; `cut` and `heal` take `S1 <-> S2` for both directions',
-    'deliver RequestVote response': 'the names that the page has for messages and invariants',
+    'deliver RequestVote reply': 'the names that the page has for messages and invariants',
     'wait 1.5 s': 'times in `ms` or `s`',
     'opt noop=on': 'or `off`, `yes`, `no`',
     'node S1 currentTerm=2 log=[1, 2]': 'the names of Figure 2, and lists in brackets',

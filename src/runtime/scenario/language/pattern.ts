@@ -16,7 +16,7 @@ export const messageCodes = [...codes.values()]
 export const messageAliases: Readonly<Record<string, MessageCode>> = Object.fromEntries(
   Object.values(messageWords).flatMap((words) => {
     if (!('code' in words)) return []
-    const names = [words.name, words.name.replace('response', 'reply'), nameOfCode(words.code)]
+    const names = [words.name, words.name.replace('reply', 'response'), nameOfCode(words.code)]
     return names.map((name) => [name, words.code])
   }),
 )

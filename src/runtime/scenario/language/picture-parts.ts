@@ -9,7 +9,7 @@ export const pictureParts = {
   commit: { isUsual: true, means: 'which entries are committed' },
   values: { isUsual: true, means: 'the values in the state machines' },
   members: { isUsual: true, means: 'the voters' },
-  verdict: { isUsual: true, means: 'whether the safety properties hold' },
+  verdict: { isUsual: true, means: 'whether the safety rules hold' },
   tally: { isUsual: false, means: 'the votes of a leader; those of a candidate are always drawn' },
   copies: {
     isUsual: false,

@@ -78,6 +78,7 @@ it.each([
   ['deliver all', 'deliver *'],
   ['deliver vote S2-->S1', 'deliver RVR S2>S1'],
   ['drop AppendEntries response S2 → S1', 'drop AER S2>S1'],
+  ['drop AppendEntries reply S2 → S1', 'drop AER S2>S1'],
   ['drop RequestVoteResponse', 'drop RVR'],
   ['drop AppendEntriesReply', 'drop AER'],
   ['hold append_entries', 'hold AE'],
