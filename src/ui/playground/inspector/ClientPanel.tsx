@@ -64,7 +64,9 @@ function ScenarioClient({ id }: { readonly id: string }) {
   const { clusterStore } = useStores()
   const last = useFrameStore(clusterStore, (state) => lastRequestOf(state, id))
   if (last === null) return <PanelHead title={peerName(id)}>no longer exists</PanelHead>
-  const { operation, result } = last
+  const { operation, server, result } = last
+  const answer =
+    result === null ? `waits for ${server}` : `${server}: ${answerText(operation, result)}`
   return (
     <>
       <PanelHead title={peerName(id)}>client</PanelHead>
@@ -72,7 +74,7 @@ function ScenarioClient({ id }: { readonly id: string }) {
         of={[
           ['last request', requestText(operation)],
           ['serial', last.serial],
-          ['answer', result === null ? 'none yet' : answerText(operation, result)],
+          ['answer', answer],
         ]}
       />
     </>
