@@ -472,7 +472,7 @@ describe('keys', () => {
     ['enter', 'delivers a message', onMessage, ['Deliver', { type: 'deliver', message: id }]],
     ['enter', 'needs paused time', { ...onMessage, isPaused: false }, ['Deliver', 'Pause first.']],
     ['delete', 'drops a message', onMessage, ['Drop', { type: 'drop', message: id }]],
-    ['delete', 'says nothing without a message', {}, null],
+    ['delete', 'needs a message', {}, 'Select a message first.'],
     ['5', 'selects the last server', {}, ['Select']],
     ['6', 'finds no server', {}, 'There is no server 6.'],
     ['escape', 'clears the selection', {}, ['Clear selection']],
@@ -486,8 +486,7 @@ describe('keys', () => {
   ])('%s %s', (code, _does, state, expected) => {
     const binding = keyBindings.find(({ key }) => key.codes.includes(code))
     const offer = binding?.offer({ ...sampleState(), ...state }, code)
-    const hasOffer = typeof offer === 'object' && offer !== null
-    expect(hasOffer ? outcomeOf(offer) : offer).toEqual(expected)
+    expect(typeof offer === 'object' ? outcomeOf(offer) : offer).toEqual(expected)
   })
 })
 

@@ -95,7 +95,7 @@ describe('the announcer', () => {
     await nextSecondSays('')
     await app.cluster.request({ type: 'timeout', server: s1, timer: 'election' })
     for (let i = 0; i < 12; i++) await app.cluster.request({ type: 'step' })
-    await nextSecondSays('S1 leads term 1 with 2 of 3 votes. And 4 more.')
+    await nextSecondSays('S1 times out, asks for votes and wins term 1 with 2 of 3 votes.')
     await app.cluster.goTo(8)
     await nextSecondSays(
       'Event 8. S1 times out: it has not heard from a leader of term 0. S1 becomes a candidate in term 1 and votes for itself.',

@@ -5,7 +5,7 @@ import { withSlot } from '../../../core/world/applied'
 import { sidesOf } from '../../../core/world/partition'
 import { leaderRole, sampleWorld } from '../../../core/world/testing/sample-world'
 import type { World } from '../../../core/world/world'
-import { votingText } from '../../app/first-run/first-run-words'
+import { drainingText, glanceAt, votingText } from '../../app/first-run/first-run-words'
 import { headlineOf } from './stage-words'
 
 function withCuts(...cuts: string[]): World {
@@ -115,8 +115,9 @@ describe('the title of the stage', () => {
 
   it('says that a vote is split', () => {
     expect(headlineOf(splitVote()).sentence).toBe('No leader: S1 and S3 split the votes of term 5.')
-    expect(votingText(splitVote())).toBe(
-      'The votes of term 5 are split: 2 for S1, 2 for S3. A leader needs 3 of 5, so there will be another election.',
+    expect(glanceAt(splitVote())?.isVoting).toBe(false)
+    expect(drainingText('S4', splitVote(), 0)).toContain(
+      'The votes of term 5 are split, so nobody wins. The next election begins soon:',
     )
   })
 

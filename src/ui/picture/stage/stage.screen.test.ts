@@ -114,9 +114,7 @@ describe('the stage', () => {
     expect(legend()).toMatchInlineSnapshot(`
       [
         "election timer",
-        "1 entry of term 1",
         "committed",
-        "committed, not known here",
         "not known committed",
         "cut link",
       ]
@@ -258,7 +256,6 @@ describe('the stage of a lesson', () => {
     expect(legend()).toMatchInlineSnapshot(`
       [
         "election timer",
-        "1 entry of term 1",
         "committed",
         "not known committed",
         "matchIndex",

@@ -109,7 +109,7 @@ describe('Figure 8, (d) and (e) from one mark', () => {
     const differing = compare(d, e).rows.filter((row) => row.type === 'differs')
     const pairs = differing.map((row) => [describeStep(row.a), describeStep(row.b)].join(' | '))
     expect(pairs.join('\n')).toMatch(
-      /S2 votes for S5 in term 5.*\| .*S2 refuses S5: the candidate’s log ends at \(2, t3\)/,
+      /S2 votes for S5 in term 5.*\| .*S2 refuses S5: the candidate’s log ends at index 2 in term 3/,
     )
   })
 
