@@ -12,7 +12,7 @@ export interface LoadCounts {
   readonly refused: number
 }
 
-export interface LoadState {
+interface LoadState {
   /** Puts a second, or 0. */
   readonly rate: number
   readonly counts: LoadCounts

@@ -28,7 +28,7 @@ export type Theme = 'auto' | 'light' | 'dark'
 export type Speech = 'off' | 'milestones' | 'all'
 
 /** The sections that can be folded. These ids are stored, so they never change. */
-export const foldIds = ['faults', 'settings', 'serverActions'] as const
+export const foldIds = ['serverActions'] as const
 export type FoldId = (typeof foldIds)[number]
 
 /** A place on the stage as a part of its width and height, so that it fits every size of it. */

@@ -23,7 +23,7 @@ it('what was kept comes back', () => {
     theme: 'dark',
     hasKeys: false,
     speech: 'all',
-    unfolded: ['settings'],
+    unfolded: ['serverActions'],
     lessonsDone: ['figure-8'],
   } as const
   tab.setState(view)
@@ -33,10 +33,10 @@ it('what was kept comes back', () => {
 })
 
 it('a lesson that was finished before the storage was opened is kept beside the others', () => {
-  stubStorage({ 'raft-progress/done': ['terms'], 'raft-folds/open': { faults: true } })
+  stubStorage({ 'raft-progress/done': ['terms'], 'raft-folds/open': { serverActions: true } })
   const early = createViewStore({ lessonsDone: ['commit'] })
   keepView(early, '')
-  const expected = { lessonsDone: ['terms', 'commit'], unfolded: ['faults'] }
+  const expected = { lessonsDone: ['terms', 'commit'], unfolded: ['serverActions'] }
   expect(early.getState()).toMatchObject(expected)
   expect(recallView('')).toMatchObject(expected)
 })
@@ -93,14 +93,14 @@ describe('two tabs', () => {
     stubStorage()
     const [a, b] = [openTab(), openTab()]
     finish(b, 'one-server')
-    b.setState({ theme: 'dark', unfolded: ['faults'] })
+    b.setState({ theme: 'dark', unfolded: ['serverActions'] })
     navigate(a, debugPage())
     finish(a, 'terms')
-    a.setState({ speech: 'off', unfolded: ['settings'] })
+    a.setState({ speech: 'off' })
     expect(recallView('')).toEqual({
       theme: 'dark',
       speech: 'off',
-      unfolded: ['faults', 'settings'],
+      unfolded: ['serverActions'],
       lessonsDone: ['one-server', 'terms'],
     })
   })
@@ -109,7 +109,7 @@ describe('two tabs', () => {
     const storage = stubStorage()
     const [a, b] = [openTab(), openTab()]
     navigate(b, debugPage())
-    b.setState({ theme: 'dark', unfolded: ['faults'], lessonsDone: ['terms'] })
+    b.setState({ theme: 'dark', unfolded: ['serverActions'], lessonsDone: ['terms'] })
     const before = new Map(storage.local)
     storage.deliverEvents()
     expect(a.getState()).toMatchObject({ theme: 'dark', unfolded: [], lessonsDone: ['terms'] })
@@ -117,11 +117,11 @@ describe('two tabs', () => {
   })
 
   it('a fold that one tab has closed is not opened again by the other', () => {
-    stubStorage({ 'raft-view/view': { unfolded: ['More faults'] } })
+    stubStorage({ 'raft-view/view': { unfolded: ['More'] } })
     const [a, b] = [openTab(), openTab()]
     a.setState({ unfolded: [] })
-    b.setState({ unfolded: ['faults', 'settings'] })
-    expect(recallView('').unfolded).toEqual(['settings'])
+    b.setState({ theme: 'dark', unfolded: ['serverActions'] })
+    expect(recallView('').unfolded).toEqual([])
   })
 
   it('marks that were deleted with the site’s data do not come back', () => {
@@ -147,20 +147,17 @@ describe('two tabs', () => {
 
 describe('folds', () => {
   it('keep their ids', () => {
-    expect(foldIds).toEqual(['faults', 'settings', 'serverActions'])
+    expect(foldIds).toEqual(['serverActions'])
   })
 
-  it.each([
-    ['More faults', 'faults'],
-    ['Network', 'faults'],
-    ['Settings', 'settings'],
-    ['Members', 'settings'],
-    ['Load', 'settings'],
-    ['Settings and members', 'settings'],
-    ['More', 'serverActions'],
-  ])('the stored title “%s” opens %s', (title, id) => {
-    stubStorage({ 'raft-view/view': { unfolded: [title] } })
-    expect(openTab().getState().unfolded).toEqual([id])
+  it('open by the title that an earlier release stored', () => {
+    stubStorage({ 'raft-view/view': { unfolded: ['More faults', 'More'] } })
+    expect(openTab().getState().unfolded).toEqual(['serverActions'])
+  })
+
+  it('that the screen no longer has are left out', () => {
+    stubStorage({ 'raft-folds/open': { faults: true, settings: true, serverActions: true } })
+    expect(openTab().getState().unfolded).toEqual(['serverActions'])
   })
 })
 

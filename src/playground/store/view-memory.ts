@@ -7,10 +7,8 @@ const preferenceNames = ['theme', 'hasKeys', 'speech'] as const
 
 type Preferences = Partial<Pick<ViewState, (typeof preferenceNames)[number]>>
 
-/** Earlier releases stored the titles of the open folds. Some of those folds are now parts of others. */
+/** Earlier releases stored the titles of the open folds. */
 const foldTitles: Readonly<Record<FoldId, readonly string[]>> = {
-  faults: ['More faults', 'Network'],
-  settings: ['Settings and members', 'Settings', 'Members', 'Load'],
   serverActions: ['More'],
 }
 

@@ -61,13 +61,6 @@ const cases: { readonly [Name in KeyName]: Case<ValueOf<Name>> } = {
     merged: { faults: true, settings: false },
     partlyDamaged: [{ faults: 'yes', settings: true }, { settings: true }],
   },
-  panes: {
-    key: 'raft-panes/logs',
-    a: { size: 300, isFolded: false },
-    b: { isFolded: true },
-    merged: { size: 300, isFolded: true },
-    partlyDamaged: [{ size: -1, isFolded: true }, { isFolded: true }],
-  },
   examAnswers: {
     key: 'raft-answers/7',
     a: { 'any-log': [2] },

@@ -20,7 +20,7 @@ type Merge<T> = (stored: T, change: T) => T
 /**
  * Everything that the app keeps in local storage and session storage. A prefix is never renamed or used for something
  * else. A tab of an earlier release may still be open and write its whole copy of a value, so data that it would
- * destroy gets a new prefix.
+ * destroy gets a new prefix. Browsers may still hold `raft-panes`, which nothing reads.
  */
 export const storageKeys = {
   /** Under `view`: the preferences and the last mode. `first-frame.ts` reads it too. */
@@ -29,8 +29,6 @@ export const storageKeys = {
   progress: perSite('raft-progress', schemas.listOf(v.string()), union),
   /** Under `open`: whether each fold is open, by its id. */
   folds: perSite('raft-folds', schemas.recordOf(v.boolean()), byField),
-  /** Under each pane's id: its size, as earlier releases stored it. The screen has no such panes now. */
-  panes: shared('raft-panes', schemas.pane, byField),
 
   /** Under each test's seed: the ids of the answers given to each question. */
   examAnswers: shared('raft-answers', schemas.recordOf(v.array(v.number())), byField),

@@ -46,11 +46,6 @@ export const view = v.looseObject({
   unfolded: field(listOf(v.string())),
 })
 
-export const pane = v.object({
-  size: field(v.nullable(v.pipe(v.number(), v.minValue(0), v.maxValue(10_000)))),
-  isFolded: field(v.boolean()),
-})
-
 export const examSeed = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(999_999_999))
 
 /** In milliseconds since 1970. The first releases stored no time. */

@@ -8,7 +8,7 @@ import type { BranchTree } from '../branches/branch-tree'
  * disks are automatic, servers and clients that apply new links or options, and the time that
  * passes before an action by hand.
  */
-export function isStoppingPlace(world: World, next: RecordedStep | undefined): boolean {
+function isStoppingPlace(world: World, next: RecordedStep | undefined): boolean {
   if (next === undefined) return true
   const { record } = next
   if (record.type === 'hash') return false

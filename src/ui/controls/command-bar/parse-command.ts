@@ -29,7 +29,7 @@ export const commandForms = Object.values(spellings).map(
 const forms = `${commandForms.join(', ')}. End it with @S1 to ask only S1.`
 
 /** The words that begin a command. */
-export const commandWords = Object.values(spellings).map(({ word }) => word)
+const commandWords = Object.values(spellings).map(({ word }) => word)
 
 /**
  * Parses a line such as `put x 7`. Words are separated by spaces, or quoted. `@S2` sends the command to that
