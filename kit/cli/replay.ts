@@ -39,7 +39,9 @@ export async function replayReport(input: Input, events = false): Promise<Report
   const violations = [...main.violations, ...onlyThere, ...oracleViolations(run, input)]
   const complaints = damage.concat(main.unknown ?? other?.unknown ?? [])
   const sentences = events
-    ? stepsOf(run, input).map((step) => `${step.event} ${describeStep(step)}`)
+    ? stepsOf(run, input).map(
+        (step) => `${step.event} ${describeStep({ ...step, isTranscript: true })}`,
+      )
     : undefined
   const hasFailed = complaints.length + violations.length > 0 || failure !== undefined
   if (lacksHash && !hasFailed) throw missingHash()

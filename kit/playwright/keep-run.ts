@@ -74,7 +74,8 @@ function replay(recording: Recorded): {
   for (const [i, record] of records.entries()) {
     const step = recordedStep(pausedIfForked(world, stood), record)
     ;({ world } = step.applied)
-    const sentences = i < records.length - storyEvents ? [] : sentencesOf(step)
+    const sentences =
+      i < records.length - storyEvents ? [] : sentencesOf({ ...step, isTranscript: true })
     if (sentences.length > 0) story.push(`${step.event} ${sentences.map(sentenceText).join(' ')}`)
   }
   const view = {

@@ -5,6 +5,10 @@ import { spellingOf, type Equals } from '../kv/spelling'
 import { asText, type Entry } from '../raft/index'
 import { peerName, quoted } from './words'
 
+export function equalsFor(isTranscript: boolean): Equals {
+  return isTranscript ? ' = ' : '='
+}
+
 /** An operation in words, with long keys and values shortened: `append 1 to x`. */
 export function describeOperation(operation: Operation, equals: Equals = '='): string {
   return spellingOf(operation).describe(withTexts(operation, quoted), equals)
@@ -28,10 +32,14 @@ export function describeEntry(entry: Entry, equals?: Equals): string {
 }
 
 /** The result of an operation: `x=7`, or the reason why it is not known. */
-export function describeResult(operation: Operation, result: ClientResult): string {
+export function describeResult(
+  operation: Operation,
+  result: ClientResult,
+  equals: Equals = '=',
+): string {
   switch (result.type) {
     case 'done': {
-      const reply = describeReply(operation, result.reply)
+      const reply = describeReply(operation, result.reply, equals)
       return result.mode === 'local' ? `${reply}, which may be old` : reply
     }
     case 'unknown':
@@ -55,13 +63,14 @@ export function describeResult(operation: Operation, result: ClientResult): stri
   }
 }
 
-function describeReply(operation: Operation, reply: Reply): string {
+function describeReply(operation: Operation, reply: Reply, equals: Equals): string {
   const key = quoted(operation.key)
   switch (reply.type) {
     case 'ok':
       return spellingOf(operation).answer(
         withTexts(operation, quoted),
         reply.value === null ? null : quoted(reply.value),
+        equals,
       )
     case 'mismatch':
       return `${key} ${holds(reply.actual)}: nothing was changed`

@@ -1,5 +1,6 @@
 import type { ClientStepReport } from '../client/report'
 import { decodeCommand } from '../kv/command'
+import type { Equals } from '../kv/spelling'
 import {
   lastIndex,
   type AppendEntriesResponse,
@@ -11,7 +12,7 @@ import type { RecordedInput, StepReport } from '../server/report'
 import type { Applied } from '../world/apply'
 import type { About, Sentence, AppliedRecord } from '../world/recorded-step'
 import { messageName } from './messages'
-import { describeCommand } from './operation-words'
+import { describeCommand, equalsFor } from './operation-words'
 import { count, peerName, quoted, phrase, type Phrase } from './words'
 
 /**
@@ -29,7 +30,11 @@ export function quietSentence({ record, applied, isTranscript = false }: Applied
       )
     case 'clientStep': {
       const about = { type: 'client', client: record.client } as const
-      return sentence(peerName(record.client), about, ofClient(record, applied))
+      return sentence(
+        peerName(record.client),
+        about,
+        ofClient(record, applied, equalsFor(isTranscript)),
+      )
     }
     case 'discard':
     case 'hold':
@@ -185,13 +190,13 @@ function snapshotAnswer({
     : `hears again that ${from} has all up to index ${matchIndex}`
 }
 
-function ofClient({ inputs }: ClientStepReport, applied: Applied): Phrase {
+function ofClient({ inputs }: ClientStepReport, applied: Applied, equals: Equals): Phrase {
   const asks = sentBy(applied).flatMap((message) =>
     message.type === 'ClientRequest' || message.type === 'ClientRead' ? [message] : [],
   )
   const [answer] = applied.taken
   const heard = answer?.message.type === 'ClientResponse' ? heardOf(answer.message) : null
-  const asked = asks[0] === undefined ? null : askedOf(asks[0], asks.length)
+  const asked = asks[0] === undefined ? null : askedOf(asks[0], asks.length, equals)
   if (heard !== null) return phrase(asked === null ? heard : `${heard}; it ${asked}`, '§8')
   if (asked !== null) return phrase(asked, '§8')
   const [first] = inputs
@@ -207,11 +212,11 @@ function ofClient({ inputs }: ClientStepReport, applied: Applied): Phrase {
   }
 }
 
-function askedOf(message: ClientRequest | ClientRead, n: number): string {
+function askedOf(message: ClientRequest | ClientRead, n: number, equals: Equals): string {
   const more = n === 1 ? '' : `, and ${n - 1} more`
   if (message.type === 'ClientRead') return `asks ${message.to}: get ${quoted(message.key)}${more}`
   const command = decodeCommand(message.command)
-  const what = command === null ? 'something unreadable' : describeCommand(command)
+  const what = command === null ? 'something unreadable' : describeCommand(command, equals)
   return `asks ${message.to}: ${what}${more}`
 }
 

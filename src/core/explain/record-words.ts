@@ -1,5 +1,6 @@
 import type { ClientResult } from '../client/client'
 import type { ClientStepReport } from '../client/report'
+import type { Equals } from '../kv/spelling'
 import { unreachable } from '../lib/assert'
 import type { ServerId } from '../raft/index'
 import type { Disk } from '../server/disk'
@@ -9,7 +10,7 @@ import type { Applied } from '../world/apply'
 import type { WorldRecord } from '../world/record'
 import type { Sentence } from '../world/recorded-step'
 import { describeDiscard, describeHandled, describeLinks, network } from './network-words'
-import { describeOperation, describeResult } from './operation-words'
+import { describeOperation, describeResult, equalsFor } from './operation-words'
 import { count, peerName, speed } from './words'
 
 /** Records that are not steps of servers: faults, starts, clients, the network. */
@@ -46,7 +47,7 @@ export function describeRecord(
     case 'clientBoot':
       return [ofClient(record.client, 'arrives')]
     case 'clientStep':
-      return describeClientStep(record, applied)
+      return describeClientStep(record, applied, equalsFor(isTranscript))
     case 'discard':
       return describeDiscard(record.reason, applied, isTranscript)
     case 'links':
@@ -104,13 +105,17 @@ function optionsWords({ options, rules }: RecordOf<'options'>): string {
 /** The results with which an operation ends although no answer may have come. */
 const unanswered: readonly ClientResult['type'][] = ['unknown', 'noSession', 'overloaded']
 
-function describeClientStep(record: ClientStepReport, { settled }: Applied): readonly Sentence[] {
+function describeClientStep(
+  record: ClientStepReport,
+  { settled }: Applied,
+  equals: Equals,
+): readonly Sentence[] {
   const asked = record.inputs.flatMap((input) =>
     input.type === 'submit'
       ? [
           ofClient(
             record.client,
-            `asks ${input.server === null ? 'the cluster' : `${input.server} only`}: ${describeOperation(input.operation)}`,
+            `asks ${input.server === null ? 'the cluster' : `${input.server} only`}: ${describeOperation(input.operation, equals)}`,
           ),
         ]
       : [],
@@ -118,7 +123,7 @@ function describeClientStep(record: ClientStepReport, { settled }: Applied): rea
   const answers = settled.map(({ operation, result }) =>
     ofClient(
       record.client,
-      `${unanswered.includes(result.type) ? 'gives up on' : 'gets the answer to'} “${describeOperation(operation)}”: ${describeResult(operation, result)}`,
+      `${unanswered.includes(result.type) ? 'gives up on' : 'gets the answer to'} “${describeOperation(operation, equals)}”: ${describeResult(operation, result, equals)}`,
     ),
   )
   return [...asked, ...answers]

@@ -9,7 +9,7 @@ import {
 import type { ServerDecision } from '../server/step'
 import type { About, Sentence, AppliedRecord } from '../world/recorded-step'
 import { describeDecision } from './decision-words'
-import { describeEntry } from './operation-words'
+import { describeEntry, equalsFor } from './operation-words'
 import { quietSentence } from './quiet-words'
 import { describeRecord } from './record-words'
 import { count } from './words'
@@ -61,7 +61,7 @@ export function sentencesOf(step: AppliedRecord): readonly Sentence[] {
     return {
       subject: server,
       text:
-        entry === undefined ? text : `${text}: ${describeEntry(entry, isTranscript ? ' = ' : '=')}`,
+        entry === undefined ? text : `${text}: ${describeEntry(entry, equalsFor(isTranscript))}`,
       section,
       about: aboutOf(server, first),
       kind: first.type === 'committed' ? 'commit' : 'other',

@@ -19,7 +19,7 @@ interface Spelling<Asked extends Operation> {
    */
   describe(asked: Asked, equals: Equals): string
   /** The meaning of an `ok` reply with this value: `x=1`. */
-  answer(asked: Asked, value: string | null): string
+  answer(asked: Asked, value: string | null, equals: Equals): string
 }
 
 /** Separate from `operations`, because the page doesn't need these texts to start. */
@@ -30,7 +30,7 @@ export const spellings = {
     takes: 'a key and a value',
     notate: ({ key, value }) => `${key}=${value}`,
     describe: ({ key, value }, equals) => `put ${key}${equals}${value}`,
-    answer: ({ key, value }) => `${key}=${value}`,
+    answer: ({ key, value }, _, equals) => `${key}${equals}${value}`,
   },
   get: {
     word: 'get',
@@ -88,8 +88,8 @@ export function spellingOf(operation: Operation): Spelling<Operation> {
   return spellings[operation.type]
 }
 
-function currentValueText({ key }: Operation, value: string | null): string {
-  return value === null ? `${key} is absent` : `${key}=${value}`
+function currentValueText({ key }: Operation, value: string | null, equals: Equals): string {
+  return value === null ? `${key} is absent` : `${key}${equals}${value}`
 }
 
 /** An operation as a short formula. */

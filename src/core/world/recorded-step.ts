@@ -8,7 +8,7 @@ import type { World } from './world'
 export interface AppliedRecord {
   readonly record: WorldRecord
   readonly applied: Applied
-  /** Whether its sentences go into a transcript. That keeps its wording, because programs read it. */
+  /** Whether programs read its sentences: in transcripts, the command line, the kit and `window.raft`. They keep their wording. */
   readonly isTranscript?: boolean
 }
 

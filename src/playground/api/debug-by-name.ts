@@ -86,7 +86,10 @@ export function debugByName(cluster: Debugger, shown: () => World): DebugByName 
       const { sentenceText: lineText, sentencesOf: lines } =
         await import('../../core/explain/sentences')
       const steps = await cluster.events(from, to)
-      return steps.map((step) => `${step.event} ${lines(step).map(lineText).join(' ')}`)
+      return steps.map((step) => {
+        const sentences = lines({ ...step, isTranscript: true })
+        return `${step.event} ${sentences.map(lineText).join(' ')}`
+      })
     },
     debug: { ...cluster, request: (request) => cluster.request(upgradeRequest(request)) },
   }

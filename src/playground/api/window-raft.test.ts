@@ -35,6 +35,12 @@ const done = (reply: Extract<ClientResult, { type: 'done' }>['reply']): ClientRe
   mode: 'log',
 })
 
+it('tells events in the wording that programs know, not in that of the screen', async () => {
+  const raft = await pausedRaft()
+  const told = await raft.told(1, raft.where().event)
+  expect(told.join('\n')).toContain('both logs end at (0, t0)')
+})
+
 describe('a command', () => {
   it('resolves once it is done', async () => {
     const result = done({ type: 'ok', value: null })

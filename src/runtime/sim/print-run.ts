@@ -41,7 +41,7 @@ export function printRecording(
     world = applied.world
     if (record.type === 'discard') continue
     const at = (world.at / 1000).toFixed(1).padStart(8)
-    for (const line of sentencesOf({ record, applied }))
+    for (const line of sentencesOf({ record, applied, isTranscript: true }))
       if (line.isMilestone) told.push(`${at} ms  ${sentenceText(line)}`)
   }
   return told.slice(-most)
