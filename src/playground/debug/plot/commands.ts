@@ -123,7 +123,10 @@ export function followCommands(
       return raft.role.type === 'leader' ? afterCommit(plot, world, raft, decision) : plot
     case 'readAnswered': {
       const command = find(plot, decision.client, decision.serial)
-      return command === undefined ? plot : remember(plot, { ...command, server: raft.id })
+      if (command === undefined) return plot
+      const { confirmReads, confirmByNewRounds, echoOnlyWithinTerm } = world.rules
+      const isUnconfirmed = !(confirmReads && confirmByNewRounds && echoOnlyWithinTerm)
+      return remember(plot, { ...command, server: raft.id, isUnconfirmed })
     }
     case 'truncated': {
       const isCut = ({ entry }: OpenCommand) =>
@@ -199,6 +202,7 @@ function tell(plot: Plot, world: World, sent: Sent): Plot {
     committedAt: null,
     isRepeat: false,
     isReplaced: false,
+    isUnconfirmed: false,
     result: null,
   }
   const commands = [...plot.commands.slice(1 - maxOpenCommands), command]

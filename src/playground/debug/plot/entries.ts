@@ -2,6 +2,7 @@ import type { Operation } from '../../../core/kv/operation'
 import {
   lastIndex,
   logIndex,
+  obeysAll,
   termAt,
   type Decision,
   type Log,
@@ -33,8 +34,11 @@ export function followEntries(
       return spreadMembers(next, world, raft, decision.fromIndex)
     }
     case 'commitLearned': {
-      const next = afterCommitLearned(plot, world, raft, decision.fromIndex)
-      return spreadMembers(next, world, raft, decision.fromIndex)
+      const { fromIndex, toIndex } = decision
+      // If a rule is off, a follower may commit an entry that no leader has committed.
+      const known = obeysAll(raft.rules) ? plot : withCommitted(plot, raft.log, fromIndex, toIndex)
+      const next = afterCommitLearned(known, world, raft, fromIndex)
+      return spreadMembers(next, world, raft, fromIndex)
     }
     case 'truncated':
       return afterTruncation(notBehind(plot, raft.id), world, raft.id, decision)
@@ -107,7 +111,7 @@ function afterAppend(before: Plot, event: number, { id, log }: RaftNode, leader:
 
 function afterTruncation(
   plot: Plot,
-  { count: event, servers }: World,
+  { count: event, servers, rules }: World,
   server: ServerId,
   { fromIndex, toIndex, oldTerm }: DecisionOf<'truncated'>,
 ): Plot {
@@ -116,15 +120,16 @@ function afterTruncation(
   const isOld = old !== undefined && termAt(old, fromIndex) === oldTerm
   const writes = isOld ? writesIn(old, fromIndex, toIndex) : { count: 0, first: [] }
   const last = plot.episodes.findLast((each) => each.type === 'replacement')
-  const isSame = last?.fromIndex === fromIndex && last.oldTerm === oldTerm
+  const wasCommitted = (plot.committed[oldTerm] ?? 0) >= fromIndex
+  const isSame =
+    last?.fromIndex === fromIndex && last.oldTerm === oldTerm && last.wasCommitted === wasCommitted
   // The old leader may step down between two replacements.
   const isRecent = (each: { event: number; type: string }) =>
     each.event <= (last?.event ?? 0) || ['sum', 'stepDown', 'catchUp'].includes(each.type)
   if (isSame && last.writes.count === writes.count && plot.episodes.every(isRecent))
     return advance(plot, { ...last, servers: [...new Set([...last.servers, server])] }, event)
-  const wasCommitted = (plot.committed[oldTerm] ?? 0) >= fromIndex
   const facts = { servers: [server], fromIndex, oldTerm, writes, wasCommitted }
-  return begin(plot, event, { type: 'replacement', ...facts })
+  return begin(plot, event, { type: 'replacement', ...facts, hasAllRules: obeysAll(rules) })
 }
 
 /** Retries put a command into a log several times. It counts once. */

@@ -72,7 +72,10 @@ export type Facts =
       readonly fromIndex: number
       readonly oldTerm: number
       readonly writes: Writes
+      /** Whether any server took the first entry for committed. */
       readonly wasCommitted: boolean
+      /** Without some rules, a client gets a reply for an entry that was never committed. */
+      readonly hasAllRules: boolean
     }
   | {
       readonly type: 'catchUp'
@@ -151,6 +154,8 @@ export interface Command {
   /** Whether the session had executed the command before. */
   readonly isRepeat: boolean
   readonly isReplaced: boolean
+  /** Whether a read was answered without a rule by which the leader is confirmed. */
+  readonly isUnconfirmed: boolean
   /** What the client was told, or why it gave up. */
   readonly result: ClientResult | null
 }

@@ -104,15 +104,16 @@ const readReasons: Readonly<Record<ReadMode, string>> = {
   log: 'after the read has gone through the log',
 }
 
-function readWords({ operation, server }: Command, result: Done): Words {
+function readWords({ operation, server, isUnconfirmed }: Command, result: Done): Words {
   const { reply, mode } = result
   if (reply.type !== 'ok') return endWords({ operation, server }, result)
   const key = quoted(operation.key)
   const value = reply.value === null ? null : quoted(reply.value)
   const answer = value === null ? `that ${key} is absent` : `with ${key}=${value}`
+  const reason = mode === 'readIndex' && isUnconfirmed ? '' : `, ${readReasons[mode]}`
   return {
     title: `${describeOperation(operation)} returns ${value ?? 'nothing'}`,
-    sentence: `${server ?? 'A server'} replies ${answer}, ${readReasons[mode]}.`,
+    sentence: `${server ?? 'A server'} replies ${answer}${reason}.`,
   }
 }
 

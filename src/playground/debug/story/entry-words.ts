@@ -7,13 +7,13 @@ import { doing, reachText } from './reach-words'
 import type { StepWords } from './story-step'
 
 export function replacementWords(episode: EpisodeOf<'replacement'>): StepWords {
-  const { servers, writes, fromIndex, wasCommitted } = episode
+  const { servers, writes, fromIndex, wasCommitted, hasAllRules } = episode
   const what = writes.count === 0 ? `index ${fromIndex}` : writesText(writes)
   const title = `${doing(servers, 'replaces', 'replace')} ${what}`
   const was = writes.count > 1 ? 'They were' : 'It was'
   const verdict = wasCommitted
     ? `Index ${fromIndex} was committed, so a promise is broken.`
-    : `${was} never committed, so no promise is broken.`
+    : `${was} never committed${hasAllRules ? ', so no promise is broken' : ''}.`
   return { kind: 'replacement', title, sentence: `${title} with the leader’s entries. ${verdict}` }
 }
 

@@ -7,6 +7,7 @@ import { pausedIfForked, recordedStep, type RecordedStep } from '../../../core/w
 import type { World } from '../../../core/world/world'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { parseScenario } from '../../../runtime/scenario/language/parse'
+import { ruleScenarios } from '../../../runtime/scenario/rules/rule-scenarios'
 import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
 import { runScenario } from '../../../runtime/scenario/run/run'
 import { openDebugger } from '../open-debugger'
@@ -269,6 +270,28 @@ describe('the story of', () => {
     expect(story.at(-1)?.sentence).toBe(
       'S1 replaces x=2 with the leader’s entries. Index 2 was committed, so a promise is broken.',
     )
+  })
+
+  it('an entry that a follower took for committed has the broken promise', async () => {
+    const story = await storyOfScenario(`${ruleScenarios('commitOnlyMatched').off}\nsettle`)
+    expect(sentences(story)).toContain(
+      'S3 replaces x=2 with the leader’s entries. Index 2 was committed, so a promise is broken.',
+    )
+  })
+
+  it.each([
+    {
+      rule: 'answerOwnEntry',
+      told: 'S1 replaces x=2 with the leader’s entries. It was never committed.',
+    },
+    { rule: 'confirmReads', told: 'S1 replies with x=1.' },
+    {
+      rule: 'confirmByNewRounds',
+      told: 'S1 replies with x=1.',
+    },
+  ] as const)('a run without $rule does not vouch for that rule', async ({ rule, told }) => {
+    const story = await storyOfScenario(ruleScenarios(rule).off)
+    expect(sentences(story).join('\n')).toContain(told)
   })
 
   it('a split vote is one step', async () => {
