@@ -48,6 +48,8 @@ export function openFirstRunCluster(cluster: Debugger, shown: () => World | null
   const inTurn = (act: () => Promise<void>) => queue.run(async () => (isOver ? undefined : act()))
 
   async function load(image: World): Promise<void> {
+    // After the browser's Back, the own cluster is copied a second time.
+    stopWatching()
     void cluster.byLesson(() => new Promise<void>((resolve) => (stopWatching = resolve)))
     const { speed = (shown()?.perMille || firstPerMille) / 1000 } = cluster.state()
     await cluster.load(image)
