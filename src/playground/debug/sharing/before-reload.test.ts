@@ -54,6 +54,36 @@ it('continues with the faults, events and breakpoints of the last moment before 
   expect([after.links.cuts, after.servers[s3]?.status]).toEqual([['S1>S2'], 'down'])
 })
 
+async function write(cluster: Debugger, value: string): Promise<void> {
+  await cluster.request({ type: 'timeout', server: s1, timer: 'election' })
+  let isAnswered = false
+  const put = { type: 'put', key: 'x', value, server: null, mode: null, as: null } as const
+  const answer = cluster.request(put).finally(() => (isAnswered = true))
+  for (let i = 0; i < 500; i++) if (!isAnswered) await cluster.move('next')
+  expect(await answer).toMatchObject({ type: 'done' })
+}
+
+it.each([
+  { what: 'replaces the own cluster if it has all its writes', since: [], names: ['main', 'main'] },
+  { what: 'leaves an own cluster with a newer write', since: ['2'], names: ['main', 'continued'] },
+])('$what', async ({ since, names }) => {
+  const first = openPage('first')
+  await write(first.cluster, '1')
+  const left = last(first.leave())
+  const { cluster } = openPage('second')
+  await cluster.load(await liveWorld(first.cluster), true)
+  await cluster.forkAsOwn()
+  cluster.rename(cluster.state().branches[0]?.id ?? '', 'empty')
+  cluster.rename(cluster.state().own, 'main')
+  for (const value of since) await write(cluster, value)
+  const before = cluster.state().own
+
+  await continueRun(cluster, left)
+  const { own, live, branches } = cluster.state()
+  expect([own, live].map((id) => branches.find((each) => each.id === id)?.name)).toEqual(names)
+  expect(own === before).toBe(since.length > 0)
+})
+
 it('goes to the past moment that was shown, and keeps what came after it', async () => {
   const first = openPage('first')
   await makeScene(first.cluster)

@@ -141,11 +141,15 @@ function leftRuns(
 
 /**
  * Continues the servers from the end of a run, with its breakpoints. The run of the own cluster becomes the own cluster
- * again, and any other a new branch. A past moment is shown again, with time paused. Otherwise time runs if it did.
+ * again, unless that would delete a newer write. Any other run becomes a new branch. A past moment is shown again, with
+ * time paused. Otherwise time runs if it did.
  */
 export async function continueRun(cluster: Debugger, left: LeftRun): Promise<void> {
   const { id, text, shown } = left
-  const { openFile } = await import('./share-run')
+  const [{ openFile }, { hasNewerWrite }] = await Promise.all([
+    import('./share-run'),
+    import('./newer-write'),
+  ])
   const opened = await openFile(new Blob([text]))
   if (opened.type === 'refused') throw new RequestError(opened.refusal)
   const { moment, breakpoints } = opened.run
@@ -153,7 +157,8 @@ export async function continueRun(cluster: Debugger, left: LeftRun): Promise<voi
   else await cluster.open(opened.run)
   const perMille = cluster.state().moment?.world.perMille ?? 0
   cluster.setBreakpoints(breakpoints)
-  await (left.name === beforeReload ? continueAsOwn(cluster) : continueAsBranch(cluster))
+  const isOwn = left.name === beforeReload && !(await hasNewerWrite(cluster))
+  await (isOwn ? continueAsOwn(cluster) : continueAsBranch(cluster))
   if (perMille > 0) await cluster.request({ type: 'setSpeed', speed: perMille / 1000 })
   if (shown !== undefined) await cluster.goTo(shown)
   else if (perMille > 0) await cluster.request({ type: 'play' })
