@@ -74,3 +74,9 @@ it('begins a branch if it is started in the past', async () => {
   expect(debug.state().branches[1]?.base).toBe(20)
   expect(sent()).toBe(2)
 })
+
+it('does not count a put as done that was never sent for want of a session', async () => {
+  const load = loadOf({ ...debug, requestLive: async () => ({ type: 'noSession' }) })
+  await load.burst(1)
+  expect(load.store.getState().counts).toEqual({ asked: 1, done: 0, unknown: 0, refused: 1 })
+})

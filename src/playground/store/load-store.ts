@@ -142,5 +142,5 @@ function putOf(n: number): Request {
 }
 
 function countOf({ type }: RequestResult): keyof LoadCounts {
-  return type === 'unknown' ? 'unknown' : type === 'overloaded' ? 'refused' : 'done'
+  return type === 'done' || type === 'unknown' ? type : 'refused'
 }
