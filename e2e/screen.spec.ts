@@ -94,6 +94,9 @@ test('nine long logs fit beside the ring', async ({ raft, view }) => {
   await view.startOver(9)
   await expect(view.servers).toHaveCount(9)
   await raft.ready()
+  // In real time, nine servers on a busy machine hold elections until the client gives up.
+  await raft.setSpeed(0.2)
+  await raft.untilLeader()
   await Promise.all(Array.from({ length: 30 }, (_, i) => raft.put(`k${i}`, `${170 + i}`)))
   await raft.untilConverged()
   await expect(panes.entriesOf('S9').nth(11)).toBeInViewport({ ratio: 1 })
