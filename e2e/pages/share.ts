@@ -50,9 +50,8 @@ export class Share {
 
   /** Downloads a file from the dialog. */
   async download(button: 'Download run' | 'ShiViz log' | 'Download as SVG'): Promise<Dropped> {
-    if (await this.page.getByRole('button', { name: button }).isHidden())
-      await this.page.getByText('Save as a file').click()
-    if (button === 'ShiViz log') await this.page.getByText('For other tools').click()
+    await this.unfold('Save as a file')
+    if (button === 'ShiViz log') await this.unfold('For other tools')
     const coming = this.page.waitForEvent('download')
     await this.page.getByRole('button', { name: button }).click()
     const download: Download = await coming
@@ -112,6 +111,12 @@ export class Share {
     await this.page.evaluate((address) => {
       location.hash = new URL(address).hash
     }, link)
+  }
+
+  /** Opens a fold of the dialog, unless it is open. */
+  private async unfold(title: string): Promise<void> {
+    const summary = this.page.locator('summary', { hasText: title })
+    if ((await summary.locator('..').getAttribute('open')) === null) await summary.click()
   }
 
   private async dropFiles(
