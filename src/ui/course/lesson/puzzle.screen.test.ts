@@ -138,9 +138,7 @@ describe('the link of a solution', () => {
         "Deliver S1→S2 vote, term 1",
       ]
     `)
-    expect(linksIn(find('main'))).toEqual([
-      'Try the puzzle yourself → #/learn/elect-s2',
-    ])
+    expect(linksIn(find('main'))).toEqual(['Try the puzzle yourself → #/learn/elect-s2'])
     await waitFor(() => expect(roleOfS2()).toBe('leader'))
     await app.press('Time out S2')
     await waitFor(() => expect(roleOfS2()).toBe('candidate'))

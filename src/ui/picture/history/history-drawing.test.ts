@@ -128,7 +128,11 @@ it('draws leaders in the colours of their terms, and faults below them', () => {
   expect(values('rect', 'fill')).toEqual(['var(--t8)', 'var(--t1)', 'var(--warn)', 'var(--warn)'])
   expect(values('rect', 'fillOpacity')).toEqual([0.2, 1])
   expect(values('rect', 'width')).toEqual([199, 99, 299, 2])
-  expect(values('text', 'fill').slice(2, 5)).toEqual(['var(--on-strong)', 'var(--muted)', 'var(--text)'])
+  expect(values('text', 'fill').slice(2, 5)).toEqual([
+    'var(--on-strong)',
+    'var(--muted)',
+    'var(--text)',
+  ])
   expect(height).toBe(3 * 21 + 2 * 3)
   expect(draw({ bands }, { width: 400 }).texts()[2]).toBe('S2')
 })
