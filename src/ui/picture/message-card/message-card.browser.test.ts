@@ -57,7 +57,8 @@ it('a click behind a moving message pauses and opens its card, and Drop plays on
   })
   const card = () => find('[aria-label="Selected message"]')
   await patiently(() => expect(card().textContent).toContain('Match: S5 has term 2 at index 8'))
-  await patiently(() => expect(document.body.textContent).toContain('Progress'))
+  // The card takes the place of the message's panel, so the story stays in front.
+  expect(find('[role=tabpanel]').dataset['tab']).toBe('story')
   await patiently(() => expect(document.body.textContent.match(/prevLogTerm/g)).toHaveLength(1))
 
   for (const [width, height] of [

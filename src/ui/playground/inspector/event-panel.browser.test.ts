@@ -126,8 +126,11 @@ describe('the panel of an event', () => {
     const all = [...document.querySelectorAll('ol li')]
     const [oldest] = all
     oldest?.querySelector('button')?.click()
-    await patiently(() => expect(oldest?.ariaCurrent).toBe('step'))
-    expect(stores.cluster.state().moment?.event).toBe(parseInt(oldest?.textContent ?? ''))
+    const event = parseInt(oldest?.textContent ?? '')
+    // An event has a row for each of its sentences, and the last one is marked.
+    const marked = all.findLast(({ textContent }) => parseInt(textContent) === event)
+    await patiently(() => expect(marked?.ariaCurrent).toBe('step'))
+    expect(stores.cluster.state().moment?.event).toBe(event)
     await stores.cluster.goTo(0)
     await patiently(() => expect(rows('ol [data-later=true]')).toHaveLength(all.length))
     await stores.cluster.backToPresent()
