@@ -1,7 +1,9 @@
 import { expect, test } from './pages/test'
 
 test('a read says how it was answered', async ({ raft, view }) => {
-  await raft.openWithLeader()
+  // In real time a busy machine answers so late that the client tries other servers, and the result says so.
+  await raft.open({ speed: 0.1 })
+  await raft.untilLeader()
   await view.command('put x 7')
   await expect(view.commandResult).toContainText('committed')
   await raft.untilConverged()
