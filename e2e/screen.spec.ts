@@ -143,7 +143,8 @@ test.describe('to a new visitor', () => {
     raft,
     view,
   }) => {
-    await raft.open({ speed: 0.3 })
+    // A visitor has the paper's Raft. With check quorum, the leader that is cut off would step down.
+    await raft.visit('./?speed=0.3')
     await expect(view.crashLeader).toBeEnabled()
     await view.crashLeader.press('Enter')
     await expect(view.captionText).toBeFocused()
