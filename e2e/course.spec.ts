@@ -16,7 +16,7 @@ test('a card shows its lesson, whose words explain themselves', async ({ raft, l
   await expect(course.paperLink).toHaveAttribute('href', /raft\.pdf#page=4$/)
   await learn.press('Escape', lesson.say(2))
   await expect(course.meaning).toBeHidden()
-  await learn.act('Glossary').click()
+  await learn.chooseTool('Glossary')
   await expect(course.glossary).toContainText('A term has at most one leader.')
   expect(await view.axe()).toEqual([])
 })

@@ -64,7 +64,7 @@ export class Learn {
           }
         }),
     )
-    await this.teach('Print')
+    await this.chooseTool('Print')
     return paper
   }
 
@@ -161,10 +161,10 @@ export class Learn {
     await this.page.getByRole('button', { name: 'Present', exact: true }).click()
   }
 
-  async teach(item: 'Print' | 'Edit' | 'Embed…'): Promise<void> {
-    await this.page.getByRole('button', { name: 'Teach', exact: true }).click()
+  async chooseTool(item: 'Glossary' | 'Inspect' | 'Print' | 'Edit' | 'Embed…'): Promise<void> {
+    await this.page.getByRole('button', { name: 'Tools', exact: true }).click()
     await this.page
-      .getByRole('group', { name: 'Teach' })
+      .getByRole('group', { name: 'Tools' })
       .getByRole('button', { name: item })
       .click()
   }

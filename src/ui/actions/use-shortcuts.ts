@@ -16,7 +16,7 @@ export interface StepKeys {
 }
 
 const onlyWatched =
-  'This key would change the picture that the lesson describes. To try things out, press Inspect first.'
+  'This key would change the picture that the lesson describes. To try things out, choose Inspect under Tools first.'
 
 /** Lets single keys act on the whole page. A key that doesn't apply says why. */
 export function useShortcuts(steps?: StepKeys): void {

@@ -6,17 +6,23 @@ import styles from './Glossary.module.css'
 import { Source } from './Source'
 
 /** A button that opens all words of the course. */
-export function GlossaryButton({ className = 'btn' }: { readonly className?: string | undefined }) {
+export function GlossaryButton() {
   const [isOpen, setIsOpen] = useState(false)
   return (
     <>
-      <button type="button" className={className} onClick={() => setIsOpen(true)}>
+      <button type="button" className="btn" onClick={() => setIsOpen(true)}>
         Glossary
       </button>
-      <Dialog title="Glossary" isOpen={isOpen} onClose={() => setIsOpen(false)}>
-        <GlossaryList />
-      </Dialog>
+      <GlossaryDialog isOpen={isOpen} onClose={() => setIsOpen(false)} />
     </>
+  )
+}
+
+export function GlossaryDialog(props: { readonly isOpen: boolean; readonly onClose: () => void }) {
+  return (
+    <Dialog title="Glossary" {...props}>
+      <GlossaryList />
+    </Dialog>
   )
 }
 

@@ -4,14 +4,13 @@ import { chapterAfter, lessonAfter, progressName, readLesson } from '../../../co
 import type { Lesson } from '../../../course/lesson/lesson'
 import { practiceOf } from '../../../course/practice/practice'
 import { ending, isLinked, sections } from '../../../route'
-import { GlossaryButton } from './Glossary'
 import { useOpenLesson, useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { SlidePage } from '../../playground/present/SlidePage'
 import { EndingButtons, EndingText, chapterSummary, unsolvedSteps } from './Ending'
+import { LessonMenu } from './LessonMenu'
 import { PuzzleButtons } from './Puzzle'
 import { StepButtons } from './StepButtons'
-import { TeachMenu } from './TeachMenu'
 import type { LessonPlayer } from './lesson-player'
 import { lessonText } from '../../playground/sharing/lesson-text'
 import { usePosition } from './position'
@@ -73,12 +72,7 @@ function PlayedLesson({ name, lesson }: { readonly name: string; readonly lesson
       {...content}
       {...closing}
       title={lesson.title}
-      tools={
-        <>
-          <GlossaryButton className="" />
-          <TeachMenu name={name} lesson={lesson} />
-        </>
-      }
+      tools={(inspect) => <LessonMenu name={name} lesson={lesson} onInspect={inspect} />}
       keys={{ next, previous, toggleMotion, isWatched: puzzle === null }}
     >
       {step === ending ? (

@@ -4,12 +4,19 @@ import { splitAtGlossaryWords, type GlossaryEntry } from '../../../course/lesson
 import styles from './Glossary.module.css'
 import { Source } from './Source'
 
-/** More would make the sentence hard to read, and slow to tab through. */
-const maxMarkedWords = 3
+/** More would make the sentence hard to read, and the way to the answers slow to tab through. */
+const maxMarkedWords = { alone: 3, withQuestion: 1 }
+
+interface SentenceProps {
+  readonly text: string
+  readonly level?: number
+  readonly hasQuestion?: boolean
+}
 
 /** A lesson's text, inline. Its most advanced glossary words show their meaning when pressed. */
-export function Sentence({ text, level = 1 }: { readonly text: string; readonly level?: number }) {
-  const parts = splitAtGlossaryWords(text, maxMarkedWords, level)
+export function Sentence({ text, level = 1, hasQuestion = false }: SentenceProps) {
+  const limit = hasQuestion ? maxMarkedWords.withQuestion : maxMarkedWords.alone
+  const parts = splitAtGlossaryWords(text, limit, level)
   // A line may break after a button, so each word takes the signs that follow it along.
   const signsAfter = (i: number) => /^[.,:;?!)’]+s?/u.exec(parts[i + 1]?.text ?? '')?.[0] ?? ''
   return parts.map(({ text: piece, entry }, i) =>

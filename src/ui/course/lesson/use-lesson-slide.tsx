@@ -48,7 +48,11 @@ export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): Less
     <>
       <StepText text={text} isBusy={phase !== 'ready'} isSmall={puzzle !== null} onEnter={onEnter}>
         <Interlude lesson={lesson} index={index} />
-        {puzzle === null ? <Sentence text={text} level={lesson.level} /> : text}
+        {puzzle === null ? (
+          <Sentence text={text} level={lesson.level} hasQuestion={question !== null} />
+        ) : (
+          text
+        )}
       </StepText>
       {puzzle !== null && <GoalStatus puzzle={puzzle} />}
       <Problem text={problem} />

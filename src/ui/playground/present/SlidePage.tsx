@@ -14,8 +14,8 @@ const Inspect = lazy(async () => ({ default: (await import('./Inspect')).Inspect
 
 interface SlidePageProps extends SlideContent {
   readonly title: string
-  /** Buttons beside the title. Present leaves them out. */
-  readonly tools?: ReactNode
+  /** Draws the buttons beside the title, and gets the function that opens Inspect. Present leaves them out. */
+  readonly tools?: (inspect: () => void) => ReactNode
   readonly keys?: StepKeys
   readonly children?: ReactNode
 }
@@ -30,10 +30,12 @@ export function SlidePage({ title, tools, keys, ...slide }: SlidePageProps) {
   useShortcuts(keys && { ...keys, isWatched: keys.isWatched === true && !hasDetails })
   const bar = (
     <SlideBar title={title} verdict={isLive && <SafetyVerdict />}>
-      {tools}
-      <button type="button" aria-expanded={hasDetails} onClick={() => setInspecting(!hasDetails)}>
-        Inspect
-      </button>
+      {hasDetails && (
+        <button type="button" onClick={() => setInspecting(false)}>
+          Stop inspecting
+        </button>
+      )}
+      {tools?.(() => setInspecting(true))}
     </SlideBar>
   )
   return (

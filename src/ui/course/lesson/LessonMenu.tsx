@@ -9,10 +9,17 @@ import { Dialog } from '../../parts/Dialog'
 import { useStores } from '../../parts/stores'
 import { useRequest } from '../../parts/use-request'
 import { EmbedCode } from '../../playground/sharing/EmbedCode'
+import { GlossaryDialog } from './Glossary'
 import { positionIn } from './position'
 
-/** What a teacher does with a lesson: print, edit and embed it. */
-export function TeachMenu({ name, lesson }: { readonly name: string; readonly lesson: Lesson }) {
+interface LessonMenuProps {
+  readonly name: string
+  readonly lesson: Lesson
+  readonly onInspect: () => void
+}
+
+/** A lesson's tools. They share one button, so that a step has few controls. */
+export function LessonMenu({ name, lesson, onInspect }: LessonMenuProps) {
   const { viewStore } = useStores()
   function stepNow(): StepLabel | null {
     const { step } = positionIn(viewStore, name, lesson).getState()
@@ -21,7 +28,10 @@ export function TeachMenu({ name, lesson }: { readonly name: string; readonly le
   const { run } = useRequest('notice')
   const menu = useRef<HTMLDivElement>(null)
   const [embedded, setEmbedded] = useState<string | null>(null)
+  const [hasGlossary, setHasGlossary] = useState(false)
   const items = {
+    Glossary: () => setHasGlossary(true),
+    Inspect: onInspect,
     Print: () => run(() => print(name, lesson)),
     Edit: () => navigate(viewStore, { page: 'edit', name, step: stepNow() }),
     'Embed…': () => {
@@ -31,16 +41,16 @@ export function TeachMenu({ name, lesson }: { readonly name: string; readonly le
   }
   return (
     <>
-      <button type="button" popoverTarget="teach">
-        Teach
+      <button type="button" popoverTarget="lesson-tools">
+        Tools
       </button>
       <div
-        id="teach"
+        id="lesson-tools"
         ref={menu}
         popover="auto"
         className={menuStyles.menu}
         role="group"
-        aria-label="Teach"
+        aria-label="Tools"
       >
         {Object.entries(items).map(([label, act]) => (
           <button
@@ -56,6 +66,7 @@ export function TeachMenu({ name, lesson }: { readonly name: string; readonly le
           </button>
         ))}
       </div>
+      <GlossaryDialog isOpen={hasGlossary} onClose={() => setHasGlossary(false)} />
       <Dialog
         title="Embed this lesson"
         isOpen={embedded !== null}
