@@ -334,12 +334,15 @@ describe('settings', () => {
 })
 
 describe('load', () => {
+  const done = { type: 'done', reply: { type: 'ok', value: null }, mode: 'log' } as RequestResult
+
   it('100 puts go to twenty keys', async () => {
-    const { press, requests } = await openTools('load', sampleWorld())
+    const { press, cluster } = await openTools('load', sampleWorld())
+    const requestLive = vi.spyOn(cluster, 'requestLive').mockResolvedValue(done)
     await press('100 puts')
     await sees('100 puts sent: 100 done')
-    expect(requests).toHaveLength(100)
-    expect(requests[21]).toEqual({
+    expect(requestLive).toHaveBeenCalledTimes(100)
+    expect(requestLive).toHaveBeenNthCalledWith(22, {
       type: 'put',
       key: 'k1',
       value: '21',
@@ -353,7 +356,7 @@ describe('load', () => {
     const { press, cluster } = await openTools('load', sampleWorld())
     vi.spyOn(cluster, 'requestLive')
       .mockReturnValue(new Promise(() => {}))
-      .mockResolvedValueOnce({ type: 'accepted' })
+      .mockResolvedValueOnce(done)
       .mockResolvedValueOnce({ type: 'unknown' } as RequestResult)
       .mockResolvedValueOnce({ type: 'overloaded' } as RequestResult)
       .mockRejectedValueOnce(new Error('closed'))
