@@ -19,16 +19,17 @@ export function crashWords(episode: EpisodeOf<'crash'>): StepWords {
     const title = `${crashes} with ${fault.type === 'tearLast' ? 'a torn write' : 'a damaged disk'}`
     return { kind, title, sentence: `${subject}, and its disk ${damageText(fault)}.` }
   }
-  return { kind, title: subject, sentence: `${subject}. ${runningText(running, leader !== null)}` }
+  return { kind, title: subject, sentence: `${subject}. ${runningText(running)}` }
 }
 
-function runningText(running: Reach, hasLed: boolean): string {
+/** It promises no election, because the servers that run may not reach each other. */
+function runningText(running: Reach): string {
   const { length } = running.voters
   const run = `${reachText(running)} still ${length === 1 ? 'runs' : 'run'}`
   if (length === 0) return 'No voter runs, but the disks keep the logs.'
   if (length === votersOf(running.configuration).length) return 'Every voter still runs.'
   if (!running.isQuorum) return `Only ${run}. That is no majority.`
-  return `${run}, ${hasLed ? 'enough to elect another leader' : 'which is a majority'}.`
+  return `${run}, which is a majority.`
 }
 
 function damageText(fault: DiskFault): string {

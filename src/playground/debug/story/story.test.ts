@@ -197,7 +197,7 @@ describe('the story of', () => {
       told: [
         'The option noop is now on, on all servers.',
         'S1 stores x=2 on 2 of 3 servers so far. It is committed once S1 knows that a majority has it.',
-        'The leader S1 crashes. 2 of 3 servers still run, enough to elect another leader.',
+        'The leader S1 crashes. 2 of 3 servers still run, which is a majority.',
         'S2 times out, asks for votes and wins term 2 with 2 of 3 votes.',
         'S2 stores x=2 on all 3 servers. A majority is enough, so it is committed.',
       ],

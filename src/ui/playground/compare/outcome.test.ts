@@ -61,6 +61,13 @@ describe('the outcome of two branches', () => {
     expect(outcomeSentence(outcomes.a, outcomes.b, names)).toMatch(sentence)
   })
 
+  it('is not called the same if both break a safety rule, which may be different ones', () => {
+    const unsafe = { leaders: [], committed: [], answers: [], isSafe: false }
+    expect(outcomeSentence(unsafe, unsafe, names)).toBe(
+      'Both branches break a safety rule. Apart from that, neither has a leader, and no command was committed or answered.',
+    )
+  })
+
   it('is taken at the time that both have reached', async () => {
     const cluster = await branchesOf(`run 0.5s\n${put('A', '1')}`, 'hb S1\ndrop AE S1>S2\nrun 0.2s')
     const compared = await readerOf(cluster)()

@@ -52,7 +52,10 @@ export function outcomeSentence(a: Outcome, b: Outcome, names: Names): string {
     a.committed.length + a.answers.length === 0
       ? 'no command was committed or answered'
       : 'the same commands were committed and the same answers given'
-  return `The outcome is the same so far: ${leaders}, and ${commands}.`
+  const opening = a.isSafe
+    ? 'The outcome is the same so far:'
+    : 'Both branches break a safety rule. Apart from that,'
+  return `${opening} ${leaders}, and ${commands}.`
 }
 
 function differenceOf(a: Outcome, b: Outcome, names: Names): string | null {
