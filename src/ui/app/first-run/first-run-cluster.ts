@@ -20,12 +20,15 @@ import { firstPerMille } from '../../../runtime/cluster/speeds'
 import { createTaskQueue } from '../../../runtime/cluster/task-queue'
 
 /**
- * The servers of the introduction. It never changes the user's own cluster: it only shows that one while it is as new,
+ * The servers of the introduction. It never changes the user's own cluster: it only shows that one,
  * and works on a copy from its first request on. Each call waits for the earlier ones.
  */
 export interface FirstRunCluster {
-  /** Shows five new servers, unless the user's own are as new. */
-  begin(): Promise<void>
+  /**
+   * If the user has asked for the introduction and the own servers are not as new, shows five new ones. Otherwise it
+   * shows the own cluster, because a script that opens the site's bare address expects that one.
+   */
+  begin(isAskedFor: boolean): Promise<void>
   request(...requests: readonly Request[]): Promise<void>
   /** Sends a put to one server, and doesn't wait for the answer. */
   write(put: Request): Promise<void>
@@ -74,12 +77,12 @@ export function openFirstRunCluster(cluster: Debugger, shown: () => World | null
   }
 
   return {
-    begin: () =>
+    begin: (isAskedFor) =>
       inTurn(async () => {
         const { live, own, moment } = cluster.state()
         if (live !== own || moment !== null) await cluster.backToOwn().then(cluster.caughtUp)
         const world = shown()
-        if (world === null || isAsNew(world)) return
+        if (!isAskedFor || world === null || isAsNew(world)) return
         await load(newWorld(newHeader('', 'introduction', clusterFromSettings('', usual))))
         await cluster.request(usualSpeed)
         await cluster.request(play)

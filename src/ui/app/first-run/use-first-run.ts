@@ -6,6 +6,7 @@ import { serverId } from '../../../core/raft/index'
 import { addNotice } from '../../../playground/store/cluster-store'
 import { bringsItsRun, navigate } from '../../../playground/store/navigate'
 import type { ViewState } from '../../../playground/store/selection-store'
+import { parseRoute } from '../../../route'
 import { useStores, type Stores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { problemText } from '../../parts/use-request'
@@ -40,9 +41,10 @@ function useFirstRun(): FirstRun {
   const [{ value, context }, send] = useMachine(machine)
   const [isBegun, setBegun] = useState(false)
   useEffect(() => {
+    const isAskedFor = parseRoute(location.hash) !== null
     // The visitor may have left the first page before this code arrived.
     if (isIntroduction(viewStore.getState()))
-      void reported(servers.begin(), stores).then(() => setBegun(true))
+      void reported(servers.begin(isAskedFor), stores).then(() => setBegun(true))
     return () => void servers.end(false)
   }, [servers, stores, viewStore])
   const isWatching = isBegun && value !== 'over'
