@@ -25,7 +25,12 @@ export function Notices() {
     viewStore,
     ({ route }) => route.page === 'sandbox' || (route.page === 'debug' && route.link === null),
   )
-  const newest = notices.filter(({ id }) => !isTrace || id < 0).slice(-shown)
+  // A notice about a server tells its present, which is not true yet at a past moment.
+  const isPast = useFrameStore(clusterStore, (state) => state.present !== null)
+  const newest = notices
+    .filter(({ id }) => !isTrace || id < 0)
+    .filter(({ server }) => !isPast || server === null)
+    .slice(-shown)
   return (
     <div className={styles.notices}>
       {!isLesson && !isTrace && <Alarm />}

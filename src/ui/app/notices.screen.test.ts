@@ -32,6 +32,17 @@ describe('notices', () => {
     await seesTexts('p', ['First.', 'Second.'])
   })
 
+  it('about a server are left out while the past is shown', async () => {
+    const { clusterStore } = await open('#/sandbox')
+    addNotice(clusterStore, 'Of the page.')
+    addNotice(clusterStore, 'S1 dropped a write.', 'problem', s1)
+    await seesTexts('p', ['Of the page.', 'S1 dropped a write.'])
+    clusterStore.setState((state) => ({ present: state }))
+    await seesTexts('p', ['Of the page.'])
+    clusterStore.setState({ present: null })
+    await seesTexts('p', ['Of the page.', 'S1 dropped a write.'])
+  })
+
   it('raise an alarm for a violation, and rather for a replay that differs', async () => {
     const app = await open('#/sandbox')
     await seesTexts('[role=alert][data-empty=true]', [''])
