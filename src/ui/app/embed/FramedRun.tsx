@@ -1,6 +1,9 @@
 import { useState } from 'react'
 
+import { describeStep } from '../../../core/explain/sentences'
 import { leaderOf } from '../../../core/world/queries'
+import type { RecordedStep } from '../../../core/world/recorded-step'
+import { mainOf } from '../../../playground/debug/moves/stopping-places'
 import { hasEntries } from '../../course/lesson/use-lesson-slide'
 import { headlineOf } from '../../picture/stage/stage-words'
 import { offerOf } from '../../actions/action'
@@ -30,8 +33,11 @@ export function FramedRun({ options }: { readonly options: EmbedOptions }) {
   const told = steps.find((step) => step.event === playingTo) ?? steps[current]
   // A page that moves by single events expects their sentences.
   const [isByEvents, setByEvents] = useState(false)
-  const ofEvent = useShownSentence().text
-  const sentence = isByEvents ? ofEvent : (told?.sentence ?? ofEvent)
+  const ofEvent = useFrameStore(debugStore, ({ moment }) =>
+    isByEvents ? eventSentence(moment?.recent ?? clusterStore.getState().lately) : null,
+  )
+  const ofMoment = useShownSentence().text
+  const sentence = ofEvent ?? told?.sentence ?? ofMoment
   const headline = useFrameStore(clusterStore, ({ world }) => headlineOf(world).sentence)
   const text = isLive ? headline : sentence
   const { run, send: ask } = useRequest('notice')
@@ -85,6 +91,11 @@ export function FramedRun({ options }: { readonly options: EmbedOptions }) {
       <span>{isLive ? 'Nothing is saved' : `${current + 1} of ${steps.length}`}</span>
     </FramePanel>
   )
+}
+
+function eventSentence(recent: readonly RecordedStep[]): string {
+  const main = mainOf(recent)
+  return main === undefined ? 'Before the first event.' : describeStep(main)
 }
 
 /** Crashes the leader, or the server that the reader has selected. A crashed one is restarted. */

@@ -2,6 +2,7 @@ import { createElement } from 'react'
 import { describe, expect, it } from 'vitest'
 
 import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
+import { describeStep } from '../../../core/explain/sentences'
 import { storyOf } from '../../../playground/debug/story/story'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { replaceGlobal, controlScrolling } from '../testing/browser-outputs'
@@ -169,6 +170,17 @@ describe('a run in a frame', () => {
     frame.send({ raft: 'next' })
     // Events 2 and 3 are only hashes, which `next` passes.
     await frame.reports({ step: 4, text: 'C1 arrives.' })
+  })
+
+  it('tells the event to a page that goes to the event of a step', async () => {
+    const frame = await openFrame('#/debug', { scenario: twoSteps })
+    await frame.cluster.caughtUp()
+    const [won] = storyOf(shownBranch(frame.cluster.state()).timeline)
+    const event = won?.event ?? 0
+    const [text] = (await frame.cluster.events(event, event)).map((step) => describeStep(step))
+    expect(text).not.toBe(won?.sentence)
+    frame.send({ raft: 'goTo', step: event })
+    await frame.reports({ step: event, storyStep: 1, text })
   })
 
   it('crashes the leader of its own cluster, and restarts it', async () => {
