@@ -45,8 +45,8 @@ describe('a scenario that was typed', () => {
     const { editScenario, resumeDraft } = await reload()
     resumeDraft(original)
     editScenario(mine)
-    editScenario('c', 'scenario')
-    editScenario('cluster S1', 'scenario')
+    editScenario('c', false, 'scenario')
+    editScenario('cluster S1', false, 'scenario')
 
     const page = await reload()
     page.resumeDraft(original)
@@ -60,9 +60,9 @@ describe('a scenario that was typed', () => {
   it('keeps its name and makes no draft when lines are joined or indented', async () => {
     const { editScenario, openScenario, state } = await reload()
     openScenario('a\nb\nc', 'mine')
-    editScenario('a\nb\nc\n', 'scenario')
-    editScenario('  a\n  b\n  c\n', 'scenario')
-    editScenario('  a  b\n  c\n', 'scenario')
+    editScenario('a\nb\nc\n', false, 'scenario')
+    editScenario('  a\n  b\n  c\n', false, 'scenario')
+    editScenario('  a  b\n  c\n', false, 'scenario')
     expect(state()).toMatchObject({ name: 'mine', drafts: [] })
   })
 

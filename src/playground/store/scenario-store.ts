@@ -74,12 +74,13 @@ export async function openScenarioFile(
 
 /**
  * Keeps what the user typed. If the edit replaces most of a typed text, that text becomes a draft, and the new one is
- * called `newName`. Undo can bring a draft back, which then has its name again.
+ * called `newName`. A text that is pasted over becomes a draft however little the two differ. Undo can bring a draft
+ * back, which then has its name again.
  */
-export function editScenario(text: string, newName?: string): void {
+export function editScenario(text: string, isPastedOver = false, newName?: string): void {
   const before = scenarioStore.getState()
   const isNew = replacesMost(before.text, text)
-  const drafts = isNew ? draftsNow() : before.drafts
+  const drafts = isNew || isPastedOver ? draftsNow() : before.drafts
   const name = isNew ? (newName ?? before.name) : before.name
   const draft = drafts.find((each) => each.text === text)
   scenarioStore.setState({

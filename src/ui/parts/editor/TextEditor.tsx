@@ -25,9 +25,9 @@ export function TextEditor(props: TextEditorProps) {
   const { editor, text } = props
   const host = useRef<HTMLDivElement>(null)
   const inEditor = useRef(text)
-  const onEdit = useEffectEvent((edited: string) => {
+  const onEdit = useEffectEvent((edited: string, isPastedOver: boolean) => {
     inEditor.current = edited
-    props.onEdit(edited)
+    props.onEdit(edited, isPastedOver)
   })
   const onTooLong = useEffectEvent(() => props.onTooLong())
   const open = useEffectEvent((element: HTMLElement) => {

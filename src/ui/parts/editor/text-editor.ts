@@ -7,7 +7,7 @@ import {
 } from '@codemirror/commands'
 import { nextDiagnostic } from '@codemirror/lint'
 import { search, searchKeymap } from '@codemirror/search'
-import { Annotation, EditorState, type Extension } from '@codemirror/state'
+import { Annotation, EditorState, type Extension, type Transaction } from '@codemirror/state'
 import { EditorView, keymap, lineNumbers } from '@codemirror/view'
 
 import { lineMarks, offsetOf } from './editor-marks'
@@ -21,8 +21,8 @@ export interface EditorLanguage {
 }
 
 export interface EditorEvents {
-  /** The user changed the text. */
-  readonly onEdit: (text: string) => void
+  /** The user changed the text, perhaps by pasting over all of it. */
+  readonly onEdit: (text: string, isPastedOver: boolean) => void
   /** The user pasted a text that is longer than the language allows. It is not inserted. */
   readonly onTooLong: () => void
 }
@@ -104,7 +104,7 @@ function reporting({ isTooLong }: EditorLanguage, { onEdit, onTooLong }: EditorE
   return [
     EditorView.updateListener.of(({ docChanged, state, transactions }) => {
       if (docChanged && !transactions.some((each) => each.annotation(isOpened)))
-        onEdit(state.doc.toString())
+        onEdit(state.doc.toString(), transactions.some(pastesOverAll))
     }),
     EditorView.domEventHandlers({
       paste(event) {
@@ -116,4 +116,10 @@ function reporting({ isTooLong }: EditorLanguage, { onEdit, onTooLong }: EditorE
       drop: ({ dataTransfer }) => dataTransfer?.types.includes('Files') === true,
     }),
   ]
+}
+
+function pastesOverAll(transaction: Transaction): boolean {
+  const { doc, selection } = transaction.startState
+  const { from, to } = selection.main
+  return transaction.isUserEvent('input.paste') && doc.length > 0 && to - from === doc.length
 }

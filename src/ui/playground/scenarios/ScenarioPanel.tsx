@@ -49,9 +49,9 @@ export function ScenarioPanel() {
         editor={editor}
         onOpen={setEditor}
         text={text}
-        onEdit={(edited) => {
+        onEdit={(edited, isPastedOver) => {
           if (run?.status === 'waiting') stopScenarioHere()
-          editScenario(edited, 'scenario')
+          editScenario(edited, isPastedOver, 'scenario')
         }}
         mistakes={mistakes}
         next={next}

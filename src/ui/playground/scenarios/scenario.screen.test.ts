@@ -6,6 +6,7 @@ import { createElement, Fragment, useState } from 'react'
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
 import { language } from '../../../runtime/scenario/language/language'
+import { scenarioRunStore } from '../../../playground/store/scenario-run-store'
 import { editScenario, openScenario, scenarioStore } from '../../../playground/store/scenario-store'
 import { plainHeader } from '../../../core/world/testing/header'
 import { MoveButton } from '../../controls/time/TimeButtons'
@@ -79,6 +80,32 @@ function press(name: string): void {
 }
 
 describe('the scenario in the page', () => {
+  it('keeps a typed text as a draft when a similar one is pasted over all of it', async () => {
+    const typed = `${text}# An hour of work\n`
+    function paste(anchor: number, head: number, insert: string): void {
+      editor().dispatch({ selection: { anchor, head } })
+      editor().dispatch(editor().state.replaceSelection(insert), { userEvent: 'input.paste' })
+    }
+    scenarioStore.setState({ drafts: [] })
+    paste(text.length, text.length, typed.slice(text.length))
+    expect(scenarioStore.getState()).toMatchObject({ text: typed, drafts: [] })
+    paste(0, typed.length, text)
+    const drafts = [{ name: 'test', text: typed }]
+    expect(scenarioStore.getState()).toMatchObject({ name: 'test', text, drafts })
+  })
+
+  it('goes on in the live run if the user looks back in the middle of a line', async () => {
+    const { cluster } = stores
+    const stop = cluster.watch(({ live, own, moment }) => {
+      const isSettling = scenarioRunStore.getState().run?.next === 5
+      if (isSettling && live !== own && moment === null) void cluster.goTo(1).then(stop)
+    })
+    press('Run')
+    await becomes(() => scenarioRunStore.getState().run?.status, 'done')
+    expect(cluster.state().branches).toHaveLength(2)
+    expect(scenarioRunStore.getState().run?.failures).toHaveLength(1)
+  })
+
   it('says by line what is wrong with its text, and leads there', async () => {
     editScenario(text.replace('settle', 'setle'))
     await until('The text has 1 error.')
