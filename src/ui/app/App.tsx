@@ -34,6 +34,7 @@ export function App() {
   const view = viewOf(route.page)
   const isPresenting = route.isPresenting && view.canPresent === true
   const landings = useLandings(route.page === 'intro')
+  const [firstPage] = useState(route.page)
   const [firstRun, setFirstRun] = useState<FirstRun | null>(null)
   useEffect(() => {
     for (const part of view.next ?? []) void part.preload()
@@ -64,7 +65,10 @@ export function App() {
       </div>
       {landings > 0 && (
         <Region key={landings} name="The introduction">
-          <FirstRunProgress onChange={setFirstRun} />
+          <FirstRunProgress
+            isFirstPage={firstPage === 'intro' && landings === 1}
+            onChange={setFirstRun}
+          />
         </Region>
       )}
       <Region name="Opening files">

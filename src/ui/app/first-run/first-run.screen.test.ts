@@ -3,9 +3,11 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { lastIndex, serverId } from '../../../core/raft/index'
 import { logOf } from '../../../core/world/queries'
 import type { Request } from '../../../core/world/request'
+import { plainHeader } from '../../../core/world/testing/header'
 import type { World } from '../../../core/world/world'
 import { navigate } from '../../../playground/store/navigate'
 import { lessonPage } from '../../../route'
+import { drawn } from '../testing/clock'
 import { controls, sees, textOf, waitFor, type OpenedApp } from '../testing/open-app'
 import { all, arrivesAt, find } from '../testing/read-page'
 import { openSlides, stepRow } from '../testing/slides'
@@ -57,13 +59,12 @@ async function elect(app: OpenedApp, id: string): Promise<void> {
   await runUntil(app, () => roleOf(app, id) === 'leader')
 }
 
-/** Steps until the caption has this text. It is drawn only now and then. */
+/** Lets one event happen in each frame, until the caption has this text. */
 async function runUntilSaid(app: OpenedApp, text: string): Promise<void> {
-  for (let rounds = 0; !caption().includes(text); rounds++) {
-    expect(rounds, caption()).toBeLessThan(40)
-    let events = 0
-    await runUntil(app, () => events++ === 15)
-    await new Promise((resolve) => setTimeout(resolve, 150))
+  for (let events = 0; !caption().includes(text); events++) {
+    expect(events, caption()).toBeLessThan(600)
+    await app.cluster.request({ type: 'step' })
+    await drawn()
   }
 }
 
@@ -141,6 +142,18 @@ describe('the introduction', () => {
     await app.press('Check')
     await waitFor(() => expect(summaryOf(app)).toEqual(before))
   })
+
+  it.each(['?greeting=off', '?speed=0'])(
+    'leaves a script that opens %s#/intro with its own cluster',
+    async (query) => {
+      const { cluster, requests } = await openSlides(`${query}#/intro`, { header: plainHeader })
+      await cluster.request({ type: 'timeout', server: serverId('S1'), timer: 'election' })
+      await cluster.runUntil({ type: 'role', server: serverId('S1'), role: 'leader' })
+      await sees('S1 leads. Crash it.')
+      expect(cluster.state().branches).toHaveLength(1)
+      expect(requests).not.toContainEqual({ type: 'play' })
+    },
+  )
 
   it.each([
     ['Learn it step by step', '#/learn'],

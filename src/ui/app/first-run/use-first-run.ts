@@ -21,17 +21,23 @@ export interface FirstRun {
   readonly send: (event: FirstRunEvent) => void
 }
 
+interface FirstRunProgressProps {
+  /** Whether the tab was opened at this page. */
+  readonly isFirstPage: boolean
+  readonly onChange: (now: FirstRun) => void
+}
+
 /**
  * Runs the state machine of the first run against the cluster, and tells the page. Shows nothing itself. It is loaded
  * after the first page, which needs it only once there is a leader.
  */
-export function FirstRunProgress({ onChange }: { readonly onChange: (now: FirstRun) => void }) {
-  const firstRun = useFirstRun()
+export function FirstRunProgress({ isFirstPage, onChange }: FirstRunProgressProps) {
+  const firstRun = useFirstRun(isFirstPage)
   useEffect(() => onChange(firstRun), [firstRun, onChange])
   return null
 }
 
-function useFirstRun(): FirstRun {
+function useFirstRun(isFirstPage: boolean): FirstRun {
   const stores = useStores()
   const { cluster, clusterStore, debugStore, viewStore } = stores
   const [servers] = useState(() =>
@@ -41,12 +47,12 @@ function useFirstRun(): FirstRun {
   const [{ value, context }, send] = useMachine(machine)
   const [isBegun, setBegun] = useState(false)
   useEffect(() => {
-    const isAskedFor = parseRoute(location.hash) !== null
+    const isAskedFor = parseRoute(location.hash) !== null && !(isFirstPage && asksForOwnCluster())
     // The visitor may have left the first page before this code arrived.
     if (isIntroduction(viewStore.getState()))
       void reported(servers.begin(isAskedFor), stores).then(() => setBegun(true))
     return () => void servers.end(false)
-  }, [servers, stores, viewStore])
+  }, [servers, stores, viewStore, isFirstPage])
   const isWatching = isBegun && value !== 'over'
   const seen = useFrameStore(clusterStore, ({ world }) => (isWatching ? glanceAt(world) : null))
   useEffect(() => {
@@ -61,6 +67,12 @@ function useFirstRun(): FirstRun {
     if (isLeft) send({ type: 'end' })
   }, [isLeft, send])
   return useMemo(() => ({ state: value, story: context, send }), [value, context, send])
+}
+
+/** Whether the address has a parameter that is about the own cluster, which other servers would not obey. */
+function asksForOwnCluster(): boolean {
+  const query = new URLSearchParams(location.search)
+  return query.get('greeting') === 'off' || query.has('speed')
 }
 
 /** At this speed, a message takes between one and two seconds. */
