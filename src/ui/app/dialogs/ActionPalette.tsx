@@ -31,7 +31,7 @@ export function ActionPalette({ isOpen, onClose }: ActionPaletteProps) {
     // The action may open a dialog or move the focus, so this dialog has to be closed before.
     flushSync(onClose)
     const { page } = viewStore.getState().route
-    if (action.needsSandbox && page !== 'sandbox' && page !== 'debug')
+    if (action.worksOn !== 'any' && !action.worksOn.includes(page))
       navigate(viewStore, { page: 'sandbox' })
     perform(action)
   }

@@ -4,7 +4,7 @@ import { lessonFiles, readLesson } from '../../../course/lesson/course'
 import type { SetBreakpoint } from '../../../playground/debug/breakpoints/breakpoint'
 import { navigate } from '../../../playground/store/navigate'
 import type { ViewState } from '../../../playground/store/selection-store'
-import { lessonPage, tracePage, workshopPage, type Page } from '../../../route'
+import { lessonPage, tracePage, workshopPage, type Page, type PageName } from '../../../route'
 import { offerOf, type Action, type Offer } from '../../actions/action'
 import { actions } from '../../actions/actions'
 import { lossPercents } from '../../actions/cluster-actions'
@@ -18,9 +18,12 @@ export interface NamedOffer extends Offer {
   readonly searchLabel: string
   /** Other words that find it. */
   readonly words: string
-  /** Whether it acts on the cluster or its picture, so that the sandbox must be shown. */
-  readonly needsSandbox: boolean
+  /** The pages on which it works. From any other page, the search first opens the sandbox. */
+  readonly worksOn: readonly PageName[] | 'any'
 }
+
+const sandboxPages: readonly PageName[] = ['sandbox', 'debug']
+const presentedPages: readonly PageName[] = [...sandboxPages, 'lesson', 'exam']
 
 /**
  * All actions that apply now: first for time and the page, then for each server, each link, the cluster and each branch.
@@ -33,13 +36,18 @@ export function paletteActions(
 ): readonly NamedOffer[] {
   const { world, isBusy, isPaused } = state
   const runs = isBusy ? 'other' : null
-  const { command, viewRing, viewSpaceTime, viewHistory, viewCompare, ...anywhere } = actions.page
+  const { present, command, viewRing, viewSpaceTime, viewHistory, viewCompare, ...anywhere } =
+    actions.page
   const views = { command, viewRing, viewSpaceTime, viewHistory, viewCompare }
   const ofCluster =
     world === null ? [] : named(actions.cluster, { world, isPaused }, searchWords.cluster)
   return [
     ...named(actions.time, state, searchWords.time),
     ...named(views, state, searchWords.page),
+    ...named({ present }, state, searchWords.page).map((offer) => ({
+      ...offer,
+      worksOn: presentedPages,
+    })),
     ...onAnyPage(named(anywhere, state, searchWords.page)),
     ...onAnyPage(named(searchOnly, state, searchOnlyWords)),
     ...named(actions.tool, state, searchWords.tool),
@@ -85,12 +93,12 @@ function named<Subject>(
   return Object.entries(group).flatMap(([id, action]) => {
     const { searchLabel, ...offer } = offerOf(action, subject)
     if (searchLabel === null) return []
-    return [{ ...offer, searchLabel, words: words[id] ?? '', needsSandbox: true }]
+    return [{ ...offer, searchLabel, words: words[id] ?? '', worksOn: sandboxPages }]
   })
 }
 
 function onAnyPage(offers: readonly NamedOffer[]): readonly NamedOffer[] {
-  return offers.map((offer) => ({ ...offer, needsSandbox: false }))
+  return offers.map((offer) => ({ ...offer, worksOn: 'any' }))
 }
 
 /** Pages and settings that are links or boxes elsewhere, so that the table has no action for them. */

@@ -100,3 +100,11 @@ it('Ctrl K opens the search on a page without other keys', async () => {
   await user.keyboard('{Control>}k{/Control}')
   await one('[aria-label="Search actions"]')
 })
+
+it('the search presents the sandbox from a page that cannot be presented', async () => {
+  const { user, press, viewStore } = await openApp('#/check')
+  await sees('Check your own Raft')
+  await user.keyboard('{Control>}k{/Control}')
+  await press(/^Present/u, await one('[role=listbox]'))
+  expect(viewStore.getState().route).toEqual({ page: 'sandbox', isPresenting: true })
+})
