@@ -93,3 +93,9 @@ export function offersOf<Subject>(
 export function plainKey(shown: string, help: string): ActionKey {
   return { codes: [shown.toLowerCase()], shown, help }
 }
+
+/** A pressed key as `ActionKey.codes` writes it. */
+export function codeOf(key: string, hasShift: boolean): string {
+  const plain = key.toLowerCase()
+  return hasShift && plain.startsWith('arrow') ? `shift+${plain}` : plain
+}

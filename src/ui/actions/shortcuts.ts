@@ -1,3 +1,4 @@
+import { codeOf } from './action'
 import { keyBindings, type KeyBinding } from './key-bindings'
 
 /** A key press, and where the focus was. */
@@ -22,9 +23,8 @@ export function bindingOf(press: Press): KeyBinding | null {
   // Space and Enter press the focused button. After a click, Space must not repeat or undo it.
   const isPressing = press.key === 'Enter' || (press.key === ' ' && !press.isPointerFocus)
   if (press.isOnControl && isPressing) return null
-  const plain = press.key.toLowerCase()
-  if (press.ownsArrows && isMotion(plain)) return null
-  const code = press.hasShift && plain.startsWith('arrow') ? `shift+${plain}` : plain
+  if (press.ownsArrows && isMotion(press.key.toLowerCase())) return null
+  const code = codeOf(press.key, press.hasShift)
   // Esc also works while single keys are switched off.
   if (!press.hasKeys && code !== 'escape') return null
   return keyBindings.find(({ key }) => key.codes.includes(code)) ?? null

@@ -4,9 +4,9 @@ import type { StoryStep } from '../story/story-step'
 import { mainOf } from './stopping-places'
 
 /**
- * The event that the user has moved to between two steps of the story, or null if the moment still stands for `step`.
- * It does on the step's own event, while time runs, and where time was only paused. `recent` are the last events up to
- * the shown moment.
+ * The single event that the user has moved to after `step`, the last step of the story that has happened. Returns null
+ * if the user didn't choose the shown event, so that the step still describes the moment. `recent` are the last events
+ * up to the shown one.
  */
 export function eventBetweenSteps(
   { moment, ranOn, live, shown }: Pick<DebugState, 'moment' | 'ranOn' | 'live' | 'shown'>,
@@ -16,10 +16,13 @@ export function eventBetweenSteps(
   const main = mainOf(recent)
   if (main === undefined || main.event <= (step?.event ?? 0)) return null
   const { record, applied } = main
+  // The user has only paused time, or changed its speed.
   if (record.type === 'speed') return null
-  // The servers of a new branch start, and a run that was shared while time ran ends on any event.
-  const isArbitrary =
-    applied.world.perMille > 0 || record.type === 'boot' || record.type === 'clientBoot'
-  if (isArbitrary && (moment === null || (moment.isEnd && shown !== live))) return null
-  return moment === null && main.event <= (ranOn?.event ?? 0) ? null : main
+  // A run may end on any event while time runs, or while the servers of a new branch start.
+  const isAtEnd = moment === null || (moment.isEnd && shown !== live)
+  const isStart = record.type === 'boot' || record.type === 'clientBoot'
+  if (isAtEnd && (applied.world.perMille > 0 || isStart)) return null
+  // Next has made these events happen, on its way to a step.
+  if (moment === null && main.event <= (ranOn?.event ?? 0)) return null
+  return main
 }
