@@ -61,7 +61,7 @@ test('a person leaves their cluster for a fork, and comes back to it by a button
   expect(await raft.put('y', 'of the fork')).toMatchObject({ type: 'done' })
   await raft.untilConverged()
 
-  await debug.pressInDetails('Back to my cluster')
+  await debug.liveToOwn.click()
   await raft.until(({ servers }) => servers[0]?.values['x'] === 'of my cluster')
   // Time was still paused.
   await raft.play()

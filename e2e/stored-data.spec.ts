@@ -111,7 +111,7 @@ test('two tabs keep each other’s settings, folds, scenarios, branches and trac
       await tab.debug.openBranches()
       await tab.debug.rename('fork 1', `fork of ${cluster}`)
       await tab.disks.untilKept(`fork of ${cluster}`, cluster)
-      await tab.debug.pressInDetails('Back to my cluster')
+      await tab.debug.liveToOwn.click()
     }
   })
 

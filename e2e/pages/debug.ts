@@ -19,7 +19,7 @@ export class Debug {
   readonly firstName: Locator
   readonly secondName: Locator
   readonly differencesOnly: Locator
-  /** *Live*, where it leads from a run that the user didn't make to the own cluster. */
+  /** *Live*, where it leads from another branch to the own cluster. */
   readonly liveToOwn: Locator
   private readonly page: Page
 
@@ -36,7 +36,7 @@ export class Debug {
   }
 
   /** Presses a button of the time bar's details, and closes them again. */
-  async pressInDetails(name: 'Branch here' | 'Back to my cluster'): Promise<void> {
+  async pressInDetails(name: 'Branch here'): Promise<void> {
     const more = this.page.getByRole('button', { name: 'More time controls' })
     await more.click()
     await this.page

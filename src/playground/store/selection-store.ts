@@ -53,6 +53,10 @@ export interface ViewState {
   readonly compared: { readonly a: string; readonly b: string } | null
   /** The branch whose name the user is typing. */
   readonly renamedBranch: string | null
+  /** Whether the time bar shows single events and a lane for each server. */
+  readonly hasTimeDetails: boolean
+  /** Whether the field for an event's number takes the focus as soon as it is drawn. */
+  readonly wantsEventField: boolean
   /** The servers that the user has moved. All others are on the ring. */
   readonly moved: Readonly<Record<string, Spot>>
   /** The folds that are open. */
@@ -78,6 +82,8 @@ export function createViewStore(initial: Partial<ViewState>): ViewStore {
     stage: 'ring',
     compared: null,
     renamedBranch: null,
+    hasTimeDetails: false,
+    wantsEventField: false,
     moved: {},
     unfolded: [],
     theme: 'auto',

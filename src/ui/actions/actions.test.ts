@@ -316,8 +316,6 @@ describe('actions on time', () => {
     ['backToLesson', { isAway: true, hasLeftLesson: true }, null],
     ['backToLesson', { isAway: true }, 'No lesson was left.'],
     ['backToLesson', { hasLeftLesson: true }, 'No lesson was left.'],
-    ['backToOwn', { isAway: true }, null],
-    ['backToOwn', {}, 'Your cluster is shown.'],
     ['nextBranch', { branches: 2 }, null],
     ['nextBranch', {}, 'There is only one branch.'],
     ['stopRunning', { isBusy: true }, null],

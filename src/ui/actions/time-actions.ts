@@ -1,11 +1,11 @@
 import { grouped } from '../../core/explain/words'
 import { stepSpeed } from '../../runtime/cluster/speeds'
+import { listedBranches } from '../../playground/debug/branches/branch-relations'
 import type { Move } from '../../playground/debug/debugger'
 import { showMode } from '../../playground/store/navigate'
-import { backToOwn, type Stores } from '../parts/stores'
+import type { Stores } from '../parts/stores'
 import { plainKey, type Action, type ActionPage } from './action'
 import { goLive } from './playback/live'
-import { timeDetailsStore } from './playback/time-details-store'
 import { moveThroughRun } from './playback/use-move'
 import type { PlaybackEvent } from './playback/playback.machine'
 import { playbacks } from './playback/playbacks'
@@ -87,7 +87,7 @@ export const timeActions = {
   goToEvent: {
     label: 'Go to an event…',
     key: plainKey('G', 'go to an event by its number'),
-    run: () => timeDetailsStore.setState({ isOpen: true, wantsField: true }),
+    run: ({ viewStore }) => viewStore.setState({ hasTimeDetails: true, wantsEventField: true }),
   },
   firstError: {
     label: 'First error',
@@ -120,12 +120,6 @@ export const timeActions = {
     label: 'Back to the lesson',
     whyNot: ({ isAway, hasLeftLesson }) => (isAway && hasLeftLesson ? null : 'No lesson was left.'),
     run: ({ viewStore }) => showMode(viewStore, 'learn'),
-  },
-  backToOwn: {
-    label: 'Back to my cluster',
-    hint: 'Your cluster continues where you left it. This run stays as a branch.',
-    whyNot: ({ isAway }) => (isAway ? null : 'Your cluster is shown.'),
-    run: backToOwn,
   },
   nextBranch: {
     label: 'Next branch',
@@ -189,8 +183,9 @@ function whyNotPresenting({ isPresenting }: TimeSubject): string | null {
 }
 
 async function showNextBranch(page: ActionPage): Promise<void> {
-  const { branches, shown } = page.debugStore.getState()
-  const place = branches.findIndex(({ id }) => id === shown)
+  const state = page.debugStore.getState()
+  const branches = listedBranches(state)
+  const place = branches.findIndex(({ id }) => id === state.shown)
   const next = branches[(place + 1) % branches.length]
   if (next !== undefined) await showBranch(page, next.id)
 }

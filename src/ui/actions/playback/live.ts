@@ -4,17 +4,21 @@ import { backToOwn, leaveLink, type Stores } from '../../parts/stores'
 import { backToPresent } from './use-move'
 
 /**
- * Where *Live* leads. `present` is that of the servers that run, which after a breakpoint is its hit. `own` leaves a
- * run that the user didn't make, such as a link's or that of chaos, for the user's own cluster. A branch of the own
- * cluster is the user's work, so its present is as live as it gets: null.
+ * Where *Live* leads. From the past it leads to the `present` of the servers that run, which after a breakpoint is its
+ * hit. From the present of any other branch, and from a link's run, it leads to the user's `own` cluster. It is null in
+ * the present of the own cluster.
  */
 export type WayToLive = 'present' | 'own' | null
 
 export function wayToLive(state: DebugState): WayToLive {
   const { moment, shown, live, own } = state
-  const isOwnWork = rootOf(state, shown) === rootOf(state, own)
-  if (moment === null || isAtPause(state)) return isOwnWork ? null : 'own'
-  return live === own && !isOwnWork ? 'own' : 'present'
+  if (moment === null || isAtPause(state)) return shown === own ? null : 'own'
+  return live === own && !isOwnWork(state) ? 'own' : 'present'
+}
+
+/** Whether the shown branch is the own cluster's, or shares events with it. */
+export function isOwnWork(state: DebugState): boolean {
+  return rootOf(state, state.shown) === rootOf(state, state.own)
 }
 
 /** Goes the way to *Live*. Time runs on if only looking back had paused it. */

@@ -62,7 +62,9 @@ describe('what can be done, by name', () => {
   it('has the ways out of the past only there, and a stop only while something runs', () => {
     expect(words({ ...present, isPast: true }, 'branch here')).toEqual(['Branch here'])
     expect(words({ ...present, wayToLive: 'present' })).toContain('Live: back to the present')
-    expect(words({ ...present, isAway: true }, 'my')).toEqual(['Back to my cluster'])
+    expect(words({ ...present, wayToLive: 'own' }, 'back to my cluster')).toEqual([
+      'Live: back to the present',
+    ])
     expect(words({ ...present, isBusy: true })).toContain('Stop running')
     expect(words({ ...present, isBusy: true }, 'until')).toEqual([])
     expect(words({ ...present, branches: 2 })).toContain('Next branch')

@@ -1,7 +1,7 @@
 import type { DebugState } from '../../../playground/debug/debugger'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { ActionButton } from '../../actions/ActionButton'
-import { wayToLive } from '../../actions/playback/live'
+import { isOwnWork, wayToLive } from '../../actions/playback/live'
 import { usePlayback } from '../../actions/playback/use-playback'
 import { isPast as isPastShown } from '../../actions/playback/use-shown'
 import { timeActions } from '../../actions/time-actions'
@@ -17,9 +17,8 @@ export function LiveButton() {
   const { perform } = usePerform('notice')
   const offer = useTimeOffer(timeActions.live)
   const { state, isReplaying } = usePlayback()
-  const { way, work, isPast, branch } = useFrameStore(useStores().debugStore, placeOf)
+  const { way, work, isPast, note } = useFrameStore(useStores().debugStore, placeOf)
   const status = work !== null ? 'working' : !isPast ? state : isReplaying ? 'replaying' : 'past'
-  const note = way === 'own' ? 'to my cluster' : branch
   return (
     <div className={styles.live} data-testid="playback" data-state={status}>
       {way === null || work !== null ? (
@@ -48,8 +47,16 @@ function placeOf(state: DebugState) {
     way: wayToLive(state),
     work: state.work?.what ?? null,
     isPast: isPastShown(state),
-    branch: state.shown === state.own ? null : shownBranch(state).name,
+    note: noteOf(state),
   }
+}
+
+/** Names a branch that the user has made, because nothing else on the screen does. */
+function noteOf(state: DebugState): string | null {
+  if (state.shown === state.own) return null
+  const { name } = shownBranch(state)
+  if (wayToLive(state) !== 'own') return name
+  return isOwnWork(state) ? `leaves ${name}` : 'to my cluster'
 }
 
 const stateWords = {

@@ -1,10 +1,12 @@
 import { speed } from '../../../core/explain/words'
+import type { DebugState } from '../../../playground/debug/debugger'
+import { storyOf } from '../../../playground/debug/story/story'
+import { shownBranch } from '../../../playground/store/debug-store'
 import { speeds } from '../../../runtime/cluster/speeds'
 import type { Action } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
 import { usePlayback } from '../../actions/playback/use-playback'
 import { isPast as isPastShown } from '../../actions/playback/use-shown'
-import { useStoryMoves } from '../../actions/playback/use-story-moves'
 import { playbackPart, type TimeSubject } from '../../actions/subjects'
 import { timeActions } from '../../actions/time-actions'
 import { usePerform } from '../../actions/use-perform'
@@ -18,7 +20,7 @@ import { TransportIcon } from './TransportIcon'
 
 /** Back, Play and Next. */
 export function StoryButtons() {
-  const { hasNext } = useStoryMoves()
+  const hasNext = useFrameStore(useStores().debugStore, hasNextStep)
   return (
     <>
       <MoveButton to="previousStep" />
@@ -26,6 +28,13 @@ export function StoryButtons() {
       <MoveButton to="nextStep" isAtEnd={!hasNext} />
     </>
   )
+}
+
+/** The live branch always has a next step, because it can run on. */
+function hasNextStep(state: DebugState): boolean {
+  if (state.shown === state.live) return true
+  const { timeline, length } = shownBranch(state)
+  return (storyOf(timeline).at(-1)?.event ?? 0) > (state.moment?.event ?? length)
 }
 
 interface MoveButtonProps {

@@ -1,8 +1,6 @@
 import { useEffect } from 'react'
 
 import { lookAtEvent } from '../../../playground/store/selection-store'
-import { wayToLive } from '../../actions/playback/live'
-import { timeDetailsStore } from '../../actions/playback/time-details-store'
 import { useShown } from '../../actions/playback/use-shown'
 import { timeActions } from '../../actions/time-actions'
 import { useKeptWords } from '../../controls/time/KeptLine'
@@ -31,7 +29,6 @@ export function TimeDetails() {
         <InspectButton />
         <WayButton action={timeActions.fork} />
         <WayButton action={timeActions.firstError} />
-        <OwnButton />
         <BranchName />
       </div>
       <Timeline />
@@ -41,15 +38,15 @@ export function TimeDetails() {
 
 /** The number of the shown event. The user can type another one to go there. */
 function EventField() {
-  const { cluster } = useStores()
+  const { cluster, viewStore } = useStores()
   const { run } = useRequest('notice')
   const event = useShown(250).event
-  const wantsField = useFrameStore(timeDetailsStore, (state) => state.wantsField)
+  const wantsField = useFrameStore(viewStore, (state) => state.wantsEventField)
   useEffect(() => {
     if (!wantsField) return
     document.getElementById('go-to-event')?.focus()
-    timeDetailsStore.setState({ wantsField: false })
-  }, [wantsField])
+    viewStore.setState({ wantsEventField: false })
+  }, [wantsField, viewStore])
   return (
     <>
       <span className={styles.of}>event</span>
@@ -76,12 +73,6 @@ function InspectButton() {
       Inspect the event
     </button>
   )
-}
-
-/** *Live* doesn't leave a branch that the user has made, so this does. */
-function OwnButton() {
-  const way = useFrameStore(useStores().debugStore, wayToLive)
-  return way === 'own' ? null : <WayButton action={timeActions.backToOwn} />
 }
 
 function BranchName() {

@@ -1,4 +1,3 @@
-import { timeDetailsStore } from '../../actions/playback/time-details-store'
 import { usePlayback } from '../../actions/playback/use-playback'
 import { timeActions } from '../../actions/time-actions'
 import { LiveButton } from '../../controls/time/LiveButton'
@@ -10,6 +9,7 @@ import { TransportIcon } from '../../controls/time/TransportIcon'
 import { useFollowTime } from '../../controls/time/use-follow-time'
 import { useReplay } from '../../controls/time/use-replay'
 import { Region, lazy } from '../../parts/Region'
+import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 
 const RuleBand = lazy(async () => ({ default: (await import('../debugger/RuleBand')).RuleBand }))
@@ -18,7 +18,8 @@ const TimeDetails = lazy(async () => ({ default: (await import('./TimeDetails'))
 
 /** The time bar: Back, Play and Next, the sentence about the shown moment, *Live*, and the story as a line. */
 export function Transport({ size = 'usual' }: { readonly size?: 'usual' | 'present' }) {
-  const isOpen = useFrameStore(timeDetailsStore, (state) => state.isOpen)
+  const { viewStore } = useStores()
+  const isOpen = useFrameStore(viewStore, (state) => state.hasTimeDetails)
   return (
     <footer className={styles.bar} aria-label="Time" data-size={size}>
       <Followers />
@@ -41,7 +42,7 @@ export function Transport({ size = 'usual' }: { readonly size?: 'usual' | 'prese
             aria-label="More time controls"
             aria-expanded={isOpen}
             title="Single events, branches, and a lane for each server"
-            onClick={() => timeDetailsStore.setState({ isOpen: !isOpen })}
+            onClick={() => viewStore.setState({ hasTimeDetails: !isOpen })}
           >
             <TransportIcon name="more" />
           </button>

@@ -14,7 +14,6 @@ import { StoresContext, openStores, type Stores } from '../../parts/stores'
 import { foldsOf, foldedPosition } from '../../controls/time/timeline-view'
 import '../../parts/tokens.css'
 import { Transport } from './Transport'
-import { timeDetailsStore } from '../../actions/playback/time-details-store'
 import { useShortcuts } from '../../actions/use-shortcuts'
 
 let root: Root
@@ -42,7 +41,7 @@ async function open(width: number, height: number): Promise<void> {
   root.render(createElement(StoresContext, { value: stores }, createElement(Page)))
   await stores.cluster.request({ type: 'timeout', server: s1, timer: 'election' })
   for (let i = 0; i < 30; i++) await stores.cluster.request({ type: 'step' })
-  timeDetailsStore.setState({ isOpen: true })
+  stores.viewStore.setState({ hasTimeDetails: true })
   await patiently(() => expect(slider()).not.toBeNull())
   await patiently(() => expect(pill()).toBe('paused'))
 }

@@ -3,6 +3,7 @@ import { createElement } from 'react'
 import { beforeEach, describe, expect, it } from 'vitest'
 
 import { s1, s2 } from '../../../core/server/testing/servers'
+import { newWorld } from '../../../core/world/new-world'
 import { plainHeader } from '../../../core/world/testing/header'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
 import { shownBranch } from '../../../playground/store/debug-store'
@@ -133,14 +134,35 @@ describe('the time bar', () => {
     expect([moment(), document.activeElement?.getAttribute('aria-label')]).toEqual([null, 'Play'])
   })
 
-  it('stays on a branch that the user has made, and names it', async () => {
+  it('leads to the present of a branch that the user has made, and from there to the own cluster', async () => {
     await stores.cluster.goTo(12)
     await stores.cluster.fork()
-    const { live, branches } = stores.cluster.state()
+    const { live, own } = stores.cluster.state()
     await stores.cluster.goTo(10)
     await stores.press('Live')
-    await seesTexts('[data-testid=playback]', [`Paused ${branches[1]?.name}`])
+    await seesTexts('[data-testid=playback]', ['Live leaves fork 1'])
     expect(stores.cluster.state()).toMatchObject({ live, shown: live, moment: null })
+    await stores.press('Live')
+    await seesTexts('[data-testid=playback]', ['Paused'])
+    expect(stores.cluster.state()).toMatchObject({ live: own, shown: own, moment: null })
+    await stores.user.keyboard('b')
+    await becomes(() => stores.cluster.state().shown, live)
+  })
+
+  it('leaves out a lesson that was only watched when B shows the next branch', async () => {
+    const { cluster } = stores
+    await cluster.byLesson(() => cluster.load(newWorld({ ...plainHeader, run: 'lesson' })))
+    await cluster.backToOwn()
+    await cluster.goTo(12)
+    await cluster.fork()
+    await cluster.backToOwn()
+    expect(cluster.state().branches.map(({ isWatched }) => isWatched === true)).toEqual([
+      false,
+      true,
+      false,
+    ])
+    await stores.user.keyboard('b')
+    await becomes(() => shownBranch(cluster.state()).name, 'fork 1')
   })
 
   it('says that it runs on, until Space stops it', async () => {
