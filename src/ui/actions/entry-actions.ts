@@ -21,9 +21,11 @@ export const entryActions = {
     label: 'Will it survive?',
     whyNot: ({ slot, index }) =>
       entryAt(logOf(slot), index) === undefined ? `${slot.id} has no entry ${index}.` : null,
-    run: async ({ cluster }, { world, slot, index, showFate }) => {
+    run: async ({ cluster, clusterStore }, { world, slot, index, showFate }) => {
       const entry = entryAt(logOf(slot), index)
-      if (entry !== undefined) await showFate(cluster, { index, term: entry.term }, world.count)
+      // A panel keeps its world through heartbeats, so that world's event may be long gone.
+      const { count } = clusterStore.getState().world ?? world
+      if (entry !== undefined) await showFate(cluster, { index, term: entry.term }, count)
     },
   },
 } satisfies Readonly<Record<string, Action<EntrySubject>>>

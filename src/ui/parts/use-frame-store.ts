@@ -52,8 +52,8 @@ interface Frames {
 
 const framesOf = new WeakMap<object, Map<number, Frames>>()
 
-/** All subscribers with the same store and rate share one animation frame. */
-function onFrame<S>(store: StoreApi<S>, restMs: number, listener: () => void): () => void {
+/** Follows a store without rendering. All subscribers with the same store and rate share one animation frame. */
+export function onFrame<S>(store: StoreApi<S>, restMs: number, listener: () => void): () => void {
   const byRest = framesOf.get(store) ?? new Map<number, Frames>()
   framesOf.set(store, byRest)
   const frames = byRest.get(restMs) ?? startFrames(store, restMs)

@@ -48,14 +48,16 @@ export function listedBranches({
 }
 
 /** A branch and its forks, in the order in which they left it. */
-export interface BranchNode {
-  readonly branch: Branch
-  readonly children: readonly BranchNode[]
+export interface BranchNode<B = Branch> {
+  readonly branch: B
+  readonly children: readonly BranchNode<B>[]
 }
 
 /** The branches without a parent, each with all its descendants. */
-export function treeOf(branches: readonly Branch[]): readonly BranchNode[] {
-  const below = (parent: string | null): readonly BranchNode[] =>
+export function treeOf<B extends Pick<Branch, 'id' | 'parent'>>(
+  branches: readonly B[],
+): readonly BranchNode<B>[] {
+  const below = (parent: string | null): readonly BranchNode<B>[] =>
     branches
       .filter((branch) => (branch.parent?.branch ?? null) === parent)
       .toSorted((a, b) => (a.parent?.event ?? 0) - (b.parent?.event ?? 0))

@@ -28,18 +28,18 @@ export function useLogsWorld(): { readonly world: World | null; readonly isBusy:
   return { world, isBusy: drawn.isBusy && !isStill }
 }
 
-/** Returns a function that keeps returning one world while the logs look the same, as they do after a heartbeat. */
-export function steadyWorlds(): (world: World | null) => World | null {
+/** Returns a function that keeps returning one world while its parts are the same, as they are after a heartbeat. */
+export function steadyWorlds(partsOf = drawnParts): (world: World | null) => World | null {
   let last: { readonly world: World | null; readonly parts: readonly unknown[] } | undefined
   return (world) => {
-    const parts = world === null ? [] : drawnParts(world)
+    const parts = world === null ? [] : partsOf(world)
     if (last === undefined || !shallow(last.parts, parts)) last = { world, parts }
     return last.world
   }
 }
 
 /** Everything that the logs draw or tell of a world. */
-function drawnParts(world: World): readonly unknown[] {
+export function drawnParts(world: World): readonly unknown[] {
   const servers = Object.values(world.servers).flatMap((slot): unknown[] => {
     const { server, disk } = slot
     const stored = [slot.id, slot.status, slot.fault, disk.log, disk.snapshot]

@@ -132,7 +132,6 @@ export function replayWords(
       event: null,
     }
   }
-  const hashes = audit === null ? '' : `: ${count(audit.hashesCompared, 'hash', 'hashes')}`
   const detail = 'Replaying the recording gives the same states as the servers had.'
-  return { state: 'ok', text: `replay matches${hashes}`, detail, event: null }
+  return { state: 'ok', text: 'replay matches', detail, event: null }
 }

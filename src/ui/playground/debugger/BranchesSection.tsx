@@ -6,6 +6,7 @@ import {
   treeOf,
   type BranchNode,
 } from '../../../playground/debug/branches/branch-relations'
+import type { Branch } from '../../../playground/debug/debugger'
 import { count } from '../../../core/explain/words'
 import { offerOf } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
@@ -14,6 +15,7 @@ import { usePerform } from '../../actions/use-perform'
 import controls from '../../parts/Controls.module.css'
 import { Section } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
+import { useDataStore } from '../../parts/use-data-store'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { BranchActions, BranchName } from './BranchActions'
 import styles from './BranchesSection.module.css'
@@ -21,6 +23,13 @@ import { KeptBranches, KeptLimit } from './KeptBranches'
 
 /** How often the lengths of branches are updated, in milliseconds. */
 const restMs = 500
+
+/** What the tree shows of a branch, apart from its length, which grows with every heartbeat. */
+type Outline = Pick<Branch, 'id' | 'name' | 'parent' | 'divergence'>
+
+function outlineOf({ id, name, parent, divergence }: Branch): Outline {
+  return { id, name, parent, divergence }
+}
 
 /** The tree of branches, with the actions for each. */
 export function BranchesSection() {
@@ -34,7 +43,7 @@ export function BranchesSection() {
   )
   const setRenamed = (renamedBranch: string | null) => viewStore.setState({ renamedBranch })
   const { perform } = usePerform('notice')
-  const branches = useFrameStore(debugStore, listedBranches, restMs)
+  const branches = useDataStore(debugStore, (state) => listedBranches(state).map(outlineOf))
   const shown = useFrameStore(debugStore, (state) => state.shown)
   const live = useFrameStore(debugStore, (state) => state.live)
 
@@ -100,7 +109,7 @@ interface Tree {
 }
 
 /** A branch, and below it the branches that were forked from it. */
-function BranchItem({ node, tree }: { readonly node: BranchNode; readonly tree: Tree }) {
+function BranchItem({ node, tree }: { readonly node: BranchNode<Outline>; readonly tree: Tree }) {
   const { id, name, divergence } = node.branch
   return (
     <li data-branch={id}>
@@ -128,13 +137,13 @@ function BranchItem({ node, tree }: { readonly node: BranchNode; readonly tree: 
 }
 
 interface BranchButtonProps {
-  readonly branch: BranchNode['branch']
+  readonly branch: Outline
   readonly tree: Tree
 }
 
 /** Opens the actions of a branch. A double-click or F2 renames it. */
 function BranchButton({ branch, tree }: BranchButtonProps) {
-  const { id, name, parent, length } = branch
+  const { id, name, parent } = branch
   const from = parent === null ? '' : `from event ${parent.event}, `
   return (
     <button
@@ -155,12 +164,21 @@ function BranchButton({ branch, tree }: BranchButtonProps) {
       <b>{name}</b>
       <span>
         {from}
-        {count(length, 'event')}
+        <BranchLength id={id} />
       </span>
       {id === tree.shown && <em>shown</em>}
       {id === tree.live && <em>live</em>}
     </button>
   )
+}
+
+function BranchLength({ id }: { readonly id: string }) {
+  const length = useFrameStore(
+    useStores().debugStore,
+    ({ branches }) => branches.find((branch) => branch.id === id)?.length ?? 0,
+    restMs,
+  )
+  return count(length, 'event')
 }
 
 /** The up and down keys move between branches, and skip their action buttons. */

@@ -6,16 +6,20 @@ import { useStores } from '../../parts/stores'
 import { useFrameStore, usePolled } from '../../parts/use-frame-store'
 import { lastRequestOf } from '../../picture/commands/client-requests'
 import { answerText, requestText } from '../../picture/commands/client-texts'
+import { panelRestMs } from './use-steady-world'
 
 const most = 12
 
 /** One client: the server that it takes for the leader, and its pending commands. */
 export function ClientPanel({ id }: { readonly id: string }) {
   const { cluster, clusterStore } = useStores()
-  const world = usePolled(() => clusterStore.getState().world, 120)
-  const client = world?.clients[id]
+  const { client, now } = usePolled(() => {
+    const shown = clusterStore.getState().world?.clients[id]
+    // Only a request that waits shows the time.
+    const isWaiting = shown !== undefined && shown.pending.length > 0
+    return { client: shown, now: isWaiting ? cluster.worldNow() : 0 }
+  }, panelRestMs)
   if (client === undefined) return <ScenarioClient id={id} />
-  const now = cluster.worldNow()
   const { pending } = client
   return (
     <>

@@ -21,8 +21,7 @@ import { entryWords } from '../../picture/logs/entry-words'
 import panel from '../../parts/Panel.module.css'
 import { Section, Fields, PanelHead } from '../../parts/Section'
 import { tintOf } from '../../parts/server-view'
-import { useStores } from '../../parts/stores'
-import { usePolled } from '../../parts/use-frame-store'
+import { useSteadyWorld } from './use-steady-world'
 
 /** One log entry: its command and client, which servers have it, and whether it can still be lost. */
 export function EntryPanel({
@@ -32,9 +31,8 @@ export function EntryPanel({
   readonly server: ServerId
   readonly index: LogIndex
 }) {
-  const { clusterStore } = useStores()
   const { perform } = usePerform('notice')
-  const world = usePolled(() => clusterStore.getState().world, 120)
+  const world = useSteadyWorld()
   const slot = world?.servers[server]
   if (world === null || slot === undefined) return <PanelHead title={`Index ${index}`} />
   const entry = entryAt(logOf(slot), index)

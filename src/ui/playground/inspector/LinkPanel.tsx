@@ -13,12 +13,12 @@ import { Section, PanelHead, Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { usePolled } from '../../parts/use-frame-store'
 import { RuleDials } from '../sandbox/RuleDials'
+import { panelRestMs, useSteadyWorld } from './use-steady-world'
 
 /** The link between two peers, with settings for each direction. */
 export function LinkPanel({ a, b }: { readonly a: Peer; readonly b: Peer }) {
-  const { clusterStore } = useStores()
   const { perform, send, problem } = usePerform()
-  const world = usePolled(() => clusterStore.getState().world, 120)
+  const world = useSteadyWorld()
   if (world === null) return null
   const { links } = world
   const cuts = [isCut(links, a, b), isCut(links, b, a)]
@@ -39,12 +39,21 @@ export function LinkPanel({ a, b }: { readonly a: Peer; readonly b: Peer }) {
         />
       </div>
       <Problem text={problem} />
-      <p className={panel.why}>{inFlight(world, a, b)}</p>
+      <InFlightCount a={a} b={b} />
       {both.map(([from, to]) => (
         <LinkDirection key={from} from={from} to={to} world={world} perform={perform} send={send} />
       ))}
     </>
   )
+}
+
+function InFlightCount({ a, b }: { readonly a: Peer; readonly b: Peer }) {
+  const { clusterStore } = useStores()
+  const text = usePolled(() => {
+    const { world } = clusterStore.getState()
+    return world === null ? '' : inFlight(world, a, b)
+  }, panelRestMs)
+  return <p className={panel.why}>{text}</p>
 }
 
 function stateOf([there, back]: readonly boolean[]): string {

@@ -25,21 +25,20 @@ import { HealthSection } from './HealthSection'
 import { MoreActions, ServerActions } from './ServerActions'
 import { LeaderSection, ConfigurationSection, ValuesSection, VotesSection } from './ServerSections'
 import { electionTimerText, ms, serverWhy } from './server-words'
+import { panelRestMs, useSteadyWorld } from './use-steady-world'
 
 /** One server: its state as in Figure 2, persistent and volatile parts apart, and its real database. */
 export function ServerPanel({ id }: { readonly id: ServerId }) {
-  const { cluster, clusterStore, debugStore } = useStores()
+  const { debugStore } = useStores()
   const { perform, send, problem } = usePerform()
   const isPast = useFrameStore(debugStore, ({ moment }) => moment !== null)
   const isOut = useFrameStore(windowsStore, ({ servers }) => servers.includes(id))
-  const world = usePolled(() => clusterStore.getState().world, 120)
+  const world = useSteadyWorld()
   const slot = world?.servers[id]
   if (world === null || slot === undefined) {
     return <PanelHead title={id}>is not in this cluster</PanelHead>
   }
   const { server } = slot
-  const own = ownTime(slot.clock, micros(Math.floor(cluster.worldNow())))
-  const role = server?.raft.role
   return (
     <>
       <PanelHeadOf world={world} slot={slot} />
@@ -56,6 +55,26 @@ export function ServerPanel({ id }: { readonly id: ServerId }) {
       <Section title="On disk" note="survives a crash">
         <Fields of={durableFields(slot)} />
       </Section>
+      <MemorySections id={id} />
+      <ConfigurationSection world={world} slot={slot} />
+      {server !== null && <ValuesSection values={server.store.values} />}
+      <DiskSection slot={slot} perform={perform} />
+      {!isPast && <HealthSection id={id} />}
+    </>
+  )
+}
+
+/** The volatile state. It has the timers, which count down, so it renders more often than the rest of the panel. */
+function MemorySections({ id }: { readonly id: ServerId }) {
+  const { cluster, clusterStore } = useStores()
+  const world = usePolled(() => clusterStore.getState().world, panelRestMs)
+  const slot = world?.servers[id]
+  if (slot === undefined) return null
+  const { server } = slot
+  const own = ownTime(slot.clock, micros(Math.floor(cluster.worldNow())))
+  const role = server?.raft.role
+  return (
+    <>
       <Section title="In memory" note="lost in a crash">
         {server === null ? (
           <p className={panel.note}>Nothing: the server is not running.</p>
@@ -66,10 +85,6 @@ export function ServerPanel({ id }: { readonly id: ServerId }) {
       {role?.type === 'leader' && server !== null && (
         <LeaderSection raft={server.raft} role={role} own={own} />
       )}
-      <ConfigurationSection world={world} slot={slot} />
-      {server !== null && <ValuesSection values={server.store.values} />}
-      <DiskSection slot={slot} perform={perform} />
-      {!isPast && <HealthSection id={id} />}
     </>
   )
 }

@@ -3,7 +3,7 @@ import { lookAtEvent, type Selection } from '../../../playground/store/selection
 import panel from '../../parts/Panel.module.css'
 import { Section } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
-import { usePolled } from '../../parts/use-frame-store'
+import { useDataStore } from '../../parts/use-data-store'
 import { useRequest } from '../../parts/use-request'
 import { EventList } from './EventList'
 import { eventRows, isAbout } from './event-rows'
@@ -15,8 +15,9 @@ export function EventsAt({ selection }: { readonly selection: Selection }) {
   const { cluster, clusterStore, viewStore } = useStores()
   const { run } = useRequest('notice')
   const show = (event: number) => cluster.goTo(event).then(() => lookAtEvent(viewStore, event))
-  const rows = usePolled(
-    () => eventRows(clusterStore.getState().recent, isAbout(selection), most),
+  const rows = useDataStore(
+    clusterStore,
+    ({ recent }) => eventRows(recent, isAbout(selection), most),
     250,
   )
   if (selection.type === 'message' || selection.type === 'event') return null
