@@ -53,10 +53,7 @@ test.describe('a phone', () => {
     await expect(view.roles('candidate')).toHaveCount(2)
 
     expect(await view.cutOffWords()).toEqual([])
-    // The name of a log is as high as its row. A finger selects the same server by its disc.
-    const namesOfLogs = Array<unknown>(5).fill(expect.stringMatching(/^S\d, \w+, commit 0: /))
-    expect(await view.smallTargets(44)).toEqual(namesOfLogs)
-    expect(await view.smallTargets(24)).toEqual([])
+    expect(await view.smallTargets(44)).toEqual([])
     await view.expectNoScroll()
   })
 })

@@ -4,6 +4,7 @@ import { entryAt, lastIndex, logIndex, type Entry } from '../../../core/raft/ind
 import { RoleGlyph } from '../../parts/RoleGlyph'
 import type { PictureSpec } from '../../parts/picture-context'
 import { roleWords } from '../../parts/server-view'
+import { useMedia } from '../../parts/use-media'
 import { EntryCell } from './EntryCell'
 import { LogCell, type LogCellProps } from './LogCell'
 import styles from './LogGrid.module.css'
@@ -87,6 +88,7 @@ export function LogRow(props: LogRowProps) {
   )
 }
 
+/** A row is too low for a finger. So on a touch screen the name is only text, and the disc selects the server. */
 function RowName({ row, grid, spec: { parts } }: LogRowProps) {
   const hasRole = parts.has('roles') || row.status === 'down'
   const progress = parts.has('commit') ? progressText(row) : ''
@@ -97,17 +99,29 @@ function RowName({ row, grid, spec: { parts } }: LogRowProps) {
     !parts.has('ring') && parts.has('terms') && term,
     progress,
   ]
-  return (
-    <button
-      type="button"
-      tabIndex={-1}
-      data-row={row.id}
-      aria-label={words.filter(Boolean).join(', ')}
-      title={progress}
-    >
+  const label = words.filter(Boolean).join(', ')
+  const isTouch = useMedia('(pointer: coarse)')
+  const name = (
+    <>
       {row.id}
       {hasRole && row.role !== 'follower' && <RoleGlyph role={row.role} />}
       {grid.content.head === 'term' && <small>{term}</small>}
+    </>
+  )
+  return isTouch && parts.has('ring') ? (
+    <span className={styles.name} role="img" aria-label={label}>
+      {name}
+    </span>
+  ) : (
+    <button
+      type="button"
+      className={styles.name}
+      tabIndex={-1}
+      data-row={row.id}
+      aria-label={label}
+      title={progress}
+    >
+      {name}
     </button>
   )
 }
