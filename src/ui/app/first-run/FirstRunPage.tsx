@@ -24,11 +24,13 @@ export function FirstRunPage({ firstRun }: { readonly firstRun: FirstRun | null 
         <HeroStage />
       </div>
       <div className={styles.words}>
-        <p className={styles.purpose}>Raft keeps servers in agreement, even when some fail.</p>
-        <h1>
-          <span>Five servers {leader !== null && 'keep one log.'}</span>{' '}
-          <span>{leader === null ? 'elect a leader…' : `${leader} leads. Crash it.`}</span>
-        </h1>
+        <div className={styles.heading}>
+          <p className={styles.purpose}>Raft keeps servers in agreement, even when some fail.</p>
+          <h1>
+            <span>Five servers {leader !== null && 'keep one log.'}</span>{' '}
+            <span>{leader === null ? 'elect a leader…' : `${leader} leads. Crash it.`}</span>
+          </h1>
+        </div>
         <button
           type="button"
           className={`btn ink ${styles.crash}`}
