@@ -36,8 +36,9 @@ export function useFollow(isLive: boolean, news: unknown): Follow {
   }, [isLive, isHeld, news])
   const paneProps: Follow['paneProps'] = {
     ref,
-    onScroll({ currentTarget: { scrollHeight, scrollTop, clientHeight } }) {
-      hasScrolledAway.current = scrollHeight - scrollTop - clientHeight > 2 * margin
+    onScroll({ currentTarget: pane }) {
+      const end = pane.querySelector('ol')?.getBoundingClientRect().bottom ?? 0
+      hasScrolledAway.current = end - pane.getBoundingClientRect().bottom > 2 * margin
     },
     onPointerEnter: ({ pointerType }) => setInside(pointerType === 'mouse'),
     onPointerLeave: () => setInside(false),
@@ -55,4 +56,18 @@ export function reveal(pane: Element, row: Element | null): void {
   const above = inner.top - around - outer.top
   const below = inner.bottom + around - outer.bottom
   pane.scrollTop += Math.min(above, Math.max(0, below))
+  passCutRow(pane, row)
+}
+
+/** Scrolls past a row that the pane's upper edge cuts. The style sheet leaves room for that after the last row. */
+function passCutRow(pane: Element, revealed: Element): void {
+  const edge = pane.getBoundingClientRect().top
+  for (const row of revealed.parentElement?.children ?? []) {
+    if (row === revealed) return
+    const { top, bottom } = row.getBoundingClientRect()
+    if (top < edge - 0.5 && bottom > edge) {
+      pane.scrollTop += bottom - edge
+      return
+    }
+  }
 }
