@@ -47,7 +47,7 @@ export function Embed(options: EmbedOptions) {
 }
 
 function FramedLink({ link }: { readonly link: LinkPage }) {
-  const { problem } = useLink(link, false)
+  const { problem } = useLink(link)
   if (problem !== null) return <FramedProblem text={problem} />
   return <p className={styles.problem}>Opening the link…</p>
 }

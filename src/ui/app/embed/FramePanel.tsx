@@ -4,6 +4,7 @@ import { Icon } from '../../parts/Icon'
 import { useMedia } from '../../parts/use-media'
 import { Slide, type SlideContent } from '../../picture/slide/Slide'
 import { SafetyVerdict } from '../../picture/verdicts/Verdicts'
+import { LinkTitle } from '../../playground/sharing/LinkTitle'
 import styles from './Embed.module.css'
 import type { EmbedOptions } from './embed-options'
 import { useCommands, useRest, type FramePlayer } from './use-frame'
@@ -48,7 +49,12 @@ export function FramePanel({ options, player, content, pages, button, children }
     if (shown === 'Logs' || wanted === 'logs') return 'logs'
     return wanted === 'both' && fitsBoth ? 'both' : 'ring'
   }
-  const verdict = <div className={styles.verdict}>{content.still == null && <SafetyVerdict />}</div>
+  const verdict = (
+    <div className={styles.verdict}>
+      <LinkTitle className={styles.linkTitle} />
+      {content.still == null && <SafetyVerdict />}
+    </div>
+  )
   const { isPlaying, toggle } = button ?? {
     isPlaying: player.isPlaying,
     toggle: () => (player.isPlaying ? player.pause() : player.play()),

@@ -158,6 +158,12 @@ describe('a run in a frame', () => {
     await frame.reports({ storyStep: 2 })
   })
 
+  it('has the title of its link beside the verdict, and in no notice', async () => {
+    const frame = await openFrame(`${scenarioLink(election)}&title=Hi&note=S2%20wins.`)
+    await waitFor(() => expect(textOf(find('main [data-link-title]'))).toBe('Hi S2 wins.'))
+    expect(frame.clusterStore.getState().notices).toEqual([])
+  })
+
   it('goes from event to event for the page around it', async () => {
     const frame = await openFrame('#/debug', { scenario: election })
     await frame.cluster.caughtUp()

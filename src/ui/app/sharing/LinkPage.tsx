@@ -13,7 +13,7 @@ import { openLink } from './open-link'
 /** Opens a link. Until its run is ready, the page shows only the progress, or why the link can't be opened. */
 export function LinkPage({ link }: { readonly link: Link }) {
   const { viewStore } = useStores()
-  const { done, problem } = useLink(link, true)
+  const { done, problem } = useLink(link)
   const title = problem === null ? 'Opening the link…' : 'This link could not be opened.'
   useSpoken(problem === null ? title : '')
   return (
@@ -44,16 +44,15 @@ interface LinkState {
   readonly problem: string | null
 }
 
-/** `hasPanels` is false in a frame. */
-export function useLink({ kind, link }: Link, hasPanels: boolean): LinkState {
+export function useLink({ kind, link }: Link): LinkState {
   const stores = useStores()
   const [state, setState] = useState<LinkState>({ done: null, problem: null })
   useEffect(() => {
     const onProgress = (done: number) =>
       setState((before) => ({ done: Math.max(done, before.done ?? 0), problem: null }))
-    openLink({ page: 'link', kind, link }, stores, onProgress, hasPanels).catch((error: unknown) =>
+    openLink({ page: 'link', kind, link }, stores, onProgress).catch((error: unknown) =>
       setState({ done: null, problem: problemText(error) }),
     )
-  }, [kind, link, stores, hasPanels])
+  }, [kind, link, stores])
   return state
 }

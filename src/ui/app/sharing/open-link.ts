@@ -16,7 +16,6 @@ export async function openLink(
   route: LinkPage,
   stores: Stores,
   onProgress: (done: number) => void,
-  hasPanels: boolean,
 ): Promise<void> {
   const { cluster, clusterStore, viewStore } = stores
   const page = await load(route, stores, onProgress)
@@ -25,9 +24,9 @@ export async function openLink(
     navigate(viewStore, page)
     const { title, note } = wordsIn(route.link)
     const words = [title, note].filter((text) => text !== null).join(': ')
-    // Where the story is listed, these words stand above it.
-    const hasStory = hasPanels && !now.isPresenting && page.page === 'debug' && page.link !== null
-    if (words !== '' && !hasStory) addNotice(clusterStore, words, 'info')
+    // A page that keeps the link's address shows these words itself, in `LinkTitle`.
+    const isKept = page.page === 'debug' && page.link !== null
+    if (words !== '' && !isKept) addNotice(clusterStore, words, 'info')
     // The file may have been a history.
     viewStore.setState({ dialog })
   }

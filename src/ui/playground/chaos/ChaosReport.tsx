@@ -5,6 +5,7 @@ import { fileNameOf, writeRunFile } from '../../../playground/debug/recording/ru
 import { inSlices } from '../../../playground/debug/recording/in-slices'
 import { eventAt } from '../../../playground/debug/timeline/milestones'
 import { count, grouped } from '../../../core/explain/words'
+import { chaosStoreOf } from '../../../playground/store/chaos-store'
 import { shownBranch } from '../../../playground/store/debug-store'
 import controls from '../../parts/Controls.module.css'
 import { CopyLink } from '../../parts/CopyLink'
@@ -20,10 +21,9 @@ import { addLane } from '../../controls/time/ExtraLanes'
 import styles from './Chaos.module.css'
 import { ChaosLane } from './ChaosLane'
 
-addLane('chaos', ChaosLane)
-
 /** What chaos is doing, or its verdict. */
 export function ChaosReport({ report }: { readonly report: ChaosProgress | ChaosResult }) {
+  useChaosLane()
   const card = useRef<HTMLDivElement>(null)
   const verdict = 'verdict' in report ? report.verdict : null
   useEffect(() => {
@@ -34,6 +34,41 @@ export function ChaosReport({ report }: { readonly report: ChaosProgress | Chaos
       {'verdict' in report ? <Result result={report} /> : <Progress progress={report} />}
     </div>
   )
+}
+
+/** The same in one paragraph, for Present, while the branch of the chaos run is shown. */
+export function ChaosSummary() {
+  const { cluster, debugStore } = useStores()
+  const report = useFrameStore(chaosStoreOf(cluster), (state) => state.report)
+  const shown = useFrameStore(debugStore, (state) => state.shown)
+  const isShown = report !== null && [shown, ''].includes(report.branch)
+  const result = isShown && 'verdict' in report ? report : null
+  useChaosLane()
+  useSpoken(result === null ? '' : spokenResult(result))
+  if (!isShown) return null
+  return (
+    <p className={styles.summary} data-verdict={result?.verdict} data-testid="chaos-summary">
+      {'verdict' in report ? (
+        <>
+          <b>
+            <Icon name={icons[report.verdict]} /> Chaos: {titles[report.verdict]}.
+          </b>{' '}
+          {report.reason}
+        </>
+      ) : (
+        `Chaos: ${report.faults.length} of ${count(report.plannedFaults, 'fault')}`
+      )}
+    </p>
+  )
+}
+
+/** A lane makes the time bar follow every event, so it is added only once there is a report. */
+function useChaosLane(): void {
+  useEffect(() => addLane('chaos', ChaosLane), [])
+}
+
+function spokenResult({ verdict, reason }: ChaosResult): string {
+  return `Chaos: ${titles[verdict]}. ${reason}`
 }
 
 function Progress({ progress }: { readonly progress: ChaosProgress }) {
@@ -75,7 +110,7 @@ function Result({ result }: { readonly result: ChaosResult }) {
   const stores = useStores()
   const { run, problem } = useRequest()
   const { verdict, reason, seed, link, sent, acknowledged, faults } = result
-  useSpoken(`Chaos: ${titles[verdict]}. ${reason}`)
+  useSpoken(spokenResult(result))
   const goToTime = (ms: number) =>
     stores.cluster.goTo(eventAt(shownBranch(stores.cluster.state()).timeline, ms * 1000))
   const download = async () => {

@@ -1,4 +1,4 @@
-import { createElement, Fragment } from 'react'
+import { createElement, type ComponentType } from 'react'
 import { describe, expect, it, vi } from 'vitest'
 
 import { s1 } from '../../../core/server/testing/servers'
@@ -6,10 +6,13 @@ import { sampleWorld } from '../../../core/world/testing/sample-world'
 import { plainHeader } from '../../../core/world/testing/header'
 import type { ChaosProgress, ChaosResult } from '../../../playground/debug/chaos/report'
 import { chaosStoreOf } from '../../../playground/store/chaos-store'
+import { setPresenting } from '../../../playground/store/navigate'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { spokenStore } from '../../../playground/store/spoken-store'
 import { openApp, sees } from '../../app/testing/open-app'
 import { all, attributesOf, becomes, seesTexts, textsOf } from '../../app/testing/read-page'
+import { DialogContext } from '../../parts/Dialog'
+import { Screen } from '../screen/Screen'
 import { ChaosLane } from './ChaosLane'
 import { ChaosPanel } from './ChaosPanel'
 import { openChaosLink } from './start-chaos'
@@ -37,9 +40,9 @@ const measured = {
 }
 
 /** Half a second of a cluster. The report about it is made up, because real chaos takes many seconds. */
-async function open() {
+async function open(Part: ComponentType = ChaosPanel) {
   const lane = createElement(ChaosLane, { view: { from: 0, to: 125, folds: [] }, width: 500 })
-  const only = createElement(Fragment, null, createElement(ChaosPanel), lane)
+  const only = createElement(DialogContext, { value: () => {} }, createElement(Part), lane)
   const app = await openApp('#/sandbox', { header: plainHeader, only })
   await app.cluster.request({ type: 'timeout', server: s1, timer: 'election' })
   for (let i = 0; i < 48; i++) await app.cluster.request({ type: 'step' })
@@ -53,6 +56,18 @@ const lines = '[data-verdict] > p, [data-verdict] summary, [data-verdict] detail
 const passed = { verdict: 'pass', reason: 'No write was lost.', event: null } as const
 
 describe('chaos', () => {
+  it('shows its progress and its verdict in Present, for its own branch', async () => {
+    const { report, viewStore } = await open(Screen)
+    const summary = '[data-testid=chaos-summary]'
+    setPresenting(viewStore, true)
+    report({ phase: 'calm', plannedFaults: 6, faults: [] })
+    await seesTexts(summary, ['Chaos: 0 of 6 faults'])
+    report(passed)
+    await seesTexts(summary, ['Chaos: Passed. No write was lost.'])
+    report({ ...passed, branch: 'another' })
+    await seesTexts(summary, [])
+  })
+
   it('says what it is doing and why it waits, and is stopped by its button', async () => {
     const { report, cluster, clusterStore, press } = await open()
     const stop = vi.fn<() => void>()

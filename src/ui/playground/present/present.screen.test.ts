@@ -1,6 +1,7 @@
 import { createElement } from 'react'
 import { describe, expect, it } from 'vitest'
 
+import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
 import { setPresenting } from '../../../playground/store/navigate'
 import { openApp } from '../../app/testing/open-app'
 import { becomes, one, seesTexts } from '../../app/testing/read-page'
@@ -22,6 +23,15 @@ describe('Present', () => {
     await app.press('Stop presenting')
     await one('[aria-label=Panels]')
     expect(app.viewStore.getState().route.isPresenting).toBe(false)
+  })
+
+  it('has the title of its link above the logs, and in no notice', async () => {
+    const link = `${scenarioLink(scenario)}&title=Hi`
+    const app = await openApp(link)
+    setPresenting(app.viewStore, true)
+    await seesTexts('main [data-link-title]', ['Hi'])
+    await one('[aria-label="Stop presenting"]')
+    expect(app.clusterStore.getState().notices).toEqual([])
   })
 
   it('stops presenting when the browser leaves the full screen', async () => {

@@ -75,7 +75,7 @@ export function Panels({ className }: { readonly className: string | undefined }
         data-beside={front !== 'story'}
       >
         <div className={styles.story}>
-          <LinkTitle />
+          <LinkTitle className={styles.linkTitle} />
           <Region name="The story">
             <StoryList />
           </Region>

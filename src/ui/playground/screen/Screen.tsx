@@ -1,6 +1,7 @@
 import type { CSSProperties } from 'react'
 
 import { serversOf } from '../../../core/world/queries'
+import { chaosStoreOf } from '../../../playground/store/chaos-store'
 import { healthOf } from '../../../playground/store/health-store'
 import { panelOf, setPresenting } from '../../../playground/store/navigate'
 import { useShortcuts } from '../../actions/use-shortcuts'
@@ -14,6 +15,7 @@ import { headlineOf } from '../../picture/stage/stage-words'
 import { SafetyVerdict } from '../../picture/verdicts/Verdicts'
 import { HealthContext } from '../inspector/HealthSection'
 import { Tools } from '../sandbox/Tools'
+import { LinkTitle } from '../sharing/LinkTitle'
 import { Transport } from '../transport/Transport'
 import { Panels } from './Panels'
 import styles from './Screen.module.css'
@@ -26,6 +28,9 @@ const HistoryView = lazy(async () => ({
 }))
 const CompareView = lazy(async () => ({
   default: (await import('../compare/CompareView')).CompareView,
+}))
+const ChaosSummary = lazy(async () => ({
+  default: (await import('../chaos/ChaosReport')).ChaosSummary,
 }))
 
 /**
@@ -95,11 +100,20 @@ function Summary() {
   )
 }
 
-/** What Present keeps of the header: the verdict, and the way out. */
+/** What Present keeps of the header and the panels: a link's title, the verdicts, and the way out. */
 function PresentCorner() {
-  const { viewStore } = useStores()
+  const { cluster, viewStore } = useStores()
+  const hasChaos = useFrameStore(chaosStoreOf(cluster), ({ report }) => report !== null)
   return (
     <div className={styles.corner}>
+      <div className={styles.about}>
+        <LinkTitle />
+        {hasChaos && (
+          <Region name="The verdict of chaos" isSmall>
+            <ChaosSummary />
+          </Region>
+        )}
+      </div>
       <SafetyVerdict />
       <button
         type="button"

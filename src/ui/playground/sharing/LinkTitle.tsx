@@ -4,14 +4,14 @@ import { useFrameStore } from '../../parts/use-frame-store'
 import styles from './LinkTitle.module.css'
 
 /** The title and the note of the link whose run is shown. They leave with the link's address. */
-export function LinkTitle() {
+export function LinkTitle({ className }: { readonly className?: string | undefined }) {
   const link = useFrameStore(useStores().viewStore, ({ route }) =>
     route.page === 'debug' ? route.link : null,
   )
   const { title, note } = wordsIn(link ?? '')
   if (title === null && note === null) return null
   return (
-    <p className={styles.title} data-link-title>
+    <p className={`${styles.title} ${className ?? ''}`} data-link-title>
       {title !== null && <b>{title} </b>}
       {note}
     </p>

@@ -1,0 +1,116 @@
+import { createElement } from 'react'
+import { createRoot } from 'react-dom/client'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { page } from 'vitest/browser'
+
+import { patiently } from '../../../core/lib/testing/patiently'
+import { s1, s2 } from '../../../core/server/testing/servers'
+import { sampleHeader } from '../../../core/world/testing/sample-world'
+import { navigate, setPresenting } from '../../../playground/store/navigate'
+import { select } from '../../../playground/store/selection-store'
+import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
+import { App } from '../../app/App'
+import '../../parts/base.css'
+import { StoresContext, openStores, type Stores } from '../../parts/stores'
+import '../../parts/tokens.css'
+
+/** The app with five servers, whose time is paused. */
+async function open(name: 'intro' | 'sandbox', width: number, height: number): Promise<Stores> {
+  await page.viewport(width, height)
+  await patiently(() => expect([innerWidth, innerHeight]).toEqual([width, height]))
+  const element = document.body.appendChild(document.createElement('div'))
+  const root = createRoot(element)
+  const route = { page: name, isPresenting: false }
+  const stores = openStores(openSimulatedCluster(sampleHeader), { route })
+  root.render(createElement(StoresContext, { value: stores }, createElement(App)))
+  onTestFinished(async () => {
+    root.unmount()
+    element.remove()
+    await stores.cluster.close()
+  })
+  await patiently(() => expect(all('button[data-server][data-role]')).toHaveLength(5))
+  return stores
+}
+
+/** Adds more steps to the story than its pane has room for. */
+async function crashOften({ cluster }: Stores): Promise<void> {
+  for (let i = 0; i < 7; i++) {
+    await cluster.request({ type: 'crash', server: s1, fault: null })
+    await cluster.request({ type: 'restart', server: s1 })
+  }
+  await patiently(() => expect(all(storyRows).length).toBeGreaterThan(12))
+}
+
+const storyRows = 'ol[aria-label=Story] > li'
+const logRows = '[role=grid] tbody th'
+
+function all(selector: string): readonly Element[] {
+  return [...document.querySelectorAll(selector)]
+}
+
+/** Whether an element can be seen near its upper edge, and near its lower one. */
+function edgesInView(element: Element): readonly boolean[] {
+  const { left, top, bottom } = element.getBoundingClientRect()
+  return [top + 2, bottom - 2].map((y) => element.contains(document.elementFromPoint(left + 12, y)))
+}
+
+function wholeInView(selector: string): number {
+  return all(selector).filter((element) => edgesInView(element).every(Boolean)).length
+}
+
+function stageBox(): readonly number[] {
+  const { x, y, width, height } = all('[data-stage]')[0]?.getBoundingClientRect() ?? new DOMRect()
+  return [x, y, width, height]
+}
+
+describe('the layout of the screen', () => {
+  it.each([
+    [1440, 900],
+    [1100, 700],
+    [1024, 768],
+    [768, 1024],
+    [640, 900],
+    [844, 390],
+    [390, 844],
+  ])('has the ring where the first page has it, at %i×%i', async (width, height) => {
+    const { viewStore } = await open('intro', width, height)
+    const first = stageBox()
+    navigate(viewStore, { page: 'sandbox' })
+    await patiently(() => expect(all('#command-line, #play, [role=grid]')).toHaveLength(3))
+    const moved = stageBox().map((value, i) => Math.abs(value - (first[i] ?? 0)))
+    expect(Math.max(...moved)).toBeLessThan(1)
+  })
+
+  it.each([
+    [1280, 720],
+    [768, 1024],
+    [390, 844],
+  ])('keeps the story and the logs in view beside a selection, at %i×%i', async (width, height) => {
+    const stores = await open('sandbox', width, height)
+    await crashOften(stores)
+    select(stores.viewStore, { type: 'server', server: s2 })
+    await patiently(() => expect(all('[aria-label=Inspector]')[0]?.textContent).toMatch('On disk'))
+    await patiently(() => expect(wholeInView(`${storyRows}[aria-current]`)).toBe(1))
+    expect(wholeInView(logRows)).toBe(5)
+    expect(wholeInView('[aria-label="Clear the selection"]')).toBe(1)
+  })
+
+  it.each([
+    [1280, 720],
+    [1440, 900],
+    [390, 844],
+  ])('begins a long story with a whole row, at %i×%i', async (width, height) => {
+    await crashOften(await open('sandbox', width, height))
+    await patiently(() => expect(wholeInView(`${storyRows}:last-child`)).toBe(1))
+    const topRow = all(storyRows).find((row) => edgesInView(row).includes(true))
+    expect(topRow && edgesInView(topRow)).toEqual([true, true])
+  })
+
+  it('shows all five logs on a phone on its side, also in Present', async () => {
+    const { viewStore } = await open('sandbox', 844, 390)
+    await patiently(() => expect(wholeInView(logRows)).toBe(5))
+    setPresenting(viewStore, true)
+    await patiently(() => expect(all('[aria-label="Stop presenting"]')).toHaveLength(1))
+    await patiently(() => expect(wholeInView(logRows)).toBe(5))
+  })
+})
