@@ -45,7 +45,7 @@ export const fileColours: Readonly<Record<string, string>> = {
   focus: '#0b57d0',
   inset: '#eef0f3',
   select: '#e9ebf0',
-  t1: '#1f51b5',
+  t1: '#1c42ad',
   t2: '#00785f',
   t3: '#712087',
   t4: '#4c7410',
