@@ -28,6 +28,9 @@ describe('the votes below the servers', () => {
     ['timeout S1; settle', true, '3 of 3 votes | voted for S1 | voted for S1'],
     ['timeout S1; drop RV S1>S3; settle', true, '2 of 3 votes | voted for S1 | '],
     ['timeout S1; settle; timeout S3', false, ' | voted for S1 | 1 of 3 votes'],
+    ['timeout S1; timeout S3; settle', false, ' |  | '],
+    ['timeout S1; timeout S3; settle; crash S1', false, ' |  | '],
+    ['timeout S1; settle; part S1,S2|S3; timeout S3', false, ' |  | 1 of 3 votes'],
     ['node S1 term=1 vote=S1; ready', false, 'voted for itself |  | '],
     ['node S1 role=leader term=1 vote=S1; ready', true, ' |  | '],
   ])('after “%s”, with the tally %s: %s', async (lines, hasTally, texts) => {
