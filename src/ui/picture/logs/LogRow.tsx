@@ -13,15 +13,7 @@ import type { Copies } from './copies'
 import { smallWidth, widthOfCell, type LogLayout } from './log-layout'
 import { noteLines, type Aside, type Piece } from './log-rows'
 import { rangeText } from './log-texts'
-import {
-  cellOf,
-  isSolid,
-  progressText,
-  storedOn,
-  type Cell,
-  type Disks,
-  type LogsView,
-} from './log-view'
+import { cellOf, progressText, storedOn, type Cell, type Disks, type LogsView } from './log-view'
 import { serialText, snapshotTexts, type NotesColumn } from './slide-texts'
 import type { Grid } from './use-grid'
 
@@ -214,7 +206,7 @@ function entryProps(props: LogRowProps, piece: Piece, width: number): Partial<Lo
     isQuiet,
     times,
     form: isWide ? grid.layout.form : 'narrow',
-    isCommitted: !hasCommit || isSolid(row, cell),
+    isCommitted: !hasCommit || cell.seal === 'known',
     mark: isTorn ? 'torn' : isNew ? 'new' : undefined,
     subtitle: isWide ? serial : '',
     isCounted: copies?.index === first && copies.term === entry.term,

@@ -101,7 +101,7 @@ function snapshotText({
 function committed(id: string, isKnown: boolean, isDown: boolean): string {
   if (isKnown) return 'committed, not applied yet'
   return isDown
-    ? 'committed; on the disk of a crashed server'
+    ? `committed, but ${id} is down, and its disk has no commit index`
     : `committed, ${id} does not know yet`
 }
 

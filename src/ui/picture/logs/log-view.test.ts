@@ -80,7 +80,7 @@ describe('when the only server crashes that knows how far all is committed', () 
   })
 
   it.each([
-    ['S1', 10, 'committed; on the disk of a crashed server'],
+    ['S1', 10, 'committed, but S1 is down, and its disk has no commit index'],
     ['S2', 10, 'committed, S2 does not know yet'],
     ['S2', 9, 'committed and applied'],
     ['S5', 10, 'not committed: another entry is committed at this index'],

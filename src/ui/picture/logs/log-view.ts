@@ -62,6 +62,7 @@ export interface RowView {
   /** The index of the server's snapshot, or 0 without one. The log may still have some of the entries before it. */
   readonly snapshotIndex: number
   readonly snapshotTerm: number
+  /** It is not on disk, so a crashed server has only that of its snapshot. */
   readonly commitIndex: number
   readonly lastApplied: number
   readonly status: ServerSlot['status']
@@ -196,22 +197,15 @@ export function cellOf(
   const entry = entryAt(row.log, logIndex(index))
   if (entry === undefined) return null
   const isKnown = index <= row.commitIndex
-  // A crashed server knows nothing, but its disk has lost nothing.
-  const isSeenFromOutside = !view.isLocal || row.status === 'down'
   const isCommitted =
     isKnown ||
-    (isSeenFromOutside && index <= view.commitIndex && holds(view.committed, index, entry.term))
+    (!view.isLocal && index <= view.commitIndex && holds(view.committed, index, entry.term))
   return {
     term: entry.term,
     state: stateOf(index <= row.lastApplied, isCommitted, isOnQuorum && !view.isLocal),
-    seal: isKnown ? 'known' : isCommitted && !view.isLocal ? 'unknown' : 'none',
+    seal: isKnown ? 'known' : isCommitted ? 'unknown' : 'none',
     differs: !view.isLocal && view.leader !== null && !holds(view.reference, index, entry.term),
   }
-}
-
-/** Whether a cell is drawn solid. A crashed server knows nothing, but its disk has lost nothing. */
-export function isSolid({ status }: RowView, { seal, state }: Cell): boolean {
-  return seal === 'known' || (status === 'down' && state === 'committed')
 }
 
 /** The log on each server's disk. */

@@ -79,7 +79,7 @@ describe('the logs of the playground', () => {
       ]
     `)
     expect(attributesOf('td:has([data-committed=true])', 'data-entry').join(' ')).toBe(
-      'S1:1 S1:2 S2:1 S3:1 S4:2 S5:1',
+      'S1:1 S1:2 S2:1 S3:1 S4:2',
     )
     expect(textsOf('[data-conflict=true]')).toEqual(['2'])
     expect(attributesOf('[data-values]', 'aria-label')).toMatchInlineSnapshot(`
@@ -220,6 +220,34 @@ ready`)
   })
 })
 
+describe('the index axis', () => {
+  const indexes = 'thead th[aria-colindex] span'
+  const withLog = (length: number, more = '') => {
+    const log = Array.from({ length }, () => 1).join(',')
+    const nodes = ['S1', 'S2'].map((id) => `node ${id} term=1 log=${log} commit=${length} ${more}`)
+    return ['cluster S1 S2', ...nodes, 'ready'].join('\n')
+  }
+
+  it('writes every index of a short log, and numbers its columns as the rows do', async () => {
+    await openLogs(diverged)
+    expect(textsOf(`${indexes}:not(.vh)`)).toEqual(['1', '2', '3', '4'])
+    expect(attributesOf('thead [aria-colindex]', 'aria-colindex').join(' ')).toBe('1 2 3 4 5')
+    expect(attributesOf('td[data-server=S1]', 'aria-colindex').join(' ')).toBe('2 3 4 5')
+    expect(attributesOf('tr', 'aria-rowindex').join(' ')).toBe('1 2 3 4 5 6')
+  })
+
+  it('writes only every fifth index where they don’t all fit, and keeps all for screen readers', async () => {
+    await openLogs(withLog(200))
+    expect(textsOf(`${indexes}:not(.vh)`)).toEqual(['190', '195', '200'])
+    expect(textsOf(indexes)).toEqual(Array.from({ length: 15 }, (_, i) => String(186 + i)))
+  })
+
+  it('has one column for the entries that all servers have compacted', async () => {
+    await openLogs(withLog(11, 'snapshot=8'))
+    expect(textsOf(indexes)).toEqual(['≤8', '9', '10', '11'])
+  })
+})
+
 describe('the logs of a lesson', () => {
   const slide = createElement(LogGrid, { size: 'slide' })
 
@@ -244,6 +272,32 @@ describe('the logs of a lesson', () => {
     `)
     expect(attributesOf('[data-counted=true]', 'id')).toEqual(['log-S1-3', 'log-S2-3', 'log-S4-3'])
     expect(textsOf('tfoot [data-majority=true]')).toEqual(['3 of 5 copies'])
+  })
+
+  it.each([
+    [1, 'start'],
+    [3, null],
+    [4, 'end'],
+  ])('keep the number of copies of index %i inside, at the edge %s', async (index, edge) => {
+    const look = { type: 'entry', server: s1, index: logIndex(index) } as const
+    await openLogs(diverged, inLesson({ show: ['copies'], look }, slide))
+    expect(all('tfoot b').map((copies) => copies.getAttribute('data-edge'))).toEqual([edge])
+  })
+
+  it.each([
+    [[], 'S3, follower, commit 1'],
+    [['ring'], 'S3, follower, term 2, commit 1'],
+  ] as const)('without the parts %j, name a row “%s”', async (hide, name) => {
+    await openLogs(diverged, inLesson({ hide }, slide))
+    expect(attributesOf('button[data-row=S3]', 'aria-label')).toEqual([name])
+  })
+
+  it('mark a matchIndex of 0 beside the server’s name', async () => {
+    const elected = `${threeInStep}timeout S2\ndeliver RV S2>S3\ndeliver RVR S3>S2`
+    await openLogs(elected, inLesson({ show: ['indexes'] }, slide))
+    expect(attributesOf('[data-head=S3] i', 'title')).toEqual([
+      'matchIndex: S2 does not know yet which entries S3 has',
+    ])
   })
 
   it('leave out terms and commitment until they are taught', async () => {

@@ -98,10 +98,10 @@ describe('the logs', () => {
     expect(cells('S4')).toEqual(cells('S1'))
   })
 
-  it('keep a committed entry of a crashed server as it was drawn', async () => {
+  it('show no entry of a crashed server as committed, because its commit index is lost', async () => {
     const { world } = await pictureOf(`${led}; put A x=2 @S1; crash S1`)
     const [row, view] = [rowView(world, serverId('S1')), logsView(world, { isLocal: true })]
-    expect([1, 2].map((i) => cellOf(row, view, i, false)?.state)).toEqual(['committed', 'stored'])
+    expect([1, 2].map((i) => cellOf(row, view, i, false)?.state)).toEqual(['stored', 'stored'])
   })
 
   it.each([

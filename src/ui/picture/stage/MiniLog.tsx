@@ -7,7 +7,6 @@ import {
   serverId,
   type Log,
 } from '../../../core/raft/index'
-import { committedThrough } from '../../../core/world/committed'
 import { logOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import { useStores } from '../../parts/stores'
@@ -40,10 +39,9 @@ export function MiniLog({ server, room }: MiniLogProps) {
   return <span className={styles.log}>{cells}</span>
 }
 
-/** A server's log, and its last solid entry. A crashed server knows nothing, but its disk has lost nothing. */
+/** A server's log, and its last solid entry. A crash loses the commit index. */
 function logIn(world: World | null, server: string): { readonly log: Log; readonly solid: number } {
   const slot = world?.servers[serverId(server)]
-  if (world === null || slot === undefined) return { log: emptyLog, solid: 0 }
-  const log = logOf(slot)
-  return { log, solid: slot.server?.raft.commitIndex ?? committedThrough(world, log) }
+  if (slot === undefined) return { log: emptyLog, solid: 0 }
+  return { log: logOf(slot), solid: slot.server?.raft.commitIndex ?? 0 }
 }

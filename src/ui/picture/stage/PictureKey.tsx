@@ -1,7 +1,7 @@
 import type { PicturePart } from '../../../runtime/scenario/language/picture-parts'
 import { partitionOf } from '../../../core/world/partition'
 import type { World } from '../../../core/world/world'
-import { cellOf, isSolid, logsView, rowView, type LogsView } from '../logs/log-view'
+import { cellOf, logsView, rowView, type LogsView } from '../logs/log-view'
 import { useSelectedLeader } from '../logs/use-logs'
 import { MarkGlyph, type MarkKind } from '../../parts/MarkGlyph'
 import { usePicture, type Parts } from '../../parts/picture-context'
@@ -76,7 +76,7 @@ export function marksIn(world: World, view: LogsView, hasLease = false): Readonl
     for (let index = Math.max(view.start, view.end - lastColumns); index <= view.end; index++) {
       const cell = cellOf(row, view, index, false)
       if (cell !== null && index > row.snapshotIndex)
-        marks.add(isSolid(row, cell) ? 'committed' : 'stored')
+        marks.add(cell.seal === 'known' ? 'committed' : 'stored')
     }
   }
   if (world.links.cuts.length > 0 && partitionOf(world).length === 0) marks.add('cut')

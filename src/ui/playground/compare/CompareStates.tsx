@@ -111,6 +111,7 @@ function Side({ state, side, name }: SideProps) {
           other={other}
           columns={columnsOf(state)}
           committed={state.committed[side]}
+          known={view?.commitIndex ?? 0}
         />
       )}
       {values.length > 0 && (
@@ -146,10 +147,12 @@ interface CompareLogProps {
   readonly columns: readonly number[]
   /** The index of the last committed entry. */
   readonly committed: number
+  /** The server's own commit index. As in all logs, only the entries up to it are solid. */
+  readonly known: number
 }
 
 /** One log in small, aligned with the one beside it. A diamond marks the entries that differ. */
-function CompareLog({ server, mine, other, columns, committed }: CompareLogProps) {
+function CompareLog({ server, mine, other, columns, committed, known }: CompareLogProps) {
   const cells = cellsOf(server, mine, other, columns, committed)
   const [first] = cells
   return (
@@ -170,7 +173,7 @@ function CompareLog({ server, mine, other, columns, committed }: CompareLogProps
             title={label}
           >
             <span aria-hidden="true">
-              {term !== null && <EntryCell term={term} text={text} isCommitted={isCommitted} />}
+              {term !== null && <EntryCell term={term} text={text} isCommitted={index <= known} />}
             </span>
             <span className="vh">{label}</span>
           </span>

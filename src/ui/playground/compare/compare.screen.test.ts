@@ -83,6 +83,10 @@ describe('two branches side by side', () => {
       'S1, index 2: term 3, put y=1, stored, differs | stored',
       'S1, index 3: no entry, differs | none',
     ])
+    // S1 is down on one side and has just restarted on the other, so it knows of no commit.
+    const solid = (server: string) =>
+      textsOf(`${view} tr[data-server=${server}] [data-committed=true]`)
+    expect([solid('S1'), solid('S2')]).toEqual([[], ['term 1 no-op', 'term 1 no-op']])
     expect(textsOf(`${view} tr[data-row]`).slice(0, 3)).toEqual([
       '82 fork 1 S1 sends heartbeats to S2, S3, S4, S5 as the leader (§5.2). only here not in run 1',
       '83 fork 1 AppendEntries from S1 to S4 is dropped by hand. only here not in run 1',
