@@ -3,10 +3,10 @@ import { describeEntry } from '../../../core/explain/operation-words'
 import { grouped } from '../../../core/explain/words'
 import type { Entry } from '../../../core/raft/index'
 import type { Message } from '../../../core/server/messages'
-import { cellText } from '../logs/log-texts'
+import { EntryCell } from '../logs/EntryCell'
+import { cellText, isQuiet } from '../logs/log-texts'
 import { Icon } from '../../parts/Icon'
 import { usePicture, usualSpec } from '../../parts/picture-context'
-import { tintOf } from '../../parts/server-view'
 import styles from './MessageBody.module.css'
 import { compareLogs, outcomeOf, type Cell, type Comparison, type Receiver } from './comparison'
 
@@ -82,7 +82,7 @@ function Cells(props: CellsProps) {
   const row = (side: 'sent' | 'stored') =>
     columns.map((column) => (
       <td key={column.index} data-good={column.isCompared ? result?.isGood : undefined}>
-        <EntryCell cell={column[side]} isPrevious={isAppend && side === 'sent'} />
+        <ComparedCell cell={column[side]} isPrevious={isAppend && side === 'sent'} />
       </td>
     ))
   return (
@@ -117,25 +117,31 @@ function Cells(props: CellsProps) {
   )
 }
 
-interface EntryCellProps {
+interface ComparedCellProps {
   readonly cell: Cell | null
   /** Whether a term without an entry is prevLogTerm. */
   readonly isPrevious: boolean
 }
 
-function EntryCell({ cell, isPrevious }: EntryCellProps) {
+/** Every entry is pale here, because the card compares entries and says nothing about their commitment. */
+function ComparedCell({ cell, isPrevious }: ComparedCellProps) {
   const spec = usePicture()
   const textOf = (entry: Entry) => {
     if (entry.type === 'noop' && entry.term <= spec.bareTerm) return ''
     return entry.type === 'configuration' && spec !== usualSpec ? 'members' : cellText(entry)
   }
   if (cell === null) return null
-  if (typeof cell === 'string') return <span className={styles.cell}>{cell}</span>
+  if (typeof cell === 'string') return <span className={styles.missing}>{cell}</span>
   const { term, entry } = cell
+  const text = entry === undefined ? (isPrevious ? 'prev' : '') : textOf(entry)
   return (
-    <span className={styles.cell} data-tint={tintOf(term)} title={entry && describeEntry(entry)}>
-      <span>term {term}</span>
-      {entry === undefined ? isPrevious && <i>prev</i> : <b>{textOf(entry)}</b>}
+    <span title={entry && describeEntry(entry)}>
+      <EntryCell
+        term={term}
+        text={text}
+        isQuiet={entry === undefined || isQuiet(text)}
+        isCommitted={false}
+      />
     </span>
   )
 }

@@ -17,7 +17,7 @@ import { Icon } from '../../parts/Icon'
 import panel from '../../parts/Panel.module.css'
 import { usePicture } from '../../parts/picture-context'
 import { useStores } from '../../parts/stores'
-import { useFrameStore } from '../../parts/use-frame-store'
+import { useFrameStore, usePolled } from '../../parts/use-frame-store'
 import { useRequest } from '../../parts/use-request'
 import { MessageBody } from './MessageBody'
 import styles from './MessageCard.module.css'
@@ -26,6 +26,7 @@ import { sendAndClose } from './catch-message'
 import { receiverOf, type Receiver } from './comparison'
 import { flightAt } from './looked-at'
 import { placeCard, type Obstacle } from './place-card'
+import { progressText } from './progress-text'
 import { useCatching } from './use-catching'
 
 interface MessageCardProps {
@@ -126,9 +127,17 @@ function Card({ flight, receiver, isGone, layer, drop }: CardProps) {
         </button>
       </div>
       <MessageBody message={message} receiver={receiver} />
+      {drop !== null && !isGone && <Progress flight={flight} />}
       {drop !== null && <PausedActions id={id} />}
     </section>
   )
+}
+
+/** Polled, because time passes between events. */
+function Progress({ flight }: { readonly flight: InFlight }) {
+  const { cluster } = useStores()
+  const now = usePolled(() => cluster.worldNow(), 100)
+  return <p className={styles.progress}>Progress: {progressText(flight, now)}</p>
 }
 
 /** What else can happen to the message while time is paused. */
@@ -205,10 +214,12 @@ function usePlace(
     }
     place()
     const observer = new ResizeObserver(place)
-    observer.observe(current)
+    // A new layout may arrive while the browser reports sizes, and it calls a new observer at that time a loop.
+    const frame = requestAnimationFrame(() => observer.observe(current))
     addEventListener('resize', place)
     addEventListener('scroll', place)
     return () => {
+      cancelAnimationFrame(frame)
       observer.disconnect()
       removeEventListener('resize', place)
       removeEventListener('scroll', place)

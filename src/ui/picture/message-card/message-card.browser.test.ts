@@ -1,6 +1,6 @@
 import { createElement } from 'react'
 import { createRoot, type Root } from 'react-dom/client'
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest'
 import { page } from 'vitest/browser'
 
 import { patiently } from '../../../core/lib/testing/patiently'
@@ -50,6 +50,10 @@ function clickBehindMessage(): void {
 }
 
 it('a click behind a moving message pauses and opens its card, and Drop plays on', async () => {
+  const errors: string[] = []
+  const keep = ({ message }: ErrorEvent) => errors.push(message)
+  addEventListener('error', keep)
+  onTestFinished(() => removeEventListener('error', keep))
   // The card's code is loaded after the stage.
   await patiently(() => {
     if (asked.length === 0) clickBehindMessage()
@@ -57,6 +61,7 @@ it('a click behind a moving message pauses and opens its card, and Drop plays on
   })
   const card = () => find('[aria-label="Selected message"]')
   await patiently(() => expect(card().textContent).toContain('Match: S5 has term 2 at index 8'))
+  expect(card().textContent).toMatch(/Progress: [\d.]+ of [\d.]+ ms/u)
   // The card takes the place of the message's panel, so the story stays in front.
   expect(find('[role=tabpanel]').dataset['tab']).toBe('story')
   await patiently(() => expect(document.body.textContent.match(/prevLogTerm/g)).toHaveLength(1))
@@ -75,4 +80,5 @@ it('a click behind a moving message pauses and opens its card, and Drop plays on
   find('[aria-label="Drop this message"]').click()
   const drop = { type: 'drop', message: sampleMessages()[0]?.id }
   await patiently(() => expect(asked.slice(1)).toEqual([drop, { type: 'play' }]))
+  expect(errors).toEqual([])
 })

@@ -41,6 +41,7 @@ it('a selected message has a card that compares it with its receiver, and can dr
       "S2’s log term 3 x=2 none",
       "Match: S2 has term 3 at index 2 too.",
       "S2 would store index 3.",
+      "Progress: 0.0 of 15.0 ms",
     ]
   `)
   expect(attributesOf(`${card} [data-good]`, 'data-good')).toEqual(['true', 'true', 'true'])
@@ -56,6 +57,7 @@ it('a selected message has a card that compares it with its receiver, and can dr
       "S3’s log term 1 x=1 term 2 z=9 none",
       "Match: S3 has term 1 at index 1 too.",
       "S3 would delete its log from index 2 on and store entries 2 to 3.",
+      "Progress: 0.0 of 15.0 ms",
     ]
   `)
   expect(attributesOf(`${card} [data-good]`, 'data-good')).toEqual(['true', 'true', 'true'])

@@ -13,6 +13,7 @@ import type { InFlight } from '../../../core/world/world'
 import { MessageBody } from '../../picture/message-card/MessageBody'
 import { cardStore } from '../../picture/message-card/card-store'
 import { receiverOf } from '../../picture/message-card/comparison'
+import { progressText } from '../../picture/message-card/progress-text'
 import { offersOf } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
 import { messageActions } from '../../actions/message-actions'
@@ -54,6 +55,7 @@ export function MessagePanel({ id }: { readonly id: MessageId }) {
   }
   const { message, from, to, sentAt, due } = known
   const term = termOf(message)
+  const fate = arrival == null ? 'received or lost' : 'gone'
   const way = due > sentAt ? Math.max(0, Math.min(1, (now - sentAt) / (due - sentAt))) : 1
   return (
     <>
@@ -68,10 +70,7 @@ export function MessagePanel({ id }: { readonly id: MessageId }) {
         )}
       </PanelHead>
       <MessageActions id={id} />
-      <Section
-        title="Progress"
-        note={isGone && arrival != null ? 'gone' : placeOf(known, isGone, now)}
-      >
+      <Section title="Progress" note={isGone ? fate : progressText(known, now)}>
         <div className={panel.bar} aria-hidden="true">
           <i style={{ width: `${isGone ? 100 : way * 100}%` }} />
         </div>
@@ -119,18 +118,6 @@ function MessageActions({ id }: { readonly id: MessageId }) {
       <Problem text={problem} />
     </>
   )
-}
-
-function placeOf({ sentAt, due, isStray, isHeld }: InFlight, isGone: boolean, now: number): string {
-  if (isGone) return 'received or lost'
-  if (isStray) return 'lost: its receiver has crashed'
-  if (isHeld) return 'held until it is released'
-  if (now >= due) return 'waiting at its receiver'
-  return `${ms(now - sentAt)} of ${ms(due - sentAt)} ms`
-}
-
-function ms(micros: number): string {
-  return (Math.max(0, micros) / 1000).toFixed(1)
 }
 
 /** The event in which the message arrived, and the rules that were applied. */
