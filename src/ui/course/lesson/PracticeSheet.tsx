@@ -7,7 +7,7 @@ import { formatRoute, lessonPage } from '../../../route'
 import { logOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import { AnswerText, Reasons } from './QuestionReasons'
-import { tintOf } from '../../parts/server-view'
+import { EntryCell } from '../../picture/logs/EntryCell'
 import { showAside } from '../../picture/slide/still'
 import styles from './PracticeSheet.module.css'
 
@@ -151,13 +151,13 @@ function ServerTable({
               {hasTerms && <td>{currentTerm}</td>}
               {hasTerms && <td>{votedFor ?? 'none'}</td>}
               {log.baseIndex > 0 && (
-                <td colSpan={log.baseIndex} data-tint={0}>
-                  snapshot
+                <td colSpan={log.baseIndex} className={styles.entry}>
+                  <span className={styles.snapshot}>snapshot</span>
                 </td>
               )}
               {entriesBetween(log, firstIndex(log), lastIndex(log)).map(({ term }, i) => (
-                <td key={i} data-tint={tintOf(term)}>
-                  {term}
+                <td key={i} className={styles.entry}>
+                  <EntryCell term={term} text="" form="narrow" isCommitted={false} />
                 </td>
               ))}
             </tr>

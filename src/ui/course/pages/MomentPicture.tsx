@@ -1,37 +1,44 @@
+import type { CSSProperties } from 'react'
+
 import { queueOf } from '../../../runtime/cluster/paused'
 import { entriesBetween, firstIndex, lastIndex } from '../../../core/raft/index'
 import { isLinked } from '../../../core/world/partition'
 import { logOf } from '../../../core/world/queries'
 import type { ServerSlot, World } from '../../../core/world/world'
-import { tintOf } from '../../parts/server-view'
+import { drawnRole } from '../../parts/server-view'
+import { MessageShape } from '../../picture/links/MessageShape'
+import { EntryCell } from '../../picture/logs/EntryCell'
+import { Disc } from '../../picture/stage/ServerDisc'
 import styles from './MomentPicture.module.css'
 
 const width = 210
 const height = 96
 const logsLeft = 102
+const disc = 24
 
-/** A thumbnail of a moment: servers with their terms, working links, messages and logs. Empty while `world` is null. */
+/**
+ * A thumbnail of a moment: servers, working links, messages and logs, drawn as in the lesson. It has no writing, which
+ * would be too small to read. Empty while `world` is null.
+ */
 export function MomentPicture({ world }: { readonly world: World | null }) {
   const slots = Object.values(world?.servers ?? {})
   const columns = Math.max(0, ...slots.map((slot) => lastIndex(logOf(slot))))
   const cell = Math.min(22, (height - 8) / slots.length, (width - logsLeft) / columns)
   const used = columns === 0 ? height : logsLeft + columns * cell
   return (
-    <svg
-      className={styles.picture}
-      viewBox={`${(used - width) / 2} 0 ${width} ${height}`}
-      aria-hidden="true"
-    >
-      {world !== null && <Ring world={world} />}
-      {slots.map((slot, row) => (
-        <LogRow
-          key={slot.id}
-          slot={slot}
-          cell={cell}
-          y={height / 2 + (row - slots.length / 2) * cell}
-        />
-      ))}
-    </svg>
+    <span className={styles.picture} aria-hidden="true">
+      <span className={styles.layer} style={{ left: `${(50 * (width - used)) / width}%` }}>
+        {world !== null && <Ring world={world} />}
+        {slots.map((slot, row) => (
+          <LogRow
+            key={slot.id}
+            slot={slot}
+            cell={cell}
+            y={height / 2 + (row + 0.5 - slots.length / 2) * cell}
+          />
+        ))}
+      </span>
+    </span>
   )
 }
 
@@ -45,59 +52,69 @@ function Ring({ world }: { readonly world: World }) {
       y: (length === 3 ? 56 : 49) - radius * Math.cos(angle),
     }
   })
-  const busy = new Set(queueOf(world).map(({ message }) => message.from + message.to))
+  const sent = new Map(queueOf(world).map(({ message }) => [message.from + message.to, message]))
   const links = servers.flatMap((a) =>
     servers.filter((b) => a !== b).map((b) => ({ a, b, key: a.id + b.id })),
   )
   return (
     <>
-      {links
-        .filter(({ a, b }) => a.id < b.id && isLinked(world, a.id, b.id))
-        .map(({ a, b, key }) => (
-          <line key={key} x1={a.x} y1={a.y} x2={b.x} y2={b.y} />
-        ))}
-      {links
-        .filter(({ key }) => busy.has(key))
-        .map(({ a, b, key }) => (
-          <circle
-            key={key}
-            className={styles.message}
-            cx={0.58 * a.x + 0.42 * b.x}
-            cy={0.58 * a.y + 0.42 * b.y}
-            r={2.5}
+      <svg className={styles.layer} viewBox={`0 0 ${width} ${height}`}>
+        {links
+          .filter(({ a, b }) => a.id < b.id && isLinked(world, a.id, b.id))
+          .map(({ a, b, key }) => (
+            <line key={key} x1={a.x} y1={a.y} x2={b.x} y2={b.y} />
+          ))}
+      </svg>
+      {links.map(({ a, b, key }) => {
+        const message = sent.get(key)
+        if (message === undefined) return null
+        const style = squareAt(0.58 * a.x + 0.42 * b.x, 0.58 * a.y + 0.42 * b.y, 8)
+        return (
+          <span key={key} className={styles.part} style={style}>
+            <MessageShape message={message} heading={0} form="quiet" />
+          </span>
+        )
+      })}
+      {servers.map((slot) => (
+        <span key={slot.id} className={styles.part} style={squareAt(slot.x, slot.y, disc)}>
+          <Disc
+            name=""
+            disc={1.5 * disc}
+            view={{ role: drawnRole(world, slot), status: slot.status, votes: '' }}
+            term={slot.server?.raft.currentTerm ?? null}
           />
-        ))}
-      {servers.map(({ id, server, x, y }) => (
-        <g key={id} data-state={server?.raft.role.type ?? 'down'}>
-          <circle cx={x} cy={y} r={9} />
-          <text x={x} y={y} fontSize={10}>
-            {server?.raft.currentTerm ?? '×'}
-          </text>
-        </g>
+        </span>
       ))}
     </>
   )
 }
 
-function LogRow({
-  slot,
-  cell,
-  y,
-}: {
+interface LogRowProps {
   readonly slot: ServerSlot
   readonly cell: number
   readonly y: number
-}) {
+}
+
+function LogRow({ slot, cell, y }: LogRowProps) {
   const log = logOf(slot)
   return entriesBetween(log, firstIndex(log), lastIndex(log)).map(({ term }, i) => {
-    const x = logsLeft + (firstIndex(log) + i - 1) * cell
+    const index = firstIndex(log) + i
+    const isCommitted = index <= (slot.server?.raft.commitIndex ?? 0)
+    const style = squareAt(logsLeft + (index - 0.5) * cell, y, cell - 2)
     return (
-      <g key={x} data-tint={tintOf(term)}>
-        <rect x={x + 1} y={y + 1} width={cell - 2} height={cell - 2} rx={2} />
-        <text x={x + cell / 2} y={y + cell / 2} fontSize={Math.min(11, cell * 0.65)}>
-          {term}
-        </text>
-      </g>
+      <span key={index} className={styles.part} style={style}>
+        <EntryCell term={term} text="" form="blank" isCommitted={isCommitted} />
+      </span>
     )
   })
+}
+
+/** A square around a point. It is measured in parts of the picture, so that it scales with it. */
+function squareAt(x: number, y: number, side: number): CSSProperties {
+  return {
+    left: `${(100 * x) / width}%`,
+    top: `${(100 * y) / height}%`,
+    width: `${(100 * side) / width}%`,
+    height: `${(100 * side) / height}%`,
+  }
 }

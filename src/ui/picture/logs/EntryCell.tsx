@@ -6,9 +6,9 @@ import { isQuiet as isQuietText } from './log-texts'
 
 /**
  * stacked: "term 2" above the text. flat: the number of the term beside it, for low rows. inline: the text only, for
- * a message or a sentence. narrow: the number of the term only, for a long log.
+ * a message or a sentence. narrow: the number of the term only, for a long log. blank: no writing, for a thumbnail.
  */
-export type CellForm = 'stacked' | 'flat' | 'inline' | 'narrow'
+export type CellForm = 'stacked' | 'flat' | 'inline' | 'narrow' | 'blank'
 
 /** new: it has just come, or was just committed. gone: it was just replaced or lost. torn: half of it is on disk. */
 export type CellMark = 'new' | 'gone' | 'torn'
@@ -36,7 +36,7 @@ interface EntryCellProps {
  */
 export function EntryCell(props: EntryCellProps) {
   const { term, text, isCommitted, form = 'stacked', mark, times = 1 } = props
-  const isNumber = term !== null && (form === 'narrow' || text === '')
+  const isNumber = term !== null && form !== 'blank' && (form === 'narrow' || text === '')
   const isQuiet = props.isQuiet ?? isQuietText(text)
   return (
     <span

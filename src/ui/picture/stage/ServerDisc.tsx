@@ -45,6 +45,7 @@ export function ServerDisc({ id, view, arc, isSelected, isChanged }: ServerDiscP
 }
 
 interface DiscProps {
+  /** Empty in a thumbnail. Then the crown or the cross fills the disc. */
   readonly name: string
   /** The diameter. */
   readonly disc: number
@@ -68,7 +69,8 @@ export function Disc({ name, disc, view, term, children }: DiscProps) {
   const nameSize = Math.max(14, disc * (hasTerm ? 0.25 : 0.3))
   const nameY = nameSize * 0.35 + disc * ((hasSign ? 0.08 : 0) - (hasTerm ? 0.09 : 0))
   const termSize = Math.max(12, disc * 0.16)
-  const sign = `translate(0 ${disc * (hasTerm ? -0.27 : -0.21)}) scale(${disc / 68})`
+  const [signY, signScale] = name === '' ? [0, 2] : [hasTerm ? -0.27 : -0.21, 1]
+  const sign = `translate(0 ${disc * signY}) scale(${(signScale * disc) / 68})`
   return (
     <svg
       className={styles.disc}
