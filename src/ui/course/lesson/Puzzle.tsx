@@ -4,6 +4,7 @@ import { count } from '../../../core/explain/words'
 import type { Goal } from '../../../course/lesson/lesson'
 import { isBreakIt } from '../../../course/lesson/puzzle'
 import { select } from '../../../playground/store/selection-store'
+import type { World } from '../../../core/world/world'
 import { useOpenLesson, useStores } from '../../parts/stores'
 import { useRequest } from '../../parts/use-request'
 import styles from './Puzzle.module.css'
@@ -22,6 +23,8 @@ export interface PuzzleState {
   readonly hints: number
   /** The moves of a solution, for its link; null if there is none. */
   readonly codes: readonly string[] | null
+  /** The world before the last move; null if there was no move. */
+  readonly worldBefore: World | null
   readonly player: LessonPlayer
   readonly showBoard: () => void
   readonly showHint: () => void
@@ -42,19 +45,21 @@ export function usePuzzle(player: LessonPlayer): PuzzleState | null {
   if (goal === null) return null
   const showHint = () => setHints(hints + 1)
   const actions = { showHint, showBoard: () => setHasBoard(true), undo: () => {} }
-  const idle = { ...actions, goal, player, hints, moves: 0, obstacle: null, codes: null }
+  const unmoved = { moves: 0, obstacle: null, codes: null, worldBefore: null }
+  const idle = { ...actions, ...unmoved, goal, player, hints }
   if (!hasBoard) return { ...idle, state: 'predicting' }
   if (progress === null) return { ...idle, state: 'loading' }
   if (progress === 'elsewhere') {
     const obstacle = 'The page shows another cluster now. Start again to go on with the puzzle.'
     return { ...idle, state: 'elsewhere', obstacle }
   }
-  const { moves, before, lost, isReached, codes } = progress
+  const { moves, before, lost, isReached, codes, worldBefore } = progress
   return {
     ...idle,
     state: lost !== null ? 'lost' : isReached ? 'solved' : 'open',
     moves,
     codes,
+    worldBefore,
     obstacle: lost === null ? null : `${lost} Undo, or start again.`,
     undo() {
       if (before === null) return

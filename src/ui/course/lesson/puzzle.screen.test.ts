@@ -50,6 +50,18 @@ describe('a puzzle', () => {
     await arrivesAt('#/learn/terms')
   })
 
+  it('marks what the last move has changed in the logs', async () => {
+    const app = await openSlides('#/learn/lost-write')
+    const marks = () => textsOf('td [data-mark]')
+    await sees('0 of 5 moves used')
+    expect(marks()).toEqual([])
+    await pressWhenFree(app, 'Deliver everything (2)')
+    await waitFor(() => expect(marks()).toEqual(['term 1 x=7', 'term 1 x=7', 'term 1 x=7']))
+    await app.press('Undo')
+    await sees('0 of 5 moves used')
+    expect(marks()).toEqual([])
+  })
+
   it('says why it is lost, takes a move back, and starts again', async () => {
     const app = await openSlides('#/learn/no-winner')
     await move(app, 'S1, follower', 'Time out S1')

@@ -7,6 +7,7 @@ import type { Goal, Lesson } from '../../../course/lesson/lesson'
 import { progressIn, type Progress } from '../../../course/lesson/puzzle'
 import { codesIn } from '../../../course/lesson/puzzle-solution'
 import type { Request } from '../../../core/world/request'
+import type { World } from '../../../core/world/world'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import type { LessonPlayer } from './lesson-player'
@@ -15,6 +16,8 @@ import type { Picture } from './lesson-run'
 interface BoardProgress extends Progress {
   /** The moves of a solution, for its link. Null before the goal, and if a move wasn't one of the board's. */
   readonly codes: readonly string[] | null
+  /** The world before the last move, which the picture marks its changes against. Null if there was no move. */
+  readonly worldBefore: World | null
 }
 
 /**
@@ -76,5 +79,7 @@ async function readAttempt(
     .filter(({ type }) => type !== 'play' && type !== 'pause' && type !== 'setSpeed')
   const progress = progressIn(goal, world, steps)
   const codes = progress.isReached ? codesIn(lesson, world, steps) : null
-  return { progress: { ...progress, codes }, moves: moves.slice(0, maxSavedRequests) }
+  const stepBefore = steps.find((step) => step.event === progress.before)
+  const worldBefore = progress.before === null ? null : (stepBefore?.applied.world ?? world)
+  return { progress: { ...progress, codes, worldBefore }, moves: moves.slice(0, maxSavedRequests) }
 }
