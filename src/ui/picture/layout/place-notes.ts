@@ -30,17 +30,33 @@ const margin = 3
 /** In pixels of distance from the anchor. */
 const costs = { direction: 0.2, line: 90, nearerDisc: 70, overlap: 2000, overlapPerPx: 200 }
 
-/** Places the notes in turn, each as near to its anchor as it can be without covering a disc or an earlier note. */
+/**
+ * Places the notes in turn, each as near to its anchor as it can be without covering a disc or an earlier note. If
+ * that leaves one without room, the largest notes choose first.
+ */
 export function placeNotes(wishes: readonly NoteWish[], ground: Ground): readonly Box[] {
-  const boxes = [...ground.boxes]
-  return wishes.map((wish) => {
-    const box = bestPlace(wish, { ...ground, boxes })
-    boxes.push(box)
-    return box
-  })
+  const inTurn = placeInTurn(wishes, ground)
+  if (inTurn.cost < costs.overlap) return inTurn.boxes
+  // A menu must not push other notes away.
+  const areaOf = ({ width, height, isMenu }: NoteWish) => (isMenu ? 0 : width * height)
+  const sorted = wishes.toSorted((a, b) => areaOf(b) - areaOf(a))
+  const bySize = placeInTurn(sorted, ground)
+  if (bySize.cost >= inTurn.cost) return inTurn.boxes
+  return wishes.flatMap((wish) => bySize.boxes[sorted.indexOf(wish)] ?? [])
 }
 
-function bestPlace(wish: NoteWish, ground: Ground): Box {
+function placeInTurn(wishes: readonly NoteWish[], ground: Ground) {
+  const boxes: Box[] = []
+  let cost = 0
+  for (const wish of wishes) {
+    const best = bestPlace(wish, { ...ground, boxes: [...ground.boxes, ...boxes] })
+    boxes.push(best.box)
+    if (!wish.isMenu) cost += best.cost
+  }
+  return { boxes, cost }
+}
+
+function bestPlace(wish: NoteWish, ground: Ground): { box: Box; cost: number } {
   const { anchor, towards, width, height } = wish
   let best = { box: { ...towards, width, height }, cost: Infinity }
   const ys = stepsFrom(anchor.y, height, ground.size.height)
@@ -53,7 +69,7 @@ function bestPlace(wish: NoteWish, ground: Ground): Box {
       if (cost < best.cost) best = { box, cost }
     }
   }
-  return best.box
+  return best
 }
 
 /** The middles of a note along one axis that keep it on the stage, the nearest to `start` first. */

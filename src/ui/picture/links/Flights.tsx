@@ -12,13 +12,14 @@ import { useMedia } from '../../parts/use-media'
 import { FlightBody } from './FlightBody'
 import styles from './Flights.module.css'
 import { isDrawn, isQuiet, partGone, chooseFlights, isDead, shownPerMille } from '../layout/detail'
-import { headingOf, pointAt } from '../layout/lane'
+import { headingOf } from '../layout/lane'
 import { lowStage } from '../layout/ring'
 import { useStage } from '../layout/stage-context'
 import type { StageLayout } from '../layout/stage-layout'
 import { maxTags } from './tag'
 import { MessageShape } from './MessageShape'
-import { fly, stillIntervalMs, translation, useFlying } from './use-flying'
+import { placeFlights } from './place-flights'
+import { fly, sizeOf, stillIntervalMs, translation, useFlying, useScene } from './use-flying'
 
 const MessageCard = lazy(async () => ({
   default: (await import('../message-card/MessageCard')).MessageCard,
@@ -39,8 +40,8 @@ export function Flights() {
   const perMille = useFrameStore(clusterStore, shownPerMille)
   const list = useRef<HTMLUListElement>(null)
   const mostNamed = layout.size.height < lowStage ? maxTags.onLowStage : maxTags.usual
-  const areNamed = isOnSlide && perMille === 0 && flights.length <= mostNamed
-  useFlying(list, flights, areNamed)
+  const wantsNames = isOnSlide && perMille === 0 && flights.length <= mostNamed
+  const areNamed = useFlying(list, flights, wantsNames)
   const onKeyDown = (event: KeyboardEvent) => rove(event, list.current)
   return (
     <div ref={setLayer} className={styles.layer}>
@@ -87,25 +88,31 @@ function LostBody({ flight }: { readonly flight: InFlight }) {
   const { layout, loop } = useStage()
   const isCalm = useMedia('(prefers-reduced-motion: reduce)')
   const perMille = useFrameStore(clusterStore, shownPerMille)
+  const scene = useScene(perMille)
   const element = useRef<HTMLDivElement>(null)
   const lane = useMemo(() => layout.lane(flight.from, flight.to), [layout, flight])
   useLayoutEffect(() => {
     const [body, cross] = element.current?.querySelectorAll<HTMLElement>(':scope > div') ?? []
     if (lane === null || body === undefined || cross === undefined) return
-    cross.style.transform = translation(pointAt(lane, 0.5))
+    const stand = (shape: HTMLElement, part: number) => {
+      const [point = lane.from] = placeFlights([{ lane, part, ...sizeOf(shape) }], scene)
+      shape.style.transform = translation(point)
+    }
+    cross.hidden = false
+    stand(cross, 0.5)
     const isFlying = perMille > 0 && !isCalm
     if (isFlying)
       fly(body, flight, { lane, start: 0, end: 0.5 }, { now: cluster.worldNow(), perMille })
     return loop.add(
       (now) => {
         const part = partGone(flight, now)
-        if (!isFlying) body.style.transform = translation(pointAt(lane, isCalm ? 0.5 : part))
         body.hidden = part >= 0.5
+        if (!isFlying) stand(body, isCalm ? 0.5 : part)
         cross.hidden = part < 0.5 || !isSeen(flight, now)
       },
       isFlying ? 2 * stillIntervalMs : stillIntervalMs,
     )
-  }, [flight, lane, loop, cluster, perMille, isCalm])
+  }, [flight, lane, loop, cluster, perMille, isCalm, scene])
   if (lane === null) return null
   const form = isQuiet(flight, null) ? 'quiet' : 'brief'
   return (

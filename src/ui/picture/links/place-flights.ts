@@ -1,46 +1,100 @@
 import { pointAt, type Lane, type Point } from '../layout/lane'
+import type { Box } from '../layout/place-notes'
 import type { Size } from '../../parts/use-size'
 
-/** A message with the room that it needs, and the part of its lane that it has gone. */
+/** A message with its size, and the part of its lane that it has gone. */
 export interface FlightBox extends Size {
   readonly lane: Lane
   readonly part: number
 }
 
-/** Steps along the lane and to its right that a message may take to find room, the smallest first. */
-const detours = [0, 1, -1, 2, -2, 3].flatMap((aside) =>
-  [0, 1, -1, 2, -2, 3, -3, 4, -4, 5, 6, 7, 8].map((along) => ({
-    along: along * 9,
-    aside: aside * 18,
-  })),
-)
+/** What is on the stage before the messages. */
+export interface Scene {
+  readonly size: Size
+  /** Names, terms and labels. A message covers them only if it has no other place. */
+  readonly words: readonly Box[]
+  /** On a crowded stage, a message may reach over the rim of a disc. */
+  readonly discs: readonly Box[]
+}
 
-/**
- * Puts each message as near to its true place as it can be without covering an earlier one or an obstacle. No detour
- * leads below `bottom`, where the stage ends.
- */
-export function placeFlights(
-  boxes: readonly FlightBox[],
-  obstacles: readonly (Point & Size)[] = [],
-  bottom = Infinity,
-): readonly Point[] {
-  const taken = [...obstacles]
-  return boxes.map(({ lane, part, width, height }) => {
-    const [dx, dy] = [lane.to.x - lane.from.x, lane.to.y - lane.from.y]
-    const length = Math.hypot(dx, dy) || 1
-    const pointAfter = ({ along, aside } = { along: 0, aside: 0 }): Point => {
-      const { x, y } = pointAt(lane, Math.min(1, Math.max(0, Math.min(1, part) + along / length)))
-      return { x: x - (dy / length) * aside, y: y + (dx / length) * aside }
-    }
-    const isFree = ({ x, y }: Point) =>
-      y + height / 2 <= bottom &&
-      taken.every(
-        (other) =>
-          2 * Math.abs(x - other.x) >= width + other.width ||
-          2 * Math.abs(y - other.y) >= height + other.height,
-      )
-    const point = pointAfter(detours.find((detour) => isFree(pointAfter(detour))))
-    taken.push({ ...point, width, height })
-    return point
+export interface Placed extends Point {
+  /** Whether the message has no good place: it covers words or much of another one, or is far from its link. */
+  readonly isCramped: boolean
+}
+
+/** The space around a message, for its tip. */
+const tipRoom = 5
+
+/** In pixels of distance. A message far from its link would be read as another link's, so some overlap is better. */
+const costs = { aside: 2.5, words: 10_000, tipPerPx: 3, discPerPx: 4, messagePerPx: 8 }
+
+const crampedCost = 220
+
+const stepPx = 6
+const offsets = Array.from({ length: 49 }, (_, i) => (i - 24) * stepPx)
+
+/** Steps along the lane and to its right that a message may take to find room, the cheapest first. */
+const detours = offsets
+  .flatMap((aside) =>
+    offsets.map((along) => ({ along, aside, cost: Math.hypot(along, costs.aside * aside) })),
+  )
+  .toSorted((a, b) => a.cost - b.cost || b.aside - a.aside || b.along - a.along)
+
+/** Puts each message on the stage, as near to its true place as it can be without covering words or an earlier one. */
+export function placeFlights(flights: readonly FlightBox[], scene: Scene): readonly Placed[] {
+  const earlier: Box[] = []
+  return flights.map((flight) => {
+    const { box, cost } = bestPlace(flight, scene, earlier)
+    earlier.push(box)
+    return { x: box.x, y: box.y, isCramped: cost > crampedCost }
   })
+}
+
+function bestPlace(
+  flight: FlightBox,
+  scene: Scene,
+  earlier: readonly Box[],
+): { box: Box; cost: number } {
+  const { lane, part, width, height } = flight
+  const [dx, dy] = [lane.to.x - lane.from.x, lane.to.y - lane.from.y]
+  const length = Math.hypot(dx, dy) || 1
+  let best = { box: { ...lane.from, width, height }, cost: Infinity }
+  for (const detour of detours) {
+    if (detour.cost >= best.cost) break
+    const onLane = pointAt(lane, within(Math.min(1, part) + detour.along / length, 0, 1))
+    const x = onLane.x - (dy / length) * detour.aside
+    const y = onLane.y + (dx / length) * detour.aside
+    const box = {
+      x: within(x, width / 2, scene.size.width - width / 2),
+      y: within(y, height / 2, scene.size.height - height / 2),
+      width,
+      height,
+    }
+    const cost = detour.cost + coveringCost(box, scene, earlier)
+    if (cost < best.cost) best = { box, cost }
+  }
+  return best
+}
+
+function coveringCost(box: Box, { words, discs }: Scene, earlier: readonly Box[]): number {
+  let cost = 0
+  for (const other of words) {
+    // One pixel more, because places are rounded.
+    if (overlapOf(box, other, 1) > 0) cost += costs.words
+    cost += overlapOf(box, other, tipRoom) * costs.tipPerPx
+  }
+  for (const other of discs) cost += overlapOf(box, other, tipRoom) * costs.discPerPx
+  for (const other of earlier) cost += overlapOf(box, other, 2 * tipRoom) * costs.messagePerPx
+  return cost
+}
+
+/** How far one box has to move to be `gap` pixels away from the other. */
+function overlapOf(a: Box, b: Box, gap: number): number {
+  const across = (a.width + b.width) / 2 - Math.abs(a.x - b.x)
+  const down = (a.height + b.height) / 2 - Math.abs(a.y - b.y)
+  return Math.max(0, Math.min(across, down) + gap)
+}
+
+function within(value: number, least: number, most: number): number {
+  return Math.min(most, Math.max(least, value))
 }

@@ -1,16 +1,16 @@
-import { useLayoutEffect, type RefObject } from 'react'
+import { useLayoutEffect, useMemo, useState, type RefObject } from 'react'
 
 import { isCut } from '../../../core/server/links'
 import type { InFlight, World } from '../../../core/world/world'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { useMedia } from '../../parts/use-media'
+import type { Size } from '../../parts/use-size'
 import { cutPart, isSwallowed, partGone, shownPerMille } from '../layout/detail'
 import { pointAt, type Lane, type Point } from '../layout/lane'
-import type { Box } from '../layout/place-notes'
 import { useStage } from '../layout/stage-context'
 import type { StageLayout } from '../layout/stage-layout'
-import { placeFlights } from './place-flights'
+import { placeFlights, type Scene } from './place-flights'
 
 /** With reduced motion a message doesn't move. It is drawn here, before the middle. */
 const calmPart = 0.38
@@ -29,21 +29,30 @@ interface Body {
   readonly element: HTMLElement
 }
 
+/** Messages whose names have found no room in this scene. */
+interface Cramped {
+  readonly scene: Scene
+  readonly flights: readonly InFlight[]
+}
+
 /**
  * Moves the items of the list, one for each flight. While time runs, each gets one animation for its whole way, which
  * the compositor plays at the display's rate. While time stands still, they are placed so that they cover nothing.
+ * Returns whether they are drawn with their names: if that is wanted, and the stage has room for it.
  */
 export function useFlying(
   list: RefObject<HTMLElement | null>,
   flights: readonly InFlight[],
-  areNamed: boolean,
-): void {
+  wantsNames: boolean,
+): boolean {
   const { cluster, clusterStore } = useStores()
-  const { layout, loop, notes, isOnSlide } = useStage()
+  const { layout, loop, isOnSlide } = useStage()
   const isCalm = useMedia('(prefers-reduced-motion: reduce)')
   const perMille = useFrameStore(clusterStore, shownPerMille)
   const links = useFrameStore(clusterStore, ({ world }) => world?.links)
-  const noteBoxes = useFrameStore(notes, (boxes) => (perMille === 0 ? boxes : null))
+  const scene = useScene(perMille)
+  const [cramped, setCramped] = useState<Cramped | null>(null)
+  const areNamed = wantsNames && (cramped?.scene !== scene || cramped.flights !== flights)
   useLayoutEffect(() => {
     const bodies = bodiesOf(flights, list.current, layout, areNamed)
     if (bodies.length === 0 || links === undefined) return
@@ -58,26 +67,18 @@ export function useFlying(
     const least = isOnSlide ? leastPart.onSlide : leastPart.elsewhere
     const partOf = ({ flight, lead }: Body, now: number) =>
       isCalm ? calmPart + lead : Math.max(least + lead, partGone(flight, now))
-    const obstacles = [...discBoxes(layout), ...(noteBoxes ?? [])]
     const sized = bodies.map((body) => ({ ...body, ...sizeOf(body.element) }))
     return loop.add((now, world) => {
       const boxes = sized.map((body) => ({ ...body, part: partOf(body, now) }))
-      const points = placeFlights(boxes, obstacles, layout.size.height)
-      bodies.forEach((body, i) => stand(body, points[i] ?? body.lane.from, { world, now, isCalm }))
+      const points = placeFlights(boxes, scene)
+      if (areNamed && points.some(({ isCramped }) => isCramped)) setCramped({ scene, flights })
+      else
+        bodies.forEach((body, i) =>
+          stand(body, points[i] ?? body.lane.from, { world, now, isCalm }),
+        )
     }, stillIntervalMs)
-  }, [
-    list,
-    flights,
-    areNamed,
-    layout,
-    loop,
-    isCalm,
-    isOnSlide,
-    perMille,
-    links,
-    noteBoxes,
-    cluster,
-  ])
+  }, [list, flights, areNamed, layout, loop, isCalm, isOnSlide, perMille, links, scene, cluster])
+  return areNamed
 }
 
 function bodiesOf(
@@ -98,14 +99,26 @@ function bodiesOf(
   })
 }
 
-function discBoxes({ servers, disc }: StageLayout): readonly Box[] {
-  return [...servers.values()].map((at) => ({ ...at, width: 0.9 * disc, height: 0.9 * disc }))
+/** The part of a disc's width and height that its name, its term and its crown or votes take. */
+const wordsInDisc = { width: 0.76, height: 0.8 }
+
+/** What standing messages keep clear of. While time runs, labels change too often to be among it. */
+export function useScene(perMille: number): Scene {
+  const { layout, notes } = useStage()
+  const labels = useFrameStore(notes, (boxes) => (perMille === 0 ? boxes : null))
+  return useMemo(() => {
+    const { size, disc, servers } = layout
+    const inDiscs = ({ width, height }: Size) =>
+      [...servers.values()].map((at) => ({ ...at, width: width * disc, height: height * disc }))
+    const words = [...inDiscs(wordsInDisc), ...(labels ?? [])]
+    return { size, words, discs: inDiscs({ width: 0.9, height: 0.9 }) }
+  }, [layout, labels])
 }
 
-/** With room for the tip. */
-function sizeOf(element: HTMLElement) {
+/** The size of the shape in a message's element. */
+export function sizeOf(element: HTMLElement): Size {
   const { offsetWidth = 0, offsetHeight = 0 } = element.querySelector('span') ?? {}
-  return { width: offsetWidth + 10, height: offsetHeight + 10 }
+  return { width: offsetWidth, height: offsetHeight }
 }
 
 /** A part of a lane. A message that stops before the end of its lane disappears there. */

@@ -20,8 +20,14 @@ import { showAside, stillOf } from '../slide/still'
 import { SlideStage } from './SlideStage'
 import { Stage } from './Stage'
 
-/** The boxes that the stage gets beside or above the logs, at 1280×720 and at 390×844. */
-const boxes = { laptop: { width: 640, height: 440 }, phone: { width: 390, height: 250 } }
+/** The boxes that the stage gets beside or above the logs, at 1280×720, 390×844 and 844×390, and in a small frame. */
+const boxes = {
+  laptop: { width: 640, height: 440 },
+  phone: { width: 390, height: 250 },
+  'flat phone': { width: 422, height: 229 },
+  'lesson on a flat phone': { width: 285, height: 313 },
+  frame: { width: 334, height: 214 },
+}
 
 /** One picture in each box. */
 function framed(name: string, stores: Stores, stage: ReactNode, spec = usualSpec): ReactNode[] {
@@ -39,6 +45,8 @@ function framed(name: string, stores: Stores, stage: ReactNode, spec = usualSpec
 async function draw(pictures: readonly ReactNode[]) {
   const { element, remove } = await showAside('', createElement(Fragment, null, ...pictures))
   await document.fonts.ready
+  // Labels get their places in one frame, and messages theirs in the next.
+  await new Promise(requestAnimationFrame)
   await new Promise(requestAnimationFrame)
   const frames = [...element.querySelectorAll<HTMLElement>('[data-slide]')]
   const faults = frames.flatMap((frame) => faultsIn(frame).map((text) => `${frame.title}: ${text}`))
@@ -54,11 +62,13 @@ function faultsIn(frame: HTMLElement): readonly string[] {
       box: part.getBoundingClientRect(),
     }))
   const [notes, discs] = [parts('[data-note]'), parts('[data-server]')]
+  const messages = parts('[data-message] button > span')
+  const words = [...notes, ...parts('[data-server] text')]
   const edge = frame.getBoundingClientRect()
   const isInside = ({ left, top, right, bottom }: DOMRect) =>
     left >= edge.left && top >= edge.top && right <= edge.right && bottom <= edge.bottom
   return [
-    ...[...notes, ...discs]
+    ...[...notes, ...discs, ...messages]
       .filter(({ box }) => !isInside(box))
       .map(({ name }) => `${name} is cut off`),
     ...notes.flatMap(({ name, box }, i) =>
@@ -66,6 +76,11 @@ function faultsIn(frame: HTMLElement): readonly string[] {
         ...notes.slice(i + 1).filter((other) => overlap(box, other.box)),
         ...discs.filter((disc) => touchesDisc(box, disc.box)),
       ].map((other) => `${name} covers ${other.name}`),
+    ),
+    ...messages.flatMap(({ name, box }) =>
+      words
+        .filter((word) => overlap(box, word.box))
+        .map((word) => `the message ${name} covers ${word.name}`),
     ),
   ]
 }
