@@ -17,6 +17,9 @@ export const fullDisc = 52
 /** A lower stage has room for notes only beside the ring, and for few words in its messages. */
 export const lowStage = 260
 
+/** On a narrower stage, a command's card needs a larger part of the width. */
+const narrowStage = 360
+
 /** The length that all sizes on a stage follow. */
 function extentOf({ width, height }: Size): number {
   return Math.min(width, height * 1.15)
@@ -35,7 +38,8 @@ export function layoutRing(count: number, size: Size, angles = anglesOf(count)):
   const [top, bottom] = [Math.min(...ys), Math.max(...ys)]
   // Labels and cards stand beside the ring. Many servers need that room themselves.
   const isLow = size.height < lowStage
-  const beside = size.width * (count > 5 ? 0.07 : isLow ? 0.21 : 0.14)
+  const besideLow = size.width < narrowStage ? 0.248 : 0.21
+  const beside = size.width * (count > 5 ? 0.07 : isLow ? besideLow : 0.14)
   const fitsX = Math.max(0, size.width - wanted - 2 * beside) / (right - left || 1)
   const fitsY =
     Math.max(0, size.height - wanted - 2 * (isLow ? 9 : haloRoom + 2)) / (bottom - top || 1)
