@@ -1,4 +1,5 @@
 import { createContext, useContext, useLayoutEffect, useRef, useState, type RefObject } from 'react'
+import { flushSync } from 'react-dom'
 
 export interface Size {
   readonly width: number
@@ -22,7 +23,16 @@ export function useSize<E extends HTMLElement>(): readonly [RefObject<E | null>,
     const observer = new ResizeObserver(measure)
     observer.observe(current)
     measure()
-    return () => observer.disconnect()
+    // No observer reports the layout for paper. A picture that is drawn aside, and so is inert, has its size already.
+    const print = matchMedia('print')
+    const measureForPrint = () => {
+      if (current.clientWidth > 0 && current.closest('[inert]') === null) flushSync(measure)
+    }
+    print.addEventListener('change', measureForPrint)
+    return () => {
+      observer.disconnect()
+      print.removeEventListener('change', measureForPrint)
+    }
   }, [])
   return [element, size]
 }
