@@ -26,7 +26,7 @@ export interface Placed extends Point {
 const tipRoom = 5
 
 /** In pixels of distance. A message far from its link would be read as another link's, so some overlap is better. */
-const costs = { aside: 2.5, words: 10_000, tipPerPx: 3, discPerPx: 4, messagePerPx: 8 }
+const costs = { aside: 2.5, beyond: 4, words: 10_000, tipPerPx: 3, discPerPx: 4, messagePerPx: 8 }
 
 const crampedCost = 220
 
@@ -61,16 +61,20 @@ function bestPlace(
   let best = { box: { ...lane.from, width, height }, cost: Infinity }
   for (const detour of detours) {
     if (detour.cost >= best.cost) break
-    const onLane = pointAt(lane, within(Math.min(1, part) + detour.along / length, 0, 1))
-    const x = onLane.x - (dy / length) * detour.aside
-    const y = onLane.y + (dx / length) * detour.aside
+    const wanted = Math.min(1, part) + detour.along / length
+    const onLane = pointAt(lane, within(wanted, 0, 1))
+    // A short lane goes on straight beyond its ends.
+    const beyond = wanted - within(wanted, 0, 1)
+    const x = onLane.x + dx * beyond - (dy / length) * detour.aside
+    const y = onLane.y + dy * beyond + (dx / length) * detour.aside
     const box = {
-      x: within(x, width / 2, scene.size.width - width / 2),
-      y: within(y, height / 2, scene.size.height - height / 2),
+      x: within(x, width / 2 + 1, scene.size.width - width / 2 - 1),
+      y: within(y, height / 2 + 1, scene.size.height - height / 2 - 1),
       width,
       height,
     }
-    const cost = detour.cost + coveringCost(box, scene, earlier)
+    const cost =
+      detour.cost + Math.abs(beyond) * length * costs.beyond + coveringCost(box, scene, earlier)
     if (cost < best.cost) best = { box, cost }
   }
   return best

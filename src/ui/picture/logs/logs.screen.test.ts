@@ -237,9 +237,9 @@ describe('the index axis', () => {
   })
 
   it('writes only every fifth index where they don’t all fit, and keeps all for screen readers', async () => {
-    await openLogs(withLog(200))
-    expect(textsOf(`${indexes}:not(.vh)`)).toEqual(['190', '195', '200'])
-    expect(textsOf(indexes)).toEqual(Array.from({ length: 15 }, (_, i) => String(186 + i)))
+    await openLogs(withLog(1020))
+    expect(textsOf(`${indexes}:not(.vh)`)).toEqual(['1010', '1015', '1020'])
+    expect(textsOf(indexes)).toEqual(Array.from({ length: 15 }, (_, i) => String(1006 + i)))
   })
 
   it('has one column for the entries that all servers have compacted', async () => {

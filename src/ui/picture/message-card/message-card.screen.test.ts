@@ -57,7 +57,7 @@ it('a selected message has a card that compares it with its receiver, and can dr
       "S3’s log term 1 x=1 term 2 z=9 none",
       "Match: S3 has term 1 at index 1 too.",
       "S3 would delete its log from index 2 on and store entries 2 to 3.",
-      "Progress: 0.0 of 15.0 ms",
+      "Progress: 0.0 of 17.7 ms",
     ]
   `)
   expect(attributesOf(`${card} [data-good]`, 'data-good')).toEqual(['true', 'true', 'true'])
