@@ -1,5 +1,5 @@
 import { createElement, type ReactNode } from 'react'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 
 import { logIndex } from '../../../core/raft/index'
 import { s1, s2 } from '../../../core/server/testing/servers'
@@ -236,10 +236,17 @@ describe('the index axis', () => {
     expect(attributesOf('tr', 'aria-rowindex').join(' ')).toBe('1 2 3 4 5 6')
   })
 
-  it('writes only every fifth index where they don’t all fit, and keeps all for screen readers', async () => {
-    await openLogs(withLog(1020))
-    expect(textsOf(`${indexes}:not(.vh)`)).toEqual(['1010', '1015', '1020'])
-    expect(textsOf(indexes)).toEqual(Array.from({ length: 15 }, (_, i) => String(1006 + i)))
+  it('writes only every fifth index above narrow columns, and keeps all for screen readers', async () => {
+    const setWidth = (value: number) =>
+      void Object.defineProperty(HTMLElement.prototype, 'clientWidth', { value })
+    const usual = document.createElement('div').clientWidth
+    onTestFinished(() => setWidth(usual))
+    setWidth(390)
+    await openLogs(withLog(200))
+    const named = textsOf(indexes).map(Number)
+    expect(named.slice(-7)).toEqual([194, 195, 196, 197, 198, 199, 200])
+    // The newest columns are wide.
+    expect(textsOf(`${indexes}:not(.vh)`).map(Number)).toEqual([195, 197, 198, 199, 200])
   })
 
   it('has one column for the entries that all servers have compacted', async () => {
