@@ -13,6 +13,7 @@ import { step, type Input, type Step } from '../server/step'
 import { quietly, withSlot, type Applied } from './applied'
 import { laterCommitted, noteCommitted } from './committed'
 import { land, sendAll, stray } from './flight'
+import { writtenBy } from './last-write'
 import { emptyDisk } from './new-world'
 import type { CrashRecord } from './record'
 import type { DraftWorld, InFlight, ServerSlot, World } from './world'
@@ -66,7 +67,7 @@ export function storeStep(
 ): void {
   let { disk, writing } = slot
   if (inputs[0]?.type === 'stored' && writing !== null) [disk, writing] = [writing, null]
-  if (write !== null) writing = diskAfter(server, write.serial)
+  if (write !== null) writing = writtenBy(diskAfter(server, write.serial), write, disk.log)
   const servers: Record<ServerId, ServerSlot> = { ...world.servers }
   servers[slot.id] = slotAfter(slot, server, disk, writing)
   world.servers = servers

@@ -1,8 +1,9 @@
 import { emptyMap } from '../lib/persistent-map'
 import { emptyLog, micros, term, serverId, type ServerId } from '../raft/index'
-import type { Disk } from '../server/disk'
+import { persistOf, type Disk } from '../server/disk'
 import { noteCommitted, nothingCommitted } from './committed'
 import { worldHash } from './hash'
+import { writtenBy } from './last-write'
 import type { RunHeader } from './record'
 import type { ServerSlot, World } from './world'
 
@@ -23,7 +24,9 @@ export function newWorld(header: RunHeader): World {
   if (image !== null) {
     // Images in older files don't contain `committed`.
     const committed = Object.hasOwn(image, 'committed') ? image.committed : nothingCommitted
-    return noteCommitted({ ...image, committed, perMille: 0, header: { ...header, image: null } })
+    const slots = Object.values(image.servers).map((slot) => [slot.id, withCopiedDisk(slot)])
+    const begun = { servers: Object.fromEntries(slots), header: { ...header, image: null } }
+    return noteCommitted({ ...image, ...begun, committed, perMille: 0 })
   }
   return {
     header,
@@ -44,6 +47,11 @@ export function newWorld(header: RunHeader): World {
     disk: 'auto',
     perMille: 0,
   }
+}
+
+/** A run that begins with an image fills each disk with a single write. */
+function withCopiedDisk(slot: ServerSlot): ServerSlot {
+  return { ...slot, disk: writtenBy({ ...slot.disk }, persistOf(slot.disk), emptyLog) }
 }
 
 /** The run and event at which an image was taken. */

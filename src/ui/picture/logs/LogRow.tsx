@@ -12,7 +12,7 @@ import { LogNotes, LogValues } from './LogState'
 import type { Copies } from './copies'
 import { smallWidth, widthOfCell, type LogLayout } from './log-layout'
 import { noteLines, type Aside, type Piece } from './log-rows'
-import { rangeText } from './log-texts'
+import { isSession, rangeText } from './log-texts'
 import { cellOf, progressText, storedOn, type Cell, type Disks, type LogsView } from './log-view'
 import { serialText, snapshotTexts, type NotesColumn } from './slide-texts'
 import type { Grid } from './use-grid'
@@ -194,11 +194,13 @@ function entryProps(props: LogRowProps, piece: Piece, width: number): Partial<Lo
   if (cell === null) return {}
   const hasCommit = spec.parts.has('commit')
   const [knew, knows] = row.change.committed
-  const isNew = last >= row.change.firstNew || (hasCommit && last > knew && first <= knows)
+  const isChanged = last >= row.change.firstNew || (hasCommit && last > knew && first <= knows)
+  // A client opens its session by itself, so that is no part of the story's step.
+  const isNew = isChanged && (spec.before !== undefined || !isSession(entry))
   const isTorn = last >= (row.tear?.first ?? Infinity)
   const isWide = widthOfCell(piece, grid.layout) <= width
   const serial = spec.parts.has('sessions') ? serialText(entry) : ''
-  const label = [labelOf(props, piece, entry, cell), serial, isTorn && row.tear?.words]
+  const label = [labelOf(props, piece, entry, cell), serial, isTorn && row.tear?.words.join(' ')]
   return {
     state: hasCommit ? cell.state : 'applied',
     term: spec.parts.has('terms') || !isWide || text === '' ? entry.term : null,

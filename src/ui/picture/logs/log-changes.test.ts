@@ -71,14 +71,36 @@ describe('what has changed', () => {
   })
 })
 
+const written = `${repaired}; put A y=1 @S1; settle`
+
 it.each([
   ['crash S3', undefined],
-  ['crash S3 tear', 3],
-  ['timeout S3; crash S3 tear', Infinity],
   [`${repaired}; put A y=1 @S1; opt disk=hand; deliver AE S1>S3; crash S3`, 3],
-])('after “%s”, the entries from %s on are torn', async (lines, first) => {
+])('after “%s”, the entries from %s on are unfinished', async (lines, first) => {
   const slot = (await after(lines)).servers[s3]
   expect(slot && tearOf(slot)?.first).toBe(first)
+})
+
+it.each([
+  ['the disk that the run began with', 'hb S1', 'record', 1],
+  ['a replacement', repaired, 'record', 2],
+  ['one entry', written, 'record', 3],
+  [
+    'two entries',
+    `${repaired}; crash S3; put A y=1 @S1; put B y=2 @S1; settle; restart S3; ${repaired}`,
+    'record',
+    3,
+  ],
+  ['a snapshot', `${written}; snapshot S3`, 'snapshot', Infinity],
+  ['a vote', `${written}; timeout S3`, 'term and vote', Infinity],
+])('a tear of %s marks the entries that the restart loses', async (_, lines, name, first) => {
+  const torn = (await after(`${lines}; crash S3 tear`)).servers[s3] ?? expect.unreachable()
+  expect(tearOf(torn)).toMatchObject({ first, words: ['torn', name] })
+  // A server does not start without its term and vote.
+  if (name === 'term and vote') return
+  const restarted = await after(`${lines}; crash S3 tear; restart S3`)
+  const { gone } = logChange({ ...restarted, servers: { [s3]: torn } }, restarted, s3)
+  expect(gone?.first ?? Infinity).toBe(first)
 })
 
 it('the logs keep their world through heartbeats, but not through a write', async () => {

@@ -2,13 +2,13 @@ import {
   entryAt,
   firstIndex,
   lastIndex,
-  lastPosition,
   logIndex,
   termAt,
   type Log,
   type ServerId,
 } from '../../../core/raft/index'
 import type { DiskFault } from '../../../core/server/disk-fault'
+import { lastWriteOf } from '../../../core/world/last-write'
 import type { ServerSlot, World } from '../../../core/world/world'
 import { rowView } from './log-view'
 
@@ -68,7 +68,8 @@ export interface Tear {
   /** The log with the entries of that write. They begin at `first`, which is Infinity if it had none. */
   readonly log: Log
   readonly first: number
-  readonly words: string
+  /** Its name, in two lines. */
+  readonly words: readonly [string, string]
 }
 
 export function tearOf({ server, disk, writing, fault }: ServerSlot): Tear | null {
@@ -77,15 +78,19 @@ export function tearOf({ server, disk, writing, fault }: ServerSlot): Tear | nul
     const first = lastIndex(disk.log) + 1
     const isAppend = firstDifference(disk.log, writing.log) === first
     const hasEntries = isAppend && entryAt(writing.log, logIndex(first)) !== undefined
-    return hasEntries ? { log: writing.log, first, words: 'unfinished write' } : null
+    return hasEntries ? { log: writing.log, first, words: ['unfinished', 'write'] } : null
   }
   if (!isTorn(fault)) return null
-  // After a newer term or a snapshot, the last record on the disk is not that of the last entry.
-  const { index, term } = lastPosition(disk.log)
-  const isOfEntry =
-    writing === null && term === disk.currentTerm && index > (disk.snapshot?.lastIncludedIndex ?? 0)
-  return { log: disk.log, first: isOfEntry ? index : Infinity, words: 'torn record' }
+  // Only the restart shows whether an unfinished write has reached the disk.
+  const write = writing === null ? lastWriteOf(disk) : null
+  if (write === null) return { log: disk.log, first: Infinity, words: ['torn', 'write'] }
+  const first = firstDifference(write.logBefore, disk.log)
+  return first <= lastIndex(disk.log)
+    ? { log: disk.log, first, words: ['torn', recordNames.entries] }
+    : { log: disk.log, first: Infinity, words: ['torn', recordNames[write.record]] }
 }
+
+const recordNames = { entries: 'record', snapshot: 'snapshot', hardState: 'term and vote' } as const
 
 function isTorn(fault: DiskFault | null): boolean {
   return fault?.type === 'several' ? fault.faults.every(isTorn) : fault?.type === 'tearLast'

@@ -45,7 +45,7 @@ export function rowsOf(
     // A lesson speaks of single entries, and without sessions each attempt is executed.
     const folds = spec.before === undefined && world?.rules.executeOnce === true
     const runs = folds ? runsOf(log, breaks).filter(({ first, last }) => last > first) : []
-    const torn = tear && { ghosts: [], lines: tear.words.split(' ') }
+    const torn = tear && { ghosts: [], lines: tear.words }
     const aside = ghostsOf(change, spec, maxGhosts) ?? torn
     return { ...row, log, slot, change, tear, runs, aside }
   })

@@ -35,6 +35,10 @@ export function cellText(entry: Entry): string {
   return commandText(entry) || noopText
 }
 
+export function isSession(entry: Entry): boolean {
+  return commandText(entry) === sessionText
+}
+
 /** Whether a cell's text is no command of a user, and so is drawn smaller. */
 export function isQuiet(text: string): boolean {
   return text === sessionText || text === noopText
