@@ -128,6 +128,7 @@ const firstState: DebugState = {
   playingTo: null,
   ranOn: null,
   isPausedByMove: false,
+  isJustPaused: false,
   work: null,
   report: null,
 }

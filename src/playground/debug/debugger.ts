@@ -109,6 +109,8 @@ export interface DebugState {
   readonly ranOn: { readonly event: number; readonly hasStep: boolean } | null
   /** Whether time was paused only because the user moved into the past. */
   readonly isPausedByMove: boolean
+  /** Whether the user's last act was to pause. The servers take a few more steps then, which the user did not ask for. */
+  readonly isJustPaused: boolean
   readonly work: Work | null
   readonly report: ReplayReport | null
 }

@@ -216,6 +216,7 @@ function send(parts: Parts, asked: Request, target: Target): Promise<RequestResu
 
 async function carryOut(parts: Parts, asked: Request, target: Target): Promise<RequestResult> {
   const { context, loadMoves } = parts
+  notePause(context, asked)
   if (asked?.type === 'setSpeed') {
     parts.requestedSpeed = asked.speed
     const result = await context.cluster.request(asked)
@@ -231,6 +232,13 @@ async function carryOut(parts: Parts, asked: Request, target: Target): Promise<R
   if (target === 'live' || context.state().moment === null || ofThePresent.has(type))
     return context.cluster.request(asked)
   return (await loadMoves()).requestInPast(asked)
+}
+
+function notePause(context: Parts['context'], asked: Request): void {
+  const isOfTime = asked?.type === 'pause' || asked?.type === 'setSpeed'
+  const isPause = isOfTime && (asked.type === 'pause' || asked.speed === 0)
+  if (isPause && !context.isRunning()) return
+  if (context.state().isJustPaused !== isPause) context.change({ isJustPaused: isPause })
 }
 
 async function changeDisk(

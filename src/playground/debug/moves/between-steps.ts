@@ -9,7 +9,7 @@ import { mainOf } from './stopping-places'
  * up to the shown one.
  */
 export function eventBetweenSteps(
-  { moment, ranOn, live, shown }: Pick<DebugState, 'moment' | 'ranOn' | 'live' | 'shown'>,
+  { moment, ranOn, live, shown, isJustPaused }: DebugState,
   step: StoryStep | undefined,
   recent: readonly RecordedStep[],
 ): RecordedStep | null {
@@ -17,7 +17,7 @@ export function eventBetweenSteps(
   if (main === undefined || main.event <= (step?.event ?? 0)) return null
   const { record, applied } = main
   // The user has only paused time, or changed its speed.
-  if (record.type === 'speed') return null
+  if (record.type === 'speed' || (isJustPaused && moment === null)) return null
   // A run may end on any event while time runs, or while the servers of a new branch start.
   const isAtEnd = moment === null || (moment.isEnd && shown !== live)
   const isStart = record.type === 'boot' || record.type === 'clientBoot'

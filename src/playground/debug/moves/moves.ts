@@ -42,7 +42,12 @@ export function createMoves(context: DebuggerContext, runs: ClusterRuns): Moves 
   /** A step that is being played jumps to its end, so that the task doesn't wait for it. */
   function run<T>(task: () => Promise<T>): Promise<T> {
     playing.cut ??= 'jump'
-    return queue.run(task)
+    return queue.run(async () => {
+      const result = await task()
+      const { isJustPaused, moment } = context.state()
+      if (isJustPaused && moment === null) context.change({ isJustPaused: false })
+      return result
+    })
   }
 
   /** The user goes elsewhere, so a step that is being played stops where it is. */

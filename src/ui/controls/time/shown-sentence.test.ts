@@ -78,3 +78,28 @@ it('says that running on found nothing, until a single event is asked for', asyn
   await stores.cluster.move('next')
   expect(caption()).toContain('(§5.')
 })
+
+it('tells the last step after a pause, also if servers took more steps before they stopped', async () => {
+  const simulated = openSimulatedCluster(plainHeader)
+  let perMille = 50
+  stores = openStores(
+    {
+      ...simulated,
+      request: async (asked) =>
+        asked.type === 'pause' ? { type: 'accepted' } : simulated.request(asked),
+      subscribe: (listener) =>
+        simulated.subscribe((event) =>
+          listener('world' in event ? { ...event, world: { ...event.world, perMille } } : event),
+        ),
+    },
+    {},
+  )
+  for (let i = 0; i < 60; i++) await simulated.request({ type: 'step' })
+  await stores.cluster.request({ type: 'pause' })
+  perMille = 0
+  await simulated.request({ type: 'step' })
+  await stores.cluster.caughtUp()
+  expect(caption()).toBe(story().at(-1)?.sentence)
+  await stores.cluster.move('next')
+  expect(caption()).not.toBe(story().at(-1)?.sentence)
+})

@@ -60,10 +60,8 @@ function leadership(world: World): string {
   const having = (role: string) =>
     up.filter((id) => world.servers[id]?.server?.raft.role.type === role)
   const split = splitVoteIn(world)
-  if (split !== null) {
-    const names = split.candidates.map(({ id }) => id)
-    return `No leader: ${listed(names)} split the votes of term ${split.term}.`
-  }
+  if (split !== null)
+    return `No leader: ${listed(split.candidates)} split the votes of term ${split.term}.`
   const candidates = having('candidate')
   if (candidates.length > 0) {
     return `No leader. ${listed(candidates)} ${candidates.length === 1 ? 'asks' : 'ask'} for votes.`
@@ -154,8 +152,7 @@ function cutsOf(world: World): string {
 /** An election that no candidate can win any more. */
 export interface SplitVote {
   readonly term: Term
-  /** The candidates with their numbers of votes. */
-  readonly candidates: readonly { readonly id: ServerId; readonly votes: number }[]
+  readonly candidates: readonly ServerId[]
 }
 
 /**
@@ -182,12 +179,5 @@ export function splitVoteIn(world: World): SplitVote | null {
     )
   }
   if (candidates.length < 2 || candidates.some(canWin)) return null
-  return {
-    term: latest,
-    candidates: candidates.map((candidate) => {
-      const voters = votersOf(placedOf(candidate).configuration)
-      const { id } = candidate
-      return { id, votes: voters.filter((voter) => votes.get(voter) === id).length }
-    }),
-  }
+  return { term: latest, candidates: candidates.map(({ id }) => id) }
 }
