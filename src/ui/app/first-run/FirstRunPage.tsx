@@ -34,7 +34,7 @@ export function FirstRunPage({ firstRun }: { readonly firstRun: FirstRun | null 
         <button
           type="button"
           className={`btn ink ${styles.crash}`}
-          disabled={leader === null}
+          disabled={firstRun?.canCrash !== true}
           onClick={() => firstRun?.send({ type: 'crash' })}
         >
           Crash the leader

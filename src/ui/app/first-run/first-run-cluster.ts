@@ -29,6 +29,10 @@ export interface FirstRunCluster {
    * shows the own cluster, because a script that opens the site's bare address expects that one.
    */
   begin(isAskedFor: boolean): Promise<void>
+  /** Whether the own cluster is shown although the introduction would not work on a copy of it. */
+  needsNewServers(): boolean
+  /** Shows five new servers. */
+  renew(): Promise<void>
   request(...requests: readonly Request[]): Promise<void>
   /** Sends a put to one server, and doesn't wait for the answer. */
   write(put: Request): Promise<void>
@@ -65,6 +69,12 @@ export function openFirstRunCluster(cluster: Debugger, shown: () => World | null
     if (live === own && world !== null) await load(world)
   }
 
+  async function loadNew(): Promise<void> {
+    await load(newWorld(newHeader('', 'introduction', clusterFromSettings('', usual))))
+    await cluster.request(usualSpeed)
+    await cluster.request(play)
+  }
+
   async function goBack(): Promise<void> {
     // A file that was opened meanwhile stays.
     if (copy === null || cluster.state().shown !== copy.branch) return
@@ -81,12 +91,10 @@ export function openFirstRunCluster(cluster: Debugger, shown: () => World | null
       inTurn(async () => {
         const { live, own, moment } = cluster.state()
         if (live !== own || moment !== null) await cluster.backToOwn().then(cluster.caughtUp)
-        const world = shown()
-        if (!isAskedFor || world === null || isAsNew(world)) return
-        await load(newWorld(newHeader('', 'introduction', clusterFromSettings('', usual))))
-        await cluster.request(usualSpeed)
-        await cluster.request(play)
+        if (isAskedFor && needsNewServers(cluster, shown())) await loadNew()
       }),
+    needsNewServers: () => needsNewServers(cluster, shown()),
+    renew: () => inTurn(() => loadNew().then(cluster.caughtUp)),
     request: (...requests) =>
       inTurn(async () => {
         await leaveOwn()
@@ -105,6 +113,11 @@ export function openFirstRunCluster(cluster: Debugger, shown: () => World | null
         .finally(() => stopWatching())
     },
   }
+}
+
+function needsNewServers(cluster: Debugger, shown: World | null): boolean {
+  const { live, own } = cluster.state()
+  return live === own && shown !== null && !isAsNew(shown)
 }
 
 /** Whether these are five usual servers that run, on a whole network, and that no client has used. */

@@ -11,7 +11,7 @@ export interface Glance {
 
 export type FirstRunEvent =
   | { readonly type: 'world'; readonly seen: Glance }
-  | { readonly type: 'crash' | 'split' | 'heal' | 'end' }
+  | { readonly type: 'crash' | 'renewed' | 'split' | 'heal' | 'end' }
 
 /** The current leader, and those before it. */
 export interface Story {
@@ -26,6 +26,7 @@ const seenIn = ({ event }: { readonly event: { readonly seen: Glance } }) => eve
 const noteLeader = { type: 'noteLeader', params: seenIn } as const
 const hasNewLeader = { type: 'hasNewLeader', params: seenIn } as const
 const isVoting = { type: 'isVoting', params: seenIn } as const
+const renewIfNeeded = { guard: 'needsNewServers', target: 'renewing' } as const
 
 /**
  * The first minutes: the visitor crashes the leader, the election timers run out, the servers vote, and there is
@@ -35,6 +36,8 @@ const isVoting = { type: 'isVoting', params: seenIn } as const
 export const firstRunMachine = setup({
   types: {} as { context: Story; events: FirstRunEvent },
   actions: {
+    /** Starts new servers, and then sends `renewed`. */
+    renew: () => undefined,
     crashLeader: () => undefined,
     /** Shows that the new leader can commit. */
     writeFirst: () => undefined,
@@ -50,6 +53,7 @@ export const firstRunMachine = setup({
     noteCrash: assign(({ context }) => ({ crashed: context.leader })),
   },
   guards: {
+    needsNewServers: () => false,
     hasLeader: (_, seen: Glance) => seen.leader !== null,
     hasNewLeader: ({ context }, seen: Glance) => seen.leader !== null && seen.term > context.term,
     isVoting: (_, seen: Glance) => seen.isVoting,
@@ -67,6 +71,7 @@ export const firstRunMachine = setup({
           target: 'leading',
           actions: noteLeader,
         },
+        crash: renewIfNeeded,
       },
     },
     leading: {
@@ -75,7 +80,18 @@ export const firstRunMachine = setup({
           { guard: { type: 'hasLeader', params: seenIn }, actions: noteLeader },
           { target: 'electing' },
         ],
-        crash: { target: 'draining', actions: ['noteCrash', 'crashLeader'] },
+        crash: [renewIfNeeded, { target: 'draining', actions: ['noteCrash', 'crashLeader'] }],
+      },
+    },
+    /** The visitor's own cluster has other settings or has been used. The first leader of new servers is crashed. */
+    renewing: { entry: 'renew', on: { renewed: 'renewed' } },
+    renewed: {
+      on: {
+        world: {
+          guard: { type: 'hasLeader', params: seenIn },
+          target: 'draining',
+          actions: [noteLeader, 'noteCrash', 'crashLeader'],
+        },
       },
     },
     /** There is no leader, and the election timers run. */

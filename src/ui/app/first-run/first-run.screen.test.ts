@@ -135,6 +135,27 @@ describe('the introduction', () => {
     expect(speedOf(app)).toBe(0.05)
   })
 
+  it.each<[string, Request]>([
+    ['check quorum', { type: 'setOptions', options: { checkQuorum: true } }],
+    ['a crashed server', { type: 'crash', server: serverId('S5'), fault: null }],
+  ])('works at the bare address over a cluster with %s', async (_, change) => {
+    const app = await openSlides('', { view: { route: { page: 'intro', isPresenting: false } } })
+    await elect(app, 'S4')
+    await app.cluster.request(change)
+    await sees('S4 leads. Crash it.')
+    const before = summaryOf(app)
+    expect(before.isOwn).toBe(true)
+    await app.press('Crash the leader')
+    await waitFor(() => expect(summaryOf(app).isOwn).toBe(false))
+    await timeOut(app, 'S1')
+    await runUntil(app, () => roleOf(app, 'S1') !== 'candidate')
+    await sees('S1 has crashed')
+    await waitFor(() => expect(roleOf(app, 'S1')).toBeUndefined())
+    for (const part of parts.slice(1)) await part(app)
+    await app.press('Open the sandbox')
+    await waitFor(() => expect(summaryOf(app)).toEqual(before))
+  })
+
   it('also does so when it is left by the header', async () => {
     const { app, before } = await openWithLeader()
     await app.press('Crash the leader')

@@ -18,6 +18,7 @@ import { firstRunMachine, type FirstRunEvent, type Story } from './first-run.mac
 export interface FirstRun {
   readonly state: SnapshotFrom<typeof firstRunMachine>['value']
   readonly story: Story
+  readonly canCrash: boolean
   readonly send: (event: FirstRunEvent) => void
 }
 
@@ -44,7 +45,8 @@ function useFirstRun(isFirstPage: boolean): FirstRun {
     openFirstRunCluster(cluster, () => clusterStore.getState().world),
   )
   const machine = useMemo(() => machineOn(servers, stores), [servers, stores])
-  const [{ value, context }, send] = useMachine(machine)
+  const [snapshot, send] = useMachine(machine)
+  const { value, context } = snapshot
   const [isBegun, setBegun] = useState(false)
   useEffect(() => {
     const isAskedFor = parseRoute(location.hash) !== null && !(isFirstPage && asksForOwnCluster())
@@ -53,7 +55,7 @@ function useFirstRun(isFirstPage: boolean): FirstRun {
       void reported(servers.begin(isAskedFor), stores).then(() => setBegun(true))
     return () => void servers.end(false)
   }, [servers, stores, viewStore, isFirstPage])
-  const isWatching = isBegun && value !== 'over'
+  const isWatching = isBegun && value !== 'renewing' && value !== 'over'
   const seen = useFrameStore(clusterStore, ({ world }) => (isWatching ? glanceAt(world) : null))
   useEffect(() => {
     if (seen !== null) send({ type: 'world', seen })
@@ -66,7 +68,11 @@ function useFirstRun(isFirstPage: boolean): FirstRun {
   useEffect(() => {
     if (isLeft) send({ type: 'end' })
   }, [isLeft, send])
-  return useMemo(() => ({ state: value, story: context, send }), [value, context, send])
+  const canCrash = isBegun && snapshot.can({ type: 'crash' })
+  return useMemo(
+    () => ({ state: value, story: context, canCrash, send }),
+    [value, context, canCrash, send],
+  )
 }
 
 /** Whether the address has a parameter that is about the own cluster, which other servers would not obey. */
@@ -82,7 +88,9 @@ function machineOn(servers: FirstRunCluster, stores: Stores) {
   const { clusterStore, viewStore } = stores
   const run = (act: Promise<void>) => void reported(act, stores)
   return firstRunMachine.provide({
+    guards: { needsNewServers: () => servers.needsNewServers() },
     actions: {
+      renew: ({ self }) => run(servers.renew().finally(() => self.send({ type: 'renewed' }))),
       crashLeader: ({ context }) => {
         const server = serverId(context.crashed ?? '')
         run(servers.request({ type: 'crash', server, fault: null }, usualSpeed, play))
