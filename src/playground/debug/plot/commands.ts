@@ -7,9 +7,11 @@ import {
   currentConfiguration,
   entryAt,
   termAt,
+  type Configuration,
   type LogIndex,
   type Position,
   type RaftNode,
+  type ReadMode,
   type ServerId,
 } from '../../../core/raft/index'
 import {
@@ -35,7 +37,7 @@ import {
   type OpenCommand,
   type Plot,
 } from './plot'
-import { reachOf, votersWhere } from './reach'
+import { isQuorumWeak, reachOf, votersWhere } from './reach'
 
 /** This many commands in a row, each within `gapMs` of real time, are a load. They are only counted. */
 const load = { commands: 8, gapMs: 1200 }
@@ -92,7 +94,7 @@ export function afterReplies(before: Plot, { world, sent, decisions }: Applied):
 /** Follows the open commands through one decision of a server. */
 export function followCommands(
   plot: Plot,
-  world: World,
+  { world, decisions }: Applied,
   raft: RaftNode,
   decision: ServerDecision,
 ): Plot {
@@ -109,7 +111,8 @@ export function followCommands(
         : 'noMajority'
       const copies = copiesOf(world, raft, entry)
       const stored = { ...command, server: raft.id, entry, copies, isReplaced: false }
-      return progress(plot, event, { ...stored, obstacle })
+      const isWeak = isQuorumWeak(raft.rules, copies.configuration)
+      return progress(plot, event, { ...stored, obstacle, isQuorumWeak: isWeak })
     }
     case 'appended':
       return plot.commands.reduce((next, command) => {
@@ -124,9 +127,8 @@ export function followCommands(
     case 'readAnswered': {
       const command = find(plot, decision.client, decision.serial)
       if (command === undefined) return plot
-      const { confirmReads, confirmByNewRounds, echoOnlyWithinTerm } = world.rules
-      const isUnconfirmed = !(confirmReads && confirmByNewRounds && echoOnlyWithinTerm)
-      return remember(plot, { ...command, server: raft.id, isUnconfirmed })
+      const readBy = basisOfRead(decision.mode, raft, decisions)
+      return remember(plot, { ...command, server: raft.id, readBy })
     }
     case 'truncated': {
       const isCut = ({ entry }: OpenCommand) =>
@@ -139,6 +141,23 @@ export function followCommands(
   }
 }
 
+/** What the reply to a read relied on; null if a rule is off that would make it so, or if this step doesn't show it. */
+function basisOfRead(
+  mode: ReadMode,
+  raft: RaftNode,
+  decisions: readonly ServerDecision[],
+): ReadMode | null {
+  if (mode === 'local' || mode === 'log') return mode
+  const [isLeased, isConfirmed] = ['leaseRead', 'readConfirmed'].map((wanted) =>
+    decisions.some(({ type }) => type === wanted),
+  )
+  if (mode === 'lease' && isLeased === isConfirmed) return null
+  if (mode === 'lease' && isLeased === true) return 'lease'
+  const { confirmReads, confirmByNewRounds, echoOnlyWithinTerm, bothHalvesDecide } = raft.rules
+  const isSound = confirmReads && confirmByNewRounds && echoOnlyWithinTerm && bothHalvesDecide
+  return isSound === true ? 'readIndex' : null
+}
+
 /** Moves the latest write's moment on while the followers learn of its commit, so that it shows on all of them. */
 export function afterCommitLearned(plot: Plot, world: World, raft: RaftNode, from: number): Plot {
   const last = plot.episodes.at(-1)
@@ -146,7 +165,7 @@ export function afterCommitLearned(plot: Plot, world: World, raft: RaftNode, fro
   const { entry, committedAt } = last.command
   if (entry === null || committedAt === null) return plot
   if (entry.index < from || entry.index > raft.commitIndex) return plot
-  const command = { ...last.command, copies: copiesOf(world, raft, entry) }
+  const command = { ...last.command, copies: committedCopiesOf(world, raft, entry) }
   return advance(plot, { ...last, command }, world.count)
 }
 
@@ -202,7 +221,9 @@ function tell(plot: Plot, world: World, sent: Sent): Plot {
     committedAt: null,
     isRepeat: false,
     isReplaced: false,
-    isUnconfirmed: false,
+    isQuorumWeak: false,
+    isInherited: false,
+    readBy: null,
     result: null,
   }
   const commands = [...plot.commands.slice(1 - maxOpenCommands), command]
@@ -230,7 +251,8 @@ function obstacleFor(world: World, server: ServerId | null): Obstacle | null {
   const slot = world.servers[asked]
   if (slot?.status !== 'up') return slot?.status === 'frozen' ? 'frozen' : 'down'
   const isLeader = slot.server?.raft.role.type === 'leader'
-  return isLeader && !reachOf(world, asked).isQuorum ? 'noMajority' : null
+  const { isQuorum } = reachOf(world, asked, commitRules(world.rules))
+  return isLeader && !isQuorum ? 'noMajority' : null
 }
 
 /** Tells how far a command has come, unless the story has moved on since it was told. */
@@ -252,15 +274,19 @@ function afterCommit(
 ): Plot {
   const open = find(plot, client, serial)
   if (open?.committedAt !== null || open.entry === null) return plot
-  const entry = { index, term: termAt(raft.log, index) ?? raft.currentTerm }
+  // A snapshot may have dropped the entry in this step, but the disk still has it.
+  const stored = world.servers[raft.id]?.disk.log ?? raft.log
+  const term = termAt(raft.log, index) ?? termAt(stored, index) ?? raft.currentTerm
+  const entry = { index, term }
   const command = {
     ...open,
     server: raft.id,
     entry,
-    copies: copiesOf(world, raft, entry),
+    copies: committedCopiesOf(world, raft, entry),
     obstacle: null,
     committedAt: world.count,
     isRepeat: isRetry,
+    isInherited: entry.term < raft.currentTerm && raft.rules.commitOnlyOwnTerm,
   }
   const told = conclude(plot, world.count, command)
   return command.result === null ? told : forget(told, command)
@@ -314,8 +340,22 @@ function hasTurned({ episodes }: Plot, since: EpisodeOf<'command'>): boolean {
   )
 }
 
-function copiesOf({ servers }: World, raft: RaftNode, { index, term }: Position): Reach {
-  return votersWhere(currentConfiguration(raft), (id) => {
+/** The members may have changed since the commit, even in the same step. Then the earlier ones are counted. */
+function committedCopiesOf(world: World, raft: RaftNode, entry: Position): Reach {
+  const first = raft.configurations.findLastIndex(({ index }) => index < entry.index)
+  const counts = raft.configurations
+    .slice(Math.max(0, first))
+    .map(({ configuration }) => copiesOf(world, raft, entry, configuration))
+  return counts.findLast(({ isQuorum }) => isQuorum) ?? copiesOf(world, raft, entry)
+}
+
+function copiesOf(
+  { servers }: World,
+  raft: RaftNode,
+  { index, term }: Position,
+  configuration: Configuration = currentConfiguration(raft),
+): Reach {
+  return votersWhere(configuration, (id) => {
     const slot = servers[id]
     const log = slot === undefined ? null : logOf(slot)
     return log !== null && (index < log.baseIndex || termAt(log, index) === term)

@@ -1,7 +1,10 @@
+import { digest } from '../../../core/lib/digest'
 import {
   countVotes,
   electionRules,
   currentConfiguration,
+  hasQuorum,
+  isJoint,
   votersOf,
   type Decision,
   type RaftNode,
@@ -34,8 +37,9 @@ export function followElections(
       return afterCandidacy(plot, world, raft, decision)
     case 'timeoutNowTaken': {
       if (!reachOf(world, id, electionRules(raft.rules)).isQuorum) return plot
-      const election = openElection(plot) ?? newElection(world.count, decision.term + 1)
-      return advance(plot, { ...election, handedOverBy: decision.from }, world.count)
+      const election = openElection(plot) ?? newElection(plot, world.count, decision.term + 1)
+      const handOver = { from: decision.from, to: id, term: decision.term + 1 }
+      return advance(plot, { ...election, handOver }, world.count)
     }
     case 'voteGranted':
     case 'voteRefused': {
@@ -54,7 +58,7 @@ export function followElections(
       return withBallot(plot, { server: id, term, isPreVote }, from, counted)
     }
     case 'becameLeader':
-      return afterWin(plot, world, id, decision)
+      return afterWin(plot, world, raft, decision)
     case 'becameFollower':
       if (decision.wasRole === 'leader') return afterStepDown(plot, world.count, id, decision)
       return decision.wasRole === 'follower' ? plot : closeNeedlessElection(plot, world)
@@ -97,7 +101,7 @@ export function afterUnseenElection(plot: Plot, world: World): Plot {
   const votes = countVotes(currentConfiguration(raft), raft.role.votes)
   const open = openElection(plot)
   const episodes = plot.episodes.filter((each) => each !== open)
-  return afterWin({ ...plot, episodes }, world, raft.id, { term: raft.currentTerm, ...votes })
+  return afterWin({ ...plot, episodes }, world, raft, { term: raft.currentTerm, ...votes })
 }
 
 const granted: Ballot = { type: 'granted' }
@@ -116,7 +120,12 @@ function afterCandidacy(
     if (plot.stuck.includes(server)) return plot
     const stuck = { ...plot, stuck: [...new Set([...plot.stuck, server, ...reach.voters])] }
     const last = lastTold(plot)
-    return last?.type === 'stuck' && last.reach.voters.length === reach.voters.length
+    const isAlike =
+      last?.type === 'stuck' &&
+      !isJoint(reach.configuration) &&
+      digest(last.reach.configuration) === digest(reach.configuration) &&
+      last.reach.voters.length === reach.voters.length
+    return isAlike
       ? advance(stuck, { ...last, servers: [...new Set([...last.servers, server])] }, event)
       : begin(stuck, event, { type: 'stuck', servers: [server], reach })
   }
@@ -125,7 +134,7 @@ function afterCandidacy(
   const ballots = Object.fromEntries(
     votersOf(reach.configuration).map((id) => [id, firstBallot(id)]),
   )
-  const election = openElection(plot) ?? reopened(plot) ?? newElection(event, term)
+  const election = openElection(plot) ?? reopened(plot) ?? newElection(plot, event, term)
   const candidacies = [
     ...election.candidacies.filter((each) => each.server !== server || each.term !== term),
     { server, term, isPreVote: type === 'becamePreCandidate', ballots },
@@ -136,14 +145,20 @@ function afterCandidacy(
 function afterWin(
   plot: Plot,
   { count: event, servers }: World,
-  server: ServerId,
+  raft: RaftNode,
   { term, votes, voters }: Omit<DecisionOf<'becameLeader'>, 'type'>,
 ): Plot {
+  const { id: server, role } = raft
+  const hasVoted = (id: ServerId) => role.type !== 'leader' || role.votes[id] === true
+  const isMajority =
+    (raft.rules.majorityElects && raft.rules.bothHalvesDecide) ||
+    hasQuorum(currentConfiguration(raft), hasVoted)
   const old = Object.values(servers).find(
     (slot) => slot.server?.raft.role.type === 'leader' && slot.server.raft.currentTerm < term,
   )
-  const end = { type: 'won', server, term, votes, voters, oldLeader: old?.id ?? null } as const
-  const election = openElection(plot) ?? newElection(event, term)
+  const oldLeader = old?.id ?? null
+  const end = { type: 'won', server, term, votes, voters, isMajority, oldLeader } as const
+  const election = openElection(plot) ?? newElection(plot, event, term)
   const led = term < plot.ledTerm ? plot : { ...plot, ledTerm: term, leader: server }
   return advance(led, { ...election, end }, event)
 }
@@ -210,8 +225,8 @@ function reopened(plot: Plot): Election | undefined {
   return isNeedless ? { ...last, end: null } : undefined
 }
 
-function newElection(event: number, firstTerm: number): Election {
+function newElection({ ledTerm }: Plot, event: number, firstTerm: number): Election {
   const span = { key: `election ${event}`, from: event, event }
-  const facts = { candidacies: [], handedOverBy: null, deposed: null, end: null }
-  return { type: 'election', firstTerm, ...span, ...facts }
+  const facts = { candidacies: [], handOver: null, deposed: null, end: null }
+  return { type: 'election', firstTerm, ledTerm, ...span, ...facts }
 }

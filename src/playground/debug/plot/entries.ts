@@ -1,20 +1,24 @@
 import type { Operation } from '../../../core/kv/operation'
 import {
+  commitRules,
+  emptyLog,
   lastIndex,
   logIndex,
   obeysAll,
   termAt,
   type Decision,
   type Log,
+  type LogIndex,
   type RaftNode,
   type ServerId,
 } from '../../../core/raft/index'
 import type { ServerDecision } from '../../../core/server/step'
+import { committedLog } from '../../../core/world/committed'
 import type { World } from '../../../core/world/world'
 import { afterCommitLearned, commandAt } from './commands'
-import type { Writes } from './episode'
+import type { EpisodeOf, Writes } from './episode'
 import { advance, begin, lastTold, type Plot } from './plot'
-import { reachOf } from './reach'
+import { isQuorumWeak, reachOf } from './reach'
 
 type DecisionOf<Type extends Decision['type']> = Extract<Decision, { readonly type: Type }>
 
@@ -41,12 +45,15 @@ export function followEntries(
       return spreadMembers(next, world, raft, fromIndex)
     }
     case 'truncated':
-      return afterTruncation(notBehind(plot, raft.id), world, raft.id, decision)
+      return afterTruncation(notBehind(plot, raft.id), world, raft, decision)
     case 'appended':
       return afterAppend(plot, world.count, raft, decision.from)
     case 'snapshotInstalled': {
-      const facts = { sender: decision.from, isByHand: false, kept: 0 }
-      const snapshot = { ...facts, index: decision.lastIncludedIndex }
+      const { from: sender, lastIncludedIndex: index, lastIncludedTerm } = decision
+      // The snapshot is still being written, so the disk has the old log.
+      const old = world.servers[raft.id]?.disk.log ?? emptyLog
+      const isNeeded = index > old.baseIndex && termAt(old, index) !== lastIncludedTerm
+      const snapshot = { sender, isByHand: false, isNeeded, index, kept: 0 }
       return withSnapshot(notBehind(plot, raft.id), world.count, raft.id, snapshot)
     }
     case 'configurationTaken':
@@ -64,7 +71,7 @@ export function afterCompaction(
   { lastIncludedIndex: index, baseIndex }: DecisionOf<'compacted'>,
   isByHand: boolean,
 ): Plot {
-  const snapshot = { sender: null, isByHand, index, kept: index - baseIndex }
+  const snapshot = { sender: null, isByHand, isNeeded: true, index, kept: index - baseIndex }
   return withSnapshot(plot, event, server, snapshot)
 }
 
@@ -111,48 +118,91 @@ function afterAppend(before: Plot, event: number, { id, log }: RaftNode, leader:
 
 function afterTruncation(
   plot: Plot,
-  { count: event, servers, rules }: World,
-  server: ServerId,
-  { fromIndex, toIndex, oldTerm }: DecisionOf<'truncated'>,
+  world: World,
+  { id: server, log }: RaftNode,
+  { fromIndex: cutFrom, toIndex, oldTerm }: DecisionOf<'truncated'>,
 ): Plot {
+  const { count: event, servers } = world
   // The new log is still being written, so the disk has the old entries.
   const old = servers[server]?.disk.log
-  const isOld = old !== undefined && termAt(old, fromIndex) === oldTerm
+  const isOld = old !== undefined && termAt(old, cutFrom) === oldTerm
+  const fromIndex = isOld ? firstChange(old, log, cutFrom, toIndex) : cutFrom
+  if (fromIndex > toIndex) return plot
+  const term = (isOld ? termAt(old, fromIndex) : null) ?? oldTerm
+  const isDeleted = fromIndex > lastIndex(log)
+  const hasRetry = isOld && mayHaveRetry(world, old, fromIndex, toIndex)
   const writes = isOld ? writesIn(old, fromIndex, toIndex) : { count: 0, first: [] }
   const last = plot.episodes.findLast((each) => each.type === 'replacement')
-  const wasCommitted = (plot.committed[oldTerm] ?? 0) >= fromIndex
+  const wasCommitted = (plot.committed[term] ?? 0) >= fromIndex
   const isSame =
-    last?.fromIndex === fromIndex && last.oldTerm === oldTerm && last.wasCommitted === wasCommitted
+    last?.fromIndex === fromIndex &&
+    last.oldTerm === term &&
+    last.wasCommitted === wasCommitted &&
+    last.isDeleted === isDeleted
   // The old leader may step down between two replacements.
   const isRecent = (each: { event: number; type: string }) =>
     each.event <= (last?.event ?? 0) || ['sum', 'stepDown', 'catchUp'].includes(each.type)
   if (isSame && last.writes.count === writes.count && plot.episodes.every(isRecent))
-    return advance(plot, { ...last, servers: [...new Set([...last.servers, server])] }, event)
-  const facts = { servers: [server], fromIndex, oldTerm, writes, wasCommitted }
-  return begin(plot, event, { type: 'replacement', ...facts, hasAllRules: obeysAll(rules) })
+    return advance(
+      plot,
+      { ...last, hasRetry, servers: [...new Set([...last.servers, server])] },
+      event,
+    )
+  const facts = { servers: [server], fromIndex, oldTerm: term, writes, isDeleted, hasRetry }
+  return begin(plot, event, {
+    type: 'replacement',
+    ...facts,
+    wasCommitted,
+    hasAllRules: plot.hasAllRules,
+  })
+}
+
+/** Without `truncateOnlyOnConflict`, a follower cuts off entries and appends the same ones again. */
+function firstChange(old: Log, log: Log, fromIndex: LogIndex, toIndex: LogIndex): LogIndex {
+  let index = fromIndex
+  while (index <= toIndex && termAt(old, index) === termAt(log, index)) index = logIndex(index + 1)
+  return index
+}
+
+/** Whether the committed log has one of these commands, or may have it in its snapshot. */
+function mayHaveRetry(world: World, old: Log, fromIndex: number, toIndex: number): boolean {
+  const log = committedLog(world)
+  const lost = commandsIn(old, fromIndex, toIndex)
+  const committed = commandsIn(log, 1, world.committed.index)
+  return (
+    lost.size > 0 &&
+    (log.baseIndex >= fromIndex || [...lost.keys()].some((id) => committed.has(id)))
+  )
+}
+
+function writesIn(log: Log, fromIndex: number, toIndex: number): Writes {
+  const operations = commandsIn(log, fromIndex, toIndex)
+  return { count: operations.size, first: [...operations.values()].slice(0, 2) }
 }
 
 /** Retries put a command into a log several times. It counts once. */
-function writesIn(log: Log, fromIndex: number, toIndex: number): Writes {
+function commandsIn(log: Log, fromIndex: number, toIndex: number): ReadonlyMap<string, Operation> {
   const operations = new Map<string, Operation>()
   for (let index = Math.max(fromIndex, log.baseIndex + 1); index <= toIndex; index++) {
     const command = commandAt({ log }, logIndex(index))
     if (command !== undefined) operations.set(command.id, command.operation)
   }
-  return { count: operations.size, first: [...operations.values()].slice(0, 2) }
+  return operations
 }
 
 function withSnapshot(
   plot: Plot,
   event: number,
   server: ServerId,
-  snapshot: { sender: ServerId | null; isByHand: boolean; index: number; kept: number },
+  snapshot: Pick<EpisodeOf<'snapshot'>, 'sender' | 'isByHand' | 'isNeeded' | 'index' | 'kept'>,
 ): Plot {
   const last = lastTold(plot)
   const isSame =
     last?.type === 'snapshot' &&
     last.sender === snapshot.sender &&
     last.isByHand === snapshot.isByHand &&
+    last.isNeeded === snapshot.isNeeded &&
+    Math.min(last.kept, 2) === Math.min(snapshot.kept, 2) &&
     !last.servers.includes(server)
   // Servers that reach their threshold do so at slightly different indexes, which the story doesn't name.
   const isAutomatic = snapshot.sender === null && !snapshot.isByHand
@@ -164,7 +214,7 @@ function withSnapshot(
 function afterConfiguration(
   plot: Plot,
   world: World,
-  { id: server, role, configurations }: RaftNode,
+  { id: server, role, configurations, rules }: RaftNode,
   { index, configuration: after, because }: DecisionOf<'configurationTaken'>,
 ): Plot {
   const isByHand = because === 'byHand'
@@ -175,7 +225,9 @@ function afterConfiguration(
   // Marking a learner for promotion changes no member yet.
   if (!isByHand && membersOf(before) === membersOf(after)) return plot
   const facts = { server, index: isByHand ? null : index, before, after }
-  return begin(plot, world.count, { type: 'members', ...facts, reach: reachOf(world, server) })
+  const reach = reachOf(world, server, commitRules(rules))
+  const isWeak = isQuorumWeak(rules, after)
+  return begin(plot, world.count, { type: 'members', ...facts, reach, isQuorumWeak: isWeak })
 }
 
 /** Moves the latest change's moment on while the servers learn of its commit. */

@@ -3,6 +3,7 @@ import type { Operation } from '../../../core/kv/operation'
 import type {
   Configuration,
   Position,
+  ReadMode,
   ServerId,
   StepDown,
   VoteRefusal,
@@ -52,6 +53,8 @@ export type Facts =
       readonly isDropped: boolean
       readonly lostEntries: number
       readonly lostWrite: Operation | null
+      /** What a server does not read from its disk, because a rule is off. With the term, it forgets the vote too. */
+      readonly forgets: 'term' | 'vote' | null
     }
   /** A record that says all that there is to tell. */
   | {
@@ -72,6 +75,10 @@ export type Facts =
       readonly fromIndex: number
       readonly oldTerm: number
       readonly writes: Writes
+      /** Whether the log has no other entries in their place. That happens only if a rule is off. */
+      readonly isDeleted: boolean
+      /** Whether a client's retry of one of the commands may have been committed. */
+      readonly hasRetry: boolean
       /** Whether any server took the first entry for committed. */
       readonly wasCommitted: boolean
       /** Without some rules, a client gets a reply for an entry that was never committed. */
@@ -89,6 +96,8 @@ export type Facts =
       /** The leader that sent it; null if the servers took it themselves. */
       readonly sender: ServerId | null
       readonly isByHand: boolean
+      /** Whether a snapshot that was sent has entries that its receivers lacked. */
+      readonly isNeeded: boolean
       readonly index: number
       /** How many of the entries in the snapshot also stay in the log. */
       readonly kept: number
@@ -101,6 +110,8 @@ export type Facts =
       readonly before: Configuration
       readonly after: Configuration
       readonly reach: Reach
+      /** Whether a rule is off, so that fewer servers than a majority decide. */
+      readonly isQuorumWeak: boolean
     }
 
 export type Settings = Pick<World, 'options' | 'rules'>
@@ -154,8 +165,12 @@ export interface Command {
   /** Whether the session had executed the command before. */
   readonly isRepeat: boolean
   readonly isReplaced: boolean
-  /** Whether a read was answered without a rule by which the leader is confirmed. */
-  readonly isUnconfirmed: boolean
+  /** Whether a rule is off, so that fewer copies than a majority commit the entry. */
+  readonly isQuorumWeak: boolean
+  /** Whether the entry is of an earlier term, and so was committed only by a later entry (§5.4.2). */
+  readonly isInherited: boolean
+  /** What a read's reply relied on, if that is known. A lease read falls back to a round of messages. */
+  readonly readBy: ReadMode | null
   /** What the client was told, or why it gave up. */
   readonly result: ClientResult | null
 }
@@ -175,10 +190,16 @@ interface CommandFacts {
 interface ElectionFacts {
   readonly type: 'election'
   readonly firstTerm: number
+  /** The highest term that had a leader before. A server that is behind may ask for votes in it. */
+  readonly ledTerm: number
   /** The latest ones, oldest first. */
   readonly candidacies: readonly Candidacy[]
-  /** The leader that asked a successor to campaign. */
-  readonly handedOverBy: ServerId | null
+  /** A leader has asked a successor to campaign for this term. */
+  readonly handOver: {
+    readonly from: ServerId
+    readonly to: ServerId
+    readonly term: number
+  } | null
   /** The leader that stepped down for a candidate's term. */
   readonly deposed: ServerId | null
   /** Null while the election goes on. */
@@ -189,6 +210,8 @@ interface ElectionFacts {
         readonly term: number
         readonly votes: number
         readonly voters: number
+        /** Without some rules, fewer votes than a majority win. */
+        readonly isMajority: boolean
         /** A leader of an older term that still leads. */
         readonly oldLeader: ServerId | null
       }

@@ -1,4 +1,5 @@
 import { get } from '../../../core/lib/persistent-map'
+import { obeysAll } from '../../../core/raft/index'
 import type { StepReport } from '../../../core/server/report'
 import type { Applied } from '../../../core/world/applied'
 import { committedLog } from '../../../core/world/committed'
@@ -26,6 +27,7 @@ export function newPlot(world: World): Plot {
     ...emptyPlot,
     ledTerm: leader === null ? 0 : (world.servers[leader]?.server?.raft.currentTerm ?? 0),
     leader,
+    hasAllRules: obeysAll(rules),
     links,
     settings: { options, rules },
   }
@@ -103,7 +105,7 @@ function afterStep(before: Plot, { server, inputs }: StepReport, applied: Applie
     if (decision.type === 'compacted')
       plot = afterCompaction(plot, world.count, server, decision, isSnapshotAsked)
     plot = followElections(plot, world, raft, decision)
-    if (plot.commands.length > 0) plot = followCommands(plot, world, raft, decision)
+    if (plot.commands.length > 0) plot = followCommands(plot, applied, raft, decision)
     plot = followEntries(plot, world, raft, decision)
   }
   for (const { message } of lost) plot = afterLoss(plot, message)

@@ -1,5 +1,11 @@
 import { digest } from '../../../core/lib/digest'
-import { electionRules, lastIndex, logIndex, type ServerId } from '../../../core/raft/index'
+import {
+  electionRules,
+  lastIndex,
+  logIndex,
+  obeysAll,
+  type ServerId,
+} from '../../../core/raft/index'
 import type { LinkRules } from '../../../core/server/links'
 import type { Message } from '../../../core/server/messages'
 import type { BootReport } from '../../../core/server/report'
@@ -23,7 +29,7 @@ export function afterCrash(before: Plot, world: World, record: CrashRecord): Plo
   const hasLed = before.leader === server
   const leader = hasLed ? server : null
   const plot = closeNeedlessElection(hasLed ? { ...before, leader: null } : before, world)
-  const running = votersWhere(configurationIn(world), (id) => servers[id]?.status === 'up')
+  const running = votersWhere(configurationIn(world), (id) => servers[id]?.server != null)
   const last = sameAct(plot, event)
   const isPlain = (crash: Pick<CrashRecord, 'fault' | 'failure'>) =>
     crash.fault === null && crash.failure === null
@@ -48,6 +54,8 @@ export function afterBoot(before: Plot, world: World, record: BootReport): Plot 
   const isFirstStart = incarnation === 1 && crash === undefined && dropped === undefined
   if (log === undefined || isFirstStart) return before
   const plot = afterReturn(before, world, [server])
+  const { rememberTerm, rememberVote } = record.rules
+  const forgets = !rememberTerm ? 'term' : rememberVote ? null : 'vote'
   const fault = crash?.fault ?? null
   const isDropped = dropped !== undefined
   const last = sameAct(plot, event)
@@ -57,7 +65,7 @@ export function afterBoot(before: Plot, world: World, record: BootReport): Plot 
     return advance(plot, { ...last, servers: [...last.servers, server] }, event)
   const lostEntries = fault === null ? 0 : Math.max(0, (crash?.lastIndex ?? 0) - lastIndex(log))
   const lostWrite = lostEntries === 1 ? (crash?.lastWrite ?? null) : null
-  const facts = { servers: [server], fault, isDropped, lostEntries, lostWrite }
+  const facts = { servers: [server], fault, isDropped, lostEntries, lostWrite, forgets } as const
   return begin(plot, event, { type: 'restart', ...facts })
 }
 
@@ -78,7 +86,8 @@ export function afterLinks(told: Plot, world: World): Plot {
   )
   const plot = afterReturn({ ...told, links: after }, world, freed)
   const server = leaderOf(world)
-  const leader = server === null ? null : { server, reach: reachOf(world, server) }
+  const isAwake = server !== null && world.servers[server]?.status === 'up'
+  const leader = isAwake ? { server, reach: reachOf(world, server) } : null
   const facts = { after, sides: partitionOf(world), leader, resignation: null }
   const last = sameAct(plot, event)
   const isSame =
@@ -115,7 +124,7 @@ export function afterHandling(
 export function afterOptions(told: Plot, { count: event, options, rules }: World): Plot {
   const [before, after] = [told.settings, { options, rules }]
   if (digest(before) === digest(after)) return told
-  const plot = { ...told, settings: after }
+  const plot = { ...told, settings: after, hasAllRules: told.hasAllRules && obeysAll(rules) }
   const last = sameAct(plot, event)
   return last?.type === 'options' && digest(last.before) !== digest(after)
     ? advance(plot, { ...last, after }, event)

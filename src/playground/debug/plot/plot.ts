@@ -22,6 +22,8 @@ export interface Plot {
   /** The highest term that had a leader, and that server while it leads. */
   readonly ledTerm: number
   readonly leader: ServerId | null
+  /** Whether no rule has been off so far. */
+  readonly hasAllRules: boolean
   readonly links: LinkRules
   readonly settings: Settings
 }
@@ -52,6 +54,7 @@ export const emptyPlot: Plot = {
   lastWrite: 0,
   ledTerm: 0,
   leader: null,
+  hasAllRules: true,
   links: defaultLinks,
   settings: { options: defaultRaftOptions, rules: allRules },
 }
@@ -161,7 +164,7 @@ function shorten(episodes: readonly Episode[]): readonly Episode[] {
 /** Whether an episode follows from others, as opposed to an act of the user. */
 export function isAutomatic(episode: Episode): boolean {
   if (episode.type === 'snapshot') return !episode.isByHand
-  if (episode.type === 'election') return episode.handedOverBy === null
+  if (episode.type === 'election') return episode.handOver === null
   return ['sum', 'stuck', 'stepDown', 'replacement', 'catchUp'].includes(episode.type)
 }
 

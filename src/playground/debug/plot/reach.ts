@@ -1,8 +1,10 @@
 import {
   type QuorumRules,
   hasQuorum,
+  isJoint,
   votersOf,
   type Configuration,
+  type Rules,
   type ServerId,
 } from '../../../core/raft/index'
 import { isCut, ruleOf } from '../../../core/server/links'
@@ -18,6 +20,11 @@ export function votersWhere(
 ): Reach {
   const voters = votersOf(configuration).filter(isCounted)
   return { voters, configuration, isQuorum: hasQuorum(configuration, isCounted, rules) }
+}
+
+/** Whether a rule is off by which an entry needs a majority of this configuration. */
+export function isQuorumWeak(rules: Rules, configuration: Configuration): boolean {
+  return !rules.majorityCommits || (!rules.bothHalvesDecide && isJoint(configuration))
 }
 
 /** The voters that run and can exchange messages with a server, in that server's configuration. */

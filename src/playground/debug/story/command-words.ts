@@ -22,13 +22,19 @@ export function commandWords(episode: EpisodeOf<'command'>): StepWords {
   return { kind, ...(result === null ? openWords(command) : endWords(command, result)) }
 }
 
+/** A command with its verb. Those of several words are quoted, or their words would mix with the sentence's. */
+function fullName(operation: Operation): string {
+  const words = describeOperation(operation)
+  return ['put', 'get', 'delete'].includes(operation.type) ? words : `“${words}”`
+}
+
 /** A command as the subject or object of a sentence: `x=2`, `“append 1 to x”`. */
 export function commandName(operation: Operation): string {
   return operation.type === 'put' ? shortOperation(operation) : `“${describeOperation(operation)}”`
 }
 
-function openWords({ operation, server, copies, obstacle }: Command): Words {
-  const [full, name] = [describeOperation(operation), commandName(operation)]
+function openWords({ operation, server, copies, obstacle, isQuorumWeak }: Command): Words {
+  const [full, name] = [fullName(operation), commandName(operation)]
   const to = server ?? 'the leader'
   const goes = `${full} goes to ${to}`
   if (copies !== null) {
@@ -36,10 +42,11 @@ function openWords({ operation, server, copies, obstacle }: Command): Words {
     const why = copies.isQuorum
       ? `, but too few replies reach it, so the client waits.`
       : '. That is no majority, so the client waits.'
+    const enough = isQuorumWeak ? 'enough servers have it' : 'a majority has it'
     return obstacle === null
       ? {
           title: goes,
-          sentence: `${stores} so far. It is committed once ${to} knows that a majority has it.`,
+          sentence: `${stores} so far. It is committed once ${to} knows that ${enough}.`,
         }
       : { title: `${goes}, and waits`, sentence: `${stores}${why}` }
   }
@@ -67,8 +74,8 @@ function openWords({ operation, server, copies, obstacle }: Command): Words {
 }
 
 function commitWords({ command, isOutcome, waiting }: EpisodeOf<'command'>, copies: Reach): Words {
-  const { operation, server, result, isRepeat } = command
-  const [full, name] = [describeOperation(operation), commandName(operation)]
+  const { operation, server, result, isRepeat, isInherited } = command
+  const [full, name] = [fullName(operation), commandName(operation)]
   if (isRepeat) {
     const sentence = `${server} knows ${name} from the client’s session, so it repeats the reply and does not execute it again.`
     return { title: `${full} is a retry`, sentence }
@@ -78,9 +85,11 @@ function commitWords({ command, isOutcome, waiting }: EpisodeOf<'command'>, copi
   const isMore = copies.voters.length > Math.floor(copies.configuration.voters.length / 2) + 1
   const committed = !copies.isQuorum
     ? `${stores} and commits it, although that is no majority.`
-    : isMore
-      ? `${stores}. A majority is enough, so it is committed.`
-      : `${stores}, so it is committed.`
+    : isInherited
+      ? `${stores}. It is from an earlier term, so it is committed only together with a newer entry.`
+      : isMore
+        ? `${stores}. A majority is enough, so it is committed.`
+        : `${stores}, so it is committed.`
   return { title, sentence: `${committed}${afterCommitText(operation, result, waiting)}` }
 }
 
@@ -99,18 +108,19 @@ function afterCommitText(
 
 const readReasons: Readonly<Record<ReadMode, string>> = {
   readIndex: 'after a majority has confirmed the leader',
-  lease: 'at once, because it trusts the leader’s lease',
+  lease: 'at once, because it trusts its lease',
   local: 'from its own memory, which may be out of date',
   log: 'after the read has gone through the log',
 }
 
-function readWords({ operation, server, isUnconfirmed }: Command, result: Done): Words {
+function readWords({ operation, server, readBy }: Command, result: Done): Words {
   const { reply, mode } = result
   if (reply.type !== 'ok') return endWords({ operation, server }, result)
   const key = quoted(operation.key)
   const value = reply.value === null ? null : quoted(reply.value)
   const answer = value === null ? `that ${key} is absent` : `with ${key}=${value}`
-  const reason = mode === 'readIndex' && isUnconfirmed ? '' : `, ${readReasons[mode]}`
+  const basis = mode === 'log' ? mode : readBy
+  const reason = basis === null ? '' : `, ${readReasons[basis]}`
   return {
     title: `${describeOperation(operation)} returns ${value ?? 'nothing'}`,
     sentence: `${server ?? 'A server'} replies ${answer}${reason}.`,
@@ -122,7 +132,7 @@ function endWords(
   { operation, server }: Pick<Command, 'operation' | 'server'>,
   result: ClientResult,
 ): Words {
-  const full = describeOperation(operation)
+  const full = fullName(operation)
   const asked = server ?? 'The server'
   const refused = (why: string) => ({
     title: `${server ?? 'The cluster'} refuses ${full}`,

@@ -12,17 +12,19 @@ export function electionWords(election: Election): StepWords {
   const votes = candidacies.length === 0 ? {} : { votes: votesOf(election) }
   const term = Math.max(election.firstTerm, ...candidacies.map((each) => each.term))
   const servers = candidacies.filter((each) => each.term === term).map(({ server }) => server)
-  const ask = doing(servers, 'asks', 'ask')
+  const isPreVote = candidacies.every((each) => each.term !== term || each.isPreVote)
+  const ask = `${doing(servers, 'asks', 'ask')} for ${isPreVote ? 'pre-votes' : 'votes'}`
+  const title = `${ask} ${isPreVote ? 'for' : 'in'} term ${term}`
   if (end?.type === 'won') {
-    const title = `${end.server} wins term ${end.term} with ${end.votes} of ${end.voters} votes`
-    return { kind, title, sentence: winSentence(election, end), ...votes }
+    const won = `${end.server} wins term ${end.term} with ${end.votes} of ${end.voters} votes`
+    return { kind, title: won, sentence: winSentence(election, end), ...votes }
   }
   if (end !== null) {
-    const sentence = `${ask} for votes in term ${term}, but ${end.leader} stays the leader.`
-    return { kind, title: `${ask} for votes in vain`, sentence, ...votes }
+    const sentence = `${title}, but ${end.leader} stays the leader.`
+    return { kind, title: `${ask} in vain`, sentence, ...votes }
   }
-  const title = `${ask} for votes in term ${term}`
-  const { handedOverBy, deposed } = election
+  const { deposed } = election
+  const handedOverBy = handedOverTo(election, servers, term)
   const cause =
     handedOverBy === null
       ? (failedTermsText(election, term) ?? `${doing(servers, 'times', 'time')} out.`)
@@ -31,9 +33,17 @@ export function electionWords(election: Election): StepWords {
   return { kind, title, sentence: `${cause} ${title}.${effect}`, ...votes }
 }
 
-function winSentence(election: Election, { server, term, votes, voters, oldLeader }: Won): string {
-  const { candidacies, handedOverBy, deposed } = election
-  const wins = `wins term ${term} with ${votes} of ${voters} votes`
+/** The leader that asked one of these servers to campaign for this term. A later try follows from a timeout. */
+function handedOverTo({ handOver }: Election, servers: readonly string[], term: number) {
+  return handOver?.term === term && servers.includes(handOver.to) ? handOver.from : null
+}
+
+function winSentence(election: Election, won: Won): string {
+  const { server, term, votes, voters, isMajority, oldLeader } = won
+  const { candidacies, deposed } = election
+  const handedOverBy = handedOverTo(election, [server], term)
+  const although = isMajority ? '' : ', although that is no majority'
+  const wins = `wins term ${term} with ${votes} of ${voters} votes${although}`
   const rivals = candidacies.filter((each) => each.term === term && each.server !== server)
   const effect =
     oldLeader !== null
@@ -47,15 +57,18 @@ function winSentence(election: Election, { server, term, votes, voters, oldLeade
     return `${handedOverBy} hands over its leadership, and ${server} ${wins}.`
   const failed = failedTermsText(election, term)
   if (failed !== null) return `${failed} ${server} ${wins}.${effect}`
-  return candidacies.length === 0
+  return !candidacies.some((each) => each.server === server && each.term === term)
     ? `${server} ${wins}.${effect}`
     : `${server} times out, asks for votes and ${wins}.${effect}`
 }
 
 /** What became of the election's terms before this one; null if there were none. */
-function failedTermsText({ firstTerm, candidacies }: Election, term: number): string | null {
+function failedTermsText(election: Election, term: number): string | null {
+  const { candidacies, ledTerm } = election
+  const firstTerm = Math.max(election.firstTerm, ledTerm + 1)
   if (firstTerm >= term) return null
-  if (firstTerm < term - 1) return `Terms ${firstTerm} to ${term - 1} have no winner.`
+  if (firstTerm < term - 1)
+    return `Terms ${firstTerm} ${firstTerm === term - 2 ? 'and' : 'to'} ${term - 1} have no winner.`
   const earlier = candidacies.filter((each) => each.term === firstTerm)
   const ballots = earlier.flatMap((each) => Object.values(each.ballots))
   if (ballots.some(({ type }) => type === 'voteLost'))
@@ -126,7 +139,7 @@ function answerOf(ballot: Ballot | undefined, voter: string, isOver: boolean): V
     case 'voted':
       return no(`voted for ${ballot.votedFor === voter ? 'itself' : ballot.votedFor}`)
     case 'logBehind':
-      return no('has a newer log')
+      return no(`has ${logWords[comparedLog(ballot)][0]}`)
     case 'olderTerm':
       return no(`is in term ${ballot.currentTerm}`)
     case 'leaderHeard':
@@ -148,6 +161,21 @@ function answerOf(ballot: Ballot | undefined, voter: string, isOver: boolean): V
     case undefined:
       return missing('not asked')
   }
+}
+
+const logWords = {
+  newer: ['a newer log', 'newer logs'],
+  longer: ['a longer log', 'longer logs'],
+  equal: ['an equal log', 'equal logs'],
+} as const
+
+/** The log of a voter that refused. Without some rules, it refuses although its log is not newer. */
+function comparedLog({
+  mine,
+  theirs,
+}: Extract<Ballot, { type: 'logBehind' }>): keyof typeof logWords {
+  if (mine.term < theirs.term) return 'longer'
+  return mine.term === theirs.term && mine.index === theirs.index ? 'equal' : 'newer'
 }
 
 /** `S4 got 1 of 5: S2 and S3 had already voted for S1.` */
@@ -179,8 +207,10 @@ function reasonOf(ballot: Ballot, voter: string, isOver: boolean): Reason | null
       return ballot.votedFor === voter
         ? ['had voted for itself', 'had voted for themselves']
         : [`had already voted for ${ballot.votedFor}`]
-    case 'logBehind':
-      return ['had a newer log', 'had newer logs']
+    case 'logBehind': {
+      const [one, many] = logWords[comparedLog(ballot)]
+      return [`had ${one}`, `had ${many}`]
+    }
     case 'olderTerm':
       return ['was in a later term', 'were in a later term']
     case 'leaderHeard':

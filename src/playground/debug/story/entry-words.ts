@@ -7,14 +7,21 @@ import { doing, reachText } from './reach-words'
 import type { StepWords } from './story-step'
 
 export function replacementWords(episode: EpisodeOf<'replacement'>): StepWords {
-  const { servers, writes, fromIndex, wasCommitted, hasAllRules } = episode
+  const { servers, writes, fromIndex, isDeleted, hasRetry, wasCommitted, hasAllRules } = episode
   const what = writes.count === 0 ? `index ${fromIndex}` : writesText(writes)
-  const title = `${doing(servers, 'replaces', 'replace')} ${what}`
-  const was = writes.count > 1 ? 'They were' : 'It was'
+  const does = isDeleted
+    ? doing(servers, 'deletes', 'delete')
+    : doing(servers, 'replaces', 'replace')
+  const title = `${does} ${what}`
+  const how = isDeleted
+    ? ', although the leader’s entries don’t conflict'
+    : ' with the leader’s entries'
+  const [one, many] = hasRetry ? ['This copy', 'These copies'] : ['It', 'They']
+  const was = writes.count > 1 ? `${many} were` : `${one} was`
   const verdict = wasCommitted
     ? `Index ${fromIndex} was committed, so a promise is broken.`
     : `${was} never committed${hasAllRules ? ', so no promise is broken' : ''}.`
-  return { kind: 'replacement', title, sentence: `${title} with the leader’s entries. ${verdict}` }
+  return { kind: 'replacement', title, sentence: `${title}${how}. ${verdict}` }
 }
 
 export function catchUpWords({ servers, leader, writes }: EpisodeOf<'catchUp'>): StepWords {
@@ -30,13 +37,15 @@ function writesText({ count: n, first }: Writes): string {
 }
 
 export function snapshotWords(episode: EpisodeOf<'snapshot'>): StepWords {
-  const { servers, sender, isByHand, index, kept } = episode
+  const { servers, sender, isByHand, isNeeded, index, kept } = episode
   const kind = 'snapshot'
   const isOne = servers.length === 1
   if (sender !== null) {
     const title = `${doing(servers, 'installs', 'install')} ${sender}’s snapshot`
-    const why = `${sender} no longer has the entries that ${isOne ? 'it lacks' : 'they lack'}`
-    return { kind, title, sentence: `${title} up to index ${index}, because ${why}.` }
+    const why = isNeeded
+      ? `because ${sender} no longer has the entries that ${isOne ? 'it lacks' : 'they lack'}`
+      : `although ${isOne ? 'it has' : 'they have'} those entries already`
+    return { kind, title, sentence: `${title} up to index ${index}, ${why}.` }
   }
   const title = `${doing(servers, 'takes', 'take')} a snapshot`
   const cause = isByHand
@@ -57,14 +66,14 @@ export function snapshotWords(episode: EpisodeOf<'snapshot'>): StepWords {
 }
 
 export function membersWords(episode: EpisodeOf<'members'>): StepWords {
-  const { server, index, before, after, reach } = episode
+  const { server, index, before, after, reach, isQuorumWeak } = episode
   const kind = 'members'
   const voters = listed(after.voters, 9)
   if (index === null) {
     const sentence = `${server} is set by hand to count ${voters} as the voters. No other server agreed to that.`
     return { kind, title: `${server} gets other voters by hand`, sentence }
   }
-  const { title, detail } = changeWords(before, after)
+  const { title, detail } = changeWords(before, after, isQuorumWeak)
   if (reach.isQuorum) return { kind, title, sentence: `${title}${detail}` }
   const waits = `${server} reaches only ${reachText(reach)}, so the change is not committed.`
   return { kind, title, sentence: `${title}, says ${server}’s log. ${waits}` }
@@ -73,10 +82,12 @@ export function membersWords(episode: EpisodeOf<'members'>): StepWords {
 function changeWords(
   before: Configuration,
   after: Configuration,
+  isQuorumWeak: boolean,
 ): { title: string; detail: string } {
   const majority = `A majority is now ${quorumText(after)}.`
   if (isJoint(after)) {
-    const detail = `, on the way to ${listed(after.voters, 9)}. A decision needs ${quorumText(after)}.`
+    const needs = isQuorumWeak ? '' : ` A decision needs ${quorumText(after)}.`
+    const detail = `, on the way to ${listed(after.voters, 9)}.${needs}`
     return { title: 'Joint consensus begins', detail }
   }
   if (isJoint(before))

@@ -1,4 +1,5 @@
 import { messageName } from '../../../core/explain/messages'
+import { optionNames } from '../../../core/explain/option-names'
 import { count, listed, peerName } from '../../../core/explain/words'
 import { optionList, votersOf, type RaftOption } from '../../../core/raft/index'
 import { ruleNames, ruleWords } from '../../../core/raft/rule-table'
@@ -50,7 +51,7 @@ function damageText(fault: DiskFault): string {
 }
 
 export function restartWords(episode: EpisodeOf<'restart'>): StepWords {
-  const { servers, fault, isDropped, lostEntries, lostWrite } = episode
+  const { servers, fault, isDropped, lostEntries, lostWrite, forgets } = episode
   const restarts = doing(servers, 'restarts', 'restart')
   const words = (title: string, sentence: string) => ({ kind: 'repair', title, sentence }) as const
   const lost = lostWrite === null ? count(lostEntries, 'entry', 'entries') : commandName(lostWrite)
@@ -72,6 +73,11 @@ export function restartWords(episode: EpisodeOf<'restart'>): StepWords {
       `${restarts} without ${lost}`,
       `${restarts} without ${lost}, which its disk has lost.`,
     )
+  if (forgets !== null) {
+    const what = forgets === 'term' ? 'term and vote' : 'vote'
+    const forget = servers.length === 1 ? `forgets its ${what}` : `each forgets its ${what}`
+    return words(`${restarts}, and ${forget}`, `${restarts}, and ${forget}, because a rule is off.`)
+  }
   if (fault?.type === 'loseVote')
     return words(`${restarts} without its vote`, `${restarts}. Its disk has the term, but no vote.`)
   const rest =
@@ -131,19 +137,22 @@ export function optionsWords({ before, after }: EpisodeOf<'options'>): StepWords
   const rules = ruleNames.filter((name) => before.rules[name] !== after.rules[name])
   const options = optionList
     .filter(([name]) => before.options[name] !== after.options[name])
-    .map(([name, option]) => `${name} is now ${valueText(option, after.options[name])}`)
+    .map(
+      ([name, option]) => `“${optionNames[name]}” is now ${valueText(option, after.options[name])}`,
+    )
   const [rule] = rules
   if (rule !== undefined && rules.length === 1 && options.length === 0) {
     const title = `A rule is switched ${after.rules[rule] === true ? 'on' : 'off'}`
     return { kind, title, sentence: `${title}: “${ruleWords[rule].text}”.` }
   }
-  const changes = [
-    ...rules.map((name) => `${name} is now ${after.rules[name] === true ? 'on' : 'off'}`),
-    ...options,
-  ]
-  if (changes.length === 1) {
+  const switched = (state: 'on' | 'off') => {
+    const { length } = rules.filter((name) => (after.rules[name] === true) === (state === 'on'))
+    return length === 0 ? [] : [`${count(length, 'rule is', 'rules are')} switched ${state}`]
+  }
+  const changes = [...switched('off'), ...switched('on'), ...options]
+  if (rules.length === 0 && options.length === 1) {
     const title = `The option ${listed(changes)}`
-    return { kind, title, sentence: `${title}, on all servers.` }
+    return { kind, title, sentence: `${title}.` }
   }
   const title = `The ${options.length === 0 ? 'rules' : 'options'} change`
   return { kind, title, sentence: `${title} on all servers: ${listed(changes, 3)}.` }

@@ -6,13 +6,15 @@ import type { Reach } from '../plot/episode'
 /** `2 of 5 servers`, `all 5 servers`; during joint consensus `2 of the old 3 and 3 of the new 5 servers`. */
 export function reachText({ voters, configuration }: Reach): string {
   const { length } = configuration.voters
+  // Learners are servers too, but are not counted.
+  const noun = configuration.learners.length > 0 ? 'voter' : 'server'
   if (!isJoint(configuration) && voters.length === length)
-    return ['no server', 'the only server', 'both servers'][length] ?? `all ${length} servers`
+    return [`no ${noun}`, `the only ${noun}`, `both ${noun}s`][length] ?? `all ${length} ${noun}s`
   const counted = countText(
     configuration,
     (half) => half.voters.filter((id) => voters.includes(id)).length,
   )
-  return `${counted} servers`
+  return `${counted} ${noun}s`
 }
 
 /** Servers in order, with the form of the verb that fits: `S1 crashes`, `S1 and S2 crash`. */

@@ -151,7 +151,7 @@ describe('the story of', () => {
       what: 'a snapshot that keeps a tail',
       lines: 'opt tail=1; put A x=2 @S1; settle; hb S1; settle; snapshot S2; snapshot S3',
       told: [
-        'The option snapshotTail is now 1, on all servers.',
+        'The option “Keep entries” is now 1.',
         'S1 stores x=2 on all 3 servers. A majority is enough, so it is committed.',
         'S2 and S3 take a snapshot up to index 2. Each keeps the last entry too, for followers that are only a little behind.',
       ],
@@ -195,11 +195,11 @@ describe('the story of', () => {
       what: 'a write whose leader crashes',
       lines: 'opt noop=true; put A x=2 @S1; deliver AE *>S2; crash S1; timeout S2; settle',
       told: [
-        'The option noop is now on, on all servers.',
+        'The option “No-op on election” is now on.',
         'S1 stores x=2 on 2 of 3 servers so far. It is committed once S1 knows that a majority has it.',
         'The leader S1 crashes. 2 of 3 servers still run, which is a majority.',
         'S2 times out, asks for votes and wins term 2 with 2 of 3 votes.',
-        'S2 stores x=2 on all 3 servers. A majority is enough, so it is committed.',
+        'S2 stores x=2 on all 3 servers. It is from an earlier term, so it is committed only together with a newer entry.',
       ],
     },
     {
@@ -222,6 +222,33 @@ describe('the story of', () => {
         'The links S2 → S1, S3 → S1 are cut. S1 still leads, but reaches no other voter.',
         'S1 stores x=2 on all 3 servers, but too few replies reach it, so the client waits.',
       ],
+    },
+    {
+      what: 'a restart that forgets',
+      lines:
+        'opt rememberVote=false; crash S2; restart S2; opt rememberTerm=false; crash S3; restart S3',
+      told: [
+        'A rule is switched off: “A restarted server remembers its vote”.',
+        'S2 crashes. 2 of 3 servers still run, which is a majority.',
+        'S2 restarts, and forgets its vote, because a rule is off. Terms and Votes is broken. S2 forgot that it voted for S1 in term 1.',
+        'A rule is switched off: “A restarted server remembers its term”.',
+        'S3 crashes. 2 of 3 servers still run, which is a majority.',
+        'S3 restarts, and forgets its term and vote, because a rule is off.',
+      ],
+    },
+    {
+      what: 'a pre-vote',
+      lines: 'opt prevote=true; crash S1; timeout S2',
+      told: [
+        'The option “Pre-vote” is now on.',
+        'The leader S1 crashes. 2 of 3 servers still run, which is a majority.',
+        'S2 times out. S2 asks for pre-votes for term 2.',
+      ],
+    },
+    {
+      what: 'a lease read without a lease',
+      lines: 'get A x @S1 mode=lease; settle',
+      told: ['S1 replies with x=1, after a majority has confirmed the leader.'],
     },
     {
       what: 'a freeze',

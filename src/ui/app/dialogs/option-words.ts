@@ -1,3 +1,4 @@
+import { optionNames } from '../../../core/explain/option-names'
 import type { OptionName, RaftOptions, raftOptions } from '../../../core/raft/index'
 
 /** The groups of options, in the order of the dialog. */
@@ -33,27 +34,27 @@ export const optionWords: {
 } = {
   preVote: {
     group: 'Elections',
-    label: 'Pre-vote',
+    label: optionNames.preVote,
     help: 'A server asks whether it could win before it starts a new term (thesis §9.6).',
   },
   checkQuorum: {
     group: 'Elections',
-    label: 'Check quorum',
+    label: optionNames.checkQuorum,
     help: 'A leader steps down if it hears from no majority for an election timeout (thesis §6.2).',
   },
   sticky: {
     group: 'Elections',
-    label: 'Leader stickiness',
+    label: optionNames.sticky,
     help: 'A server that has just heard from its leader ignores candidates (§6; thesis §4.2.3).',
   },
   noop: {
     group: 'Elections',
-    label: 'No-op on election',
+    label: optionNames.noop,
     help: 'A new leader appends an empty entry, so that older entries can commit (§8).',
   },
   reads: {
     group: 'Reads',
-    label: 'Read mode',
+    label: optionNames.reads,
     help: 'For reads that name no mode. Lease reads need clocks that run at the same rate. Local reads may be stale.',
     choices: {
       readIndex: 'ReadIndex (§8)',
@@ -64,17 +65,17 @@ export const optionWords: {
   },
   safeLeases: {
     group: 'Reads',
-    label: 'Safe leases',
+    label: optionNames.safeLeases,
     help: 'Leases need leader stickiness, which then also lasts through a restart or a new term (thesis §6.4.1).',
   },
   forward: {
     group: 'Reads',
-    label: 'Follower reads',
+    label: optionNames.forward,
     help: 'Followers answer reads after they ask the leader for its commit index (thesis §6.4).',
   },
   backtrack: {
     group: 'Replication and flow',
-    label: 'Backtracking',
+    label: optionNames.backtrack,
     help: 'How far the leader goes back after a refusal (end of §5.3).',
     choices: {
       fast: 'one term',
@@ -83,60 +84,60 @@ export const optionWords: {
   },
   flow: {
     group: 'Replication and flow',
-    label: 'Flow control',
+    label: optionNames.flow,
     help: 'The leader tracks what it has sent: probe, replicate, snapshot. Without it, missing entries are sent again each time.',
   },
   maxInflight: {
     group: 'Replication and flow',
-    label: 'Window',
+    label: optionNames.maxInflight,
     help: 'Unanswered AppendEntries for each follower.',
     unit: 'messages',
   },
   maxInflightBytes: {
     group: 'Replication and flow',
-    label: 'Window, bytes',
+    label: optionNames.maxInflightBytes,
     help: 'Entries sent to a follower that has not replied yet.',
     unit: 'B',
   },
   maxEntries: {
     group: 'Replication and flow',
-    label: 'Batch',
+    label: optionNames.maxEntries,
     help: 'Entries in one AppendEntries, if flow control is on.',
     unit: 'entries',
   },
   maxAppendBytes: {
     group: 'Replication and flow',
-    label: 'Batch, bytes',
+    label: optionNames.maxAppendBytes,
     help: 'Bytes of entries in one AppendEntries. A single entry is always sent.',
     unit: 'B',
   },
   maxUncommittedBytes: {
     group: 'Replication and flow',
-    label: 'Uncommitted entries',
+    label: optionNames.maxUncommittedBytes,
     help: 'Above this size, the leader refuses new commands.',
     unit: 'B',
   },
   snapshotThreshold: {
     group: 'Snapshots',
-    label: 'Snapshot after',
+    label: optionNames.snapshotThreshold,
     help: 'Entries applied since the last snapshot; 0 turns this off (§7).',
     unit: 'entries',
   },
   snapshotThresholdBytes: {
     group: 'Snapshots',
-    label: 'Snapshot after, bytes',
+    label: optionNames.snapshotThresholdBytes,
     help: 'The same in bytes, but at least the size of the last snapshot; 0 turns this off.',
     unit: 'B',
   },
   snapshotTail: {
     group: 'Snapshots',
-    label: 'Keep entries',
+    label: optionNames.snapshotTail,
     help: 'Entries kept for followers that are slightly behind; at most a quarter of the bytes above.',
     unit: 'entries',
   },
   maxSnapshotPiece: {
     group: 'Snapshots',
-    label: 'Snapshot piece',
+    label: optionNames.maxSnapshotPiece,
     help: 'Size of the data in one InstallSnapshot.',
     unit: 'characters',
   },

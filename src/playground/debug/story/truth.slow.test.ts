@@ -1,0 +1,66 @@
+import { expect, it } from 'vitest'
+
+import { ruleNames, type RuleName } from '../../../core/raft/rule-table'
+import { newWorld } from '../../../core/world/new-world'
+import { recordedStep } from '../../../core/world/recorded-step'
+import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
+import { parseScenario } from '../../../runtime/scenario/language/parse'
+import { ruleScenarios } from '../../../runtime/scenario/rules/rule-scenarios'
+import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
+import { runScenario } from '../../../runtime/scenario/run/run'
+import { newCoverage } from '../../../runtime/sim/coverage'
+import { drawPlan } from '../../../runtime/sim/draw-plan'
+import { runPlan } from '../../../runtime/sim/run-plan'
+import { headerOf } from '../../../runtime/sim/simulation'
+import { openDebugger } from '../open-debugger'
+import { checkStory } from '../testing/false-claims'
+
+/** `STORY_SEEDS=10` runs ten times as many. */
+const rounds = Number(process.env['STORY_SEEDS'] ?? 1)
+/** With more commands than this, the story would only count them. */
+const commands = 7
+
+/** A fuzzed run with few commands. Its options, members and faults depend on the seed. */
+function checkRun(seed: number, ruleOff: RuleName | undefined) {
+  const drawn = drawPlan(seed, ruleOff === undefined ? {} : { [ruleOff]: false })
+  const sent = drawn.actions.filter(({ action }) => action.type === 'submit')
+  const stride = Math.ceil(sent.length / commands)
+  const actions = drawn.actions.filter((each) => Math.max(0, sent.indexOf(each)) % stride === 0)
+  const first = newWorld(headerOf(drawn))
+  let world = first
+  const steps = runPlan({ ...drawn, actions }, newCoverage()).records.map((record) => {
+    const step = recordedStep(world, record)
+    world = step.applied.world
+    return step
+  })
+  return checkStory(first, steps)
+}
+
+const cases = [...ruleNames, ...Array.from({ length: 15 }, () => undefined)]
+
+it.each(
+  Array.from(
+    { length: cases.length * rounds },
+    (_, i) => [i + 1, cases[i % cases.length]] as const,
+  ),
+)('the story of fuzzed run %i says nothing false (rule off: %s)', (seed, rule) => {
+  const { sentences, falseOnes } = checkRun(seed, rule)
+  expect(sentences).not.toEqual([])
+  expect(falseOnes).toEqual([])
+})
+
+it('the story of an old entry that is committed and put into a snapshot in one step says nothing false', () => {
+  expect(checkRun(173, undefined).falseOnes).toEqual([])
+})
+
+it.each(ruleNames)('the story of what breaks without %s says nothing false', async (rule) => {
+  const parsed = parseScenario(ruleScenarios(rule).off)
+  if (parsed.type === 'bad') throw new Error(JSON.stringify(parsed.errors))
+  const cluster = openDebugger(openSimulatedCluster(scenarioHeader))
+  await runScenario(parsed.scenario, cluster)
+  const { id, earliest, length } = cluster.state().branches.at(-1) ?? expect.unreachable()
+  const steps = await cluster.events(earliest + 1, length, id)
+  const { sentences, falseOnes } = checkStory(await cluster.worldAt(earliest, id), steps)
+  expect(sentences).not.toEqual([])
+  expect(falseOnes).toEqual([])
+})
