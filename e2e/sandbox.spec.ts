@@ -86,7 +86,7 @@ test('by mouse: put on both sides of a partition, heal, go back to the replaceme
   await view.showPanel('Commands')
 
   await view.button(/^partition .*: heal$/).click()
-  await expect(commands.nth(1)).toContainText(/replaced: S\d overwrote its entry at index/)
+  await expect(commands.nth(1)).toContainText(/S\d replaced its entry at index/)
   await expect(view.headline).not.toContainText('partitioned')
   await expect(lost).toHaveCount(0)
 

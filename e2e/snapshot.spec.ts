@@ -16,7 +16,7 @@ test('a follower that missed what was compacted installs the snapshot, and keeps
 
   await view.server(leader.id).click()
   await view.unfold('More')
-  await view.button('Compact').click()
+  await view.button('Take a snapshot').click()
   await raft.until(
     ({ servers }, id) => servers.some((server) => server.id === id && server.snapshot !== null),
     leader.id,

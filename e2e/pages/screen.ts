@@ -50,7 +50,7 @@ export class Screen {
     this.captionText = this.caption.getByRole('paragraph')
     this.halves = page.getByRole('list', { name: 'Joint consensus' }).getByRole('listitem')
     this.logs = page.getByRole('region', { name: 'Logs' })
-    this.handOver = page.getByRole('button', { name: /^Transfer to S\d$/ })
+    this.handOver = page.getByRole('button', { name: /^Make S\d leader$/ })
     this.inProduction = page.getByRole('switch', { name: 'Raft as in production' })
     this.notices = page.locator('[data-kind="problem"]').getByRole('paragraph')
   }

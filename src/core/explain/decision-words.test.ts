@@ -146,7 +146,7 @@ const table: readonly (readonly [string, string | null, ServerDecision])[] = [
     { type: 'readRefused', because: 'lostLeadership' },
   ],
   [
-    'answers C1, having applied index 9: x = 5',
+    'answers C1, having applied index 9: x=5',
     '§8',
     {
       type: 'readAnswered',

@@ -42,7 +42,7 @@ export function describeDecision(decision: ServerDecision, speaker: SentenceCont
     case 'leaseRead':
     case 'readRefused':
     case 'readAnswered':
-      return describeRead(decision)
+      return describeRead(decision, speaker)
     case 'compacted':
     case 'snapshotSent':
     case 'snapshotPieceTaken':

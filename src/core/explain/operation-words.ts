@@ -19,7 +19,7 @@ export function describeCommand(command: Command, equals?: Equals): string {
     case 'operation':
       return describeOperation(command.operation, equals)
     case 'register':
-      return `register ${peerName(command.client)}`
+      return `${equals === equalsFor(true) ? 'register' : 'open a session for'} ${peerName(command.client)}`
   }
 }
 

@@ -1,6 +1,8 @@
 import type { Reply } from '../kv/operation'
+import type { Equals } from '../kv/spelling'
 import type { ReadDecision, SnapshotDecision } from '../raft/index'
 import type { ClientRefusal, ServerDecision } from '../server/step'
+import { equalsFor } from './operation-words'
 import {
   count,
   grouped,
@@ -90,7 +92,10 @@ function failure(reply: Reply): string {
 type ReadAnswered = Extract<ServerDecision, { readonly type: 'readAnswered' }>
 
 /** Reads that do not go through the log, and what makes them safe (§8; thesis §6.4). */
-export function describeRead(decision: ReadDecision | ReadAnswered): Phrase {
+export function describeRead(
+  decision: ReadDecision | ReadAnswered,
+  { isTranscript }: SentenceContext,
+): Phrase {
   switch (decision.type) {
     case 'readNoted': {
       const { readIndex, round, from } = decision
@@ -118,12 +123,16 @@ export function describeRead(decision: ReadDecision | ReadAnswered): Phrase {
         ? phrase('cannot confirm a read: it does not lead', 'thesis §6.4')
         : phrase('cannot confirm a read: it lost its leadership', 'thesis §6.4')
     case 'readAnswered':
-      return readAnswered(decision)
+      return readAnswered(decision, equalsFor(isTranscript === true))
   }
 }
 
-function readAnswered({ client, key, mode, readIndex, value }: ReadAnswered): Phrase {
-  const found = value === null ? `${quoted(key)} is absent` : `${quoted(key)} = ${quoted(value)}`
+function readAnswered(
+  { client, key, mode, readIndex, value }: ReadAnswered,
+  equals: Equals,
+): Phrase {
+  const found =
+    value === null ? `${quoted(key)} is absent` : `${quoted(key)}${equals}${quoted(value)}`
   return mode === 'local' || readIndex === null
     ? phrase(
         `answers ${peerName(client)} from its own memory, which may be outdated: ${found}`,

@@ -12,7 +12,7 @@ export function shortOperation(operation: Operation): string {
 
 export function shortCommand(command: Command): string {
   if (command.type === 'operation') return shortOperation(command.operation)
-  return `register ${peerName(command.client)}`
+  return `session of ${peerName(command.client)}`
 }
 
 /** `index 9`, `9 to 12`. */

@@ -48,12 +48,12 @@ export const serverActions = {
   put: {
     label: 'Put here',
     searchLabel: ({ slot }) => `Put to ${slot.id}`,
-    hint: ({ world, slot }) => `Sends “put x ${nextValue(world)}” to ${slot.id} only`,
+    hint: ({ world, slot }) => `Sends “put x=${nextValue(world)}” to ${slot.id} only`,
     requests: ({ world, slot }) => [nextPut(world, slot.id)],
   },
   compact: {
-    label: 'Compact',
-    searchLabel: ({ slot }) => `Compact ${slot.id}`,
+    label: 'Take a snapshot',
+    searchLabel: ({ slot }) => `Take a snapshot at ${slot.id}`,
     hint: 'Replaces the applied entries by a snapshot (§7)',
     whyNot: ({ world, slot }) =>
       whyNoOrders({ world, slot }) ??
@@ -63,7 +63,7 @@ export const serverActions = {
   transfer: {
     label: (subject) => {
       const successor = successorOf(subject)
-      return successor === null ? 'Transfer' : `Transfer to ${successor}`
+      return successor === null ? 'Make another leader' : `Make ${successor} leader`
     },
     // The search has "Make S2 leader" for every voter.
     searchLabel: null,

@@ -131,7 +131,7 @@ function overwriteHit(
     if (decision.type !== 'truncated') continue
     const { fromIndex, toIndex } = decision
     const what = fromIndex === toIndex ? `index ${fromIndex}` : `indexes ${fromIndex} to ${toIndex}`
-    return `${record.server} overwrites ${what}`
+    return `${record.server} replaces ${what}`
   }
   return null
 }

@@ -63,7 +63,7 @@ export function markWords(mark: TimelineMark): string {
     case 'heal':
       return 'links are repaired'
     case 'truncation':
-      return `${mark.server} overwrites entries`
+      return `${mark.server} replaces entries`
     case 'note':
       return mark.text
     case 'commit':

@@ -148,7 +148,7 @@ describe('the introduction', () => {
     await app.press('Crash the leader')
     await waitFor(() => expect(summaryOf(app).isOwn).toBe(false))
     await timeOut(app, 'S1')
-    await runUntil(app, () => roleOf(app, 'S1') !== 'candidate')
+    await runUntil(app, () => ['leader', undefined].includes(roleOf(app, 'S1')))
     await sees('S1 has crashed')
     await waitFor(() => expect(roleOf(app, 'S1')).toBeUndefined())
     for (const part of parts.slice(1)) await part(app)

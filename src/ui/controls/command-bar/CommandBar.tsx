@@ -60,7 +60,7 @@ function useCommandLine() {
   const [line, setLine] = useState('')
   const [target] = useCommandTarget()
   // An empty field shows this command, and sends it.
-  const example = useFrameStore(clusterStore, ({ world }) => `put x ${nextValue(world)}`, logRestMs)
+  const example = useFrameStore(clusterStore, ({ world }) => `put x=${nextValue(world)}`, logRestMs)
   const own = useFrameStore(debugStore, (state) => state.own)
   const [refusal, setRefusal] = useState<{ readonly own: string; readonly text: string } | null>(
     null,

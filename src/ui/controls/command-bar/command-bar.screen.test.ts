@@ -16,7 +16,7 @@ async function open() {
 describe('the command line', () => {
   it('sends its example while it is empty, and else what was typed', async () => {
     const { user, press, requests, field } = await open()
-    expect(field.placeholder).toBe('put x 1')
+    expect(field.placeholder).toBe('put x=1')
     await press('Send')
     await user.type(field, 'get x local @S2{Enter}')
     expect(requests).toEqual([

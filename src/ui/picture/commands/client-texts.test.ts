@@ -15,8 +15,8 @@ function ok(value: string | null): ClientResult {
 }
 
 it.each<[string, Operation | null, boolean]>([
-  ['register', null, false],
-  ['register', null, true],
+  ['session', null, false],
+  ['session', null, true],
   ['get x', get, false],
   ['exists x', exists, false],
   ['delete x', remove, false],

@@ -4,7 +4,7 @@ import type { Operation } from '../../../core/kv/operation'
 
 /** The first line of a command's card. A lesson about sessions gives the serial number. */
 export function requestText(operation: Operation | null, serial: number | null = null): string {
-  if (operation === null) return 'register'
+  if (operation === null) return 'session'
   if (serial !== null) return `#${serial} ${shortOperation(operation)}`
   if (operation.type === 'get' || operation.type === 'delete' || operation.type === 'exists')
     return `${operation.type} ${quoted(operation.key)}`

@@ -92,7 +92,7 @@ describe('a put on each side of a partition', () => {
     const done = 'put x=3 at S3, done, index 5'
     const { count } = world()
     await ask(heal)
-    await until('replaced')
+    await until('replaced its entry')
     expect(await cards()).toEqual(['put x=2 at S1, replaced', done])
     await cluster.goTo(count)
     expect(await cards()).toEqual(['put x=2 at S1, waits: S1 reaches 1 of 3', done])
@@ -111,10 +111,8 @@ describe('a put on each side of a partition', () => {
     const { cluster, world, texts, ask, until } = await bothSides()
     const before = world().count
     await ask(heal)
-    await until('replaced: S1 overwrote its entry at index 4. The client still waits')
-    await until(
-      'replaced: S1 overwrote its entry at index 4. For the client, the outcome is unknown',
-    )
+    await until('S1 replaced its entry at index 4. The client still waits')
+    await until('S1 replaced its entry at index 4. For the client, the outcome is unknown')
     await cluster.goTo(before)
     expect(await texts()).toEqual(waitsAndCommits)
     await cluster.fork()
@@ -132,7 +130,7 @@ describe('a put on each side of a partition', () => {
   })
 })
 
-it('names the server that was asked, even if its follower overwrote the entry first', async () => {
+it('names the server that was asked, even if its follower replaced the entry first', async () => {
   const [S4, S5] = [serverId('S4'), serverId('S5')]
   const { ask, send, until, stepUntil, world } = await sandbox({
     ...plainHeader,
@@ -148,9 +146,9 @@ it('names the server that was asked, even if its follower overwrote the entry fi
   await send('put x 2 @S1')
   await stepUntil(() => leaderOf(world()) !== S1)
   await ask({ type: 'partition', groups: [[S1], [S2, S3, S4, S5]] })
-  await until('S2 overwrote')
+  await until('S2 replaced')
   await ask(heal)
-  await until('replaced: S1 overwrote its entry at index 4')
+  await until('S1 replaced its entry at index 4')
 })
 
 it('a put to any server says that the old leader had it first, and who answered', async () => {
@@ -162,8 +160,8 @@ it('a put to any server says that the old leader had it first, and who answered'
   const detour = 'put x=2 to any server | S3: committed at index 5. It went to S1 first'
   expect((await texts())[0]).toBe(detour)
   await ask(heal)
-  await until('overwrote')
-  expect((await texts())[0]).toBe(`${detour}. S1 overwrote its entry at index 4`)
+  await until('replaced its entry')
+  expect((await texts())[0]).toBe(`${detour}. S1 replaced its entry at index 4`)
 })
 
 it.each([

@@ -40,7 +40,7 @@ export function commandRow(command: SentCommand, world: World): CommandRow {
   const isDetour = firstAsked !== null && server !== null && firstAsked !== server && !isReplaced
   const notes = [
     isDetour && `It went to ${firstAsked} first`,
-    replaced !== null && !isReplaced && overwritten(replaced),
+    replaced !== null && !isReplaced && replacedText(replaced),
   ].filter((note) => note !== false)
   const place = copies.find((copy) => copy.server === server) ?? copies[0] ?? replaced
   const sender = Object.keys(world.clients).length > 1 ? `${peerName(client)} ` : ''
@@ -70,13 +70,13 @@ function isInLog({ server, index }: EntryPlace, world: World): boolean {
   return slot !== undefined && index > logOf(slot).baseIndex && index <= lastIndex(logOf(slot))
 }
 
-function overwritten({ server, index }: EntryPlace): string {
-  return `${server} overwrote its entry at index ${index}`
+function replacedText({ server, index }: EntryPlace): string {
+  return `${server} replaced its entry at index ${index}`
 }
 
 function replacedOutcome(place: EntryPlace, end: CommandEnd | null): Outcome {
   const client = end === null ? 'The client still waits' : 'For the client, the outcome is unknown'
-  return { state: 'replaced', outcome: `replaced: ${overwritten(place)}. ${client}` }
+  return { state: 'replaced', outcome: `${replacedText(place)}. ${client}` }
 }
 
 function askedServer({ client, serial }: SentCommand, world: World): ServerId | null {

@@ -22,7 +22,7 @@ export function HistoryView() {
   // The header's check covers the whole branch, also where it is too long for this view.
   const isWrongElsewhere = errorAt === undefined && wrong !== undefined
   const found = history.verdict === 'illegal' ? history.sentence : wrong?.sentence
-  const hint = history.operations.length === 0 ? 'Send a command, such as put x 1.' : null
+  const hint = history.operations.length === 0 ? 'Send a command, such as put x=1.' : null
   return (
     <div className={styles.view}>
       <HistoryPanel

@@ -88,12 +88,20 @@ describe('the bars of a history', () => {
     ['A: read → 7', get, ok('7')],
     ['A: read', get, { type: 'kind', kind: 'ok' }],
     ['A: put 1', put, ok('7')],
-    ['A: put ∅', { type: 'delete', key: 'x' }, ok('7')],
+    ['A: delete', { type: 'delete', key: 'x' }, ok('7')],
     ['A: cas 1→2', { type: 'cas', key: 'x', expected: '1', value: '2' }, ok('2')],
-    ['A: cas ∅→2', { type: 'cas', key: 'x', expected: null, value: '2' }, ok('2')],
+    ['A: cas absent→2', { type: 'cas', key: 'x', expected: null, value: '2' }, ok('2')],
   ])('of a register have the title "%s"', (title, operation, seen) => {
     const bars = [barOf(10, 11, operation, seen)]
     expect(draw({ bars, isRegister: true }).texts('title')).toEqual([title])
+  })
+
+  it.each<[string, Operation, Observation]>([
+    ['A: x=2 if absent', { type: 'cas', key: 'x', expected: null, value: '2' }, ok('2')],
+    ['A: append 2 to x → 12', { type: 'append', key: 'x', value: '2' }, ok('12')],
+    ['A: get x → absent', get, { type: 'outcome', outcome: { type: 'ok', value: null } }],
+  ])('have the plain title "%s"', (title, operation, seen) => {
+    expect(draw({ bars: [barOf(10, 11, operation, seen)] }).texts('title')).toEqual([title])
   })
 
   it.each([

@@ -205,19 +205,25 @@ function labelOf(
   isTight = false,
 ): string {
   const short = withTexts(operation, shorten)
-  const inFull = isTight && short.type === 'get' ? short.key : describeOperation(short)
+  const inFull = isTight && short.type === 'get' ? short.key : operationLabel(short)
   const asked = isRegister ? registerLabel(short) : inFull
   if (response === null) return `${asked}, no answer`
   const { seen } = response
   const isPlain = seen.type === 'kind' || overwrites(operation) || operation.type === 'cas'
   if (isPlain && kindOf(seen) === 'ok') return asked
-  return `${asked}${isTight ? '→' : ' → '}${describeSeen(seen) || '""'}`
+  return `${asked}${isTight ? '→' : ' → '}${describeSeen(seen, 'absent') || '""'}`
+}
+
+function operationLabel(operation: Operation): string {
+  if (operation.type === 'append') return `append ${operation.value} to ${operation.key}`
+  if (operation.type !== 'cas') return describeOperation(operation)
+  return `${operation.key}=${operation.value} if ${operation.expected ?? 'absent'}`
 }
 
 function registerLabel(operation: Operation): string {
-  if (operation.type === 'cas') return `cas ${operation.expected ?? '∅'}→${operation.value}`
+  if (operation.type === 'cas') return `cas ${operation.expected ?? 'absent'}→${operation.value}`
   if (operation.type === 'get') return 'read'
-  return `put ${operation.type === 'put' ? operation.value : '∅'}`
+  return operation.type === 'put' ? `put ${operation.value}` : 'delete'
 }
 
 /** The same as `clip`, but no number is cut into another: `x=199` becomes `x=…`. */

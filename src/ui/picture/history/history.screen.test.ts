@@ -82,7 +82,7 @@ describe('the history of a run', () => {
     await openHistory('cluster S1 S2 S3')
     expect(textsOf('[aria-label=History]')).toMatchInlineSnapshot(`
       [
-        "Nothing to check: no operation was answered. Send a command, such as put x 1.",
+        "Nothing to check: no operation was answered. Send a command, such as put x=1.",
       ]
     `)
   })

@@ -74,7 +74,7 @@ describe('a server', () => {
     await inspect(sample, server('S1'))
     expect(head()).toMatchInlineSnapshot(`"S1 leader term 3"`)
     expect(buttons()).toMatchInlineSnapshot(
-      `"Crash, Freeze, Heartbeat, Put here, Transfer to S2, Remove, Compact, Demote"`,
+      `"Crash, Freeze, Heartbeat, Put here, Make S2 leader, Remove, Take a snapshot, Demote"`,
     )
     expect(section('On disk')).toMatchInlineSnapshot(
       `"On disk survives a crash currentTerm 3 votedFor S1 log 12 entries, last (12, term 3) snapshot none"`,
@@ -99,7 +99,7 @@ describe('a server', () => {
     await inspect(sample, server('S5'))
     expect(head()).toMatchInlineSnapshot(`"S5 follower term 3"`)
     expect(buttons()).toMatchInlineSnapshot(
-      `"Crash, Freeze, Time out, Put here, Make leader, Remove, Compact, Demote"`,
+      `"Crash, Freeze, Time out, Put here, Make leader, Remove, Take a snapshot, Demote"`,
     )
     expect(section('On disk')).toMatchInlineSnapshot(
       `"On disk survives a crash currentTerm 3 votedFor none log 11 entries, last (11, term 2) snapshot none"`,
@@ -131,7 +131,7 @@ describe('a server', () => {
     await inspect(sample, server('S4'))
     expect(head()).toMatchInlineSnapshot(`"S4 crashed term 3"`)
     expect(buttons()).toMatchInlineSnapshot(
-      `"Restart, Freeze (S4 has crashed.), Time out (S4 has crashed.), Put here, Make leader (S4 has crashed.), Remove, Compact (S4 has crashed.), Demote"`,
+      `"Restart, Freeze (S4 has crashed.), Time out (S4 has crashed.), Put here, Make leader (S4 has crashed.), Remove, Take a snapshot (S4 has crashed.), Demote"`,
     )
     expect(section('In memory')).toMatchInlineSnapshot(
       `"In memory lost in a crash Nothing: the server is not running."`,
@@ -141,13 +141,13 @@ describe('a server', () => {
 
   it('the leader doesn’t offer to hand over to a crashed server', async () => {
     await inspect(withStatus('down', ['S2']), server('S1'))
-    expect(buttons()).toContain('Transfer to S3')
+    expect(buttons()).toContain('Make S3 leader')
   })
 
   it('a server that is no member can be added, and then removed or promoted', async () => {
     const { press } = await inspect(ledByS1.replace('\n', '\nspare S4\n'), server('S4'))
     expect(buttons()).toMatchInlineSnapshot(
-      `"Crash, Freeze, Time out, Put here, Make leader (S4 is not a voter.), Add, Compact (S4 has applied no entry yet.), Demote (S4 is not a voter.)"`,
+      `"Crash, Freeze, Time out, Put here, Make leader (S4 is not a voter.), Add, Take a snapshot (S4 has applied no entry yet.), Demote (S4 is not a voter.)"`,
     )
     expect(section('Configuration')).toMatchInlineSnapshot(
       `"Configuration initial voters nobody this server not a member"`,
@@ -200,9 +200,9 @@ describe('a server', () => {
     ])
   })
 
-  it('Compact replaces the log by a snapshot', async () => {
+  it('Take a snapshot replaces the log by a snapshot', async () => {
     const { press } = await inspect(ledByS1, server('S1'))
-    await press('Compact')
+    await press('Take a snapshot')
     await sees('in the snapshot')
     expect(section('On disk')).toMatchInlineSnapshot(
       `"On disk survives a crash currentTerm 1 votedFor S1 log 0 entries, 1 to 1 in the snapshot, last (1, term 1) snapshot through (1, term 1), 107 B"`,

@@ -5,5 +5,5 @@ const listedCommands = 30
 
 /** The last commands and their results, newest first. */
 export function CommandsPanel() {
-  return <CommandList most={listedCommands} hint={`Send “put x 1”. ${commandHint}`} />
+  return <CommandList most={listedCommands} hint={`Send “put x=1”. ${commandHint}`} />
 }

@@ -120,9 +120,9 @@ describe('a change of members', () => {
     all('button[data-server="S2"]')[0]?.click()
     await click('Remove')
     await click('Make leader')
-    await click('Compact')
+    await click('Take a snapshot')
     all('button[data-server="S1"]')[0]?.click()
-    await click('Transfer to S4')
+    await click('Make S4 leader')
     expect(asked).toEqual([
       { type: 'promote', server: 'S6' },
       { type: 'promote', server: 'S7' },
