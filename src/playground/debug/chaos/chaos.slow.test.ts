@@ -9,6 +9,7 @@ import { nextEvents } from '../../../core/world/next-events'
 import { plainHeader } from '../../../core/world/testing/header'
 import type { Debugger } from '../debugger'
 import { openDebugger } from '../open-debugger'
+import { storyOf } from '../story/story'
 import type { ChaosProgress, ChaosState, ChaosStore } from './report'
 import { runChaos } from './run-chaos'
 import { chaosLink, chaosSettings, parseChaosLink, type ChaosSettings } from './settings'
@@ -59,8 +60,10 @@ async function simulate(
 
 describe('a chaos run', () => {
   it.each(seeds)('passes with seed %i, after every kind of fault', async (seed) => {
-    const { result, world } = await simulate({ seed })
+    const { result, world, cluster } = await simulate({ seed })
     expect(result.verdict, result.reason).toBe('pass')
+    const story = storyOf(cluster.state().branches.at(-1)?.timeline ?? expect.unreachable())
+    expect(story.map(({ kind }) => kind).join(' ')).not.toContain('load load')
     const commits = result.samples.reduce((sum, each) => sum + each.commitsPerSecond * 0.4, 0)
     expect(commits / world.committed.index).toBeGreaterThan(0.9)
     expect(commits / world.committed.index).toBeLessThan(1.1)

@@ -32,6 +32,7 @@ import {
   countOf,
   countsOf,
   isAutomatic,
+  joinSums,
   tally,
   total,
   type OpenCommand,
@@ -237,7 +238,7 @@ function beginLoad(plot: Plot): Plot {
   const own = plot.episodes.filter((each) => each.type === 'command' && each.command.from >= from)
   const rest = {
     ...plot,
-    episodes: plot.episodes.filter((each) => !own.includes(each)),
+    episodes: joinSums(plot.episodes.filter((each) => !own.includes(each))),
     commands: plot.commands.filter((each) => each.from < from),
   }
   const counts = total(own.map(countsOf))

@@ -78,9 +78,16 @@ export function begin(plot: Plot, event: number, facts: Facts): Plot {
 
 /** Adds or replaces an episode, and moves its moment to the event that has just happened. */
 export function advance(plot: Plot, episode: Episode, event: number): Plot {
-  const others = plot.episodes.filter(({ key }) => key !== episode.key)
-  const episodes = [...others, { ...episode, event }]
-  return { ...plot, episodes: others.length < plot.episodes.length ? episodes : shorten(episodes) }
+  const place = plot.episodes.findIndex(({ key }) => key === episode.key)
+  const moved = { ...episode, event }
+  if (place < 0) return { ...plot, episodes: shorten([...plot.episodes, moved]) }
+  return { ...plot, episodes: [...joinSums(plot.episodes.toSpliced(place, 1)), moved] }
+}
+
+/** Makes one sum of those that follow each other, as they do once an episode between them is gone. */
+export function joinSums(episodes: readonly Episode[]): readonly Episode[] {
+  const at = episodes.findIndex(({ type }, i) => type === 'sum' && episodes[i + 1]?.type === 'sum')
+  return at < 0 ? episodes : joinSums(summed(episodes, at, at + 2))
 }
 
 /** Replaces an episode and leaves its moment. */
