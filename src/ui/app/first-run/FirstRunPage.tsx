@@ -1,4 +1,5 @@
 import { speed } from '../../../core/explain/words'
+import { serversOf } from '../../../core/world/queries'
 import { sections } from '../../../route'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -11,10 +12,19 @@ import type { FirstRun } from './use-first-run'
  * crashes the leader. `firstRun` is null while it loads.
  */
 export function FirstRunPage({ firstRun }: { readonly firstRun: FirstRun | null }) {
+  const { clusterStore } = useStores()
   // The first record tells the speed.
-  const perMille = useFrameStore(useStores().clusterStore, ({ world }) =>
+  const perMille = useFrameStore(clusterStore, ({ world }) =>
     world === null || world.count === 0 ? 50 : world.perMille,
   )
+  // A returning visitor's cluster may have another size.
+  const isFive = useFrameStore(
+    clusterStore,
+    ({ world }) => world === null || serversOf(world).length === 5,
+  )
+  const [subject, keep, elect] = isFive
+    ? ['Five servers', 'keep', 'elect']
+    : ['Your cluster', 'keeps', 'elects']
   const leader = firstRun?.state === 'leading' ? firstRun.story.leader : null
   const part = perMille === 1000 ? '' : `${speed(perMille).replace('×', '')} of `
   const atSpeed = perMille === 0 ? '' : `, at ${part}real speed`
@@ -27,8 +37,10 @@ export function FirstRunPage({ firstRun }: { readonly firstRun: FirstRun | null 
         <div className={styles.heading}>
           <p className={styles.purpose}>Raft keeps servers in agreement, even when some fail.</p>
           <h1>
-            <span>Five servers {leader !== null && 'keep one log.'}</span>{' '}
-            <span>{leader === null ? 'elect a leader…' : `${leader} leads. Crash it.`}</span>
+            <span>
+              {subject} {leader !== null && `${keep} one log.`}
+            </span>{' '}
+            <span>{leader === null ? `${elect} a leader…` : `${leader} leads. Crash it.`}</span>
           </h1>
         </div>
         <button
@@ -45,7 +57,7 @@ export function FirstRunPage({ firstRun }: { readonly firstRun: FirstRun | null 
         </p>
       </div>
       <p className={styles.foot}>
-        Real Raft: five Web Workers, each with its own database{atSpeed}.
+        Real Raft: each server is a Web Worker with its own database{atSpeed}.
       </p>
     </main>
   )

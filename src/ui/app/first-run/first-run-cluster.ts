@@ -26,7 +26,7 @@ import { createTaskQueue } from '../../../runtime/cluster/task-queue'
 export interface FirstRunCluster {
   /**
    * If the user has asked for the introduction and the own servers are not as new, shows five new ones. Otherwise it
-   * shows the own cluster, because a script that opens the site's bare address expects that one.
+   * shows the own cluster, because a script that opens the site at this page expects that one.
    */
   begin(isAskedFor: boolean): Promise<void>
   /** Whether the own cluster is shown although the introduction would not work on a copy of it. */

@@ -164,13 +164,13 @@ describe('the introduction', () => {
     await waitFor(() => expect(summaryOf(app)).toEqual(before))
   })
 
-  it.each(['?greeting=off', '?speed=0'])(
+  it.each(['', '?greeting=off', '?speed=0'])(
     'leaves a script that opens %s#/intro with its own cluster',
     async (query) => {
       const { cluster, requests } = await openSlides(`${query}#/intro`, { header: plainHeader })
       await cluster.request({ type: 'timeout', server: serverId('S1'), timer: 'election' })
       await cluster.runUntil({ type: 'role', server: serverId('S1'), role: 'leader' })
-      await sees('S1 leads. Crash it.')
+      await sees('Your cluster keeps one log. S1 leads. Crash it.')
       expect(cluster.state().branches).toHaveLength(1)
       expect(requests).not.toContainEqual({ type: 'play' })
     },
@@ -180,7 +180,11 @@ describe('the introduction', () => {
     ['Learn it step by step', '#/learn'],
     ['Open the sandbox', '#/sandbox'],
   ])('has nothing to crash before an election, and offers “%s”', async (way, address) => {
-    const app = await openSlides('#/intro')
+    const app = await openSlides('#/sandbox')
+    navigate(app.viewStore, { page: 'intro' })
+    await waitFor(() => expect(summaryOf(app).isOwn).toBe(false))
+    await app.cluster.caughtUp()
+    await drawn()
     await sees('Five servers elect')
     expect(controls('Crash the leader')[0]?.matches(':disabled')).toBe(true)
     await app.press(way)

@@ -6,7 +6,6 @@ import { serverId } from '../../../core/raft/index'
 import { addNotice } from '../../../playground/store/cluster-store'
 import { bringsItsRun, navigate } from '../../../playground/store/navigate'
 import type { ViewState } from '../../../playground/store/selection-store'
-import { parseRoute } from '../../../route'
 import { useStores, type Stores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { problemText } from '../../parts/use-request'
@@ -49,10 +48,9 @@ function useFirstRun(isFirstPage: boolean): FirstRun {
   const { value, context } = snapshot
   const [isBegun, setBegun] = useState(false)
   useEffect(() => {
-    const isAskedFor = parseRoute(location.hash) !== null && !(isFirstPage && asksForOwnCluster())
     // The visitor may have left the first page before this code arrived.
     if (isIntroduction(viewStore.getState()))
-      void reported(servers.begin(isAskedFor), stores).then(() => setBegun(true))
+      void reported(servers.begin(!isFirstPage), stores).then(() => setBegun(true))
     return () => void servers.end(false)
   }, [servers, stores, viewStore, isFirstPage])
   const isWatching = isBegun && value !== 'renewing' && value !== 'over'
@@ -73,12 +71,6 @@ function useFirstRun(isFirstPage: boolean): FirstRun {
     () => ({ state: value, story: context, canCrash, send }),
     [value, context, canCrash, send],
   )
-}
-
-/** Whether the address has a parameter that is about the own cluster, which other servers would not obey. */
-function asksForOwnCluster(): boolean {
-  const query = new URLSearchParams(location.search)
-  return query.get('greeting') === 'off' || query.has('speed')
 }
 
 /** At this speed, a message takes between one and two seconds. */
