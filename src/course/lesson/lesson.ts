@@ -53,6 +53,8 @@ interface LessonHead {
   /** From 1, for beginners, to 5. */
   readonly level: number
   readonly minutes: number
+  /** The most seconds that a step's motion takes. Null if each event gets its time. */
+  readonly pace: number | null
   /** Sections of the paper (§) or the thesis. */
   readonly source: string
 }
@@ -130,13 +132,15 @@ export function parseLesson(text: string): Lesson | readonly ScenarioError[] {
 
 function headOf({ lines }: Scenario): LessonHead {
   const head = { title: 'A lesson', about: '', level: 1, minutes: 3, source: '' }
+  let pace: number | null = null
   for (const { statement } of lines) {
     if (statement?.type === 'title' || statement?.type === 'about' || statement?.type === 'source')
       head[statement.type] = statement.text
     if (statement?.type === 'level' || statement?.type === 'minutes')
       head[statement.type] = statement.count
+    if (statement?.type === 'pace') pace = statement.count
   }
-  return head
+  return { ...head, pace }
 }
 
 /** Null unless the scenario has a `goal` line. */

@@ -54,7 +54,18 @@ describe('the end of a line can be', () => {
   )
 
   it('only a keyword that can stand there', () => {
-    const heads = ['title', 'about', 'source', 'level', 'minutes', 'par', 'moves', 'show', 'hide']
+    const heads = [
+      'title',
+      'about',
+      'source',
+      'level',
+      'minutes',
+      'pace',
+      'par',
+      'moves',
+      'show',
+      'hide',
+    ]
     expect(choicesFor('', '')).toEqual(['cluster', ...heads])
     expect(choicesFor('', 'cluster S1 S2 S3\n')).toContain('node')
     expect(choicesFor('', `${servers}settle\n`)).not.toContain('node')

@@ -58,7 +58,18 @@ export function nothingKnown(): Known {
 }
 
 /** The keywords that say what a lesson is about, and what it draws. They can stand anywhere. */
-const lessonHeads = ['title', 'about', 'level', 'minutes', 'source', 'par', 'moves', 'show', 'hide']
+const lessonHeads = [
+  'title',
+  'about',
+  'level',
+  'minutes',
+  'pace',
+  'source',
+  'par',
+  'moves',
+  'show',
+  'hide',
+]
 
 /** The keywords that can stand anywhere behind `cluster`, and let nothing happen. */
 const anywhere = ['opt', 'setconf', 'goal', 'lost', 'hint']

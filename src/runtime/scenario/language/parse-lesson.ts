@@ -35,7 +35,7 @@ export function parseText(
 
 /** `minutes 3` */
 export function parseCount(
-  type: 'level' | 'minutes' | 'par' | 'moves',
+  type: 'level' | 'minutes' | 'pace' | 'par' | 'moves',
   reading: Reading,
 ): Statement | undefined {
   const count = takeAs(reading, wholeFrom(1, type === 'level' ? 5 : 60))

@@ -224,7 +224,7 @@ export const statementParsers: ReadonlyMap<string, StatementParser> = new Map<
   ['fork', parseFork],
   ['expect', parseExpect],
   ...table(['title', 'about', 'source', 'ask', 'pick', 'hint'], parseText),
-  ...table(['level', 'minutes', 'par', 'moves'], parseCount),
+  ...table(['level', 'minutes', 'pace', 'par', 'moves'], parseCount),
   ...table(['goal', 'lost'], parseGoal),
   ['say', parseSay],
   ['look', parseLook],

@@ -129,6 +129,7 @@ function printLesson(statement: LessonStatement): readonly string[] {
       return [statement.type, `"${statement.text}"`]
     case 'level':
     case 'minutes':
+    case 'pace':
     case 'par':
     case 'moves':
       return [statement.type, String(statement.count)]

@@ -93,6 +93,8 @@ export type LessonStatement =
   /** What a lesson says about itself. `source` names sections of the paper or the thesis. */
   | { readonly type: 'title' | 'about' | 'source'; readonly text: string }
   | { readonly type: 'level' | 'minutes'; readonly count: number }
+  /** The seconds within which each step reaches its picture. */
+  | { readonly type: 'pace'; readonly count: number }
   /** Makes the lesson a puzzle: the learner brings about a condition, as breakpoints have them. */
   | { readonly type: 'goal'; readonly text: string; readonly condition: string }
   /** Says why the goal can't be reached any more, once the condition has held. */

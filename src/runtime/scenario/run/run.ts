@@ -394,7 +394,7 @@ function isDeclaration(
 }
 
 const declarations = [
-  ...(['cluster', 'spare', 'seed', 'node', 'opt', 'hint', 'show', 'hide'] as const),
+  ...(['cluster', 'spare', 'seed', 'node', 'opt', 'hint', 'show', 'hide', 'pace'] as const),
   ...(['title', 'about', 'source', 'level', 'minutes', 'goal', 'lost', 'par', 'moves'] as const),
 ] as const
 

@@ -122,6 +122,7 @@ function isSpoken({ statement }: ScenarioLine): boolean {
     case 'source':
     case 'level':
     case 'minutes':
+    case 'pace':
     case 'goal':
     case 'lost':
     case 'par':

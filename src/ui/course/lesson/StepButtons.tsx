@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 
 import { Icon } from '../../parts/Icon'
-import { isMoving, type LessonPlayer } from './lesson-player'
+import { isMoving, isPausable, type LessonPlayer } from './lesson-player'
 import { usePlayerState } from './use-player'
 
 interface StepButtonsProps {
@@ -67,9 +67,13 @@ function MotionButton({
   readonly player: LessonPlayer
   readonly onlyReplays: boolean
 }) {
-  const { phase, hasMotion, isPaused } = usePlayerState(player)
+  const { phase, hasMotion, isPaused, isAhead } = usePlayerState(player)
   const action =
-    onlyReplays || !hasMotion || !isMoving({ phase }) ? 'replay' : isPaused ? 'play' : 'pause'
+    onlyReplays || !hasMotion || !isPausable({ phase, isAhead })
+      ? 'replay'
+      : isPaused
+        ? 'play'
+        : 'pause'
   const label = motionLabels[action]
   return (
     <button

@@ -169,6 +169,46 @@ describe('in real time', () => {
     expect(player.openQuestion()).toBeNull()
   })
 
+  const long = `cluster S1 S2 S3 S4 S5\ntimeout S1\nsay "A."\n${'settle\nhb S1\n'.repeat(4)}say "B."`
+
+  it.each([
+    ['in its time with a pace', 'pace 2', 'ready'],
+    ['event by event without one', '', 'moving'],
+  ])('plays a long step %s', async (_, pace, phase) => {
+    const { player } = play({}, `${pace}\n${long}`)
+    await pass(100)
+    player.next()
+    await pass(1000)
+    expect(player.playback.getState()).toMatchObject({ phase: 'moving', still: null })
+    await pass(1100)
+    expect(player.playback.getState()).toMatchObject({ phase, still: null })
+  })
+
+  it('does not count a pause towards the pace', async () => {
+    const { player } = play({}, `pace 2\n${long}`)
+    await pass(100)
+    player.next()
+    await pass(300)
+    player.toggleMotion()
+    await pass(60_000)
+    player.toggleMotion()
+    await pass(1000)
+    expect(player.playback.getState()).toMatchObject({ phase: 'moving', isAhead: false })
+  })
+
+  it('shows only the end of a motion with reduced motion', async () => {
+    vi.stubGlobal('matchMedia', () => ({ matches: true }))
+    const { player, events } = play({}, long)
+    await pass(100)
+    const shown = new Set<number | undefined>()
+    player.playback.subscribe(({ still }) =>
+      shown.add(still === null ? events() : still.clusterStore.getState().world?.count),
+    )
+    player.next()
+    await pass(100)
+    expect([...shown]).toEqual([events()])
+  })
+
   it('does not wait in a step without events', async () => {
     const { player } = play({}, 'cluster S1\nsay "A."\nopt prevote=true\nsay "B."')
     await pass(100)

@@ -8,9 +8,9 @@ import { ending } from '../../../route'
 import type { Stores } from '../../parts/stores'
 import { problemText } from '../../parts/use-request'
 import { bannerOf, startLessonRun, type LessonRun, type Pacer } from './lesson-run'
-import { MotionClock, bannerMs, restBefore, restMs } from './pace'
+import { MotionClock, bannerMs, restBefore, restMs, restWithin } from './pace'
 import type { PositionStore } from './position'
-import { rehearse } from './rehearsal'
+import { rehearse, type RehearsedStep } from './rehearsal'
 
 /** What is on the screen. It follows the position. */
 export interface Playback {
@@ -23,6 +23,8 @@ export interface Playback {
   /** Whether the step has anything to play, and whether that is paused. */
   readonly hasMotion: boolean
   readonly isPaused: boolean
+  /** Whether `still` already shows the end of the motion, so that there is nothing to pause. */
+  readonly isAhead: boolean
   /** A rehearsed picture that is shown while the servers are elsewhere. */
   readonly still: Stores | null
   /** The world that the servers' changes are marked against. Null while they may be in another step. */
@@ -104,7 +106,7 @@ export class LessonPlayer {
   /** Pauses, goes on after a pause, or replays a motion that has ended. */
   toggleMotion(): void {
     const playback = this.playback.getState()
-    if (isMoving(playback)) this.setPaused(!playback.isPaused)
+    if (isPausable(playback)) this.setPaused(!playback.isPaused)
     else this.replay()
   }
 
@@ -161,24 +163,15 @@ export class LessonPlayer {
       if (isLatest()) this.playback.setState(change)
     }
     try {
-      const start = await this.startOf(index, isReplay)
+      const step = await this.rehearsed(index)
+      const first = await this.startOf(index, isReplay)
+      const start = clock.isInstant && isMoving(first) ? { ...first, ...aheadAt(step) } : first
       // A pause may have come meanwhile, for the motion before.
       clock.setPaused(false)
       set(start)
       if (this.live === null) return
       const { cluster, run } = this.live
-      const uncovered = clock.rest(start.banner === null ? 0 : bannerMs(start.banner))
-      let events = 0
-      const pacer: Pacer = {
-        async begin() {
-          await uncovered
-          set({ phase: 'moving', banner: null, still: null })
-        },
-        async before(request) {
-          if (events === 0) await clock.rest(restMs.sentence)
-          await restBefore(request, events++, clock)
-        },
-      }
+      const pacer = this.pacerOf(start, step, clock, set)
       await lessonQueue(cluster).run(async () => {
         // The page's cluster may still be opening.
         if (run.picture(0) === null) await cluster.caughtUp()
@@ -195,9 +188,41 @@ export class LessonPlayer {
     }
   }
 
+  /** Gives each event its time. If the lesson has a pace and the servers are too slow for it, the picture goes ahead. */
+  private pacerOf(
+    { banner, isAhead }: Playback,
+    step: RehearsedStep,
+    clock: MotionClock,
+    set: (change: Partial<Playback>) => void,
+  ): Pacer {
+    const { pace } = this.lesson
+    const coveredMs = banner === null ? 0 : bannerMs(banner)
+    const uncovered = clock.rest(coveredMs)
+    let events = 0
+    let isLate = false
+    return {
+      async begin() {
+        await uncovered
+        set({ phase: 'moving', banner: null, still: isAhead ? step.stores : null })
+      },
+      async before(request) {
+        const nth = events++
+        if (pace === null) {
+          if (nth === 0) await clock.rest(restMs.sentence)
+          return restBefore(request, nth, clock)
+        }
+        const ms = coveredMs + 1000 * pace - clock.playedMs()
+        if (ms > 0) return restWithin(request, { ms, events: step.events - nth }, clock)
+        if (!isLate) set(aheadAt(step))
+        isLate = true
+      },
+    }
+  }
+
   /** What is shown of a step before the servers move. Only the step after the shown one, and a replay, are played. */
   private async startOf(index: number, isReplay: boolean): Promise<Playback> {
-    const { text, stores, hasMotion } = await this.rehearsed(index)
+    const { text, stores, events } = await this.rehearsed(index)
+    const hasMotion = events > 0
     const before = this.playback.getState()
     const isSolved = this.position.getState().solved.includes(index + 1)
     const { answers = [] } = this.lesson.steps[index]?.question ?? {}
@@ -223,7 +248,11 @@ export class LessonPlayer {
   }
 }
 
-const atRest = { phase: 'ready', banner: null, isPaused: false } as const
+const atRest = { phase: 'ready', banner: null, isPaused: false, isAhead: false } as const
+
+function aheadAt({ stores }: RehearsedStep): Pick<Playback, 'still' | 'isAhead'> {
+  return { still: stores, isAhead: true }
+}
 
 const nothingShown: Playback = {
   index: 0,
@@ -232,6 +261,7 @@ const nothingShown: Playback = {
   banner: null,
   hasMotion: false,
   isPaused: false,
+  isAhead: false,
   still: null,
   before: null,
   chosen: null,
@@ -240,6 +270,10 @@ const nothingShown: Playback = {
 
 export function isMoving({ phase }: Pick<Playback, 'phase'>): boolean {
   return phase === 'moving' || phase === 'covered'
+}
+
+export function isPausable(playback: Pick<Playback, 'phase' | 'isAhead'>): boolean {
+  return isMoving(playback) && !playback.isAhead
 }
 
 const queues = new WeakMap<Debugger, TaskQueue>()

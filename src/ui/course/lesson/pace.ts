@@ -1,5 +1,5 @@
 import type { Request } from '../../../core/world/request'
-import { runOutTimer } from '../../picture/stage/timer-run-out'
+import { runOutMs, runOutTimer } from '../../picture/stage/timer-run-out'
 
 /** How long the picture rests, in milliseconds. */
 export const restMs = {
@@ -14,8 +14,10 @@ export const restMs = {
 /** The time of one motion. It can be paused, and once it is hurried, no rest takes any time. */
 export class MotionClock {
   /** Whether rests take no time, because the user prefers less motion. */
-  private readonly isInstant: boolean
+  readonly isInstant: boolean
   private isPaused = false
+  /** The time outside of pauses up to `since`, the last change of `isPaused`. */
+  private played = { ms: 0, since: performance.now() }
   private isHurried = false
   private wake = () => {}
   /** Animations of the picture that last longer than one event. */
@@ -27,10 +29,16 @@ export class MotionClock {
   }
 
   setPaused(isPaused: boolean): void {
+    this.played = { ms: this.playedMs(), since: performance.now() }
     this.isPaused = isPaused
     for (const animation of this.animations)
       if (animation.playState !== 'finished') animation[isPaused ? 'pause' : 'play']()
     this.wake()
+  }
+
+  /** The time since the clock was made, without its pauses. */
+  playedMs(): number {
+    return this.played.ms + (this.isPaused ? 0 : performance.now() - this.played.since)
   }
 
   hurry(): void {
@@ -77,6 +85,18 @@ export async function restBefore(
 ): Promise<void> {
   if (nth > 0) await clock.rest(request.type === 'step' ? 16 : Math.max(120, 500 - 20 * nth))
   if (request.type === 'timeout' && request.timer === 'election') await clock.runOut(request.server)
+}
+
+/** Waits before an event of a motion that has to end in `left.ms`. The events that are left share this time. */
+export async function restWithin(
+  request: Request,
+  left: { readonly ms: number; readonly events: number },
+  clock: MotionClock,
+): Promise<void> {
+  const isElection = request.type === 'timeout' && request.timer === 'election'
+  if (isElection && left.ms > 2 * runOutMs) return clock.runOut(request.server)
+  // The last share is for drawing the last event.
+  await clock.rest(Math.min(restMs.sentence, left.ms / (left.events + 1)))
 }
 
 export function bannerMs(text: string): number {

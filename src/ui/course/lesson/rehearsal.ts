@@ -10,8 +10,8 @@ import { selectionOf } from './targets'
 export interface RehearsedStep {
   readonly text: string
   readonly stores: Stores
-  /** Whether any event is played on the way to it. */
-  readonly hasMotion: boolean
+  /** How many events are played on the way to it. */
+  readonly events: number
 }
 
 /**
@@ -28,11 +28,11 @@ export function rehearse(lesson: Lesson): (step: number) => Promise<RehearsedSte
     const text = await run.show(step)
     const { question = null, look = null } = lesson.steps[step] ?? {}
     const { world } = stores.clusterStore.getState()
-    const hasMotion = (run.picture(step)?.keyframes.length ?? 0) > 0
+    const events = run.picture(step)?.keyframes.length ?? 0
     const still = stillOf(stores, selectionOf(question === null ? look : null, world))
     return {
       text,
-      hasMotion,
+      events,
       stores: { ...still, before: run.picture(step)?.before ?? null },
     }
   }

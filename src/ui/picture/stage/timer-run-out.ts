@@ -1,4 +1,4 @@
-const durationMs = 700
+export const runOutMs = 700
 
 /**
  * Empties the arc of a server's election timer, and resolves when it is empty. Await it before a timer is fired by
@@ -18,9 +18,9 @@ export async function runOutTimer(server: string, wait: Wait = sleep): Promise<v
     }
     const empty = { stroke, opacity: 1, strokeDasharray: '0 1' }
     // It stays empty while the server takes its step.
-    return arc.animate([full, { ...empty, offset: 0.8 }, empty], durationMs / 0.8)
+    return arc.animate([full, { ...empty, offset: 0.8 }, empty], runOutMs / 0.8)
   })
-  await wait(durationMs, animations)
+  await wait(runOutMs, animations)
 }
 
 /** Lets time pass. A caller that can pause also holds the animations. */
