@@ -1,7 +1,11 @@
 import { expect, it } from 'vitest'
 
 import type { RecordedStep } from '../../../core/world/recorded-step'
-import { lastRequestOf } from './client-requests'
+import { parseScenario } from '../../../runtime/scenario/language/parse'
+import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
+import { emptyHeader } from '../../../runtime/scenario/run/first-world'
+import { runScenario } from '../../../runtime/scenario/run/run'
+import { lastRequestOf, scenarioCommands } from './client-requests'
 
 /** Steps that have only the fields that requests are read from. */
 function shownAfter(...steps: readonly (readonly [record: object, applied?: object])[]) {
@@ -41,6 +45,7 @@ it.each([
   ['its answer, a second one and a crash', [answer(expired), answer({}), crash('S1')], expired, 2],
 ])('a request after %s', (_, steps, result, event) => {
   expect(lastRequestOf(shownAfter(read('A'), ...steps), 'A')).toEqual({
+    client: 'A',
     serial: 2,
     operation: { type: 'get', key: 'x' },
     server: 'S1',
@@ -54,4 +59,41 @@ it('remembers the eight clients that asked last', () => {
   const names = ['A', 'B', 'C', 'D', 'E', 'F', 'G', 'H', 'I']
   const shown = shownAfter(...[...names, 'A'].map(read))
   expect(names.filter((name) => lastRequestOf(shown, name) !== null).join('')).toBe('ACDEFGHI')
+})
+
+/** Each command that has a card after these lines. */
+async function commandsAfter(lines: readonly string[]): Promise<readonly string[]> {
+  const parsed = parseScenario(lines.join('\n'))
+  if (parsed.type === 'bad') throw new Error(JSON.stringify(parsed.errors))
+  const cluster = openSimulatedCluster(emptyHeader)
+  const recent: RecordedStep[] = []
+  cluster.subscribe((event) => {
+    if (event.type === 'records') recent.push(...event.steps)
+  })
+  expect((await runScenario(parsed.scenario, cluster)).failures).toEqual([])
+  const world = recent.at(-1)?.applied.world
+  return (world === undefined ? [] : scenarioCommands({ world, recent })).map(
+    ({ serial, result, isReplaced }) =>
+      `${serial} ${isReplaced ? 'replaced' : (result?.type ?? 'waits')}`,
+  )
+}
+
+it('keeps a waiting command beside the next one of its client, until it is replaced', async () => {
+  const split = [
+    'cluster S1 S2 S3',
+    'timeout S1',
+    'settle',
+    'put C x=1 @S1',
+    'settle',
+    'part S1|S2,S3',
+    'put C.2 x=2 @S1',
+    'timeout S2',
+    'settle',
+    'put C.3 x=3 @S2',
+    'settle',
+  ]
+  const healed = [...split, 'heal', 'hb S2', 'settle']
+  expect(await commandsAfter(split)).toEqual(['2 waits', '3 done'])
+  expect(await commandsAfter(healed)).toEqual(['3 done', '2 replaced'])
+  expect(await commandsAfter([...healed, 'put C.4 x=4 @S2', 'settle'])).toEqual(['4 done'])
 })

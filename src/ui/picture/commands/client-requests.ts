@@ -10,8 +10,9 @@ import type { World } from '../../../core/world/world'
 import type { CommandState } from './command-card'
 import { commandId, commandsIn, committedIndexOf } from './command-entries'
 
-/** The latest request of a scenario's client, and what came of it. */
+/** The latest request of a scenario's client, or an earlier one that still waited then, and what came of it. */
 interface LastRequest {
+  readonly client: string
   readonly serial: number
   /** Null if the client asks for a session. */
   readonly operation: Operation | null
@@ -25,14 +26,15 @@ interface LastRequest {
   readonly event: number
 }
 
+/** By the id of the command, in the order in which they were sent. */
 type Requests = ReadonlyMap<string, LastRequest>
 type Recent = Pick<ClusterState, 'recent'>
 
-/** The most clients that are remembered, and how many of those that have their answer still matter. */
-const maxClients = 8
+/** The most requests that are remembered, and how many of those that have their answer still matter. */
+const maxRequests = 8
 const maxAnswered = 3
 
-/** The commands of a scenario's clients that matter now, in the order of their last changes. */
+/** The commands of a scenario's clients that matter now, in the order of their last changes, and the replaced ones last. */
 export function scenarioCommands({
   world,
   recent,
@@ -41,12 +43,12 @@ export function scenarioCommands({
   const answered = all.filter(([, { result }]) => result !== null).slice(-maxAnswered)
   return all
     .filter((each) => each[1].result === null || answered.includes(each))
-    .map(([client, request]) => {
-      const { serial, operation, server, result, event } = request
-      const id = commandId(client, serial)
+    .map(([id, request]) => {
+      const { client, serial, operation, server, result, event } = request
       const [index, isReplaced] = [committedIndexOf(world, id), isReplacedIn(world, id, request)]
       return { client, serial, operation, server, result, index, isReplaced, event }
     })
+    .toSorted((a, b) => Number(a.isReplaced) - Number(b.isReplaced))
 }
 
 /** Whether its server has another entry in the place of the request's, and no log has a copy. */
@@ -59,7 +61,7 @@ function isReplacedIn(world: World, id: string, { server, entry, result }: LastR
 }
 
 export function lastRequestOf({ recent }: Recent, id: string): LastRequest | null {
-  return requestsAfter(recent).get(id) ?? null
+  return [...requestsAfter(recent).values()].findLast(({ client }) => client === id) ?? null
 }
 
 const foldCache = new WeakMap<RecordedStep, Requests>()
@@ -73,7 +75,7 @@ function requestsAfter(steps: readonly RecordedStep[]): Requests {
   const requests = new Map(before)
   for (const step of steps.slice(known + 1)) fold(requests, step)
   const newestFirst = [...requests].toSorted(([, a], [, b]) => b.event - a.event)
-  for (const [id] of newestFirst.slice(maxClients)) requests.delete(id)
+  for (const [id] of newestFirst.slice(maxRequests)) requests.delete(id)
   if (last !== undefined) foldCache.set(last, requests)
   return requests
 }
@@ -89,20 +91,33 @@ function fold(requests: Map<string, LastRequest>, { record, applied, event }: Re
       if (input.type !== 'ask' || input.ask.type !== 'request') continue
       const { from, to: server, serial } = input.ask.request
       const operation = operationOf(input.ask.request)
-      const entry = entryOf(applied.world, server, commandId(from, serial))
-      requests.set(from, { serial, operation, server, entry, result: null, event })
+      const id = commandId(from, serial)
+      const entry = entryOf(applied.world, server, id)
+      const request = { client: from, serial, operation, server, entry, result: null, event }
+      for (const [key, earlier] of requests)
+        if (key === id || isSuperseded(earlier, request, applied.world)) requests.delete(key)
+      requests.set(id, request)
     }
     for (const { message } of applied.sent) {
       if (message.type !== 'ClientResponse') continue
-      const request = requests.get(message.to)
-      if (
-        request?.result === null &&
-        request.serial === message.serial &&
-        request.server === message.from
-      )
-        requests.set(message.to, { ...request, result: resultOf(message.outcome), event })
+      const id = commandId(message.to, message.serial)
+      const request = requests.get(id)
+      if (request?.result === null && request.server === message.from)
+        requests.set(id, { ...request, result: resultOf(message.outcome), event })
     }
   }
+}
+
+/** A client's next request takes the place of an earlier one, unless that still waits. A read is retried under a new serial number. */
+function isSuperseded(earlier: LastRequest, next: LastRequest, world: World): boolean {
+  const { client, serial, operation, result } = earlier
+  if (client !== next.client) return false
+  const isRetry =
+    operation?.type === 'get' &&
+    next.operation?.type === 'get' &&
+    operation.key === next.operation.key
+  const isOver = result !== null || isReplacedIn(world, commandId(client, serial), earlier)
+  return operation === null || isRetry || isOver
 }
 
 function entryOf(world: World, server: ServerId, id: string): LastRequest['entry'] {
