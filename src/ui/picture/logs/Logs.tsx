@@ -61,7 +61,8 @@ export function Logs({ size, only, showsTerms = false, before, Foot }: LogsProps
       aria-label="Logs"
     >
       <div className={styles.scroll} ref={scroller} onScroll={scroll.onScroll}>
-        <div style={{ width: `calc(100% + ${scroll.overflow}px)` }}>
+        {/* A table that is wider than its box needs that room too, or its names would scroll out. */}
+        <div style={{ width: `calc(max(100%, ${grid.width}px) + ${scroll.overflow}px)` }}>
           <LogTable world={world} view={view} grid={grid} />
         </div>
       </div>
