@@ -20,12 +20,11 @@ export async function makeLesson(
     await new Promise((resolve) => setTimeout(resolve))
   }
   const { first, steps, violations, isCut } = await shownRun(cluster, breathe, 'end')
-  const { text, form, notes } = await lessonOf(tellRun(first, steps, violations), breathe)
+  const { text, notes } = await lessonOf(tellRun(first, steps, violations), breathe)
   openScenario(text, 'my-lesson')
   setPresenting(viewStore, false)
   navigate(viewStore, { page: 'edit', name: null, step: null })
-  const [why] = notes
-  if (form === 'exact' && why !== undefined) addNotice(clusterStore, why, 'info')
+  if (notes.length > 0) addNotice(clusterStore, notes.join(' '), 'info')
   if (isCut)
     addNotice(
       clusterStore,

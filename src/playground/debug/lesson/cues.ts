@@ -1,5 +1,5 @@
 import { digest } from '../../../core/lib/digest'
-import { lastPosition, type ServerId } from '../../../core/raft/index'
+import { lastPosition, type RaftNode, type ServerId } from '../../../core/raft/index'
 import { isServer } from '../../../core/server/links'
 import { addressOf } from '../../../core/server/messages'
 import type { RecordedStep } from '../../../core/world/recorded-step'
@@ -16,8 +16,8 @@ import type { Statement } from '../../../runtime/scenario/language/syntax'
 export type Cue = { readonly event: number; readonly before: World } & CueContent
 
 type CueContent =
-  /** A command, or a change of options. */
-  | { readonly type: 'line'; readonly statement: Statement }
+  /** A command as it reaches its server, or a change of options. */
+  | { readonly type: 'line'; readonly statement: Statement; readonly sender?: Sender }
   /** A fault, its repair, or another order of the user. */
   | { readonly type: 'request'; readonly request: Request }
   /** A timer that changed something. */
@@ -29,6 +29,11 @@ type CueContent =
       readonly route: Route
       readonly isByHand: boolean
     }
+
+interface Sender {
+  readonly client: string
+  readonly serial: number
+}
 
 type Verb = 'deliver' | 'drop' | 'hold' | 'release' | 'dup'
 
@@ -55,6 +60,13 @@ export function cuesOf(
       (content) => ({ ...content, event: step.event, before }),
     )
   })
+}
+
+/** Whether a client of this world has already sent the command of a cue. */
+export function isSentIn({ clients }: World, cue: Cue): boolean {
+  if (cue.type !== 'line' || cue.sender === undefined) return false
+  const { client, serial } = cue.sender
+  return clients[addressOf(client)]?.pending.some((each) => each.serial === serial) === true
 }
 
 interface Context {
@@ -106,12 +118,22 @@ function commandCue(request: Request, command: Request, context: Context): reado
   const client = before.clients[addressOf(as.client)]
   const pending = client?.pending.find(({ serial }) => serial === as.serial)
   // A client that looks for the leader asks other servers first.
-  const isSearch = client !== undefined && raft?.role.type !== 'leader' && pending?.pinned == null
+  const isSearch = client !== undefined && !isTaken(command, raft) && pending?.pinned == null
   const key = `${as.client} ${as.serial} ${command.server} ${raft?.currentTerm}`
   if (isSearch || (client !== undefined && asked.has(key))) return []
   asked.add(key)
   const statement = writer.line(request, before)
-  return statement === null ? [] : [{ type: 'line', statement }]
+  return statement === null ? [] : [{ type: 'line', statement, sender: as }]
+}
+
+/** A follower that knows its leader can answer a read itself, after it has asked the leader for the index. */
+function isTaken(command: Request, raft: RaftNode | undefined): boolean {
+  if (raft === undefined) return false
+  const { role, options } = raft
+  if (role.type === 'leader') return true
+  if (command.type !== 'get' || command.mode === 'log') return false
+  const isForwarded = options.forward && role.type === 'follower' && role.leaderId !== null
+  return command.mode === 'local' || isForwarded
 }
 
 function fateCue(

@@ -8,6 +8,7 @@ export const headLines = {
   title: 'title "My lesson"',
   about: 'about "What it shows."',
   show: 'show ring logs',
+  pace: 'pace 2',
 } as const
 
 export function openingLine(statements: readonly Statement[]): string {

@@ -4,10 +4,10 @@ import type { StoryStep } from '../story/story-step'
 import { headLines, openingLine, sayLine } from './lesson-lines'
 import { startRehearsal } from './rehearsal'
 
-/** A scenario with sentences, and the story of its last branch. */
+/** A scenario with sentences, and the steps that they tell. */
 interface Narrated {
   readonly lines: readonly string[]
-  readonly story: readonly StoryStep[]
+  readonly told: readonly StoryStep[]
 }
 
 /** Lines that only say what the lesson is about and how the servers begin. */
@@ -19,6 +19,7 @@ const sceneTypes = new Set<Statement['type']>([
     'source',
     'level',
     'minutes',
+    'pace',
     'goal',
     'lost',
     'par',
@@ -41,13 +42,13 @@ export async function narrate(
   const stage = startRehearsal(statements)
   const start = lines.findIndex(({ statement }) => statement && !sceneTypes.has(statement.type))
   /** By the index of the line that they follow. */
-  const sentences = new Map<number, string>()
+  const told = new Map<number, StoryStep>()
   /** The last event after each line since the latest fork. */
   let reached: { readonly line: number; readonly event: number }[] = []
   let begin = 0
   const tell = () => {
-    for (const { event, sentence } of stage.story().filter((step) => step.event > begin))
-      sentences.set(reached.find((each) => each.event >= event)?.line ?? -1, sentence)
+    for (const step of stage.story().filter(({ event }) => event > begin))
+      told.set(reached.find((each) => each.event >= step.event)?.line ?? -1, step)
     reached = []
   }
   try {
@@ -61,14 +62,14 @@ export async function narrate(
     }
     tell()
     const texts = lines.map((line, i) => {
-      const sentence = sentences.get(i)
+      const sentence = told.get(i)?.sentence
       return sentence === undefined ? [printLine(line)] : [printLine(line), sayLine(sentence)]
     })
     texts.splice(start < 0 ? texts.length : start, 0, [openingLine(statements)])
     const head = Object.entries(headLines).flatMap(([type, line]) =>
       statements.some((each) => each.type === type) ? [] : [line],
     )
-    return { lines: [...head, ...texts.flat()], story: stage.story() }
+    return { lines: [...head, ...texts.flat()], told: [...told.values()] }
   } finally {
     await stage.close()
   }

@@ -29,6 +29,8 @@ export function startRehearsal(declared: readonly Statement[]): Rehearsal {
   const running = startScenario({ lines: declared.map(lineOf) }, cluster)
   const marks = new Map<string, Timeline>()
   let lines: readonly Statement[] = []
+  /** The first saved moment, with the number of lines before it. */
+  let start: { readonly name: string; readonly length: number } | null = null
   let world = newWorld(scenarioHeader)
   let timeline = newTimeline(world)
   cluster.subscribe((event) => {
@@ -49,8 +51,16 @@ export function startRehearsal(declared: readonly Statement[]): Rehearsal {
     return failures.length === 0
   }
 
+  /** A fork stores each log as one write, all of which a torn write would lose. This writes them as the lesson will. */
+  async function playAgain(): Promise<void> {
+    if (start === null) return
+    await take({ type: 'fork', name: start.name })
+    for (const line of lines.slice(start.length)) await take(line)
+  }
+
   return {
     async play(statement) {
+      if (findsTornWrite(statement, lines)) await playAgain()
       const isDone = await take(statement)
       if (isDone) lines = [...lines, statement]
       return isDone
@@ -61,6 +71,7 @@ export function startRehearsal(declared: readonly Statement[]): Rehearsal {
     async save() {
       const [name, before, saved] = [`saved ${marks.size}`, lines, world]
       await take({ type: 'mark', name })
+      start ??= { name, length: lines.length }
       return async () => {
         if (world !== saved) await take({ type: 'fork', name })
         lines = before
@@ -73,10 +84,9 @@ export function startRehearsal(declared: readonly Statement[]): Rehearsal {
   }
 }
 
-/** Whether two stories have the same steps. Their sentences may differ in details, such as an index. */
-export function isSameStory(a: readonly StoryStep[], b: readonly StoryStep[]): boolean {
-  return (
-    a.length === b.length &&
-    a.every(({ kind, title }, i) => kind === b[i]?.kind && title === b[i].title)
-  )
+/** Whether a line restarts a server whose last crash tore a write. */
+function findsTornWrite(statement: Statement, before: readonly Statement[]): boolean {
+  if (statement.type !== 'restart') return false
+  const crash = before.findLast((line) => line.type === 'crash' && line.server === statement.server)
+  return crash?.type === 'crash' && crash.faults.some(({ type }) => type === 'tear')
 }

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 
 import { drawInteger, randomFrom } from '../../../core/lib/random'
 import { defaultRaftOptions, paperOptions, serverId } from '../../../core/raft/index'
+import type { Operation } from '../../../core/kv/operation'
 import { leaderOf } from '../../../core/world/queries'
 import type { Request } from '../../../core/world/request'
 import { plainHeader } from '../../../core/world/testing/header'
@@ -16,8 +17,11 @@ import { runScenario } from '../../../runtime/scenario/run/run'
 import { openDebugger } from '../open-debugger'
 import { openLink } from '../sharing/share-run'
 import { shownRun } from '../sharing/written-run'
+import { sayLine } from './lesson-lines'
 import { narrate } from './narrate'
+import { startRehearsal } from './rehearsal'
 import { lessonOf, tellsStory } from './run-lesson'
+import { serverStates } from './server-state'
 import { tellRun, type ToldRun } from './told-run'
 
 const servers = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)
@@ -48,6 +52,7 @@ const follower = (world: World) => servers.find((id) => id !== leader(world)) ??
 const put =
   (value: string): Act =>
   () => ({ type: 'put', key: 'x', value, server: null, mode: null, as: null })
+const read: Act = () => ({ type: 'get', key: 'x', server: null, mode: null, as: null })
 const restart: Act = (world) => ({
   type: 'restart',
   server: servers.find((id) => world.servers[id]?.server === null) ?? serverId('S1'),
@@ -65,11 +70,48 @@ const tear: Act = (world) => ({
   fault: { type: 'tearLast' },
 })
 const add: Act = () => ({ type: 'addServer', as: 'voter' })
+const remove: Act = (world) => ({ type: 'removeServer', server: follower(world) })
+const crashFollower: Act = (world) => ({ type: 'crash', server: follower(world), fault: null })
+const cutOffTwo: Act = (world) => {
+  const two = [leader(world), follower(world)]
+  return { type: 'partition', groups: [two, servers.filter((id) => !two.includes(id))] }
+}
+const oldestLeader = ({ servers: slots }: World) =>
+  Object.values(slots)
+    .flatMap(({ server }) => (server?.raft.role.type === 'leader' ? [server.raft] : []))
+    .toSorted((a, b) => a.currentTerm - b.currentTerm)[0]?.id ?? null
+const operations: readonly Operation[] = [
+  { type: 'put', key: 'x', value: '1' },
+  { type: 'get', key: 'x' },
+  { type: 'increment', key: 'x', by: 1 },
+  { type: 'cas', key: 'x', expected: '1', value: '9' },
+]
+const commands = operations.flatMap((operation) =>
+  [() => null, oldestLeader].map((serverIn): Act => (world) => ({
+    ...operation,
+    server: serverIn(world),
+    mode: null,
+    as: null,
+  })),
+)
+const faults = [crashLeader, crashFollower, isolateLeader, cutOffTwo, tear]
+const repairs = [heal, heal, restart, restart, snapshot, add, remove]
 
-async function demo(): Promise<ToldRun> {
-  const link = readFileSync('src/playground/debug/testing/partition-demo.link.txt', 'utf8').trim()
+/** What a person does: two rounds of a fault and a repair, with commands between them. */
+function randomActs(seed: number): readonly Act[] {
+  let random = randomFrom(seed)
+  const round = [commands, faults, commands, commands, repairs]
+  return [...round, ...round].map((acts) => {
+    const { integer, state } = drawInteger(random, 0, acts.length - 1)
+    random = state
+    return acts[integer] ?? heal
+  })
+}
+
+async function linkedRun(name: string): Promise<ToldRun> {
+  const link = readFileSync(`src/playground/debug/testing/${name}.link.txt`, 'utf8').trim()
   const opened = await openLink(link)
-  if (opened?.type !== 'opened') throw new Error('the demo opens')
+  if (opened?.type !== 'opened') throw new Error('the link opens')
   const cluster = openDebugger(openSimulatedCluster(emptyHeader))
   await cluster.open(opened.run)
   const { first, steps, violations } = await shownRun(cluster, async () => {}, 'end')
@@ -89,9 +131,27 @@ async function expectToRun(text: string): Promise<void> {
 
 const sentencesIn = (text: string) => text.match(/^say /gmu)?.length
 
+/** Plays a lesson. Returns its sentences after the first, and the numbers of the steps whose servers aren't the run's. */
+async function played(text: string, { scenes }: ToldRun) {
+  const statements = scenarioIn(text).lines.flatMap(({ statement }) => statement ?? [])
+  const stage = startRehearsal(statements)
+  const steps: { line: string; states: readonly string[] }[] = []
+  for (const statement of statements) {
+    expect(await stage.play(statement)).toBe(true)
+    if (statement.type === 'say')
+      steps.push({ line: sayLine(statement.text), states: serverStates(stage.world()) })
+  }
+  await stage.close()
+  const told = steps.slice(1)
+  const differing = told.flatMap(({ states }, i) =>
+    states.every((state) => scenes[i]?.states.has(state)) ? [] : [i + 2],
+  )
+  return { lines: told.map(({ line }) => line), differing }
+}
+
 describe('a lesson that is made from a run', () => {
   it('tells the partition demo in a page of text', async () => {
-    const run = await demo()
+    const run = await linkedRun('partition-demo')
     const { text, form } = await lessonOf(run)
     expect(form).toBe('short')
     expect(text.split('\n').length).toBeLessThan(100)
@@ -104,9 +164,27 @@ describe('a lesson that is made from a run', () => {
     expect(await tellsStory(text.replace(/^(say ".*)replace/mu, '$1keep'), run)).toBe(false)
   })
 
+  it('tells each step once where a read waits at an old leader until the network heals', async () => {
+    const run = await linkedRun('waiting-read')
+    const { text, form, notes } = await lessonOf(run)
+    expect(form).toBe('short')
+    expect(notes).toEqual([expect.stringContaining('retries are left out')])
+    expect(text).toMatch(/^pace 2$/mu)
+    expect(await played(text, run)).toEqual({
+      lines: run.scenes.map(({ step }) => sayLine(step.sentence)),
+      differing: [],
+    })
+  })
+
   it.each([
     ['a snapshot', [put('1'), put('2'), snapshot], /^snapshot S\d$/mu],
     ['a torn write', [put('1'), tear, restart], /^crash S\d tear$/mu],
+    [
+      'a write between a torn write and the restart',
+      [put('1'), tear, put('2'), restart],
+      /^restart S\d$/mu,
+    ],
+    ['a read at any server', [read], /^get C1 x @S\d/mu],
     ['a new member', [put('1'), add, put('2')], /^add S6$/mu],
     ['a new leader', [put('1'), crashLeader, put('2'), restart], /^restart S\d$/mu],
   ])('is short for %s', async (_, acts, line) => {
@@ -130,27 +208,26 @@ describe('a lesson that is made from a run', () => {
     await expectToRun(text)
   })
 
-  it('runs, and is mostly short, for random runs', async () => {
-    const kinds = [put('1'), put('2'), crashLeader, restart, isolateLeader, heal, snapshot, tear]
-    const forms: string[] = []
-    for (let seed = 1; seed <= 8; seed++) {
-      let random = randomFrom(seed)
-      const acts = Array.from({ length: 6 }, () => {
-        const { integer, state } = drawInteger(random, 0, kinds.length - 1)
-        random = state
-        return kinds[integer] ?? heal
-      })
-      const run = await runOf(acts, seed, seed % 2 === 0 ? paperOptions : defaultRaftOptions)
+  it('has the steps and the servers of a random run, or says where it differs', async () => {
+    const seeds = Array.from({ length: 10 }, (_, i) => i + 1)
+    let faithful = 0
+    for (const seed of seeds) {
+      const options = seed % 3 === 0 ? paperOptions : defaultRaftOptions
+      const run = await runOf(randomActs(seed), seed, options)
       const { text, form, notes } = await lessonOf(run)
-      forms.push(form)
-      await expectToRun(text)
-      expect(form === 'short' ? sentencesIn(text) : notes[0]).toEqual(
-        form === 'short'
-          ? run.scenes.length + 1
-          : expect.stringContaining('a line for each message'),
-      )
+      const { lines, differing } = await played(text, run)
+      const notice = notes.join(' ')
+      if (form === 'exact') {
+        expect(notice).toContain('a line for each message')
+        if (lines.length !== run.scenes.length) expect(notice).toMatch(/steps (differ|that)/u)
+        continue
+      }
+      expect([seed, lines.length]).toEqual([seed, run.scenes.length])
+      const named = /In steps? ([\d, ]+), a role/u.exec(notice)?.[1] ?? ''
+      expect([seed, named]).toEqual([seed, differing.join(', ')])
+      if (differing.length === 0) faithful++
     }
-    expect(forms.filter((form) => form === 'short').length).toBeGreaterThanOrEqual(6)
+    expect(faithful).toBeGreaterThanOrEqual(8)
   })
 
   it('is refused while nothing has happened', async () => {
@@ -163,7 +240,7 @@ it('a scenario gets the sentences of its story in each branch, and keeps its own
   const text =
     'title "Mine"\ncluster S1 S2 S3\nmark m\ntimeout S1 # first\nsettle\nfork m\ntimeout S2\nsettle'
   const { lines } = await narrate(scenarioIn(text))
-  expect(lines.filter((line) => !/^(say|about|show) /u.test(line))).toEqual(text.split('\n'))
+  expect(lines.filter((line) => !/^(say|about|show|pace) /u.test(line))).toEqual(text.split('\n'))
   expect(lines.join('\n')).toMatch(
     /S3\nsay "The run begins with 3 servers."\n[^]*settle\nsay "S1 .*\nfork m\n[^]*settle\nsay "S2 /u,
   )

@@ -4,8 +4,9 @@ import { parseScenario } from '../../../runtime/scenario/language/parse'
 import { isTooLong } from '../../../runtime/scenario/language/words'
 import type { StoryStep } from '../story/story-step'
 import { headLines, sayLine } from './lesson-lines'
+import { matchOf } from './match'
 import { narrate } from './narrate'
-import { isSameStory, startRehearsal } from './rehearsal'
+import { startRehearsal } from './rehearsal'
 import { shortFormOf } from './short-form'
 import type { ToldRun } from './told-run'
 
@@ -21,8 +22,8 @@ interface RunLesson {
 type Breathe = (part: number) => Promise<void>
 
 /**
- * Makes a lesson whose steps are those of a run's story. Each sentence comes from playing the lesson itself, so it is
- * true of the lesson's picture. `breathe` is awaited now and then, with the progress from 0 to 1.
+ * Makes a lesson whose steps are those of a run's story. Its notes say where the steps or their pictures differ from
+ * the run. `breathe` is awaited now and then, with the progress from 0 to 1.
  */
 export async function lessonOf(
   run: ToldRun,
@@ -38,7 +39,7 @@ export async function lessonOf(
   return exactLesson(run, 'Short lines told another story', breathe)
 }
 
-/** Plays a lesson from its text. At each step, its story must be the run's, and end with the step's sentence. */
+/** Plays a lesson from its text. At each step, its picture must show the run's step, with a sentence that fits. */
 export async function tellsStory(text: string, { scenes }: ToldRun): Promise<boolean> {
   const parsed = parseScenario(text)
   if (parsed.type === 'bad') return false
@@ -46,13 +47,15 @@ export async function tellsStory(text: string, { scenes }: ToldRun): Promise<boo
   const stage = startRehearsal(statements)
   const opening = statements.find(({ type }) => type === 'say')
   let told = 0
+  let since = 0
   try {
     for (const statement of statements) {
       if (!(await stage.play(statement))) return false
       if (statement.type !== 'say' || statement === opening) continue
-      const story = stage.story()
-      const isTrue = sayLine(story.at(-1)?.sentence ?? '') === sayLine(statement.text)
-      if (!isTrue || !isSameStory(story, scenes[told++]?.story ?? [])) return false
+      const scene = scenes[told++]
+      const match = scene === undefined ? null : matchOf(stage, scene, since)
+      if (match === null || sayLine(match.sentence) !== sayLine(statement.text)) return false
+      since = stage.world().count
     }
     return told === scenes.length
   } finally {
@@ -69,11 +72,11 @@ async function exactLesson(run: ToldRun, why: string, breathe: Breathe): Promise
   const bare = parsed.scenario.lines
     .filter(({ statement }) => statement !== null && statement.type !== 'expect')
     .map((line) => ({ ...line, comment: null }))
-  const { lines, story } = await narrate({ lines: bare }, breathe)
+  const { lines, told } = await narrate({ lines: bare }, breathe)
   const wanted = scenes.map(({ step }) => step)
   const notes = [
     `${why}, so this lesson has a line for each message.`,
-    ...(isSameStory(story, wanted) ? [] : [differenceNote(story, wanted)]),
+    ...differenceNotes(told, wanted),
     ...exact.notes,
   ]
   const text = textOf(notes, lines)
@@ -84,9 +87,10 @@ async function exactLesson(run: ToldRun, why: string, breathe: Breathe): Promise
   )
 }
 
-function differenceNote(story: readonly StoryStep[], wanted: readonly StoryStep[]): string {
-  const other = wanted.find(({ title }, i) => title !== story[i]?.title) ?? wanted.at(-1)
-  return `From “${other?.title}” on, its steps may differ from those of the run. Its sentences tell what it really does.`
+function differenceNotes(told: readonly StoryStep[], wanted: readonly StoryStep[]): string[] {
+  const other = wanted.find(({ title }, i) => title !== told[i]?.title)
+  if (other !== undefined) return [`From “${other.title}” on, its steps differ from the run’s.`]
+  return told.length > wanted.length ? ['It ends with steps that the run doesn’t have.'] : []
 }
 
 function cutToFit(notes: readonly string[], lines: readonly string[]): RunLesson {

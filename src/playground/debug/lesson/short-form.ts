@@ -6,10 +6,12 @@ import { createTextWriter } from '../../../runtime/scenario/from-run/from-run-te
 import { printLine } from '../../../runtime/scenario/language/print'
 import type { Statement } from '../../../runtime/scenario/language/syntax'
 import type { StoryStep } from '../story/story-step'
-import { cuesOf, type Cue } from './cues'
+import { cuesOf, isSentIn, type Cue } from './cues'
 import { expectLine, openingLine, sayLine } from './lesson-lines'
+import { faultsOf, isFaithful, matchOf, type Match } from './match'
 import { distance, fineFlows, joinDeliveries, plainFlows, playCue, type Move } from './moves'
-import { isSameStory, startRehearsal, type Rehearsal } from './rehearsal'
+import { startRehearsal, type Rehearsal } from './rehearsal'
+import { hasRetries } from './server-state'
 import type { Scene, ToldRun } from './told-run'
 
 /** The lines of a lesson, or the first step of the run that short lines can't bring about. */
@@ -18,6 +20,8 @@ type ShortForm =
       readonly type: 'written'
       readonly lines: readonly string[]
       readonly notes: readonly string[]
+      /** How many steps have other servers than the run. */
+      readonly differing: number
     }
   | { readonly type: 'stuck'; readonly step: StoryStep }
 
@@ -32,7 +36,7 @@ const maxLines = 1500
 
 /**
  * Writes a run with few lines: what the user did, the timers that mattered, and `settle` for the rest. For each step of
- * the story it tries several ways in the simulator, and takes the plainest one that tells the same story.
+ * the story it tries several ways in the simulator, and takes the plainest one that shows the same servers.
  */
 export async function shortFormOf(
   run: ToldRun,
@@ -40,7 +44,13 @@ export async function shortFormOf(
 ): Promise<ShortForm> {
   const short = await write(run, plans, breathe)
   // A short cut in one step may leave a server in a state from which a later step can't follow.
-  return short.type === 'written' ? short : write(run, [withEveryMessage, afterPause], breathe)
+  if (differingIn(short) === 0) return short
+  const longer = await write(run, [withEveryMessage, afterPause], breathe)
+  return differingIn(longer) < differingIn(short) ? longer : short
+}
+
+function differingIn(form: ShortForm): number {
+  return form.type === 'written' ? form.differing : Infinity
 }
 
 async function write(
@@ -57,64 +67,93 @@ async function write(
   try {
     await playAll(stage, statements)
     const lines = [...statements.map(print), '', openingLine(statements)]
+    const matches: Match[] = []
+    let left = cues
     for (const [i, scene] of scenes.entries()) {
       await breathe(i / scenes.length)
-      const after = scenes[i - 1]?.step.event ?? 0
-      const own = cues.filter(({ event }) => event > after && event <= scene.step.event)
+      const own = cuesFor(scene, scenes[i + 1], left)
+      left = left.filter((cue) => !own.includes(cue))
       const known = stage.lines().length
-      const told =
-        lines.length + own.filter(isByUser).length < maxLines &&
-        (await playScene(stage, allowed, own, scene))
-      const sentence = stage.story().at(-1)?.sentence
-      if (!told || sentence === undefined) return { type: 'stuck', step: scene.step }
+      const isShort = lines.length + own.filter(isByUser).length < maxLines
+      const match = isShort ? await playScene(stage, allowed, own, scene) : null
+      if (match === null) return { type: 'stuck', step: scene.step }
+      matches.push(match)
       const played = stage.lines().slice(known).map(print)
-      lines.push('', ...played, expectLine(stage.world()), sayLine(sentence))
+      lines.push('', ...played, expectLine(stage.world()), sayLine(match.sentence))
     }
-    return { type: 'written', lines, notes: head.notes }
+    const notes = [...notesOn(matches, scenes), ...head.notes]
+    const differing = matches.filter((match) => match.differing > 0).length
+    return { type: 'written', lines, notes, differing }
   } finally {
     await stage.close()
   }
 }
 
-/** Plays the lines that lead to one step of the story. Returns false if no plan does. */
+/** The cues up to a step. The story tells of a command once it is sent, but its cue only comes when it arrives. */
+function cuesFor({ step, world }: Scene, next: Scene | undefined, left: readonly Cue[]): Cue[] {
+  const own = left.filter(({ event }) => event <= step.event)
+  const coming = left.find((cue) => cue.event > step.event && isByUser(cue))
+  const isOnItsWay =
+    step.kind === 'command' &&
+    coming !== undefined &&
+    coming.event <= (next?.step.event ?? Infinity) &&
+    isSentIn(world, coming)
+  return isOnItsWay ? [...own, coming] : own
+}
+
+/** Tells where the pictures are not those of the run. The lesson's first step only shows the servers. */
+function notesOn(matches: readonly Match[], scenes: readonly Scene[]): readonly string[] {
+  const noteOn = (isMeant: (match: Match) => boolean, what: string) => {
+    const numbers = matches.flatMap((match, i) => (isMeant(match) ? [i + 2] : []))
+    const steps = `${numbers.length === 1 ? 'step' : 'steps'} ${numbers.join(', ')}`
+    return numbers.length === 0 ? [] : [`In ${steps}, ${what}.`]
+  }
+  return [
+    ...noteOn(({ differing }) => differing > 0, 'a role, a term or a log differs from the run'),
+    ...noteOn(
+      ({ type }) => type === 'client',
+      'the sentence tells what the run’s client did, and the picture shows only the servers',
+    ),
+    ...(scenes.some(({ world }) => hasRetries(world))
+      ? ['A client’s retries are left out, so some logs are shorter than in the run.']
+      : []),
+  ]
+}
+
+/** Plays the lines that lead to one step of the story. Returns null if no plan does. */
 async function playScene(
   stage: Rehearsal,
   allowed: readonly Plan[],
   cues: readonly Cue[],
   scene: Scene,
-): Promise<boolean> {
-  const isThere = () => isSameStory(stage.story(), scene.story)
-  const faults = () => (isThere() ? faultsOf(stage, scene) : Infinity)
+): Promise<Match | null> {
+  const since = stage.world().count
+  const match = () => matchOf(stage, scene, since)
+  const isThere = () => isFaithful(match())
+  const faults = () => faultsOf(match(), scene)
   const flowFaults = () => 1000 * faults() + distance(stage.world(), scene.world)
   const ways = allowed.map((plan): Move => async () => {
     await plan(stage, cues, scene)
-    if ((await playBest(stage, plainFlows, flowFaults)) === Infinity)
-      await playBest(stage, fineFlows, flowFaults, isThere)
+    const undoFlow = await stage.save()
+    await playBest(stage, plainFlows, flowFaults)
+    if (isThere()) return
+    await undoFlow()
+    await playBest(stage, [...plainFlows, ...fineFlows], flowFaults, isThere)
   })
   const restore = await stage.save()
   const known = stage.lines().length
-  if ((await playBest(stage, ways, faults)) === Infinity) return false
+  if ((await playBest(stage, ways, faults)) === Infinity) return null
   const lines = stage.lines().slice(known)
   const joined = joinDeliveries(lines)
-  if (joined.length === lines.length) return true
+  if (joined.length === lines.length) return match()
   await restore()
   const versions = [joined, lines].map(
     (each): Move =>
       () =>
         playAll(stage, each),
   )
-  return (await playBest(stage, versions, flowFaults)) < Infinity
-}
-
-/** Where the story is the same: other words, and a server in an earlier term, which later steps may depend on. */
-function faultsOf(stage: Rehearsal, { story, world }: Scene): number {
-  const { servers } = stage.world()
-  const isBehind = Object.values(world.servers).some(
-    ({ id, server }) =>
-      (servers[id]?.server?.raft.currentTerm ?? 0) < (server?.raft.currentTerm ?? 0),
-  )
-  const isReworded = stage.story().at(-1)?.sentence !== story.at(-1)?.sentence
-  return (isBehind ? 2 : 0) + (isReworded ? 1 : 0)
+  await playBest(stage, versions, flowFaults)
+  return match()
 }
 
 /**
@@ -177,9 +216,10 @@ async function afterPause(stage: Rehearsal, cues: readonly Cue[], scene: Scene):
 
 /** Before each cue, lets messages flow until the servers are as near as possible to those of the run. */
 async function playLoosely(stage: Rehearsal, cues: readonly Cue[], scene: Scene): Promise<void> {
+  const mostSteps = Math.max(scene.story.length, stage.story().length + 1)
   for (const cue of cues) {
     const faults = (before: World) =>
-      stage.story().length > scene.story.length ? Infinity : distance(stage.world(), before)
+      stage.story().length > mostSteps ? Infinity : distance(stage.world(), before)
     await playBest(stage, plainFlows, () => faults(cue.before))
     await playCue(stage, cue)
   }

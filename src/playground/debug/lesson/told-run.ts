@@ -4,6 +4,7 @@ import type { Branch } from '../debugger'
 import { storyOf } from '../story/story'
 import type { StoryStep } from '../story/story-step'
 import { extendTimeline, newTimeline, withViolation } from '../timeline/timeline'
+import { serverStates } from './server-state'
 
 /** The events of a run, and the steps of its story. */
 export interface ToldRun {
@@ -17,6 +18,8 @@ export interface Scene {
   readonly step: StoryStep
   readonly world: World
   readonly story: readonly StoryStep[]
+  /** The states of the servers from that moment until the next step begins. A lesson may show any of them. */
+  readonly states: ReadonlySet<string>
 }
 
 export function tellRun(
@@ -31,10 +34,15 @@ export function tellRun(
       if (event === step.event) timeline = withViolation(timeline, event, invariant)
     return timeline
   })
-  const scenes = storyOf(timeline).flatMap((step) => {
-    const place = step.event - first.count - 1
+  const story = storyOf(timeline)
+  const placeOf = (event: number) => event - first.count - 1
+  const scenes = story.flatMap((step, i) => {
+    const place = placeOf(step.event)
     const [then, world] = [timelines[place], steps[place]?.applied.world]
-    return then === undefined || world === undefined ? [] : [{ step, world, story: storyOf(then) }]
+    if (then === undefined || world === undefined) return []
+    const during = steps.slice(place, placeOf(story[i + 1]?.from ?? Infinity))
+    const states = new Set(during.flatMap(({ applied }) => serverStates(applied.world)))
+    return [{ step, world, story: storyOf(then), states }]
   })
   return { first, steps, scenes }
 }
