@@ -5,7 +5,8 @@ import {
   serverFields,
   type FieldKind,
 } from '../../../core/world/predicate/state-fields'
-import { picturePartNames, pictureParts } from './picture-parts'
+import { picturePartWords } from './picture-part-words'
+import { picturePartNames, usualParts } from './picture-parts'
 import {
   changeOutcomes,
   failureReasons,
@@ -274,7 +275,8 @@ const lessons: LanguageSection = {
     },
   ],
   words: picturePartNames.map((word) => {
-    const { means, isUsual } = pictureParts[word]
+    const means = picturePartWords[word]
+    const isUsual = usualParts.has(word)
     return { word, means: `${means} (${isUsual ? 'on unless hidden' : 'off unless shown'})` }
   }),
 }
