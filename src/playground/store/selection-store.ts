@@ -41,6 +41,8 @@ export interface ViewState {
   readonly selection: Selection | null
   /** While this very object is the selection, its panel stays behind the one that the user chose. */
   readonly selectionBehind: Selection | null
+  /** While this very object is the selection, its menu on the stage is closed. */
+  readonly selectionWithoutMenu: Selection | null
   /** What the learner has marked for an answer. It is drawn like the selection. */
   readonly marked: readonly Selection[]
   /** The page that is shown. `navigate` changes it. */
@@ -57,6 +59,8 @@ export interface ViewState {
   readonly hasTimeDetails: boolean
   /** Whether the field for an event's number takes the focus as soon as it is drawn. */
   readonly wantsEventField: boolean
+  /** The same for the command line. */
+  readonly wantsCommandLine: boolean
   /** The servers that the user has moved. All others are on the ring. */
   readonly moved: Readonly<Record<string, Spot>>
   /** The folds that are open. */
@@ -75,6 +79,7 @@ export function createViewStore(initial: Partial<ViewState>): ViewStore {
   return createStore<ViewState>(() => ({
     selection: null,
     selectionBehind: null,
+    selectionWithoutMenu: null,
     marked: [],
     route: { page: 'sandbox', isPresenting: false },
     lastPages: { learn: { page: 'lessons' }, sandbox: { page: 'sandbox' }, debug: debugPage() },
@@ -84,6 +89,7 @@ export function createViewStore(initial: Partial<ViewState>): ViewStore {
     renamedBranch: null,
     hasTimeDetails: false,
     wantsEventField: false,
+    wantsCommandLine: false,
     moved: {},
     unfolded: [],
     theme: 'auto',

@@ -10,7 +10,7 @@ export interface NoteWish extends Size {
   readonly anchor: Disc
   /** Of equally near places, the note takes the nearest to this point. */
   readonly towards: Point
-  /** A menu is drawn on top, so it covers other notes rather than a disc. */
+  /** A menu is drawn on top, so it covers other notes rather than a disc, and any disc rather than its own. */
   readonly isMenu: boolean
 }
 
@@ -28,7 +28,14 @@ const stepPx = 6
 const margin = 3
 
 /** In pixels of distance from the anchor. */
-const costs = { direction: 0.2, line: 90, nearerDisc: 70, overlap: 2000, overlapPerPx: 200 }
+const costs = {
+  direction: 0.2,
+  line: 90,
+  nearerDisc: 70,
+  overlap: 2000,
+  overlapPerPx: 200,
+  ownServer: 1_000_000,
+}
 
 /**
  * Places the notes in turn, each as near to its anchor as it can be without covering a disc or an earlier note. If
@@ -90,6 +97,7 @@ function coveringCost(
   let cost = linePoints.some((point) => gapTo(box, point) < 6) ? costs.line : 0
   if (anchor.radius > 0 && sideOf(box, linePoints) !== sideOf(anchor, linePoints))
     cost += costs.line
+  if (isMenu && gapTo(box, anchor) < anchor.radius) cost += costs.ownServer
   for (const disc of discs) {
     cost += overlapCost(disc.radius - gapTo(box, disc))
     // A note that is nearer to another server would be read as that server's.

@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { useRef, useState } from 'react'
 
 import type { World } from '../../../core/world/world'
 import type { Selection } from '../../../playground/store/selection-store'
@@ -13,50 +13,76 @@ import { useFrameStore } from '../../parts/use-frame-store'
 import { pointAt } from '../layout/lane'
 import { Note } from '../layout/Notes'
 import { useStage } from '../layout/stage-context'
+import type { StageLayout } from '../layout/stage-layout'
 import { logRestMs } from '../logs/log-view'
 import styles from './StageTools.module.css'
+import { closeMenu, discOf, useServerMenu } from './use-server-menu'
 
 type Subject = Extract<Selection, { readonly type: 'server' | 'link' }>
 
 /** A short menu beside the selected server or link. */
 export function SelectionBar() {
-  const selection = useFrameStore(useStores().viewStore, (state) => state.selection)
+  const selection = useFrameStore(useStores().viewStore, (state) =>
+    state.selection === state.selectionWithoutMenu ? null : state.selection,
+  )
   if (selection?.type !== 'server' && selection?.type !== 'link') return null
   return <Buttons key={JSON.stringify(selection)} subject={selection} />
 }
 
 /** On a lower stage the menu has two columns. */
 const tallStage = 400
+/** In pixels: the width of two columns of the first actions and of all, and the space to the stage's edges. */
+const twoColumns = { first: 175, all: 280 }
+const edge = 8
 
 function Buttons({ subject }: { readonly subject: Subject }) {
   const { layout } = useStage()
+  const { clusterStore, viewStore } = useStores()
   const { perform } = usePerform('notice')
+  const menu = useRef<HTMLDivElement>(null)
+  const owner = subject.type === 'server' ? subject.server : null
+  useServerMenu(menu, owner)
   const [isOpen, setOpen] = useState(false)
   const { first, more } = useDataStore(
-    useStores().clusterStore,
+    clusterStore,
     ({ world }) => offersFor(world, subject),
     logRestMs,
   )
   const line = subject.type === 'link' ? layout.line(subject.a, subject.b) : null
   const server = subject.type === 'server' ? subject.server : subject.b
   const name = subject.type === 'server' ? subject.server : 'this link'
+  const room = owner === null ? undefined : roomBeside(owner, layout)
+  const isNarrow = room !== undefined && room.maxWidth < twoColumns[isOpen ? 'all' : 'first']
+  // One column has no room for all actions.
+  const offers = !isOpen ? first : isNarrow ? more : [...first, ...more]
+  const tabIndex = owner === null ? undefined : -1
+  function choose(offer: Offer): void {
+    if (owner !== null) {
+      discOf(menu.current, owner)?.focus({ preventScroll: true })
+      closeMenu(viewStore)
+    }
+    perform(offer)
+  }
   if (first.length === 0) return null
   return (
     <Note
+      ref={menu}
+      style={room}
       at={line === null ? server : pointAt(line, 0.5)}
-      className={`${styles.selection} nopan`}
+      className={`${styles.selection} nopan nowheel`}
       isMenu
-      data-wide={isOpen || layout.size.height < tallStage}
+      data-wide={!isNarrow && (isOpen || layout.size.height < tallStage)}
       role="group"
       aria-label="Selection"
     >
-      {[...first, ...(isOpen ? more : [])].map((offer, i) => (
+      {offers.map((offer, i) => (
         <ActionButton
           key={i}
           className=""
           aria-label={`${offer.label}: ${name}`}
           offer={offer}
-          perform={perform}
+          perform={choose}
+          tabIndex={tabIndex}
         />
       ))}
       {more.length > 0 && (
@@ -64,6 +90,7 @@ function Buttons({ subject }: { readonly subject: Subject }) {
           type="button"
           aria-label={`${isOpen ? 'Less' : 'More'}: ${name}`}
           aria-expanded={isOpen}
+          tabIndex={tabIndex}
           onClick={() => setOpen(!isOpen)}
         >
           {isOpen ? 'Less' : 'More…'}
@@ -71,6 +98,13 @@ function Buttons({ subject }: { readonly subject: Subject }) {
       )}
     </Note>
   )
+}
+
+/** The most room that a menu may take, so that it fits on the wider side of its server. */
+function roomBeside(server: string, { servers, size, disc }: StageLayout) {
+  const x = servers.get(server)?.x ?? 0
+  const maxWidth = Math.max(x, size.width - x) - disc / 2 - edge
+  return { maxWidth, maxHeight: size.height - edge }
 }
 
 const firstActions = ['crashOrRestart', 'cutOffOrReconnect', 'put', 'timeOut'] as const

@@ -39,6 +39,12 @@ export function ServerButton({ id, view, name, arc }: ServerButtonProps) {
   )
   const isChanged = useFrameStore(clusterStore, ({ world }) => isNewVoter(world, id))
   const isPressed = isSelected || isMarked
+  function onClick(): void {
+    // A click on a selected server whose menu has closed opens the menu again.
+    const { selection, selectionWithoutMenu } = viewStore.getState()
+    const isOpen = isSelected && selection !== selectionWithoutMenu
+    select(viewStore, isOpen ? null : { type: 'server', server: id })
+  }
   return (
     <button
       type="button"
@@ -49,7 +55,7 @@ export function ServerButton({ id, view, name, arc }: ServerButtonProps) {
       data-role={view.role}
       data-status={view.status}
       data-term={view.term}
-      onClick={() => select(viewStore, isSelected ? null : { type: 'server', server: id })}
+      onClick={onClick}
     >
       <ServerDisc id={id} view={view} arc={arc} isSelected={isPressed} isChanged={isChanged} />
     </button>

@@ -216,8 +216,27 @@ describe('the stage', () => {
     await seesTexts(offered, ['Crash', 'Isolate', 'Put here', 'Time out', 'More…'])
     click('Isolate: S2')
     await one('[aria-label="partition S1 S3 | S2: heal"]')
+    await seesTexts(offered, [])
+    expect(pressed()).toEqual(['S2'])
+    click(/^S2, /u)
+    await seesTexts(offered, ['Crash', 'Reconnect', 'Put here', 'Time out', 'More…'])
     click('More: S2')
     await one('[aria-label="Freeze: S2"]')
+  })
+
+  it('has a server’s menu behind it in the order of Tab, and closes it on a move in time', async () => {
+    const { user, cluster } = await openApp('#/sandbox', { scenario: threeInStep, only: stage })
+    const disc = await one('button[data-server=S2]')
+    click(/^S2, /u)
+    const first = await one('[aria-label="Crash: S2"]')
+    disc.focus()
+    await user.tab()
+    expect(document.activeElement).toBe(first)
+    await user.tab({ shift: true })
+    expect(document.activeElement).toBe(disc)
+    await cluster.move('previousStep')
+    await seesTexts('[aria-label=Selection]', [])
+    expect(pressed()).toEqual(['S2'])
   })
 
   it('shows both majorities of joint consensus', async () => {

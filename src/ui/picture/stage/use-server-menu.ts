@@ -1,0 +1,60 @@
+import { useEffect, type RefObject } from 'react'
+
+import type { ClusterState } from '../../../playground/store/cluster-store'
+import type { ViewStore } from '../../../playground/store/selection-store'
+import { useStores } from '../../parts/stores'
+
+/** Closes the menu on the stage. Its server stays selected. */
+export function closeMenu(view: ViewStore): void {
+  view.setState(({ selection }) => ({ selectionWithoutMenu: selection }))
+}
+
+/** Closes a server's menu on a move in time or a press elsewhere, and puts it behind its server in the order of Tab. */
+export function useServerMenu(menu: RefObject<HTMLElement | null>, server: string | null): void {
+  const { clusterStore, viewStore } = useStores()
+  useEffect(() => {
+    if (server === null) return
+    const unsubscribe = clusterStore.subscribe((now, before) => {
+      if (isMoveInTime(before, now)) closeMenu(viewStore)
+    })
+    const onPointerDown = ({ target }: PointerEvent) => {
+      if (!(target instanceof Element) || menu.current?.contains(target)) return
+      if (target.closest('[data-server]') === null) closeMenu(viewStore)
+    }
+    const onKeyDown = (event: KeyboardEvent) => {
+      if (event.key === 'Tab' && menu.current !== null) tabThrough(menu.current, server, event)
+    }
+    document.addEventListener('pointerdown', onPointerDown)
+    document.addEventListener('keydown', onKeyDown)
+    return () => {
+      unsubscribe()
+      document.removeEventListener('pointerdown', onPointerDown)
+      document.removeEventListener('keydown', onKeyDown)
+    }
+  }, [menu, server, clusterStore, viewStore])
+}
+
+/** Time that was running and runs on is no move, and neither is a pause. */
+function isMoveInTime(before: ClusterState, now: ClusterState): boolean {
+  if (before.present !== null || now.present !== null) return before.world !== now.world
+  if (before.world?.perMille !== 0) return false
+  return now.world?.perMille !== 0 || now.world.at !== before.world.at
+}
+
+/** The disc that a menu belongs to. */
+export function discOf(menu: HTMLElement | null, server: string): HTMLElement | undefined {
+  const discs = menu?.closest('[data-stage]')?.querySelectorAll<HTMLElement>('button[data-server]')
+  return [...(discs ?? [])].find(({ dataset }) => dataset['server'] === server)
+}
+
+function tabThrough(menu: HTMLElement, server: string, event: KeyboardEvent): void {
+  const disc = discOf(menu, server)
+  const stops = [disc, ...menu.querySelectorAll('button')]
+  const place = stops.findIndex((stop) => stop === event.target)
+  if (place < 0) return
+  const next = stops[place + (event.shiftKey ? -1 : 1)]
+  // At either end, the browser goes on from the disc.
+  if (next === undefined) return disc?.focus()
+  event.preventDefault()
+  next.focus()
+}
