@@ -22,7 +22,7 @@ test('a link copied here and opened elsewhere shows the same moment, in review, 
   await debug.goTo(60)
   await view.server('S3').click()
   const here = await debug.where()
-  const link = await share.copyLink()
+  const link = await share.copyLink('Up to this moment')
   expect(link.length).toBeLessThan(2000)
 
   await elsewhere.share.openAt(link)
@@ -50,7 +50,7 @@ test('a link to three servers never shows the five of the own cluster', async ({
   expect(await drawnServers()).toEqual(['S1', 'S2', 'S3'])
 })
 
-test('the whole branch goes along where that is wanted', async ({
+test('the whole run goes along from a moment of its past', async ({
   raft,
   elsewhere,
   debug,
@@ -60,7 +60,7 @@ test('the whole branch goes along where that is wanted', async ({
   const { length } = await debug.where()
   await debug.goTo(40)
   await share.openDialog()
-  await share.whole.check()
+  await expect(share.whole).toBeChecked()
   const { name, text } = await share.download('Download run')
   expect(name).toMatch(/\.raftrun\.json$/)
 
@@ -81,7 +81,7 @@ test('what is damaged, cut off, too large or foreign says so in one sentence', a
   await pausedRun(raft)
   // On a busy machine the whole run may be too long for a link.
   await debug.goTo(60)
-  const link = await share.copyLink()
+  const link = await share.copyLink('Up to this moment')
   await share.close()
 
   await test.step('a link that is cut off opens as far as it goes', async () => {
@@ -129,7 +129,7 @@ test('a run is opened from its file by a button, and a scenario goes into its ed
   await debug.show('Compare')
   await share.openDialog()
   await expect(share.alone).toHaveText(
-    /paused at event \d+\. opened 1 and main have no events in common, so only opened 1 is shared\.$/,
+    /paused [\w ]+\. opened 1 and main have no events in common, so only opened 1 is shared\.$/,
   )
   await share.close()
 

@@ -25,7 +25,7 @@ export class Share {
     this.link = dialog.getByRole('textbox', { name: 'Link to this moment' })
     this.copy = dialog.getByRole('button', { name: 'Copy link' })
     this.copied = dialog.getByRole('status').filter({ hasText: 'Link copied' })
-    this.whole = dialog.getByRole('radio', { name: /^The whole branch/ })
+    this.whole = dialog.getByRole('radio', { name: /^The whole run/ })
     this.both = dialog.getByRole('radio', { name: /^Both branches, / })
     this.alone = dialog.getByText(/is shared\.$/)
     this.review = page.locator('[data-testid="playback"][data-state="past"]')
@@ -40,9 +40,10 @@ export class Share {
   }
 
   /** Copies the link with its button and returns the clipboard's text. */
-  async copyLink(): Promise<string> {
+  async copyLink(extent?: 'Up to this moment'): Promise<string> {
     await this.page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
     await this.openDialog()
+    if (extent !== undefined) await this.page.getByRole('radio', { name: extent }).check()
     await this.copy.click()
     await this.copied.waitFor()
     return this.page.evaluate(() => navigator.clipboard.readText())

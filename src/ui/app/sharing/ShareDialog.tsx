@@ -1,5 +1,7 @@
 import { useState } from 'react'
 
+import { storyOf } from '../../../playground/debug/story/story'
+import { shownBranch } from '../../../playground/store/debug-store'
 import { formatRoute } from '../../../route'
 import { EmbedCode } from '../../playground/sharing/EmbedCode'
 import { CopyLink } from '../../parts/CopyLink'
@@ -53,6 +55,11 @@ function LessonLink({ fragment }: { readonly fragment: string }) {
 function ShareForm({ onClose }: Pick<ShareDialogProps, 'onClose'>) {
   const stores = useStores()
   const [shown] = useState(() => shownNow(stores))
+  const [steps] = useState(() =>
+    shown === null
+      ? []
+      : storyOf(shownBranch(stores.debugStore.getState()).timeline).map(({ event }) => event),
+  )
   const [extent, setExtent] = useState<Extent>(() =>
     shown === null ? 'moment' : firstExtent(shown),
   )
@@ -68,7 +75,7 @@ function ShareForm({ onClose }: Pick<ShareDialogProps, 'onClose'>) {
             <LessonLink fragment={formatRoute(route)} />
           ) : (
             <>
-              <ShareExtent shown={shown} extent={extent} onChange={setExtent} />
+              <ShareExtent shown={shown} steps={steps} extent={extent} onChange={setExtent} />
               <ShareLinkRow shown={shown} extent={extent} />
               <MakeLesson />
             </>

@@ -8,32 +8,27 @@ import { ShareExtent } from './ShareExtent'
 
 const { header } = sampleWorld()
 const names = ['calm', 'rough']
-const opens = 'The link opens this run as you see it, paused at event'
+const opens = 'The link opens this run as you see it, paused'
 const question = 'How much of the run should it contain?'
 
 it.each([
-  [1000, 1000, null, [`${opens} 1000.`]],
+  [1000, 1000, null, [`${opens} after step 3.`]],
   [
     1001,
     1001,
     null,
-    [
-      `${opens} 1001.`,
-      question,
-      'Up to this moment, event 1001',
-      'Only the last 100 events before it',
-    ],
+    [`${opens} after step 3.`, question, 'Up to this moment', 'Only the last 100 events before it'],
   ],
   [
     5,
     9,
     { names, roles: { event: 5 } },
     [
-      `${opens} 5.`,
+      `${opens} at step 1.`,
       question,
       'Both branches, calm and rough, side by side',
-      'Only calm, up to event 5',
-      'Only calm, all 9 events',
+      'Only calm, 3 steps',
+      'Only calm, up to this moment, without 2 later steps',
     ],
   ],
   [
@@ -41,10 +36,10 @@ it.each([
     9,
     { names, roles: null },
     [
-      `${opens} 5. calm and rough have no events in common, so only calm is shared.`,
+      `${opens} at step 1. calm and rough have no events in common, so only calm is shared.`,
       question,
-      'Up to this moment, event 5',
-      'The whole branch, 9 events',
+      'The whole run, 3 steps',
+      'Up to this moment, without 2 later steps',
     ],
   ],
 ])(
@@ -52,7 +47,7 @@ it.each([
   (count, length, compared, lines) => {
     const shown = { name: 'calm', world: { header, count }, length, compared } as unknown as Shown
     const html = renderToStaticMarkup(
-      createElement(ShareExtent, { shown, extent: 'moment', onChange() {} }),
+      createElement(ShareExtent, { shown, steps: [5, 7, 9], extent: 'moment', onChange() {} }),
     )
     expect(html.split(/<[^>]*>/u).filter(Boolean)).toEqual(lines)
   },

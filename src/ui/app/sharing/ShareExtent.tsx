@@ -5,20 +5,21 @@ import { lastPart, momentOf, type Extent, type Shown } from '../../playground/sh
 
 interface ShareExtentProps {
   readonly shown: Shown
+  /** The event of each step of the branch's story. */
+  readonly steps: readonly number[]
   readonly extent: Extent
   readonly onChange: (extent: Extent) => void
 }
 
 /** Says what is shared, and lets the user choose how much. */
-export function ShareExtent({ shown, extent, onChange }: ShareExtentProps) {
-  const choices = choicesOf(shown)
-  const moment = momentOf(shown, extent)
+export function ShareExtent({ shown, steps, extent, onChange }: ShareExtentProps) {
+  const choices = choicesOf(shown, steps)
+  const place = placeWords(momentOf(shown, extent), steps)
   const alone = aloneWords(shown)
   return (
     <>
       <p className={styles.text}>
-        The link opens this run as you see it, paused at event {moment}.
-        {alone !== null && ` ${alone}`}
+        The link opens this run as you see it, paused {place}.{alone !== null && ` ${alone}`}
       </p>
       {choices.length > 1 && (
         <fieldset className={styles.set}>
@@ -40,25 +41,32 @@ export function ShareExtent({ shown, extent, onChange }: ShareExtentProps) {
   )
 }
 
-function choicesOf({
-  world,
-  length,
-  name,
-  compared,
-}: Shown): readonly (readonly [Extent, string])[] {
+function placeWords(event: number, steps: readonly number[]): string {
+  const passed = steps.filter((each) => each <= event)
+  if (passed.length === 0) return 'before its first step'
+  return `${passed.at(-1) === event ? 'at' : 'after'} step ${passed.length}`
+}
+
+function choicesOf(
+  { world, length, name, compared }: Shown,
+  steps: readonly number[],
+): readonly (readonly [Extent, string])[] {
   const isPart = length > world.count
   const [a, b] = compared?.names ?? ['', '']
   const isLong = world.count - firstEventOf(world.header) > 10 * lastPart
+  const all = count(steps.length, 'step')
+  const later = steps.filter((event) => event > world.count).length
+  const without = later === 0 ? '' : `, without ${count(later, 'later step')}`
   if (!compared?.roles)
     return [
-      ['moment', `Up to this moment, event ${world.count}`],
+      ...(isPart ? [['branch', `The whole run, ${all}`] as const] : []),
+      ['moment', `Up to this moment${without}`],
       ...(isLong ? [['last', `Only the last ${lastPart} events before it`] as const] : []),
-      ...(isPart ? [['branch', `The whole branch, ${count(length, 'event')}`] as const] : []),
     ]
   return [
     ['both', `Both branches, ${a} and ${b}, side by side`],
-    ['moment', isPart ? `Only ${name}, up to event ${world.count}` : `Only ${name}`],
-    ...(isPart ? [['branch', `Only ${name}, all ${count(length, 'event')}`] as const] : []),
+    ...(isPart ? [['branch', `Only ${name}, ${all}`] as const] : []),
+    ['moment', isPart ? `Only ${name}, up to this moment${without}` : `Only ${name}`],
   ]
 }
 

@@ -97,7 +97,7 @@ describe('the link of a run', () => {
     sender.viewStore.setState({ selection: selection as never, stage: 'space' })
     const sent = worldOf(sender)
     await share(sender)
-    await sees(`The link opens this run as you see it, paused at event ${sent.count}.`)
+    await sees('The link opens this run as you see it, paused after step 1.')
     const { value: bare } = await linkField()
     await sees(`${bare.length} characters. Nothing is sent to a server`)
     await sender.user.type(find('[aria-label="Title for the reader"]'), 'Hi')
@@ -142,21 +142,21 @@ describe('the link of a run', () => {
     )
   })
 
-  it('ends at a moment of the past, unless the whole branch is chosen', async () => {
+  it('has the whole run and opens at a moment of the past, unless it is chosen to end there', async () => {
     const app = await openSharing()
     const { count } = worldOf(app)
     await app.cluster.goTo(8)
     await share(app)
-    await sees('The link opens this run as you see it, paused at event 8.')
+    await sees('The link opens this run as you see it, paused before its first step.')
     expect(choices()).toEqual([
-      '● Up to this moment, event 8',
-      `○ The whole branch, ${count} events`,
+      '● The whole run, 1 step',
+      '○ Up to this moment, without 1 later step',
     ])
-    const part = await sharedRun()
-    expect([part.moment, part.records.length]).toEqual([8, 8])
-    await app.press(/^The whole branch/u)
     const whole = await sharedRun()
     expect([whole.moment, whole.records.length]).toEqual([8, count])
+    await app.press(/^Up to this moment/u)
+    const part = await sharedRun()
+    expect([part.moment, part.records.length]).toEqual([8, 8])
   })
 
   it('has both branches that are compared, in their order', async () => {

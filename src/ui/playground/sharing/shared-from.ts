@@ -59,8 +59,9 @@ export function shownNow({ debugStore, clusterStore, viewStore }: Stores): Shown
 }
 
 /** What is shared unless the user chooses something else. */
-export function firstExtent({ compared }: Shown): Extent {
-  return compared?.roles ? 'both' : 'moment'
+export function firstExtent({ compared, length, world }: Shown): Extent {
+  if (compared?.roles) return 'both'
+  return length > world.count ? 'branch' : 'moment'
 }
 
 export function lastEventOf({ world, length }: Shown, extent: Extent): number {
