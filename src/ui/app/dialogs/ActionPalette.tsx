@@ -36,7 +36,7 @@ export function ActionPalette({ isOpen, onClose }: ActionPaletteProps) {
     perform(action)
   }
   return (
-    <Dialog title="Actions" isOpen={isOpen} onClose={onClose}>
+    <Dialog title="Search actions and pages" isOpen={isOpen} onClose={onClose}>
       <Search onChoose={choose} />
     </Dialog>
   )

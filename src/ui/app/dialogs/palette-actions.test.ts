@@ -52,8 +52,8 @@ describe('what can be done, by name', () => {
   it('puts what begins with the word before what only holds it', () => {
     const found = words(present, 'lin')
     expect(found.slice(0, 3)).toEqual([
-      'Lesson: Linearizable reads',
       'Heal all links',
+      'Lesson: Linearizable reads',
       'View: history',
     ])
     expect(words(present, 'li')[0]).toBe('Theme: light')
@@ -193,9 +193,19 @@ describe('every ability and page is found', () => {
     expect(words(present, text).join('\n')).toContain(label)
   })
 
+  it.each([
+    ['crash leader', 'Crash leader'],
+    ['Crash  Leader ', 'Crash leader'],
+    ['crash lead', 'Crash leader'],
+    ['sandbox', 'Sandbox'],
+    ['breakpoints', 'Breakpoints'],
+  ])('“%s” has %s first', (text, label) => {
+    expect(words(present, text)[0]).toBe(label)
+  })
+
   it('also one on the cluster that doesn’t apply, with the reason', () => {
     const all = paletteActions({ ...present, world: withoutLeader() }, [])
-    expect(filterActions(all, 'crash leader').at(-1)).toMatchObject({
+    expect(filterActions(all, 'crash leader').at(0)).toMatchObject({
       searchLabel: 'Crash leader',
       whyNot: 'There is no leader.',
     })

@@ -26,7 +26,7 @@ const sandboxPages: readonly PageName[] = ['sandbox', 'debug']
 const presentedPages: readonly PageName[] = [...sandboxPages, 'lesson', 'exam']
 
 /**
- * All actions that apply now: first for time and the page, then for each server, each link, the cluster and each branch.
+ * All actions that apply now: first for time and the page, then for each server, each link, the cluster, each branch and each lesson.
  * Those on the whole cluster are there even if they don't apply, so that the search can say why.
  */
 export function paletteActions(
@@ -51,18 +51,19 @@ export function paletteActions(
     ...onAnyPage(named(anywhere, state, searchWords.page)),
     ...onAnyPage(named(searchOnly, state, searchOnlyWords)),
     ...named(actions.tool, state, searchWords.tool),
-    ...lessonOffers(),
     ...breakpoints.flatMap(({ breakpoint }) => named(actions.breakpoint, { breakpoint, runs })),
     ...selectedEventOffers(state),
     ...(world === null ? [] : serverAndLinkOffers(world)),
     ...ofCluster,
     ...branches.flatMap((branch) => named(actions.branch, branch)),
+    ...lessonOffers(),
   ].filter((offer) => offer.whyNot === null || ofCluster.includes(offer))
 }
 
 /**
  * The actions that have every typed word. The best match begins a word of the label, the next best one of the other
- * words, and the worst is inside a word of the label. Actions that don't apply come last.
+ * words, and the worst is inside a word of the label. Actions that don't apply come last. One whose name was typed
+ * exactly comes first in any case.
  */
 export function filterActions(all: readonly NamedOffer[], text: string): readonly NamedOffer[] {
   const wanted = text
@@ -78,7 +79,10 @@ export function filterActions(all: readonly NamedOffer[], text: string): readonl
         label.includes(word),
       ].indexOf(true),
     )
-    const rank = ranks.reduce((sum, each) => sum + each, action.whyNot === null ? 0 : 100)
+    const isExact = label.replace(/…$/u, '') === ` ${wanted.join(' ')}`
+    const rank = isExact
+      ? -1
+      : ranks.reduce((sum, each) => sum + each, action.whyNot === null ? 0 : 100)
     return ranks.includes(-1) ? [] : [{ action, rank }]
   })
   return found.toSorted((a, b) => a.rank - b.rank).map(({ action }) => action)
