@@ -1,6 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 
-import type { ChaosState } from '../debug/chaos/report'
+import type { ChaosResult, ChaosState } from '../debug/chaos/report'
 import type { Debugger } from '../debug/debugger'
 
 const stores = new WeakMap<Debugger, StoreApi<ChaosState>>()
@@ -14,4 +14,12 @@ export function chaosStoreOf(cluster: Debugger): StoreApi<ChaosState> {
 
 export function isChaosRunning({ report }: ChaosState): boolean {
   return report !== null && 'stop' in report
+}
+
+/** Shows the moment at which chaos has failed, unless the user has left its run. */
+export async function showFailure(
+  cluster: Debugger,
+  { branch, event }: ChaosResult,
+): Promise<void> {
+  if (event !== null && cluster.state().shown === branch) await cluster.goTo(event, branch)
 }

@@ -58,13 +58,15 @@ it('sends the rest of a burst to the live run while the past is shown', async ()
   expect(debug.state().moment?.event).toBe(20)
 })
 
-it('ends when another run becomes the live one', async () => {
-  await loadOf(debug).setRate(10)
+it('ends when another run becomes the live one, and tells so', async () => {
+  const onLeft = vi.fn<() => void>()
+  await loadOf(debug).setRate(10, onLeft)
   await debug.goTo(20)
   await debug.fork()
   await vi.advanceTimersByTimeAsync(2000)
   expect(loadOf(debug).store.getState().rate).toBe(0)
   expect(sent()).toBe(0)
+  expect(onLeft).toHaveBeenCalledOnce()
 })
 
 it('begins a branch if it is started in the past', async () => {

@@ -25,8 +25,8 @@ interface LoadState {
  */
 export interface Load {
   readonly store: StoreApi<LoadState>
-  /** Sends puts at a steady rate while time runs. 0 turns it off. */
-  setRate(perSecond: number): Promise<void>
+  /** Sends puts at a steady rate while time runs. 0 turns it off. `onLeft` is called if another run ends it. */
+  setRate(perSecond: number, onLeft?: () => void): Promise<void>
   /** Sends a number of puts as fast as they are answered. */
   burst(puts: number): Promise<void>
 }
@@ -51,6 +51,7 @@ interface Sender {
   batch: { waiting: number; left: number }
   sent: number
   isRunning: boolean
+  onLeft?: (() => void) | undefined
   timer?: ReturnType<typeof setInterval>
 }
 
@@ -60,9 +61,10 @@ function createLoad(cluster: Debugger): Load {
   followLiveRun(sender)
   return {
     store,
-    async setRate(rate) {
+    async setRate(rate, onLeft) {
       if (rate > 0 && isInPast(cluster)) await cluster.fork()
       clearInterval(sender.timer)
+      sender.onLeft = onLeft
       store.setState({ rate })
       if (rate === 0) return
       sender.timer = setInterval(() => {
@@ -92,6 +94,7 @@ function followLiveRun(sender: Sender): void {
     branch = live
     if (isRewound) return
     clearInterval(sender.timer)
+    if (store.getState().rate > 0) sender.onLeft?.()
     sender.batch = newBatch()
     store.setState(idle)
   })

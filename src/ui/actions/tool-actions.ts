@@ -1,4 +1,5 @@
-import { chaosStoreOf, isChaosRunning } from '../../playground/store/chaos-store'
+import { chaosStoreOf, isChaosRunning, showFailure } from '../../playground/store/chaos-store'
+import { addNotice } from '../../playground/store/cluster-store'
 import { loadOf } from '../../playground/store/load-store'
 import { showPanel } from '../../playground/store/navigate'
 import type { DebugTab } from '../../route'
@@ -62,7 +63,7 @@ async function runOrStopChaos({ cluster, clusterStore, viewStore }: ActionPage):
   const { world } = clusterStore.getState()
   if (world === null) return
   showPanel(viewStore, 'chaos')
-  await runChaos(cluster, chaosSettings(world), store)
+  await showFailure(cluster, await runChaos(cluster, chaosSettings(world), store))
 }
 
 /** Starts a steady load, or stops it if it has this rate already. */
@@ -71,7 +72,14 @@ function setsLoad(rate: number): Action<ToolSubject> {
     label: `${rate} puts/s`,
     searchLabel: ({ loadRate }) =>
       loadRate === rate ? `Load: stop ${rate} puts/s` : `Load: ${rate} puts/s`,
-    run: ({ cluster }, { loadRate }) => loadOf(cluster).setRate(loadRate === rate ? 0 : rate),
+    run: ({ cluster, clusterStore }, { loadRate }) =>
+      loadOf(cluster).setRate(loadRate === rate ? 0 : rate, () =>
+        addNotice(
+          clusterStore,
+          `The load of ${rate} puts/s has stopped, because you left its run.`,
+          'info',
+        ),
+      ),
   }
 }
 

@@ -5,7 +5,7 @@ import { fileNameOf, writeRunFile } from '../../../playground/debug/recording/ru
 import { inSlices } from '../../../playground/debug/recording/in-slices'
 import { eventAt } from '../../../playground/debug/timeline/milestones'
 import { count, grouped } from '../../../core/explain/words'
-import { chaosStoreOf } from '../../../playground/store/chaos-store'
+import { chaosStoreOf, showFailure } from '../../../playground/store/chaos-store'
 import { shownBranch } from '../../../playground/store/debug-store'
 import controls from '../../parts/Controls.module.css'
 import { CopyLink } from '../../parts/CopyLink'
@@ -141,6 +141,15 @@ function Result({ result }: { readonly result: ChaosResult }) {
         ))}
       </details>
       <div className={styles.share}>
+        {result.event !== null && (
+          <button
+            type="button"
+            className={controls.small}
+            onClick={() => run(() => showFailure(stores.cluster, result))}
+          >
+            Show the failure
+          </button>
+        )}
         <CopyLink link={link} className={controls.small} attempt={run} />
         <button type="button" className={controls.small} onClick={() => run(download)}>
           Download run

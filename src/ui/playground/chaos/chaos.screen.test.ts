@@ -111,6 +111,13 @@ describe('chaos', () => {
     await seesTexts('section button, [data-verdict], figure', ['Run chaos'])
   })
 
+  it('leads from a failed verdict to its moment', async () => {
+    const { report, press, cluster } = await open()
+    report({ verdict: 'fail', reason: 'A write was lost.', event: 12 })
+    await press('Show the failure')
+    await becomes(() => cluster.state().moment?.event, 12)
+  })
+
   it('draws commits, latency and faults above the timeline', async () => {
     const { report, cluster } = await open()
     report(passed)

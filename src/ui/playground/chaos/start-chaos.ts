@@ -1,6 +1,6 @@
 import { runChaos } from '../../../playground/debug/chaos/run-chaos'
 import { parseChaosLink } from '../../../playground/debug/chaos/settings'
-import { chaosStoreOf } from '../../../playground/store/chaos-store'
+import { chaosStoreOf, showFailure } from '../../../playground/store/chaos-store'
 import { until } from '../../../playground/store/until'
 import type { Stores } from '../../parts/stores'
 
@@ -13,6 +13,8 @@ export async function openChaosLink(
   const { world } = clusterStore.getState()
   if (world === null) return
   const store = chaosStoreOf(cluster)
-  const run = runChaos(cluster, parseChaosLink(fragment, world), store)
+  const run = runChaos(cluster, parseChaosLink(fragment, world), store).then((result) =>
+    showFailure(cluster, result),
+  )
   await Promise.race([run, until(store, ({ report }) => report !== null && report.branch !== '')])
 }
