@@ -143,7 +143,7 @@ export const lossActions = {
   },
 } satisfies Readonly<Record<string, Action<LossSubject>>>
 
-/** The leader and the first other servers, as many as still leave a majority to the rest. Of two servers, one. */
+/** The leader and the servers after it on the ring, as many as still leave a majority to the rest. Of two servers, one. */
 export function minorityOf(world: World): readonly ServerId[] {
   const servers = serversOf(world)
   const size = Math.max(1, Math.floor((servers.length - 1) / 2))
@@ -176,7 +176,8 @@ function poppableIn(world: World) {
 function leaderFirst(world: World): readonly ServerId[] {
   const servers = serversOf(world)
   const leader = leaderOf(world)
-  return leader === null ? servers : [leader, ...servers.filter((id) => id !== leader)]
+  const place = leader === null ? 0 : servers.indexOf(leader)
+  return [...servers.slice(place), ...servers.slice(0, place)]
 }
 
 /** Separates these servers from the others. */

@@ -6,6 +6,7 @@ const nowhere: Press = {
   key: ' ',
   hasModifier: false,
   isTyping: false,
+  isInLine: false,
   isInDialog: false,
   isOnControl: false,
   isPointerFocus: false,
@@ -47,6 +48,12 @@ describe('keys', () => {
       expected: null,
       why: 'Enter presses a focused button',
     },
+    {
+      press: { key: 'PageUp', isTyping: true, isInLine: true },
+      expected: 'remotePrevious',
+      why: 'a clicker works in the command line',
+    },
+    { press: { key: 'PageUp', isTyping: true }, expected: null, why: 'but scrolls an editor' },
     { press: { key: 'q' }, expected: null, why: 'other keys are not ours' },
   ] as const)('$why', ({ press, expected }) => {
     expect(bindingOf({ ...nowhere, ...press })?.id ?? null).toBe(expected)

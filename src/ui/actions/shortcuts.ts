@@ -6,6 +6,8 @@ export interface Press {
   readonly key: string
   readonly hasModifier: boolean
   readonly isTyping: boolean
+  /** The focused element is a field of one line, which has no use for Page Up and Page Down. */
+  readonly isInLine: boolean
   readonly isInDialog: boolean
   readonly isOnControl: boolean
   /** A pointer brought the focus there, and not the keyboard. */
@@ -19,7 +21,8 @@ export interface Press {
 
 /** The binding of a key press, or null if the focused element handles the key or no action has it. */
 export function bindingOf(press: Press): KeyBinding | null {
-  if (press.hasModifier || press.isTyping || press.isInDialog) return null
+  const isClicker = press.isInLine && (press.key === 'PageUp' || press.key === 'PageDown')
+  if (press.hasModifier || press.isInDialog || (press.isTyping && !isClicker)) return null
   // Space and Enter press the focused button. After a click, Space must not repeat or undo it.
   const isPressing = press.key === 'Enter' || (press.key === ' ' && !press.isPointerFocus)
   if (press.isOnControl && isPressing) return null

@@ -118,6 +118,7 @@ function pressOf(event: KeyboardEvent, hasKeys: boolean, isPointerFocus: boolean
       target?.closest(
         'input:not([type=checkbox], [type=radio], [type=range]), textarea, select, [contenteditable=true]',
       ) != null,
+    isInLine: target instanceof HTMLInputElement,
     isInDialog: document.querySelector('dialog[open], [popover]:popover-open') !== null,
     isOnControl: target?.closest('button, a, input, summary, [role=button], [role=tab]') != null,
     isPointerFocus,

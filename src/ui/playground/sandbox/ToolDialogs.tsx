@@ -2,10 +2,9 @@ import { useState } from 'react'
 
 import { serverId, type ServerId } from '../../../core/raft/index'
 import { serversOf } from '../../../core/world/queries'
-import { usePerform } from '../../actions/use-perform'
+import { usePerform, type Perform } from '../../actions/use-perform'
 import controls from '../../parts/Controls.module.css'
 import { Dialog } from '../../parts/Dialog'
-import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { logRestMs } from '../../picture/logs/log-view'
@@ -66,15 +65,19 @@ export function SettingsDialog(props: ToolDialogProps) {
 export function DisksDialog(props: ToolDialogProps) {
   return (
     <Dialog title="Disk faults" isNarrow {...props}>
-      <DiskForm />
+      <DiskForm onCrash={props.onClose} />
     </Dialog>
   )
 }
 
 /** Begins with the selected server, if there is one. */
-function DiskForm() {
+function DiskForm({ onCrash }: { readonly onCrash: () => void }) {
   const { clusterStore, viewStore } = useStores()
-  const { perform, problem } = usePerform()
+  const { perform } = usePerform('notice')
+  const performAndShow: Perform = (offer) => {
+    perform(offer)
+    if (offer.requests.some(({ type }) => type === 'crash')) onCrash()
+  }
   const world = useFrameStore(clusterStore, (state) => state.world, logRestMs)
   const [chosen, setChosen] = useState<ServerId | null>(() => {
     const { selection } = viewStore.getState()
@@ -97,8 +100,7 @@ function DiskForm() {
           ))}
         </select>
       </label>
-      <DiskFaults slot={slot} perform={perform} />
-      <Problem text={problem} />
+      <DiskFaults slot={slot} perform={performAndShow} />
     </div>
   )
 }

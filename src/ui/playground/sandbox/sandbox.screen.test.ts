@@ -138,18 +138,20 @@ describe('servers', () => {
     )
   })
 
-  it('damages the disk of the chosen server', async () => {
-    const { press, user, requests } = await openTools('disks')
+  it('damages the disk of the chosen server, and closes', async () => {
+    const { press, user, requests, dialogs } = await openTools('disks')
     await user.selectOptions(await screen.findByLabelText(/^The disk of/u), 'S4')
     await user.selectOptions(screen.getByLabelText('Disk fault'), 'tearLast')
     await press('Crash with this fault')
     expect(requests).toEqual([{ type: 'crash', server: 'S4', fault: { type: 'tearLast' } }])
+    await becomes(() => dialogs, ['closed'])
   })
 })
 
 describe('partitions', () => {
   it.each([
-    [ledByS3, ['S1 S3', 'S2 S4 S5']],
+    [ledByS3, ['S1 S2 S5', 'S3 S4']],
+    ['cluster S1 S2 S3 S4 S5\ntimeout S5\nsettle', ['S1 S5', 'S2 S3 S4']],
     ['cluster S1 S2 S3 S4\ntimeout S3\nsettle', ['S1 S2 S4', 'S3']],
     ['cluster S1 S2', ['S1', 'S2']],
   ])('cuts off the leader with a minority, and heals all: %j', async (scenario, split) => {
