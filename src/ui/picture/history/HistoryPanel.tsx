@@ -107,7 +107,10 @@ function VerdictLine({ history: { verdict, sentence }, onShowError }: VerdictLin
   return (
     <div className={styles.verdict} data-verdict={verdict}>
       {verdict !== 'empty' && <Icon name={icons[verdict]} />}
-      <p data-testid="history-verdict">{sentence}</p>
+      <p>
+        {verdict === 'illegal' && <b>Not linearizable: </b>}
+        <span data-testid="history-verdict">{sentence}</span>
+      </p>
       {verdict === 'illegal' && (
         <button type="button" className="btn" onClick={onShowError}>
           Go there

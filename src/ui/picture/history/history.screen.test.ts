@@ -26,6 +26,7 @@ describe('the history of a run', () => {
       ]
     `)
     expect(attributesOf('[data-verdict]', 'data-verdict')).toEqual(['illegal'])
+    expect(textsOf('[data-verdict] p')[0]).toMatch(/^Not linearizable: B read/u)
     expect(textsOf('[aria-label=Operations] text').join(' | ')).toMatchInlineSnapshot(
       `"Leader | S1, term 1 | Faults | links of S3 cut | S2 down | A | x=2 | B | get x → 1 | C | y=5"`,
     )
