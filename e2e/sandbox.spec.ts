@@ -1,3 +1,4 @@
+import { chaosIn } from './pages/chaos'
 import { expect, test } from './pages/test'
 
 test.use({ viewport: { width: 1280, height: 720 } })
@@ -43,12 +44,16 @@ test('the main actions are on the server, the link and the message', async ({ ra
   await view.server('S2').click()
   await view.button('Isolate: S2').click()
   await expect(view.headline).toContainText('5 links are cut')
+  await view.server('S2').click()
   await view.button('Reconnect: S2').click()
   await expect(view.headline).toContainText('S3–S4 cut')
+  await view.server('S2').click()
   await view.button('Put here: S2').click()
   await expect(view.button(/^Client C1, put x=1 at S2, waits/)).toBeVisible()
+  await view.server('S2').click()
   await view.button('Crash: S2').click()
   await expect(view.button('S2 crashed: restart')).toBeVisible()
+  await view.server('S2').click()
   await view.button('Restart: S2').click()
   await expect(view.server('S2')).toHaveAttribute('data-role', 'follower')
 })
@@ -167,4 +172,65 @@ test('a stale answer is marked on the card of its client', async ({ raft, view }
   await expect(view.button('Client B, get x at S3, no x, stale')).toBeVisible()
   await expect(view.button('Client C, get x at S1, x=1')).toBeVisible()
   await expect(view.button(/^Client C1/)).toHaveCount(0)
+})
+
+test('by mouse in Present: a crash in the past runs on in a new branch, and Live leads back', async ({
+  raft,
+  debug,
+  view,
+}) => {
+  await raft.open({ speed: 0.2 })
+  const old = await raft.untilLeader()
+  await view.button('Present').click()
+  for (const value of [1, 2]) {
+    await view.button('Send').click()
+    await expect(view.values).toHaveText(Array<string>(5).fill(`x=${value}`))
+  }
+  await view.backTo(/x=1/)
+  await view.choose('Crash', 'Crash leader')
+  await expect(view.infos).toHaveText([
+    'This is a new branch, fork 1. Your run is kept, and Live leads back to it.',
+  ])
+  await raft.untilLeader({ after: old.term })
+
+  await debug.liveToOwn.click()
+  await expect(view.values).toHaveText(Array<string>(5).fill('x=2'))
+  await expect(view.infos).toHaveCount(0)
+})
+
+test('on a phone, no menu covers its server', async ({ raft, view, page }) => {
+  await page.setViewportSize({ width: 390, height: 844 })
+  await raft.open({ speed: 0 })
+  for (const id of ['S1', 'S2', 'S3', 'S4', 'S5']) {
+    await view.server(id).click()
+    await expect(view.button(`More: ${id}`)).toBeVisible()
+    // A trial fails if another element would get the click.
+    await view.server(id).click({ trial: true })
+    await view.button(`More: ${id}`).click()
+    await expect(view.button(`Freeze: ${id}`)).toBeVisible()
+    await view.server(id).click()
+    await expect(view.button(`Freeze: ${id}`)).toHaveCount(0)
+  }
+})
+
+test('the search leads from another page to the command line', async ({ raft, view, page }) => {
+  await raft.open({ speed: 0 })
+  await page.evaluate(() => (location.hash = '#/learn'))
+  await expect(view.commandLine).toHaveCount(0)
+  await page.keyboard.press('Control+k')
+  await view.wanted.fill('enter a client command')
+  await page.keyboard.press('Enter')
+  await expect(view.commandLine).toBeFocused()
+})
+
+test('chaos that was started by a link shows the moment of its violation', async ({
+  raft,
+  view,
+  page,
+}) => {
+  await raft.visit('./#/chaos?servers=3&faults=30&majorityCommits=false&seed=1')
+  await expect(chaosIn(page).section).toContainText('Failed')
+  await expect(view.sentence).toContainText('is broken')
+  // The audit at the end allows no violation.
+  await page.evaluate(() => window.raft.newCluster(3))
 })

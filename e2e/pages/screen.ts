@@ -22,6 +22,8 @@ export class Screen {
   readonly caption: Locator
   readonly captionText: Locator
   readonly notices: Locator
+  /** The notices that are no problems. */
+  readonly infos: Locator
   readonly halves: Locator
   readonly logs: Locator
   readonly handOver: Locator
@@ -52,6 +54,7 @@ export class Screen {
     this.logs = page.getByRole('region', { name: 'Logs' })
     this.handOver = page.getByRole('button', { name: /^Make S\d leader$/ })
     this.inProduction = page.getByRole('switch', { name: 'Raft as in production' })
+    this.infos = page.locator('[data-kind="info"]').getByRole('paragraph')
     this.notices = page.locator('[data-kind="problem"]').getByRole('paragraph')
   }
 

@@ -89,7 +89,8 @@ export function createClusterStore(cluster: Cluster): ClusterStore {
 function noticeDroppedWrites(store: ClusterStore, before: World | null, after: World): void {
   for (const { id, dropped } of Object.values(after.servers))
     if (dropped && dropped.incarnation !== before?.servers[id]?.dropped?.incarnation)
-      addNotice(store, `${id}: ${dropped.text}`, 'problem', id)
+      // Damage that is found when the page opens comes as a surprise. A restart is a step that the user watches.
+      addNotice(store, `${id}: ${dropped.text}`, 'problem', id, dropped.incarnation > 1)
 }
 
 function reduce(state: ClusterState, event: ClusterEvent): ClusterState {
@@ -279,11 +280,12 @@ export function addNotice(
   text: string,
   kind: Notice['kind'] = 'problem',
   server: Notice['server'] = null,
+  isInStory = false,
 ): void {
   store.setState(({ notices }) => {
     // The cluster's notices have positive ids; these have negative ones.
     const id = Math.min(0, ...notices.map((notice) => notice.id)) - 1
-    const notice: Notice = { id, kind, text, server }
+    const notice: Notice = { id, kind, text, server, ...(isInStory && { isInStory }) }
     return { notices: keepLast(maxNotices, notices, [notice]) }
   })
 }

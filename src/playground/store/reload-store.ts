@@ -8,8 +8,14 @@ import type { Debugger } from '../debug/debugger'
 import { bringsItsRun } from './navigate'
 import type { ViewStore } from './selection-store'
 
-/** The run that the page offers to continue after a reload. Null once the offer is taken or dismissed. */
-export const reloadStore = createStore<{ readonly offer: LeftRun | null }>(() => ({ offer: null }))
+interface ReloadState {
+  /** The run that the page offers to continue after a reload. Null once the offer is taken or dismissed. */
+  readonly offer: LeftRun | null
+  /** If that run is a branch: the own cluster's, which is offered when the user returns from the branch. */
+  readonly next: LeftRun | null
+}
+
+export const reloadStore = createStore<ReloadState>(() => ({ offer: null, next: null }))
 
 export interface KeptAcrossReload {
   /** The runs that the page before this one has left. */
@@ -33,7 +39,7 @@ export function keepAcrossReload(
   const isRunRemade = () => isIntroduction() || bringsItsRun(view.getState().route)
   const left = recordForReload(cluster, isIntroduction)
   const current = () => left().filter(({ id }) => id === cluster.state().own || !isRunRemade())
-  reloadStore.setState({ offer: earlier.at(-1) ?? null })
+  reloadStore.setState({ offer: earlier.at(-1) ?? null, next: earlier.at(-2) ?? null })
   const { own } = cluster.state()
   // The user has asked for a new cluster.
   cluster.watch((state) => {

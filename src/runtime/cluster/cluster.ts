@@ -42,6 +42,8 @@ export interface Notice {
   readonly kind: 'info' | 'problem'
   readonly text: string
   readonly server: ServerId | null
+  /** The story tells it in plainer words, so only scripts get the notice. */
+  readonly isInStory?: boolean
 }
 
 /**

@@ -3,6 +3,7 @@ import type { DiskFault } from '../../core/server/disk-fault'
 import type { Request } from '../../core/world/request'
 import type { ServerSlot } from '../../core/world/world'
 import type { Debugger } from '../../playground/debug/debugger'
+import { followNewBranch } from '../../playground/store/new-branch'
 import { isPausedRequest } from '../../runtime/cluster/paused'
 import type { Action } from './action'
 import type { ActiveFault } from './active-faults'
@@ -75,7 +76,8 @@ export const faultActions = {
     label: ({ fault }) => fault.label,
     searchLabel: ({ fault }) => `${fault.label}: ${fault.verb.toLowerCase()}`,
     hint: ({ fault }) => fault.verb,
-    run: ({ cluster }, { fault, isRunning }) => endFault(cluster, fault.requests, isRunning),
+    run: (page, { fault: { requests }, isRunning }) =>
+      Promise.all([endFault(page.cluster, requests, isRunning), followNewBranch(page, requests)]),
   },
 } satisfies Readonly<Record<string, Action<FaultSubject>>>
 

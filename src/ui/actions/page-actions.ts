@@ -21,7 +21,12 @@ export const pageActions = {
   command: {
     label: 'Enter a client command',
     key: plainKey('/', 'enter a client command'),
-    run: () => document.getElementById('command-line')?.focus(),
+    run: ({ viewStore }) => {
+      document.getElementById('command-line')?.focus()
+      // The search may have opened the sandbox just now, so its field is not drawn yet.
+      if (viewStore.getState().route.page === 'sandbox')
+        viewStore.setState({ wantsCommandLine: true })
+    },
   },
   present: {
     label: 'Present',

@@ -3,6 +3,7 @@ import { stepSpeed } from '../../runtime/cluster/speeds'
 import { listedBranches } from '../../playground/debug/branches/branch-relations'
 import type { Move } from '../../playground/debug/debugger'
 import { showMode } from '../../playground/store/navigate'
+import { followNewBranch } from '../../playground/store/new-branch'
 import type { Stores } from '../parts/stores'
 import { plainKey, type Action, type ActionPage } from './action'
 import { goLive } from './playback/live'
@@ -103,7 +104,7 @@ export const timeActions = {
     hint: 'Continue from this moment in a new branch',
     key: plainKey('F', 'branch here: continue from this moment in a new branch'),
     whyNot: ({ isPast }) => (isPast ? null : 'Go back to an earlier event first.'),
-    run: ({ cluster }) => cluster.fork(),
+    run: (page) => Promise.all([page.cluster.fork(), followNewBranch(page, [])]),
   },
   live: {
     label: 'Live',

@@ -27,12 +27,14 @@ export function Notices() {
   )
   // A notice about a server tells its present, which is not true yet at a past moment.
   const isPast = useFrameStore(clusterStore, (state) => state.present !== null)
+  const isPresenting = useFrameStore(viewStore, ({ route }) => route.isPresenting)
   const newest = notices
+    .filter(({ isInStory }) => isInStory !== true)
     .filter(({ id }) => !isTrace || id < 0)
     .filter(({ server }) => !isPast || server === null)
     .slice(-shown)
   return (
-    <div className={styles.notices}>
+    <div className={styles.notices} data-presenting={isPresenting}>
       {!isLesson && !isTrace && <Alarm />}
       {hasCluster && (
         <Region name="The offer" isSmall>

@@ -1,3 +1,4 @@
+import { beforeReload } from '../../playground/debug/branches/kept-branches'
 import { continueRun } from '../../playground/debug/sharing/before-reload'
 import { reloadStore } from '../../playground/store/reload-store'
 import { Icon } from '../parts/Icon'
@@ -10,17 +11,28 @@ const dismiss = () => reloadStore.setState({ offer: null })
 
 /** After a reload, offers to continue the run that was on the screen before it. */
 export function ReloadOffer() {
-  const { cluster } = useStores()
+  const { cluster, debugStore } = useStores()
   const { run } = useRequest('notice')
-  const offer = useFrameStore(reloadStore, (state) => state.offer)
-  if (offer === null) return null
+  const { offer, next } = useFrameStore(reloadStore, (state) => state)
+  const { isOwnShown, isOwnLive } = useFrameStore(debugStore, ({ own, shown, live }) => ({
+    isOwnShown: shown === own,
+    isOwnLive: live === own,
+  }))
+  if (offer === null || (offer.name === beforeReload && !isOwnLive)) return null
   const onContinue = () => {
     dismiss()
-    run(() => continueRun(cluster, offer))
+    run(async () => {
+      await continueRun(cluster, offer)
+      reloadStore.setState({ offer: next, next: null })
+    })
   }
   return (
     <div className={styles.notice}>
-      <p>The reload restarted all servers from their disks.</p>
+      <p>
+        {isOwnShown
+          ? 'The reload restarted all servers from their disks.'
+          : 'This is a recording from before the reload. Its servers don’t run.'}
+      </p>
       <button type="button" className="btn ink" onClick={onContinue}>
         Continue where I was
       </button>

@@ -43,6 +43,13 @@ describe('notices', () => {
     await seesTexts('p', ['Of the page.', 'S1 dropped a write.'])
   })
 
+  it('leave out what the story tells', async () => {
+    const { clusterStore } = await open('#/sandbox')
+    addNotice(clusterStore, 'Of the page.')
+    addNotice(clusterStore, 'S1 dropped a write.', 'problem', s1, true)
+    await seesTexts('p', ['Of the page.'])
+  })
+
   it('raise an alarm for a violation, and rather for a replay that differs', async () => {
     const app = await open('#/sandbox')
     await seesTexts('[role=alert][data-empty=true]', [''])
@@ -80,6 +87,23 @@ describe('the offer after a reload', () => {
     await becomes(() => shownBranch(app.debugStore.getState()).name, 'continued')
     expect(app.clusterStore.getState().world?.servers[s2]?.server?.raft.role.type).toBe('candidate')
     await seesTexts('p', [])
+  })
+
+  it('offers the own cluster’s run when the user returns from the continued branch', async () => {
+    const before = await openApp('#/sandbox', { header: { ...plainHeader, run: 'old' }, only: '' })
+    await before.cluster.request({ type: 'timeout', server: s2, timer: 'election' })
+    const run = await sharedFrom(before, shownNow(before) as Shown, 'branch')
+    before.close()
+    const offer = { id: 'old', name: 'fork 1', length: 9, at: 0, text: encodeRunFile(run) }
+    reloadStore.setState({ offer, next: { ...offer, name: 'before reload' } })
+    const app = await open('#/sandbox')
+    await app.cluster.open(run)
+    await seesTexts('p', ['This is a recording from before the reload. Its servers don’t run.'])
+    await app.press('Continue where I was')
+    await becomes(() => reloadStore.getState().offer?.name, 'before reload')
+    await seesTexts('p', [])
+    await app.cluster.backToOwn()
+    await seesTexts('p', ['The reload restarted all servers from their disks.'])
   })
 
   it('can be dismissed', async () => {

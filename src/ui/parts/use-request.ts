@@ -3,6 +3,7 @@ import { useMemo, useState } from 'react'
 import { RequestError } from '../../core/lib/request-error'
 import { reasonOf } from '../../core/lib/reason-of'
 import { addNotice } from '../../playground/store/cluster-store'
+import { followNewBranch } from '../../playground/store/new-branch'
 import type { Request } from '../../core/world/request'
 import { useStores } from './stores'
 
@@ -21,7 +22,7 @@ interface Requester {
  * `isBusy` and `problem` never change.
  */
 export function useRequest(report: 'inline' | 'notice' = 'inline'): Requester {
-  const { cluster, clusterStore } = useStores()
+  const { cluster, clusterStore, viewStore } = useStores()
   const [running, setRunning] = useState(0)
   const [problem, setProblem] = useState<string | null>(null)
   const actions = useMemo(() => {
@@ -38,9 +39,11 @@ export function useRequest(report: 'inline' | 'notice' = 'inline'): Requester {
     }
     const send: Requester['send'] = (...requests) => {
       for (const request of requests) run(() => cluster.request(request))
+      if (requests.length > 0 && cluster.state().moment !== null)
+        run(() => followNewBranch({ cluster, clusterStore, viewStore }, requests))
     }
     return { run, send }
-  }, [cluster, clusterStore, report])
+  }, [cluster, clusterStore, viewStore, report])
   return { ...actions, isBusy: running > 0, problem }
 }
 

@@ -1,7 +1,15 @@
-import { useRef, useState, type FormEvent, type KeyboardEvent } from 'react'
+import {
+  useEffect,
+  useRef,
+  useState,
+  useSyncExternalStore,
+  type FormEvent,
+  type KeyboardEvent,
+} from 'react'
 
 import { describeResult } from '../../../core/explain/operation-words'
 import { serversOf } from '../../../core/world/queries'
+import { followNewBranch } from '../../../playground/store/new-branch'
 import { useCommandRows } from '../../picture/commands/use-command-rows'
 import { nextValue, useCommandTarget } from '../../actions/command-target'
 import { logRestMs } from '../../picture/logs/log-view'
@@ -17,6 +25,7 @@ const historyLength = 50
 /** One input line for client commands, and the server that they go to. The stage shows their outcomes. */
 export function CommandBar() {
   const { line, setLine, example, problem, forgetProblem, onKeyDown, onSubmit } = useCommandLine()
+  const field = useWantedFocus()
   return (
     <form
       className={styles.bar}
@@ -25,6 +34,7 @@ export function CommandBar() {
       aria-label="Command line"
     >
       <input
+        ref={field}
         id="command-line"
         aria-label={`Command, for example ${commandForms.join(', ')}`}
         aria-describedby="command-result"
@@ -54,9 +64,24 @@ export function CommandBar() {
   )
 }
 
+/** Focuses the field if the user has asked for it on another page. */
+function useWantedFocus() {
+  const { viewStore } = useStores()
+  const field = useRef<HTMLInputElement>(null)
+  const read = () => viewStore.getState().wantsCommandLine
+  const isWanted = useSyncExternalStore(viewStore.subscribe, read, read)
+  useEffect(() => {
+    if (!isWanted) return
+    field.current?.focus()
+    viewStore.setState({ wantsCommandLine: false })
+  }, [isWanted, viewStore])
+  return field
+}
+
 /** The typed line, and why the last one was refused. */
 function useCommandLine() {
-  const { cluster, clusterStore, debugStore } = useStores()
+  const stores = useStores()
+  const { cluster, clusterStore, debugStore } = stores
   const [line, setLine] = useState('')
   const [target] = useCommandTarget()
   // An empty field shows this command, and sends it.
@@ -77,12 +102,11 @@ function useCommandLine() {
     setLine('')
     setRefusal(null)
     try {
-      const result = await cluster.request({
-        ...operation,
-        server: server ?? target,
-        mode,
-        as: null,
-      })
+      const request = { ...operation, server: server ?? target, mode, as: null }
+      const [result] = await Promise.all([
+        cluster.request(request),
+        followNewBranch(stores, [request]),
+      ])
       // A client that is full refuses at once, and the run has no trace of the command.
       if (result.type === 'overloaded') setRefusal({ own, text: describeResult(operation, result) })
     } catch (error) {

@@ -1,0 +1,52 @@
+import type { Request } from '../../core/world/request'
+import { modeOf } from '../../route'
+import { isPausedRequest } from '../../runtime/cluster/paused'
+import type { Branch, Debugger } from '../debug/debugger'
+import { addNotice, type ClusterStore } from './cluster-store'
+import type { ViewStore } from './selection-store'
+
+interface Stores {
+  readonly cluster: Debugger
+  readonly clusterStore: ClusterStore
+  readonly viewStore: ViewStore
+}
+
+/**
+ * Follows requests that a person has just sent. If they begin a branch, a notice says where the earlier run is, and time
+ * runs on unless the person had paused it. Scripts don't come here, so their branches begin paused.
+ */
+export async function followNewBranch(
+  { cluster, clusterStore, viewStore }: Stores,
+  requests: readonly Request[],
+): Promise<void> {
+  const before = cluster.state()
+  if (before.moment === null || modeOf(viewStore.getState().route) === 'learn') return
+  const isRunning = (clusterStore.getState().present?.world?.perMille ?? 0) > 0
+  await cluster.settled()
+  const { branches, live, own } = cluster.state()
+  const branch = branches[before.branches.length]
+  if (branch?.id !== live || branch.parent === null) return
+  showWhileLive(cluster, clusterStore, branch, branchWords(branch, before.shown === own))
+  const wantsTime = requests.length > 0 && !requests.some(isPausedRequest)
+  if (wantsTime && (isRunning || before.isPausedByMove)) await cluster.request({ type: 'play' })
+}
+
+function branchWords({ name }: Branch, isFromOwn: boolean): string {
+  const kept = isFromOwn
+    ? 'Your run is kept, and Live leads back to it.'
+    : 'The run that you left is kept under Branches.'
+  return `This is a new branch, ${name}. ${kept}`
+}
+
+function showWhileLive(cluster: Debugger, store: ClusterStore, { id }: Branch, text: string): void {
+  const remove = () =>
+    store.setState(({ notices }) => ({ notices: notices.filter((one) => one.text !== text) }))
+  // Several requests may have begun the same branch.
+  remove()
+  addNotice(store, text, 'info')
+  const unsubscribe = cluster.watch(({ live }) => {
+    if (live === id) return
+    unsubscribe()
+    remove()
+  })
+}
