@@ -88,7 +88,7 @@ function Servers({
             name={short}
             disc={disc}
             term={server.term}
-            view={{ role: server.role ?? 'outside', status: 'up', votes: '' }}
+            view={{ role: server.role ?? 'outside', status: 'up' }}
           />
         </div>
       ))}

@@ -7,7 +7,7 @@ import { RoleGlyph, type GlyphRole } from '../../parts/RoleGlyph'
 
 const roles: readonly (readonly [GlyphRole, string])[] = [
   ['leader', 'leader: solid, with a crown; the colour is the term'],
-  ['candidate', 'candidate: dashed, with its votes inside'],
+  ['candidate', 'candidate: dashed, with its votes beside it'],
   ['preCandidate', 'pre-candidate: dotted, asks whether it could win an election'],
   ['follower', 'follower; the arc is its election timer'],
   ['learner', 'learner: a dashed square, has no vote'],

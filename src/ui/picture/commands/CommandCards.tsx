@@ -1,10 +1,13 @@
+import { useContext } from 'react'
+
 import { peerName } from '../../../core/explain/words'
 import { clientId } from '../../../core/server/messages'
 import { select } from '../../../playground/store/selection-store'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { Note } from '../layout/Notes'
-import { useStage } from '../layout/stage-context'
+import { StepContext, useStage } from '../layout/stage-context'
+import { logRestMs } from '../logs/log-view'
 import { useWrongAnswers } from '../verdicts/use-client-verdict'
 import type { CommandCard } from './command-card'
 import styles from './CommandCards.module.css'
@@ -13,18 +16,31 @@ import { useCommandCards } from './use-command-cards'
 /** A stage has room for about one card in so many lines of text, squared. */
 const roomPerCard = 190
 
-/** A card beside its server for each command that matters now. Where room is short, answered commands leave first. */
+/**
+ * A card beside its server for each command that matters now. Where room is short, answered commands leave first, and
+ * the waiting ones are counted. In a crowd, a card without a free place is left out, unless it is a scenario's, whose
+ * text speaks of it.
+ */
 export function CommandCards() {
-  const { size, font } = useStage().layout
+  const { size, font, servers } = useStage().layout
   const cards = useCommandCards()
-  const pageClients = useFrameStore(useStores().clusterStore, ({ world }) =>
-    Object.keys(world?.clients ?? {}),
+  const { clusterStore } = useStores()
+  const pageClients = useFrameStore(clusterStore, ({ world }) => Object.keys(world?.clients ?? {}))
+  const pending = useFrameStore(
+    clusterStore,
+    ({ world }) => Object.values(world?.clients ?? {}).flatMap((client) => client.pending).length,
+    logRestMs,
   )
   if (cards === null) return <span data-reading hidden />
   const most = Math.max(2, Math.floor((size.width * size.height) / font ** 2 / roomPerCard))
   const waiting = cards.filter(({ state }) => state === 'waiting')
   const others = cards.filter(({ state }) => state !== 'waiting').toReversed()
   const kept = new Set([...waiting, ...others].slice(0, most))
+  const count =
+    pending +
+    waiting.filter(({ client, endEvent }) => endEvent === null && !pageClients.includes(client))
+      .length
+  const isCrowded = cards.length > 2 || servers.size > 5
   const isOnlyClient = (id: string) => pageClients.length === 1 && pageClients[0] === id
   return (
     <>
@@ -35,18 +51,25 @@ export function CommandCards() {
             key={`${card.client} ${card.serial}`}
             card={card}
             isNamed={!isOnlyClient(card.client)}
+            isOptional={isCrowded && pageClients.includes(card.client)}
           />
         ))}
-      {waiting.length > most && (
-        <Note at={{ x: 0, y: size.height }} className={styles.more}>
-          More commands wait
+      {count > Math.min(most, waiting.length) && count > 2 && (
+        <Note at={{ x: 0, y: size.height }} className={styles.more} isOptional>
+          {`${count} commands wait`}
         </Note>
       )}
     </>
   )
 }
 
-function Card({ card, isNamed }: { readonly card: CommandCard; readonly isNamed: boolean }) {
+interface CardProps {
+  readonly card: CommandCard
+  readonly isNamed: boolean
+  readonly isOptional: boolean
+}
+
+function Card({ card, isNamed, isOptional }: CardProps) {
   const { client, serial, server, request, event, wrongWord } = card
   const { viewStore } = useStores()
   const { layout } = useStage()
@@ -59,6 +82,7 @@ function Card({ card, isNamed }: { readonly card: CommandCard; readonly isNamed:
   )
   const isWrong = isAnsweredWrong && wrongWord !== null
   const outcome = isWrong ? `${card.outcome}, ${wrongWord}` : card.outcome
+  const isOld = (card.endEvent ?? Infinity) < useContext(StepContext).from
   const name = peerName(client)
   const place = server === null ? undefined : layout.servers.get(server)
   return (
@@ -66,6 +90,7 @@ function Card({ card, isNamed }: { readonly card: CommandCard; readonly isNamed:
       at={server === null || place === undefined ? { x: 0, y: 0 } : server}
       towards={place && layout.clientPlace(place)}
       className={`${styles.card} nopan`}
+      isOptional={isOptional}
     >
       {server !== null && (
         <svg aria-hidden="true">
@@ -82,10 +107,11 @@ function Card({ card, isNamed }: { readonly card: CommandCard; readonly isNamed:
         aria-label={`Client ${name}, ${request}${server === null ? '' : ` at ${server}`}, ${outcome}`}
         aria-pressed={isSelected}
         data-client={name}
+        data-old={isOld}
         data-state={isWrong ? 'wrong' : card.state}
         onClick={() => select(viewStore, isSelected ? null : { type: 'client', client })}
       >
-        <span>
+        <span className={styles.request}>
           {isNamed && <b>{`${name} `}</b>}
           <code>{request}</code>
         </span>

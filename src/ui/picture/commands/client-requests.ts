@@ -46,7 +46,8 @@ export function scenarioCommands({
     .map(([id, request]) => {
       const { client, serial, operation, server, result, event } = request
       const [index, isReplaced] = [committedIndexOf(world, id), isReplacedIn(world, id, request)]
-      return { client, serial, operation, server, result, index, isReplaced, event }
+      const endEvent = result === null ? null : event
+      return { client, serial, operation, server, result, index, isReplaced, event, endEvent }
     })
     .toSorted((a, b) => Number(a.isReplaced) - Number(b.isReplaced))
 }

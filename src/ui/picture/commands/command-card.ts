@@ -23,10 +23,15 @@ export interface CommandState {
   readonly isReplaced: boolean
   /** The event of the answer, where a serial number may be answered twice. */
   readonly event: number | null
+  /** The event at which the client stopped waiting. */
+  readonly endEvent: number | null
 }
 
 /** A command and its outcome, as the stage writes them. */
-export interface CommandCard extends Pick<CommandState, 'client' | 'serial' | 'server' | 'event'> {
+export interface CommandCard extends Pick<
+  CommandState,
+  'client' | 'serial' | 'server' | 'event' | 'endEvent'
+> {
   readonly request: string
   readonly outcome: string
   readonly state: 'waiting' | 'done' | 'replaced' | 'failed'
@@ -35,7 +40,7 @@ export interface CommandCard extends Pick<CommandState, 'client' | 'serial' | 's
 }
 
 export function cardOf(command: CommandState, world: World, spec: PictureSpec): CommandCard {
-  const { client, serial, server, event, operation } = command
+  const { client, serial, server, event, endEvent, operation } = command
   const request = requestText(operation, spec.parts.has('sessions') ? serial : null)
   const wrongWord = operation?.type === 'get' ? 'stale' : 'wrong'
   return {
@@ -43,6 +48,7 @@ export function cardOf(command: CommandState, world: World, spec: PictureSpec): 
     serial,
     server,
     event,
+    endEvent,
     request,
     wrongWord: showsNoValue(operation) ? null : wrongWord,
     ...outcomeOf(command, world, spec),
@@ -66,12 +72,22 @@ function outcomeOf(
     // The reason would answer an open question, or speak of leaders before the lesson has.
     const reason = isAsking || !parts.has('roles') ? null : obstacleOf(command, world)
     const plain = result === null && server !== null ? `waits for ${server}` : word
-    return { state: 'waiting', outcome: reason === null ? plain : `${word}: ${reason}` }
+    if (reason === null) return { state: 'waiting', outcome: plain }
+    const isWaitingForNonLeader = result === null && isNonLeader(command, world)
+    const outcome = isWaitingForNonLeader ? `${plain}, which does not lead` : `${word}: ${reason}`
+    return { state: 'waiting', outcome }
   }
   const isDone = result.type === 'done' && result.reply.type === 'ok'
   const hasIndex = isDone && index !== null && showsNoValue(operation) && parts.has('commit')
   const outcome = answerText(operation, result) + (hasIndex ? `, index ${index}` : '')
   return { state: isDone ? 'done' : 'failed', outcome }
+}
+
+/** Whether the command's server runs, and the client can reach it, but it does not lead. */
+function isNonLeader({ client, server }: CommandState, world: World): boolean {
+  const slot = server === null ? undefined : world.servers[server]
+  if (slot?.status !== 'up' || !canTalk(world, clientId(client), slot.id)) return false
+  return slot.server?.raft.role.type !== 'leader'
 }
 
 function obstacleOf({ client, server, index }: CommandState, world: World): string | null {

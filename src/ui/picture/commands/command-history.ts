@@ -32,6 +32,7 @@ export interface CommandEnd {
   /** The server whose answer ended it; null if the client gave up. */
   readonly server: ServerId | null
   readonly at: number
+  readonly event: number
   /** Its first committed entry at that time. */
   readonly index: LogIndex | null
 }
@@ -158,7 +159,7 @@ async function endsAt({ run, branch }: Source, event: number): Promise<readonly 
       .filter(({ serial }) => serial === command.serial)
     const answer = answers.find(({ outcome }) => outcome.type === 'done') ?? answers.at(-1)
     const index = committedIndexOf(world, command.id)
-    return { ...command, end: { result, server: answer?.from ?? null, at: world.at, index } }
+    return { ...command, end: { result, server: answer?.from ?? null, at: world.at, event, index } }
   })
 }
 

@@ -12,7 +12,7 @@ const searched = 4
 export function pageCommandReader(cluster: Debugger) {
   const read = commandReader(cluster)
   return async (world: World): Promise<readonly CommandState[]> =>
-    commandsThatMatter(await read(cluster.state().shown, world, searched), world)
+    fewOf(commandsThatMatter(await read(cluster.state().shown, world, searched), world))
 }
 
 /**
@@ -33,6 +33,24 @@ function commandsThatMatter(recent: readonly SentCommand[], world: World): reado
   return [...older, ...recent.filter(matters).toReversed()].map((each) => stateOf(each, world))
 }
 
+/**
+ * The commands that get a card, the open ones first. A server has the newest of its answered commands, and two of its
+ * open ones, or only the oldest if it has more. At most two answered commands have a card.
+ */
+function fewOf(commands: readonly CommandState[]): readonly CommandState[] {
+  const isOpen = ({ result }: CommandState) => result === null || result.type === 'unknown'
+  const open = commands.filter(isOpen)
+  const answered = commands.filter((command) => !isOpen(command))
+  const keptOpen = open.filter((command) => {
+    const atServer = open.filter(({ server }) => server === command.server)
+    return atServer.length <= 2 || atServer[0] === command
+  })
+  const keptAnswered = answered.filter(
+    (command) => command === answered.findLast(({ server }) => server === command.server),
+  )
+  return [...keptOpen, ...keptAnswered.slice(-2)]
+}
+
 function stateOf(command: SentCommand, world: World): CommandState {
   const { id, client, serial, operation, pinned, firstAsked, end, replaced } = command
   const index = committedIndexOf(world, id) ?? end?.index ?? null
@@ -51,5 +69,6 @@ function stateOf(command: SentCommand, world: World): CommandState {
     index,
     isReplaced,
     event: null,
+    endEvent: end?.event ?? null,
   }
 }

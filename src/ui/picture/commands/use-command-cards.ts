@@ -10,7 +10,7 @@ import { logRestMs } from '../logs/log-view'
 import { scenarioCommands } from './client-requests'
 import { cardOf, type CommandCard } from './command-card'
 
-/** The cards of the commands that matter at the shown moment, oldest first. Null until they have been read. */
+/** The cards of the commands that matter at the shown moment. Null until they have been read. */
 export function useCommandCards(): readonly CommandCard[] | null {
   const spec = usePicture()
   const ofScenario = useDataStore(useStores().clusterStore, ({ world, recent }) =>

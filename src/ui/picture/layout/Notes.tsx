@@ -64,16 +64,29 @@ interface NoteProps extends ComponentProps<'div'> {
   /** By default, a server's note stands outside the ring. */
   readonly towards?: Point | undefined
   readonly isMenu?: boolean
+  readonly isOptional?: boolean
 }
 
 /** Something that is written beside a server or at a point. A `path` with `data-tail` in it becomes a line to there. */
-export function Note({ at, towards, isMenu = false, className = '', ...attributes }: NoteProps) {
+export function Note({
+  at,
+  towards,
+  isMenu = false,
+  isOptional = false,
+  className = '',
+  ...attributes
+}: NoteProps) {
   const layout = useContext(LayoutContext)
   const point = typeof at === 'string' ? layout?.servers.get(at) : at
   if (layout === null || point === undefined) return null
   const isServer = typeof at === 'string'
   const anchor = { ...point, radius: isServer ? layout.disc / 2 : 0 }
-  const wish = { anchor, isMenu, towards: towards ?? (isServer ? outside(point, layout) : point) }
+  const wish = {
+    anchor,
+    isMenu,
+    isOptional,
+    towards: towards ?? (isServer ? outside(point, layout) : point),
+  }
   return (
     <div
       {...attributes}
@@ -109,13 +122,14 @@ function arrangeNotes(
   placed.forEach((box, i) => {
     const [element, wish] = [elements[i], wishes[i]]
     if (element === undefined || wish === undefined) return
+    element.style.visibility = box === null ? '' : 'inherit'
+    if (box === null) return
     element.style.left = `${Math.round(box.x - box.width / 2)}px`
     element.style.top = `${Math.round(box.y - box.height / 2)}px`
-    element.style.visibility = 'inherit'
     for (const tail of element.querySelectorAll('[data-tail]'))
       tail.setAttribute('d', tailOf(box, wish.anchor))
   })
-  return placed
+  return placed.filter((box) => box !== null)
 }
 
 /** A path from the edge of a box to the edge of a disc, measured from the corner of the box. */

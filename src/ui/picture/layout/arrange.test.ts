@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { serverId } from '../../../core/raft/index'
 import { arrangeRing } from './arrange'
 import { divideOf } from './divide'
-import { distance } from './outline'
+import { distance } from './lane'
 import { layoutRing } from './ring'
 import { layoutStage } from './stage-layout'
 

@@ -1,6 +1,6 @@
 import type { Side } from '../../../core/world/partition'
-import type { Point } from './lane'
-import { distance, hullOf, nearestIn, outlineAround } from './outline'
+import { distance, type Point } from './lane'
+import { hullOf, nearestIn, outlineAround } from './outline'
 import { pointsOf, sideRoom } from './sides'
 import type { StageLayout } from './stage-layout'
 

@@ -87,6 +87,26 @@ export function pathOf({ from, bend, to }: Lane): string {
   return `M${round(from.x)} ${round(from.y)}Q${round(bend.x)} ${round(bend.y)} ${round(to.x)} ${round(to.y)}`
 }
 
+/** The point between `a` and `b` that is nearest to another point. */
+export function nearestOn(a: Point, b: Point, to: Point): Point {
+  const length = distance(a, b) ** 2 || 1
+  const part = ((to.x - a.x) * (b.x - a.x) + (to.y - a.y) * (b.y - a.y)) / length
+  const along = Math.min(1, Math.max(0, part))
+  return { x: a.x + along * (b.x - a.x), y: a.y + along * (b.y - a.y) }
+}
+
+export function distance(a: Point, b: Point): number {
+  return Math.hypot(a.x - b.x, a.y - b.y)
+}
+
+/** The distance from a straight line, with a sign for the side. It is 0 if the line has no points. */
+export function offsetFrom(line: readonly Point[], { x, y }: Point): number {
+  const [from, to] = [line[0], line.at(-1)]
+  if (from === undefined || to === undefined) return 0
+  const along = towards(from, to)
+  return along.x * (y - from.y) - along.y * (x - from.x)
+}
+
 function towards(a: Point, b: Point): Point {
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1
   return { x: (b.x - a.x) / length, y: (b.y - a.y) / length }

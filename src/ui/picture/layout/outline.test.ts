@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
-import { distance, hullOf, nearestIn, outlineAround } from './outline'
+import { distance } from './lane'
+import { hullOf, nearestIn, outlineAround } from './outline'
 
 describe('a line around servers', () => {
   it('around one is a circle', () => {

@@ -1,4 +1,4 @@
-import type { Point } from './lane'
+import { distance, nearestOn, type Point } from './lane'
 
 /** The corners of the smallest convex polygon around some points, clockwise on the screen. */
 export function hullOf(points: readonly Point[]): readonly Point[] {
@@ -38,17 +38,6 @@ export function gapBetween(groups: readonly (readonly Point[])[]): number {
     return others.map((point) => distance(nearestIn(hull, point), point))
   })
   return Math.min(...distances)
-}
-
-function nearestOn(a: Point, b: Point, to: Point): Point {
-  const length = distance(a, b) ** 2 || 1
-  const part = ((to.x - a.x) * (b.x - a.x) + (to.y - a.y) * (b.y - a.y)) / length
-  const along = Math.min(1, Math.max(0, part))
-  return { x: a.x + along * (b.x - a.x), y: a.y + along * (b.y - a.y) }
-}
-
-export function distance(a: Point, b: Point): number {
-  return Math.hypot(a.x - b.x, a.y - b.y)
 }
 
 /** An outline at a distance from the corners of a convex polygon, which go clockwise. Its own corners are round. */

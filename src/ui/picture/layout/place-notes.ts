@@ -1,5 +1,6 @@
 import type { Size } from '../../parts/use-size'
-import type { Disc, Point } from './lane'
+import { distance, nearestOn, offsetFrom, type Disc, type Point } from './lane'
+import { lowStage } from './ring'
 
 /** A rectangle. The point is its middle. */
 export type Box = Point & Size
@@ -12,6 +13,8 @@ export interface NoteWish extends Size {
   readonly towards: Point
   /** A menu is drawn on top, so it covers other notes rather than a disc, and any disc rather than its own. */
   readonly isMenu: boolean
+  /** Whether the note is left out if it finds no free place beside its anchor. */
+  readonly isOptional: boolean
 }
 
 /** What is on the stage before the notes. */
@@ -26,12 +29,17 @@ export interface Ground {
 const stepPx = 6
 /** The space between two notes, and to the edge of the stage. */
 const margin = 3
+/** The space to the left and right edges that a note keeps if it can. A low stage has none to spare. */
+const edgeRoom = 14
 
 /** In pixels of distance from the anchor. */
 const costs = {
   direction: 0.2,
   line: 90,
   nearerDisc: 70,
+  edgePerPx: 5,
+  leftOut: 300,
+  behind: 300,
   overlap: 2000,
   overlapPerPx: 200,
   ownServer: 1_000_000,
@@ -39,9 +47,9 @@ const costs = {
 
 /**
  * Places the notes in turn, each as near to its anchor as it can be without covering a disc or an earlier note. If
- * that leaves one without room, the largest notes choose first.
+ * that leaves one without room, the largest notes choose first. The place of a note that is left out is null.
  */
-export function placeNotes(wishes: readonly NoteWish[], ground: Ground): readonly Box[] {
+export function placeNotes(wishes: readonly NoteWish[], ground: Ground): readonly (Box | null)[] {
   const inTurn = placeInTurn(wishes, ground)
   if (inTurn.cost < costs.overlap) return inTurn.boxes
   // A menu must not push other notes away.
@@ -49,23 +57,30 @@ export function placeNotes(wishes: readonly NoteWish[], ground: Ground): readonl
   const sorted = wishes.toSorted((a, b) => areaOf(b) - areaOf(a))
   const bySize = placeInTurn(sorted, ground)
   if (bySize.cost >= inTurn.cost) return inTurn.boxes
-  return wishes.flatMap((wish) => bySize.boxes[sorted.indexOf(wish)] ?? [])
+  return wishes.map((wish) => bySize.boxes[sorted.indexOf(wish)] ?? null)
 }
 
 function placeInTurn(wishes: readonly NoteWish[], ground: Ground) {
-  const boxes: Box[] = []
+  const boxes: (Box | null)[] = []
   let cost = 0
   for (const wish of wishes) {
-    const best = bestPlace(wish, { ...ground, boxes: [...ground.boxes, ...boxes] })
+    const taken = [...ground.boxes, ...boxes].filter((box) => box !== null)
+    const best = bestPlace(wish, { ...ground, boxes: taken })
     boxes.push(best.box)
-    if (!wish.isMenu) cost += best.cost
+    if (!wish.isMenu) cost += best.box === null ? costs.overlap : best.cost
   }
   return { boxes, cost }
 }
 
-function bestPlace(wish: NoteWish, ground: Ground): { box: Box; cost: number } {
+interface Place {
+  readonly box: Box | null
+  readonly cost: number
+}
+
+function bestPlace(wish: NoteWish, ground: Ground): Place {
   const { anchor, towards, width, height } = wish
-  let best = { box: { ...towards, width, height }, cost: Infinity }
+  const most = wish.isOptional ? costs.leftOut + 2 * anchor.radius : Infinity
+  let best: Place = { box: null, cost: most }
   const ys = stepsFrom(anchor.y, height, ground.size.height)
   for (const x of stepsFrom(anchor.x, width, ground.size.width)) {
     for (const y of ys) {
@@ -90,18 +105,21 @@ function stepsFrom(start: number, length: number, room: number): readonly number
 function coveringCost(
   box: Box,
   { anchor, isMenu }: NoteWish,
-  { discs, boxes, linePoints }: Ground,
+  { size, discs, boxes, linePoints }: Ground,
 ): number {
   const overlapCost = (depth: number) =>
     depth > 0 ? costs.overlap + depth * costs.overlapPerPx : 0
   let cost = linePoints.some((point) => gapTo(box, point) < 6) ? costs.line : 0
   if (anchor.radius > 0 && sideOf(box, linePoints) !== sideOf(anchor, linePoints))
     cost += costs.line
+  const toEdge = Math.min(box.x, size.width - box.x) - box.width / 2
+  if (size.height >= lowStage) cost += Math.max(0, edgeRoom - toEdge) * costs.edgePerPx
   if (isMenu && gapTo(box, anchor) < anchor.radius) cost += costs.ownServer
   for (const disc of discs) {
     cost += overlapCost(disc.radius - gapTo(box, disc))
     // A note that is nearer to another server would be read as that server's.
     if (anchor.radius > 0 && gapTo(box, disc) < gapTo(box, anchor) - 1) cost += costs.nearerDisc
+    if (anchor.radius > 0 && isBehind(box, disc, anchor)) cost += costs.behind
   }
   for (const other of boxes) {
     const across = (box.width + other.width) / 2 - Math.abs(box.x - other.x)
@@ -111,10 +129,16 @@ function coveringCost(
   return cost
 }
 
-function sideOf({ x, y }: Point, line: readonly Point[]): number {
-  const [from, to] = [line[0], line.at(-1)]
-  if (from === undefined || to === undefined) return 0
-  return Math.sign((to.x - from.x) * (y - from.y) - (to.y - from.y) * (x - from.x))
+/** Whether the shortest line from a box to its anchor crosses another disc. */
+function isBehind(box: Box, disc: Disc, anchor: Point): boolean {
+  if (disc.x === anchor.x && disc.y === anchor.y) return false
+  const x = Math.max(box.x - box.width / 2, Math.min(box.x + box.width / 2, anchor.x))
+  const y = Math.max(box.y - box.height / 2, Math.min(box.y + box.height / 2, anchor.y))
+  return distance(nearestOn({ x, y }, anchor, disc), disc) < disc.radius
+}
+
+function sideOf(point: Point, line: readonly Point[]): number {
+  return Math.sign(offsetFrom(line, point))
 }
 
 /** The distance from the edge of a box to a point; 0 inside. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
-import { distance } from './outline'
+import { distance } from './lane'
 import { fontFor, fullDisc, layoutRing } from './ring'
 
 const laptop = { width: 640, height: 520 }

@@ -1,7 +1,7 @@
 import type { ServerId } from '../../../core/raft/index'
 import type { Side } from '../../../core/world/partition'
-import type { Point } from './lane'
-import { distance, gapBetween, hullOf, nearestIn } from './outline'
+import { distance, type Point } from './lane'
+import { gapBetween, hullOf, nearestIn } from './outline'
 import { haloRoom } from './ring'
 import type { StageLayout } from './stage-layout'
 

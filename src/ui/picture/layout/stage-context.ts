@@ -2,6 +2,7 @@ import { createContext, useContext } from 'react'
 import type { StoreApi } from 'zustand/vanilla'
 
 import type { Side } from '../../../core/world/partition'
+import type { Divide } from './divide'
 import type { FrameLoop } from './frame-loop'
 import type { Box } from './place-notes'
 import type { StageLayout } from './stage-layout'
@@ -18,9 +19,21 @@ interface StageShared {
   readonly focusedLink: string | null
   /** The sides of the network while it is partitioned. */
   readonly sides: readonly Side[]
+  readonly divide: Divide | null
 }
 
 export const StageContext = createContext<StageShared | null>(null)
+
+/** What the current step of the story has changed. */
+interface Step {
+  /** Its first event. */
+  readonly from: number
+  /** A word for each server that it has changed, such as `restarted`. */
+  readonly changes: Readonly<Record<string, string>>
+}
+
+/** On a stage that follows no story, nothing has changed and nothing is old. */
+export const StepContext = createContext<Step>({ from: 0, changes: {} })
 
 export function useStage(): StageShared {
   const stage = useContext(StageContext)

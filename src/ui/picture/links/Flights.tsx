@@ -18,7 +18,7 @@ import { useStage } from '../layout/stage-context'
 import type { StageLayout } from '../layout/stage-layout'
 import { maxTags } from './tag'
 import { MessageShape } from './MessageShape'
-import { placeFlights } from './place-flights'
+import { crossingOf, placeFlights } from './place-flights'
 import { fly, sizeOf, stillIntervalMs, translation, useFlying, useScene } from './use-flying'
 
 const MessageCard = lazy(async () => ({
@@ -101,8 +101,8 @@ function LostBody({ flight }: { readonly flight: InFlight }) {
     cross.hidden = false
     stand(cross, 0.5)
     const isFlying = perMille > 0 && !isCalm
-    if (isFlying)
-      fly(body, flight, { lane, start: 0, end: 0.5 }, { now: cluster.worldNow(), perMille })
+    const end = Math.min(0.5, crossingOf(lane, scene.divide))
+    if (isFlying) fly(body, flight, { lane, start: 0, end }, { now: cluster.worldNow(), perMille })
     return loop.add(
       (now) => {
         const part = partGone(flight, now)

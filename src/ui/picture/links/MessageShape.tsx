@@ -54,7 +54,7 @@ export function MessageShape({ message, heading, form }: MessageShapeProps) {
             form="inline"
           />
         ))}
-        {tag.more > 0 && <b>{`+${tag.more}`}</b>}
+        {tag.more > 0 && `${tag.more} more`}
       </span>
     </span>
   )

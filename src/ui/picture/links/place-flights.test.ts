@@ -4,7 +4,7 @@ import { placeFlights } from './place-flights'
 
 const lane = { from: { x: 100, y: 100 }, bend: { x: 140, y: 100 }, to: { x: 180, y: 100 } }
 const boxAt = (part: number) => ({ lane, part, width: 24, height: 24 })
-const empty = { size: { width: 300, height: 300 }, words: [], discs: [] }
+const empty = { size: { width: 300, height: 300 }, words: [], discs: [], divide: [] }
 
 it('messages with room are at their true places', () => {
   expect(placeFlights([boxAt(0.75), boxAt(0.25)], empty)).toEqual([
@@ -36,6 +36,12 @@ it('a message reaches over the rims of two close discs rather than leave its lin
   expect(placeFlights([boxAt(0.5)], { ...empty, discs })).toEqual([
     { x: 140, y: 100, isCramped: false },
   ])
+})
+
+it.each([0.2, 0.5, 1])('messages at %d of a link stay before the line of a partition', (part) => {
+  const divide = [0, 300].map((y) => ({ x: 130, y }))
+  const points = placeFlights([boxAt(part), boxAt(part), boxAt(part)], { ...empty, divide })
+  expect(Math.max(...points.map(({ x }) => x + 12))).toBeLessThanOrEqual(130)
 })
 
 it('a message that has to cover words is cramped', () => {

@@ -1,4 +1,4 @@
-import { pointAt, type Lane, type Point } from '../layout/lane'
+import { offsetFrom, pointAt, type Lane, type Point } from '../layout/lane'
 import type { Box } from '../layout/place-notes'
 import type { Size } from '../../parts/use-size'
 
@@ -15,6 +15,8 @@ export interface Scene {
   readonly words: readonly Box[]
   /** On a crowded stage, a message may reach over the rim of a disc. */
   readonly discs: readonly Box[]
+  /** Points of a partition's line. A message whose lane crosses it stays on the side of its sender. */
+  readonly divide: readonly Point[]
 }
 
 export interface Placed extends Point {
@@ -26,7 +28,15 @@ export interface Placed extends Point {
 const tipRoom = 5
 
 /** In pixels of distance. A message far from its link would be read as another link's, so some overlap is better. */
-const costs = { aside: 2.5, beyond: 4, words: 10_000, tipPerPx: 3, discPerPx: 4, messagePerPx: 8 }
+const costs = {
+  aside: 2.5,
+  beyond: 4,
+  words: 10_000,
+  across: 2000,
+  tipPerPx: 3,
+  discPerPx: 4,
+  messagePerPx: 8,
+}
 
 const crampedCost = 220
 
@@ -58,10 +68,11 @@ function bestPlace(
   const { lane, part, width, height } = flight
   const [dx, dy] = [lane.to.x - lane.from.x, lane.to.y - lane.from.y]
   const length = Math.hypot(dx, dy) || 1
+  const reach = crossingOf(lane, scene.divide)
   let best = { box: { ...lane.from, width, height }, cost: Infinity }
   for (const detour of detours) {
     if (detour.cost >= best.cost) break
-    const wanted = Math.min(1, part) + detour.along / length
+    const wanted = Math.min(reach, part) + detour.along / length
     const onLane = pointAt(lane, within(wanted, 0, 1))
     // A short lane goes on straight beyond its ends.
     const beyond = wanted - within(wanted, 0, 1)
@@ -73,8 +84,12 @@ function bestPlace(
       width,
       height,
     }
+    const isAcross = reach < 1 && reachesOver(box, scene.divide, lane.from)
     const cost =
-      detour.cost + Math.abs(beyond) * length * costs.beyond + coveringCost(box, scene, earlier)
+      detour.cost +
+      (isAcross ? costs.across : 0) +
+      Math.abs(beyond) * length * costs.beyond +
+      coveringCost(box, scene, earlier)
     if (cost < best.cost) best = { box, cost }
   }
   return best
@@ -90,6 +105,20 @@ function coveringCost(box: Box, { words, discs }: Scene, earlier: readonly Box[]
   for (const other of discs) cost += overlapOf(box, other, tipRoom) * costs.discPerPx
   for (const other of earlier) cost += overlapOf(box, other, 2 * tipRoom) * costs.messagePerPx
   return cost
+}
+
+/** The part of a lane at which it crosses a straight line, or 1 if it doesn't. */
+export function crossingOf(lane: Lane, line: readonly Point[]): number {
+  const [from, to] = [offsetFrom(line, lane.from), offsetFrom(line, lane.to)]
+  return from * to < 0 ? from / (from - to) : 1
+}
+
+/** Whether a corner of a box is on the other side of a line than a point. */
+function reachesOver({ x, y, width, height }: Box, line: readonly Point[], from: Point): boolean {
+  const side = offsetFrom(line, from)
+  return [x - width / 2, x + width / 2].some((x) =>
+    [y - height / 2, y + height / 2].some((y) => offsetFrom(line, { x, y }) * side < 0),
+  )
 }
 
 /** How far one box has to move to be `gap` pixels away from the other. */

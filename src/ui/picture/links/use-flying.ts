@@ -10,7 +10,7 @@ import { cutPart, isSwallowed, partGone, shownPerMille } from '../layout/detail'
 import { pointAt, type Lane, type Point } from '../layout/lane'
 import { useStage } from '../layout/stage-context'
 import type { StageLayout } from '../layout/stage-layout'
-import { placeFlights, type Scene } from './place-flights'
+import { crossingOf, placeFlights, type Scene } from './place-flights'
 
 /** With reduced motion a message doesn't move. It is drawn here, before the middle. */
 const calmPart = 0.38
@@ -59,7 +59,8 @@ export function useFlying(
     if (perMille > 0 && !isCalm) {
       for (const { element, flight, lane, lead } of bodies) {
         const isLost = isCut(links, flight.from, flight.to)
-        const way = { lane, start: Math.min(lead, 0.3), end: isLost ? cutPart : 1 }
+        const end = isLost ? Math.min(cutPart, crossingOf(lane, scene.divide)) : 1
+        const way = { lane, start: Math.min(lead, 0.3, end), end }
         fly(element, flight, way, { now: cluster.worldNow(), perMille })
       }
       return
@@ -99,20 +100,21 @@ function bodiesOf(
   })
 }
 
-/** The part of a disc's width and height that its name, its term and its crown or votes take. */
+/** The part of a disc's width and height that its name, its term and its crown take. */
 const wordsInDisc = { width: 0.76, height: 0.8 }
 
 /** What standing messages keep clear of. While time runs, labels change too often to be among it. */
 export function useScene(perMille: number): Scene {
-  const { layout, notes } = useStage()
+  const { layout, notes, divide } = useStage()
   const labels = useFrameStore(notes, (boxes) => (perMille === 0 ? boxes : null))
   return useMemo(() => {
     const { size, disc, servers } = layout
     const inDiscs = ({ width, height }: Size) =>
       [...servers.values()].map((at) => ({ ...at, width: width * disc, height: height * disc }))
     const words = [...inDiscs(wordsInDisc), ...(labels ?? [])]
-    return { size, words, discs: inDiscs({ width: 0.9, height: 0.9 }) }
-  }, [layout, labels])
+    const discs = inDiscs({ width: 0.9, height: 0.9 })
+    return { size, words, discs, divide: divide?.points ?? [] }
+  }, [layout, labels, divide])
 }
 
 /** The size of the shape in a message's element. */

@@ -14,6 +14,7 @@ import { ServerNode } from './ServerNode'
 import styles from './Stage.module.css'
 import { StageNotes } from './StageNotes'
 import { StageTools } from './StageTools'
+import { HealedDivide } from './StepMarks'
 import { useStage } from '../layout/stage-context'
 import type { StageLayout } from '../layout/stage-layout'
 import { useMoving } from './use-moving'
@@ -65,6 +66,7 @@ export function Flow() {
           <Halves />
         </div>
         <StageNotes sides={sides} Chip={EndFaultChip}>
+          <HealedDivide />
           <SelectionBar />
         </StageNotes>
         <Flights />

@@ -25,7 +25,7 @@ export function HeroStage() {
   const shared = useMemo(() => {
     if (size === null) return null
     const layout = layoutStage(servers, size)
-    return { layout, loop, notes, focusedLink: null, sides: [], isOnSlide: false }
+    return { layout, loop, notes, focusedLink: null, sides: [], divide: null, isOnSlide: false }
   }, [servers, size, loop, notes])
   return (
     <div

@@ -7,7 +7,6 @@ import { leaseLeft, tintOf, type ServerView } from '../../parts/server-view'
 import { usePicture } from '../../parts/picture-context'
 import { useMedia } from '../../parts/use-media'
 import styles from './ServerDisc.module.css'
-import type { Point } from '../layout/lane'
 import { fullDisc, haloRoom } from '../layout/ring'
 import { useStage } from '../layout/stage-context'
 
@@ -22,7 +21,7 @@ interface ServerDiscProps {
   readonly id: ServerId
   readonly view: ServerView
   readonly isSelected: boolean
-  /** Whether it has just become a voter. */
+  /** Whether it has just become a voter, restarted or stepped down. */
   readonly isChanged: boolean
 }
 
@@ -49,7 +48,7 @@ interface DiscProps {
   readonly name: string
   /** The diameter. */
   readonly disc: number
-  readonly view: Pick<ServerView, 'role' | 'status' | 'votes'>
+  readonly view: Pick<ServerView, 'role' | 'status'>
   /** Null where terms are not shown. Then every disc has the colour of term 1. */
   readonly term: number | null
   /** Drawn behind the disc. */
@@ -58,14 +57,14 @@ interface DiscProps {
 
 /**
  * The one drawing of a server, in the colour of its term: solid with a crown for a leader, and pale for all others.
- * A candidate is dashed and has its votes (dotted before the election), a learner is a square, a server that is not a
+ * A candidate is dashed (dotted before the election), a learner is a square, a server that is not a
  * member is hollow, and one that is down is grey with a red cross. It needs no cluster.
  */
 export function Disc({ name, disc, view, term, children }: DiscProps) {
-  const { role, status, votes } = view
+  const { role, status } = view
   const radius = disc / 2
   const hasTerm = term !== null && role !== 'down' && disc >= fullDisc
-  const hasSign = role === 'leader' || role === 'down' || votes !== ''
+  const hasSign = role === 'leader' || role === 'down'
   const nameSize = Math.max(14, disc * (hasTerm ? 0.25 : 0.3))
   const nameY = nameSize * 0.35 + disc * ((hasSign ? 0.08 : 0) - (hasTerm ? 0.09 : 0))
   const termSize = Math.max(12, disc * 0.16)
@@ -90,7 +89,6 @@ export function Disc({ name, disc, view, term, children }: DiscProps) {
         <path className={styles.crown} transform={sign} d="M-9 5-11-5l6 4 5-7 5 7 6-4-2 10z" />
       )}
       {role === 'down' && <path className={styles.cross} transform={sign} d="M-6-6 6 6M6-6-6 6" />}
-      <Ballots votes={votes} disc={disc} />
       <text className={styles.name} y={nameY} fontSize={nameSize}>
         {name}
       </text>
@@ -171,28 +169,6 @@ function timeLeft(world: World, id: ServerId, now: number, kind: Arc): number {
   return Math.min(1, Math.max(0, left / full))
 }
 
-function Ballots({ votes, disc }: { readonly votes: string; readonly disc: number }) {
-  const { radius, at } = placeBallots(votes.length, disc)
-  const size = radius * 0.8
-  return at.map(({ x, y }, i) =>
-    votes[i] === 'n' ? (
-      <path
-        key={i}
-        className={styles.refused}
-        d={`M${x - size} ${y - size}l${size * 2} ${size * 2}m0 ${-size * 2}l${-size * 2} ${size * 2}`}
-      />
-    ) : (
-      <circle
-        key={i}
-        className={votes[i] === 'y' ? styles.granted : styles.open}
-        cx={x}
-        cy={y}
-        r={radius}
-      />
-    ),
-  )
-}
-
 /** A pause sign at the edge of the disc. */
 function Frozen({ radius }: { readonly radius: number }) {
   const at = radius * 0.72
@@ -202,18 +178,4 @@ function Frozen({ radius }: { readonly radius: number }) {
       <path className={styles.bars} d="M-3-4v8M3-4v8" />
     </g>
   )
-}
-
-/** The positions of a candidate's votes in its disc: one for each voter, in an arc above its name. */
-export function placeBallots(
-  voters: number,
-  disc: number,
-): { readonly radius: number; readonly at: readonly Point[] } {
-  const radius = disc * (voters <= 5 ? 0.052 : 0.035)
-  const orbit = disc * 0.35
-  const at = Array.from({ length: voters }, (_, i) => {
-    const angle = ((i - (voters - 1) / 2) * 2.7 * radius) / orbit
-    return { x: orbit * Math.sin(angle), y: -orbit * Math.cos(angle) }
-  })
-  return { radius, at }
 }

@@ -1,10 +1,11 @@
-import { memo } from 'react'
+import { memo, useContext } from 'react'
 
 import { serverId, type ServerId } from '../../../core/raft/index'
 import { select } from '../../../playground/store/selection-store'
 import { serverView, spokenServer, type ServerView } from '../../parts/server-view'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
+import { StepContext } from '../layout/stage-context'
 import { ServerDisc, type Arc } from './ServerDisc'
 import styles from './ServerNode.module.css'
 import { isNewVoter } from './new-voter'
@@ -37,7 +38,11 @@ export function ServerButton({ id, view, name, arc }: ServerButtonProps) {
   const isMarked = useFrameStore(viewStore, ({ marked }) =>
     marked.some((each) => each.type === 'server' && each.server === id),
   )
-  const isChanged = useFrameStore(clusterStore, ({ world }) => isNewVoter(world, id))
+  const { changes } = useContext(StepContext)
+  const isChanged = useFrameStore(
+    clusterStore,
+    ({ world }) => id in changes || isNewVoter(world, id),
+  )
   const isPressed = isSelected || isMarked
   function onClick(): void {
     // A click on a selected server whose menu has closed opens the menu again.

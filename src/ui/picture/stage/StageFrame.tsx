@@ -4,6 +4,7 @@ import { serverId } from '../../../core/raft/index'
 import { modeOf } from '../../../route'
 import { partitionOf } from '../../../core/world/partition'
 import { arrangeRing } from '../layout/arrange'
+import { divideOf } from '../layout/divide'
 import { StageContext } from '../layout/stage-context'
 import { layoutStage } from '../layout/stage-layout'
 import { usePicture } from '../../parts/picture-context'
@@ -41,7 +42,8 @@ export function StageFrame({ isOnSlide, children }: StageFrameProps) {
   const shared = useMemo(() => {
     if (size === null || ring === null) return null
     const layout = layoutStage(servers, size, moved, ring)
-    return { layout, loop, notes, focusedLink, sides: target.sides, isOnSlide }
+    const { sides } = target
+    return { layout, loop, notes, focusedLink, sides, divide: divideOf(sides, layout), isOnSlide }
   }, [servers, size, target, ring, moved, loop, notes, focusedLink, isOnSlide])
   return (
     <div

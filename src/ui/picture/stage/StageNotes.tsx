@@ -1,4 +1,4 @@
-import { useMemo, type ComponentType, type ReactNode } from 'react'
+import { useContext, useMemo, type ComponentType, type ReactNode } from 'react'
 
 import { serverId, type ServerId } from '../../../core/raft/index'
 import type { Side } from '../../../core/world/partition'
@@ -15,7 +15,7 @@ import { divideOf, type Divide } from '../layout/divide'
 import { pointAt, type Point } from '../layout/lane'
 import { Note, Notes } from '../layout/Notes'
 import { fullDisc } from '../layout/ring'
-import { useStage } from '../layout/stage-context'
+import { StepContext, useStage } from '../layout/stage-context'
 import type { StageLayout } from '../layout/stage-layout'
 import linkStyles from '../links/LinkLine.module.css'
 import { HalvesKey } from './Halves'
@@ -69,9 +69,11 @@ function Label({ id, chips }: { readonly id: ServerId; readonly chips: readonly 
   const { clusterStore } = useStores()
   const { layout, isOnSlide } = useStage()
   const spec = usePicture()
-  const word = useFrameStore(clusterStore, ({ world }) =>
-    world === null ? '' : labelWord(world, id, spec.parts, isOnSlide),
-  )
+  const { changes } = useContext(StepContext)
+  const word = useFrameStore(clusterStore, ({ world }) => {
+    if (world === null) return ''
+    return labelWord(world, id, spec.parts, isOnSlide) || (changes[id] ?? '')
+  })
   const notes = useFrameStore(clusterStore, ({ world }) => {
     if (world === null) return []
     // Outside a lesson, votes matter only during an election.

@@ -1,7 +1,7 @@
 import { createElement, Fragment, type ReactNode } from 'react'
 import { expect, it } from 'vitest'
 
-import { serverId } from '../../../core/raft/index'
+import { serverId, type ServerId } from '../../../core/raft/index'
 import { leaderOf } from '../../../core/world/queries'
 import type { Request } from '../../../core/world/request'
 import { plainHeader } from '../../../core/world/testing/header'
@@ -50,14 +50,15 @@ async function draw(pictures: readonly ReactNode[]) {
   await new Promise(requestAnimationFrame)
   const frames = [...element.querySelectorAll<HTMLElement>('[data-slide]')]
   const faults = frames.flatMap((frame) => faultsIn(frame).map((text) => `${frame.title}: ${text}`))
-  const words = element.innerText
+  const words = frames.map((frame) => ({ title: frame.title, text: frame.innerText }))
+  const crossed = frames.filter(hasCrossingTie).map(({ title }) => title)
   remove()
-  return { faults, words }
+  return { faults, words, crossed }
 }
 
 function faultsIn(frame: HTMLElement): readonly string[] {
   const parts = (selector: string) =>
-    [...frame.querySelectorAll(selector)].map((part) => ({
+    [...frame.querySelectorAll(selector)].filter(isShown).map((part) => ({
       name: part.textContent,
       box: part.getBoundingClientRect(),
     }))
@@ -83,6 +84,26 @@ function faultsIn(frame: HTMLElement): readonly string[] {
         .map((word) => `the message ${name} covers ${word.name}`),
     ),
   ]
+}
+
+function isShown(part: Element): boolean {
+  return part.checkVisibility({ visibilityProperty: true })
+}
+
+function hasCrossingTie(frame: HTMLElement): boolean {
+  const discs = [...frame.querySelectorAll('[data-server]')]
+  return [...frame.querySelectorAll<SVGPathElement>('[data-tail]')]
+    .filter(isShown)
+    .some((tail) => discs.some((disc) => crosses(tail, disc.getBoundingClientRect())))
+}
+
+/** A tie ends at the edge of its own disc, so its last pixels don't count. */
+function crosses(tail: SVGPathElement, disc: DOMRect): boolean {
+  for (let at = 0; at < tail.getTotalLength() - 3; at += 3) {
+    const { x, y } = tail.getPointAtLength(at).matrixTransform(tail.getScreenCTM()!)
+    if (touchesDisc(new DOMRect(x, y), disc)) return true
+  }
+  return false
 }
 
 function overlap(a: DOMRect, b: DOMRect): boolean {
@@ -152,6 +173,52 @@ it('nothing overprints on the stage at any step of the partition demo', async ()
   }
   const { faults, words } = await draw(pictures)
   expect(faults).toEqual([])
-  for (const word of ['Partition', 'waits: S1 reaches 2 of 5', 'replaced'])
-    expect(words).toContain(word)
+  for (const screen of Object.keys(boxes)) {
+    const texts = words.filter(({ title }) => title.endsWith(`, ${screen}`)).map(({ text }) => text)
+    const said = [
+      'Partition',
+      'waits: S1 reaches 2 of 5',
+      'done, index 5',
+      'replaced',
+      'stepped down',
+    ]
+    for (const word of said)
+      expect.soft(texts.join().includes(word), `${word}, ${screen}`).toBe(true)
+  }
+  expect(words.map(({ text }) => text).join()).toContain('healed')
+})
+
+it.each([5, 9])('nothing overprints among %i servers with many long commands', async (count) => {
+  const servers = Array.from({ length: count }, (_, i) => serverId(`S${i + 1}`))
+  const stores = openStores(openSimulatedCluster({ ...plainHeader, servers }), {})
+  const { cluster, clusterStore } = stores
+  const world = () => clusterStore.getState().world!
+  const waiting = () => Object.values(world().clients).flatMap(({ pending }) => pending).length
+  async function putAt(targets: readonly (ServerId | null)[]): Promise<void> {
+    const wanted = waiting() + targets.length
+    for (const [i, server] of targets.entries()) {
+      const put = {
+        type: 'put',
+        key: `size_of_the_basket_${i}`,
+        value: 'twelve red apples',
+      } as const
+      cluster.request({ ...put, server, mode: null, as: null }).catch(() => {})
+    }
+    await expect.poll(waiting).toBe(wanted)
+  }
+  const picture = (name: string) => framed(name, stillOf(stores, null), createElement(Stage))
+  await cluster.request({ type: 'timeout', server: serverId('S4'), timer: 'election' })
+  while (world().committed.index === 0) await cluster.request({ type: 'step' })
+  await putAt(Array.from({ length: 6 }, () => null))
+  while (waiting() > 0) await cluster.request({ type: 'step' })
+  const answered = picture('answered')
+  await putAt([...servers, ...servers])
+  const { faults, words, crossed } = await draw([...answered, ...picture('waiting')])
+  // A crowd of messages has to cover something.
+  expect(faults.filter((fault) => !fault.includes('the message'))).toEqual([])
+  // Among five servers a single card is never left out, and the smallest box has no room for it beside every server.
+  expect(crossed.filter((title) => title !== 'answered, frame')).toEqual([])
+  const textOf = (name: string) => words.find(({ title }) => title === `${name}, laptop`)?.text
+  expect(textOf('answered')?.match(/done/gu)).toHaveLength(1)
+  expect(textOf('waiting')).toContain(`${2 * count} commands wait`)
 })

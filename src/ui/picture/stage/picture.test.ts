@@ -12,6 +12,7 @@ import { usualSpec } from '../../parts/picture-context'
 import { scenarioCommands } from '../commands/client-requests'
 import { cardOf } from '../commands/command-card'
 import { isNewVoter } from './new-voter'
+import { serverChanges } from './server-changes'
 
 /** The page's stores after S1 was elected and these lines have run. */
 async function after(lines: string) {
@@ -32,6 +33,16 @@ async function after(lines: string) {
   return { cluster, world, slots: Object.values(world?.servers ?? {}), cards }
 }
 
+it.each([
+  ['crash S2; restart S2', { S2: 'restarted' }],
+  ['crash S1; restart S1', { S1: 'restarted' }],
+  ['crash S1', {}],
+  ['timeout S2; settle', { S1: 'stepped down' }],
+])('after %s, the servers are marked %j', async (lines, marks) => {
+  const [before, now] = [await after('hb S1'), await after(`hb S1; ${lines}`)]
+  expect(serverChanges(before.world, now.world)).toEqual(marks)
+})
+
 describe('the clients on the stage', () => {
   it.each([
     ['hb S1', []],
@@ -45,7 +56,7 @@ describe('the clients on the stage', () => {
     ['part S1|S2,S3; put A x=1 @S1', ['A put x=1 at S1, waits: S1 reaches 1 of 3']],
     [
       'part S1|S2,S3; put A x=1 @S1; timeout S2; settle; put B x=2 @S2; settle; heal; hb S2; settle',
-      ['A put x=1 at S1, replaced', 'B put x=2 at S2, done, index 1'],
+      ['B put x=2 at S2, done, index 1', 'A put x=1 at S1, replaced'],
     ],
     ['get A x @S2 mode=local', ['A get x at S2, no x']],
     [

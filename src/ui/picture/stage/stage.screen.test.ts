@@ -60,19 +60,6 @@ describe('the stage', () => {
       ]
     `)
     expect(attributesOf('[data-shape]:has([class*=crown])', 'data-shape')).toEqual(['leader'])
-    expect(
-      all('[data-shape=candidate] > :is([class*=granted], [class*=refused], [class*=open])').map(
-        (ballot) => /granted|refused|open/u.exec(ballot.getAttribute('class') ?? '')?.[0],
-      ),
-    ).toMatchInlineSnapshot(`
-      [
-        "open",
-        "refused",
-        "granted",
-        "open",
-        "open",
-      ]
-    `)
     expect(textsOf('[data-shape]')).toMatchInlineSnapshot(`
       [
         "S1 term 3",
@@ -108,7 +95,7 @@ describe('the stage', () => {
         "vote?",
         "y=8",
         "",
-        "no-op +3",
+        "no-op 3 more",
       ]
     `)
     expect(legend()).toMatchInlineSnapshot(`

@@ -1,0 +1,46 @@
+import { useMemo, type ReactNode } from 'react'
+
+import { partitionOf } from '../../../core/world/partition'
+import { useStory } from '../../actions/playback/use-story'
+import { useStores } from '../../parts/stores'
+import { useFrameStore } from '../../parts/use-frame-store'
+import { divideOf } from '../layout/divide'
+import { Note } from '../layout/Notes'
+import { StepContext, useStage } from '../layout/stage-context'
+import linkStyles from '../links/LinkLine.module.css'
+import { useWorldBefore } from '../logs/use-world-before'
+import { serverChanges } from './server-changes'
+
+/** Makes the stage in it mark what has changed in the current step of the story. */
+export function StepMarks({ children }: { readonly children: ReactNode }) {
+  const { steps, current } = useStory()
+  const from = steps[current]?.from ?? 0
+  const before = useWorldBefore() ?? null
+  const changes = useFrameStore(useStores().clusterStore, ({ world }) =>
+    serverChanges(before, world),
+  )
+  const step = useMemo(() => ({ from, changes }), [from, changes])
+  return <StepContext value={step}>{children}</StepContext>
+}
+
+/** A faint line where a partition was before the current step. */
+export function HealedDivide() {
+  const { layout } = useStage()
+  const before = useWorldBefore() ?? null
+  const isWhole = useFrameStore(
+    useStores().clusterStore,
+    ({ world }) => world?.links.cuts.length === 0,
+  )
+  const divide = isWhole && before !== null ? divideOf(partitionOf(before), layout) : null
+  if (divide === null) return null
+  return (
+    <>
+      <svg className={`${linkStyles.layer} ${linkStyles.healed}`} aria-hidden="true">
+        <path className={linkStyles.divide} d={divide.path} />
+      </svg>
+      <Note at={divide.end} className={linkStyles.healedWord} isOptional>
+        healed
+      </Note>
+    </>
+  )
+}
