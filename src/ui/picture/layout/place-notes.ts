@@ -64,8 +64,11 @@ function placeInTurn(wishes: readonly NoteWish[], ground: Ground) {
   const boxes: (Box | null)[] = []
   let cost = 0
   for (const wish of wishes) {
-    const taken = [...ground.boxes, ...boxes].filter((box) => box !== null)
-    const best = bestPlace(wish, { ...ground, boxes: taken })
+    const best = bestPlace(
+      wish,
+      ground,
+      boxes.filter((box) => box !== null),
+    )
     boxes.push(best.box)
     if (!wish.isMenu) cost += best.box === null ? costs.overlap : best.cost
   }
@@ -77,7 +80,7 @@ interface Place {
   readonly cost: number
 }
 
-function bestPlace(wish: NoteWish, ground: Ground): Place {
+function bestPlace(wish: NoteWish, ground: Ground, notes: readonly Box[]): Place {
   const { anchor, towards, width, height } = wish
   const most = wish.isOptional ? costs.leftOut + 2 * anchor.radius : Infinity
   let best: Place = { box: null, cost: most }
@@ -87,7 +90,7 @@ function bestPlace(wish: NoteWish, ground: Ground): Place {
       const box = { x, y, width, height }
       const away = gapTo(box, anchor) + costs.direction * Math.hypot(x - towards.x, y - towards.y)
       if (away >= best.cost) continue
-      const cost = away + coveringCost(box, wish, ground)
+      const cost = away + coveringCost(box, wish, ground, notes)
       if (cost < best.cost) best = { box, cost }
     }
   }
@@ -106,6 +109,7 @@ function coveringCost(
   box: Box,
   { anchor, isMenu }: NoteWish,
   { size, discs, boxes, linePoints }: Ground,
+  notes: readonly Box[],
 ): number {
   const overlapCost = (depth: number) =>
     depth > 0 ? costs.overlap + depth * costs.overlapPerPx : 0
@@ -121,10 +125,12 @@ function coveringCost(
     if (anchor.radius > 0 && gapTo(box, disc) < gapTo(box, anchor) - 1) cost += costs.nearerDisc
     if (anchor.radius > 0 && isBehind(box, disc, anchor)) cost += costs.behind
   }
-  for (const other of boxes) {
+  for (const other of [...boxes, ...notes]) {
     const across = (box.width + other.width) / 2 - Math.abs(box.x - other.x)
     const down = (box.height + other.height) / 2 - Math.abs(box.y - other.y)
-    cost += overlapCost(Math.min(across, down) + margin) * (isMenu ? 0.02 : 1)
+    // A menu may cover a note for a moment, but what is fixed on the stage would print over it.
+    const weight = isMenu && notes.includes(other) ? 0.02 : 1
+    cost += weight * overlapCost(Math.min(across, down) + margin)
   }
   return cost
 }
