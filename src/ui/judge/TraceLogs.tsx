@@ -159,7 +159,7 @@ function useColumns({ run, step }: Cursor, width: number) {
     13,
     isFlat ? 28 : 42,
   )
-  const longest = { text: ' '.repeat(commandLength), isQuiet: false, times: 1 }
+  const longest = { text: ' '.repeat(commandLength), isQuiet: false }
   const head = 44 + 9 * Math.max(...names.map(({ length }) => length))
   const layout = { ...plain, head, wide: widthOfCell(longest, plain) }
   const columns = Math.max(1, Math.floor((width - 40 - head) / layout.wide))

@@ -24,8 +24,8 @@ interface EntryCellProps {
   readonly isQuiet?: boolean | undefined
   readonly form?: CellForm | undefined
   readonly mark?: CellMark | undefined
-  /** How many attempts of one command the cell stands for. */
-  readonly times?: number | undefined
+  /** Small print after the text: how many attempts the cell stands for. */
+  readonly tries?: string | undefined
   /** A third line. */
   readonly children?: ReactNode
 }
@@ -35,7 +35,7 @@ interface EntryCellProps {
  * its size from the text around it, or from `--cell-width` and `--cell-height`.
  */
 export function EntryCell(props: EntryCellProps) {
-  const { term, text, isCommitted, form = 'stacked', mark, times = 1 } = props
+  const { term, text, isCommitted, form = 'stacked', mark, tries } = props
   const isNumber = term !== null && form !== 'blank' && (form === 'narrow' || text === '')
   const isQuiet = props.isQuiet ?? isQuietText(text)
   return (
@@ -52,15 +52,15 @@ export function EntryCell(props: EntryCellProps) {
       {!isNumber && text !== '' && (
         <span>
           <b data-quiet={isQuiet}>{text}</b>
-          {times > 1 && <small>{` ×${times}`}</small>}
+          {tries && <small>{tries}</small>}
         </span>
       )}
       {props.children}
       {mark === 'new' && <i />}
       {mark === 'torn' && (
-        <svg viewBox="0 0 9 30" aria-hidden="true">
-          <path d="M9 0H5L1 5l5 5-5 5 5 5-5 5 4 5h4" />
-          <path d="M5 0L1 5l5 5-5 5 5 5-5 5 4 5" />
+        <svg viewBox="0 0 6 40" aria-hidden="true">
+          <path d="M6 0H4L1 5l3 5-3 5 3 5-3 5 3 5-3 5 3 5h2" />
+          <path d="M4 0L1 5l3 5-3 5 3 5-3 5 3 5-3 5 3 5" />
         </svg>
       )}
     </span>

@@ -18,7 +18,7 @@ export interface LogCellProps {
   readonly form: CellForm
   readonly isCommitted: boolean
   readonly isQuiet?: boolean
-  readonly times?: number
+  readonly tries?: string | undefined
   readonly mark?: CellMark | undefined
   /** A small line: a command's client and serial number, or what a snapshot holds. */
   readonly subtitle?: string
@@ -37,6 +37,7 @@ export interface LogCellProps {
 /** A cell of the table. All props are primitive values, so that React draws it again only if it has changed. */
 export const LogCell = memo(function LogCell(props: LogCellProps) {
   const { id, index, state, text, subtitle, leader, matchIndex, nextIndex, label } = props
+  const hasEntry = props.mark === 'gone' || (state !== 'snapshot' && state !== null)
   const small = subtitle ? <small>{subtitle}</small> : null
   return (
     <td
@@ -60,7 +61,7 @@ export const LogCell = memo(function LogCell(props: LogCellProps) {
           {subtitle && <b>{subtitle}</b>}
         </span>
       )}
-      {state !== 'snapshot' && state !== null && <EntryCell {...props}>{small}</EntryCell>}
+      {hasEntry && <EntryCell {...props}>{small}</EntryCell>}
       {props.note && <small className={styles.note}>{props.note}</small>}
       {matchIndex != null && (
         <i

@@ -1,6 +1,6 @@
 import { describeEntry } from '../../../core/explain/operation-words'
 import { count } from '../../../core/explain/words'
-import { entryAt, lastIndex, logIndex, type Entry } from '../../../core/raft/index'
+import { entryAt, lastIndex, logIndex, termAt, type Entry } from '../../../core/raft/index'
 import { RoleGlyph } from '../../parts/RoleGlyph'
 import type { PictureSpec } from '../../parts/picture-context'
 import { roleWords } from '../../parts/server-view'
@@ -10,9 +10,9 @@ import { LogCell, type LogCellProps } from './LogCell'
 import styles from './LogGrid.module.css'
 import { LogNotes, LogValues } from './LogState'
 import type { Copies } from './copies'
-import { smallWidth, widthOfCell, type LogLayout } from './log-layout'
-import { noteLines, type Aside, type Piece } from './log-rows'
-import { isSession, rangeText } from './log-texts'
+import { smallWidth, widthOfCell } from './log-layout'
+import { ghostIndexes, noteLines, type Aside, type Piece } from './log-rows'
+import { rangeText } from './log-texts'
 import { cellOf, progressText, storedOn, type Cell, type Disks, type LogsView } from './log-view'
 import { serialText, snapshotTexts, type NotesColumn } from './slide-texts'
 import type { Grid } from './use-grid'
@@ -69,13 +69,17 @@ export function LogRow(props: LogRowProps) {
       )}
       {grid.aside > 0 && (
         <td role="gridcell" className={styles.aside} data-aside={id}>
-          {row.aside && (
-            <Ghosts {...row.aside} layout={layout} hasTerms={spec.parts.has('terms')} />
-          )}
+          {row.aside && <Ghosts {...row.aside} grid={grid} hasTerms={spec.parts.has('terms')} />}
         </td>
       )}
       {layout.notes > 0 && <LogNotes lines={props.notes.linesOf(slot)} />}
-      {layout.values > 0 && <LogValues slot={slot} room={content.valuesLength} />}
+      {layout.values > 0 && (
+        <LogValues
+          slot={slot}
+          room={content.valuesLength}
+          hasTwoLines={layout.form === 'stacked'}
+        />
+      )}
     </tr>
   )
 }
@@ -118,8 +122,9 @@ function RowName({ row, grid, spec: { parts } }: LogRowProps) {
   )
 }
 
-function Ghosts(props: Aside & { readonly layout: LogLayout; readonly hasTerms: boolean }) {
-  const { ghosts, layout, hasTerms } = props
+function Ghosts(props: Aside & { readonly grid: Grid; readonly hasTerms: boolean }) {
+  const { ghosts, grid, hasTerms } = props
+  const { layout } = grid
   return (
     <div>
       {ghosts.map((ghost, i) => (
@@ -133,7 +138,7 @@ function Ghosts(props: Aside & { readonly layout: LogLayout; readonly hasTerms: 
           />
         </span>
       ))}
-      <small>
+      <small className={grid.hasNotes || ghosts.length === 0 ? undefined : 'vh'}>
         {noteLines(props, layout).map((line) => (
           <span key={line}>{`${line} `}</span>
         ))}
@@ -143,7 +148,7 @@ function Ghosts(props: Aside & { readonly layout: LogLayout; readonly hasTerms: 
 }
 
 function cellProps(props: LogRowProps, piece: Piece, before: Piece | undefined): LogCellProps {
-  const { row, view, grid, selected, spec } = props
+  const { row, view, grid, selected } = props
   const { first, last, place, span } = piece
   const within = (index: 'row' | number | null) =>
     typeof index === 'number' && first <= index && index <= last ? index : null
@@ -170,47 +175,75 @@ function cellProps(props: LogRowProps, piece: Piece, before: Piece | undefined):
   }
   if (piece.type === 'empty') return empty
   if (piece.type === 'entry') return { ...empty, ...entryProps(props, piece, width) }
+  if (piece.type === 'snapshot') return { ...empty, ...snapshotProps(props, width) }
+  const term = row.lost && termAt(row.lost, logIndex(first))
+  const label = `${empty.label}, lost ${piece.text}`
+  return { ...empty, ...textProps(props, piece, term, width), mark: 'gone', label }
+}
+
+/** The block says which of the entries that it covers are still in the log, because a leader can still send those. */
+function snapshotProps({ row, grid, spec }: LogRowProps, width: number): Partial<LogCellProps> {
+  const { snapshotIndex: last, log } = row
   const [title, holds] = snapshotTexts(row.slot, spec.parts)
-  const fits = (text: string) => smallWidth(text, grid.layout) + grid.layout.gap <= width
-  const kept = row.log.baseIndex < last ? `; the log keeps index ${row.log.baseIndex + 1} on` : ''
-  const values = spec.parts.has('snapshot') ? `, ${holds}` : ''
+  const fitting = (texts: readonly string[], scale = 1) =>
+    texts.find((text) => scale * smallWidth(text, grid.layout) + grid.layout.gap <= width) ?? ''
+  const kept = last - log.baseIndex
+  const keptRange = rangeText(log.baseIndex + 1, last)
+  const hasValues = spec.parts.has('snapshot')
+  const saysKept = kept > 0 && !hasValues
+  const keptTexts = [`log still has ${keptRange}`, `keeps ${keptRange}`, `${kept} kept`]
+  const label = `${row.id}, snapshot to index ${last}, term ${row.snapshotTerm}`
+  const values = hasValues ? `, ${holds}` : ''
   return {
-    ...empty,
     state: 'snapshot',
-    text: fits(title) ? title : fits('snapshot') ? 'snapshot' : '…',
-    subtitle: fits(holds) ? holds : '',
+    text: fitting([saysKept ? `${title} ${holds}` : title, 'snapshot']) || '…',
+    subtitle: saysKept ? fitting(keptTexts, boldScale) : fitting([holds]),
     mark: row.change.isSnapshotNew ? 'new' : undefined,
-    label: `${row.id}, snapshot to index ${last}, term ${row.snapshotTerm}${values}${kept}`,
+    label: `${label}${values}${kept > 0 ? `; the log keeps index ${log.baseIndex + 1} on` : ''}`,
+  }
+}
+
+/** How much wider the second line of a snapshot is than small print. */
+const boldScale = 1.15
+
+/** The longest text of a piece that fits, or else only its term. */
+function textProps(
+  { grid: { layout }, spec }: LogRowProps,
+  piece: Piece,
+  term: number | null,
+  width: number,
+): Partial<LogCellProps> {
+  const fitting = [piece.whole ?? piece, piece].find((each) => widthOfCell(each, layout) <= width)
+  const { text, isQuiet, tries } = fitting ?? piece
+  const hasTerm = spec.parts.has('terms') || fitting === undefined || text === ''
+  return {
+    text,
+    isQuiet,
+    tries,
+    term: hasTerm ? term : null,
+    form: fitting ? layout.form : 'narrow',
   }
 }
 
 function entryProps(props: LogRowProps, piece: Piece, width: number): Partial<LogCellProps> {
-  const { row, view, grid, disks, copies, spec } = props
-  const { first, last, text, isQuiet, times } = piece
+  const { row, view, disks, copies, spec } = props
+  const { first, last, isNew = false } = piece
   const entry = entryAt(row.log, logIndex(first))
   if (entry === undefined) return {}
   const isOnQuorum = last > row.commitIndex && storedOn(disks, view, last, entry.term).isQuorum
   const cell = cellOf(row, view, last, isOnQuorum)
   if (cell === null) return {}
   const hasCommit = spec.parts.has('commit')
-  const [knew, knows] = row.change.committed
-  const isChanged = last >= row.change.firstNew || (hasCommit && last > knew && first <= knows)
-  // A client opens its session by itself, so that is no part of the story's step.
-  const isNew = isChanged && (spec.before !== undefined || !isSession(entry))
   const isTorn = last >= (row.tear?.first ?? Infinity)
-  const isWide = widthOfCell(piece, grid.layout) <= width
+  const texts = textProps(props, piece, entry.term, width)
   const serial = spec.parts.has('sessions') ? serialText(entry) : ''
   const label = [labelOf(props, piece, entry, cell), serial, isTorn && row.tear?.words.join(' ')]
   return {
     state: hasCommit ? cell.state : 'applied',
-    term: spec.parts.has('terms') || !isWide || text === '' ? entry.term : null,
-    text,
-    isQuiet,
-    times,
-    form: isWide ? grid.layout.form : 'narrow',
+    ...texts,
     isCommitted: !hasCommit || cell.seal === 'known',
     mark: isTorn ? 'torn' : isNew ? 'new' : undefined,
-    subtitle: isWide ? serial : '',
+    subtitle: texts.form === 'narrow' ? '' : serial,
     isCounted: copies?.index === first && copies.term === entry.term,
     label: label.filter(Boolean).join(', '),
   }
@@ -234,7 +267,8 @@ const spoken = {
 
 function labelOf(props: LogRowProps, piece: Piece, entry: Entry, cell: Cell): string {
   const { row, view, spec } = props
-  const { first, last, times, retryOf } = piece
+  const { first, last, retryOf } = piece
+  const times = last - first + 1
   const isMixed = row.runs.some((run) => run.first === first && run.isMixed)
   const state =
     view.isLocal && cell.state === 'stored' ? 'not known to be committed' : spoken[cell.state]
@@ -254,6 +288,7 @@ function labelOf(props: LogRowProps, piece: Piece, entry: Entry, cell: Cell): st
 /** The header: each column's indexes and width. The first index at which logs differ is marked. */
 export function LogAxis({ view, grid, notes }: Shared) {
   const { layout, columns, widths } = grid
+  const gone = grid.hasNotes ? '' : ghostIndexes(grid.rows)
   const isTight = smallWidth(String(grid.end), layout) + 4 > Math.min(...widths)
   const indexes = columns.map((column, i) => {
     const width = widths[i] ?? 0
@@ -283,7 +318,8 @@ export function LogAxis({ view, grid, notes }: Shared) {
         </th>
         {indexes}
         {grid.aside > 0 && (
-          <th scope="col" style={{ width: grid.aside }}>
+          <th scope="col" className={styles.gone} style={{ width: grid.aside }}>
+            {gone && <span>{`was ${gone} `}</span>}
             <span className="vh">lost or replaced</span>
           </th>
         )}

@@ -1,12 +1,20 @@
+import { lastIndex } from '../../../core/raft/index'
 import type { ServerSlot } from '../../../core/world/world'
 import styles from './LogGrid.module.css'
 import { valueTexts } from './log-texts'
 
+interface LogValuesProps {
+  readonly slot: ServerSlot
+  /** In characters. */
+  readonly room: number
+  readonly hasTwoLines: boolean
+}
+
 /** The state machine at the end of a server's log. A value's key is its text, so that a new one lights up. */
-export function LogValues({ slot, room }: { readonly slot: ServerSlot; readonly room: number }) {
+export function LogValues({ slot, room, hasTwoLines }: LogValuesProps) {
   const { id, server } = slot
   const texts = server === null ? null : valueTexts(server, room)
-  const none = texts === null ? 'down' : 'empty'
+  const none = whyNoValues(slot, hasTwoLines)
   return (
     <td
       role="gridcell"
@@ -24,6 +32,12 @@ export function LogValues({ slot, room }: { readonly slot: ServerSlot; readonly 
       </div>
     </td>
   )
+}
+
+function whyNoValues({ server, status }: ServerSlot, hasTwoLines: boolean): string {
+  if (server === null) return status === 'starting' ? status : 'down'
+  if (server.lastApplied >= lastIndex(server.raft.log)) return 'empty'
+  return hasTwoLines ? 'not yet \napplied' : 'none yet'
 }
 
 /** Lines beside a log: the voters of its last configuration, or the server's sessions. */

@@ -16,6 +16,9 @@ import { notesColumn } from './slide-texts'
 import { useGrid, type Grid } from './use-grid'
 import { useLogsWorld, useSelectedLeader } from './use-logs'
 
+/** In a lower row, a mark below a cell would cover its text. */
+const lowRowHeight = 54
+
 export interface LogsProps {
   /** On a slide the logs are centred, have no line below them, and tell nothing that a row's server doesn't know. */
   readonly size?: 'slide'
@@ -55,6 +58,7 @@ export function Logs({ size, only, showsTerms = false, before, Foot }: LogsProps
       style={{ ...variablesOf(layout), minHeight: isSlide ? undefined : grid.minHeight }}
       data-size={size}
       data-form={layout.form}
+      data-low={layout.rowHeight < lowRowHeight}
       data-names={head}
       data-busy={isBusy}
       data-loading={before === undefined}

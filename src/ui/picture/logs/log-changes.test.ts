@@ -9,7 +9,7 @@ import { runScenario } from '../../../runtime/scenario/run/run'
 import { usualSpec } from '../../parts/picture-context'
 import { openStores } from '../../parts/stores'
 import { logChange, tearOf } from './log-changes'
-import { rowsOf } from './log-rows'
+import { piecesOf, rowsOf, type Piece } from './log-rows'
 import { logsView } from './log-view'
 import { steadyWorlds } from './use-logs'
 
@@ -59,8 +59,7 @@ describe('what has changed', () => {
   it.each([
     [repaired, 3, 'z=8 z=9 were at index 2–3'],
     [repaired, 1, 'z=8 and 1 more at index 2–3'],
-    ['crash S3 lose=1', 3, 'z=9 was at index 3'],
-    ['crash S3 erase', 3, 'x=1 z=8 z=9 were at index 1–3'],
+    ['crash S3 lose=1', 3, ''],
     ['crash S3 tear', 3, 'torn record'],
     ['crash S3; restart S3', 3, ''],
   ])('after “%s”, with room for %i ghosts, reads “%s”', async (lines, room, words) => {
@@ -72,6 +71,49 @@ describe('what has changed', () => {
 })
 
 const written = `${repaired}; put A y=1 @S1; settle`
+
+/** The pieces that pass a test, such as `S3:2 x=2`, when the lines `step` follow the lines `earlier`. */
+async function piecesAfter(earlier: string, step: string, test: (piece: Piece) => boolean) {
+  const [was, is] = [await after(earlier), await after(`${earlier}; ${step}`)]
+  const view = logsView(is)
+  const columns = [1, 2, 3, 4, 5].map((i) => ({ type: 'entries', first: i, last: i }) as const)
+  return rowsOf(is, was, view, usualSpec, 3).flatMap((row) =>
+    piecesOf(row, columns, [], view, usualSpec)
+      .filter(test)
+      .map(({ first, text }) => `${row.id}:${first} ${text}`),
+  )
+}
+
+it.each([
+  ['crash S3 lose=1', ['S3:3 z=9']],
+  ['crash S3 erase', ['S3:1 x=1', 'S3:2 z=8', 'S3:3 z=9']],
+  [repaired, []],
+])('after “%s”, the ghosts %j stand in their own columns', async (step, ghosts) => {
+  expect(await piecesAfter('', step, ({ type }) => type === 'ghost')).toEqual(ghosts)
+})
+
+it.each([
+  [
+    'not an earlier commit that reaches a follower',
+    `${repaired}; put A y=1 @S1; settle`,
+    'put B y=2 @S1; settle',
+    ['S1:4 y=2', 'S2:4 y=2', 'S3:4 y=2'],
+  ],
+  [
+    'not the no-op before a command',
+    repaired,
+    'crash S1; restart S1; crash S2; restart S2; timeout S2; settle; put A y=2 @S2; settle',
+    ['S1:4 y=2', 'S2:4 y=2', 'S3:4 y=2'],
+  ],
+  [
+    'only what arrives in a catch-up',
+    `${repaired}; crash S3; put A y=1 @S1; settle; hb S1; settle`,
+    `restart S3; ${repaired}`,
+    ['S3:3 y=1'],
+  ],
+])('a step outlines %s', async (_, earlier, step, outlined) => {
+  expect(await piecesAfter(earlier, step, ({ isNew }) => isNew === true)).toEqual(outlined)
+})
 
 it.each([
   ['crash S3', undefined],

@@ -18,6 +18,8 @@ export interface LogChange {
   readonly firstNew: number
   /** The server has learned that the entries after the first index, up to the second, are committed. */
   readonly committed: readonly [number, number]
+  /** How far the cluster had committed before. An entry up to here that arrives is part of a catch-up. */
+  readonly settled: number
   readonly isSnapshotNew: boolean
   /** The earlier log, whose entries from `first` on were replaced or lost. */
   readonly gone: { readonly log: Log; readonly first: number } | null
@@ -26,6 +28,7 @@ export interface LogChange {
 const unchanged: LogChange = {
   firstNew: Infinity,
   committed: [0, 0],
+  settled: 0,
   isSnapshotNew: false,
   gone: null,
 }
@@ -43,6 +46,7 @@ export function logChange(before: World | null, after: World | null, id: ServerI
   return {
     firstNew: isBusy ? Infinity : first,
     committed: isBusy ? unchanged.committed : [was.commitIndex, is.commitIndex],
+    settled: before.committed.index,
     isSnapshotNew: is.snapshotIndex > was.snapshotIndex,
     gone: isGone ? { log: was.log, first } : null,
   }

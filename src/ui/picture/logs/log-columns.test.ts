@@ -46,6 +46,17 @@ it.each([
   ['no column more than it wants', 900, [50, 50, 50, 50, 50]],
 ])('the width goes to %s', (_, room, widths) => {
   const ranks = ['urgent', 'command', 'command', 'quiet', 'none'] as const
-  const wishes = ranks.map((rank): Wish => ({ rank, width: 50 }))
+  const wishes = ranks.map((rank): Wish => ({ rank, width: 50, whole: 50 }))
+  expect(shareWidth(wishes, room, 20)).toEqual(widths)
+})
+
+it.each([
+  [110, [20, 20, 50, 20]],
+  [140, [20, 20, 80, 20]],
+  [200, [20, 50, 80, 50]],
+  [260, [20, 80, 80, 80]],
+])('of %i pixels, the command that the step is about gets its text first', (room, widths) => {
+  const ranks = ['quiet', 'command', 'changed', 'command'] as const
+  const wishes = ranks.map((rank): Wish => ({ rank, width: 50, whole: 80 }))
   expect(shareWidth(wishes, room, 20)).toEqual(widths)
 })

@@ -45,26 +45,43 @@ export function placesFrom(span: Span, first: number, pinned: number | null): re
   return [...kept, 'gap', ...places.slice(kept.length + 1)]
 }
 
-/** The width in which a column shows all its texts, and how much that matters. */
+/** The width in which a column shows its texts, and how much that matters. */
 export interface Wish {
   readonly width: number
-  /** urgent: a conflict or a snapshot. quiet: no-ops, sessions and empty columns. none: it has no text. */
-  readonly rank: 'urgent' | 'command' | 'quiet' | 'none'
+  /** The width in which none of them is shortened. */
+  readonly whole: number
+  /**
+   * changed: a command that the step is about. urgent: a conflict or a snapshot. quiet: no-ops and sessions.
+   * none: it has no text.
+   */
+  readonly rank: 'changed' | 'urgent' | 'command' | 'quiet' | 'none'
 }
+
+/** The order in which wishes are fulfilled. */
+const turns = [
+  ['changed', 'width'],
+  ['urgent', 'width'],
+  ['changed', 'whole'],
+  ['command', 'width'],
+  ['urgent', 'whole'],
+  ['command', 'whole'],
+  ['quiet', 'width'],
+] as const
 
 /**
  * Shares `room` pixels among the columns. Each has room for a term. What is left fulfils wishes, by their rank and
  * the newest first. The other columns share the rest evenly.
  */
 export function shareWidth(wishes: readonly Wish[], room: number, narrow: number): number[] {
-  const granted = new Set<Wish>()
+  const granted = new Map<Wish, number>()
   let left = room - wishes.length * narrow
-  for (const rank of ['urgent', 'command', 'quiet'])
+  for (const [rank, size] of turns)
     for (const wish of wishes.filter((each) => each.rank === rank).toReversed()) {
-      if (wish.width - narrow > left) break
-      granted.add(wish)
-      left -= wish.width - narrow
+      const more = wish[size] - (granted.get(wish) ?? narrow)
+      if (more > left) break
+      granted.set(wish, wish[size])
+      left -= more
     }
   const even = narrow + Math.max(0, Math.floor(left / (wishes.length - granted.size)))
-  return wishes.map((wish) => (granted.has(wish) ? wish.width : Math.min(wish.width, even)))
+  return wishes.map((wish) => granted.get(wish) ?? Math.min(wish.width, even))
 }

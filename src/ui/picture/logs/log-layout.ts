@@ -81,7 +81,7 @@ export function logLayout(content: LogContent, font: number, room: number): LogL
     form,
     font,
     head: Math.ceil(heads[content.head] * font),
-    values: widthOf(content.valuesLength, 0.6 * Math.max(minFont, 0.95 * font)),
+    values: widthOf(content.valuesLength, valueLetter(font)),
     notes: widthOf(content.notesLength, 0.55 * small),
     wide: Math.ceil(Math.max(3.9 * font, (2.6 + 0.6 * content.termLength) * small + 8)) + gap,
     narrow: Math.ceil(Math.max(1.4 * font, term + 5)) + gap,
@@ -96,20 +96,25 @@ export function logLayout(content: LogContent, font: number, room: number): LogL
 export interface CellText {
   readonly text: string
   readonly isQuiet: boolean
-  readonly times: number
+  /** Small print after the text, such as ` ×9`. */
+  readonly tries?: string | undefined
 }
 
 /** The width of a column whose cell shows this text. */
-export function widthOfCell({ text, isQuiet, times }: CellText, layout: LogLayout): number {
+export function widthOfCell({ text, isQuiet, tries = '' }: CellText, layout: LogLayout): number {
   const { font, margin, wide } = layout
   const letter = isQuiet ? 0.54 * Math.max(minFont, 0.85 * font) : 0.63 * font
-  const count = times > 1 ? smallWidth(` ×${times}`, layout) : 0
-  return Math.max(wide, Math.ceil(lengthOf(text) * letter + count + margin))
+  return Math.max(wide, Math.ceil(lengthOf(text) * letter + smallWidth(tries, layout) + margin))
 }
 
 /** The width of small print, such as an index. */
 export function smallWidth(text: string, { font }: LogLayout): number {
   return Math.ceil(text.length * 0.56 * smallFont(font))
+}
+
+/** The width of one character of a value. */
+export function valueLetter(font: number): number {
+  return 0.6 * Math.max(minFont, 0.95 * font)
 }
 
 function smallFont(font: number): number {

@@ -1,4 +1,4 @@
-import { entryAt, lastIndex, logIndex, termAt } from '../../../core/raft/index'
+import { entryAt, lastIndex, logIndex, type Entry, type Log } from '../../../core/raft/index'
 import type { ServerSlot, World } from '../../../core/world/world'
 import type { PictureSpec } from '../../parts/picture-context'
 import { logChange, tearOf, type LogChange, type Tear } from './log-changes'
@@ -6,7 +6,15 @@ import type { Wish } from './log-columns'
 import { runsOf, type FoldedLog } from './log-folds'
 import { smallWidth, widthOfCell, type CellText, type LogLayout } from './log-layout'
 import { retriesIn } from './log-story'
-import { cellText, fitText, isQuiet, maxCommandLength, rangeText } from './log-texts'
+import {
+  cellText,
+  isSession,
+  fitText,
+  isQuiet,
+  maxCommandLength,
+  maxWholeLength,
+  rangeText,
+} from './log-texts'
 import { rowView, type LogsView, type RowView } from './log-view'
 import { entryText, isCommand, snapshotTexts } from './slide-texts'
 
@@ -15,6 +23,8 @@ export interface Row extends RowView, FoldedLog {
   readonly slot: ServerSlot
   readonly change: LogChange
   readonly tear: Tear | null
+  /** Its earlier log, if the entries that it has lost are drawn in their own columns. */
+  readonly lost: Log | null
   /** What stands after its last cell, or null. */
   readonly aside: Aside | null
 }
@@ -46,23 +56,26 @@ export function rowsOf(
     const folds = spec.before === undefined && world?.rules.executeOnce === true
     const runs = folds ? runsOf(log, breaks).filter(({ first, last }) => last > first) : []
     const torn = tear && { ghosts: [], lines: tear.words }
-    const aside = ghostsOf(change, spec, maxGhosts) ?? torn
-    return { ...row, log, slot, change, tear, runs, aside }
+    const { gone } = change
+    const hasOwnColumns =
+      gone !== null &&
+      gone.first > lastIndex(log) &&
+      lastIndex(gone.log) <= Math.max(view.end, gone.first + maxGhosts - 1)
+    const lost = hasOwnColumns ? gone.log : null
+    const aside = (hasOwnColumns ? null : ghostsOf(change, spec, maxGhosts)) ?? torn
+    return { ...row, log, slot, change, tear, runs, lost, aside }
   })
 }
 
 /** One ghost for each command that is gone. If there are too many, those of users are drawn. */
-function ghostsOf({ gone }: LogChange, { bareTerm }: PictureSpec, most: number): Aside | null {
+function ghostsOf({ gone }: LogChange, spec: PictureSpec, most: number): Aside | null {
   if (gone === null) return null
   const { log, first } = gone
   const all = runsOf(log, [], first).flatMap((run) => {
     const entry = entryAt(log, logIndex(run.first))
     if (entry === undefined) return []
-    const isBare = entry.type === 'noop' && entry.term <= bareTerm
-    const text = run.isMixed ? 'retries' : fitText(cellText(entry), maxCommandLength)
-    const times = run.last - run.first + 1
-    const quiet = run.isMixed || !isCommand(entry)
-    return { term: entry.term, text: isBare ? '' : text, isQuiet: quiet, times }
+    const text = run.isMixed ? { text: 'retries', isQuiet: true } : ghostText(entry, spec)
+    return { ...text, term: entry.term, times: run.last - run.first + 1 }
   })
   const chosen = all.toSorted((a, b) => Number(a.isQuiet) - Number(b.isQuiet)).slice(0, most)
   const ghosts = all.filter((ghost) => chosen.includes(ghost))
@@ -73,16 +86,31 @@ function ghostsOf({ gone }: LogChange, { bareTerm }: PictureSpec, most: number):
   return { ghosts, lines: [ghosts.length > 1 ? 'were at' : 'was at', indexes] }
 }
 
+function ghostText(entry: Entry, { bareTerm }: PictureSpec): CellText {
+  const isBare = entry.type === 'noop' && entry.term <= bareTerm
+  const text = isBare ? '' : fitText(cellText(entry), maxCommandLength)
+  return { text, isQuiet: !isCommand(entry) }
+}
+
+/** The indexes that the ghosts after the rows had, such as `4–12`. Empty if there are none. */
+export function ghostIndexes(rows: readonly Row[]): string {
+  const ends = rows.flatMap(({ change: { gone }, lost }) =>
+    gone === null || lost !== null ? [] : [gone.first, lastIndex(gone.log)],
+  )
+  return ends.length === 0 ? '' : rangeText(Math.min(...ends), Math.max(...ends))
+}
+
 /** The note in two lines, or in one where rows are too low for two. */
 export function noteLines({ lines }: Aside, { rowHeight }: LogLayout): readonly string[] {
   return rowHeight < 25 ? [lines.join(' ')] : lines
 }
 
-/** The width of the column after the entries, or 0 if no row has anything there. */
-export function asideWidth(rows: readonly Row[], layout: LogLayout): number {
+/** The width of the column after the entries, or 0 if no row has anything there. Only ghosts can do without a note. */
+export function asideWidth(rows: readonly Row[], layout: LogLayout, hasNotes: boolean): number {
   const widths = rows.map(({ aside }) => {
     if (aside === null) return 0
-    const note = Math.max(...noteLines(aside, layout).map((line) => smallWidth(line, layout)))
+    const lines = hasNotes || aside.ghosts.length === 0 ? noteLines(aside, layout) : []
+    const note = Math.max(0, ...lines.map((line) => smallWidth(line, layout)))
     return aside.ghosts.reduce((sum, ghost) => sum + widthOfCell(ghost, layout), note + layout.gap)
   })
   return Math.max(0, ...widths)
@@ -95,13 +123,17 @@ export type Column =
 
 /** What a row has in one or more columns. */
 export interface Piece extends CellText {
-  readonly type: 'entry' | 'snapshot' | 'empty' | 'gap' | 'more'
+  readonly type: 'entry' | 'ghost' | 'snapshot' | 'empty' | 'gap' | 'more'
   /** Its first column among those in view, and how many it covers. */
   readonly place: number
   readonly span: number
   /** Its indexes, also those out of view. For a gap and for `more`, the last index before it. */
   readonly first: number
   readonly last: number
+  /** What it says where there is room, if that is more. */
+  readonly whole?: CellText
+  /** Whether the current step is about it. */
+  readonly isNew?: boolean
   /** The index of an earlier attempt of the same command. */
   readonly retryOf?: number | undefined
 }
@@ -111,6 +143,7 @@ export function piecesOf(
   row: Row,
   columns: readonly Column[],
   slots: readonly ServerSlot[],
+  view: LogsView,
   spec: PictureSpec,
 ): readonly Piece[] {
   const indexes = columns.flatMap((column) => (column.type === 'entries' ? column.first : []))
@@ -119,7 +152,7 @@ export function piecesOf(
   const pieces: Piece[] = []
   columns.forEach((column, place) => {
     const before = pieces.at(-1)
-    const plain = { place, span: 1, text: '', isQuiet: true, times: 1 }
+    const plain = { place, span: 1, text: '', isQuiet: true }
     if (column.type !== 'entries') {
       const last = before?.last ?? 0
       pieces.push({ ...plain, type: column.type, first: last, last })
@@ -128,23 +161,50 @@ export function piecesOf(
     } else if (column.first <= row.snapshotIndex) {
       const text = snapshotTexts(row.slot, spec.parts)[0]
       pieces.push({ ...plain, type: 'snapshot', first: 1, last: row.snapshotIndex, text })
-    } else if (termAt(row.log, logIndex(column.first)) === null) {
-      pieces.push({ ...plain, ...column, type: 'empty' })
+    } else if (column.first > lastIndex(row.log)) {
+      const lost = row.lost && entryAt(row.lost, logIndex(column.first))
+      if (lost) pieces.push({ ...plain, ...column, ...ghostText(lost, spec), type: 'ghost' })
+      else pieces.push({ ...plain, ...column, type: 'empty' })
     } else {
       const run = row.runs.find(({ first, last }) => first <= column.first && column.first <= last)
       const { first, last } = run ?? column
       const retryOf = retries.get(first)
-      const text = entryText(slots, { ...row.slot, log: row.log }, first, spec.bareTerm)
-      const isAgain = retryOf !== undefined && run === undefined
-      const texts = {
-        text: run?.isMixed === true ? 'retries' : isAgain ? `${text} again` : text,
-        isQuiet: retryOf !== undefined || !isCommand(entryAt(row.log, logIndex(first))),
-        times: last - first + 1,
+      const textIn = (room: number, tries: string): CellText => {
+        const text = entryText(slots, { ...row.slot, log: row.log }, first, spec.bareTerm, room)
+        const isAgain = retryOf !== undefined && run === undefined
+        return {
+          text: run?.isMixed === true ? 'retries' : isAgain ? `${text} again` : text,
+          isQuiet: retryOf !== undefined || !isCommand(entryAt(row.log, logIndex(first))),
+          tries: last > first ? tries : '',
+        }
       }
-      pieces.push({ ...plain, ...texts, type: 'entry', first, last, retryOf })
+      const times = last - first + 1
+      const short = textIn(maxCommandLength, ` ×${times}`)
+      const whole = textIn(
+        maxWholeLength,
+        run?.isMixed === true ? ` ×${times}` : ` (${times} tries)`,
+      )
+      const piece: Piece = { ...plain, ...short, type: 'entry', first, last, retryOf, whole }
+      pieces.push({ ...piece, isNew: isOutlined(piece, row.change, view, spec) })
     }
   })
   return pieces
+}
+
+/**
+ * Whether the current step is about an entry. A lesson's steps are small, so all that has changed counts. A step of
+ * a story leaves out what happens in passing: a follower learns of an earlier commit, a client opens its session,
+ * or a no-op precedes the command.
+ */
+function isOutlined(piece: Piece, change: LogChange, view: LogsView, spec: PictureSpec): boolean {
+  const { first, last, text } = piece
+  const [knew, knows] = change.committed
+  const hasArrived = last >= change.firstNew
+  const isCommitted = spec.parts.has('commit') && last > knew && first <= knows
+  if (spec.before !== undefined) return hasArrived || isCommitted
+  if (last <= change.settled || change.gone !== null) return hasArrived
+  const isInPassing = isSession(text) || (isQuiet(text) && last < lastIndex(view.reference))
+  return (hasArrived || isCommitted) && !isInPassing
 }
 
 /** How wide each column would like to be. `conflict` is the first index at which logs differ. */
@@ -155,7 +215,10 @@ export function wishesOf(
   conflict: number | null,
 ): readonly Wish[] {
   return columns.map((column, at): Wish => {
-    if (column.type !== 'entries') return { width: smallWidth('+000', layout), rank: 'none' }
+    if (column.type !== 'entries') {
+      const width = smallWidth('+000', layout)
+      return { width, whole: width, rank: 'none' }
+    }
     const own = pieces.filter(
       ({ place, span, text }) => text !== '' && place <= at && at < place + span,
     )
@@ -163,12 +226,23 @@ export function wishesOf(
     const label = smallWidth(rangeText(column.first, column.last), layout) + layout.gap
     const isShared = own.length > 0 && own.every(({ span }) => span > 1)
     const width = Math.max(isShared ? layout.narrow : layout.wide, label, ...needs)
-    if (own.length === 0) return { width, rank: 'none' }
-    // A snapshot over several columns has room for its name anyway.
-    const isSnapshot = own.some(({ type, span }) => type === 'snapshot' && span < 3)
-    const isUrgent = column.first === conflict || isSnapshot
-    if (isUrgent || column.last > column.first) return { width, rank: 'urgent' }
-    const isBookkeeping = own.every(({ type, text }) => type === 'snapshot' || isQuiet(text))
-    return { width, rank: isBookkeeping ? 'quiet' : 'command' }
+    const wholes = own.map((piece) => widthOfCell(piece.whole ?? piece, layout) / piece.span)
+    const whole = Math.ceil(Math.max(width, ...wholes))
+    return {
+      width,
+      whole,
+      rank: rankOf(own, column.first === conflict || column.last > column.first),
+    }
   })
+}
+
+/** How much the texts of a column's pieces matter. */
+function rankOf(pieces: readonly Piece[], isUrgent: boolean): Wish['rank'] {
+  if (pieces.length === 0) return 'none'
+  const changed = pieces.filter(({ type, isNew }) => isNew === true || type === 'ghost')
+  if (changed.some(({ text }) => !isQuiet(text))) return 'changed'
+  // A snapshot over several columns has room for its name anyway.
+  if (isUrgent || pieces.some(({ type, span }) => type === 'snapshot' && span < 3)) return 'urgent'
+  const isBookkeeping = pieces.every(({ type, text }) => type === 'snapshot' || isQuiet(text))
+  return isBookkeeping && changed.length === 0 ? 'quiet' : 'command'
 }

@@ -14,8 +14,12 @@ import type { Server } from '../../../core/server/server'
 import { halvesOf, logOf, placedOf } from '../../../core/world/queries'
 import type { ServerSlot, World } from '../../../core/world/world'
 
-/** A longer command is shortened. */
+/** A longer command is shortened: to the first length where room is short, and else to the second. */
 export const maxCommandLength = 11
+export const maxWholeLength = 24
+
+/** The column of values has room for the words that say why there are none. */
+export const minValuesLength = 5
 
 /** The text of an entry's cell: `x=5`. A no-op has none. */
 export function commandText(entry: Entry): string {
@@ -35,8 +39,8 @@ export function cellText(entry: Entry): string {
   return commandText(entry) || noopText
 }
 
-export function isSession(entry: Entry): boolean {
-  return commandText(entry) === sessionText
+export function isSession(text: string): boolean {
+  return text === sessionText
 }
 
 /** Whether a cell's text is no command of a user, and so is drawn smaller. */
@@ -114,7 +118,7 @@ export function textLengths(
   const hasVoters = lists.some(isJoint) || new Set(lists.map(asText).filter(Boolean)).size > 1
   return {
     termLength: longest(newest.map(({ term }) => String(term))),
-    valuesLength: hasValues ? Math.min(valuesRoom, Math.max(4, longest(values))) : 0,
+    valuesLength: hasValues ? Math.min(valuesRoom, Math.max(minValuesLength, longest(values))) : 0,
     votersLength: hasVoters ? Math.max(7, longest(slots.flatMap(voterTexts))) : 0,
   }
 }

@@ -147,8 +147,8 @@ describe('the logs of the playground', () => {
     expect(textsOf('thead tr, tbody tr')).toMatchInlineSnapshot(`
       [
         "index 1 2 3–5 6 values",
-        "S1 term 1 x=1 term 1 n+1 ×4 x=1",
-        "S2 term 1 x=1 term 1 n+1 empty",
+        "S1 term 1 x=1 term 1 n+1 (4 tries) x=1",
+        "S2 term 1 x=1 term 1 n+1 not yet applied",
         "S3 term 1 x=1 x=1",
       ]
     `)
@@ -181,6 +181,12 @@ describe('the logs of the playground', () => {
       ]
     `)
     expect(attributesOf('td:has([data-mark=torn])', 'data-entry')).toEqual(['S2:2'])
+  })
+
+  it('write a long command and its value whole where there is room', async () => {
+    await openLogs(`${threeInStep}put A x=1234567890 @S1\nsettle`)
+    expect(textsOf('#log-S1-2')).toEqual(['term 1 x=1234567890'])
+    expect(textsOf('[data-values=S1]')).toEqual(['x=1234567890'])
   })
 
   it('follow the end of a long log until the user looks elsewhere', async () => {

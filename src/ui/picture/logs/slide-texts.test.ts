@@ -35,9 +35,9 @@ function change(configuration: Configuration): Entry {
 }
 
 it.each([
-  ['+S4 votes', [four]],
+  ['+S4 voter', [four]],
   ['+S4 learner', [learning]],
-  ['S4 votes', [learning, four]],
+  ['S4 voter', [learning, four]],
   ['S4 leaves', [four, three]],
   ['S4 leaves', [learning, three]],
   ['S3 leaves', [learning, { ...learning, voters: [s1, s2] }]],
@@ -50,7 +50,7 @@ it.each([
 it('a server that joins learns what its first entry changed from the others', () => {
   const joining = slotWith([change(four)], [])
   expect(entryText([joining], joining, 1, 0)).toBe('members')
-  expect(entryText([slotWith([change(four)])], joining, 1, 0)).toBe('+S4 votes')
+  expect(entryText([slotWith([change(four)])], joining, 1, 0)).toBe('+S4 voter')
 })
 
 it('names a no-op only after the bare terms', () => {

@@ -31,6 +31,7 @@ import {
   fitText,
   longest,
   maxCommandLength,
+  minValuesLength,
   rangeText,
   textLengths,
   voterTexts,
@@ -53,7 +54,7 @@ export function logContent(
     rows: view.servers.length,
     head,
     termLength: parts.has('terms') ? termLength : 0,
-    valuesLength: parts.has('values') ? Math.max(valuesLength, hasWrites ? 4 : 0) : 0,
+    valuesLength: parts.has('values') ? Math.max(valuesLength, hasWrites ? minValuesLength : 0) : 0,
     notesLength: notes.title === 'voters' ? voters : Math.max(12, longest(lines)),
     hasSerials: parts.has('sessions'),
     hasFoot: !view.isLocal || parts.has('copies'),
@@ -91,12 +92,13 @@ export function entryText(
   slot: ServerSlot & { readonly log?: Log },
   index: number,
   bareTerm: number,
+  room = maxCommandLength,
 ): string {
   const log = slot.log ?? logOf(slot)
   const entry = entryAt(log, logIndex(index))
   if (entry === undefined || (entry.type === 'noop' && entry.term <= bareTerm)) return ''
   if (entry.type !== 'configuration') {
-    const text = fitText(cellText(entry), maxCommandLength)
+    const text = fitText(cellText(entry), room)
     return mayFindKey(log, index) ? `${text} if new` : text
   }
   // A server that joins doesn't know the first members, but the others that have the entry do.
@@ -152,7 +154,7 @@ function changeText(before: Configuration | null, after: Configuration): string 
     if (after.learners.includes(id))
       return before.learners.includes(id) ? [] : `${sign}${id} learner`
     if (!after.voters.includes(id)) return `${id} leaves`
-    return before.voters.includes(id) ? [] : `${sign}${id} votes`
+    return before.voters.includes(id) ? [] : `${sign}${id} voter`
   })
   return changes.length === 1 ? changes.join('') : 'members'
 }

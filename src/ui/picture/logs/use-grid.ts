@@ -11,9 +11,17 @@ import {
   placesFrom,
   shareWidth,
   type Place,
+  type Wish,
 } from './log-columns'
 import { foldsOf } from './log-folds'
-import { fitLogs, leastHeight, widthBeside, type LogContent, type LogLayout } from './log-layout'
+import {
+  fitLogs,
+  leastHeight,
+  valueLetter,
+  widthBeside,
+  type LogContent,
+  type LogLayout,
+} from './log-layout'
 import {
   asideWidth,
   piecesOf,
@@ -24,6 +32,7 @@ import {
   type Row,
 } from './log-rows'
 import { firstConflict } from './log-story'
+import { textLengths } from './log-texts'
 import type { LogsView } from './log-view'
 import { logContent } from './slide-texts'
 import { useColumnScroll, type ColumnScroll } from './use-column-scroll'
@@ -36,6 +45,8 @@ export interface Grid {
   readonly width: number
   readonly widths: readonly number[]
   readonly aside: number
+  /** Whether there is room for the note beside a ghost. */
+  readonly hasNotes: boolean
   readonly minHeight: number
   readonly scroll: ColumnScroll
   readonly columns: readonly Column[]
@@ -79,16 +90,18 @@ export function useGrid(
   const spec = usePicture()
   const measured = size === null || size.width === 0 ? firstSize : size
   const plan = planGrid({ world, before, view, spec, head }, measured)
-  const { layout, content, span, aside, conflict, columnOf, indexOf } = plan
+  const { span, aside, hasNotes, conflict, columnOf, indexOf } = plan
   const { start, end } = span
 
   const pinned = conflict === null ? null : columnOf(conflict)
   const followed = followedColumn(span, pinned, columnOf(lastIndex(view.reference)))
-  const step = layout.narrow
+  const step = plan.layout.narrow
   const scroll = useColumnScroll(scroller, { min: start, max: lastPage(span), followed, step })
   const places = placesFrom(span, scroll.first, scroll.isFollowing ? pinned : null)
   const { columns, rows, wishesIn } = plan.drawnIn(places)
-  const widths = shareWidth(wishesIn(layout), plan.forColumns, layout.narrow)
+  const widths = shareWidth(wishesIn(plan.layout), plan.forColumns, step)
+  const spare = widths.reduce((left, width) => left - width, plan.forColumns)
+  const { layout, content } = widenValues(plan, world, spare)
   const natural = widths.reduce((sum, width) => sum + width, widthBeside(layout) + aside)
   const width = view.isLocal || layout.values === 0 ? natural : Math.max(natural, plan.fullWidth)
 
@@ -103,9 +116,23 @@ export function useGrid(
     lastSeen: indexOf(scroll.first + span.seen) - 1,
     end: indexOf(end + 1) - 1,
   }
-  const sizes = { layout, content, width, widths, aside, minHeight: leastHeight(content) }
+  const sizes = { layout, content, width, widths, aside, hasNotes, minHeight: leastHeight(content) }
   const grid = { ...sizes, ...seen, scroll, columns, rows, conflict, isInView, show, centre }
   return { box, scroller, grid }
+}
+
+/** Gives the values the pixels that the entries leave, if they need them. */
+function widenValues(
+  { layout, content }: Pick<Grid, 'layout' | 'content'>,
+  world: World | null,
+  spare: number,
+): Pick<Grid, 'layout' | 'content'> {
+  const letter = valueLetter(layout.font)
+  const room = content.valuesLength + Math.floor(spare / letter)
+  if (layout.values === 0 || room <= content.valuesLength) return { layout, content }
+  const valuesLength = Math.max(content.valuesLength, textLengths(world, room).valuesLength)
+  const values = layout.values + Math.ceil((valuesLength - content.valuesLength) * letter)
+  return { layout: { ...layout, values }, content: { ...content, valuesLength } }
 }
 
 interface Pictured {
@@ -127,7 +154,7 @@ function planGrid({ world, before, view, spec, head }: Pictured, box: Size) {
 
   const { columnOf, indexOf } = foldsOf(logs)
   const start = columnOf(view.start)
-  const lastEntry = Math.max(view.end, ...logs.map(({ log }) => lastIndex(log)))
+  const lastEntry = Math.max(view.end, ...logs.map(({ log, lost }) => lastIndex(lost ?? log)))
   // Ghosts take the place of the empty columns.
   const least = logs.some(({ aside }) => aside !== null) ? 1 : minColumns
   const end = Math.max(columnOf(lastEntry), start + least - 1)
@@ -137,7 +164,7 @@ function planGrid({ world, before, view, spec, head }: Pictured, box: Size) {
       if (typeof place !== 'number') return { type: place }
       return { type: 'entries', first: indexOf(place), last: indexOf(place + 1) - 1 }
     })
-    const rows = logs.map((row) => ({ ...row, pieces: piecesOf(row, columns, slots, spec) }))
+    const rows = logs.map((row) => ({ ...row, pieces: piecesOf(row, columns, slots, view, spec) }))
     const pieces = rows.flatMap((row) => row.pieces)
     const wishesIn = (layout: LogLayout) => wishesOf(columns, pieces, layout, conflict)
     return { columns, rows, wishesIn }
@@ -145,16 +172,24 @@ function planGrid({ world, before, view, spec, head }: Pictured, box: Size) {
 
   const whole =
     count > maxWhole ? null : drawnIn(placesFrom({ start, end, seen: count }, start, null))
-  const wholeWidth = (each: LogLayout) =>
-    whole?.wishesIn(each).reduce((sum, { width }) => sum + width, asideWidth(logs, each)) ??
-    Infinity
+  const sum = (layout: LogLayout, widthOf: (wish: Wish) => number) =>
+    whole?.wishesIn(layout).reduce((total, wish) => total + widthOf(wish), 0) ?? Infinity
+  // No-ops, sessions and the ghosts' note give way before the font does. But a lesson may speak of any entry.
+  const neededWidth = (each: LogLayout) =>
+    Math.max(
+      sum(each, ({ rank, width }) => (rank === 'quiet' ? each.narrow : width)) +
+        asideWidth(logs, each, false),
+      spec.before === undefined ? 0 : sum(each, ({ width }) => width),
+    )
   const room = { width: fullWidth, height: box.height }
-  const layout = fitLogs(content, room, wholeWidth, isSlide ? 'readable' : 'steady')
-  const aside = asideWidth(logs, layout)
+  const layout = fitLogs(content, room, neededWidth, isSlide ? 'readable' : 'steady')
+  const forNotes = fullWidth - widthBeside(layout) - sum(layout, (wish) => wish.whole)
+  const hasNotes = asideWidth(logs, layout, true) <= forNotes
+  const aside = asideWidth(logs, layout, hasNotes)
   const forColumns = fullWidth - widthBeside(layout) - aside
   // A slide has no strip to scroll with, so it gives up commands to show every entry.
   const isAllSeen = isSlide && count * layout.narrow <= forColumns && count <= maxWhole
   const span = { start, end, seen: isAllSeen ? count : columnsSeen(forColumns, layout) }
-  const sizes = { layout, content, span, aside, fullWidth, forColumns }
+  const sizes = { layout, content, span, aside, hasNotes, fullWidth, forColumns }
   return { ...sizes, conflict, columnOf, indexOf, drawnIn }
 }

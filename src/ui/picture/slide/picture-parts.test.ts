@@ -94,7 +94,7 @@ describe('the logs', () => {
     const { cells } = await pictureOf(
       `${led}; demote S4; settle; promote S4; settle; remove S2; settle`,
     )
-    expect(cells('S1')).toEqual(['x=1', '+S4 learner', 'S4 votes', 'S2 leaves'])
+    expect(cells('S1')).toEqual(['x=1', '+S4 learner', 'S4 voter', 'S2 leaves'])
     expect(cells('S4')).toEqual(cells('S1'))
   })
 
