@@ -204,7 +204,7 @@ function snapshotProps({ row, grid, spec }: LogRowProps, width: number): Partial
 }
 
 /** How much wider the second line of a snapshot is than small print. */
-const boldScale = 1.15
+const boldScale = 1.2
 
 /** The longest text of a piece that fits, or else only its term. */
 function textProps(

@@ -183,6 +183,12 @@ describe('the logs of the playground', () => {
     expect(attributesOf('td:has([data-mark=torn])', 'data-entry')).toEqual(['S2:2'])
   })
 
+  it('say which entries a log still has below its snapshot', async () => {
+    const kept = threeInStep.replace('ready', 'opt trailingEntries=1\nready')
+    await openLogs(`${kept}put A x=2 @S1\nsettle\nsnapshot S1`)
+    expect(textsOf('#log-S1-2')).toEqual(['snapshot 1–2 keeps 2'])
+  })
+
   it('write a long command and its value whole where there is room', async () => {
     await openLogs(`${threeInStep}put A x=1234567890 @S1\nsettle`)
     expect(textsOf('#log-S1-2')).toEqual(['term 1 x=1234567890'])
