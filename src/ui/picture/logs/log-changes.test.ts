@@ -102,7 +102,7 @@ it.each([
   [
     'not the no-op before a command',
     repaired,
-    'crash S1; restart S1; crash S2; restart S2; timeout S2; settle; put A y=2 @S2; settle',
+    'opt noop=true; crash S1; restart S1; crash S2; restart S2; timeout S2; settle; put A y=2 @S2; settle',
     ['S1:4 y=2', 'S2:4 y=2', 'S3:4 y=2'],
   ],
   [

@@ -34,6 +34,10 @@ const entries = (server: string) =>
   rowsOf(`td[data-entry][data-server=${server}]`, 'aria-label', 'data-state')
 const readout = '[data-testid=log-readout]'
 
+function setWidth(value: number): void {
+  Object.defineProperty(HTMLElement.prototype, 'clientWidth', { value })
+}
+
 async function openLogs(scenario: string, only: ReactNode = createElement(LogGrid)) {
   const app = await openApp('#/sandbox', { scenario, only })
   await one('td[data-entry]')
@@ -171,6 +175,24 @@ describe('the logs of the playground', () => {
     expect(ghosts()).toEqual([])
   })
 
+  it('keep their size at a replacement, where the ghost’s note gives way', async () => {
+    const usual = document.createElement('div').clientWidth
+    onTestFinished(() => setWidth(usual))
+    setWidth(540)
+    const { cluster, debugStore } = await openLogs(`${diverged}hb S1\nsettle`)
+    const font = () => all('[aria-label=Logs]')[0]?.getAttribute('style')?.split(';')[0]
+    const step = storyOf(shownBranch(debugStore.getState()).timeline).find(
+      ({ kind }) => kind === 'replacement',
+    )
+    await cluster.goTo((step?.from ?? 0) - 1)
+    await becomes(() => textsOf('#log-S3-2'), ['term 2 z=9'])
+    const before = font()
+    await cluster.goTo(step?.event ?? 0)
+    await becomes(() => textsOf('[data-aside=S3] [data-mark=gone]'), ['term 2 z=9'])
+    expect(font()).toBe(before)
+    expect(textsOf('thead tr')[0]).toContain('was 2')
+  })
+
   it('draw a snapshot over the entries that it covers, and a torn record', async () => {
     await openLogs(`${threeInStep}put A x=2 @S1\nsettle\nsnapshot S1\ncrash S2 tear`)
     expect(textsOf('tbody tr')).toMatchInlineSnapshot(`
@@ -184,9 +206,9 @@ describe('the logs of the playground', () => {
   })
 
   it('say which entries a log still has below its snapshot', async () => {
-    const kept = threeInStep.replace('ready', 'opt trailingEntries=1\nready')
+    const kept = threeInStep.replace('ready', 'opt tail=1\nready')
     await openLogs(`${kept}put A x=2 @S1\nsettle\nsnapshot S1`)
-    expect(textsOf('#log-S1-2')).toEqual(['snapshot 1–2 keeps 2'])
+    expect(textsOf('#log-S1-2')).toEqual(['snapshot 1–2 log still has 2'])
   })
 
   it('write a long command and its value whole where there is room', async () => {
@@ -249,8 +271,6 @@ describe('the index axis', () => {
   })
 
   it('writes only every fifth index above narrow columns, and keeps all for screen readers', async () => {
-    const setWidth = (value: number) =>
-      void Object.defineProperty(HTMLElement.prototype, 'clientWidth', { value })
     const usual = document.createElement('div').clientWidth
     onTestFinished(() => setWidth(usual))
     setWidth(390)

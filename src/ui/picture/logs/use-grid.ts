@@ -74,6 +74,11 @@ interface MeasuredGrid {
 const minColumns = 4
 /** More columns than this never show all their commands. */
 const maxWhole = 24
+/** The columns that shrink to their term before the font gets smaller. A lesson may speak of any entry. */
+const givesWay = {
+  story: { always: ['quiet'], forGhosts: ['quiet', 'command'] },
+  lesson: { always: [], forGhosts: ['quiet'] },
+} as const
 /** The size before the first layout, and the space beside the table. */
 const firstSize = { width: 360, height: 220 }
 const sideMargins = 16
@@ -174,12 +179,13 @@ function planGrid({ world, before, view, spec, head }: Pictured, box: Size) {
     count > maxWhole ? null : drawnIn(placesFrom({ start, end, seen: count }, start, null))
   const sum = (layout: LogLayout, widthOf: (wish: Wish) => number) =>
     whole?.wishesIn(layout).reduce((total, wish) => total + widthOf(wish), 0) ?? Infinity
-  // No-ops, sessions and the ghosts' note give way before the font does. But a lesson may speak of any entry.
+  const widthWithout = (layout: LogLayout, shrunk: readonly Wish['rank'][]) =>
+    sum(layout, ({ rank, width }) => (shrunk.includes(rank) ? layout.narrow : width))
+  const { always, forGhosts } = spec.before === undefined ? givesWay.story : givesWay.lesson
   const neededWidth = (each: LogLayout) =>
     Math.max(
-      sum(each, ({ rank, width }) => (rank === 'quiet' ? each.narrow : width)) +
-        asideWidth(logs, each, false),
-      spec.before === undefined ? 0 : sum(each, ({ width }) => width),
+      widthWithout(each, always),
+      widthWithout(each, forGhosts) + asideWidth(logs, each, false),
     )
   const room = { width: fullWidth, height: box.height }
   const layout = fitLogs(content, room, neededWidth, isSlide ? 'readable' : 'steady')
