@@ -6,20 +6,22 @@ import { speak } from '../../../playground/store/spoken-store'
 import { logOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import { Sentence } from './Sentence'
-import { lazy } from '../../parts/Region'
+import { Region, lazy } from '../../parts/Region'
 import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import type { SlideContent } from '../../picture/slide/Slide'
 import { viewOf } from '../../picture/slide/SlidePicture'
 import { specOf } from '../../picture/slide/picture-spec'
-import { Board } from './Board'
 import { Interlude } from './Interlude'
 import styles from './Lesson.module.css'
 import { GoalStatus, usePuzzle, type PuzzleState } from './Puzzle'
 import { Question } from './Question'
 import type { LessonPlayer } from './lesson-player'
 import { usePlayerState } from './use-player'
+
+// Most lessons have no puzzle.
+const Board = lazy(async () => ({ default: (await import('./Board')).Board }))
 
 const SlideFate = lazy(async () => ({
   default: (await import('../../playground/fate/SlideFate')).SlideFate,
@@ -65,7 +67,9 @@ export function useLessonSlide(player: LessonPlayer, onEnter?: () => void): Less
     text: words,
     task:
       puzzle !== null ? (
-        <Board lesson={lesson} puzzle={puzzle} />
+        <Region name="The puzzle">
+          <Board lesson={lesson} puzzle={puzzle} />
+        </Region>
       ) : (
         question && <Question key={index} player={player} question={question} />
       ),

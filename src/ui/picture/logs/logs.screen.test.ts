@@ -179,7 +179,8 @@ describe('the logs of the playground', () => {
     const usual = document.createElement('div').clientWidth
     onTestFinished(() => setWidth(usual))
     setWidth(540)
-    const { cluster, debugStore } = await openLogs(`${diverged}hb S1\nsettle`)
+    const plain = diverged.replace(' snapshot=1', '')
+    const { cluster, debugStore } = await openLogs(`${plain}hb S1\nsettle`)
     const font = () => all('[aria-label=Logs]')[0]?.getAttribute('style')?.split(';')[0]
     const step = storyOf(shownBranch(debugStore.getState()).timeline).find(
       ({ kind }) => kind === 'replacement',
