@@ -19,7 +19,7 @@ const story: Story = { leader: 'S1', term: 3, crashed: 'S3', rival: 'S2' }
 
 describe('the words of the first run', () => {
   it('sees the leader of the highest term', () => {
-    expect(glanceAt(world)).toEqual({ leader: 'S1', term: 3, isVoting: true })
+    expect(glanceAt(world)).toEqual({ leader: 'S1', term: 3, isVoting: true, isWritten: true })
     expect(glanceAt(null)).toBeNull()
   })
 

@@ -26,6 +26,7 @@ export function glanceAt(world: World | null): Glance | null {
     leader,
     term: leader === null ? 0 : (world.servers[leader]?.server?.raft.currentTerm ?? 0),
     isVoting: hasCandidate && splitVoteIn(world) === null,
+    isWritten: fateOf('first', leader, world) === 'committed',
   }
 }
 

@@ -23,7 +23,10 @@ function start() {
     }),
   ).start()
   const see = (seen: Partial<Glance>) =>
-    actor.send({ type: 'world', seen: { leader: null, term: 0, isVoting: false, ...seen } })
+    actor.send({
+      type: 'world',
+      seen: { leader: null, term: 0, isVoting: false, isWritten: false, ...seen },
+    })
   const state = () => actor.getSnapshot().value
   return { actor, did, see, state }
 }
@@ -42,7 +45,17 @@ describe('the first minute', () => {
     see({ isVoting: true })
     see({ isVoting: true })
     see({ leader: 'S1', term: 2 })
-    expect([state(), did]).toEqual(['settled', ['crash S3', 'slow down', 'run on', 'write to S1']])
+    expect([state(), did]).toEqual(['writing', ['crash S3', 'slow down', 'run on', 'write to S1']])
+  })
+
+  it('cuts no leader off before the first write is committed, and sends that to a later leader too', () => {
+    const { actor, did, see, state } = afterCrash()
+    see({ leader: 'S1', term: 2 })
+    actor.send({ type: 'split' })
+    see({ leader: 'S2', term: 3 })
+    expect([state(), did]).toEqual(['writing', ['crash S3', 'write to S1', 'write to S2']])
+    see({ leader: 'S2', term: 3, isWritten: true })
+    expect(state()).toBe('settled')
   })
 
   it('waits for the next timer at the usual speed after a split vote', () => {
@@ -55,6 +68,7 @@ describe('the first minute', () => {
   it('goes on with two leaders, until the network is healed', () => {
     const { actor, did, see, state } = afterCrash()
     see({ leader: 'S2', term: 2 })
+    see({ leader: 'S2', term: 2, isWritten: true })
     did.length = 0
     // S2 has crashed as well, and S1 was elected.
     see({ leader: 'S1', term: 3 })

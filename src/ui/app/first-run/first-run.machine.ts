@@ -7,6 +7,8 @@ export interface Glance {
   readonly term: number
   /** Whether a candidate can still win. */
   readonly isVoting: boolean
+  /** Whether the leader has committed the first write. */
+  readonly isWritten: boolean
 }
 
 export type FirstRunEvent =
@@ -57,6 +59,7 @@ export const firstRunMachine = setup({
     hasLeader: (_, seen: Glance) => seen.leader !== null,
     hasNewLeader: ({ context }, seen: Glance) => seen.leader !== null && seen.term > context.term,
     isVoting: (_, seen: Glance) => seen.isVoting,
+    isWritten: (_, seen: Glance) => seen.isWritten,
   },
 }).createMachine({
   id: 'firstRun',
@@ -98,7 +101,7 @@ export const firstRunMachine = setup({
     draining: {
       on: {
         world: [
-          { guard: hasNewLeader, target: 'settled', actions: [noteLeader, 'writeFirst'] },
+          { guard: hasNewLeader, target: 'writing', actions: [noteLeader, 'writeFirst'] },
           { guard: isVoting, target: 'voting' },
         ],
       },
@@ -108,10 +111,19 @@ export const firstRunMachine = setup({
       exit: 'runOn',
       on: {
         world: [
-          { guard: hasNewLeader, target: 'settled', actions: [noteLeader, 'writeFirst'] },
+          { guard: hasNewLeader, target: 'writing', actions: [noteLeader, 'writeFirst'] },
           { guard: isVoting },
           // The votes are split. The wait for the next timer would be too long at this speed.
           { target: 'draining' },
+        ],
+      },
+    },
+    /** The next part is offered only after the commit, or the partition would leave this write waiting. */
+    writing: {
+      on: {
+        world: [
+          { guard: { type: 'isWritten', params: seenIn }, target: 'settled', actions: noteLeader },
+          { guard: hasNewLeader, actions: [noteLeader, 'writeFirst'] },
         ],
       },
     },

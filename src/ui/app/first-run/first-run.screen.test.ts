@@ -100,6 +100,7 @@ const parts: readonly ((app: OpenedApp) => Promise<void>)[] = [
     await runUntil(app, () => leadersOf(app).length === 1)
     const [leader] = leadersOf(app)
     await sees(`${leader} wins term`)
+    expect(stepRow()).toBe('')
     await runUntilSaid(app, 'A majority has stored x=1, so it is committed')
     expect([stepRow(), speedOf(app)]).toEqual([`Cut ${leader} off`, 0.05])
   },
