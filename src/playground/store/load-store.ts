@@ -3,6 +3,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { Request } from '../../core/world/request'
 import type { RequestResult } from '../../runtime/cluster/cluster'
 import { isAtPause, type Debugger } from '../debug/debugger'
+import { loadPut } from '../debug/plot/load-put'
 
 export interface LoadCounts {
   readonly asked: number
@@ -42,7 +43,6 @@ export function loadOf(cluster: Debugger): Load {
 const idle: LoadState = { rate: 0, counts: { asked: 0, done: 0, unknown: 0, refused: 0 } }
 /** The most writes that wait for an answer at the same time. */
 const maxWaiting = 32
-const keys = 20
 
 interface Sender {
   readonly cluster: Debugger
@@ -139,9 +139,8 @@ function put(sender: Sender): void {
   )
 }
 
-/** The nth write. The keys repeat. */
 function putOf(n: number): Request {
-  return { type: 'put', key: `k${n % keys}`, value: `${n}`, server: null, mode: null, as: null }
+  return { ...loadPut(n), server: null, mode: null, as: null }
 }
 
 function countOf({ type }: RequestResult): keyof LoadCounts {

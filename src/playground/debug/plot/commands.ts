@@ -12,7 +12,6 @@ import {
   type Position,
   type RaftNode,
   type ReadMode,
-  type ServerId,
 } from '../../../core/raft/index'
 import {
   addressOf,
@@ -26,6 +25,7 @@ import type { Applied } from '../../../core/world/applied'
 import { leaderOf, logOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import type { Counts, EpisodeOf, Obstacle, Reach } from './episode'
+import { placeInLoad } from './load-put'
 import {
   advance,
   amend,
@@ -45,7 +45,9 @@ const load = { commands: 8, gapMs: 1200 }
 /** The most commands that are followed at a time. Older ones are only counted when they end. */
 const maxOpenCommands = 16
 
-type Sent = Pick<OpenCommand, 'id' | 'operation' | 'server'>
+type Sent = Pick<OpenCommand, 'id' | 'operation' | 'server' | 'asked'>
+type Named = Pick<OpenCommand, 'id' | 'operation'>
+type Execution = Extract<ServerDecision, { readonly type: 'applied' }>
 
 /** The commands that a client sends in a step, and those that end in it. */
 export function afterClientStep(before: Plot, record: ClientStepReport, applied: Applied): Plot {
@@ -55,17 +57,42 @@ export function afterClientStep(before: Plot, record: ClientStepReport, applied:
   if (inputs.some(({ type }) => type === 'submit')) {
     const given = inputs.flatMap((input) => (input.type === 'submit' ? [input.operation] : []))
     const latest = world.clients[client]?.pending.slice(-given.length) ?? []
-    for (const { serial, operation, pinned } of latest)
-      if (given.includes(operation))
-        plot = send(plot, world, { id: `${client} ${serial}`, operation, server: pinned })
+    for (const { serial, operation, pinned: server, lastAsked } of latest) {
+      const sent = { id: `${client} ${serial}`, operation, server, asked: server ?? lastAsked }
+      if (given.includes(operation)) plot = send(plot, world, sent)
+    }
   }
+  if (plot.commands.length > 0) plot = followAttempts(plot, world, client)
   const counts: Counts[] = []
   for (const { serial, operation, result } of settled) {
     const command = find(plot, client, serial)
     if (command === undefined) counts.push(countOf(operation, result))
     else plot = end(plot, world.count, command, result)
   }
-  return counts.length === 0 ? plot : tally(plot, world.count, total(counts))
+  return tally(plot, world.count, total(counts))
+}
+
+/** Follows a client from server to server, until one of them takes its command. */
+function followAttempts(before: Plot, world: World, client: ClientStepReport['client']): Plot {
+  let plot = before
+  for (const { serial, lastAsked: asked } of world.clients[client]?.pending ?? []) {
+    const command = find(plot, client, serial)
+    if (command?.server !== null || asked === null || asked === command.asked) continue
+    const next = { ...command, asked }
+    const obstacle = obstacleFor(world, next)
+    // Without a leader, it is no news which server the client tries.
+    if (obstacle !== 'noLeader') plot = progress(plot, world.count, { ...next, obstacle })
+  }
+  return plot
+}
+
+/** Counts a write that is not told by itself, when the first server executes it. */
+export function countWrite(before: Plot, event: number, execution: Execution): Plot {
+  const { kind, index, client, serial, isRetry } = execution
+  if (kind !== 'write' || index <= before.lastExecuted) return before
+  const plot = { ...before, lastExecuted: index }
+  const isCounted = plot.isCounting && !isRetry && find(plot, client, serial) === undefined
+  return isCounted ? tally(plot, event, { writes: 1 }) : plot
 }
 
 /** A command that the user hands to a server, without a client. */
@@ -76,7 +103,7 @@ export function afterRequest(plot: Plot, world: World, request: ClientRequest | 
       ? { type: 'get', key: request.key }
       : sentIn(request.command)?.operation
   if (operation === undefined || find(plot, from, serial) !== undefined) return plot
-  return send(plot, world, { id: `${from} ${serial}`, operation, server })
+  return send(plot, world, { id: `${from} ${serial}`, operation, server, asked: server })
 }
 
 /** A command without a client ends when the server replies. */
@@ -171,15 +198,12 @@ export function afterCommitLearned(plot: Plot, world: World, raft: RaftNode, fro
 }
 
 /** The command in an entry, with its client and serial number as an id. */
-export function commandAt(
-  { log }: Pick<RaftNode, 'log'>,
-  index: LogIndex,
-): Omit<Sent, 'server'> | undefined {
+export function commandAt({ log }: Pick<RaftNode, 'log'>, index: LogIndex): Named | undefined {
   const entry = entryAt(log, index)
   return entry?.type === 'command' ? sentIn(entry.command) : undefined
 }
 
-function sentIn(text: string): Omit<Sent, 'server'> | undefined {
+function sentIn(text: string): Named | undefined {
   const command = decodeCommand(text)
   if (command?.type !== 'operation') return undefined
   return { id: `${addressOf(command.client)} ${command.serial}`, operation: command.operation }
@@ -190,6 +214,8 @@ function send(before: Plot, world: World, sent: Sent): Plot {
   const { count: event, at, perMille } = world
   const last = before.streak
   const isPinned = sent.server !== null
+  // The sandbox's load stays one, whatever pauses and changes of speed do to its gaps.
+  if (before.isCounting && !isPinned && placeInLoad(sent.operation) >= load.commands) return before
   const gapMs = (at - last.at) / (perMille === 0 ? 1000 : perMille)
   const isSoon = last.count > 0 && gapMs <= load.gapMs
   const isUnderLoad = isSoon && last.count >= load.commands && !last.isPinned
@@ -218,8 +244,9 @@ function tell(plot: Plot, world: World, sent: Sent): Plot {
     from: event,
     entry: null,
     copies: null,
-    obstacle: obstacleFor(world, sent.server),
+    obstacle: obstacleFor(world, sent),
     committedAt: null,
+    reply: null,
     isRepeat: false,
     isReplaced: false,
     isQuorumWeak: false,
@@ -229,7 +256,8 @@ function tell(plot: Plot, world: World, sent: Sent): Plot {
   }
   const commands = [...plot.commands.slice(1 - maxOpenCommands), command]
   const facts = { type: 'command', command, isOutcome: false, waiting: null } as const
-  return advance({ ...plot, commands }, { ...facts, key, from: event, event }, event)
+  const isCounting = plot.isCounting || plot.commands.length >= maxOpenCommands
+  return advance({ ...plot, commands, isCounting }, { ...facts, key, from: event, event }, event)
 }
 
 /** Replaces the episodes of the streak's first commands by a sum. */
@@ -240,15 +268,16 @@ function beginLoad(plot: Plot): Plot {
     ...plot,
     episodes: joinSums(plot.episodes.filter((each) => !own.includes(each))),
     commands: plot.commands.filter((each) => each.from < from),
+    isCounting: true,
   }
   const counts = total(own.map(countsOf))
   if (rest.episodes.at(-1)?.type === 'sum') return tally(rest, event, counts)
   return advance(rest, { type: 'sum', key: `load ${from}`, from, event, counts }, event)
 }
 
-function obstacleFor(world: World, server: ServerId | null): Obstacle | null {
-  const asked = server ?? leaderOf(world)
-  if (asked === null) return 'noLeader'
+function obstacleFor(world: World, { server, asked }: Sent): Obstacle | null {
+  if (server === null && leaderOf(world) === null) return 'noLeader'
+  if (asked === null) return null
   const slot = world.servers[asked]
   if (slot?.status !== 'up') return slot?.status === 'frozen' ? 'frozen' : 'down'
   const isLeader = slot.server?.raft.role.type === 'leader'
@@ -271,7 +300,7 @@ function afterCommit(
   plot: Plot,
   world: World,
   raft: RaftNode,
-  { client, serial, index, isRetry }: Extract<ServerDecision, { readonly type: 'applied' }>,
+  { client, serial, index, isRetry, reply }: Execution,
 ): Plot {
   const open = find(plot, client, serial)
   if (open?.committedAt !== null || open.entry === null) return plot
@@ -286,6 +315,7 @@ function afterCommit(
     copies: committedCopiesOf(world, raft, entry),
     obstacle: null,
     committedAt: world.count,
+    reply,
     isRepeat: isRetry,
     isInherited: entry.term < raft.currentTerm && raft.rules.commitOnlyOwnTerm,
   }
@@ -399,5 +429,5 @@ function countOfReply(
       each.client === to &&
       each.serial === serial,
   )
-  return outcome.mode !== 'log' || isLoggedRead ? { reads: 1 } : { writes: 1 }
+  return outcome.mode !== 'log' || isLoggedRead ? { reads: 1 } : {}
 }

@@ -31,36 +31,38 @@ export function followElections(
   decision: ServerDecision,
 ): Plot {
   const { id } = raft
+  const { count: event } = world
   switch (decision.type) {
     case 'becamePreCandidate':
     case 'becameCandidate':
       return afterCandidacy(plot, world, raft, decision)
     case 'timeoutNowTaken': {
       if (!reachOf(world, id, electionRules(raft.rules)).isQuorum) return plot
-      const election = openElection(plot) ?? newElection(plot, world.count, decision.term + 1)
-      const handOver = { from: decision.from, to: id, term: decision.term + 1 }
-      return advance(plot, { ...election, handOver }, world.count)
+      const term = decision.term + 1
+      const next = closeSplitVote(plot, term)
+      const election = openElection(next) ?? newElection(next, event, term)
+      return advance(next, { ...election, handOver: { from: decision.from, to: id, term } }, event)
     }
     case 'voteGranted':
     case 'voteRefused': {
       const { to: server, term, isPreVote } = decision
       const ballot = decision.type === 'voteGranted' ? granted : decision.because
-      return withBallot(plot, { server, term, isPreVote }, id, ballot)
+      return withBallot(plot, event, { server, term, isPreVote }, id, ballot)
     }
     case 'voteRequestIgnored': {
       const { from: server, term, leaderId } = decision
       const asked = { server, term, isPreVote: false }
-      return withBallot(plot, asked, id, { type: 'leaderHeard', leaderId })
+      return withBallot(plot, event, asked, id, { type: 'leaderHeard', leaderId })
     }
     case 'voteCounted': {
       const { from, term, isPreVote } = decision
       if (!decision.granted) return plot
-      return withBallot(plot, { server: id, term, isPreVote }, from, counted)
+      return withBallot(plot, event, { server: id, term, isPreVote }, from, counted)
     }
     case 'becameLeader':
       return afterWin(plot, world, raft, decision)
     case 'becameFollower':
-      if (decision.wasRole === 'leader') return afterStepDown(plot, world.count, id, decision)
+      if (decision.wasRole === 'leader') return afterStepDown(plot, event, id, decision)
       return decision.wasRole === 'follower' ? plot : closeNeedlessElection(plot, world)
     default:
       return plot
@@ -68,15 +70,15 @@ export function followElections(
 }
 
 /** Notes a request for a vote, or a vote, that will not arrive. */
-export function afterLoss(plot: Plot, message: Message): Plot {
+export function afterLoss(plot: Plot, event: number, message: Message): Plot {
   const isPreVote = message.type === 'PreVote' || message.type === 'PreVoteResponse'
   if (message.type === 'RequestVote' || message.type === 'PreVote') {
     const { from: server, to, term } = message
-    return withBallot(plot, { server, term, isPreVote }, to, { type: 'requestLost' })
+    return withBallot(plot, event, { server, term, isPreVote }, to, { type: 'requestLost' })
   }
   if (!('voteGranted' in message) || !message.voteGranted) return plot
   const { from, to: server, term } = message
-  return withBallot(plot, { server, term, isPreVote }, from, { type: 'voteLost' })
+  return withBallot(plot, event, { server, term, isPreVote }, from, { type: 'voteLost' })
 }
 
 /** Ends the open election if its candidates have given up and the cluster has a leader. */
@@ -134,12 +136,32 @@ function afterCandidacy(
   const ballots = Object.fromEntries(
     votersOf(reach.configuration).map((id) => [id, firstBallot(id)]),
   )
-  const election = openElection(plot) ?? reopened(plot) ?? newElection(plot, event, term)
+  const next = closeSplitVote(plot, term)
+  const election = openElection(next) ?? reopened(next) ?? newElection(next, event, term)
   const candidacies = [
     ...election.candidacies.filter((each) => each.server !== server || each.term !== term),
     { server, term, isPreVote: type === 'becamePreCandidate', ballots },
   ].slice(-maxCandidacies)
-  return advance(plot, { ...election, candidacies }, event)
+  return advance(next, { ...election, candidacies }, event)
+}
+
+/** The candidacies of an election's last term if they have split its votes and no answer is still to come, else none. */
+export function splitVoteOf({ candidacies, ledTerm }: Election): readonly Candidacy[] {
+  const term = Math.max(...candidacies.map((each) => each.term))
+  const rivals = candidacies.filter((each) => each.term === term && !each.isPreVote)
+  const ballots = new Set(
+    rivals.flatMap((each) => Object.values(each.ballots).map(({ type }) => type)),
+  )
+  const isAnswered = !ballots.has('unanswered') && !ballots.has('granted')
+  return term > ledTerm && rivals.length > 1 && isAnswered && ballots.has('voted') ? rivals : []
+}
+
+/** A split vote stays a step of its own when a later term begins. */
+function closeSplitVote(plot: Plot, term: number): Plot {
+  const election = openElection(plot)
+  if (election === undefined) return plot
+  const isOver = splitVoteOf(election).some((each) => each.term < term)
+  return isOver ? amend(plot, { ...election, end: { type: 'split' } }) : plot
 }
 
 function afterWin(
@@ -192,6 +214,7 @@ function rankOf({ type }: Ballot): number {
 
 function withBallot(
   plot: Plot,
+  event: number,
   { server, term, isPreVote }: Omit<Candidacy, 'ballots'>,
   voter: ServerId,
   ballot: Ballot,
@@ -206,7 +229,10 @@ function withBallot(
   if (isKnownDown || rankOf(ballot) <= rankOf(before)) return plot
   const changed = { ...own, ballots: { ...own.ballots, [voter]: ballot } }
   const candidacies = election.candidacies.map((each) => (each === own ? changed : each))
-  return amend(plot, { ...election, candidacies })
+  const next = { ...election, candidacies }
+  // The moment of a split vote is that of its last answer, so that the picture shows the tallies.
+  const isSplit = election.end === null && splitVoteOf(next).includes(changed)
+  return isSplit ? advance(plot, next, event) : amend(plot, next)
 }
 
 function lastElection({ episodes }: Plot): Election | undefined {

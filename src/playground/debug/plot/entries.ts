@@ -130,7 +130,7 @@ function afterTruncation(
   if (fromIndex > toIndex) return plot
   const term = (isOld ? termAt(old, fromIndex) : null) ?? oldTerm
   const isDeleted = fromIndex > lastIndex(log)
-  const hasRetry = isOld && mayHaveRetry(world, old, fromIndex, toIndex)
+  const retries = retriesOf(world, log, isOld ? commandsIn(old, fromIndex, toIndex) : new Map())
   const writes = isOld ? writesIn(old, fromIndex, toIndex) : { count: 0, first: [] }
   const last = plot.episodes.findLast((each) => each.type === 'replacement')
   const wasCommitted = (plot.committed[term] ?? 0) >= fromIndex
@@ -145,10 +145,10 @@ function afterTruncation(
   if (isSame && last.writes.count === writes.count && plot.episodes.every(isRecent))
     return advance(
       plot,
-      { ...last, hasRetry, servers: [...new Set([...last.servers, server])] },
+      { ...last, ...retries, servers: [...new Set([...last.servers, server])] },
       event,
     )
-  const facts = { servers: [server], fromIndex, oldTerm: term, writes, isDeleted, hasRetry }
+  const facts = { servers: [server], fromIndex, oldTerm: term, writes, isDeleted, ...retries }
   return begin(plot, event, {
     type: 'replacement',
     ...facts,
@@ -164,30 +164,41 @@ function firstChange(old: Log, log: Log, fromIndex: LogIndex, toIndex: LogIndex)
   return index
 }
 
-/** Whether the committed log has one of these commands, or may have it in its snapshot. */
-function mayHaveRetry(world: World, old: Log, fromIndex: number, toIndex: number): boolean {
-  const log = committedLog(world)
-  const lost = commandsIn(old, fromIndex, toIndex)
-  const committed = commandsIn(log, 1, world.committed.index)
-  return (
-    lost.size > 0 &&
-    (log.baseIndex >= fromIndex || [...lost.keys()].some((id) => committed.has(id)))
-  )
+/** What has become of other copies of the commands that a server has lost. `log` is its new log. */
+function retriesOf(
+  world: World,
+  log: Log,
+  lost: CommandsById,
+): Pick<EpisodeOf<'replacement'>, 'committedAt' | 'hasRetry'> {
+  if (lost.size === 0) return { committedAt: null, hasRetry: false }
+  const whole = committedLog(world)
+  const committed = commandsIn(whole, 1, world.committed.index)
+  const kept = commandsIn(log, 1, lastIndex(log))
+  const ids = [...lost.keys()]
+  const indexes = ids.flatMap((id) => committed.get(id)?.index ?? [])
+  return {
+    committedAt: indexes.length === ids.length ? indexes : null,
+    // A snapshot may hold any command.
+    hasRetry: whole.baseIndex > 0 || indexes.length > 0 || ids.some((id) => kept.has(id)),
+  }
 }
 
 function writesIn(log: Log, fromIndex: number, toIndex: number): Writes {
-  const operations = commandsIn(log, fromIndex, toIndex)
-  return { count: operations.size, first: [...operations.values()].slice(0, 2) }
+  const commands = [...commandsIn(log, fromIndex, toIndex).values()]
+  return { count: commands.length, first: commands.slice(0, 2).map(({ operation }) => operation) }
 }
 
-/** Retries put a command into a log several times. It counts once. */
-function commandsIn(log: Log, fromIndex: number, toIndex: number): ReadonlyMap<string, Operation> {
-  const operations = new Map<string, Operation>()
+type CommandsById = ReadonlyMap<string, { readonly operation: Operation; readonly index: number }>
+
+/** Retries put a command into a log several times. It counts once, at its first index. */
+function commandsIn(log: Log, fromIndex: number, toIndex: number): CommandsById {
+  const commands = new Map<string, { operation: Operation; index: number }>()
   for (let index = Math.max(fromIndex, log.baseIndex + 1); index <= toIndex; index++) {
     const command = commandAt({ log }, logIndex(index))
-    if (command !== undefined) operations.set(command.id, command.operation)
+    if (command !== undefined && !commands.has(command.id))
+      commands.set(command.id, { operation: command.operation, index })
   }
-  return operations
+  return commands
 }
 
 function withSnapshot(

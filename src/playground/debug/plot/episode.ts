@@ -1,5 +1,5 @@
 import type { ClientResult } from '../../../core/client/client'
-import type { Operation } from '../../../core/kv/operation'
+import type { Operation, Reply } from '../../../core/kv/operation'
 import type {
   Configuration,
   Position,
@@ -77,7 +77,9 @@ export type Facts =
       readonly writes: Writes
       /** Whether the log has no other entries in their place. That happens only if a rule is off. */
       readonly isDeleted: boolean
-      /** Whether a client's retry of one of the commands may have been committed. */
+      /** Where the commands are committed as other entries, if all of them are. Clients retry. */
+      readonly committedAt: readonly number[] | null
+      /** Whether another copy of one of the commands is in the new log, or may have been committed. */
       readonly hasRetry: boolean
       /** Whether any server took the first entry for committed. */
       readonly wasCommitted: boolean
@@ -156,12 +158,16 @@ export interface Command {
   readonly operation: Operation
   /** The server that handles it, or the only one that the client asks; null while there is none. */
   readonly server: ServerId | null
+  /** The server that the client asks; null while it opens its session. It need not be the leader. */
+  readonly asked: ServerId | null
   readonly entry: Position | null
   /** The voters whose logs hold the entry. */
   readonly copies: Reach | null
   readonly obstacle: Obstacle | null
   /** The event at which a leader committed the entry. */
   readonly committedAt: number | null
+  /** What came of executing the entry, whether or not the client knows. */
+  readonly reply: Reply | null
   /** Whether the session had executed the command before. */
   readonly isRepeat: boolean
   readonly isReplaced: boolean
@@ -216,6 +222,8 @@ interface ElectionFacts {
         readonly oldLeader: ServerId | null
       }
     | { readonly type: 'needless'; readonly leader: ServerId }
+    /** The votes were split, and the next term is an episode of its own. */
+    | { readonly type: 'split' }
     | null
 }
 

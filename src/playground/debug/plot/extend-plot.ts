@@ -6,7 +6,7 @@ import { committedLog } from '../../../core/world/committed'
 import { leaderOf } from '../../../core/world/queries'
 import type { AppliedRecord } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
-import { afterClientStep, afterReplies, afterRequest, followCommands } from './commands'
+import { afterClientStep, afterReplies, afterRequest, countWrite, followCommands } from './commands'
 import { afterLoss, afterUnseenElection, followElections } from './elections'
 import { afterCompaction, followEntries, withCommitted } from './entries'
 import {
@@ -27,6 +27,7 @@ export function newPlot(world: World): Plot {
     ...emptyPlot,
     ledTerm: leader === null ? 0 : (world.servers[leader]?.server?.raft.currentTerm ?? 0),
     leader,
+    lastExecuted: committed.index,
     hasAllRules: obeysAll(rules),
     links,
     settings: { options, rules },
@@ -53,7 +54,7 @@ export function extendPlot(plot: Plot, { record, applied }: AppliedRecord): Plot
       return afterOptions(plot, world)
     case 'discard':
       return taken.reduce((before, { message }) => {
-        const next = afterLoss(before, message)
+        const next = afterLoss(before, event, message)
         return record.reason === 'byHand' ? afterHandling(next, event, 'discard', message) : next
       }, plot)
     case 'hold':
@@ -84,7 +85,8 @@ export function plotAfterJump(before: Plot, world: World, skipped: number): Plot
   const { index } = world.committed
   const caughtUp = withCommitted(before, committedLog(world), known + 1, index)
   // An open command may have ended meanwhile.
-  const changed = afterOptions(afterLinks({ ...caughtUp, commands: [] }, world), world)
+  const counting = { ...caughtUp, commands: [], isCounting: true, lastExecuted: index }
+  const changed = afterOptions(afterLinks(counting, world), world)
   const plot = { ...afterUnseenElection(changed, world), leader: leaderOf(world) }
   const hasMissed = index > known && before.episodes.length > 0
   return hasMissed ? tally(plot, world.count, { skipped }) : plot
@@ -105,9 +107,10 @@ function afterStep(before: Plot, { server, inputs }: StepReport, applied: Applie
     if (decision.type === 'compacted')
       plot = afterCompaction(plot, world.count, server, decision, isSnapshotAsked)
     plot = followElections(plot, world, raft, decision)
+    if (decision.type === 'applied') plot = countWrite(plot, world.count, decision)
     if (plot.commands.length > 0) plot = followCommands(plot, applied, raft, decision)
     plot = followEntries(plot, world, raft, decision)
   }
-  for (const { message } of lost) plot = afterLoss(plot, message)
+  for (const { message } of lost) plot = afterLoss(plot, world.count, message)
   return afterReplies(plot, applied)
 }

@@ -11,6 +11,10 @@ export interface Plot {
   /** The commands that are told one by one and have not ended. */
   readonly commands: readonly OpenCommand[]
   readonly streak: Streak
+  /** Whether there have been commands that are only counted. */
+  readonly isCounting: boolean
+  /** The index of the last write that any server has executed. Each is counted once. */
+  readonly lastExecuted: number
   /** Servers that are known to reach too few voters. Their further elections are no news. */
   readonly stuck: readonly ServerId[]
   /** Servers that came back without some committed writes. */
@@ -48,6 +52,8 @@ export const emptyPlot: Plot = {
   episodes: [],
   commands: [],
   streak: { count: 0, from: 0, event: 0, at: 0, isPinned: false },
+  isCounting: false,
+  lastExecuted: 0,
   stuck: [],
   behind: [],
   committed: {},
@@ -109,15 +115,16 @@ export function sameAct(plot: Plot, event: number): Episode | undefined {
 
 /** Adds to the latest sum, or begins one if something else has been told since. */
 export function tally(plot: Plot, event: number, counts: Counts): Plot {
+  if (Object.keys(counts).length === 0) return plot
   const last = plot.episodes.findLast((each) => each.type !== 'election' || each.end !== null)
   if (last?.type !== 'sum') return begin(plot, event, { type: 'sum', counts })
   return advance(plot, { ...last, counts: total([last.counts, counts]) }, event)
 }
 
-/** How an operation that has ended is counted. */
+/** How an operation that has ended is counted. A write is counted when it is committed, not when it is answered. */
 export function countOf(operation: Operation, { type }: ClientResult): Counts {
   if (type !== 'done') return { failed: 1 }
-  return definitionOf(operation).isRead ? { reads: 1 } : { writes: 1 }
+  return definitionOf(operation).isRead ? { reads: 1 } : {}
 }
 
 export function total(all: readonly Counts[]): Counts {
@@ -134,11 +141,13 @@ export function countsOf(episode: Episode): Counts {
     case 'sum':
       return episode.counts
     case 'command': {
-      const { operation, result } = episode.command
+      const { operation, result, committedAt, isRepeat } = episode.command
+      const tellsCommit = committedAt !== null && committedAt >= episode.from
+      if (tellsCommit && !isRepeat && !definitionOf(operation).isRead) return { writes: 1 }
       return result === null ? {} : countOf(operation, result)
     }
     case 'election':
-      return episode.end?.type === 'won' ? { elections: 1 } : {}
+      return episode.end?.type === 'won' || episode.end?.type === 'split' ? { elections: 1 } : {}
     case 'replacement':
       return { replacements: 1 }
     case 'snapshot':

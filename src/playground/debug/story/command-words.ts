@@ -1,7 +1,15 @@
 import type { ClientResult } from '../../../core/client/client'
 import { describeOperation, describeResult } from '../../../core/explain/operation-words'
-import { capital, count, listed, quoted, shortOperation } from '../../../core/explain/words'
-import { definitionOf, type Operation } from '../../../core/kv/operation'
+import {
+  capital,
+  count,
+  listed,
+  quoted,
+  shortened,
+  shortOperation,
+} from '../../../core/explain/words'
+import { definitionOf, withTexts, type Operation, type Reply } from '../../../core/kv/operation'
+import { spellingOf } from '../../../core/kv/spelling'
 import type { ReadMode } from '../../../core/raft/index'
 import type { Command, Counted, Counts, EpisodeOf, Reach } from '../plot/episode'
 import { reachText } from './reach-words'
@@ -24,18 +32,31 @@ export function commandWords(episode: EpisodeOf<'command'>): StepWords {
 
 /** A command with its verb. Those of several words are quoted, or their words would mix with the sentence's. */
 function fullName(operation: Operation): string {
-  const words = describeOperation(operation)
-  return ['put', 'get', 'delete'].includes(operation.type) ? words : `“${words}”`
+  const isShort = ['put', 'get', 'delete'].includes(operation.type)
+  return isShort ? describeOperation(operation) : inQuotes(operation)
 }
 
 /** A command as the subject or object of a sentence: `x=2`, `“append 1 to x”`. */
 export function commandName(operation: Operation): string {
-  return operation.type === 'put' ? shortOperation(operation) : `“${describeOperation(operation)}”`
+  return operation.type === 'put' ? shortOperation(operation) : inQuotes(operation)
 }
 
-function openWords({ operation, server, copies, obstacle, isQuorumWeak }: Command): Words {
+/** `“append ‘a b’ to log”` */
+function inQuotes(operation: Operation): string {
+  const inner = (text: string) =>
+    quoted(text) === shortened(text) ? shortened(text) : `‘${shortened(text)}’`
+  return `“${spellingOf(operation).describe(withTexts(operation, inner), '=')}”`
+}
+
+/** Whether a write has left the store as it was. */
+function changesNothing({ type }: Operation, reply: Reply): boolean {
+  if (reply.type === 'ok') return type === 'delete' && reply.value === null
+  return reply.type === 'mismatch' || reply.type === 'notANumber' || reply.type === 'tooLong'
+}
+
+function openWords({ operation, server, asked, copies, obstacle, isQuorumWeak }: Command): Words {
   const [full, name] = [fullName(operation), commandName(operation)]
-  const to = server ?? 'the leader'
+  const to = server ?? asked
   const goes = `${full} goes to ${to}`
   if (copies !== null) {
     const stores = `${to} stores ${name} on ${reachText(copies)}`
@@ -53,7 +74,12 @@ function openWords({ operation, server, copies, obstacle, isQuorumWeak }: Comman
   const sends = `A client sends ${full}`
   switch (obstacle) {
     case null:
-      return { title: goes, sentence: `${sends} to ${to}.` }
+      return to === null
+        ? {
+            title: `${full} waits for a session`,
+            sentence: `A client opens a session, so that it can send ${full}.`,
+          }
+        : { title: goes, sentence: `${sends} to ${to}.` }
     case 'noLeader':
       return {
         title: `${full} waits for a leader`,
@@ -65,22 +91,31 @@ function openWords({ operation, server, copies, obstacle, isQuorumWeak }: Comman
         sentence: `${sends} to ${to}, which reaches no majority.`,
       }
     case 'down':
-    case 'frozen':
+    case 'frozen': {
+      const next =
+        server === null ? '. If no reply comes, it tries another server' : ', so the client waits'
       return {
-        title: `${goes}, and waits`,
-        sentence: `${sends} to ${to}, which is ${obstacle}, so the client waits.`,
+        title: `${goes}, which is ${obstacle}`,
+        sentence: `${sends} to ${to}, which is ${obstacle}${next}.`,
       }
+    }
   }
 }
 
 function commitWords({ command, isOutcome, waiting }: EpisodeOf<'command'>, copies: Reach): Words {
-  const { operation, server, result, isRepeat, isInherited } = command
+  const { operation, server, result, reply, isRepeat, isInherited } = command
   const [full, name] = [fullName(operation), commandName(operation)]
   if (isRepeat) {
     const sentence = `${server} knows ${name} from the client’s session, so it repeats the reply and does not execute it again.`
     return { title: `${full} is a retry`, sentence }
   }
-  const title = isOutcome ? `${full} is committed` : `${full} goes to ${server}, and is committed`
+  if (reply !== null && changesNothing(operation, reply)) {
+    const why = describeResult(operation, { type: 'done', reply, mode: 'log' })
+    const title = `${full} is committed, but changes nothing`
+    return { title, sentence: `${server} commits ${name}, but ${why}.` }
+  }
+  const done = isOutcome ? `${full} is committed` : `${full} goes to ${server}, and is committed`
+  const title = reply?.type === 'expired' ? `${full} is committed, but not executed` : done
   const stores = `${server} stores ${name} on ${reachText(copies)}`
   const isMore = copies.voters.length > Math.floor(copies.configuration.voters.length / 2) + 1
   const committed = !copies.isQuorum
@@ -141,7 +176,7 @@ function endWords(
   switch (result.type) {
     case 'done':
       return {
-        title: `${full} is done`,
+        title: `${full} ${changesNothing(operation, result.reply) ? 'changes nothing' : 'is done'}`,
         sentence: `The client gets the reply to ${full}: ${describeResult(operation, result)}.`,
       }
     case 'unknown': {

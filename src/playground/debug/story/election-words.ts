@@ -1,4 +1,5 @@
 import { listed } from '../../../core/explain/words'
+import { splitVoteOf } from '../plot/elections'
 import type { Ballot, Candidacy, EpisodeOf, Resignation } from '../plot/episode'
 import { doing, reachText } from './reach-words'
 import type { StepWords, TermVotes, VoteAnswer } from './story-step'
@@ -14,23 +15,48 @@ export function electionWords(election: Election): StepWords {
   const servers = candidacies.filter((each) => each.term === term).map(({ server }) => server)
   const isPreVote = candidacies.every((each) => each.term !== term || each.isPreVote)
   const ask = `${doing(servers, 'asks', 'ask')} for ${isPreVote ? 'pre-votes' : 'votes'}`
-  const title = `${ask} ${isPreVote ? 'for' : 'in'} term ${term}`
+  const wanted = `for ${isPreVote ? 'pre-votes for' : 'votes in'} term ${term}`
+  const title = `${doing(servers, 'asks', 'ask')} ${wanted}`
   if (end?.type === 'won') {
-    const won = `${end.server} wins term ${end.term} with ${end.votes} of ${end.voters} votes`
+    const won = `${end.server} wins term ${end.term} with ${votesText(end)}`
     return { kind, title: won, sentence: winSentence(election, end), ...votes }
   }
-  if (end !== null) {
+  if (end?.type === 'needless') {
     const sentence = `${title}, but ${end.leader} stays the leader.`
     return { kind, title: `${ask} in vain`, sentence, ...votes }
   }
   const { deposed } = election
+  const rivals = splitVoteOf(election)
+  if (rivals.length > 0) return { kind, ...splitWords(rivals, term), ...votes }
   const handedOverBy = handedOverTo(election, servers, term)
   const cause =
     handedOverBy === null
-      ? (failedTermsText(election, term) ?? `${doing(servers, 'times', 'time')} out.`)
+      ? failedTermsText(election, term)
       : `${handedOverBy} hands over its leadership.`
+  const asking =
+    cause === null
+      ? `${doing(servers, 'times out and asks', 'time out and ask')} ${wanted}.`
+      : `${cause} ${title}.`
   const effect = deposed === null ? '' : ` ${deposed} steps down.`
-  return { kind, title, sentence: `${cause} ${title}.${effect}`, ...votes }
+  return { kind, title, sentence: `${asking}${effect}`, ...votes }
+}
+
+function splitWords(
+  rivals: readonly Candidacy[],
+  term: number,
+): Pick<StepWords, 'title' | 'sentence'> {
+  const title = `The votes split in term ${term}`
+  const tallies = rivals.map((each) => `${each.server} has ${tallyOf(each)}`).toSorted()
+  return { title, sentence: `${title}: ${listed(tallies, 9)}. None has enough to win.` }
+}
+
+/** The votes that a candidate has counted, with its own. */
+function tallyOf({ ballots }: Pick<Candidacy, 'ballots'>): number {
+  return Object.values(ballots).filter(({ type }) => type === 'counted').length
+}
+
+function votesText({ votes, voters }: Won): string {
+  return voters === 1 && votes === 1 ? 'the only vote' : `${votes} of ${voters} votes`
 }
 
 /** The leader that asked one of these servers to campaign for this term. A later try follows from a timeout. */
@@ -39,11 +65,11 @@ function handedOverTo({ handOver }: Election, servers: readonly string[], term: 
 }
 
 function winSentence(election: Election, won: Won): string {
-  const { server, term, votes, voters, isMajority, oldLeader } = won
+  const { server, term, isMajority, oldLeader } = won
   const { candidacies, deposed } = election
   const handedOverBy = handedOverTo(election, [server], term)
   const although = isMajority ? '' : ', although that is no majority'
-  const wins = `wins term ${term} with ${votes} of ${voters} votes${although}`
+  const wins = `wins term ${term} with ${votesText(won)}${although}`
   const rivals = candidacies.filter((each) => each.term === term && each.server !== server)
   const effect =
     oldLeader !== null
@@ -148,7 +174,7 @@ function answerOf(ballot: Ballot | undefined, voter: string, isOver: boolean): V
           ? 'waits for a lease to end'
           : ballot.leaderId === voter
             ? 'leads'
-            : `follows ${ballot.leaderId}`,
+            : `had just heard from ${ballot.leaderId}`,
       )
     case 'voteLost':
       return missing('yes, but lost')
@@ -178,10 +204,10 @@ function comparedLog({
   return mine.term === theirs.term && mine.index === theirs.index ? 'equal' : 'newer'
 }
 
-/** `S4 got 1 of 5: S2 and S3 had already voted for S1.` */
-function loserSentence({ server, isPreVote, ballots }: Candidacy, isOver: boolean): string {
+/** `In term 1, S4 got 1 of 5: S2 and S3 had already voted for S1.` */
+function loserSentence({ server, term, isPreVote, ballots }: Candidacy, isOver: boolean): string {
   const all = Object.entries(ballots)
-  const got = all.filter(([, { type }]) => type === 'counted').length
+  const got = tallyOf({ ballots })
   const byReason = new Map<string, { reason: Reason; voters: string[] }>()
   for (const [voter, ballot] of all) {
     const reason = reasonOf(ballot, voter, isOver)
@@ -192,7 +218,7 @@ function loserSentence({ server, isPreVote, ballots }: Candidacy, isOver: boolea
   const reasons = [...byReason.values()]
     .toSorted((a, b) => b.voters.length - a.voters.length)
     .map(({ reason: [one, many = one], voters }) => doing(voters, one, many))
-  const score = `${server} ${isOver ? 'got' : 'has'} ${got} of ${all.length}${isPreVote ? ' pre-votes' : ''}`
+  const score = `In term ${term}, ${server} ${isOver ? 'got' : 'has'} ${got} of ${all.length}${isPreVote ? ' pre-votes' : ''}`
   return reasons.length === 0 ? `${score}.` : `${score}: ${reasons.join('; ')}.`
 }
 
@@ -215,7 +241,11 @@ function reasonOf(ballot: Ballot, voter: string, isOver: boolean): Reason | null
       return ['was in a later term', 'were in a later term']
     case 'leaderHeard':
       if (ballot.leaderId === null) return ['waited for a lease to end']
-      return [ballot.leaderId === voter ? 'still led' : `still heard from ${ballot.leaderId}`]
+      return [
+        ballot.leaderId === voter
+          ? 'still led'
+          : `had heard from ${ballot.leaderId} too recently to vote`,
+      ]
     case 'voteLost':
       return ['said yes, but its vote was lost', 'said yes, but their votes were lost']
     case 'requestLost':

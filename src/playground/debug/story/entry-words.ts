@@ -8,7 +8,12 @@ import type { StepWords } from './story-step'
 
 export function replacementWords(episode: EpisodeOf<'replacement'>): StepWords {
   const { servers, writes, fromIndex, isDeleted, hasRetry, wasCommitted, hasAllRules } = episode
-  const what = writes.count === 0 ? `index ${fromIndex}` : writesText(writes)
+  const { committedAt } = episode
+  const copies = servers.length === 1 && writes.count === 1 ? 'copy' : 'copies'
+  const whose = `${servers.length === 1 ? 'its' : 'their'}${committedAt === null ? '' : ' old'}`
+  const lost =
+    hasRetry && !wasCommitted ? `${whose} ${copies} of ${writesText(writes)}` : writesText(writes)
+  const what = writes.count === 0 ? `index ${fromIndex}` : lost
   const does = isDeleted
     ? doing(servers, 'deletes', 'delete')
     : doing(servers, 'replaces', 'replace')
@@ -16,12 +21,21 @@ export function replacementWords(episode: EpisodeOf<'replacement'>): StepWords {
   const how = isDeleted
     ? ', although the leader’s entries don’t conflict'
     : ' with the leader’s entries'
-  const [one, many] = hasRetry ? ['This copy', 'These copies'] : ['It', 'They']
-  const was = writes.count > 1 ? `${many} were` : `${one} was`
+  const ofCopies = copies === 'copy' ? 'This copy was' : 'These copies were'
+  const ofCommands = writes.count > 1 ? 'They were' : 'It was'
+  const was = hasRetry ? ofCopies : ofCommands
   const verdict = wasCommitted
     ? `Index ${fromIndex} was committed, so a promise is broken.`
-    : `${was} never committed${hasAllRules ? ', so no promise is broken' : ''}.`
+    : committedAt !== null
+      ? retriedText(committedAt)
+      : `${was} never committed${hasAllRules ? ', so no promise is broken' : ''}.`
   return { kind: 'replacement', title, sentence: `${title}${how}. ${verdict}` }
+}
+
+function retriedText(indexes: readonly number[]): string {
+  return indexes.length === 1
+    ? `The command was sent more than once, and is committed at index ${indexes[0]}.`
+    : 'Each command was sent more than once, and is committed as another entry.'
 }
 
 export function catchUpWords({ servers, leader, writes }: EpisodeOf<'catchUp'>): StepWords {

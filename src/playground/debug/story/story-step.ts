@@ -38,7 +38,7 @@ export interface TermVotes {
   readonly candidates: readonly string[]
   /** For each voter, its answer to each candidate. */
   readonly rows: readonly { readonly voter: string; readonly answers: readonly VoteAnswer[] }[]
-  /** One sentence for each candidate that has not won: "S4 got 1 of 5: S2 and S3 had already voted for S1." */
+  /** One sentence for each candidate that has not won: "In term 1, S4 got 1 of 5: S2 and S3 had already voted for S1." */
   readonly losers: readonly string[]
 }
 

@@ -1,14 +1,18 @@
 import { describe, expect, it } from 'vitest'
 
 import { pageClientOptions } from '../../../core/client/client'
+import type { Operation } from '../../../core/kv/operation'
 import { allRules, fromMs, paperOptions, type RaftOptions } from '../../../core/raft/index'
 import { defaultLinks } from '../../../core/server/links'
 import { clientId } from '../../../core/server/messages'
 import { s1, s2, s3 } from '../../../core/server/testing/servers'
 import { newWorld } from '../../../core/world/new-world'
 import { leaderOf } from '../../../core/world/queries'
+import type { RecordedStep } from '../../../core/world/recorded-step'
 import { createSimulation, headerOf } from '../../../runtime/sim/simulation'
+import { loadPut } from '../plot/load-put'
 import { drawnRun } from '../testing/drawn-run'
+import { checkStory } from '../testing/false-claims'
 import { foldPlot } from '../timeline/fold-plot'
 import { extendTimeline, newTimeline } from '../timeline/timeline'
 import { storyOf } from './story'
@@ -17,11 +21,12 @@ import type { StoryStep } from './story-step'
 const client = clientId('C1.story')
 
 /** Three simulated servers whose events are folded into a timeline. */
-function simulate(change: Partial<RaftOptions> = {}) {
+function simulate(change: Partial<RaftOptions> = {}, keepsSteps = false) {
   const options = { ...paperOptions, ...change }
   const cluster = { seed: 1, servers: [s1, s2, s3], options, rules: allRules, links: defaultLinks }
   let timeline = newTimeline(newWorld(headerOf(cluster)))
   let done = 0
+  const steps: RecordedStep[] = []
   const simulation = createSimulation({
     ...cluster,
     clients: [client],
@@ -30,7 +35,9 @@ function simulate(change: Partial<RaftOptions> = {}) {
     diskMaxMs: 2,
     isJudged: false,
     watch(step) {
-      timeline = extendTimeline(timeline, { ...step, event: step.applied.world.count })
+      const recorded = { ...step, event: step.applied.world.count }
+      if (keepsSteps) steps.push(recorded)
+      timeline = extendTimeline(timeline, recorded)
       foldPlot(timeline.plot)
     },
   })
@@ -45,6 +52,8 @@ function simulate(change: Partial<RaftOptions> = {}) {
   return {
     simulation,
     load,
+    send: (operation: Operation) => simulation.submit(client, operation, null, () => {}),
+    check: () => checkStory(newWorld(headerOf(cluster)), steps),
     done: () => done,
     timeline: () => timeline,
     story: () => storyOf(timeline),
@@ -60,6 +69,94 @@ function writesIn(story: readonly StoryStep[]): number {
   ])
   return counted.reduce((sum, [, n = '1']) => sum + Number(n.replace(',', '')), 0)
 }
+
+/** A cluster with a leader, whose client has a session and has written a=1. */
+function afterFirstWrite() {
+  const run = simulate({}, true)
+  run.simulation.run(1000)
+  run.send({ type: 'put', key: 'a', value: 'text' })
+  run.simulation.run(2000)
+  return { ...run, leader: leaderOf(run.simulation.world()) ?? expect.unreachable() }
+}
+
+describe('a command to any server', () => {
+  const put = { type: 'put', key: 'b', value: '2' } as const
+
+  it('goes to the crashed leader first', () => {
+    const { simulation, send, story, check, leader } = afterFirstWrite()
+    simulation.crash(leader, 'idle')
+    simulation.run(2000)
+    send(put)
+    simulation.run(100)
+    expect(story().at(-1)?.sentence).toBe(
+      `A client sends put b=2 to ${leader}, which is down. If no reply comes, it tries another server.`,
+    )
+    simulation.run(2000)
+    expect(story().at(-1)?.title).toBe(
+      `put b=2 goes to ${leaderOf(simulation.world())}, and is committed`,
+    )
+    expect(check().falseOnes).toEqual([])
+  })
+
+  it('is committed by the new leader, and the old one replaces only a copy', () => {
+    const { simulation, send, story, check, leader } = afterFirstWrite()
+    const others = [s1, s2, s3].filter((id) => id !== leader)
+    simulation.setLinks({
+      ...defaultLinks,
+      cuts: others.flatMap((id) => [`${leader}>${id}`, `${id}>${leader}`] as const),
+    })
+    simulation.run(2000)
+    send(put)
+    simulation.run(2000)
+    simulation.setLinks(defaultLinks)
+    simulation.run(1000)
+    const { sentences, falseOnes } = check()
+    expect(sentences).toContain(`A client sends put b=2 to ${leader}, which reaches no majority.`)
+    expect(story().at(-1)?.sentence).toMatch(
+      /^S\d replaces its old copy of b=2 with the leader’s entries\. The command was sent more than once, and is committed at index \d\.$/u,
+    )
+    expect(falseOnes).toEqual([])
+  })
+
+  it.each<[Operation, string]>([
+    [{ type: 'increment', key: 'a', by: 1 }, '“increment a by 1”'],
+    [{ type: 'cas', key: 'a', expected: 'b c', value: '2' }, '“set a=2 if it holds ‘b c’”'],
+    [{ type: 'delete', key: 'b' }, 'delete b'],
+  ])('%j changes nothing, and its row says so', (operation, name) => {
+    const { simulation, send, story, check } = afterFirstWrite()
+    send(operation)
+    simulation.run(200)
+    expect(story().at(-1)?.title).toBe(`${name} is committed, but changes nothing`)
+    expect(check().falseOnes).toEqual([])
+  })
+})
+
+describe('the sandbox’s load', () => {
+  it('counts at every moment the writes that the leader has executed', () => {
+    const { simulation, send, story, leader } = afterFirstWrite()
+    for (let n = 0; n < 20; n++) send(loadPut(n))
+    const keys = () => simulation.world().servers[leader]?.server?.store.values.size
+    for (let ms = 0; ms < 200; ms++) {
+      simulation.run(1)
+      expect(writesIn(story())).toBe(keys())
+    }
+    expect(keys()).toBe(21)
+  })
+
+  it('stays one step through its gaps, and a command of the user’s is told', () => {
+    const { simulation, send, story } = afterFirstWrite()
+    for (let n = 0; n < 20; n++) {
+      send(loadPut(n))
+      simulation.run(n < 10 ? 100 : 2000)
+    }
+    send({ type: 'put', key: 'mine', value: '1' })
+    simulation.run(200)
+    expect(titles(story()).slice(2)).toEqual([
+      '20 writes committed',
+      expect.stringMatching(/^put mine=1 goes/u),
+    ])
+  })
+})
 
 describe('a long run', () => {
   it('sums up a load, and still tells a write to a certain server', () => {

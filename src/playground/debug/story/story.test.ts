@@ -87,14 +87,14 @@ describe('the story of a partition with a write on each side', () => {
 
   it('says why S4 did not win', () => {
     expect(at(storyAt(-1), 0).votes?.[0]?.losers[0]).toBe(
-      'S4 got 1 of 5: S1 and S5 had voted for themselves; S2 and S3 had already voted for S1.',
+      'In term 1, S4 got 1 of 5: S1 and S5 had voted for themselves; S2 and S3 had already voted for S1.',
     )
   })
 
   it('keeps a step’s key while the step grows', () => {
     const latest = [120, 125, 141, 157].map((event) => at(storyAt(event), -1))
     expect(titles(latest.slice(0, 3))).toEqual([
-      'put x=1 goes to the leader',
+      'put x=1 goes to S1',
       'put x=1 goes to S1',
       'put x=1 goes to S1, and is committed',
     ])
@@ -242,7 +242,7 @@ describe('the story of', () => {
       told: [
         'The option “Pre-vote” is now on.',
         'The leader S1 crashes. 2 of 3 servers still run, which is a majority.',
-        'S2 times out. S2 asks for pre-votes for term 2.',
+        'S2 times out and asks for pre-votes for term 2.',
       ],
     },
     {
@@ -321,7 +321,7 @@ describe('the story of', () => {
     expect(sentences(story).join('\n')).toContain(told)
   })
 
-  it('a split vote is one step', async () => {
+  it('a split vote has a step of its own, with the tallies', async () => {
     const story = await storyOfScenario(`cluster S1 S2 S3 S4
 timeout S1
 timeout S4
@@ -331,12 +331,18 @@ settle
 timeout S4
 settle`)
     expect(sentences(story)).toEqual([
-      'The votes split, so term 1 has no winner. S4 wins term 2 with 3 of 4 votes.',
+      'The votes split in term 1: S1 has 2 and S4 has 2. None has enough to win.',
+      'S4 times out, asks for votes and wins term 2 with 3 of 4 votes.',
     ])
     expect(story[0]?.votes?.flatMap(({ losers }) => losers)).toEqual([
-      'S1 got 2 of 4: S3 had already voted for S4; S4 had voted for itself.',
-      'S4 got 2 of 4: S1 had voted for itself; S2 had already voted for S1.',
+      'In term 1, S1 got 2 of 4: S3 had already voted for S4; S4 had voted for itself.',
+      'In term 1, S4 got 2 of 4: S1 had voted for itself; S2 had already voted for S1.',
     ])
+  })
+
+  it('a sole voter has no plural', async () => {
+    const story = await storyOfScenario('cluster S1\ntimeout S1\nsettle')
+    expect(titles(story)).toEqual(['S1 wins term 1 with the only vote'])
   })
 
   it('an election with a dropped vote is one step', async () => {
@@ -354,7 +360,7 @@ settle`)
     ])
     expect(story[2]?.sentence).toMatch(/^A vote is lost, and term 1 has no winner\./u)
     expect(story[2]?.votes?.[0]?.losers).toEqual([
-      'S1 got 1 of 3: S2 said yes, but its vote was lost; S3 was down.',
+      'In term 1, S1 got 1 of 3: S2 said yes, but its vote was lost; S3 was down.',
     ])
   })
 
@@ -364,7 +370,7 @@ settle`)
     const story = await storyOfScenario(`${led}\n${lines}`)
     const election = story.find(({ kind }) => kind === 'election')
     expect(election?.votes?.[0]?.losers).toEqual([
-      'S3 got 1 of 3: S1 was down; S2 had a newer log.',
+      'In term 2, S3 got 1 of 3: S1 was down; S2 had a newer log.',
     ])
   })
 

@@ -53,7 +53,7 @@ const claims: readonly Claim[] = [
       ),
   ],
   [
-    about(String.raw`asks? for votes in term (\d+)`),
+    about(String.raw`(?:times? out and )?asks? for votes in term (\d+)`),
     (facts, _, term) =>
       decisionsOf(facts, 'becameCandidate').some((each) => each.term === Number(term)),
   ],
@@ -135,6 +135,46 @@ const claims: readonly Claim[] = [
         (each) => each.fromIndex <= Number(index) && Number(index) <= each.toIndex,
       ),
   ],
+  [
+    /(?:It was|They were) never committed/u,
+    (facts) => lostCommands(facts).every((id) => executionsOf(facts, id).length === 0),
+  ],
+  [
+    /sent more than once, and is committed (?:at index (\d+))?/u,
+    (facts, index) =>
+      lostCommands(facts).every((id) =>
+        executionsOf(facts, id).some((each) => index === '' || each.index === Number(index)),
+      ),
+  ],
+  [
+    /A client sends .* to (S\d|the leader)(?:\.|, which (is down|))/u,
+    ({ world, past }, id, down) => {
+      const record = past.at(-1)?.record
+      const isByHand = record?.type === 'step' && record.server === id
+      const isAsked = Object.values(world.clients).some(({ pending }) =>
+        pending.some(({ pinned, lastAsked }) => (pinned ?? lastAsked) === id),
+      )
+      return (isAsked || isByHand) && (down === '' || world.servers[serverId(id)]?.status !== 'up')
+    },
+  ],
+  [
+    /The votes split in term (\d+): (.*)\. None has enough/u,
+    (facts, term, tallies) =>
+      decisionsOf(facts, 'becameLeader').every((each) => each.term !== Number(term)) &&
+      listOf(tallies).every((tally) => {
+        const id = tally.slice(0, 2)
+        const voters = decisionsOf(facts, 'voteCounted', id)
+          .filter((each) => each.term === Number(term) && each.granted && !each.isPreVote)
+          .map(({ from }) => from)
+        return tally === `${id} has ${new Set<string>([id, ...voters]).size}`
+      }),
+  ],
+  [
+    /(?:Under load, |In short: )(\d+) writes? (?:is |are )?committed/u,
+    (facts, n) =>
+      decisionsOf(facts, 'applied').filter(({ kind }) => kind === 'write').length >= Number(n),
+  ],
+  [/“[^”]*“/u, () => false],
   [/so no promise is broken/u, ({ world }) => !Object.values(world.rules).includes(false)],
   [
     /(S\d) replies .*because it trusts its lease/u,
@@ -208,6 +248,24 @@ function decisionsOf<Type extends Decision['type']>({ past }: Facts, type: Type,
     .filter(({ record }) => record.type === 'step' && (id === undefined || record.server === id))
     .flatMap(({ applied }) => applied.decisions)
     .filter((each): each is Extract<Decision, { type: Type }> => each.type === type)
+}
+
+/** The ids of the commands that the last event has cut off a log. */
+function lostCommands({ past }: Facts): readonly string[] {
+  const [before, last] = [past.at(-2), past.at(-1)]
+  if (before === undefined || last?.record.type !== 'step') return []
+  const old = raftOf(before.applied.world, last.record.server)
+  if (old === undefined) return []
+  const now = raftOf(last.applied.world, last.record.server) ?? old
+  return Array.from({ length: lastIndex(old.log) }, (_, i) => logIndex(i + 1))
+    .filter(
+      (index) => index > now.log.baseIndex && termAt(old.log, index) !== termAt(now.log, index),
+    )
+    .flatMap((index) => commandAt(old, index)?.id ?? [])
+}
+
+function executionsOf(facts: Facts, id: string) {
+  return decisionsOf(facts, 'applied').filter(({ client, serial }) => `${client} ${serial}` === id)
 }
 
 /** The indexes at which a server's log has the command with this name. */

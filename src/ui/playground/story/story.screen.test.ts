@@ -36,7 +36,7 @@ describe('the story', () => {
     const app = await openApp('#/sandbox', { scenario, only })
     await app.press('Votes')
     await seesTexts('li p, tr', [
-      'S3 got 1 of 3: S1 had voted for itself; S2 had already voted for S1.',
+      'In term 1, S3 got 1 of 3: S1 had voted for itself; S2 had already voted for S1.',
       'term 1 for S1 for S3',
       'S1 ✓ yes ✕ voted for itself',
       'S2 ✓ yes ✕ voted for S1',
