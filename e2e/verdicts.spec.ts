@@ -67,7 +67,7 @@ test('a broken first state is red, and a checker that cannot start gives no verd
   await raft.openWithLeader()
   await run('cluster S1 S2\nnode S1 term=4 log=1,2,4\nnode S2 term=4 log=1,3,4\nready')
   await verdict.expect('1 safety rule broken')
-  await expect(verdict.alarm).toContainText('Log Matching was violated at event 0')
+  await expect(verdict.alarm).toContainText('Log Matching was broken at event 0')
   await run('cluster S1\ntimeout S1\nput A x=1 @S1')
   await verdict.expect('safety not known')
 })

@@ -34,7 +34,10 @@ export function describeElection(decision: ElectionDecision, speaker: SentenceCo
             `leads term ${decision.term} with ${votes(decision)}, ${neededWords(speaker.rules, decision.voters, true)}`,
             '§6',
           )
-        : phrase(`leads term ${decision.term} with ${votes(decision)}`, '§5.2')
+        : phrase(
+            `leads term ${decision.term} with ${decision.voters === 1 && speaker.isTranscript !== true ? 'the only vote' : votes(decision)}`,
+            '§5.2',
+          )
     case 'becameFollower':
       return becameFollower(decision)
     case 'voteGranted':

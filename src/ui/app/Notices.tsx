@@ -65,7 +65,7 @@ function Alarm() {
     if (audit === null) return ''
     const [first] = audit.violations
     if (first !== undefined && audit.divergence === null)
-      return `${first.invariant} was violated at event ${first.event}: ${first.detail}`
+      return `${first.invariant} was broken at event ${first.event}: ${first.detail}`
     return audit.divergence === null
       ? ''
       : `The replay differs from the running servers: ${audit.divergence}`

@@ -54,7 +54,7 @@ describe('notices', () => {
     const app = await open('#/sandbox')
     await seesTexts('[role=alert][data-empty=true]', [''])
     setAudit(app, null)
-    await seesTexts('[role=alert]', ['Election Safety was violated at event 9: two leaders'])
+    await seesTexts('[role=alert]', ['Election Safety was broken at event 9: two leaders'])
     setAudit(app, 'S1 at event 4')
     await seesTexts('[role=alert]', ['The replay differs from the running servers: S1 at event 4'])
   })

@@ -49,7 +49,7 @@ describe('a breakpoint in few signs and in words', () => {
       code: 'commit,S1,7',
       words: 'S1’s commit index reaches 7',
     },
-    { breakpoint: { type: 'violation' }, code: 'violation', words: 'a safety rule is violated' },
+    { breakpoint: { type: 'violation' }, code: 'violation', words: 'a safety rule is broken' },
     {
       breakpoint: { type: 'predicate', text: 'any(T: T.up)' },
       code: 'predicate,any(T%3A%20T.up)',

@@ -116,7 +116,7 @@ const definitions: { readonly [Type in BreakpointType]: Definition<BreakpointOf<
     sentence: ({ server, index }) =>
       `${server === null ? 'a' : `${server}’s`} commit index reaches ${index}`,
   },
-  violation: { title: null, fields: {}, sentence: () => 'a safety rule is violated' },
+  violation: { title: null, fields: {}, sentence: () => 'a safety rule is broken' },
   predicate: {
     title: 'a condition becomes true',
     fields: { text: { kind: 'text', label: 'Condition' } },

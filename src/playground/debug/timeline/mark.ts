@@ -73,7 +73,7 @@ export function markWords(mark: TimelineMark): string {
     case 'answered':
       return 'a client gets an answer'
     case 'violation':
-      return `${mark.invariant} is violated`
+      return `${mark.invariant} is broken`
   }
 }
 

@@ -132,7 +132,7 @@ describe('the run from far away', () => {
     expect(withViolation(once, 7, 'Election Safety')).toBe(once)
     expect(milestoneAfter(once, 5)).toBe(7)
     expect(milestoneBefore(once, 9)).toBe(7)
-    expect(words(once, 7, 7)).toEqual(['7 links are cut', '7 Election Safety is violated'])
+    expect(words(once, 7, 7)).toEqual(['7 links are cut', '7 Election Safety is broken'])
     expect(timelineUntil(once, { event: 6, at: 0 }).violations).toEqual([])
   })
 

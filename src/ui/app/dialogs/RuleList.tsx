@@ -21,7 +21,7 @@ export function RuleList() {
     <>
       <p className={styles.text}>
         If you turn a rule off, all servers break it from now on. The page keeps checking the safety
-        rules, and pauses when one is violated. {offText(rules)}{' '}
+        rules, and pauses when one is broken. {offText(rules)}{' '}
         {off.length > 0 && (
           <button
             type="button"

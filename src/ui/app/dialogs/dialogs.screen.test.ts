@@ -155,7 +155,7 @@ describe('Options', () => {
 })
 
 describe('Rules', () => {
-  const summary = () => textsOf('[role=tabpanel] > p')[0]?.replace(/^.* violated\. /u, '')
+  const summary = () => textsOf('[role=tabpanel] > p')[0]?.replace(/^.* broken\. /u, '')
 
   it('switches rules off, counts them, and switches all on again', async () => {
     const { user, press, requests } = await open('options')

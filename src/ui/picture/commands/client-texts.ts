@@ -12,7 +12,7 @@ export function requestText(operation: Operation | null, serial: number | null =
   return `${operation.type === 'put' ? 'put ' : ''}${shortOperation(operation)}`
 }
 
-const failures = {
+export const failures = {
   unknown: 'no answer',
   noSession: 'no answer',
   expired: 'no session',

@@ -144,3 +144,9 @@ it('draws leaders in the colours of their terms, and faults below them', () => {
   expect(height).toBe(3 * 21 + 2 * 3)
   expect(draw({ bands }, { width: 400 }).texts()[2]).toBe('S2')
 })
+
+it('says in words that a value was no number', () => {
+  const seen: Observation = { type: 'outcome', outcome: { type: 'notANumber', actual: 'a' } }
+  const bars = [barOf(11, 15, { type: 'increment', key: 'x', by: 1 }, seen)]
+  expect(draw({ bars }).texts()).toContain('x+=1 → no number')
+})

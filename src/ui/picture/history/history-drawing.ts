@@ -7,6 +7,7 @@ import { type Operation, withTexts } from '../../../core/kv/operation'
 import { describeOperation } from '../../../core/kv/spelling'
 import { ellipsize } from '../../../core/lib/printable'
 import { type Shape, shape } from '../../parts/svg-file'
+import { failures } from '../commands/client-texts'
 import type { Band } from './history-bands'
 import type { Bar, Chart } from './history-chart'
 
@@ -16,6 +17,8 @@ interface Viewport {
   readonly columns: number
   /** The column after which the moment that is shown lies. */
   readonly cursor?: number | undefined
+  /** Files name replies as programs know them: `notANumber`. */
+  readonly isFile?: boolean
 }
 
 interface Scale {
@@ -23,6 +26,7 @@ interface Scale {
   readonly right: number
   readonly x: (column: number) => number
   readonly isRegister: boolean
+  readonly isFile: boolean
 }
 
 interface Lane {
@@ -61,7 +65,7 @@ export function drawHistory(
   const pitch = (right - left - 36) / columns
   const x = (column: number) =>
     column >= from + columns ? right : Math.max(left, left + (column - from + 0.5) * pitch)
-  const scale = { left, right, x, isRegister: chart.isRegister }
+  const scale = { left, right, x, isRegister: chart.isRegister, isFile: viewport.isFile === true }
   const bands = chart.bands.filter(isInside)
   const lanes = [
     bandLane(
@@ -159,14 +163,14 @@ function clientLane(client: string, bars: readonly Bar[], scale: Scale): Lane {
   return { name: clientName(client), rowHeight: 33, rows }
 }
 
-function drawBar(bar: Bar, labelEnd: number, { x, left, right, isRegister }: Scale): Shape {
+function drawBar(bar: Bar, labelEnd: number, scale: Scale): Shape {
+  const { x, left, right } = scale
   const { source, isContradicting, point } = bar
   const [start, end] = [x(bar.start), x(bar.end)]
   const fill = isContradicting ? 'var(--bad)' : 'var(--text)'
-  const label = labelOf(source, isRegister)
+  const label = labelOf(source, scale)
   const room = labelEnd - start - 4
-  const text =
-    clip(label, room) === label ? label : clipValue(labelOf(source, isRegister, true), room)
+  const text = clip(label, room) === label ? label : clipValue(labelOf(source, scale, true), room)
   const box = { x: start, width: end - start }
   const hasPoint = point !== null && x(point) > left && x(point) < right
   const dot = { cy: 25, r: 5, fill: 'var(--ok)', stroke: 'var(--surface)', strokeWidth: 1.5 }
@@ -201,7 +205,7 @@ function drawBar(bar: Bar, labelEnd: number, { x, left, right, isRegister }: Sca
 
 function labelOf(
   { operation, response }: HistoryOperation,
-  isRegister: boolean,
+  { isRegister, isFile }: Scale,
   isTight = false,
 ): string {
   const short = withTexts(operation, shorten)
@@ -211,7 +215,13 @@ function labelOf(
   const { seen } = response
   const isPlain = seen.type === 'kind' || overwrites(operation) || operation.type === 'cas'
   if (isPlain && kindOf(seen) === 'ok') return asked
-  return `${asked}${isTight ? '→' : ' → '}${describeSeen(seen, 'absent') || '""'}`
+  const kind = kindOf(seen)
+  // A mismatch is told with the value that was found.
+  const answer =
+    isFile || kind === 'ok' || kind === 'mismatch'
+      ? describeSeen(seen, 'absent') || '""'
+      : failures[kind]
+  return `${asked}${isTight ? '→' : ' → '}${answer}`
 }
 
 function operationLabel(operation: Operation): string {

@@ -13,7 +13,7 @@ let stores: OpenedApp
 beforeEach(async () => {
   const only = createElement(Fragment, null, createElement(StopWhen), createElement(StopBand))
   stores = await openApp('#/debug', { header: plainHeader, only })
-  await waitFor(() => expect(listed()).toEqual(['a safety rule is violated: on']))
+  await waitFor(() => expect(listed()).toEqual(['a safety rule is broken: on']))
 })
 
 function listed(): readonly string[] {
@@ -90,7 +90,7 @@ describe('when to stop', () => {
     await press('Add breakpoint')
     await waitFor(() =>
       expect(listed()).toEqual([
-        'a safety rule is violated: on',
+        'a safety rule is broken: on',
         'S2 becomes leader: on',
         'S2’s commit index reaches 7: on',
       ]),
@@ -99,10 +99,10 @@ describe('when to stop', () => {
     await waitFor(() => expect(listed()[1]).toBe('S2 becomes leader: off'))
     await press('Remove: S2’s commit index reaches 7')
     await waitFor(() =>
-      expect(listed()).toEqual(['a safety rule is violated: on', 'S2 becomes leader: off']),
+      expect(listed()).toEqual(['a safety rule is broken: on', 'S2 becomes leader: off']),
     )
     expect(stores.debugStore.getState().breakpoints.map(({ isOn }) => isOn)).toEqual([true, false])
-    expect(() => button('Remove: a safety rule is violated')).toThrow('no Remove')
+    expect(() => button('Remove: a safety rule is broken')).toThrow('no Remove')
   })
 
   it('says where a condition is wrong, and whether it holds', async () => {
