@@ -77,7 +77,7 @@ function openWords({ operation, server, asked, copies, obstacle, isQuorumWeak }:
       return to === null
         ? {
             title: `${full} waits for a session`,
-            sentence: `A client opens a session, so that it can send ${full}.`,
+            sentence: `${full} waits for a session.`,
           }
         : { title: goes, sentence: `${sends} to ${to}.` }
     case 'noLeader':

@@ -14,7 +14,6 @@ export function electionWords(election: Election): StepWords {
   const term = Math.max(election.firstTerm, ...candidacies.map((each) => each.term))
   const servers = candidacies.filter((each) => each.term === term).map(({ server }) => server)
   const isPreVote = candidacies.every((each) => each.term !== term || each.isPreVote)
-  const ask = `${doing(servers, 'asks', 'ask')} for ${isPreVote ? 'pre-votes' : 'votes'}`
   const wanted = `for ${isPreVote ? 'pre-votes for' : 'votes in'} term ${term}`
   const title = `${doing(servers, 'asks', 'ask')} ${wanted}`
   if (end?.type === 'won') {
@@ -23,7 +22,7 @@ export function electionWords(election: Election): StepWords {
   }
   if (end?.type === 'needless') {
     const sentence = `${title}, but ${end.leader} stays the leader.`
-    return { kind, title: `${ask} in vain`, sentence, ...votes }
+    return { kind, title: `${title}, in vain`, sentence, ...votes }
   }
   const { deposed } = election
   const rivals = splitVoteOf(election)
@@ -174,7 +173,7 @@ function answerOf(ballot: Ballot | undefined, voter: string, isOver: boolean): V
           ? 'waits for a lease to end'
           : ballot.leaderId === voter
             ? 'leads'
-            : `had just heard from ${ballot.leaderId}`,
+            : `had heard from ${ballot.leaderId}`,
       )
     case 'voteLost':
       return missing('yes, but lost')

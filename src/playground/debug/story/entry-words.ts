@@ -35,7 +35,7 @@ export function replacementWords(episode: EpisodeOf<'replacement'>): StepWords {
 function retriedText(indexes: readonly number[]): string {
   return indexes.length === 1
     ? `The command was sent more than once, and is committed at index ${indexes[0]}.`
-    : 'Each command was sent more than once, and is committed as another entry.'
+    : 'Each command was sent more than once, and is committed.'
 }
 
 export function catchUpWords({ servers, leader, writes }: EpisodeOf<'catchUp'>): StepWords {

@@ -140,7 +140,7 @@ const claims: readonly Claim[] = [
     (facts) => lostCommands(facts).every((id) => executionsOf(facts, id).length === 0),
   ],
   [
-    /sent more than once, and is committed (?:at index (\d+))?/u,
+    /sent more than once, and is committed(?: at index (\d+))?/u,
     (facts, index) =>
       lostCommands(facts).every((id) =>
         executionsOf(facts, id).some((each) => index === '' || each.index === Number(index)),
