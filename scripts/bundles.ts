@@ -23,8 +23,6 @@ const bundles = {
     'ui/controls/header/PageBar.tsx',
     'ui/parts/CopyLink.tsx',
     'ui/parts/save-file.ts',
-    'ui/playground/debugger/next-words.ts',
-    'ui/playground/debugger/use-foreseen.ts',
   ],
   // A trace is judged by these too, and must not wait for the course.
   linearizability: [
@@ -33,6 +31,8 @@ const bundles = {
   ],
   lesson: ['ui/course/lesson/LessonPage.tsx'],
   learn: ['ui/course/pages/LearnPage.tsx'],
+  // Puzzles and the debugger say what an event would do.
+  foresee: ['ui/playground/debugger/next-words.ts', 'ui/playground/debugger/use-foreseen.ts'],
   playback: ['ui/actions/playback/use-playback.ts'],
   shell: [
     'ui/app/Announcer.tsx',
@@ -79,7 +79,6 @@ const bundles = {
     'playground/debug/moves/replay-without.ts',
     'playground/debug/sharing/open-branches.ts',
     'playground/debug/sharing/share-run.ts',
-    'ui/playground/debugger/BranchesSection.tsx',
     'ui/playground/debugger/NextSection.tsx',
     'ui/playground/debugger/StopWhen.tsx',
   ],
@@ -92,6 +91,7 @@ const bundles = {
     'ui/playground/sandbox/ToolDialogs.tsx',
     'ui/playground/chaos/start-chaos.ts',
     'ui/playground/compare/CompareView.tsx',
+    'ui/playground/debugger/BranchesSection.tsx',
     'ui/playground/fate/FateLane.tsx',
     'ui/playground/inspector/ClientPanel.tsx',
     'ui/playground/inspector/EntryPanel.tsx',
@@ -127,7 +127,7 @@ const bundles = {
 } satisfies Record<string, readonly string[]>
 
 /** The bundles that are not split, because their importers need most of them. */
-const inOneFile = ['start', 'common', 'linearizability', 'playback', 'scenario']
+const inOneFile = ['start', 'common', 'linearizability', 'foresee', 'playback', 'scenario']
 
 interface ModuleGraph {
   getModuleInfo(id: string): { readonly importedIds: readonly string[] } | null
