@@ -130,7 +130,7 @@ describe('a run under faults', () => {
     const found = hitEvents({ type: 'overwritten', server: null })
     expect(found.length).toBeGreaterThan(0)
     for (const [before, { record, applied }, sentence] of found) {
-      const [, id, index] = /^(S\d) replaces index(?:es)? (\d+)/.exec(sentence) ?? []
+      const [, id, index] = /^(S\d) overwrites index(?:es)? (\d+)/.exec(sentence) ?? []
       if (id === undefined || record.type !== 'step') throw new Error(sentence)
       expect(id).toBe(record.server)
       const at = logIndex(Number(index))

@@ -13,6 +13,8 @@ import { roleName } from '../../../core/explain/words'
  * condition becomes true, not while it stays true. Broken invariants are found by the recorder, so
  * they are never a hit here.
  *
+ * Scripts get the sentence from `raft.where()`, so its words must stay as they are.
+ *
  * This runs at every event, so it first checks whether an event of this kind can be a hit at all.
  */
 export function hitBy(breakpoint: Breakpoint, before: World, step: RecordedStep): string | null {
@@ -131,7 +133,7 @@ function overwriteHit(
     if (decision.type !== 'truncated') continue
     const { fromIndex, toIndex } = decision
     const what = fromIndex === toIndex ? `index ${fromIndex}` : `indexes ${fromIndex} to ${toIndex}`
-    return `${record.server} replaces ${what}`
+    return `${record.server} overwrites ${what}`
   }
   return null
 }

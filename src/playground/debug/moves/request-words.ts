@@ -22,7 +22,7 @@ export function requestWords(request: Request, world: World): string {
     case 'duplicate':
       return `${request.type} ${messageWords(request.message, world)}`
     case 'register':
-      return `open a session for ${peerName(request.client)} at ${request.server}`
+      return `register ${peerName(request.client)} at ${request.server}`
     case 'crash':
     case 'restart':
     case 'freeze':

@@ -17,7 +17,7 @@ interface Viewport {
   readonly columns: number
   /** The column after which the moment that is shown lies. */
   readonly cursor?: number | undefined
-  /** Files name replies as programs know them: `notANumber`. */
+  /** Programs read files, so a file has the notation of the command line: `x?∅→2`, `notANumber`. */
   readonly isFile?: boolean
 }
 
@@ -209,8 +209,10 @@ function labelOf(
   isTight = false,
 ): string {
   const short = withTexts(operation, shorten)
-  const inFull = isTight && short.type === 'get' ? short.key : operationLabel(short)
-  const asked = isRegister ? registerLabel(short) : inFull
+  const absent = isFile ? '∅' : 'absent'
+  const named = isFile ? describeOperation(short) : operationLabel(short)
+  const inFull = isTight && short.type === 'get' ? short.key : named
+  const asked = isRegister ? registerLabel(short, absent, isFile) : inFull
   if (response === null) return `${asked}, no answer`
   const { seen } = response
   const isPlain = seen.type === 'kind' || overwrites(operation) || operation.type === 'cas'
@@ -219,7 +221,7 @@ function labelOf(
   // A mismatch is told with the value that was found.
   const answer =
     isFile || kind === 'ok' || kind === 'mismatch'
-      ? describeSeen(seen, 'absent') || '""'
+      ? describeSeen(seen, absent) || '""'
       : failures[kind]
   return `${asked}${isTight ? '→' : ' → '}${answer}`
 }
@@ -230,10 +232,11 @@ function operationLabel(operation: Operation): string {
   return `${operation.key}=${operation.value} if ${operation.expected ?? 'absent'}`
 }
 
-function registerLabel(operation: Operation): string {
-  if (operation.type === 'cas') return `cas ${operation.expected ?? 'absent'}→${operation.value}`
+function registerLabel(operation: Operation, absent: string, isFile: boolean): string {
+  if (operation.type === 'cas') return `cas ${operation.expected ?? absent}→${operation.value}`
   if (operation.type === 'get') return 'read'
-  return operation.type === 'put' ? `put ${operation.value}` : 'delete'
+  if (operation.type === 'put') return `put ${operation.value}`
+  return isFile ? `put ${absent}` : 'delete'
 }
 
 /** The same as `clip`, but no number is cut into another: `x=199` becomes `x=…`. */
