@@ -14,8 +14,8 @@ export function ReloadOffer() {
   const { cluster, debugStore } = useStores()
   const { run } = useRequest('notice')
   const { offer, next } = useFrameStore(reloadStore, (state) => state)
-  const { isOwnShown, isOwnLive } = useFrameStore(debugStore, ({ own, shown, live }) => ({
-    isOwnShown: shown === own,
+  const { recording, isOwnLive } = useFrameStore(debugStore, ({ own, shown, live }) => ({
+    recording: shown === live ? null : shown,
     isOwnLive: live === own,
   }))
   if (offer === null || (offer.name === beforeReload && !isOwnLive)) return null
@@ -29,9 +29,9 @@ export function ReloadOffer() {
   return (
     <div className={styles.notice}>
       <p>
-        {isOwnShown
-          ? 'The reload restarted all servers from their disks.'
-          : 'This is a recording from before the reload. Its servers don’t run.'}
+        {recording === offer.id
+          ? 'This is a recording from before the reload. Its servers don’t run.'
+          : 'The reload restarted all servers from their disks.'}
       </p>
       <button type="button" className="btn ink" onClick={onContinue}>
         Continue where I was

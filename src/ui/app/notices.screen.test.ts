@@ -11,6 +11,7 @@ import { speak } from '../../playground/store/spoken-store'
 import { sharedFrom, shownNow, type Shown } from '../playground/sharing/shared-from'
 import { Announcer } from './Announcer'
 import { Notices } from './Notices'
+import { drawn } from './testing/clock'
 import { openApp, sees, type OpenedApp } from './testing/open-app'
 import { all, becomes, one, seesTexts } from './testing/read-page'
 
@@ -44,9 +45,13 @@ describe('notices', () => {
   })
 
   it('leave out what the story tells', async () => {
-    const { clusterStore } = await open('#/sandbox')
+    const { cluster, clusterStore } = await open('#/sandbox')
+    await cluster.request({ type: 'timeout', server: s1, timer: 'election' })
+    await cluster.runUntil({ type: 'role', server: s1, role: 'leader' })
+    await cluster.request({ type: 'crash', server: s1, fault: { type: 'tearLast' } })
+    await cluster.request({ type: 'restart', server: s1 })
+    await becomes(() => clusterStore.getState().notices.at(-1)?.server, s1)
     addNotice(clusterStore, 'Of the page.')
-    addNotice(clusterStore, 'S1 dropped a write.', 'problem', s1, true)
     await seesTexts('p', ['Of the page.'])
   })
 
@@ -103,6 +108,18 @@ describe('the offer after a reload', () => {
     await becomes(() => reloadStore.getState().offer?.name, 'before reload')
     await seesTexts('p', [])
     await app.cluster.backToOwn()
+    await seesTexts('p', ['The reload restarted all servers from their disks.'])
+  })
+
+  it('does not call a branch that runs a recording', async () => {
+    const offer = { id: 'old', name: 'fork 1', length: 9, at: 0, text: '' }
+    reloadStore.setState({ offer })
+    const { cluster } = await open('#/sandbox')
+    await cluster.request({ type: 'timeout', server: s2, timer: 'election' })
+    await cluster.goTo(1)
+    await cluster.fork()
+    expect(cluster.state().shown).not.toBe(cluster.state().own)
+    await drawn()
     await seesTexts('p', ['The reload restarted all servers from their disks.'])
   })
 
