@@ -28,10 +28,6 @@ describe('what the stage shows of a server', () => {
     expect(spokenServer(name, viewOf(name))).toBe(says)
   })
 
-  it('a ballot for each voter', () => {
-    expect(viewOf('S3').votes).toBe('-ny--')
-  })
-
   it('a server that is down keeps its term on disk', () => {
     expect(viewOf('S4').note).toBe('term 3 on disk')
   })

@@ -6,7 +6,6 @@ import {
   leaseEnd,
   micros,
   termAt,
-  votersOf,
   type ServerId,
 } from '../../core/raft/index'
 import { ownTime } from '../../core/server/own-clock'
@@ -40,8 +39,6 @@ export interface ServerView {
   readonly commitIndex: number
   readonly lastIndex: number
   readonly lastTerm: number
-  /** The votes for this candidate, a letter for each voter: y granted, n refused, - no answer yet. */
-  readonly votes: string
   /** Its vote in this term. */
   readonly votedFor: ServerId | null
   /** The votes for a candidate or a leader, such as `3 of 5`; else empty. */
@@ -63,7 +60,6 @@ export function serverView(world: World | null, id: ServerId): ServerView | null
     commitIndex: server?.raft.commitIndex ?? 0,
     lastIndex: last.index,
     lastTerm: last.term,
-    votes: votesOf(slot),
     votedFor: server?.raft.votedFor ?? null,
     tally: tallyOf(world, slot),
     note: noteOf(world, slot),
@@ -85,22 +81,6 @@ function standingIn(world: World, slot: ServerSlot): Standing {
   const [own, { index, configuration }] = [placedOf(slot), membersOf(world)]
   const isOwnVoter = own.index >= index && standingOf(own.configuration, slot.id) === 'voter'
   return isOwnVoter ? 'voter' : standingOf(configuration, slot.id)
-}
-
-/** The voters are those of the candidate's own configuration. */
-function votesOf({ server }: ServerSlot): string {
-  const raft = server?.raft
-  if (raft?.role.type !== 'candidate' && raft?.role.type !== 'preCandidate') return ''
-  const { votes } = raft.role
-  const configuration = raft.configurations.at(-1)?.configuration
-  const voters = configuration === undefined ? [] : votersOf(configuration)
-  return voters
-    .map((voter) => {
-      const answer = votes[voter]
-      if (answer === undefined) return '-'
-      return answer ? 'y' : 'n'
-    })
-    .join('')
 }
 
 /** A leader stops counting at a majority, so the later votes are read from the voters. */
@@ -175,9 +155,7 @@ export function spokenServer(id: string, view: ServerView): string {
   const role = word === roleWords[view.role] ? word : `${word}, ${roleWords[view.role]}`
   const isDownStranger = view.role === 'down' && view.standing !== 'voter'
   const standing = isDownStranger ? `, ${roleWords[view.standing]}` : ''
-  const voters = view.votes.length
-  const granted = view.votes.split('y').length - 1
-  const votes = voters === 0 ? '' : `, ${granted} of ${voters} votes`
+  const votes = view.role === 'leader' || view.tally === '' ? '' : `, ${view.tally} votes`
   return `${id}, ${role}${standing}, term ${view.term}${votes}, log ends at ${view.lastIndex}, commit ${view.commitIndex}`
 }
 
