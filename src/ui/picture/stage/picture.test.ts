@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { serverId } from '../../../core/raft/index'
+import { newWorld } from '../../../core/world/new-world'
 import { parseScenario } from '../../../runtime/scenario/language/parse'
 import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
 import { runScenario } from '../../../runtime/scenario/run/run'
@@ -41,6 +42,11 @@ it.each([
 ])('after %s, the servers are marked %j', async (lines, marks) => {
   const [before, now] = [await after('hb S1'), await after(`hb S1; ${lines}`)]
   expect(serverChanges(before.world, now.world)).toEqual(marks)
+})
+
+it('a server that starts for the first time is not marked as restarted', async () => {
+  const world = (await after('hb S1')).world ?? expect.unreachable()
+  expect(serverChanges(newWorld({ ...world.header, image: null }), world)).toEqual({})
 })
 
 describe('the clients on the stage', () => {
