@@ -18,8 +18,11 @@ export function describeCommand(command: Command, equals?: Equals): string {
   switch (command.type) {
     case 'operation':
       return describeOperation(command.operation, equals)
-    case 'register':
-      return `${equals === equalsFor(true) ? 'register' : 'open a session for'} ${peerName(command.client)}`
+    case 'register': {
+      // A transcript keeps the words that programs know. It is the only text with this sign.
+      const isTranscript = equals === equalsFor(true)
+      return `${isTranscript ? 'register' : 'open a session for'} ${peerName(command.client)}`
+    }
   }
 }
 

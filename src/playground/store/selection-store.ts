@@ -59,7 +59,7 @@ export interface ViewState {
   readonly hasTimeDetails: boolean
   /** Whether the field for an event's number takes the focus as soon as it is drawn. */
   readonly wantsEventField: boolean
-  /** The same for the command line. */
+  /** Whether the command line takes the focus as soon as it is drawn. */
   readonly wantsCommandLine: boolean
   /** The servers that the user has moved. All others are on the ring. */
   readonly moved: Readonly<Record<string, Spot>>

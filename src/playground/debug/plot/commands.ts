@@ -169,18 +169,21 @@ export function followCommands(
   }
 }
 
-/** What the reply to a read relied on; null if a rule is off that would make it so, or if this step doesn't show it. */
+/**
+ * What the reply to a read relied on. Null if this step doesn't show it, or if a rule is off that a confirmation by a
+ * majority needs.
+ */
 function basisOfRead(
   mode: ReadMode,
   raft: RaftNode,
   decisions: readonly ServerDecision[],
 ): ReadMode | null {
   if (mode === 'local' || mode === 'log') return mode
-  const [isLeased, isConfirmed] = ['leaseRead', 'readConfirmed'].map((wanted) =>
-    decisions.some(({ type }) => type === wanted),
-  )
+  const isLeased = decisions.some(({ type }) => type === 'leaseRead')
+  const isConfirmed = decisions.some(({ type }) => type === 'readConfirmed')
+  // With both decisions or neither, it is not known which of them this read has used.
   if (mode === 'lease' && isLeased === isConfirmed) return null
-  if (mode === 'lease' && isLeased === true) return 'lease'
+  if (mode === 'lease' && isLeased) return 'lease'
   const { confirmReads, confirmByNewRounds, echoOnlyWithinTerm, bothHalvesDecide } = raft.rules
   const isSound = confirmReads && confirmByNewRounds && echoOnlyWithinTerm && bothHalvesDecide
   return isSound === true ? 'readIndex' : null
@@ -214,7 +217,7 @@ function send(before: Plot, world: World, sent: Sent): Plot {
   const { count: event, at, perMille } = world
   const last = before.streak
   const isPinned = sent.server !== null
-  // The sandbox's load stays one, whatever pauses and changes of speed do to its gaps.
+  // The sandbox's load stays one step, even if a pause or a change of speed makes its gaps long.
   if (before.isCounting && !isPinned && placeInLoad(sent.operation) >= load.commands) return before
   const gapMs = (at - last.at) / (perMille === 0 ? 1000 : perMille)
   const isSoon = last.count > 0 && gapMs <= load.gapMs

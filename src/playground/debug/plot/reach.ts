@@ -22,7 +22,7 @@ export function votersWhere(
   return { voters, configuration, isQuorum: hasQuorum(configuration, isCounted, rules) }
 }
 
-/** Whether a rule is off by which an entry needs a majority of this configuration. */
+/** Whether fewer servers than a majority of this configuration can commit an entry, because a rule is off. */
 export function isQuorumWeak(rules: Rules, configuration: Configuration): boolean {
   return !rules.majorityCommits || (!rules.bothHalvesDecide && isJoint(configuration))
 }

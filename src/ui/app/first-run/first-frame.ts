@@ -44,6 +44,7 @@ function reduceToServers(frame: HTMLElement): void {
   caption.style.cssText = 'grid-area: 3 / 1; text-align: center; color: var(--muted)'
   frame.replaceChildren(...frame.querySelectorAll('header, [data-stage]'), caption)
   frame.dataset['returning'] = ''
+  // The stage's part of the height, in percent. A tablet has the logs below the stage.
   const height = innerWidth < 1100 && innerHeight >= 500 ? 45 : 71
   frame.style.cssText = `display: grid; height: 100dvh; background: var(--surface);
     grid-template: 'head head' auto '. .' ${innerWidth < 600 ? '300px / 1fr 0' : `${height}dvh / 1fr 1fr`}`

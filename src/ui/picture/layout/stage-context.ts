@@ -32,7 +32,7 @@ interface Step {
   readonly changes: Readonly<Record<string, string>>
 }
 
-/** On a stage that follows no story, nothing has changed and nothing is old. */
+/** The default is for a stage without a story: it marks no server, and turns no card grey. */
 export const StepContext = createContext<Step>({ from: 0, changes: {} })
 
 export function useStage(): StageShared {
