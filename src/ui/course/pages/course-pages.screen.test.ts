@@ -65,7 +65,7 @@ describe('the list of lessons', () => {
 
     // A card shows the moment of the first question, at which S4 and S5 have crashed.
     const card = cardOf('How many copies?')
-    const states = () => all('[data-state]', card).map(({ dataset }) => dataset['state'])
+    const states = () => all('[data-shape]', card).map(({ dataset }) => dataset['shape'])
     expect(states()).toEqual([])
     await scrollTo(card)
     await waitFor(() =>
