@@ -41,6 +41,8 @@ export type Facts =
       readonly fault: DiskFault | null
       /** The voters that still run. */
       readonly running: Reach
+      /** Whether one of them can exchange messages with a majority. */
+      readonly isConnected: boolean
       /** The end of the log before a disk fault, to tell after the restart what is missing. */
       readonly lastIndex: number
       readonly lastWrite: Operation | null

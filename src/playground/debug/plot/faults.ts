@@ -30,17 +30,18 @@ export function afterCrash(before: Plot, world: World, record: CrashRecord): Plo
   const leader = hasLed ? server : null
   const plot = closeNeedlessElection(hasLed ? { ...before, leader: null } : before, world)
   const running = votersWhere(configurationIn(world), (id) => servers[id]?.server != null)
+  const isConnected = running.voters.some((id) => reachOf(world, id).isQuorum)
   const last = sameAct(plot, event)
   const isPlain = (crash: Pick<CrashRecord, 'fault' | 'failure'>) =>
     crash.fault === null && crash.failure === null
   if (last?.type === 'crash' && isPlain(last) && isPlain(record)) {
     const all = { servers: [...last.servers, server], leader: leader ?? last.leader }
-    return advance(plot, { ...last, ...all, running }, event)
+    return advance(plot, { ...last, ...all, running, isConnected }, event)
   }
   const index = lastIndex(log)
   const operation = commandAt({ log }, logIndex(index))?.operation
   const end = { lastIndex: index, lastWrite: operation ?? null }
-  const facts = { servers: [server], leader, failure, fault, running, ...end }
+  const facts = { servers: [server], leader, failure, fault, running, isConnected, ...end }
   return begin(plot, event, { type: 'crash', ...facts })
 }
 

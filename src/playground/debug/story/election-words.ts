@@ -44,9 +44,34 @@ function splitWords(
   rivals: readonly Candidacy[],
   term: number,
 ): Pick<StepWords, 'title' | 'sentence'> {
-  const title = `The votes split in term ${term}`
-  const tallies = rivals.map((each) => `${each.server} has ${tallyOf(each)}`).toSorted()
-  return { title, sentence: `${title}: ${listed(tallies, 9)}. None has enough to win.` }
+  const tallies = listed(rivals.map((each) => `${each.server} has ${tallyOf(each)}`).toSorted(), 9)
+  if (haveMostVoted(rivals)) {
+    const title = `The votes split in term ${term}`
+    return { title, sentence: `${title}: ${tallies}. None has enough to win.` }
+  }
+  const title = `No candidate has enough votes in term ${term}`
+  const sticky = Object.keys(rivals[0]?.ballots ?? {}).filter((voter) =>
+    rivals.every(({ ballots }) => hasHeardLeader(voter, ballots[voter])),
+  )
+  const cause =
+    sticky.length === 0
+      ? ''
+      : ` ${doing(sticky, 'has', 'have')} heard from a leader too recently to vote.`
+  return { title, sentence: `${title}: ${tallies}.${cause}` }
+}
+
+/** Whether a majority has voted in the term of these candidacies. Otherwise a sole candidate would have failed too. */
+function haveMostVoted(rivals: readonly Candidacy[]): boolean {
+  const ballots = rivals.flatMap((each) => Object.entries(each.ballots))
+  const all = new Set(ballots.map(([voter]) => voter))
+  const cast = ballots.filter(([, { type }]) =>
+    ['counted', 'granted', 'voteLost', 'voted'].includes(type),
+  )
+  return new Set(cast.map(([voter]) => voter)).size > all.size / 2
+}
+
+function hasHeardLeader(voter: string, ballot: Ballot | undefined): boolean {
+  return ballot?.type === 'leaderHeard' && ballot.leaderId !== null && ballot.leaderId !== voter
 }
 
 /** The votes that a candidate has counted, with its own. */
@@ -98,7 +123,7 @@ function failedTermsText(election: Election, term: number): string | null {
   const ballots = earlier.flatMap((each) => Object.values(each.ballots))
   if (ballots.some(({ type }) => type === 'voteLost'))
     return `A vote is lost, and term ${firstTerm} has no winner.`
-  if (ballots.some(({ type }) => type === 'voted'))
+  if (ballots.some(({ type }) => type === 'voted') && haveMostVoted(earlier))
     return `The votes split, so term ${firstTerm} has no winner.`
   return `Term ${firstTerm} has no winner.`
 }

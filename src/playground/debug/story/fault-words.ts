@@ -5,13 +5,13 @@ import { optionList, votersOf, type RaftOption } from '../../../core/raft/index'
 import { ruleNames, ruleWords } from '../../../core/raft/rule-table'
 import type { DiskFault } from '../../../core/server/disk-fault'
 import type { Message } from '../../../core/server/messages'
-import type { EpisodeOf, Reach } from '../plot/episode'
+import type { EpisodeOf } from '../plot/episode'
 import { commandName } from './command-words'
 import { doing, reachText } from './reach-words'
 import type { StepWords } from './story-step'
 
 export function crashWords(episode: EpisodeOf<'crash'>): StepWords {
-  const { servers, leader, failure, fault, running } = episode
+  const { servers, leader, failure, fault } = episode
   const kind = 'fault'
   const crashes = doing(servers, 'crashes', 'crash')
   const subject = servers.length === 1 && leader !== null ? `The leader ${crashes}` : crashes
@@ -20,17 +20,16 @@ export function crashWords(episode: EpisodeOf<'crash'>): StepWords {
     const title = `${crashes} with ${fault.type === 'tearLast' ? 'a torn write' : 'a damaged disk'}`
     return { kind, title, sentence: `${subject}, and its disk ${damageText(fault)}.` }
   }
-  return { kind, title: subject, sentence: `${subject}. ${runningText(running)}` }
+  return { kind, title: subject, sentence: `${subject}. ${runningText(episode)}` }
 }
 
-/** It promises no election, because the servers that run may not reach each other. */
-function runningText(running: Reach): string {
+function runningText({ running, isConnected }: EpisodeOf<'crash'>): string {
   const { length } = running.voters
   const run = `${reachText(running)} still ${length === 1 ? 'runs' : 'run'}`
   if (length === 0) return 'No voter runs, but the disks keep the logs.'
   if (length === votersOf(running.configuration).length) return 'Every voter still runs.'
   if (!running.isQuorum) return `Only ${run}. That is no majority.`
-  return `${run}, which is a majority.`
+  return `${run}, ${isConnected ? 'which is' : 'but none of them reaches'} a majority.`
 }
 
 function damageText(fault: DiskFault): string {

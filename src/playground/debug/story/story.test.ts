@@ -340,6 +340,27 @@ settle`)
     ])
   })
 
+  it('votes that nobody has cast are not said to split', async () => {
+    const story = await storyOfScenario(`cluster S1 S2 S3 S4 S5
+opt sticky=true
+timeout S4
+settle
+crash S4
+timeout S1
+timeout S3
+settle`)
+    expect(sentences(story).at(-1)).toBe(
+      'No candidate has enough votes in term 2: S1 has 1 and S3 has 1. S2 and S5 have heard from a leader too recently to vote.',
+    )
+  })
+
+  it('a majority that runs is not said to be one if it is partitioned', async () => {
+    const story = await storyOfScenario(`${led}\npart S1,S2|S3\ncrash S1`)
+    expect(sentences(story).at(-1)).toBe(
+      'The leader S1 crashes. 2 of 3 servers still run, but none of them reaches a majority.',
+    )
+  })
+
   it('a sole voter has no plural', async () => {
     const story = await storyOfScenario('cluster S1\ntimeout S1\nsettle')
     expect(titles(story)).toEqual(['S1 wins term 1 with the only vote'])

@@ -79,7 +79,7 @@ const claims: readonly Claim[] = [
     ({ world }, id, term) => (raftOf(world, id)?.currentTerm ?? 0) >= Number(term),
   ],
   [
-    /(\d+) of (\d+) (?:servers|voters) still runs?(, which is a majority)?/u,
+    /(\d+) of (\d+) (?:servers|voters) still runs?(, (?:which is|but none of them reaches) a majority)?/u,
     ({ world }, running, all, majority) => {
       const voters = votersOf(configurationIn(world))
       const { length } = voters.filter((id) => raftOf(world, id) !== undefined)
@@ -158,7 +158,7 @@ const claims: readonly Claim[] = [
     },
   ],
   [
-    /The votes split in term (\d+): (.*)\. None has enough/u,
+    /(?:The votes split|No candidate has enough votes) in term (\d+): ([^.]*)\./u,
     (facts, term, tallies) =>
       decisionsOf(facts, 'becameLeader').every((each) => each.term !== Number(term)) &&
       listOf(tallies).every((tally) => {
