@@ -31,6 +31,6 @@ export class Course {
   }
 
   entriesOn(card: Locator): Locator {
-    return card.locator('[data-tint]')
+    return card.locator('[data-tint]:not([data-shape])')
   }
 }
