@@ -138,7 +138,8 @@ export function followCommands(
         ? null
         : 'noMajority'
       const copies = copiesOf(world, raft, entry)
-      const stored = { ...command, server: raft.id, entry, copies, isReplaced: false }
+      const isSentAgain = command.entry !== null && command.server !== raft.id
+      const stored = { ...command, server: raft.id, entry, copies, isReplaced: false, isSentAgain }
       const isWeak = isQuorumWeak(raft.rules, copies.configuration)
       return progress(plot, event, { ...stored, obstacle, isQuorumWeak: isWeak })
     }
@@ -252,6 +253,7 @@ function tell(plot: Plot, world: World, sent: Sent): Plot {
     reply: null,
     isRepeat: false,
     isReplaced: false,
+    isSentAgain: false,
     isQuorumWeak: false,
     isInherited: false,
     readBy: null,

@@ -173,6 +173,8 @@ export interface Command {
   /** Whether the session had executed the command before. */
   readonly isRepeat: boolean
   readonly isReplaced: boolean
+  /** Whether another server had stored it before the one that has it now. */
+  readonly isSentAgain: boolean
   /** Whether a rule is off, so that fewer copies than a majority commit the entry. */
   readonly isQuorumWeak: boolean
   /** Whether the entry is of an earlier term, and so was committed only by a later entry (§5.4.2). */

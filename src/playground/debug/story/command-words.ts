@@ -125,7 +125,8 @@ function commitWords({ command, isOutcome, waiting }: EpisodeOf<'command'>, copi
       : isMore
         ? `${stores}. A majority is enough, so it is committed.`
         : `${stores}, so it is committed.`
-  return { title, sentence: `${committed}${afterCommitText(operation, result, waiting)}` }
+  const again = command.isSentAgain ? `The client has sent ${name} again. ` : ''
+  return { title, sentence: `${again}${committed}${afterCommitText(operation, result, waiting)}` }
 }
 
 function afterCommitText(

@@ -112,6 +112,9 @@ describe('a command to any server', () => {
     simulation.run(1000)
     const { sentences, falseOnes } = check()
     expect(sentences).toContain(`A client sends put b=2 to ${leader}, which reaches no majority.`)
+    expect(sentences).toContainEqual(
+      expect.stringMatching(/^The client has sent b=2 again\. S\d stores b=2 .* committed\.$/u),
+    )
     expect(story().at(-1)?.sentence).toMatch(
       /^S\d replaces its old copy of b=2 with the leader’s entries\. The command was sent more than once, and is committed at index \d\.$/u,
     )

@@ -34,13 +34,15 @@ function commandsThatMatter(recent: readonly SentCommand[], world: World): reado
 }
 
 /**
- * The commands that get a card, the open ones first. A server has the newest of its answered commands, and two of its
+ * The commands that get a card, the open ones first. A server has the command that it answered last, and two of its
  * open ones, or only the oldest if it has more. At most two answered commands have a card.
  */
 function fewOf(commands: readonly CommandState[]): readonly CommandState[] {
   const isOpen = ({ result }: CommandState) => result === null || result.type === 'unknown'
   const open = commands.filter(isOpen)
-  const answered = commands.filter((command) => !isOpen(command))
+  const answered = commands
+    .filter((command) => !isOpen(command))
+    .toSorted((a, b) => (a.endEvent ?? 0) - (b.endEvent ?? 0))
   const keptOpen = open.filter((command) => {
     const atServer = open.filter(({ server }) => server === command.server)
     return atServer.length <= 2 || atServer[0] === command
