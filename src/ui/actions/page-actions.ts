@@ -65,8 +65,10 @@ export const pageActions = {
     key: { codes: ['escape'], shown: 'Esc', help: 'clear selection', isQuiet: true },
     whyNot: ({ selection, isPresenting }) =>
       selection === null && !isPresenting ? 'Nothing is selected.' : null,
-    run: ({ viewStore }, { isPresenting }) =>
-      isPresenting ? setPresenting(viewStore, false) : viewStore.setState({ selection: null }),
+    run: ({ viewStore }, { selection }) =>
+      selection === null
+        ? setPresenting(viewStore, false)
+        : viewStore.setState({ selection: null }),
   },
 } satisfies Readonly<Record<string, Action<PageSubject>>>
 

@@ -147,6 +147,15 @@ describe('keys', () => {
     expect(view()).toEqual(['ring', false])
   })
 
+  it('Esc in Present clears the selection before it stops presenting', async () => {
+    const { keys, viewStore } = await openKeys()
+    const view = () => [viewStore.getState().selection, viewStore.getState().route.isPresenting]
+    await keys('p2{Escape}')
+    expect(view()).toEqual([null, true])
+    await keys('{Escape}')
+    expect(view()).toEqual([null, false])
+  })
+
   it('/ leads into the command line, where keys are text until Esc', async () => {
     const { keys, viewStore } = await openKeys()
     const field = screen.getByLabelText<HTMLInputElement>('Command')

@@ -203,6 +203,12 @@ describe('every ability and page is found', () => {
     expect(words(present, text)[0]).toBe(label)
   })
 
+  it('“heal” heals all links, not the first one that is cut', () => {
+    const whole = sampleWorld()
+    const world = { ...whole, links: { ...whole.links, cuts: ['S1>S2', 'S1>S3'] as const } }
+    expect(words({ ...present, world }, 'heal')[0]).toBe('Heal all links')
+  })
+
   it('also one on the cluster that doesn’t apply, with the reason', () => {
     const all = paletteActions({ ...present, world: withoutLeader() }, [])
     expect(filterActions(all, 'crash leader').at(0)).toMatchObject({

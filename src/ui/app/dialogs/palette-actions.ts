@@ -53,8 +53,8 @@ export function paletteActions(
     ...named(actions.tool, state, searchWords.tool),
     ...breakpoints.flatMap(({ breakpoint }) => named(actions.breakpoint, { breakpoint, runs })),
     ...selectedEventOffers(state),
-    ...(world === null ? [] : serverAndLinkOffers(world)),
     ...ofCluster,
+    ...(world === null ? [] : serverAndLinkOffers(world)),
     ...branches.flatMap((branch) => named(actions.branch, branch)),
     ...lessonOffers(),
   ].filter((offer) => offer.whyNot === null || ofCluster.includes(offer))
