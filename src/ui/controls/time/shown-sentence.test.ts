@@ -74,7 +74,7 @@ it('tells the last step while time runs', async () => {
 it('says that running on found nothing, until a single event is asked for', async () => {
   await captions('next', 60)
   await stores.cluster.move('nextStep')
-  expect(caption()).toBe('Nothing new has happened. S1 leads term 1.')
+  expect(caption()).toBe('The story has no new step yet. S1 leads term 1.')
   await stores.cluster.move('next')
   expect(caption()).toContain('(§5.')
 })

@@ -53,7 +53,7 @@ export function sentenceOf(
   const now = headlineOf(moment?.world ?? world).sentence
   const isQuiet = ranOn?.hasStep === false && ranOn.event >= (step?.event ?? 0)
   if (isQuiet && !isPassing && moment === null && world?.perMille === 0)
-    return { text: `Nothing new has happened. ${now}`, event: null }
+    return { text: `The story has no new step yet. ${now}`, event: null }
   return step === undefined
     ? { text: now, event: null }
     : { text: step.sentence, event: step.event }
