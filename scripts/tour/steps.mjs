@@ -173,11 +173,11 @@ export async function openLink({ tab, host }, { fragment, hash }) {
  */
 export function describePage(tab) {
   return call(tab, (raft) => {
-    const { servers, notices } = raft.state()
+    const { servers, notices, divergence } = raft.state()
     const rows = servers.map(
       (s) => `${s.id} ${s.status} ${s.role}, term ${s.term}, applied ${s.lastApplied}`,
     )
-    return [location.href, ...rows, ...notices].join('\n')
+    return [location.href, ...rows, ...notices, divergence ?? ''].join('\n')
   }).catch(() => call(tab, () => `${location.href}\n${document.body.innerText.slice(0, 500)}`))
 }
 

@@ -22,6 +22,19 @@ it('lastEvent waits for a post that it has overtaken', async () => {
   expect(await last).toBe(2)
 })
 
+it('drain waits for a port that delivers one post in each turn, as in Firefox', async () => {
+  const loop = startLoop()
+  async function deliver() {
+    for (let i = 0; i < 5; i++) {
+      loop.onPost('S1.1', post)
+      await yieldToBrowser()
+    }
+  }
+  void deliver()
+  await loop.drain('S1.1')
+  expect(await loop.lastEvent([])).toBe(5)
+})
+
 it('lastEvent stops waiting for the posts of an ended thread', async () => {
   const loop = startLoop()
   const last = loop.lastEvent([['S1.1', 5]])

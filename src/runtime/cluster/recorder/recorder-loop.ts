@@ -14,6 +14,11 @@ export interface RecorderLoop {
   next(): Promise<Batch>
   /** The number of the last event, once these posts and all that have arrived are recorded. */
   lastEvent(posted: PostCounts): Promise<number>
+  /**
+   * Resolves when the queued posts of a source whose thread has ended have arrived. Firefox delivers only one message of
+   * a port in each turn of the event loop, so this waits for a turn that brings none.
+   */
+  drain(source: string): Promise<void>
   /** Stops waiting for posts of a source whose thread has ended. */
   endSource(source: string): void
   /**
@@ -45,7 +50,7 @@ export function startRecorderLoop(recorder: Recorder): RecorderLoop {
   let foldedAt = -Infinity
   /** How many callers wait for records that are on their way, so that posts are read at once. */
   let hurried = 0
-  const { push, read, hasReceived, endSource } = createPostBuffer(recorder)
+  const { push, read, countOf, hasReceived, endSource } = createPostBuffer(recorder)
   const { found, answer, forget } = createCallers()
   const watch = setInterval(() => {
     recorder.checkBlocked()
@@ -83,6 +88,13 @@ export function startRecorderLoop(recorder: Recorder): RecorderLoop {
       const last = await found(() => (isRecorded() ? recorder.tape.last() : null))
       hurried--
       return last
+    },
+    async drain(source) {
+      let before: number
+      do {
+        before = countOf(source)
+        await yieldToBrowser()
+      } while (countOf(source) > before)
     },
     endSource,
     settle: (hashes) =>

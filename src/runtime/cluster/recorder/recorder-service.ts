@@ -58,11 +58,10 @@ export function createRecorderService(ports: RecorderPorts): RecorderWorker {
     async crash(server, incarnation, at, failure, fault, lock) {
       const { loop } = now()
       const source = `${server}.${incarnation}`
-      // The lock of the dead thread is released after all its messages are posted. One more turn of
-      // the event loop processes those that are queued.
+      // The lock of the dead thread is released after all its messages are posted.
       const release = await ports.acquireServerLock(lock)
       release()
-      await yieldToBrowser()
+      await loop.drain(source)
       const lastN = loop.lastStepOf(source)
       const crash: CrashRecord = { type: 'crash', server, incarnation, lastN, at, failure, fault }
       loop.endSource(source)
