@@ -1,46 +1,41 @@
 import { hasQuorum, votersOf, type Configuration, type ServerId } from '../raft/index'
-import { ruleOf } from '../server/links'
-import type { Peer } from '../server/messages'
-import { isLinked } from '../world/partition'
 import { configurationIn, countText, leaderOf, neededText, placedOf } from '../world/queries'
 import type { World } from '../world/world'
+import { contactOf, isInContact } from './contact'
+
+/** The brief form leaves out what is needed. The form for scripts says "reaches", whichever direction is cut. */
+type Form = 'full' | 'brief' | 'script'
 
 /**
  * What keeps a command from being committed in this world, such as `S2 reaches 2 of 5 and needs 3`. Null if
- * nothing does. `server` is the server that is asked; null stands for whichever server leads. The brief
- * form leaves out what is needed.
+ * nothing does. `server` is the server that is asked; null stands for whichever server leads.
  */
 export function whyNoCommit(
   world: World,
   server: ServerId | null,
-  form: 'full' | 'brief' = 'full',
+  form: Form = 'script',
 ): string | null {
-  if (server === null) return whyNoLeaderCommits(world)
+  if (server === null) return whyNoLeaderCommits(world, form)
   const slot = world.servers[server]
   if (slot === undefined) return `there is no server ${server}`
   if (slot.status === 'frozen' || slot.status === 'starting') return `${server} is ${slot.status}`
   if (slot.server === null) return `${server} is down`
   if (slot.server.raft.role.type !== 'leader') return `${server} does not lead`
   const { configuration } = placedOf(slot)
-  const isReached = (id: ServerId) => isUp(world, id) && canTalk(world, server, id)
+  const isReached = (id: ServerId) => isInContact(world, server, id)
   if (hasQuorum(configuration, isReached)) return null
   const reached = countText(configuration, ({ voters }) => voters.filter(isReached).length)
-  const needed = form === 'full' ? ` and needs ${neededText(configuration)}` : ''
-  return `${server} reaches ${reached}${needed}`
+  const needed = form === 'brief' ? '' : ` and needs ${neededText(configuration)}`
+  const contact = form === 'script' ? 'reaches' : contactOf(world, server, configuration)
+  return `${server} ${contact} ${reached}${needed}`
 }
 
-/** Whether any message can pass in each direction. */
-export function canTalk(world: World, a: Peer, b: Peer): boolean {
-  const passes = (from: Peer, to: Peer) => ruleOf(world.links, from, to).lossPercent < 100
-  return a === b || (isLinked(world, a, b) && passes(a, b) && passes(b, a))
-}
-
-function whyNoLeaderCommits(world: World): string | null {
+function whyNoLeaderCommits(world: World, form: Form): string | null {
   const configuration = configurationIn(world)
   if (!hasQuorum(configuration, (id) => isUp(world, id)))
     return `no majority: ${notRunning(world, configuration)}`
   const leader = leaderOf(world)
-  return leader === null ? 'there is no leader' : whyNoCommit(world, leader)
+  return leader === null ? 'there is no leader' : whyNoCommit(world, leader, form)
 }
 
 /** `S3 and S4 are down, S5 is frozen`. */

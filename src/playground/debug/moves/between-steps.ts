@@ -20,9 +20,17 @@ export function eventBetweenSteps(
   if (record.type === 'speed' || (isJustPaused && moment === null)) return null
   // A run may end on any event while time runs, or while the servers of a new branch start.
   const isAtEnd = moment === null || (moment.isEnd && shown !== live)
-  const isStart = record.type === 'boot' || record.type === 'clientBoot'
-  if (isAtEnd && (applied.world.perMille > 0 || isStart)) return null
+  if (isAtEnd && (applied.world.perMille > 0 || isBookkeeping(record))) return null
   // Next has made these events happen, on its way to a step.
   if (moment === null && main.event <= (ranOn?.event ?? 0)) return null
   return main
+}
+
+const settingInputs: ReadonlySet<string> = new Set(['servers', 'links', 'configure'])
+
+/** Whether a server or a client only starts, or takes over a setting. Such events follow an act of the user. */
+function isBookkeeping(record: RecordedStep['record']): boolean {
+  if (record.type === 'step' || record.type === 'clientStep')
+    return record.inputs.every(({ type }) => settingInputs.has(type))
+  return record.type === 'boot' || record.type === 'clientBoot'
 }

@@ -119,8 +119,10 @@ async function runOn(context: DebuggerContext): Promise<void> {
     )
     const { moment, stop } = context.state()
     if (moment !== null || stop !== null || live !== context.live()) return
+    // A step may have grown on the way and kept its title, as a write does that has to wait.
+    const hasNews = hasStep() || shownStory(context).at(-1)?.sentence !== told?.sentence
     if (hasStep() || !isWithinLimits())
-      context.change({ ranOn: { event: context.shownWorld().count, hasStep: hasStep() } })
+      context.change({ ranOn: { event: context.shownWorld().count, hasStep: hasNews } })
   })
 }
 

@@ -214,12 +214,19 @@ function sentIn(text: string): Named | undefined {
 }
 
 /** Counts a command towards a load, or tells it by itself. */
-function send(before: Plot, world: World, sent: Sent): Plot {
+function send(plot: Plot, world: World, sent: Sent): Plot {
+  const place = sent.server === null ? placeInLoad(sent.operation) : -1
+  if (place < 0) return addToStreak(plot, world, sent)
+  const next = { ...plot, nextInLoad: place + 1 }
+  // The sandbox's load stays one step, even if a pause or a change of speed makes its gaps long.
+  const isLoad = plot.isCounting && place >= load.commands && place === (plot.nextInLoad ?? place)
+  return isLoad ? next : addToStreak(next, world, sent)
+}
+
+function addToStreak(before: Plot, world: World, sent: Sent): Plot {
   const { count: event, at, perMille } = world
   const last = before.streak
   const isPinned = sent.server !== null
-  // The sandbox's load stays one step, even if a pause or a change of speed makes its gaps long.
-  if (before.isCounting && !isPinned && placeInLoad(sent.operation) >= load.commands) return before
   const gapMs = (at - last.at) / (perMille === 0 ? 1000 : perMille)
   const isSoon = last.count > 0 && gapMs <= load.gapMs
   const isUnderLoad = isSoon && last.count >= load.commands && !last.isPinned

@@ -39,7 +39,7 @@ export function followElections(
     case 'timeoutNowTaken': {
       if (!reachOf(world, id, electionRules(raft.rules)).isQuorum) return plot
       const term = decision.term + 1
-      const next = closeSplitVote(plot, term)
+      const next = closeFailedVote(plot, term)
       const election = openElection(next) ?? newElection(next, event, term)
       return advance(next, { ...election, handOver: { from: decision.from, to: id, term } }, event)
     }
@@ -126,6 +126,7 @@ function afterCandidacy(
       last?.type === 'stuck' &&
       !isJoint(reach.configuration) &&
       digest(last.reach.configuration) === digest(reach.configuration) &&
+      last.reach.contact === reach.contact &&
       last.reach.voters.length === reach.voters.length
     return isAlike
       ? advance(stuck, { ...last, servers: [...new Set([...last.servers, server])] }, event)
@@ -136,7 +137,7 @@ function afterCandidacy(
   const ballots = Object.fromEntries(
     votersOf(reach.configuration).map((id) => [id, firstBallot(id)]),
   )
-  const next = closeSplitVote(plot, term)
+  const next = closeFailedVote(plot, term)
   const election = openElection(next) ?? reopened(next) ?? newElection(next, event, term)
   const candidacies = [
     ...election.candidacies.filter((each) => each.server !== server || each.term !== term),
@@ -145,23 +146,24 @@ function afterCandidacy(
   return advance(next, { ...election, candidacies }, event)
 }
 
-/** The candidacies of an election's last term if they have split its votes and no answer is still to come, else none. */
-export function splitVoteOf({ candidacies, ledTerm }: Election): readonly Candidacy[] {
+/** The candidacies of an election's last term if voters have refused them and no answer is still to come, else none. */
+export function failedVoteOf({ candidacies, ledTerm }: Election): readonly Candidacy[] {
   const term = Math.max(...candidacies.map((each) => each.term))
   const rivals = candidacies.filter((each) => each.term === term && !each.isPreVote)
   const ballots = new Set(
     rivals.flatMap((each) => Object.values(each.ballots).map(({ type }) => type)),
   )
   const isAnswered = !ballots.has('unanswered') && !ballots.has('granted')
-  return term > ledTerm && rivals.length > 1 && isAnswered && ballots.has('voted') ? rivals : []
+  const isRefused = ballots.has('voted') || ballots.has('leaderHeard') || ballots.has('logBehind')
+  return term > ledTerm && isAnswered && isRefused ? rivals : []
 }
 
-/** A split vote stays a step of its own when a later term begins. */
-function closeSplitVote(plot: Plot, term: number): Plot {
+/** A vote that has failed stays a step of its own when a later term begins. */
+function closeFailedVote(plot: Plot, term: number): Plot {
   const election = openElection(plot)
   if (election === undefined) return plot
-  const isOver = splitVoteOf(election).some((each) => each.term < term)
-  return isOver ? amend(plot, { ...election, end: { type: 'split' } }) : plot
+  const isOver = failedVoteOf(election).some((each) => each.term < term)
+  return isOver ? amend(plot, { ...election, end: { type: 'failed' } }) : plot
 }
 
 function afterWin(
@@ -196,7 +198,7 @@ function afterStepDown(
   const election = openElection(plot)
   const isRunning = election?.candidacies.some((each) => each.term === term && !each.isPreVote)
   if (election !== undefined && isRunning === true && because === 'higherTerm')
-    return advance(plot, { ...election, deposed: server }, event)
+    return advance(plot, { ...election, deposed: { server, term } }, event)
   const resignation = { server, term, because, sender }
   const last = lastTold(plot)
   const isAfterRepair =
@@ -230,9 +232,9 @@ function withBallot(
   const changed = { ...own, ballots: { ...own.ballots, [voter]: ballot } }
   const candidacies = election.candidacies.map((each) => (each === own ? changed : each))
   const next = { ...election, candidacies }
-  // The moment of a split vote is that of its last answer, so that the picture shows the tallies.
-  const isSplit = election.end === null && splitVoteOf(next).includes(changed)
-  return isSplit ? advance(plot, next, event) : amend(plot, next)
+  // The moment of a failed vote is that of its last answer, so that the picture shows the tallies.
+  const hasFailed = election.end === null && failedVoteOf(next).includes(changed)
+  return hasFailed ? advance(plot, next, event) : amend(plot, next)
 }
 
 function lastElection({ episodes }: Plot): Election | undefined {

@@ -2,6 +2,7 @@ import type { Operation } from '../../../core/kv/operation'
 import {
   commitRules,
   emptyLog,
+  entryAt,
   lastIndex,
   logIndex,
   obeysAll,
@@ -16,7 +17,7 @@ import type { ServerDecision } from '../../../core/server/step'
 import { committedLog } from '../../../core/world/committed'
 import type { World } from '../../../core/world/world'
 import { afterCommitLearned, commandAt } from './commands'
-import type { EpisodeOf, Writes } from './episode'
+import type { EpisodeOf, MembersChange, Writes } from './episode'
 import { advance, begin, lastTold, type Plot } from './plot'
 import { isQuorumWeak, reachOf } from './reach'
 
@@ -98,30 +99,47 @@ export function noteBehind(plot: Plot, { servers }: World, ids: readonly ServerI
   }, plot)
 }
 
+/** Notes that a server restarts in an older term than the leader's, so that its return is told even without writes. */
+export function noteOldTerm(plot: Plot, { servers }: World, server: ServerId): Plot {
+  const raft = servers[server]?.server?.raft
+  if (raft === undefined || plot.leader === null || raft.currentTerm >= plot.ledTerm) return plot
+  return {
+    ...plot,
+    behind: [...notBehind(plot, server).behind, { server, fromIndex: 1, toIndex: 0 }],
+  }
+}
+
 function notBehind(plot: Plot, id: ServerId): Plot {
   return { ...plot, behind: plot.behind.filter(({ server }) => server !== id) }
 }
 
-function afterAppend(before: Plot, event: number, { id, log }: RaftNode, leader: ServerId): Plot {
+function afterAppend(before: Plot, event: number, raft: RaftNode, leader: ServerId): Plot {
+  const { id, log, currentTerm: term } = raft
   const missing = before.behind.find(({ server }) => server === id)
   if (missing === undefined || lastIndex(log) < missing.toIndex) return before
   const plot = notBehind(before, id)
   const writes = writesIn(log, missing.fromIndex, missing.toIndex)
   const last = lastTold(plot)
-  if (last?.type === 'catchUp' && last.leader === leader && !last.servers.includes(id)) {
+  if (
+    last?.type === 'catchUp' &&
+    last.leader === leader &&
+    last.term === term &&
+    !last.servers.includes(id)
+  ) {
     const most = writes.count > last.writes.count ? writes : last.writes
     return advance(plot, { ...last, servers: [...last.servers, id], writes: most }, event)
   }
-  if (writes.count === 0) return plot
-  return begin(plot, event, { type: 'catchUp', servers: [id], leader, writes })
+  if (writes.count === 0 && missing.toIndex > 0) return plot
+  return begin(plot, event, { type: 'catchUp', servers: [id], leader, term, writes })
 }
 
 function afterTruncation(
   plot: Plot,
   world: World,
-  { id: server, log }: RaftNode,
+  raft: RaftNode,
   { fromIndex: cutFrom, toIndex, oldTerm }: DecisionOf<'truncated'>,
 ): Plot {
+  const { id: server, log } = raft
   const { count: event, servers } = world
   // The new log is still being written, so the disk has the old entries.
   const old = servers[server]?.disk.log
@@ -132,6 +150,7 @@ function afterTruncation(
   const isDeleted = fromIndex > lastIndex(log)
   const retries = retriesOf(world, log, isOld ? commandsIn(old, fromIndex, toIndex) : new Map())
   const writes = isOld ? writesIn(old, fromIndex, toIndex) : { count: 0, first: [] }
+  const undone = isOld ? undoneChange(raft, old, fromIndex) : null
   const last = plot.episodes.findLast((each) => each.type === 'replacement')
   const wasCommitted = (plot.committed[term] ?? 0) >= fromIndex
   const isSame =
@@ -145,16 +164,40 @@ function afterTruncation(
   if (isSame && last.writes.count === writes.count && plot.episodes.every(isRecent))
     return advance(
       plot,
-      { ...last, ...retries, servers: [...new Set([...last.servers, server])] },
+      {
+        ...last,
+        ...retries,
+        undone: last.undone ?? undone,
+        servers: [...new Set([...last.servers, server])],
+      },
       event,
     )
-  const facts = { servers: [server], fromIndex, oldTerm: term, writes, isDeleted, ...retries }
+  const facts = {
+    servers: [server],
+    fromIndex,
+    oldTerm: term,
+    writes,
+    undone,
+    isDeleted,
+    ...retries,
+  }
   return begin(plot, event, {
     type: 'replacement',
     ...facts,
     wasCommitted,
     hasAllRules: plot.hasAllRules,
   })
+}
+
+/** The first change of members that a server has cut off its old log. Without a rule, it stays in force. */
+function undoneChange(raft: RaftNode, old: Log, fromIndex: LogIndex): MembersChange | null {
+  const before = raft.configurations.findLast(({ index }) => index < fromIndex)?.configuration
+  if (before === undefined || !raft.rules.rollBackConfiguration) return null
+  for (let index = fromIndex; index <= lastIndex(old); index = logIndex(index + 1)) {
+    const entry = entryAt(old, index)
+    if (entry?.type === 'configuration') return { before, after: entry.configuration }
+  }
+  return null
 }
 
 /** Without `truncateOnlyOnConflict`, a follower cuts off entries and appends the same ones again. */
@@ -237,8 +280,9 @@ function afterConfiguration(
   if (!isByHand && membersOf(before) === membersOf(after)) return plot
   const facts = { server, index: isByHand ? null : index, before, after }
   const reach = reachOf(world, server, commitRules(rules))
+  const obstacle = reach.isQuorum ? null : reach
   const isWeak = isQuorumWeak(rules, after)
-  return begin(plot, world.count, { type: 'members', ...facts, reach, isQuorumWeak: isWeak })
+  return begin(plot, world.count, { type: 'members', ...facts, obstacle, isQuorumWeak: isWeak })
 }
 
 /** Moves the latest change's moment on while the servers learn of its commit. */
@@ -247,5 +291,5 @@ function spreadMembers(plot: Plot, { count }: World, raft: RaftNode, fromIndex: 
   if (last?.type !== 'members' || last.index === null) return plot
   const isLatest = raft.configurations.at(-1)?.index === last.index
   const isLearned = fromIndex <= last.index && last.index <= raft.commitIndex
-  return isLatest && isLearned ? advance(plot, last, count) : plot
+  return isLatest && isLearned ? advance(plot, { ...last, obstacle: null }, count) : plot
 }

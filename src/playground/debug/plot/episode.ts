@@ -1,4 +1,5 @@
 import type { ClientResult } from '../../../core/client/client'
+import type { Contact } from '../../../core/explain/contact'
 import type { Operation, Reply } from '../../../core/kv/operation'
 import type {
   Configuration,
@@ -31,7 +32,7 @@ export type Facts =
   | SumFacts
   | LinksFacts
   /** Servers ask for votes, but reach too few voters to win. */
-  | { readonly type: 'stuck'; readonly servers: readonly ServerId[]; readonly reach: Reach }
+  | { readonly type: 'stuck'; readonly servers: readonly ServerId[]; readonly reach: ServerReach }
   | ({ readonly type: 'stepDown' } & Resignation)
   | {
       readonly type: 'crash'
@@ -41,8 +42,8 @@ export type Facts =
       readonly fault: DiskFault | null
       /** The voters that still run. */
       readonly running: Reach
-      /** Whether one of them can exchange messages with a majority. */
-      readonly isConnected: boolean
+      /** Null if none of them can exchange messages with a majority. */
+      readonly connected: Connected | null
       /** The end of the log before a disk fault, to tell after the restart what is missing. */
       readonly lastIndex: number
       readonly lastWrite: Operation | null
@@ -77,6 +78,8 @@ export type Facts =
       readonly fromIndex: number
       readonly oldTerm: number
       readonly writes: Writes
+      /** The first change of members among the entries, which is no longer in force. */
+      readonly undone: MembersChange | null
       /** Whether the log has no other entries in their place. That happens only if a rule is off. */
       readonly isDeleted: boolean
       /** Where the commands are committed as other entries, if all of them are. Clients retry. */
@@ -92,6 +95,7 @@ export type Facts =
       readonly type: 'catchUp'
       readonly servers: readonly ServerId[]
       readonly leader: ServerId
+      readonly term: number
       readonly writes: Writes
     }
   | {
@@ -113,7 +117,8 @@ export type Facts =
       readonly index: number | null
       readonly before: Configuration
       readonly after: Configuration
-      readonly reach: Reach
+      /** The leader's reach, if that is too small to commit the change. */
+      readonly obstacle: ServerReach | null
       /** Whether a rule is off, so that fewer servers than a majority decide. */
       readonly isQuorumWeak: boolean
     }
@@ -125,6 +130,22 @@ export interface Reach {
   readonly voters: readonly ServerId[]
   readonly configuration: Configuration
   readonly isQuorum: boolean
+}
+
+/** The voters that a server can exchange messages with. */
+export interface ServerReach extends Reach {
+  readonly contact: Contact
+}
+
+/** A voter, and the other voters that it can exchange messages with. */
+export interface Connected {
+  readonly server: ServerId
+  readonly others: readonly ServerId[]
+}
+
+export interface MembersChange {
+  readonly before: Configuration
+  readonly after: Configuration
 }
 
 /** The distinct commands in a part of a log: their number, and the first two. */
@@ -146,7 +167,7 @@ interface LinksFacts {
   readonly after: LinkRules
   /** The sides, if the cuts are exactly a partition. */
   readonly sides: readonly (readonly ServerId[])[]
-  readonly leader: { readonly server: ServerId; readonly reach: Reach } | null
+  readonly leader: { readonly server: ServerId; readonly reach: ServerReach } | null
   /** The leader that stepped down once the links were repaired. */
   readonly resignation: Resignation | null
 }
@@ -211,7 +232,7 @@ interface ElectionFacts {
     readonly term: number
   } | null
   /** The leader that stepped down for a candidate's term. */
-  readonly deposed: ServerId | null
+  readonly deposed: { readonly server: ServerId; readonly term: number } | null
   /** Null while the election goes on. */
   readonly end:
     | {
@@ -226,8 +247,8 @@ interface ElectionFacts {
         readonly oldLeader: ServerId | null
       }
     | { readonly type: 'needless'; readonly leader: ServerId }
-    /** The votes were split, and the next term is an episode of its own. */
-    | { readonly type: 'split' }
+    /** The votes were split or refused, and the next term is an episode of its own. */
+    | { readonly type: 'failed' }
     | null
 }
 

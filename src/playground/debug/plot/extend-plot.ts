@@ -85,7 +85,13 @@ export function plotAfterJump(before: Plot, world: World, skipped: number): Plot
   const { index } = world.committed
   const caughtUp = withCommitted(before, committedLog(world), known + 1, index)
   // An open command may have ended meanwhile.
-  const counting = { ...caughtUp, commands: [], isCounting: true, lastExecuted: index }
+  const counting = {
+    ...caughtUp,
+    commands: [],
+    isCounting: true,
+    nextInLoad: null,
+    lastExecuted: index,
+  }
   const changed = afterOptions(afterLinks(counting, world), world)
   const plot = { ...afterUnseenElection(changed, world), leader: leaderOf(world) }
   const hasMissed = index > known && before.episodes.length > 0

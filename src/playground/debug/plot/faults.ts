@@ -15,10 +15,10 @@ import type { CrashRecord } from '../../../core/world/record'
 import type { World } from '../../../core/world/world'
 import { commandAt } from './commands'
 import { closeNeedlessElection } from './elections'
-import { noteBehind } from './entries'
+import { noteBehind, noteOldTerm } from './entries'
 import type { EpisodeOf } from './episode'
 import { advance, begin, sameAct, type Plot } from './plot'
-import { reachOf, votersWhere } from './reach'
+import { bestConnected, reachOf, votersWhere } from './reach'
 
 export function afterCrash(before: Plot, world: World, record: CrashRecord): Plot {
   const { server, failure, fault } = record
@@ -30,18 +30,18 @@ export function afterCrash(before: Plot, world: World, record: CrashRecord): Plo
   const leader = hasLed ? server : null
   const plot = closeNeedlessElection(hasLed ? { ...before, leader: null } : before, world)
   const running = votersWhere(configurationIn(world), (id) => servers[id]?.server != null)
-  const isConnected = running.voters.some((id) => reachOf(world, id).isQuorum)
+  const connected = bestConnected(world)
   const last = sameAct(plot, event)
   const isPlain = (crash: Pick<CrashRecord, 'fault' | 'failure'>) =>
     crash.fault === null && crash.failure === null
   if (last?.type === 'crash' && isPlain(last) && isPlain(record)) {
     const all = { servers: [...last.servers, server], leader: leader ?? last.leader }
-    return advance(plot, { ...last, ...all, running, isConnected }, event)
+    return advance(plot, { ...last, ...all, running, connected }, event)
   }
   const index = lastIndex(log)
   const operation = commandAt({ log }, logIndex(index))?.operation
   const end = { lastIndex: index, lastWrite: operation ?? null }
-  const facts = { servers: [server], leader, failure, fault, running, isConnected, ...end }
+  const facts = { servers: [server], leader, failure, fault, running, connected, ...end }
   return begin(plot, event, { type: 'crash', ...facts })
 }
 
@@ -54,7 +54,7 @@ export function afterBoot(before: Plot, world: World, record: BootReport): Plot 
   )
   const isFirstStart = incarnation === 1 && crash === undefined && dropped === undefined
   if (log === undefined || isFirstStart) return before
-  const plot = afterReturn(before, world, [server])
+  const plot = afterReturn(noteOldTerm(before, world, server), world, [server])
   const { rememberTerm, rememberVote } = record.rules
   const forgets = !rememberTerm ? 'term' : rememberVote ? null : 'vote'
   const fault = crash?.fault ?? null

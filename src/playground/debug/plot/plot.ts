@@ -13,12 +13,14 @@ export interface Plot {
   readonly streak: Streak
   /** Whether there have been commands that are only counted. */
   readonly isCounting: boolean
+  /** The place of the write that the sandbox's load would send next; null if that is not known. */
+  readonly nextInLoad: number | null
   /** The index of the last write that any server has executed. Each is counted once. */
   readonly lastExecuted: number
   /** Servers that are known to reach too few voters. Their further elections are no news. */
   readonly stuck: readonly ServerId[]
-  /** Servers that came back without some committed writes. */
-  readonly behind: readonly { server: ServerId; fromIndex: number; toIndex: number }[]
+  /** Servers that came back without some committed writes, or restarted in an old term. */
+  readonly behind: readonly Behind[]
   /** For each of the latest terms, the last entry that was committed. */
   readonly committed: Readonly<Record<number, number>>
   /** The index of the last committed command. */
@@ -30,6 +32,13 @@ export interface Plot {
   readonly hasAllRules: boolean
   readonly links: LinkRules
   readonly settings: Settings
+}
+
+/** The part of the log that a server lacks. It is empty if the server has only missed a term. */
+interface Behind {
+  readonly server: ServerId
+  readonly fromIndex: number
+  readonly toIndex: number
 }
 
 export interface OpenCommand extends Command {
@@ -53,6 +62,7 @@ export const emptyPlot: Plot = {
   commands: [],
   streak: { count: 0, from: 0, event: 0, at: 0, isPinned: false },
   isCounting: false,
+  nextInLoad: null,
   lastExecuted: 0,
   stuck: [],
   behind: [],
@@ -147,7 +157,7 @@ export function countsOf(episode: Episode): Counts {
       return result === null ? {} : countOf(operation, result)
     }
     case 'election':
-      return episode.end?.type === 'won' || episode.end?.type === 'split' ? { elections: 1 } : {}
+      return episode.end?.type === 'won' || episode.end?.type === 'failed' ? { elections: 1 } : {}
     case 'replacement':
       return { replacements: 1 }
     case 'snapshot':

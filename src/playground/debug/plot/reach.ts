@@ -1,3 +1,4 @@
+import { contactOf, isInContact } from '../../../core/explain/contact'
 import {
   type QuorumRules,
   hasQuorum,
@@ -7,10 +8,9 @@ import {
   type Rules,
   type ServerId,
 } from '../../../core/raft/index'
-import { isCut, ruleOf } from '../../../core/server/links'
-import { configurationIn, placedOf } from '../../../core/world/queries'
+import { configurationIn, leaderOf, placedOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
-import type { Reach } from './episode'
+import type { Connected, Reach, ServerReach } from './episode'
 
 /** The voters that pass a test. */
 export function votersWhere(
@@ -28,13 +28,23 @@ export function isQuorumWeak(rules: Rules, configuration: Configuration): boolea
 }
 
 /** The voters that run and can exchange messages with a server, in that server's configuration. */
-export function reachOf(world: World, server: ServerId, rules?: QuorumRules): Reach {
-  const { links, servers } = world
-  const slot = servers[server]
-  const passes = (from: ServerId, to: ServerId) =>
-    !isCut(links, from, to) && ruleOf(links, from, to).lossPercent < 100
-  const isReached = (id: ServerId) =>
-    servers[id]?.status === 'up' && (id === server || (passes(server, id) && passes(id, server)))
+export function reachOf(world: World, server: ServerId, rules?: QuorumRules): ServerReach {
+  const slot = world.servers[server]
   const configuration = slot === undefined ? configurationIn(world) : placedOf(slot).configuration
-  return votersWhere(configuration, isReached, rules)
+  const reach = votersWhere(configuration, (id) => isInContact(world, server, id), rules)
+  return { ...reach, contact: contactOf(world, server, configuration) }
+}
+
+/** The running voter that is connected to the most others, if they are a majority together. The leader wins a tie. */
+export function bestConnected(world: World): Connected | null {
+  const configuration = configurationIn(world)
+  const leader = leaderOf(world)
+  const all = votersOf(configuration).flatMap((server) => {
+    const { voters, isQuorum } = votersWhere(configuration, (id) => isInContact(world, server, id))
+    const others = voters.filter((id) => id !== server)
+    return isQuorum && voters.includes(server) ? [{ server, others }] : []
+  })
+  const most = Math.max(...all.map(({ others }) => others.length))
+  const best = all.filter(({ others }) => others.length === most)
+  return best.find(({ server }) => server === leader) ?? best[0] ?? null
 }

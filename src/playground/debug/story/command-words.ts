@@ -88,7 +88,7 @@ function openWords({ operation, server, asked, copies, obstacle, isQuorumWeak }:
     case 'noMajority':
       return {
         title: `${goes}, and waits`,
-        sentence: `${sends} to ${to}, which reaches no majority.`,
+        sentence: `${sends} to ${to}, which cannot exchange messages with a majority.`,
       }
     case 'down':
     case 'frozen': {
@@ -121,7 +121,7 @@ function commitWords({ command, isOutcome, waiting }: EpisodeOf<'command'>, copi
   const committed = !copies.isQuorum
     ? `${stores} and commits it, although that is no majority.`
     : isInherited
-      ? `${stores}. It is from an earlier term, so it is committed only together with a newer entry.`
+      ? `${name} is in the logs of ${reachText(copies)}. It is from an earlier term, so ${server} commits it only together with a newer entry.`
       : isMore
         ? `${stores}. A majority is enough, so it is committed.`
         : `${stores}, so it is committed.`

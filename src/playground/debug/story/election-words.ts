@@ -1,19 +1,22 @@
 import { listed } from '../../../core/explain/words'
-import { splitVoteOf } from '../plot/elections'
+import { failedVoteOf } from '../plot/elections'
 import type { Ballot, Candidacy, EpisodeOf, Resignation } from '../plot/episode'
 import { doing, reachText } from './reach-words'
 import type { StepWords, TermVotes, VoteAnswer } from './story-step'
 
 type Election = EpisodeOf<'election'>
 type Won = Extract<Election['end'], { readonly type: 'won' }>
+type Words = Pick<StepWords, 'title' | 'sentence'>
 
 export function electionWords(election: Election): StepWords {
   const { end, candidacies } = election
   const kind = 'election'
   const votes = candidacies.length === 0 ? {} : { votes: votesOf(election) }
   const term = Math.max(election.firstTerm, ...candidacies.map((each) => each.term))
-  const servers = candidacies.filter((each) => each.term === term).map(({ server }) => server)
-  const isPreVote = candidacies.every((each) => each.term !== term || each.isPreVote)
+  const latest = candidacies.filter((each) => each.term === term)
+  const isPreVote = latest.every((each) => each.isPreVote)
+  const askers = latest.filter((each) => each.isPreVote === isPreVote)
+  const servers = askers.map(({ server }) => server)
   const wanted = `for ${isPreVote ? 'pre-votes for' : 'votes in'} term ${term}`
   const title = `${doing(servers, 'asks', 'ask')} ${wanted}`
   if (end?.type === 'won') {
@@ -21,12 +24,16 @@ export function electionWords(election: Election): StepWords {
     return { kind, title: won, sentence: winSentence(election, end), ...votes }
   }
   if (end?.type === 'needless') {
-    const sentence = `${title}, but ${end.leader} stays the leader.`
+    const refusal = refusalOf(askers)
+    const sentence = `${title}, but ${end.leader} stays the leader.${refusal === null ? '' : ` ${refusal}.`}`
     return { kind, title: `${title}, in vain`, sentence, ...votes }
   }
-  const { deposed } = election
-  const rivals = splitVoteOf(election)
-  if (rivals.length > 0) return { kind, ...splitWords(rivals, term), ...votes }
+  const deposed = election.deposed?.term === term ? election.deposed.server : null
+  const [loser, ...rivals] = failedVoteOf(election)
+  if (loser !== undefined) {
+    const words = rivals.length > 0 ? splitWords([loser, ...rivals], term) : lossWords(loser)
+    return { kind, ...withStepDown(words, deposed), ...votes }
+  }
   const handedOverBy = handedOverTo(election, servers, term)
   const cause =
     handedOverBy === null
@@ -40,10 +47,36 @@ export function electionWords(election: Election): StepWords {
   return { kind, title, sentence: `${asking}${effect}`, ...votes }
 }
 
-function splitWords(
-  rivals: readonly Candidacy[],
-  term: number,
-): Pick<StepWords, 'title' | 'sentence'> {
+/** A sole candidate that has every answer, with the two commonest reasons. */
+function lossWords({ server, term, ballots }: Candidacy): Words {
+  const score = `${tallyOf({ ballots })} of ${Object.keys(ballots).length}`
+  const reasons = reasonsOf(Object.entries(ballots), true).slice(0, 2).join('; ')
+  return {
+    title: `${server} gets too few votes in term ${term}`,
+    sentence: `${server} gets only ${score} votes in term ${term}: ${reasons}.`,
+  }
+}
+
+/** A term ends a leadership, even if its candidates lose. */
+function withStepDown(words: Words, deposed: string | null): Words {
+  if (deposed === null) return words
+  return {
+    title: `${words.title}; ${deposed} steps down`,
+    sentence: `${words.sentence} That term makes ${deposed} step down.`,
+  }
+}
+
+/** Why other followers have refused a sole candidate, if it is for its log or because they hear a leader. */
+function refusalOf([candidacy, ...rivals]: readonly Candidacy[]): string | null {
+  if (candidacy === undefined || rivals.length > 0) return null
+  const refusals = Object.entries(candidacy.ballots).filter(
+    ([voter, ballot]) =>
+      ballot.type === 'logBehind' || (ballot.type === 'leaderHeard' && ballot.leaderId !== voter),
+  )
+  return reasonsOf(refusals, true)[0] ?? null
+}
+
+function splitWords(rivals: readonly Candidacy[], term: number): Words {
   const tallies = listed(rivals.map((each) => `${each.server} has ${tallyOf(each)}`).toSorted(), 9)
   if (haveMostVoted(rivals)) {
     const title = `The votes split in term ${term}`
@@ -90,7 +123,8 @@ function handedOverTo({ handOver }: Election, servers: readonly string[], term: 
 
 function winSentence(election: Election, won: Won): string {
   const { server, term, isMajority, oldLeader } = won
-  const { candidacies, deposed } = election
+  const { candidacies } = election
+  const deposed = election.deposed?.server ?? null
   const handedOverBy = handedOverTo(election, [server], term)
   const although = isMajority ? '' : ', although that is no majority'
   const wins = `wins term ${term} with ${votesText(won)}${although}`
@@ -125,12 +159,15 @@ function failedTermsText(election: Election, term: number): string | null {
     return `A vote is lost, and term ${firstTerm} has no winner.`
   if (ballots.some(({ type }) => type === 'voted') && haveMostVoted(earlier))
     return `The votes split, so term ${firstTerm} has no winner.`
-  return `Term ${firstTerm} has no winner.`
+  const refusal = refusalOf(earlier)
+  return refusal === null
+    ? `Term ${firstTerm} has no winner.`
+    : `${earlier[0]?.server} does not win term ${firstTerm}: ${refusal}.`
 }
 
 export function stuckWords({ servers, reach }: EpisodeOf<'stuck'>): StepWords {
   const ask = `${doing(servers, 'asks', 'ask')} for votes`
-  const reaches = servers.length === 1 ? 'reaches' : 'each reaches'
+  const reaches = servers.length === 1 ? reach.contact : `each ${reach.contact}`
   return {
     kind: 'election',
     title: `${ask}, but cannot win`,
@@ -232,18 +269,23 @@ function comparedLog({
 function loserSentence({ server, term, isPreVote, ballots }: Candidacy, isOver: boolean): string {
   const all = Object.entries(ballots)
   const got = tallyOf({ ballots })
+  const reasons = reasonsOf(all, isOver)
+  const score = `In term ${term}, ${server} ${isOver ? 'got' : 'has'} ${got} of ${all.length}${isPreVote ? ' pre-votes' : ''}`
+  return reasons.length === 0 ? `${score}.` : `${score}: ${reasons.join('; ')}.`
+}
+
+/** `S2 and S3 had already voted for S1`, and so on. The reason of the most voters comes first. */
+function reasonsOf(ballots: readonly [string, Ballot][], isOver: boolean): readonly string[] {
   const byReason = new Map<string, { reason: Reason; voters: string[] }>()
-  for (const [voter, ballot] of all) {
+  for (const [voter, ballot] of ballots) {
     const reason = reasonOf(ballot, voter, isOver)
     if (reason === null) continue
     const voters = [...(byReason.get(reason[0])?.voters ?? []), voter]
     byReason.set(reason[0], { reason, voters })
   }
-  const reasons = [...byReason.values()]
+  return [...byReason.values()]
     .toSorted((a, b) => b.voters.length - a.voters.length)
     .map(({ reason: [one, many = one], voters }) => doing(voters, one, many))
-  const score = `In term ${term}, ${server} ${isOver ? 'got' : 'has'} ${got} of ${all.length}${isPreVote ? ' pre-votes' : ''}`
-  return reasons.length === 0 ? `${score}.` : `${score}: ${reasons.join('; ')}.`
 }
 
 /** What a voter did instead of adding its vote, said of one voter and of several. */

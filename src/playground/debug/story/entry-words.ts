@@ -1,14 +1,14 @@
-import { count, grouped, listed } from '../../../core/explain/words'
+import { capital, count, grouped, listed } from '../../../core/explain/words'
 import { isJoint, members, stagingOf, type Configuration } from '../../../core/raft/index'
 import { quorumText } from '../../../core/world/queries'
-import type { EpisodeOf, Writes } from '../plot/episode'
+import type { EpisodeOf, MembersChange, Writes } from '../plot/episode'
 import { commandName } from './command-words'
 import { doing, reachText } from './reach-words'
 import type { StepWords } from './story-step'
 
 export function replacementWords(episode: EpisodeOf<'replacement'>): StepWords {
   const { servers, writes, fromIndex, isDeleted, hasRetry, wasCommitted, hasAllRules } = episode
-  const { committedAt } = episode
+  const { committedAt, undone } = episode
   const copies = servers.length === 1 && writes.count === 1 ? 'copy' : 'copies'
   const whose = `${servers.length === 1 ? 'its' : 'their'}${committedAt === null ? '' : ' old'}`
   const lost =
@@ -29,7 +29,14 @@ export function replacementWords(episode: EpisodeOf<'replacement'>): StepWords {
     : committedAt !== null
       ? retriedText(committedAt)
       : `${was} never committed${hasAllRules ? ', so no promise is broken' : ''}.`
-  return { kind: 'replacement', title, sentence: `${title}${how}. ${verdict}` }
+  const told = { kind: 'replacement', title, sentence: `${title}${how}. ${verdict}` } as const
+  if (undone === null) return told
+  const change = changeName(undone)
+  return {
+    ...told,
+    title: writes.count === 0 ? `${doing(servers, 'undoes', 'undo')} ${change}` : title,
+    sentence: `${told.sentence} ${capital(change)} is undone.`,
+  }
 }
 
 function retriedText(indexes: readonly number[]): string {
@@ -38,8 +45,12 @@ function retriedText(indexes: readonly number[]): string {
     : 'Each command was sent more than once, and is committed.'
 }
 
-export function catchUpWords({ servers, leader, writes }: EpisodeOf<'catchUp'>): StepWords {
+export function catchUpWords({ servers, leader, term, writes }: EpisodeOf<'catchUp'>): StepWords {
   const title = doing(servers, 'catches up', 'catch up')
+  if (writes.count === 0) {
+    const follow = servers.length === 1 ? 'it now follows' : 'they now follow'
+    return { kind: 'repair', title, sentence: `${title}: ${follow} ${leader} in term ${term}.` }
+  }
   const what =
     servers.length === 1 ? `${writesText(writes)}, which it lacked` : 'the entries that they lacked'
   const whom = servers.length === 1 ? 'it' : 'them'
@@ -80,17 +91,30 @@ export function snapshotWords(episode: EpisodeOf<'snapshot'>): StepWords {
 }
 
 export function membersWords(episode: EpisodeOf<'members'>): StepWords {
-  const { server, index, before, after, reach, isQuorumWeak } = episode
+  const { server, index, before, after, obstacle, isQuorumWeak } = episode
   const kind = 'members'
   const voters = listed(after.voters, 9)
   if (index === null) {
     const sentence = `${server} is set by hand to count ${voters} as the voters. No other server agreed to that.`
     return { kind, title: `${server} gets other voters by hand`, sentence }
   }
+  if (obstacle !== null) {
+    const change = changeName(episode)
+    const why = `It ${obstacle.contact} only ${reachText(obstacle)}, so it cannot commit that.`
+    const sentence = `${server} has ${change} in its log. ${why}`
+    return { kind, title: `${capital(change)} waits`, sentence }
+  }
   const { title, detail } = changeWords(before, after, isQuorumWeak)
-  if (reach.isQuorum) return { kind, title, sentence: `${title}${detail}` }
-  const waits = `${server} reaches only ${reachText(reach)}, so the change is not committed.`
-  return { kind, title, sentence: `${title}, says ${server}’s log. ${waits}` }
+  return { kind, title, sentence: `${title}${detail}` }
+}
+
+/** A change of members as the subject or object of a sentence: `the removal of S4`. */
+function changeName({ before, after }: MembersChange): string {
+  const added = members(after).filter((id) => !members(before).includes(id))
+  const removed = members(before).filter((id) => !members(after).includes(id))
+  const isSimple = !isJoint(before) && !isJoint(after) && added.length + removed.length === 1
+  if (!isSimple) return 'a change of members'
+  return added.length > 0 ? `the addition of ${listed(added)}` : `the removal of ${listed(removed)}`
 }
 
 function changeWords(

@@ -23,13 +23,16 @@ export function crashWords(episode: EpisodeOf<'crash'>): StepWords {
   return { kind, title: subject, sentence: `${subject}. ${runningText(episode)}` }
 }
 
-function runningText({ running, isConnected }: EpisodeOf<'crash'>): string {
+function runningText({ running, connected }: EpisodeOf<'crash'>): string {
   const { length } = running.voters
   const run = `${reachText(running)} still ${length === 1 ? 'runs' : 'run'}`
   if (length === 0) return 'No voter runs, but the disks keep the logs.'
   if (length === votersOf(running.configuration).length) return 'Every voter still runs.'
   if (!running.isQuorum) return `Only ${run}. That is no majority.`
-  return `${run}, ${isConnected ? 'which is' : 'but none of them reaches'} a majority.`
+  if (connected === null) return `${run}, but no majority can exchange messages.`
+  const { server, others } = connected
+  if (others.length === length - 1) return `${run}, which is a majority.`
+  return `${run}. Of these, ${server} is connected to ${listed(others)}, which makes a majority.`
 }
 
 function damageText(fault: DiskFault): string {

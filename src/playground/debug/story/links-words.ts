@@ -1,3 +1,4 @@
+import type { Contact } from '../../../core/explain/contact'
 import { isBetweenServers, pairs, sidesText } from '../../../core/explain/network-words'
 import { listed, peerName } from '../../../core/explain/words'
 import { digest } from '../../../core/lib/digest'
@@ -40,6 +41,12 @@ function healWords({ resignation }: Links): StepWords {
   return { kind, title, sentence: `${heals}. ${resignationSentence(resignation)}` }
 }
 
+const butNot: Readonly<Record<Contact, string>> = {
+  reaches: 'not',
+  'hears from': 'not from',
+  'exchanges messages with': 'not with',
+}
+
 /** What the cuts mean for the leader, as a sentence after a space; empty if there is none. */
 function leaderText({ leader }: Links): string {
   if (leader === null) return ''
@@ -47,9 +54,10 @@ function leaderText({ leader }: Links): string {
   const others = reach.voters.filter((id) => id !== server)
   const missed = votersOf(reach.configuration).filter((id) => !reach.voters.includes(id))
   if (missed.length === 0) return ` The leader ${server} still reaches every voter.`
+  const { contact } = reach
   if (reach.isQuorum)
-    return ` ${server} still leads and reaches a majority, but not ${listed(missed)}.`
-  return ` ${server} still leads, but reaches ${others.length === 0 ? 'no other voter' : `only ${listed(others)}`}.`
+    return ` ${server} still leads and ${contact} a majority, but ${butNot[contact]} ${listed(missed)}.`
+  return ` ${server} still leads, but ${contact} ${others.length === 0 ? 'no other voter' : `only ${listed(others)}`}.`
 }
 
 function ruleWords(before: LinkRules, after: LinkRules): StepWords {

@@ -111,7 +111,9 @@ describe('a command to any server', () => {
     simulation.setLinks(defaultLinks)
     simulation.run(1000)
     const { sentences, falseOnes } = check()
-    expect(sentences).toContain(`A client sends put b=2 to ${leader}, which reaches no majority.`)
+    expect(sentences).toContain(
+      `A client sends put b=2 to ${leader}, which cannot exchange messages with a majority.`,
+    )
     expect(sentences).toContainEqual(
       expect.stringMatching(/^The client has sent b=2 again\. S\d stores b=2 .* committed\.$/u),
     )
@@ -158,6 +160,15 @@ describe('the sandbox’s load', () => {
       '20 writes committed',
       expect.stringMatching(/^put mine=1 goes/u),
     ])
+  })
+
+  it('does not take in a later command that looks like one of its own', () => {
+    const { simulation, send, story } = afterFirstWrite()
+    for (let n = 0; n < 20; n++) send(loadPut(n))
+    simulation.run(2000)
+    send(loadPut(10))
+    simulation.run(200)
+    expect(story().at(-1)?.title).toMatch(/^put k10=10 goes/u)
   })
 })
 

@@ -199,7 +199,7 @@ describe('the story of', () => {
         'S1 stores x=2 on 2 of 3 servers so far. It is committed once S1 knows that a majority has it.',
         'The leader S1 crashes. 2 of 3 servers still run, which is a majority.',
         'S2 times out, asks for votes and wins term 2 with 2 of 3 votes.',
-        'S2 stores x=2 on all 3 servers. It is from an earlier term, so it is committed only together with a newer entry.',
+        'x=2 is in the logs of all 3 servers. It is from an earlier term, so S2 commits it only together with a newer entry.',
       ],
     },
     {
@@ -219,8 +219,68 @@ describe('the story of', () => {
       what: 'a write whose replies are cut off',
       lines: 'cut S2>S1; cut S3>S1; put A x=2 @S1; settle',
       told: [
-        'The links S2 → S1, S3 → S1 are cut. S1 still leads, but reaches no other voter.',
+        'The links S2 → S1, S3 → S1 are cut. S1 still leads, but hears from no other voter.',
         'S1 stores x=2 on all 3 servers, but too few replies reach it, so the client waits.',
+      ],
+    },
+    {
+      what: 'a leader that cannot send',
+      lines: 'cut S1>S2; cut S1>S3',
+      told: ['The links S1 → S2, S1 → S3 are cut. S1 still leads, but reaches no other voter.'],
+    },
+    {
+      what: 'a leader with one cut in each direction',
+      lines: 'cut S1>S2; cut S3>S1',
+      told: [
+        'The links S1 → S2, S3 → S1 are cut. S1 still leads, but exchanges messages with no other voter.',
+      ],
+    },
+    {
+      what: 'a candidate that cannot hear',
+      lines: 'cut S1>S3; cut S2>S3; timeout S3',
+      told: [
+        'The links S1 → S3, S2 → S3 are cut. S1 still leads and reaches a majority, but not S3.',
+        'S3 asks for votes, but hears from only 1 of 3 servers. That is no majority, so every try fails.',
+      ],
+    },
+    {
+      what: 'a removal that is undone',
+      lines:
+        'part S1|S2,S3; remove S3; timeout S2; settle; put A x=2 @S2; settle; heal; hb S2; settle',
+      told: [
+        'A partition splits the network. S1 still leads, but reaches no other voter.',
+        'S1 has the removal of S3 in its log. It reaches only 1 of 2 servers, so it cannot commit that.',
+        'S2 times out, asks for votes and wins term 2 with 2 of 3 votes. S1 does not know, and still acts as leader.',
+        'S2 stores x=2 on 2 of 3 servers, so it is committed.',
+        'S1 replaces index 2 with the leader’s entries. It was never committed, so no promise is broken. The removal of S3 is undone.',
+      ],
+    },
+    {
+      what: 'an old leader that restarts',
+      lines: 'opt noop=true; crash S1; timeout S2; settle; restart S1; hb S2; settle',
+      told: [
+        'The option “No-op on election” is now on.',
+        'The leader S1 crashes. 2 of 3 servers still run, which is a majority.',
+        'S2 times out, asks for votes and wins term 2 with 2 of 3 votes.',
+        'S1 restarts as a follower, with the term and the log from its disk.',
+        'S1 catches up: it now follows S2 in term 2.',
+      ],
+    },
+    {
+      what: 'a candidate whose voters still hear their leader',
+      lines: 'opt sticky=true; hb S1; settle; timeout S3; settle; hb S1; settle; timeout S1',
+      told: [
+        'The option “Leader stickiness” is now on.',
+        'S3 gets only 1 of 3 votes in term 2: S1 still led; S2 had heard from S1 too recently to vote. That term makes S1 step down.',
+        'S1 times out and asks for votes in term 3.',
+      ],
+    },
+    {
+      what: 'a pre-vote that is refused',
+      lines: 'opt prevote=true; hb S1; settle; timeout S3; settle; hb S1; settle',
+      told: [
+        'The option “Pre-vote” is now on.',
+        'S3 asks for pre-votes for term 2, but S1 stays the leader. S2 had heard from S1 too recently to vote.',
       ],
     },
     {
@@ -357,7 +417,14 @@ settle`)
   it('a majority that runs is not said to be one if it is partitioned', async () => {
     const story = await storyOfScenario(`${led}\npart S1,S2|S3\ncrash S1`)
     expect(sentences(story).at(-1)).toBe(
-      'The leader S1 crashes. 2 of 3 servers still run, but none of them reaches a majority.',
+      'The leader S1 crashes. 2 of 3 servers still run, but no majority can exchange messages.',
+    )
+  })
+
+  it('a crash in a partition names the servers that make a majority', async () => {
+    const story = await storyOfScenario('cluster S1 S2 S3 S4 S5\npart S1,S2|S3,S4,S5\ncrash S1')
+    expect(sentences(story).at(-1)).toBe(
+      'S1 crashes. 4 of 5 servers still run. Of these, S3 is connected to S4 and S5, which makes a majority.',
     )
   })
 
@@ -393,6 +460,17 @@ settle`)
     expect(election?.votes?.[0]?.losers).toEqual([
       'In term 2, S3 got 1 of 3: S1 was down; S2 had a newer log.',
     ])
+    expect(election?.sentence).toBe(
+      'S3 gets only 1 of 3 votes in term 2: S1 was down; S2 had a newer log.',
+    )
+  })
+
+  it('a candidate that is overtaken before all have replied names the refusal', async () => {
+    const behind = 'crash S3; put A x=2 @S1; settle; restart S3; timeout S3; deliver RV S3>S2'
+    const lines = `${led}; ${behind}; timeout S2`
+    expect(sentences(await storyOfScenario(lines.replaceAll('; ', '\n'))).at(-1)).toBe(
+      'S3 does not win term 2: S2 had a newer log. S2 asks for votes in term 3.',
+    )
   })
 
   it('many writes in a row is their sum, and a write after a fault is told again', async () => {

@@ -1,3 +1,4 @@
+import fc from 'fast-check'
 import { expect, it } from 'vitest'
 
 import { ruleNames, type RuleName } from '../../../core/raft/rule-table'
@@ -53,14 +54,42 @@ it('the story of an old entry that is committed and put into a snapshot in one s
   expect(checkRun(173, undefined).falseOnes).toEqual([])
 })
 
-it.each(ruleNames)('the story of what breaks without %s says nothing false', async (rule) => {
-  const parsed = parseScenario(ruleScenarios(rule).off)
+async function checkScenario(text: string) {
+  const parsed = parseScenario(text)
   if (parsed.type === 'bad') throw new Error(JSON.stringify(parsed.errors))
   const cluster = openDebugger(openSimulatedCluster(scenarioHeader))
   await runScenario(parsed.scenario, cluster)
   const { id, earliest, length } = cluster.state().branches.at(-1) ?? expect.unreachable()
   const steps = await cluster.events(earliest + 1, length, id)
-  const { sentences, falseOnes } = checkStory(await cluster.worldAt(earliest, id), steps)
+  return checkStory(await cluster.worldAt(earliest, id), steps)
+}
+
+it.each(ruleNames)('the story of what breaks without %s says nothing false', async (rule) => {
+  const { sentences, falseOnes } = await checkScenario(ruleScenarios(rule).off)
   expect(sentences).not.toEqual([])
   expect(falseOnes).toEqual([])
 })
+
+const servers = ['S1', 'S2', 'S3', 'S4', 'S5']
+const directions = servers.flatMap((a) => servers.filter((b) => b !== a).map((b) => `${a}>${b}`))
+const drawnCuts = fc.sample(fc.shuffledSubarray(directions, { minLength: 2, maxLength: 14 }), {
+  seed: 1,
+  numRuns: 30 * rounds,
+})
+
+it.each(drawnCuts.map((cuts) => [cuts.join(' '), cuts] as const))(
+  'the story of the one-way cuts %s says nothing false',
+  async (_, cuts) => {
+    const elected = [`cluster ${servers.join(' ')}`, 'opt noop=true', 'timeout S1', 'settle']
+    const acts = ['put A x=1 @S1', 'remove S5', 'crash S4', 'timeout S2', 'timeout S3']
+    const { sentences, falseOnes } = await checkScenario(
+      [
+        ...elected,
+        ...cuts.map((cut) => `cut ${cut}`),
+        ...acts.flatMap((act) => [act, 'settle']),
+      ].join('\n'),
+    )
+    expect(sentences).toContainEqual(expect.stringMatching(/^S4 crashes/u))
+    expect(falseOnes).toEqual([])
+  },
+)

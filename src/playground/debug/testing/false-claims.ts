@@ -8,6 +8,7 @@ import {
   votersOf,
   type RaftNode,
 } from '../../../core/raft/index'
+import { isCut, ruleOf } from '../../../core/server/links'
 import { configurationIn, logOf, placedOf } from '../../../core/world/queries'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
@@ -26,8 +27,9 @@ interface Facts {
 /** A claim as the story words it, and whether it is true. `parts` are the groups of the pattern. */
 type Claim = readonly [pattern: RegExp, isTrue: (facts: Facts, ...parts: string[]) => boolean]
 
-const names = String.raw`(S\d(?:(?:, | and )S\d)*)`
+const names = String.raw`(S\d+(?:(?:, | and )S\d+)*)`
 const about = (words: string) => new RegExp(`${names} ${words}`, 'u')
+const contact = '(reaches|hears from|exchanges messages with)'
 
 const claims: readonly Claim[] = [
   [
@@ -54,8 +56,10 @@ const claims: readonly Claim[] = [
   ],
   [
     about(String.raw`(?:times? out and )?asks? for votes in term (\d+)`),
-    (facts, _, term) =>
-      decisionsOf(facts, 'becameCandidate').some((each) => each.term === Number(term)),
+    (facts, ids, term) =>
+      listOf(ids).every((id) =>
+        decisionsOf(facts, 'becameCandidate', id).some((each) => each.term === Number(term)),
+      ),
   ],
   [
     /(S\d) hands over its leadership, and (S\d) wins term (\d+)/u,
@@ -75,11 +79,80 @@ const claims: readonly Claim[] = [
   ],
   [/(S\d) still leads.*, but not .*\1/u, () => false],
   [
+    new RegExp(
+      String.raw`(S\d) still leads, but ${contact} (?:no other voter|only ${names})\.`,
+      'u',
+    ),
+    ({ world }, id, verb, ids) =>
+      contactsOf(world, id, verb)
+        .filter((each) => each !== id)
+        .join() === listOf(ids).toSorted().join(),
+  ],
+  [
+    new RegExp(
+      `(S\\d) still leads and ${contact} a majority, but not (?:from |with )?${names}`,
+      'u',
+    ),
+    ({ world }, id, verb, ids) =>
+      hasMajority(world, id) &&
+      listOf(ids).every((each) => !contactsOf(world, id, verb).includes(each)),
+  ],
+  [
+    about(
+      String.raw`(?:asks? for votes, but (?:each )?|has .* in its log\. It )${contact} only (\d+) of \d+ `,
+    ),
+    ({ world }, ids, verb, n) =>
+      listOf(ids).every((id) => contactsOf(world, id, verb).length === Number(n)),
+  ],
+  [
+    /to (S\d), which cannot exchange messages with a majority/u,
+    ({ world }, id) => !hasMajority(world, id),
+  ],
+  [
+    /still run, which is a majority/u,
+    ({ world }) => {
+      const running = votersOf(configurationIn(world)).filter((id) => raftOf(world, id))
+      return running.some((id) => running.every((other) => areConnected(world, id, other)))
+    },
+  ],
+  [
+    /still run, but no majority can exchange messages/u,
+    ({ world }) => {
+      const configuration = configurationIn(world)
+      return !votersOf(configuration).some((id) =>
+        hasQuorum(configuration, (other) => areConnected(world, id, other)),
+      )
+    },
+  ],
+  [
+    new RegExp(String.raw`(S\d) is connected to ${names}, which makes a majority`, 'u'),
+    ({ world }, id, ids) =>
+      listOf(ids).every((other) => areConnected(world, id, other)) &&
+      hasQuorum(configurationIn(world), (each) => each === id || listOf(ids).includes(each)),
+  ],
+  [
+    /(S\d) (?:gets only \d+ of \d+ votes in|does not win) term (\d+)/u,
+    (facts, id, term) =>
+      decisionsOf(facts, 'becameLeader', id).every((each) => each.term !== Number(term)),
+  ],
+  [
+    about(String.raw`catch(?:es)? up: (?:it|they) now follows? (S\d) in term (\d+)`),
+    ({ world }, ids, leader, term) =>
+      listOf(ids).every((id) => {
+        const { role, currentTerm } = raftOf(world, id) ?? {}
+        return role?.type === 'follower' && role.leaderId === leader && currentTerm === Number(term)
+      }),
+  ],
+  [
+    / is undone\./u,
+    (facts) => decisionsOf(facts, 'configurationTaken').some(({ because }) => because === 'cutOff'),
+  ],
+  [
     /(S\d) hears of term (\d+) from S\d, and steps down/u,
     ({ world }, id, term) => (raftOf(world, id)?.currentTerm ?? 0) >= Number(term),
   ],
   [
-    /(\d+) of (\d+) (?:servers|voters) still runs?(, (?:which is|but none of them reaches) a majority)?/u,
+    /(\d+) of (\d+) (?:servers|voters) still runs?(, which is a majority|, but no majority can|\. Of these)?/u,
     ({ world }, running, all, majority) => {
       const voters = votersOf(configurationIn(world))
       const { length } = voters.filter((id) => raftOf(world, id) !== undefined)
@@ -94,21 +167,28 @@ const claims: readonly Claim[] = [
     ({ world }, ids) => listOf(ids).every((id) => raftOf(world, id)?.rules.rememberTerm !== false),
   ],
   [
-    /(S\d) stores (\S+=\S+) on (?:all )?(\d+)(?: of \d+)? (?:servers|voters)/u,
-    ({ world }, _, name, copies) =>
+    /(\S+=\S+) (?:on|is in the logs of) (?:all )?(\d+)(?: of \d+)? (?:servers|voters)/u,
+    ({ world }, name, copies) =>
       Object.values(world.servers).filter((slot) => mayHold(world, slot.id, name)).length >=
       Number(copies),
   ],
   [
-    /(S\d) stores (\S+=\S+) on .*so it is committed( only together)?/u,
-    ({ world }, id, name, together) => {
+    /(S\d) stores (\S+=\S+) on .*so it is committed/u,
+    ({ world }, id, name) => {
       const raft = raftOf(world, id)
       const indexes = indexesOf(world, id, name).filter((index) => index <= world.committed.index)
       if (raft === undefined || raft.log.baseIndex > 0) return mayHold(world, id, name)
       const isOld = (index: number) => termAt(raft.log, logIndex(index)) !== raft.currentTerm
       const mustWait = raft.rules.commitOnlyOwnTerm && raft.role.type === 'leader'
-      return indexes.length > 0 && !(mustWait && together === '' && indexes.every(isOld))
+      return indexes.length > 0 && !(mustWait && indexes.every(isOld))
     },
+  ],
+  [
+    /(\S+=\S+) is in the logs of .* so (S\d) commits it only together/u,
+    ({ world }, name, id) =>
+      (raftOf(world, id)?.log.baseIndex ?? 1) > 0
+        ? mayHold(world, id, name)
+        : indexesOf(world, id, name).some((index) => index <= world.committed.index),
   ],
   [
     /commits it, although that is no majority/u,
@@ -234,6 +314,34 @@ export function checkStory(
 
 function listOf(ids: string): readonly string[] {
   return ids.split(/, | and /u)
+}
+
+/** Whether both servers are awake, and a message from one can arrive at the other. */
+function arrives({ servers, links }: World, from: string, to: string): boolean {
+  const [a, b] = [serverId(from), serverId(to)]
+  if (servers[a]?.status !== 'up' || servers[b]?.status !== 'up') return false
+  return a === b || (!isCut(links, a, b) && ruleOf(links, a, b).lossPercent < 100)
+}
+
+function areConnected(world: World, a: string, b: string): boolean {
+  return arrives(world, a, b) && arrives(world, b, a)
+}
+
+/** The voters that a server reaches, hears from or exchanges messages with, in order. */
+function contactsOf(world: World, id: string, verb: string): readonly string[] {
+  const { configuration } = raftOf(world, id)?.configurations.at(-1) ?? {}
+  return (configuration === undefined ? [] : votersOf(configuration))
+    .filter((other) => verb === 'hears from' || arrives(world, id, other))
+    .filter((other) => verb === 'reaches' || arrives(world, other, id))
+    .toSorted()
+}
+
+function hasMajority(world: World, id: string): boolean {
+  const { configuration } = raftOf(world, id)?.configurations.at(-1) ?? {}
+  return (
+    configuration !== undefined &&
+    hasQuorum(configuration, (other) => areConnected(world, id, other))
+  )
 }
 
 function raftOf({ servers }: World, id: string): RaftNode | undefined {

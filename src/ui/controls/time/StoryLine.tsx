@@ -85,11 +85,19 @@ interface AxisProps {
 
 /** The line. From each step on, it has the colour of the highest term at that step. */
 function Terms({ axis, steps, width }: AxisProps) {
-  const terms = useFrameStore(useStores().debugStore, (state) => {
+  const { debugStore } = useStores()
+  const terms = useFrameStore(debugStore, (state) => {
     const { timeline } = shownBranch(state)
     const eventOf = (i: number) => steps[axis.first - 1 + i]?.event ?? timeline.first.event
     return Array.from({ length: axis.count + 1 }, (_, i) => termAt(timeline, eventOf(i)))
   })
+  // Elections that fail again and again raise the term without a new step.
+  const lastTerm = useFrameStore(debugStore, (state) => {
+    const { timeline, length } = shownBranch(state)
+    return axis.first + axis.count < steps.length ? 0 : termAt(timeline, length)
+  })
+  const labelOf = (term: number) =>
+    term === terms.at(-1) && term < lastTerm ? `terms ${term}–${lastTerm}` : `term ${term}`
   const stretches = terms.flatMap((term, i) =>
     term === terms[i - 1] ? [] : [{ term, length: terms.lastIndexOf(term) - i + 1 }],
   )
@@ -97,7 +105,7 @@ function Terms({ axis, steps, width }: AxisProps) {
     <div className={styles.terms} aria-hidden="true">
       {stretches.map(({ term, length }) => (
         <div key={term} data-tint={tintOf(term)} style={{ flexGrow: length }}>
-          {term > 0 && (length / terms.length) * width >= termRoom && <span>term {term}</span>}
+          {term > 0 && (length / terms.length) * width >= termRoom && <span>{labelOf(term)}</span>}
         </div>
       ))}
     </div>

@@ -1,6 +1,7 @@
 import { beforeEach, expect, it } from 'vitest'
 
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
+import { clientId } from '../../../core/server/messages'
 import { s1, s2, s3 } from '../../../core/server/testing/servers'
 import { plainHeader } from '../../../core/world/testing/header'
 import { storyOf } from '../../../playground/debug/story/story'
@@ -77,6 +78,53 @@ it('says that running on found nothing, until a single event is asked for', asyn
   expect(caption()).toBe('The story has no new step yet. S1 leads term 1.')
   await stores.cluster.move('next')
   expect(caption()).toContain('(§5.')
+})
+
+function put(value: string): void {
+  void stores.cluster.request({ type: 'put', key: 'x', value, server: s1, mode: null, as: null })
+}
+
+/** S1 leads, and a client has a session. */
+async function afterFirstWrite(): Promise<void> {
+  await captions('next', 60)
+  put('1')
+  await captions('next', 60)
+}
+
+it('tells the wait of a write that running on has passed', async () => {
+  await afterFirstWrite()
+  await stores.cluster.request({ type: 'crash', server: s2, fault: null })
+  await stores.cluster.request({ type: 'crash', server: s3, fault: null })
+  put('2')
+  await expect.poll(caption).toContain('A client sends put x=2')
+  await stores.cluster.move('nextStep')
+  expect(caption()).toBe(
+    'S1 stores x=2 on 1 of 3 servers. That is no majority, so the client waits.',
+  )
+})
+
+it('says that elections go on failing', async () => {
+  await captions('next', 60)
+  await stores.cluster.request({ type: 'crash', server: s1, fault: null })
+  await stores.cluster.request({ type: 'crash', server: s2, fault: null })
+  await stores.cluster.move('nextStep')
+  await stores.cluster.move('nextStep')
+  const term = stores.clusterStore.getState().world?.servers[s3]?.server?.raft.currentTerm
+  expect(caption()).toBe(
+    `More elections find no winner, up to term ${term}. No leader: 2 of 3 must be running.`,
+  )
+})
+
+it('does not tell that a client learns of a new server', async () => {
+  await captions('next', 60)
+  const state = stores.clusterStore.getState()
+  const last = state.lately.at(-1) ?? expect.unreachable()
+  const inputs = [{ type: 'servers', servers: [s1, s2, s3] }] as const
+  const { at } = last.applied.world
+  const record = { type: 'clientStep', client: clientId('C1'), n: 1, at, inputs } as const
+  const lately = [...state.lately, { ...last, event: last.event + 1, record }]
+  const { text } = sentenceOf(stores.debugStore.getState(), { ...state, lately }, false)
+  expect(text).toBe(story().at(-1)?.sentence)
 })
 
 it('tells the last step after a pause, also if servers took more steps before they stopped', async () => {

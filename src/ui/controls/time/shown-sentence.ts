@@ -8,6 +8,7 @@ import { usePlayback } from '../../actions/playback/use-playback'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { headlineOf } from '../../picture/stage/stage-words'
+import { termAt } from './story-axis'
 
 /** How often the sentence may change while time runs, in milliseconds. */
 const readMs = 250
@@ -52,8 +53,15 @@ export function sentenceOf(
   if (single !== null) return { text: describeStep(single), event: single.event }
   const now = headlineOf(moment?.world ?? world).sentence
   const isQuiet = ranOn?.hasStep === false && ranOn.event >= (step?.event ?? 0)
-  if (isQuiet && !isPassing && moment === null && world?.perMille === 0)
-    return { text: `The story has no new step yet. ${now}`, event: null }
+  if (isQuiet && !isPassing && moment === null && world?.perMille === 0) {
+    // The story tells only once that a server cannot win, however often it tries.
+    const term = termAt(timeline, length)
+    const quiet =
+      step !== undefined && term > termAt(timeline, step.event)
+        ? `More elections find no winner, up to term ${term}.`
+        : 'The story has no new step yet.'
+    return { text: `${quiet} ${now}`, event: null }
+  }
   return step === undefined
     ? { text: now, event: null }
     : { text: step.sentence, event: step.event }

@@ -1,5 +1,6 @@
 import type { ClientResult } from '../../../core/client/client'
-import { canTalk, whyNoCommit } from '../../../core/explain/why-no-commit'
+import { canSend, canTalk } from '../../../core/explain/contact'
+import { whyNoCommit } from '../../../core/explain/why-no-commit'
 import type { Operation } from '../../../core/kv/operation'
 import type { ServerId } from '../../../core/raft/index'
 import { clientId } from '../../../core/server/messages'
@@ -91,6 +92,7 @@ function isNonLeader({ client, server }: CommandState, world: World): boolean {
 }
 
 function obstacleOf({ client, server, index }: CommandState, world: World): string | null {
-  if (server !== null && !canTalk(world, clientId(client), server)) return `cut off from ${server}`
+  if (server !== null && !canSend(world, clientId(client), server)) return `cut off from ${server}`
+  if (server !== null && !canSend(world, server, clientId(client))) return `can’t hear ${server}`
   return index === null ? whyNoCommit(world, server, 'brief') : null
 }

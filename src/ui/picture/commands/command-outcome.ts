@@ -1,6 +1,7 @@
+import { canSend } from '../../../core/explain/contact'
 import { readWords } from '../../../core/explain/message-fields'
 import { describeOperation, describeResult } from '../../../core/explain/operation-words'
-import { canTalk, whyNoCommit } from '../../../core/explain/why-no-commit'
+import { whyNoCommit } from '../../../core/explain/why-no-commit'
 import { peerName } from '../../../core/explain/words'
 import { lastIndex, type LogIndex, type ServerId } from '../../../core/raft/index'
 import type { Selection } from '../../../playground/store/selection-store'
@@ -98,13 +99,14 @@ function whyWaiting(command: SentCommand, copies: readonly EntryPlace[], world: 
   const client = world.clients[command.client]
   const slot = server === null ? undefined : world.servers[server]
   if (client === undefined || slot === undefined) {
-    const reason = whyNoCommit(world, null)
+    const reason = whyNoCommit(world, null, 'full')
     return `the client has no session yet${reason === null ? '' : `, and ${reason}`}`
   }
-  if (!canTalk(world, client.id, slot.id)) return `the client is cut off from ${slot.id}`
+  if (!canSend(world, client.id, slot.id)) return `the client is cut off from ${slot.id}`
+  if (!canSend(world, slot.id, client.id)) return `the client can’t hear ${slot.id}`
   const { request } = client.pending.find(({ serial }) => serial === command.serial) ?? {}
   const isLocal = request?.type === 'read' && request.mode === 'local' && slot.status === 'up'
-  const obstacle = isLocal ? null : whyNoCommit(world, slot.id)
+  const obstacle = isLocal ? null : whyNoCommit(world, slot.id, 'full')
   if (obstacle !== null) return obstacle
   const copy = copies.find((each) => each.server === slot.id)
   const hint = world.perMille === 0 ? '. Step on, or press Play' : ''

@@ -60,6 +60,7 @@ describe('the clients on the stage', () => {
     ['put A x=1 @S2', ['A put x=1 at S2, ask S1']],
     ['put A x=1 @S1; crash S1', ['A put x=1 at S1, no answer: S1 is down']],
     ['part S1|S2,S3; put A x=1 @S1', ['A put x=1 at S1, waits: S1 reaches 1 of 3']],
+    ['cut S2>S1; cut S3>S1; put A x=1 @S1', ['A put x=1 at S1, waits: S1 hears from 1 of 3']],
     [
       'part S1|S2,S3; put A x=1 @S1; timeout S2; settle; put B x=2 @S2; settle; heal; hb S2; settle',
       ['B put x=2 at S2, done, index 1', 'A put x=1 at S1, replaced'],

@@ -88,6 +88,20 @@ describe('the title of the stage', () => {
     })
   })
 
+  it('tells the direction of one-way cuts, and calls them no partition', () => {
+    const replies = ['S2', 'S3', 'S4', 'S5'].map((id) => `${id}>S1`)
+    expect(headlineOf(withCuts(...replies))).toEqual({
+      sentence: 'S1 leads term 3 but hears from 1 of 5.',
+      detail: '4 of 5 running, 4 links are cut',
+    })
+    expect(headlineOf(withCuts('S1>S2', 'S1>S3')).sentence).toBe(
+      'S1 leads term 3 but reaches 2 of 5.',
+    )
+    expect(headlineOf(withCuts('S1>S2', 'S3>S1')).sentence).toBe(
+      'S1 leads term 3 but exchanges messages with 2 of 5.',
+    )
+  })
+
   it('says who asks for votes while nobody leads', () => {
     expect(headlineOf(withRole(sampleWorld(), 'S1', follower)).sentence).toBe(
       'No leader. S3 asks for votes.',

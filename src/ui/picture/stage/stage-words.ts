@@ -1,3 +1,4 @@
+import { canTalk, contactOf, isInContact } from '../../../core/explain/contact'
 import { count, counts } from '../../../core/explain/words'
 import {
   hasQuorum,
@@ -8,7 +9,7 @@ import {
   type Term,
 } from '../../../core/raft/index'
 import { isCut } from '../../../core/server/links'
-import { isLinked, isWhole, sidesOf } from '../../../core/world/partition'
+import { partitionOf } from '../../../core/world/partition'
 import {
   configurationIn,
   countText,
@@ -47,11 +48,11 @@ function leadership(world: World): string {
     const term = world.servers[leader]?.server?.raft.currentTerm ?? 0
     if (world.servers[leader]?.status === 'frozen')
       return `${leader} leads term ${term} but is frozen.`
-    const isHeard = (id: ServerId) => isUp(id) && (id === leader || isLinked(world, leader, id))
+    const isHeard = (id: ServerId) => isInContact(world, leader, id)
     const heard = countText(configuration, (half) => half.voters.filter(isHeard).length)
     return hasQuorum(configuration, isHeard)
       ? `${leader} leads term ${term}.`
-      : `${leader} leads term ${term} but reaches ${heard}.`
+      : `${leader} leads term ${term} but ${contactOf(world, leader, configuration)} ${heard}.`
   }
   if (voters.every((id) => world.servers[id]?.status === 'starting'))
     return 'The servers are starting.'
@@ -84,8 +85,11 @@ function severalLeaders(world: World, leaders: readonly ServerSlot[]): string {
   const parts = leaders.map((leader) => {
     const said = `${leader.id} in term ${termOf(leader)}`
     if (leader.status === 'frozen') return `${said}, frozen`
-    const isFollowing = ({ id, server }: ServerSlot) =>
-      server !== null && termOf({ server }) <= termOf(leader) && isLinked(world, leader.id, id)
+    const isFollowing = ({ id, server, status }: ServerSlot) =>
+      server !== null &&
+      status !== 'frozen' &&
+      termOf({ server }) <= termOf(leader) &&
+      canTalk(world, leader.id, id)
     const followers = Object.values(world.servers).filter(isFollowing)
     const isIn = (id: ServerId) => id === leader.id || followers.some((each) => each.id === id)
     const { configuration } = placedOf(leader)
@@ -142,8 +146,8 @@ function cutsOf(world: World): string {
       else if (there || back) cuts.push(there ? `${a}→${b} cut` : `${b}→${a} cut`)
     }
   })
-  const sides = sidesOf(world)
-  if (sides.length > 1 && sides.every((side) => isWhole(world, side))) {
+  const sides = partitionOf(world)
+  if (sides.length > 0) {
     return `partitioned: ${sides.map((side) => side.join(' ')).join(' | ')}`
   }
   return cuts.length <= 2 ? cuts.join(', ') : count(cuts.length, 'link is', 'links are') + ' cut'

@@ -1,3 +1,4 @@
+import { contactOf, isInContact } from '../../../core/explain/contact'
 import { count } from '../../../core/explain/words'
 import {
   hasQuorum,
@@ -95,20 +96,15 @@ function leaderWhy(world: World, raft: RaftNode, configuration: Configuration): 
       ? `It has asked ${to} to campaign at once, and accepts no commands until the election is over.`
       : `It transfers its leadership to ${to} once ${to} has the complete log. Until then, it accepts no commands.`
   }
-  const isUp = (other: ServerId) => other === id || isReachable(world, id, other)
+  const isUp = (other: ServerId) => other === id || isInContact(world, id, other)
+  const contact = contactOf(world, id, configuration)
   const up = voters.filter(isUp).length
   const leads = isVoter(configuration, id)
     ? 'It leads'
     : 'It leads until its own removal is committed'
   return hasQuorum(configuration, isUp)
-    ? `${leads}, and reaches ${up} of ${voters.length} servers.`
-    : `${leads}, but reaches ${up} of ${voters.length} servers and needs ${neededText(configuration)}, so it can’t commit anything.`
-}
-
-function isReachable(world: World, from: ServerId, to: ServerId): boolean {
-  const status = world.servers[to]?.status
-  const { links } = world
-  return status === 'up' && !isCut(links, from, to) && !isCut(links, to, from)
+    ? `${leads}, and ${contact} ${up} of ${voters.length} servers.`
+    : `${leads}, but ${contact} ${up} of ${voters.length} servers and needs ${neededText(configuration)}, so it can’t commit anything.`
 }
 
 /** How much of its election timeout has passed at `own`, the time of its own clock. */
