@@ -158,11 +158,12 @@ export function failedVoteOf({ candidacies, ledTerm }: Election): readonly Candi
   return term > ledTerm && isAnswered && isRefused ? rivals : []
 }
 
-/** A vote that has failed stays a step of its own when a later term begins. */
+/** A split vote stays a step of its own when a later term begins, and a sole candidate's loss at any next try. */
 function closeFailedVote(plot: Plot, term: number): Plot {
   const election = openElection(plot)
   if (election === undefined) return plot
-  const isOver = failedVoteOf(election).some((each) => each.term < term)
+  const failed = failedVoteOf(election)
+  const isOver = failed.length === 1 || failed.some((each) => each.term < term)
   return isOver ? amend(plot, { ...election, end: { type: 'failed' } }) : plot
 }
 

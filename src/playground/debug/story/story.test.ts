@@ -465,6 +465,15 @@ settle`)
     )
   })
 
+  it('a refused candidate keeps its step when another tries the same term', async () => {
+    const refused = 'opt sticky=true; hb S1; settle; crash S1; timeout S3; settle; timeout S2'
+    const story = await storyOfScenario(`${led}; ${refused}`.replaceAll('; ', '\n'))
+    expect(titles(story).slice(-2)).toEqual([
+      'S3 gets too few votes in term 2',
+      'S2 asks for votes in term 2',
+    ])
+  })
+
   it('a candidate that is overtaken before all have replied names the refusal', async () => {
     const behind = 'crash S3; put A x=2 @S1; settle; restart S3; timeout S3; deliver RV S3>S2'
     const lines = `${led}; ${behind}; timeout S2`
