@@ -33,6 +33,7 @@ test('the main actions are on the server, the link and the message', async ({ ra
 
   await view.link('S3', 'S4').press('Enter')
   await view.button('Drop half: this link').click()
+  await view.link('S3', 'S4').press('Enter')
   await expect(view.button('Drop none: this link')).toBeVisible()
   await expect(view.linkLabel('S3', 'S4')).toHaveText('S3–S4: 50 % dropped')
   await view.choose('Partition', 'Heal all')

@@ -154,7 +154,7 @@ test.describe('to a new visitor', () => {
     await view.button(/^Cut S\d off$/).click()
     await expect(view.caption).toContainText(/Both take writes/)
     await expect(view.logs).toContainText('x=2')
-    await view.button('Heal the network').click()
+    await view.button(/^Heal, and restart S\d$/).click()
     await expect(view.caption).toContainText(/in place of x=2/)
   })
 

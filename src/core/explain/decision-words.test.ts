@@ -172,7 +172,7 @@ const table: readonly (readonly [string, string | null, ServerDecision])[] = [
     },
   ],
   [
-    'replaces everything up to index 9 in term 2 by a snapshot of 1,234 characters: its log begins after index 7',
+    'saves everything up to index 9 in term 2 in a snapshot of 1,234 characters. Its log keeps the entries from index 8 on (option “Keep entries”), so a follower that lacks only those gets them and no snapshot',
     '§7',
     {
       type: 'compacted',

@@ -151,11 +151,7 @@ export function describeSnapshot(
 ): Phrase {
   switch (decision.type) {
     case 'compacted':
-      return phrase(
-        `replaces everything up to ${positionText(decision.lastIncludedIndex, decision.lastIncludedTerm, isTranscript)} by a snapshot of ` +
-          `${characters(decision.length)}: its log begins after index ${decision.baseIndex}`,
-        '§7',
-      )
+      return phrase(compacted(decision, isTranscript), '§7')
     case 'snapshotSent':
       return phrase(sent(decision), '§7')
     case 'snapshotPieceTaken':
@@ -171,6 +167,22 @@ export function describeSnapshot(
     case 'snapshotNotInstalled':
       return notInstalled(decision)
   }
+}
+
+function compacted(
+  {
+    lastIncludedIndex,
+    lastIncludedTerm,
+    baseIndex,
+    length,
+  }: Extract<SnapshotDecision, { readonly type: 'compacted' }>,
+  isTranscript: SentenceContext['isTranscript'],
+): string {
+  const all = `everything up to ${positionText(lastIncludedIndex, lastIncludedTerm, isTranscript)}`
+  const snapshot = `a snapshot of ${characters(length)}`
+  if (baseIndex >= lastIncludedIndex)
+    return `replaces ${all} by ${snapshot}: its log begins after index ${baseIndex}`
+  return `saves ${all} in ${snapshot}. Its log keeps the entries from index ${baseIndex + 1} on (option “Keep entries”), so a follower that lacks only those gets them and no snapshot`
 }
 
 function sent({

@@ -108,3 +108,10 @@ export function select(store: ViewStore, selection: Selection | null): void {
 export function lookAtEvent(store: ViewStore, event: number): void {
   store.setState({ selection: { type: 'event', event } })
 }
+
+/** A click on a server or a link: it selects it, or opens its closed menu again, or else ends the selection. */
+export function toggleMenu(view: ViewStore, clicked: Selection, isSelected: boolean): void {
+  const { selection, selectionWithoutMenu } = view.getState()
+  const isOpen = isSelected && selection !== selectionWithoutMenu
+  select(view, isOpen ? null : clicked)
+}

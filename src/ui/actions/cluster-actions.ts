@@ -4,7 +4,8 @@ import { nextServer } from '../../core/world/new-world'
 import { leaderOf, serversOf } from '../../core/world/queries'
 import type { Request } from '../../core/world/request'
 import type { ServerSlot, World } from '../../core/world/world'
-import { offerOf, type Action } from './action'
+import { followNewBranch } from '../../playground/store/new-branch'
+import { offerOf, type Action, type ActionPage } from './action'
 import { healAll } from './active-faults'
 import { whyNotPaused } from './paused'
 import { popOut, whyNoPopOut } from './pop-out'
@@ -83,10 +84,19 @@ export const clusterActions = {
   snapshotAll: {
     label: 'Take a snapshot',
     searchLabel: 'Take a snapshot on every server',
-    hint: 'Every running server replaces its applied entries by a snapshot (§7)',
+    hint: 'Every running server takes a snapshot, and keeps as many entries as “Keep entries” says (§7)',
     whyNot: ({ world }) =>
       snapshotsIn(world).length === 0 ? 'No running server has applied an entry.' : null,
     requests: ({ world }) => snapshotsIn(world),
+  },
+  dropEntries: {
+    label: 'Snapshot, and drop the entries',
+    hint: 'Sets “Keep entries” to 0 and takes a snapshot. A server that lacks an entry then gets InstallSnapshot (§7)',
+    whyNot: ({ world }) =>
+      runningIn(world).some(hasNewEntries)
+        ? null
+        : 'No running server has applied an entry since its last snapshot. Send a command first.',
+    run: dropEntries,
   },
   addServer: {
     label: 'Add server',
@@ -159,6 +169,18 @@ function snapshotsIn(world: World): readonly Request[] {
   return runningIn(world).flatMap(
     (slot) => offerOf(serverActions.compact, { world, slot }).requests,
   )
+}
+
+/** Each server must have the option before it takes its snapshot, so the requests are not sent at once. */
+async function dropEntries(page: ActionPage, { world }: ClusterSubject): Promise<void> {
+  const { cluster } = page
+  const keepNone: Request = { type: 'setOptions', options: { snapshotTail: 0 } }
+  await Promise.all([cluster.request(keepNone), followNewBranch(page, [keepNone])])
+  await Promise.all(snapshotsIn(world).map((request) => cluster.request(request)))
+}
+
+function hasNewEntries({ server }: ServerSlot): boolean {
+  return server !== null && server.lastApplied > (server.raft.snapshot?.lastIncludedIndex ?? 0)
 }
 
 function runningIn(world: World): readonly ServerSlot[] {

@@ -54,7 +54,7 @@ export const serverActions = {
   compact: {
     label: 'Take a snapshot',
     searchLabel: ({ slot }) => `Take a snapshot at ${slot.id}`,
-    hint: 'Replaces the applied entries by a snapshot (§7)',
+    hint: 'Takes a snapshot, and keeps as many entries as “Keep entries” says (§7)',
     whyNot: ({ world, slot }) =>
       whyNoOrders({ world, slot }) ??
       (slot.server?.lastApplied === 0 ? `${slot.id} has applied no entry yet.` : null),

@@ -34,7 +34,10 @@ export type DrawnRole =
 export interface ServerView {
   readonly status: ServerSlot['status']
   readonly role: DrawnRole
+  /** By its own log. */
   readonly standing: Standing
+  /** What the leader's log, or else the most up-to-date one, makes of it. Empty if its own log agrees. */
+  readonly otherStanding: string
   readonly term: number
   readonly commitIndex: number
   readonly lastIndex: number
@@ -54,8 +57,9 @@ export function serverView(world: World | null, id: ServerId): ServerView | null
   const last = lastPosition(logOf(slot))
   return {
     status,
-    role: drawnRole(world, slot),
-    standing: standingIn(world, slot),
+    role: drawnRole(slot),
+    standing: ownStanding(slot),
+    otherStanding: otherStandingOf(world, slot),
     term: server === null ? slot.disk.currentTerm : server.raft.currentTerm,
     commitIndex: server?.raft.commitIndex ?? 0,
     lastIndex: last.index,
@@ -66,21 +70,29 @@ export function serverView(world: World | null, id: ServerId): ServerView | null
   }
 }
 
-export function drawnRole(world: World, slot: ServerSlot): DrawnRole {
+export function drawnRole(slot: ServerSlot): DrawnRole {
   const { server, status } = slot
   if (server === null && status !== 'starting') return 'down'
   // Servers start as followers (§5.2).
   const role = server?.raft.role.type ?? 'follower'
   if (role !== 'follower') return role
-  const standing = standingIn(world, slot)
+  const standing = ownStanding(slot)
   return standing === 'voter' ? 'follower' : standing
 }
 
-/** By the cluster's configuration, unless the server's own is as new and makes it a voter. */
-function standingIn(world: World, slot: ServerSlot): Standing {
-  const [own, { index, configuration }] = [placedOf(slot), membersOf(world)]
-  const isOwnVoter = own.index >= index && standingOf(own.configuration, slot.id) === 'voter'
-  return isOwnVoter ? 'voter' : standingOf(configuration, slot.id)
+/** Each server goes by the newest configuration in its own log, committed or not (§6). */
+function ownStanding(slot: ServerSlot): Standing {
+  return standingOf(placedOf(slot).configuration, slot.id)
+}
+
+function otherStandingOf(world: World, slot: ServerSlot): string {
+  const { of, configuration, index, isCommitted } = membersOf(world)
+  const standing = standingOf(configuration, slot.id)
+  if (standing === ownStanding(slot)) return ''
+  const isRemoved = standing === 'outside' && index > placedOf(slot).index
+  if (isRemoved && isCommitted) return 'removed, but does not know it'
+  const word = isRemoved ? 'removed' : standing === 'voter' ? standing : roleWords[standing]
+  return `${word} in ${of}’s log`
 }
 
 /** A leader stops counting at a majority, so the later votes are read from the voters. */
@@ -156,7 +168,8 @@ export function spokenServer(id: string, view: ServerView): string {
   const isDownStranger = view.role === 'down' && view.standing !== 'voter'
   const standing = isDownStranger ? `, ${roleWords[view.standing]}` : ''
   const votes = view.role === 'leader' || view.tally === '' ? '' : `, ${view.tally} votes`
-  return `${id}, ${role}${standing}, term ${view.term}${votes}, log ends at ${view.lastIndex}, commit ${view.commitIndex}`
+  const other = view.otherStanding === '' ? '' : `, ${view.otherStanding}`
+  return `${id}, ${role}${standing}${other}, term ${view.term}${votes}, log ends at ${view.lastIndex}, commit ${view.commitIndex}`
 }
 
 /** The number of a term's colour, 1 to 8, or 0 before the first term. The term's number is always shown too. */

@@ -11,20 +11,33 @@ export function voteText(world: World | null, id: ServerId, hasTally: boolean): 
   if (role === 'leader' && (!hasTally || tally === '')) return ''
   if (tally !== '') return `${tally} votes`
   if (votedFor === null || (!hasTally && isElectionOver(world, id, view.term))) return ''
+  // Beside the candidates of a later term, it would be read as a vote in their election.
+  if (hasLaterCandidate(world, id, view.term)) return ''
   return `voted for\u00a0${votedFor === id ? 'itself' : votedFor}`
 }
 
-/** Whether a server's term has had its leader, whoever it voted for, and no candidate can ask it for a vote now. */
+/** Whether a server can be asked for its vote in a later term. A pre-candidate asks for the term after its own. */
+function hasLaterCandidate(world: World, id: ServerId, term: number): boolean {
+  return Object.values(world.servers).some((slot) => {
+    if (slot.server === null || !isLinked(world, slot.id, id)) return false
+    const { role, currentTerm } = slot.server.raft
+    if (role.type === 'preCandidate') return currentTerm >= term
+    return role.type === 'candidate' && currentTerm > term
+  })
+}
+
+/** Whether a server's term has had its leader, whoever it voted for, and no candidate of that term can still ask it. */
 function isElectionOver(world: World, id: ServerId, term: number): boolean {
   let isDecided = false
   for (const slot of Object.values(world.servers)) {
     if (slot.server === null) continue
     const { role, currentTerm } = slot.server.raft
+    if (currentTerm !== term) continue
     if (role.type === 'candidate' && slot.status === 'up' && isLinked(world, slot.id, id))
       return false
     const knowsLeader =
       role.type === 'leader' || (role.type === 'follower' && role.leaderId !== null)
-    if (currentTerm === term && knowsLeader) isDecided = true
+    if (knowsLeader) isDecided = true
   }
   return isDecided
 }

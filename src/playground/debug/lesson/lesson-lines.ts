@@ -1,7 +1,9 @@
 import { count } from '../../../core/explain/words'
 import type { World } from '../../../core/world/world'
 import type { Statement } from '../../../runtime/scenario/language/syntax'
+import { isTooLong } from '../../../runtime/scenario/language/words'
 import { leadersText } from '../../../runtime/scenario/run/observe'
+import type { LinkWords } from '../sharing/scenario-link'
 
 /** The lines that begin a lesson. Without a `show` line, its words would choose its picture. */
 export const headLines = {
@@ -18,10 +20,26 @@ export function openingLine(statements: readonly Statement[]): string {
   return sayLine(`The run begins with ${count(servers.length, 'server')}.`)
 }
 
-/** A text can't contain straight quotation marks, and braces in it would stand for a value. */
+/** Gives a lesson that was made from a run a link's title and note. The note is also the sentence of its first step. */
+export function withLinkWords(text: string, { title, note }: LinkWords): string {
+  const lines = text.split('\n').map((line) => {
+    if (line === headLines.title && title !== null) return `title "${quotable(title)}"`
+    return line === headLines.about && note !== null ? `about "${quotable(note)}"` : line
+  })
+  const opening = lines.findIndex((line) => line.startsWith('say '))
+  if (note !== null && opening >= 0) lines[opening] = sayLine(note)
+  const worded = lines.join('\n')
+  return isTooLong(worded) ? text : worded
+}
+
 export function sayLine(sentence: string): string {
+  return `say "${quotable(sentence)}"`
+}
+
+/** A text can't contain straight quotation marks, and braces in it would stand for a value. */
+function quotable(sentence: string): string {
   const text = sentence.replaceAll('"', '”').replaceAll('{', '(').replaceAll('}', ')')
-  return `say "${text.replace(/[\s\p{Cc}\p{Cf}]+/gu, ' ')}"`
+  return text.replace(/[\s\p{Cc}\p{Cf}]+/gu, ' ')
 }
 
 /** Warns a teacher whose edit changes what the following sentence is about. */

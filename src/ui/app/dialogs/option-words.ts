@@ -132,7 +132,7 @@ export const optionWords: {
   snapshotTail: {
     group: 'Snapshots',
     label: optionNames.snapshotTail,
-    help: 'Entries kept for followers that are slightly behind; at most a quarter of the bytes above.',
+    help: 'Entries kept for followers that are slightly behind; at most a quarter of the bytes above. Only a follower that lacks an older one is sent the snapshot.',
     unit: 'entries',
   },
   maxSnapshotPiece: {

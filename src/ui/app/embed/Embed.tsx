@@ -6,6 +6,7 @@ import { Notices } from '../Notices'
 import { useTheme } from '../../parts/use-theme'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
+import { StepMarks } from '../../picture/stage/StepMarks'
 import { useLink } from '../sharing/LinkPage'
 import { OpenRun } from '../sharing/OpenRun'
 import styles from './Embed.module.css'
@@ -34,7 +35,9 @@ export function Embed(options: EmbedOptions) {
         {route.page === 'link' ? (
           <FramedLink key={route.link} link={route} />
         ) : mode !== 'learn' ? (
-          <FramedRun options={options} />
+          <StepMarks>
+            <FramedRun options={options} />
+          </StepMarks>
         ) : name !== null && lesson !== null ? (
           <FramedLesson key={name} name={name} lesson={lesson} options={options} />
         ) : (

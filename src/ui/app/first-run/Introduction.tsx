@@ -66,10 +66,11 @@ function Ways({ firstRun: { state, story, send } }: { readonly firstRun: FirstRu
     </button>
   )
   const learn = () => navigate(viewStore, { page: 'lessons' })
+  const heal = story.crashed === null ? 'Heal the network' : `Heal, and restart ${story.crashed}`
   return (
     <nav className={styles.tools} aria-label="Steps">
       {state === 'settled' && way(`Cut ${story.leader} off`, () => send({ type: 'split' }), true)}
-      {state === 'rivals' && way('Heal the network', () => send({ type: 'heal' }), true)}
+      {state === 'rivals' && way(heal, () => send({ type: 'heal' }), true)}
       {state === 'healed' && way('Learn it step by step', learn, true)}
       {state === 'healed' && way('Open the sandbox', () => send({ type: 'end' }))}
     </nav>

@@ -119,7 +119,8 @@ const parts: readonly ((app: OpenedApp) => Promise<void>)[] = [
     ])
   },
   async (app) => {
-    await app.press('Heal the network')
+    const crashed = Object.values(worldOf(app).servers).find(({ status }) => status === 'down')
+    await app.press(`Heal, and restart ${crashed?.id}`)
     await sees('The network is whole again')
     await runUntilSaid(app, 'entries in place of x=2')
     expect(stepRow()).toBe('Learn it step by step | Open the sandbox')

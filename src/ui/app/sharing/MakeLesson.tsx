@@ -4,16 +4,18 @@ import { Problem } from '../../parts/Section'
 import { useStores } from '../../parts/stores'
 import { useRequest } from '../../parts/use-request'
 import styles from './ShareDialog.module.css'
+import type { TypedWords } from './ShareLinkRow'
 
 /** Opens the run as a lesson in the editor. That takes a while if the run is long. */
-export function MakeLesson() {
+export function MakeLesson({ words }: { readonly words: TypedWords }) {
   const stores = useStores()
   const { run, problem } = useRequest()
   const [done, setDone] = useState<number | null>(null)
   async function make(): Promise<void> {
     setDone(0)
+    const typed = { title: words.title.trim() || null, note: words.note.trim() || null }
     try {
-      await (await import('../../actions/make-lesson')).makeLesson(stores, setDone)
+      await (await import('../../actions/make-lesson')).makeLesson(stores, setDone, typed)
     } finally {
       setDone(null)
     }

@@ -64,6 +64,7 @@ function ShareForm({ onClose }: Pick<ShareDialogProps, 'onClose'>) {
     shown === null ? 'moment' : firstExtent(shown),
   )
   const [route] = useState(() => stores.viewStore.getState().route)
+  const [words, setWords] = useState({ title: '', note: '' })
   const isLesson = route.page === 'lesson'
   return (
     <>
@@ -76,8 +77,8 @@ function ShareForm({ onClose }: Pick<ShareDialogProps, 'onClose'>) {
           ) : (
             <>
               <ShareExtent shown={shown} steps={steps} extent={extent} onChange={setExtent} />
-              <ShareLinkRow shown={shown} extent={extent} />
-              <MakeLesson />
+              <ShareLinkRow shown={shown} extent={extent} words={words} onWords={setWords} />
+              <MakeLesson words={words} />
             </>
           )}
           <details className={own.fold}>

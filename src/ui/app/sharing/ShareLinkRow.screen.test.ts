@@ -17,7 +17,8 @@ function Row({ length }: { readonly length?: number }) {
     const now = shownNow(stores)
     return now && { ...now, length: length ?? now.length }
   })
-  return shown && createElement(ShareLinkRow, { shown, extent: 'branch' })
+  const [words, onWords] = useState({ title: '', note: '' })
+  return shown && createElement(ShareLinkRow, { shown, extent: 'branch', words, onWords })
 }
 
 it('warns of a link as soon as a note makes it longer than programs keep whole', async () => {

@@ -15,13 +15,21 @@ import { useSpoken } from '../../parts/use-spoken'
 import styles from './ShareDialog.module.css'
 import { eventsIn, sharedFrom, type Extent, type Shown } from '../../playground/sharing/shared-from'
 
-interface ShareLinkRowProps {
+/** The title and the note for the reader, as they stand in their fields. */
+export type TypedWords = Readonly<Record<'title' | 'note', string>>
+
+interface WordsProps {
+  readonly words: TypedWords
+  readonly onWords: (words: TypedWords) => void
+}
+
+interface ShareLinkRowProps extends WordsProps {
   readonly shown: Shown
   readonly extent: Extent
 }
 
 /** The link with its length and a button that copies it. If the link is very long, it suggests other ways. */
-export function ShareLinkRow({ shown, extent }: ShareLinkRowProps) {
+export function ShareLinkRow({ shown, extent, ...fields }: ShareLinkRowProps) {
   const made = useShareLink(shown, extent)
   useSpoken(stateWords(made))
   switch (made.type) {
@@ -35,7 +43,7 @@ export function ShareLinkRow({ shown, extent }: ShareLinkRowProps) {
       return <Problem text={made.problem} />
     case 'made': {
       const { link } = made
-      if (link !== null) return <Link key={link} link={link} />
+      if (link !== null) return <Link key={link} link={link} {...fields} />
       return <p className={styles.state}>{stateWords(made)}</p>
     }
   }
@@ -49,9 +57,8 @@ function stateWords(made: ShareLink): string {
   return 'This run is too long for a link. Share its last part, or download it and drop the file on this page to open it.'
 }
 
-function Link({ link: bare }: { readonly link: string }) {
+function Link({ link: bare, words, onWords }: WordsProps & { readonly link: string }) {
   const id = useId()
-  const [words, setWords] = useState({ title: '', note: '' })
   const link = withWords(bare, words)
   const { run, problem } = useRequest()
   return (
@@ -75,7 +82,7 @@ function Link({ link: bare }: { readonly link: string }) {
             placeholder={name === 'title' ? 'Title (optional)' : 'Note (optional)'}
             maxLength={longest[name]}
             value={words[name]}
-            onChange={({ target }) => setWords({ ...words, [name]: target.value })}
+            onChange={({ target }) => onWords({ ...words, [name]: target.value })}
           />
         ))}
       </div>

@@ -15,7 +15,7 @@ import { LinkTitle } from '../../playground/sharing/LinkTitle'
 import { scenarioShown, shownNow, type Shown } from '../../playground/sharing/shared-from'
 import { replaceGlobal, savedBy } from '../testing/browser-outputs'
 import { controls, openApp, sees, textOf, waitFor, type OpenedApp } from '../testing/open-app'
-import { all, arrivesAt, find, noticesOf, textsOf } from '../testing/read-page'
+import { all, arrivesAt, find, noticesOf, one, textsOf } from '../testing/read-page'
 import { shortLesson } from '../testing/slides'
 import { historyFileStore } from './history-file'
 import { LinkPage } from './LinkPage'
@@ -217,6 +217,19 @@ it('makes a lesson of the run, and keeps what was typed in the editor as a draft
   const { text, drafts } = scenarioStore.getState()
   expect(text).toMatch(/^timeout S2\nsettle\nexpect leader=S2 committed=0\nsay "S2 /mu)
   expect(drafts.map((draft) => draft.text)).toContain('cluster S1 # mine')
+})
+
+it('a lesson gets the title and the note that were typed for the link', async () => {
+  const app = await openSharing()
+  await share(app)
+  await app.user.type(await one('[aria-label="Title for the reader"]'), 'Week "5"')
+  await app.user.type(await one('[aria-label="Note for the reader"]'), 'Who wins?')
+  await app.press('Make it a lesson')
+  await arrivesAt('#/edit')
+  const lines = scenarioStore.getState().text.split('\n')
+  expect(lines).toEqual(
+    expect.arrayContaining(['title "Week ”5”"', 'about "Who wins?"', 'say "Who wins?"']),
+  )
 })
 
 describe('a file', () => {

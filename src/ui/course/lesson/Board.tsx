@@ -163,7 +163,7 @@ const howToPlay =
 function piecesIn(world: World, lesson: Lesson): readonly Piece[] {
   const servers = Object.values(world.servers).map((slot): Piece => ({
     selection: { type: 'server', server: slot.id },
-    label: `${slot.id}, ${roleWord({ status: slot.status, role: drawnRole(world, slot) })}`,
+    label: `${slot.id}, ${roleWord({ status: slot.status, role: drawnRole(slot) })}`,
     moves: serverMoves(slot, world, lesson),
   }))
   const messages = boardMessages(world).map((flying): Piece => ({

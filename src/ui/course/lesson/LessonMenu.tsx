@@ -6,11 +6,15 @@ import { navigate } from '../../../playground/store/navigate'
 import { ending, formatRoute, lessonPage, type StepLabel } from '../../../route'
 import menuStyles from '../../parts/Menu.module.css'
 import { Dialog } from '../../parts/Dialog'
+import { Region, lazy } from '../../parts/Region'
 import { useStores } from '../../parts/stores'
 import { useRequest } from '../../parts/use-request'
-import { EmbedCode } from '../../playground/sharing/EmbedCode'
 import { GlossaryDialog } from './Glossary'
 import { positionIn } from './position'
+
+const EmbedCode = lazy(async () => ({
+  default: (await import('../../playground/sharing/EmbedCode')).EmbedCode,
+}))
 
 interface LessonMenuProps {
   readonly name: string
@@ -72,7 +76,9 @@ export function LessonMenu({ name, lesson, onInspect }: LessonMenuProps) {
         isOpen={embedded !== null}
         onClose={() => setEmbedded(null)}
       >
-        <EmbedCode fragment={embedded ?? ''} />
+        <Region name="The code to embed" isSmall>
+          <EmbedCode fragment={embedded ?? ''} />
+        </Region>
       </Dialog>
     </>
   )

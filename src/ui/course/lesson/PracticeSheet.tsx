@@ -157,7 +157,7 @@ function ServerTable({
               )}
               {entriesBetween(log, firstIndex(log), lastIndex(log)).map(({ term }, i) => (
                 <td key={i} className={styles.entry}>
-                  <EntryCell term={term} text="" form="narrow" isCommitted={false} />
+                  <EntryCell term={term} text="" form="flat" isCommitted={false} />
                 </td>
               ))}
             </tr>

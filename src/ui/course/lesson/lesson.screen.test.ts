@@ -277,7 +277,7 @@ describe('a teacher', () => {
     const app = await openLesson('one-server', 'log')
     await app.press('Embed…')
     const code = `<iframe src="${location.origin}/?embed#/learn/one-server/log" title="Raft playground" width="800" height="580"></iframe>`
-    expect((find('textarea') as HTMLTextAreaElement).value).toBe(code)
+    await waitFor(() => expect((find('textarea') as HTMLTextAreaElement).value).toBe(code))
     await app.press('Copy code')
     await waitFor(() => expect(controls('Code copied')).toHaveLength(1))
     expect(await navigator.clipboard.readText()).toBe(code)

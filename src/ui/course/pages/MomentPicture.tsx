@@ -80,7 +80,7 @@ function Ring({ world }: { readonly world: World }) {
           <Disc
             name=""
             disc={1.5 * disc}
-            view={{ role: drawnRole(world, slot), status: slot.status }}
+            view={{ role: drawnRole(slot), status: slot.status }}
             term={slot.server?.raft.currentTerm ?? null}
           />
         </span>

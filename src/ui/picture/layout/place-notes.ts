@@ -11,7 +11,10 @@ export interface NoteWish extends Size {
   readonly anchor: Disc
   /** Of equally near places, the note takes the nearest to this point. */
   readonly towards: Point
-  /** A menu is drawn on top, so it covers other notes rather than a disc, and any disc rather than its own. */
+  /**
+   * A menu is drawn on top, so it covers other notes rather than a disc, and any disc rather than its own.
+   * It covers another disc rather than stand far from its own.
+   */
   readonly isMenu: boolean
   /** Whether the note is left out if it finds no free place beside its anchor. */
   readonly isOptional: boolean
@@ -42,16 +45,17 @@ const costs = {
   behind: 300,
   overlap: 2000,
   overlapPerPx: 200,
+  farMenu: 100_000,
   ownServer: 1_000_000,
 }
 
 /**
  * Places the notes in turn, each as near to its anchor as it can be without covering a disc or an earlier note. If
- * that leaves one without room, the largest notes choose first. The place of a note that is left out is null.
+ * that leaves one without room or nearer to another server, the largest notes choose first. The place of a note that is left out is null.
  */
 export function placeNotes(wishes: readonly NoteWish[], ground: Ground): readonly (Box | null)[] {
   const inTurn = placeInTurn(wishes, ground)
-  if (inTurn.cost < costs.overlap) return inTurn.boxes
+  if (inTurn.cost < costs.overlap && !inTurn.hasMisplaced) return inTurn.boxes
   // A menu must not push other notes away.
   const areaOf = ({ width, height, isMenu }: NoteWish) => (isMenu ? 0 : width * height)
   const sorted = wishes.toSorted((a, b) => areaOf(b) - areaOf(a))
@@ -63,6 +67,7 @@ export function placeNotes(wishes: readonly NoteWish[], ground: Ground): readonl
 function placeInTurn(wishes: readonly NoteWish[], ground: Ground) {
   const boxes: (Box | null)[] = []
   let cost = 0
+  let hasMisplaced = false
   for (const wish of wishes) {
     const best = bestPlace(
       wish,
@@ -70,9 +75,12 @@ function placeInTurn(wishes: readonly NoteWish[], ground: Ground) {
       boxes.filter((box) => box !== null),
     )
     boxes.push(best.box)
-    if (!wish.isMenu) cost += best.box === null ? costs.overlap : best.cost
+    if (wish.isMenu) continue
+    const { box } = best
+    cost += box === null ? costs.overlap : best.cost
+    hasMisplaced ||= box !== null && ground.discs.some((disc) => isNearer(box, disc, wish.anchor))
   }
-  return { boxes, cost }
+  return { boxes, cost, hasMisplaced }
 }
 
 interface Place {
@@ -119,10 +127,10 @@ function coveringCost(
   const toEdge = Math.min(box.x, size.width - box.x) - box.width / 2
   if (size.height >= lowStage) cost += Math.max(0, edgeRoom - toEdge) * costs.edgePerPx
   if (isMenu && gapTo(box, anchor) < anchor.radius) cost += costs.ownServer
+  if (isMenu && anchor.radius > 0 && gapTo(box, anchor) > 2 * anchor.radius) cost += costs.farMenu
   for (const disc of discs) {
     cost += overlapCost(disc.radius - gapTo(box, disc))
-    // A note that is nearer to another server would be read as that server's.
-    if (anchor.radius > 0 && gapTo(box, disc) < gapTo(box, anchor) - 1) cost += costs.nearerDisc
+    if (isNearer(box, disc, anchor)) cost += costs.nearerDisc
     if (anchor.radius > 0 && isBehind(box, disc, anchor)) cost += costs.behind
   }
   for (const other of [...boxes, ...notes]) {
@@ -133,6 +141,11 @@ function coveringCost(
     cost += weight * overlapCost(Math.min(across, down) + margin)
   }
   return cost
+}
+
+/** A note that is nearer to another server than to its own would be read as that server's. */
+function isNearer(box: Box, disc: Disc, anchor: Disc): boolean {
+  return anchor.radius > 0 && gapTo(box, disc) < gapTo(box, anchor) - 1
 }
 
 /** Whether the shortest line from a box to its anchor crosses another disc. */

@@ -44,25 +44,29 @@ export function Flights() {
   const areNamed = useFlying(list, flights, wantsNames)
   const onKeyDown = (event: KeyboardEvent) => rove(event, list.current)
   return (
-    <div ref={setLayer} className={styles.layer}>
-      <LostBodies />
-      <ul
-        ref={list}
-        className={styles.list}
-        aria-label="Messages in flight"
-        tabIndex={-1}
-        onKeyDown={onKeyDown}
-      >
-        {flights.map((flight, i) => (
-          <FlightBody key={flight.id} flight={flight} isFirst={i === 0} isNamed={areNamed} />
-        ))}
-      </ul>
-      {needsCard && layer !== null && (
-        <Region name="The message card" isSmall>
-          <MessageCard layer={layer} flights={flights} />
-        </Region>
-      )}
-    </div>
+    <>
+      <div className={styles.lost}>
+        <LostBodies />
+      </div>
+      <div ref={setLayer} className={styles.layer}>
+        <ul
+          ref={list}
+          className={styles.list}
+          aria-label="Messages in flight"
+          tabIndex={-1}
+          onKeyDown={onKeyDown}
+        >
+          {flights.map((flight, i) => (
+            <FlightBody key={flight.id} flight={flight} isFirst={i === 0} isNamed={areNamed} />
+          ))}
+        </ul>
+        {needsCard && layer !== null && (
+          <Region name="The message card" isSmall>
+            <MessageCard layer={layer} flights={flights} />
+          </Region>
+        )}
+      </div>
+    </>
   )
 }
 

@@ -2,7 +2,7 @@ import { memo } from 'react'
 
 import { isCut, ruleOf } from '../../../core/server/links'
 import type { Peer } from '../../../core/server/messages'
-import { select } from '../../../playground/store/selection-store'
+import { toggleMenu } from '../../../playground/store/selection-store'
 import type { World } from '../../../core/world/world'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -46,7 +46,7 @@ export const LinkLine = memo(function LinkLine({ a, b }: Link) {
       <path
         className={styles.hit}
         d={pathOf(line)}
-        onClick={() => select(viewStore, isSelected ? null : { type: 'link', a, b })}
+        onClick={() => toggleMenu(viewStore, { type: 'link', a, b }, isSelected)}
       />
     </g>
   )

@@ -6,7 +6,7 @@ import { isQuiet as isQuietText } from './log-texts'
 
 /**
  * stacked: "term 2" above the text. flat: the number of the term beside it, for low rows. inline: the text only, for
- * a message or a sentence. narrow: the number of the term only, for a long log. blank: no writing, for a thumbnail.
+ * a message or a sentence. narrow: the term only, as "t2", for a long log. blank: no writing, for a thumbnail.
  */
 export type CellForm = 'stacked' | 'flat' | 'inline' | 'narrow' | 'blank'
 
@@ -48,7 +48,12 @@ export function EntryCell(props: EntryCellProps) {
     >
       {form === 'stacked' && term !== null && <small>{isNumber ? 'term' : `term ${term}`}</small>}
       {form === 'flat' && term !== null && !isNumber && <small>{term}</small>}
-      {isNumber && <b>{term}</b>}
+      {isNumber && (
+        <b>
+          {form === 'narrow' && <small>t</small>}
+          {term}
+        </b>
+      )}
       {!isNumber && text !== '' && (
         <span>
           <b data-quiet={isQuiet}>{text}</b>

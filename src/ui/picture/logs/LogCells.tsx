@@ -22,7 +22,7 @@ export function LogCells({ terms, name }: LogCellsProps) {
     >
       {name !== undefined && <b>{name}</b>}
       {terms.map((term, i) => (
-        <EntryCell key={i} term={term} text="" form="narrow" isCommitted={false} />
+        <EntryCell key={i} term={term} text="" form="flat" isCommitted={false} />
       ))}
       {terms.length === 0 && <small>empty</small>}
     </span>

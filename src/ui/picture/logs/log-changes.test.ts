@@ -73,12 +73,17 @@ describe('what has changed', () => {
 const written = `${repaired}; put A y=1 @S1; settle`
 
 /** The pieces that pass a test, such as `S3:2 x=2`, when the lines `step` follow the lines `earlier`. */
-async function piecesAfter(earlier: string, step: string, test: (piece: Piece) => boolean) {
+async function piecesAfter(
+  earlier: string,
+  step: string,
+  test: (piece: Piece) => boolean,
+  spec = usualSpec,
+) {
   const [was, is] = [await after(earlier), await after(`${earlier}; ${step}`)]
   const view = logsView(is)
   const columns = [1, 2, 3, 4, 5].map((i) => ({ type: 'entries', first: i, last: i }) as const)
-  return rowsOf(is, was, view, usualSpec, 3).flatMap((row) =>
-    piecesOf(row, columns, [], view, usualSpec)
+  return rowsOf(is, was, view, spec, 3).flatMap((row) =>
+    piecesOf(row, columns, [], view, spec)
       .filter(test)
       .map(({ first, text }) => `${row.id}:${first} ${text}`),
   )
@@ -113,6 +118,23 @@ it.each([
   ],
 ])('a step outlines %s', async (_, earlier, step, outlined) => {
   expect(await piecesAfter(earlier, step, ({ isNew }) => isNew === true)).toEqual(outlined)
+})
+
+it.each([
+  ['put B y=2 @S1; settle', ['S1:4 y=2', 'S2:4 y=2', 'S3:4 y=2']],
+  ['hb S1; settle', ['S2:3 y=1', 'S3:3 y=1']],
+])('a lesson’s step “%s” outlines %j', async (step, outlined) => {
+  const inLesson = { ...usualSpec, before: null }
+  expect(await piecesAfter(written, step, ({ isNew }) => isNew === true, inLesson)).toEqual(
+    outlined,
+  )
+})
+
+it('an entry whose write is unfinished has no ghost', async () => {
+  const writing = `${repaired}; put A y=1 @S1; opt disk=hand; deliver AE S1>S3`
+  const [was, is] = [await after(writing), await after(`${writing}; crash S3`)]
+  const row = rowsOf(is, was, logsView(is), usualSpec, 3)[2]
+  expect(row?.aside).toEqual({ ghosts: [], lines: ['unfinished', 'write'] })
 })
 
 it.each([

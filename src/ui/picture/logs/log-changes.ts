@@ -41,14 +41,16 @@ export function logChange(before: World | null, after: World | null, id: ServerI
   if (before === null || after === null) return unchanged
   const [was, is] = [rowView(before, id), rowView(after, id)]
   const first = firstDifference(was.log, is.log)
-  const isGone = first <= lastIndex(was.log)
+  // The entries of an unfinished write are still drawn, with a torn edge, so they get no ghosts.
+  const slot = after.servers[id]
+  const firstGone = firstDifference(was.log, (slot && tearOf(slot))?.log ?? is.log)
   const isBusy = after.committed.index - before.committed.index > maxOutlined
   return {
     firstNew: isBusy ? Infinity : first,
     committed: isBusy ? unchanged.committed : [was.commitIndex, is.commitIndex],
     settled: before.committed.index,
     isSnapshotNew: is.snapshotIndex > was.snapshotIndex,
-    gone: isGone ? { log: was.log, first } : null,
+    gone: firstGone <= lastIndex(was.log) ? { log: was.log, first: firstGone } : null,
   }
 }
 

@@ -60,3 +60,15 @@ it.each([
   const wishes = ranks.map((rank): Wish => ({ rank, width: 50, whole: 80 }))
   expect(shareWidth(wishes, room, 20)).toEqual(widths)
 })
+
+it.each([
+  ['an older command that fits', [50, 50, 90], [20, 50, 20]],
+  ['no session while a command has shrunk', [50, 90, 90], [30, 30, 30]],
+])('the width that a long command can’t use goes to %s', (_, wanted, widths) => {
+  const wishes = wanted.map((width, i): Wish => ({
+    rank: i === 0 ? 'quiet' : 'command',
+    width,
+    whole: width,
+  }))
+  expect(shareWidth(wishes, 90, 20)).toEqual(widths)
+})

@@ -75,13 +75,17 @@ const turns = [
 export function shareWidth(wishes: readonly Wish[], room: number, narrow: number): number[] {
   const granted = new Map<Wish, number>()
   let left = room - wishes.length * narrow
-  for (const [rank, size] of turns)
+  const hasShrunk = (wish: Wish) => !granted.has(wish) && !['quiet', 'none'].includes(wish.rank)
+  for (const [rank, size] of turns) {
+    // A no-op or a session never has its text while a command lacks its own.
+    if (rank === 'quiet' && wishes.some(hasShrunk)) break
     for (const wish of wishes.filter((each) => each.rank === rank).toReversed()) {
       const more = wish[size] - (granted.get(wish) ?? narrow)
-      if (more > left) break
+      if (more > left) continue
       granted.set(wish, wish[size])
       left -= more
     }
+  }
   const even = narrow + Math.max(0, Math.floor(left / (wishes.length - granted.size)))
   return wishes.map((wish) => granted.get(wish) ?? Math.min(wish.width, even))
 }

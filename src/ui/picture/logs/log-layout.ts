@@ -84,7 +84,7 @@ export function logLayout(content: LogContent, font: number, room: number): LogL
     values: widthOf(content.valuesLength, valueLetter(font)),
     notes: widthOf(content.notesLength, 0.55 * small),
     wide: Math.ceil(Math.max(3.9 * font, (2.6 + 0.6 * content.termLength) * small + 8)) + gap,
-    narrow: Math.ceil(Math.max(1.4 * font, term + 5)) + gap,
+    narrow: Math.ceil(Math.max(1.4 * font, term + 0.35 * font + 5)) + gap,
     margin,
     gap,
     cellHeight: Math.min(rowHeight - 4, Math.max(Math.round(rowHeight * 0.84), 30)),

@@ -192,17 +192,19 @@ export function piecesOf(
 }
 
 /**
- * Whether the current step is about an entry. A lesson's steps are small, so all that has changed counts. A step of
- * a story leaves out what happens in passing: a follower learns of an earlier commit, a client opens its session,
- * or a no-op precedes the command.
+ * Whether the current step is about an entry. It leaves out what happens in passing: a follower learns of an
+ * earlier commit, a client opens its session, or a no-op precedes the command. A lesson's step may be about just
+ * that: if it shows sessions, or if it commits nothing new.
  */
 function isOutlined(piece: Piece, change: LogChange, view: LogsView, spec: PictureSpec): boolean {
   const { first, last, text } = piece
   const [knew, knows] = change.committed
   const hasArrived = last >= change.firstNew
   const isCommitted = spec.parts.has('commit') && last > knew && first <= knows
-  if (spec.before !== undefined) return hasArrived || isCommitted
-  if (last <= change.settled || change.gone !== null) return hasArrived
+  const isSmallStep = spec.parts.has('sessions') || view.commitIndex <= change.settled
+  if (spec.before !== undefined && isSmallStep) return hasArrived || isCommitted
+  const isReplacement = change.gone !== null && spec.before === undefined
+  if (last <= change.settled || isReplacement) return hasArrived
   const isInPassing = isSession(text) || (isQuiet(text) && last < lastIndex(view.reference))
   return (hasArrived || isCommitted) && !isInPassing
 }
@@ -244,5 +246,5 @@ function rankOf(pieces: readonly Piece[], isUrgent: boolean): Wish['rank'] {
   // A snapshot over several columns has room for its name anyway.
   if (isUrgent || pieces.some(({ type, span }) => type === 'snapshot' && span < 3)) return 'urgent'
   const isBookkeeping = pieces.every(({ type, text }) => type === 'snapshot' || isQuiet(text))
-  return isBookkeeping && changed.length === 0 ? 'quiet' : 'command'
+  return isBookkeeping && changed.every(({ text }) => isSession(text)) ? 'quiet' : 'command'
 }

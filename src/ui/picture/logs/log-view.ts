@@ -178,7 +178,7 @@ export function rowView(world: World | null, id: ServerId, leader?: ServerId | n
     commitIndex: raft?.commitIndex ?? snapshot?.lastIncludedIndex ?? 0,
     lastApplied: server?.lastApplied ?? 0,
     status,
-    role: drawnRole(world, slot),
+    role: drawnRole(slot),
     matchIndex: progress?.matchIndex ?? null,
     nextIndex: progress?.nextIndex ?? null,
   }

@@ -16,6 +16,7 @@ import {
   textsOf,
 } from '../../app/testing/read-page'
 import { inLesson, threeInStep } from '../testing/pictures'
+import { EntryCell } from './EntryCell'
 import { LogCells } from './LogCells'
 import { LogGrid } from './LogGrid'
 import { Logs } from './Logs'
@@ -389,6 +390,12 @@ describe('the logs of a lesson', () => {
       ]
     `)
   })
+})
+
+it('a cell that has shrunk writes a “t” before its term, so that it is not read as an index', async () => {
+  const cell = { term: 2, text: 'x=1', form: 'narrow', isCommitted: true } as const
+  await openApp('#/sandbox', { only: createElement(EntryCell, cell) })
+  expect((await one('[data-form=narrow]')).textContent).toBe('t2')
 })
 
 it.each([

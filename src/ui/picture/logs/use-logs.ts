@@ -49,7 +49,7 @@ export function drawnParts(world: World): readonly unknown[] {
     return [
       stored,
       [log, snapshot, commitIndex, currentTerm, votedFor, rules, server.lastApplied],
-      [drawnRole(world, slot), role.type === 'follower' ? null : role.votes],
+      [drawnRole(slot), role.type === 'follower' ? null : role.votes],
       progress.flatMap(({ matchIndex, nextIndex }) => [matchIndex, nextIndex]),
     ].flat()
   })

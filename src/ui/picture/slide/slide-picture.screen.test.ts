@@ -12,16 +12,16 @@ import { showAside } from './still'
 
 const start = 'cluster S1 S2 S3; timeout S1; settle; put A x=1 @S1'
 
-/** The first picture of a lesson as it is drawn for paper. */
-async function draw(lines: string): Promise<HTMLElement> {
+/** A picture of a lesson as it is drawn for paper. */
+async function draw(lines: string, step = 0): Promise<HTMLElement> {
   const lesson = parseLesson(`${start}; ${lines}`.replaceAll('; ', '\n'))
   if (!('steps' in lesson)) throw new Error(JSON.stringify(lesson))
   const rehearsed = rehearse(lesson)
   await rehearsed(lesson.steps.length - 1)
-  const picture = createElement(SlidePicture, { spec: specOf(lesson, 0) })
+  const picture = createElement(SlidePicture, { spec: specOf(lesson, step) })
   const { element, remove } = await showAside(
     styles.file,
-    createElement(StoresContext, { value: (await rehearsed(0)).stores }, picture),
+    createElement(StoresContext, { value: (await rehearsed(step)).stores }, picture),
   )
   onTestFinished(remove)
   return element
@@ -61,3 +61,9 @@ it.each([
     expect(picture.querySelector('[data-names]')?.getAttribute('data-names')).toBe(names)
   },
 )
+
+it('marks a server that the step has restarted, and turns an earlier answer grey', async () => {
+  const picture = await draw('settle; crash S2; say "Down."; restart S2; say "Up."', 1)
+  expect(picture.querySelector('[data-label=S2] b')?.textContent).toBe('restarted')
+  expect(picture.querySelector<HTMLElement>('[data-client=A]')?.dataset['old']).toBe('true')
+})

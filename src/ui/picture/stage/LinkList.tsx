@@ -1,6 +1,6 @@
 import { useRef } from 'react'
 
-import { select } from '../../../playground/store/selection-store'
+import { toggleMenu } from '../../../playground/store/selection-store'
 import { rove } from '../../parts/roving'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -22,6 +22,7 @@ export function LinkList({ links, onFocus }: LinkListProps) {
       ref={list}
       className={styles.links}
       aria-label="Links"
+      data-links
       onKeyDown={(event) => rove(event, list.current)}
       onBlur={() => onFocus(null)}
     >
@@ -63,7 +64,7 @@ function LinkButton({ link: { a, b }, isFirst, onFocus }: LinkButtonProps) {
         tabIndex={isFirst ? 0 : -1}
         aria-pressed={isSelected}
         onFocus={() => onFocus(`${a}-${b}`)}
-        onClick={() => select(viewStore, isSelected ? null : { type: 'link', a, b })}
+        onClick={() => toggleMenu(viewStore, { type: 'link', a, b }, isSelected)}
       >
         Link {a}–{b}
         {said[state]}

@@ -1,5 +1,6 @@
 import { useRef, useState } from 'react'
 
+import { peerName } from '../../../core/explain/words'
 import type { World } from '../../../core/world/world'
 import type { Selection } from '../../../playground/store/selection-store'
 import { offerOf, type Offer } from '../../actions/action'
@@ -16,7 +17,7 @@ import { useStage } from '../layout/stage-context'
 import type { StageLayout } from '../layout/stage-layout'
 import { logRestMs } from '../logs/log-view'
 import styles from './StageTools.module.css'
-import { closeMenu, discOf, useServerMenu } from './use-server-menu'
+import { closeMenu, discOf, selectedLinkButton, useServerMenu } from './use-server-menu'
 
 type Subject = Extract<Selection, { readonly type: 'server' | 'link' }>
 
@@ -57,10 +58,12 @@ function Buttons({ subject }: { readonly subject: Subject }) {
   const offers = !isOpen ? first : isNarrow ? more : [...first, ...more]
   const tabIndex = owner === null ? undefined : -1
   function choose(offer: Offer): void {
-    if (owner !== null) {
-      discOf(menu.current, owner)?.focus({ preventScroll: true })
-      closeMenu(viewStore)
-    }
+    const opener =
+      subject.type === 'server'
+        ? discOf(menu.current, subject.server)
+        : selectedLinkButton(menu.current)
+    opener?.focus({ preventScroll: true })
+    closeMenu(viewStore)
     perform(offer)
   }
   if (first.length === 0) return null
@@ -75,6 +78,7 @@ function Buttons({ subject }: { readonly subject: Subject }) {
       role="group"
       aria-label="Selection"
     >
+      <b>{titleOf(subject)}</b>
       {offers.map((offer, i) => (
         <ActionButton
           key={i}
@@ -98,6 +102,11 @@ function Buttons({ subject }: { readonly subject: Subject }) {
       )}
     </Note>
   )
+}
+
+function titleOf(subject: Subject): string {
+  if (subject.type === 'server') return subject.server
+  return `${peerName(subject.a)}–${peerName(subject.b)}`
 }
 
 /** The most room that a menu may take, so that it fits on the wider side of its server. */

@@ -1,7 +1,7 @@
 import { memo, useContext } from 'react'
 
 import { serverId, type ServerId } from '../../../core/raft/index'
-import { select } from '../../../playground/store/selection-store'
+import { toggleMenu } from '../../../playground/store/selection-store'
 import { serverView, spokenServer, type ServerView } from '../../parts/server-view'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -44,12 +44,6 @@ export function ServerButton({ id, view, name, arc }: ServerButtonProps) {
     ({ world }) => id in changes || isNewVoter(world, id),
   )
   const isPressed = isSelected || isMarked
-  function onClick(): void {
-    // A click on a selected server whose menu has closed opens the menu again.
-    const { selection, selectionWithoutMenu } = viewStore.getState()
-    const isOpen = isSelected && selection !== selectionWithoutMenu
-    select(viewStore, isOpen ? null : { type: 'server', server: id })
-  }
   return (
     <button
       type="button"
@@ -60,7 +54,7 @@ export function ServerButton({ id, view, name, arc }: ServerButtonProps) {
       data-role={view.role}
       data-status={view.status}
       data-term={view.term}
-      onClick={onClick}
+      onClick={() => toggleMenu(viewStore, { type: 'server', server: id }, isSelected)}
     >
       <ServerDisc id={id} view={view} arc={arc} isSelected={isPressed} isChanged={isChanged} />
     </button>

@@ -1,9 +1,11 @@
 import { usePicture } from '../../parts/picture-context'
+import { useStores } from '../../parts/stores'
 import { FaultChip } from '../faults/FaultChip'
 import { useStage } from '../layout/stage-context'
 import { BusyLinks } from '../links/BusyLinks'
 import { Flights } from '../links/Flights'
 import { Links } from '../links/Links'
+import { ChangesSince } from './ChangesSince'
 import { Halves } from './Halves'
 import { SlideServer } from './SlideServer'
 import { StageFrame } from './StageFrame'
@@ -12,9 +14,18 @@ import { StillServers } from './StillServers'
 
 /** The stage of lessons, slides and frames, where nothing is dragged. It does without React Flow. */
 export function SlideStage() {
+  // A lesson names the world that its changes are marked against. In a frame, the story around the stage does.
+  const { before: ofStep, isAsking } = usePicture()
+  const { before = ofStep } = useStores()
   return (
     <StageFrame isOnSlide>
-      <Layers />
+      {before === undefined ? (
+        <Layers />
+      ) : (
+        <ChangesSince before={isAsking ? null : before} from={(before?.count ?? -1) + 1}>
+          <Layers />
+        </ChangesSince>
+      )}
     </StageFrame>
   )
 }

@@ -20,7 +20,7 @@ import type { StageLayout } from '../layout/stage-layout'
 import linkStyles from '../links/LinkLine.module.css'
 import { HalvesKey } from './Halves'
 import { ServerLabel } from './ServerLabel'
-import { labelWord, slideNotes } from './slide-labels'
+import { labelWord, otherStandingText, slideNotes } from './slide-labels'
 
 interface StageNotesProps {
   readonly sides: readonly Side[]
@@ -65,14 +65,21 @@ export function StageNotes({ sides, Chip, children }: StageNotesProps) {
   )
 }
 
+/** In pixels. */
+const narrowSlide = 440
+
 function Label({ id, chips }: { readonly id: ServerId; readonly chips: readonly ReactNode[] }) {
   const { clusterStore } = useStores()
   const { layout, isOnSlide } = useStage()
   const spec = usePicture()
   const { changes } = useContext(StepContext)
+  // A small slide has no room for the words about a change. Its sentence tells of that.
+  const hasRoom = !isOnSlide || layout.size.width >= narrowSlide
   const word = useFrameStore(clusterStore, ({ world }) => {
     if (world === null) return ''
-    return labelWord(world, id, spec.parts, isOnSlide) || (changes[id] ?? '')
+    const role = labelWord(world, id, spec.parts, isOnSlide)
+    const isPlain = role === '' || role === 'follower'
+    return isPlain && hasRoom && spec.parts.has('roles') ? (changes[id] ?? role) : role
   })
   const notes = useFrameStore(clusterStore, ({ world }) => {
     if (world === null) return []
@@ -80,13 +87,16 @@ function Label({ id, chips }: { readonly id: ServerId; readonly chips: readonly 
     if (isOnSlide || isCampaign(world)) return slideNotes(world, id, spec)
     return [serverView(world, id)?.note ?? '']
   })
+  const otherStanding = useFrameStore(clusterStore, ({ world }) => {
+    return world !== null && hasRoom ? otherStandingText(world, id, spec.parts) : ''
+  })
   const isOut = useFrameStore(windowsStore, ({ servers }) => servers.includes(id))
   const term = useFrameStore(clusterStore, ({ world }) => {
     const raft = world?.servers[id]?.server?.raft
     const isMissing = raft !== undefined && layout.disc < fullDisc && spec.parts.has('terms')
     return isMissing ? `term ${raft.currentTerm}` : ''
   })
-  const lines = [term, ...notes, isOut ? 'own window' : ''].filter(Boolean)
+  const lines = [term, ...notes, otherStanding, isOut ? 'own window' : ''].filter(Boolean)
   if (word === '' && lines.length === 0 && chips.length === 0) return null
   return (
     <ServerLabel id={id} word={word} lines={lines}>

@@ -1,4 +1,4 @@
-import { useMemo, type ReactNode } from 'react'
+import type { ReactNode } from 'react'
 
 import { partitionOf } from '../../../core/world/partition'
 import { useStory } from '../../actions/playback/use-story'
@@ -6,21 +6,21 @@ import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { divideOf } from '../layout/divide'
 import { Note } from '../layout/Notes'
-import { StepContext, useStage } from '../layout/stage-context'
+import { useStage } from '../layout/stage-context'
 import linkStyles from '../links/LinkLine.module.css'
 import { useWorldBefore } from '../logs/use-world-before'
-import { serverChanges } from './server-changes'
+import { ChangesSince } from './ChangesSince'
 
 /** Makes the stage in it mark what has changed in the current step of the story. */
 export function StepMarks({ children }: { readonly children: ReactNode }) {
   const { steps, current } = useStory()
   const from = steps[current]?.from ?? 0
   const before = useWorldBefore() ?? null
-  const changes = useFrameStore(useStores().clusterStore, ({ world }) =>
-    serverChanges(before, world),
+  return (
+    <ChangesSince before={before} from={from}>
+      {children}
+    </ChangesSince>
   )
-  const step = useMemo(() => ({ from, changes }), [from, changes])
-  return <StepContext value={step}>{children}</StepContext>
 }
 
 /** A faint line where a partition was before the current step. */

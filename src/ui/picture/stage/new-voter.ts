@@ -1,15 +1,18 @@
 import { lastIndex, type ServerId } from '../../../core/raft/index'
-import { logOf, membersOf, standingOf } from '../../../core/world/queries'
+import { logOf, membersOf, placedOf, standingOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 
-/** Whether the newest entry of the cluster made this server a voter. It stays marked until the next entry. */
+/** Whether the newest entry of the cluster made this server a voter, and it knows that. It stays marked until the next entry. */
 export function isNewVoter(world: World | null, id: ServerId): boolean {
   const holder = world && membersOf(world).of
   const slot = holder === null ? undefined : world?.servers[holder]
   const [before, last] = slot?.server?.raft.configurations.slice(-2) ?? []
-  if (slot === undefined || before === undefined || last === undefined) return false
+  const own = world?.servers[id]
+  if (own === undefined || slot === undefined || before === undefined || last === undefined)
+    return false
   return (
     last.index === lastIndex(logOf(slot)) &&
+    standingOf(placedOf(own).configuration, id) === 'voter' &&
     standingOf(last.configuration, id) === 'voter' &&
     standingOf(before.configuration, id) !== 'voter'
   )

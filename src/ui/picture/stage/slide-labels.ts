@@ -53,12 +53,24 @@ export function slideNotes(world: World, id: ServerId, { parts, look }: PictureS
   ].filter(Boolean)
 }
 
+/** The line that tells where the leader's log disagrees with a server's own about its membership. */
+export function otherStandingText(world: World, id: ServerId, parts: Parts): string {
+  const isShown = parts.has('members') && parts.has('roles')
+  return isShown ? (serverView(world, id)?.otherStanding ?? '') : ''
+}
+
 /** The accessible name of a server's button: all that is drawn, and nothing else. */
 export function spokenOnSlide(world: World, id: ServerId, spec: PictureSpec): string {
   const view = serverView(world, id)
   if (view === null) return id
   const term = spec.parts.has('terms') && view.status !== 'down' ? `term ${view.term}` : ''
-  const words = [id, slideWord(view, spec.parts), term, ...slideNotes(world, id, spec)]
+  const words = [
+    id,
+    slideWord(view, spec.parts),
+    term,
+    ...slideNotes(world, id, spec),
+    otherStandingText(world, id, spec.parts),
+  ]
   return words.filter(Boolean).join(', ')
 }
 

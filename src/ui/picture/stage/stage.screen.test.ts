@@ -226,6 +226,17 @@ describe('the stage', () => {
     expect(pressed()).toEqual(['S2'])
   })
 
+  it('names a link in its menu, closes that after an action, and opens it again', async () => {
+    await openApp('#/sandbox', { scenario: threeInStep, only: stage })
+    click(/^Link S1–S2/u)
+    await seesTexts('[aria-label=Selection] > b', ['S1–S2'])
+    click(/^Cut: this link/u)
+    await seesTexts('[aria-label=Selection]', [])
+    expect(document.activeElement?.textContent).toMatch(/^Link S1–S2/u)
+    click(/^Link S1–S2/u)
+    await seesTexts('[aria-label=Selection] > b', ['S1–S2'])
+  })
+
   it('shows both majorities of joint consensus', async () => {
     await openStage({
       scenario: `${threeInStep.replace('\n', '\nspare S4\n')}joint S1 S1,S2,S3,S4`,

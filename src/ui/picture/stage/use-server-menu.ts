@@ -4,7 +4,7 @@ import type { ClusterState } from '../../../playground/store/cluster-store'
 import type { ViewStore } from '../../../playground/store/selection-store'
 import { useStores } from '../../parts/stores'
 
-/** Closes the menu on the stage. Its server stays selected. */
+/** Closes the menu on the stage. Its server or link stays selected. */
 export function closeMenu(view: ViewStore): void {
   view.setState(({ selection }) => ({ selectionWithoutMenu: selection }))
 }
@@ -45,6 +45,11 @@ function isMoveInTime(before: ClusterState, now: ClusterState): boolean {
 export function discOf(menu: HTMLElement | null, server: string): HTMLElement | undefined {
   const discs = menu?.closest('[data-stage]')?.querySelectorAll<HTMLElement>('button[data-server]')
   return [...(discs ?? [])].find(({ dataset }) => dataset['server'] === server)
+}
+
+/** The button of the link that a menu belongs to. A client's link has none. */
+export function selectedLinkButton(menu: HTMLElement | null): HTMLElement | null | undefined {
+  return menu?.closest('[data-stage]')?.querySelector('[data-links] [aria-pressed=true]')
 }
 
 function tabThrough(menu: HTMLElement, server: string, event: KeyboardEvent): void {

@@ -64,7 +64,7 @@ export function stateDifferences(a: World, b: World): readonly ServerDifference[
   )
   return [...ids].map((server) => {
     const [one, other] = [a.servers[server] ?? null, b.servers[server] ?? null]
-    const fields = pairsOf(textsOf(a, one), textsOf(b, other))
+    const fields = pairsOf(textsOf(one), textsOf(other))
     const logs = { a: one && logOf(one), b: other && logOf(other) }
     const committed = { a: committedIn(a, logs.a), b: committedIn(b, logs.b) }
     const log = logDifference(logs.a, logs.b)
@@ -93,11 +93,11 @@ function pairOf(name: FieldPair['name'], a: string, b: string): FieldPair {
 const none = '–'
 
 /** A server that is down has lost what was only in memory. Its term, vote and log are on its disk. */
-function textsOf(world: World, slot: ServerSlot | null) {
+function textsOf(slot: ServerSlot | null) {
   const raft = slot?.server?.raft
   const stored = raft ?? (slot === null ? undefined : diskOf(slot))
   return {
-    role: slot === null ? none : roleWord({ status: slot.status, role: drawnRole(world, slot) }),
+    role: slot === null ? none : roleWord({ status: slot.status, role: drawnRole(slot) }),
     currentTerm: String(stored?.currentTerm ?? none),
     votedFor: stored?.votedFor ?? none,
     commitIndex: String(raft?.commitIndex ?? none),

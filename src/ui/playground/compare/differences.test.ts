@@ -181,7 +181,15 @@ describe('what two lists have in common', () => {
 })
 
 it('calls a learner a learner', () => {
-  const world = sampleChange()
+  const sample = sampleChange()
+  const [leader, behind] = ['S1', 'S6'].map((name) =>
+    Object.values(sample.servers).find(({ id }) => id === name),
+  )
+  if (!leader?.server || !behind?.server) throw new Error('S1 and S6 must run')
+  // S6 has caught up, so its own log makes it a learner.
+  const { log, configurations } = leader.server.raft
+  const server = { ...behind.server, raft: { ...behind.server.raft, log, configurations } }
+  const world = { ...sample, servers: { ...sample.servers, [behind.id]: { ...behind, server } } }
   const roles = stateDifferences(world, world)
     .filter(({ server }) => serverView(world, server)?.role === 'learner')
     .map(({ fields }) => fields.find(({ name }) => name === 'role')?.a)

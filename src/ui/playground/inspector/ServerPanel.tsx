@@ -41,7 +41,7 @@ export function ServerPanel({ id }: { readonly id: ServerId }) {
   const { server } = slot
   return (
     <>
-      <PanelHeadOf world={world} slot={slot} />
+      <PanelHeadOf slot={slot} />
       <ServerActions subject={{ world, slot }} perform={perform} />
       <Problem text={problem} />
       <p className={panel.why}>
@@ -89,8 +89,8 @@ function MemorySections({ id }: { readonly id: ServerId }) {
   )
 }
 
-function PanelHeadOf({ world, slot }: { readonly world: World; readonly slot: ServerSlot }) {
-  const role = drawnRole(world, slot)
+function PanelHeadOf({ slot }: { readonly slot: ServerSlot }) {
+  const role = drawnRole(slot)
   const term = slot.server?.raft.currentTerm ?? slot.disk.currentTerm
   return (
     <PanelHead title={slot.id} icon={<RoleGlyph role={role} size={24} />}>

@@ -71,16 +71,21 @@ describe('a change of members', () => {
     ])
   })
 
-  it('tells learners and strangers from followers', () => {
+  it('draws each server by its own log, and says what the leader’s log makes of it', () => {
     const roles = all('button[data-server]').map(({ dataset }) => dataset['role'])
     expect(roles).toEqual([
       'leader',
       'follower',
       'preCandidate',
       'follower',
-      'follower',
-      'learner',
       'outside',
+      'outside',
+      'outside',
+    ])
+    const labels = all('[data-label=S5], [data-label=S6]').map(({ textContent }) => textContent)
+    expect(labels).toEqual([
+      expect.stringContaining('voter in S1’s log'),
+      expect.stringContaining('learner in S1’s log'),
     ])
   })
 

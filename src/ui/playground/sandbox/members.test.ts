@@ -105,7 +105,7 @@ describe('the words of a change', () => {
 
   it.each([
     ['S3', 'S3, pre-candidate, term 3, 1 of 3, 0 of 3 votes, log ends at 13, commit 11'],
-    ['S6', 'S6, learner, term 3, log ends at 9, commit 9'],
+    ['S6', 'S6, not a member, learner in S1’s log, term 3, log ends at 9, commit 9'],
     ['S7', 'S7, not a member, term 2, log ends at 7, commit 7'],
   ])('%s is named for those who do not see it', (name, words) => {
     const view = serverView(world, serverId(name))

@@ -138,6 +138,18 @@ describe('servers', () => {
     )
   })
 
+  it('drops the entries with a snapshot, so that a server that is behind needs it', async () => {
+    const { choose, requests } = await openTools(null, `${ledByS3}\nheartbeat S3\nsettle\ncrash S5`)
+    await choose('More', 'Snapshot, and drop the entries')
+    await becomes(
+      () => requests,
+      [
+        { type: 'setOptions', options: { snapshotTail: 0 } },
+        ...['S1', 'S2', 'S3', 'S4'].map((server) => ({ type: 'snapshot', server })),
+      ],
+    )
+  })
+
   it('damages the disk of the chosen server, and closes', async () => {
     const { press, user, requests, dialogs } = await openTools('disks')
     await user.selectOptions(await screen.findByLabelText(/^The disk of/u), 'S4')

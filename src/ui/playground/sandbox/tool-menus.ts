@@ -56,7 +56,11 @@ const toolMenus: Readonly<Record<MenuName, (subject: MenuSubject) => Groups>> = 
       ...(subject.loadRate === 0 ? [] : items(subject, toolActions.stopLoad)),
       ...items(subject, toolActions.network, toolActions.disks),
     ],
-    items(subject, clusterActions.snapshotAll, clusterActions.addServer, toolActions.members),
+    [
+      ...items(subject, clusterActions.snapshotAll),
+      { offer: offerOf(clusterActions.dropEntries, subject), note: 'for InstallSnapshot' },
+      ...items(subject, clusterActions.addServer, toolActions.members),
+    ],
     [
       // Present has no panels.
       ...(subject.isPresenting ? [] : items(subject, toolActions.commands)),

@@ -37,7 +37,7 @@ export function ServerWindow({ id }: { readonly id: ServerId }) {
     )
   return (
     <main className={styles.window}>
-      <Head world={world} slot={slot} />
+      <Head slot={slot} />
       {slot.server === null ? (
         <Crashed world={world} slot={slot} />
       ) : (
@@ -57,28 +57,28 @@ interface SlotProps {
   readonly slot: ServerSlot
 }
 
-function wordOf(world: World, slot: ServerSlot): string {
-  return roleWord({ status: slot.status, role: drawnRole(world, slot) })
+function wordOf(slot: ServerSlot): string {
+  return roleWord({ status: slot.status, role: drawnRole(slot) })
 }
 
 /** Keeps the server's role in the title, also while the tab is hidden and draws nothing. */
 function keepTitle(store: ClusterStore, id: ServerId): () => void {
   const write = ({ world }: ClusterState) => {
     const slot = world?.servers[id]
-    const title = world === null || slot === undefined ? id : `${id} ${wordOf(world, slot)}`
+    const title = slot === undefined ? id : `${id} ${wordOf(slot)}`
     if (document.title !== title) document.title = title
   }
   write(store.getState())
   return store.subscribe(write)
 }
 
-function Head({ world, slot }: SlotProps) {
+function Head({ slot }: Pick<SlotProps, 'slot'>) {
   const term = slot.server?.raft.currentTerm ?? slot.disk.currentTerm
   return (
     <header className={styles.head}>
-      <RoleGlyph role={drawnRole(world, slot)} size={64} />
+      <RoleGlyph role={drawnRole(slot)} size={64} />
       <h1>{slot.id}</h1>
-      <p>{wordOf(world, slot)}</p>
+      <p>{wordOf(slot)}</p>
       <span className="chip" data-tint={tintOf(term)}>
         term {term}
       </span>
