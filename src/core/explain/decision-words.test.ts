@@ -383,3 +383,14 @@ describe('what is asked by hand', () => {
     expect(new Set(all.map(describeRefusal)).size).toBe(all.length)
   })
 })
+
+it('a transcript keeps its sentence for a snapshot that leaves entries in the log', () => {
+  const snapshot = { lastIncludedIndex: i(9), lastIncludedTerm: t(2), length: 12, baseIndex: i(7) }
+  const { text } = describeDecision(
+    { type: 'compacted', ...snapshot },
+    { ...alone, isTranscript: true },
+  )
+  expect(text).toBe(
+    'replaces everything up to (9, t2) by a snapshot of 12 characters: its log begins after index 7',
+  )
+})

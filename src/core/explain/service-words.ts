@@ -180,7 +180,7 @@ function compacted(
 ): string {
   const all = `everything up to ${positionText(lastIncludedIndex, lastIncludedTerm, isTranscript)}`
   const snapshot = `a snapshot of ${characters(length)}`
-  if (baseIndex >= lastIncludedIndex)
+  if (isTranscript === true || baseIndex >= lastIncludedIndex)
     return `replaces ${all} by ${snapshot}: its log begins after index ${baseIndex}`
   return `saves ${all} in ${snapshot}. Its log keeps the entries from index ${baseIndex + 1} on (option “Keep entries”), so a follower that lacks only those gets them and no snapshot`
 }

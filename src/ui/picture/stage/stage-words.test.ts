@@ -168,6 +168,15 @@ describe('the title of the stage', () => {
     })
   })
 
+  it('does not ask for more servers while they are starting', () => {
+    const starting = { status: 'starting', server: null } as const
+    const world = ['S1', 'S2', 'S3'].reduce(
+      (before, id) => withSlot(before, id, starting),
+      sampleWorld(),
+    )
+    expect(headlineOf(world).sentence).toBe('The servers are starting.')
+  })
+
   it('starts before anything is known', () => {
     expect(headlineOf(null).sentence).toBe('The servers are starting.')
   })

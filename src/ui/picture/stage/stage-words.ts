@@ -54,10 +54,10 @@ function leadership(world: World): string {
       ? `${leader} leads term ${term}.`
       : `${leader} leads term ${term} but ${contactOf(world, leader, configuration)} ${heard}.`
   }
-  if (voters.every((id) => world.servers[id]?.status === 'starting'))
-    return 'The servers are starting.'
-  if (!hasQuorum(configuration, isUp))
+  const isUpSoon = (id: ServerId) => isUp(id) || world.servers[id]?.status === 'starting'
+  if (!hasQuorum(configuration, isUpSoon))
     return `No leader: ${quorumText(configuration)} must be running.`
+  if (!hasQuorum(configuration, isUp)) return 'The servers are starting.'
   const having = (role: string) =>
     up.filter((id) => world.servers[id]?.server?.raft.role.type === role)
   const split = splitVoteIn(world)
