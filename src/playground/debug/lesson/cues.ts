@@ -7,7 +7,11 @@ import { isOperation, type Request } from '../../../core/world/request'
 import type { InFlight, World } from '../../../core/world/world'
 import { get } from '../../../core/lib/persistent-map'
 import type { RequestWriter } from '../../../runtime/scenario/from-run/from-run-requests'
-import { askedWith, requestReader } from '../../../runtime/scenario/from-run/requests-in'
+import {
+  askedWith,
+  isCommandCutOff,
+  requestReader,
+} from '../../../runtime/scenario/from-run/requests-in'
 import { settingsBetween } from '../../../runtime/scenario/language/options'
 import { codeOf, type MessageCode } from '../../../runtime/scenario/language/pattern'
 import type { Statement } from '../../../runtime/scenario/language/syntax'
@@ -53,6 +57,7 @@ export function cuesOf(
   const read = requestReader()
   const asked = new Set<string>()
   return steps.flatMap((step, i) => {
+    if (isCommandCutOff(step)) return []
     const before = steps[i - 1]?.applied.world ?? first
     const context = { step, before, writer, asked }
     const lost = step.applied.lost.flatMap((flying) => messageCue('drop', flying, false))

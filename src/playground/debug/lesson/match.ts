@@ -1,6 +1,5 @@
 import type { StoryStep } from '../story/story-step'
 import type { Rehearsal } from './rehearsal'
-import { serverStates } from './server-state'
 import type { Scene } from './told-run'
 
 /** How a lesson's picture shows a step of the run. */
@@ -23,20 +22,26 @@ export function matchOf(stage: Rehearsal, scene: Scene, since: number): Match | 
   const story = stage.story()
   const last = story.at(-1)
   const { kind, title, sentence } = scene.story.at(-1) ?? scene.step
-  const differing = serverStates(stage.world()).filter((state) => !scene.states.has(state)).length
+  const differing = scene.differing(stage.world()).length
   if (last?.kind === kind && last.title === title && last.event > since)
     return { type: 'own', sentence: last.sentence, differing }
   // The run's own sentence is only true of the run's servers.
   if (differing > 0) return null
   const timesIn = (steps: readonly StoryStep[]) =>
     steps.filter((step) => `; ${step.title};`.includes(`; ${title};`)).length
-  if (timesIn(story) >= timesIn(scene.story)) return { type: 'joined', sentence, differing }
+  if (scene.isLinkRule || timesIn(story) >= timesIn(scene.story))
+    return { type: 'joined', sentence, differing }
   return clientKinds.has(kind) ? { type: 'client', sentence, differing } : null
 }
 
 /** Whether the picture has the run's servers, and has really gone through the step. */
 export function isFaithful(match: Match | null): boolean {
   return match !== null && match.differing === 0 && match.type !== 'client'
+}
+
+/** Whether the run's own sentence is true of the picture. */
+export function isTrue(match: Match | null, { story }: Scene): match is Match {
+  return match !== null && match.differing === 0 && match.sentence === story.at(-1)?.sentence
 }
 
 /** Orders matches: the lower, the nearer to the run. */

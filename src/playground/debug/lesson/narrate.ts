@@ -4,10 +4,9 @@ import type { StoryStep } from '../story/story-step'
 import { headLines, openingLine, sayLine } from './lesson-lines'
 import { startRehearsal } from './rehearsal'
 
-/** A scenario with sentences, and the steps that they tell. */
+/** A scenario with sentences. */
 interface Narrated {
   readonly lines: readonly string[]
-  readonly told: readonly StoryStep[]
 }
 
 /** Lines that only say what the lesson is about and how the servers begin. */
@@ -69,7 +68,7 @@ export async function narrate(
     const head = Object.entries(headLines).flatMap(([type, line]) =>
       statements.some((each) => each.type === type) ? [] : [line],
     )
-    return { lines: [...head, ...texts.flat()], told: [...told.values()] }
+    return { lines: [...head, ...texts.flat()] }
   } finally {
     await stage.close()
   }

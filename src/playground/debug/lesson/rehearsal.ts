@@ -1,3 +1,4 @@
+import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import type { Statement } from '../../../runtime/scenario/language/syntax'
@@ -22,8 +23,16 @@ export interface Rehearsal {
   close(): Promise<void>
 }
 
-/** `declared` are the lines that decide on the initial world. They still have to be played. */
-export function startRehearsal(declared: readonly Statement[]): Rehearsal {
+type Dropper = 'user' | 'network'
+
+/**
+ * `declared` are the lines that decide on the initial world. They still have to be played. If `dropper` is the
+ * network, a `drop` line stands for a message that a link lost, and is no step of the story.
+ */
+export function startRehearsal(
+  declared: readonly Statement[],
+  dropper: Dropper = 'user',
+): Rehearsal {
   const cluster = openSimulatedCluster(scenarioHeader)
   const lineOf = (statement: Statement) => ({ number: 1, statement, columns: [], comment: null })
   const running = startScenario({ lines: declared.map(lineOf) }, cluster)
@@ -37,7 +46,8 @@ export function startRehearsal(declared: readonly Statement[]): Rehearsal {
     if (event.type === 'world') timeline = newTimeline((world = event.world))
     if (event.type === 'records') {
       world = event.world
-      timeline = event.steps.reduce(extendTimeline, timeline)
+      const steps = dropper === 'user' ? event.steps : event.steps.map(asLoss)
+      timeline = steps.reduce(extendTimeline, timeline)
     }
     if (event.type === 'audit')
       for (const { event: at, invariant } of event.audit.violations)
@@ -82,6 +92,19 @@ export function startRehearsal(declared: readonly Statement[]): Rehearsal {
       return cluster.close()
     },
   }
+}
+
+/** Who drops messages in a run: the user, if they have dropped any. */
+export function dropperIn(steps: readonly RecordedStep[]): Dropper {
+  return steps.some(({ record }) => record.type === 'discard' && record.reason === 'byHand')
+    ? 'user'
+    : 'network'
+}
+
+function asLoss(step: RecordedStep): RecordedStep {
+  const { record } = step
+  const isDropped = record.type === 'discard' && record.reason === 'byHand'
+  return isDropped ? { ...step, record: { ...record, reason: 'cut' } } : step
 }
 
 /** Whether a line restarts a server whose last crash tore a write. */

@@ -2,13 +2,8 @@ import { readFileSync } from 'node:fs'
 
 import { describe, expect, it } from 'vitest'
 
-import { drawInteger, randomFrom } from '../../../core/lib/random'
 import { defaultRaftOptions, paperOptions, serverId } from '../../../core/raft/index'
-import type { Operation } from '../../../core/kv/operation'
-import { leaderOf } from '../../../core/world/queries'
-import type { Request } from '../../../core/world/request'
 import { plainHeader } from '../../../core/world/testing/header'
-import type { World } from '../../../core/world/world'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { toldCluster } from '../../../runtime/cluster/testing/told-cluster'
 import { parseScenario } from '../../../runtime/scenario/language/parse'
@@ -17,96 +12,30 @@ import { runScenario } from '../../../runtime/scenario/run/run'
 import { openDebugger } from '../open-debugger'
 import { openLink } from '../sharing/share-run'
 import { shownRun } from '../sharing/written-run'
+import {
+  add,
+  crashFollower,
+  crashLeader,
+  disk,
+  keepNoEntries,
+  leader,
+  link,
+  mixedActs,
+  put,
+  randomActs,
+  read,
+  restart,
+  runOf,
+  snapshot,
+  tear,
+} from '../testing/acted-run'
+import { drawnRun } from '../testing/drawn-run'
+import { exactFormOf } from './exact-form'
 import { sayLine } from './lesson-lines'
 import { narrate } from './narrate'
 import { startRehearsal } from './rehearsal'
 import { lessonOf, tellsStory } from './run-lesson'
-import { serverStates } from './server-state'
 import { tellRun, type ToldRun } from './told-run'
-
-const servers = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)
-type Act = (world: World) => Request
-
-/** A cluster of five whose time runs for 0.8 s after each act. */
-async function runOf(acts: readonly Act[], seed = 1, options = paperOptions): Promise<ToldRun> {
-  const told = toldCluster({ ...plainHeader, servers, seed, options })
-  async function run(): Promise<void> {
-    const end = told.world().at + 800_000
-    while (told.world().at < end) await told.cluster.request({ type: 'step' })
-  }
-  await run()
-  for (const act of acts) {
-    // A command resolves only when it is answered.
-    told.ask(act(told.world())).catch(() => {})
-    await run()
-  }
-  return tellRun(
-    told.first,
-    told.steps.map(({ step }) => step),
-    [],
-  )
-}
-
-const leader = (world: World) => leaderOf(world) ?? serverId('S1')
-const follower = (world: World) => servers.find((id) => id !== leader(world)) ?? serverId('S1')
-const put =
-  (value: string): Act =>
-  () => ({ type: 'put', key: 'x', value, server: null, mode: null, as: null })
-const read: Act = () => ({ type: 'get', key: 'x', server: null, mode: null, as: null })
-const restart: Act = (world) => ({
-  type: 'restart',
-  server: servers.find((id) => world.servers[id]?.server === null) ?? serverId('S1'),
-})
-const crashLeader: Act = (world) => ({ type: 'crash', server: leader(world), fault: null })
-const isolateLeader: Act = (world) => ({
-  type: 'partition',
-  groups: [[leader(world)], servers.filter((id) => id !== leader(world))],
-})
-const heal: Act = () => ({ type: 'heal', from: null, to: null })
-const snapshot: Act = (world) => ({ type: 'snapshot', server: leader(world) })
-const tear: Act = (world) => ({
-  type: 'crash',
-  server: follower(world),
-  fault: { type: 'tearLast' },
-})
-const add: Act = () => ({ type: 'addServer', as: 'voter' })
-const remove: Act = (world) => ({ type: 'removeServer', server: follower(world) })
-const crashFollower: Act = (world) => ({ type: 'crash', server: follower(world), fault: null })
-const cutOffTwo: Act = (world) => {
-  const two = [leader(world), follower(world)]
-  return { type: 'partition', groups: [two, servers.filter((id) => !two.includes(id))] }
-}
-const oldestLeader = ({ servers: slots }: World) =>
-  Object.values(slots)
-    .flatMap(({ server }) => (server?.raft.role.type === 'leader' ? [server.raft] : []))
-    .toSorted((a, b) => a.currentTerm - b.currentTerm)[0]?.id ?? null
-const operations: readonly Operation[] = [
-  { type: 'put', key: 'x', value: '1' },
-  { type: 'get', key: 'x' },
-  { type: 'increment', key: 'x', by: 1 },
-  { type: 'cas', key: 'x', expected: '1', value: '9' },
-]
-const commands = operations.flatMap((operation) =>
-  [() => null, oldestLeader].map((serverIn): Act => (world) => ({
-    ...operation,
-    server: serverIn(world),
-    mode: null,
-    as: null,
-  })),
-)
-const faults = [crashLeader, crashFollower, isolateLeader, cutOffTwo, tear]
-const repairs = [heal, heal, restart, restart, snapshot, add, remove]
-
-/** What a person does: two rounds of a fault and a repair, with commands between them. */
-function randomActs(seed: number): readonly Act[] {
-  let random = randomFrom(seed)
-  const round = [commands, faults, commands, commands, repairs]
-  return [...round, ...round].map((acts) => {
-    const { integer, state } = drawInteger(random, 0, acts.length - 1)
-    random = state
-    return acts[integer] ?? heal
-  })
-}
 
 async function linkedRun(name: string): Promise<ToldRun> {
   const link = readFileSync(`src/playground/debug/testing/${name}.link.txt`, 'utf8').trim()
@@ -135,18 +64,32 @@ const sentencesIn = (text: string) => text.match(/^say /gmu)?.length
 async function played(text: string, { scenes }: ToldRun) {
   const statements = scenarioIn(text).lines.flatMap(({ statement }) => statement ?? [])
   const stage = startRehearsal(statements)
-  const steps: { line: string; states: readonly string[] }[] = []
+  const lines: string[] = []
+  const differing: number[] = []
+  const opening = statements.find(({ type }) => type === 'say')
   for (const statement of statements) {
     expect(await stage.play(statement)).toBe(true)
-    if (statement.type === 'say')
-      steps.push({ line: sayLine(statement.text), states: serverStates(stage.world()) })
+    if (statement.type !== 'say' || statement === opening) continue
+    if (scenes[lines.length]?.differing(stage.world()).length !== 0)
+      differing.push(lines.length + 2)
+    lines.push(sayLine(statement.text))
   }
   await stage.close()
-  const told = steps.slice(1)
-  const differing = told.flatMap(({ states }, i) =>
-    states.every((state) => scenes[i]?.states.has(state)) ? [] : [i + 2],
+  return { lines, differing }
+}
+
+/** Makes a lesson, and checks that it tells the run from its start, and that it says so if it ends early. */
+async function trueLessonOf(run: ToldRun) {
+  const lesson = await lessonOf(run)
+  const { lines, differing } = await played(lesson.text, run)
+  const sentences = run.scenes.map(({ step }) => sayLine(step.sentence))
+  expect({ lines, differing }).toEqual({ lines: sentences.slice(0, lines.length), differing: [] })
+  const next = run.scenes[lines.length]
+  const endings = lesson.notes.filter((note) => note.startsWith('The lesson ends'))
+  expect(endings).toEqual(
+    next === undefined ? [] : [expect.stringContaining(`before “${next.step.title}”, because`)],
   )
-  return { lines: told.map(({ line }) => line), differing }
+  return { ...lesson, isWhole: next === undefined }
 }
 
 describe('a lesson that is made from a run', () => {
@@ -198,37 +141,88 @@ describe('a lesson that is made from a run', () => {
     }
   })
 
-  it('has a line for each message, and says so, where short lines tell another story', async () => {
-    const { text, form, notes } = await lessonOf(await runOf([put('two "words" {S1.term}')]))
-    expect(form).toBe('exact')
-    expect(notes[0]).toMatch(
-      /^Short lines could not repeat the step “put x.*has a line for each message\.$/u,
-    )
-    expect(text).toMatch(/^# Note: Short lines[^]*^say ".*two_/mu)
-    await expectToRun(text)
+  it('says how it writes a value that a line can’t hold', async () => {
+    const { text, notes, isWhole } = await trueLessonOf(await runOf([put('two "words" {S1.term}')]))
+    expect(isWhole).toBe(true)
+    expect(notes).toContainEqual(expect.stringContaining('is written as two_'))
+    expect(text).toMatch(/^put C1\S* x=two_/mu)
   })
 
-  it('has the steps and the servers of a random run, or says where it differs', async () => {
-    const seeds = Array.from({ length: 10 }, (_, i) => i + 1)
-    let faithful = 0
-    for (const seed of seeds) {
-      const options = seed % 3 === 0 ? paperOptions : defaultRaftOptions
-      const run = await runOf(randomActs(seed), seed, options)
-      const { text, form, notes } = await lessonOf(run)
-      const { lines, differing } = await played(text, run)
-      const notice = notes.join(' ')
-      if (form === 'exact') {
-        expect(notice).toContain('a line for each message')
-        if (lines.length !== run.scenes.length) expect(notice).toMatch(/steps (differ|that)/u)
-        continue
-      }
-      expect([seed, lines.length]).toEqual([seed, run.scenes.length])
-      const named = /In steps? ([\d, ]+), a role/u.exec(notice)?.[1] ?? ''
-      expect([seed, named]).toEqual([seed, differing.join(', ')])
-      if (differing.length === 0) faithful++
-    }
-    expect(faithful).toBeGreaterThanOrEqual(8)
+  it.each([
+    ['lossy', /^say "[^\n]*25 % are lost[^]*^say "The leader S2 crashes/mu],
+    ['snapshot-and-loss', /^say "[^\n]*snapshot[^]*^deliver IS S4>S1/mu],
+    ['snapshot-and-full-disk', /^disk S1 full$[^]*^say "[^\n]*z=6[^\n]*committed/mu],
+  ])('tells the whole of a run on real servers: %s', async (name, lines) => {
+    const { text, notes, isWhole } = await trueLessonOf(await linkedRun(name))
+    expect(isWhole).toBe(true)
+    expect(notes).toEqual([expect.stringContaining('a line for each message')])
+    expect(text).toMatch(lines)
+    expect(text).not.toContain('by hand')
   })
+
+  it('follows a leader that took several commands in one step, and sent them in one message', async () => {
+    const run = await linkedRun('batches')
+    const { steps, differing } = await exactFormOf(run, async () => {})
+    expect([steps.length, differing]).toEqual([run.scenes.length, []])
+  })
+
+  it('repeats a write that a crash cuts short, on a slow disk or a full one', async () => {
+    const slow = [disk(leader, 2000, false), put('1'), crashLeader, restart]
+    const full = [
+      keepNoEntries,
+      crashFollower,
+      link(20, 0),
+      disk(leader, 0, true),
+      put('1'),
+      restart,
+    ]
+    for (const acts of [slow, full])
+      expect((await trueLessonOf(await runOf(acts, 1, defaultRaftOptions))).isWhole).toBe(true)
+  })
+
+  it('ends before a step that no line can repeat, and says where and why', async () => {
+    const server = serverId('S1')
+    const fault = { type: 'flipBit', record: 0, bit: 1 } as const
+    const run = await runOf([put('1'), () => ({ type: 'crash', server, fault }), restart, put('2')])
+    const { text, notes } = await trueLessonOf(run)
+    expect(notes[0]).toMatch(
+      /^The lesson ends before “S1 does not start”, because a lesson can’t bring S1 into/u,
+    )
+    expect(notes).toContain('The disk of S1 is damaged in a way that a scenario cannot say.')
+    expect(text.endsWith(`# Note: ${notes[0]}\n`)).toBe(true)
+  })
+
+  it.each([
+    { faults: 'crashes and partitions', actsOf: randomActs, runs: 10 },
+    { faults: 'mixed faults', actsOf: mixedActs, runs: 12 },
+  ])(
+    'has the sentences and the servers of random runs with $faults',
+    async ({ actsOf, runs }) => {
+      let whole = 0
+      for (let seed = 1; seed <= runs; seed++) {
+        const options = seed % 3 === 0 ? paperOptions : defaultRaftOptions
+        if ((await trueLessonOf(await runOf(actsOf(seed), seed, options))).isWhole) whole++
+      }
+      expect(whole).toBe(runs)
+    },
+    300_000,
+  )
+
+  it.each([1, 2, 5])(
+    'is true as far as it goes under the simulator’s load and faults: seed %i',
+    async (seed) => {
+      const events = drawnRun(seed)
+      const first = events[0]?.before ?? expect.fail('the run has events')
+      const { text } = await trueLessonOf(
+        tellRun(
+          first,
+          events.map(({ step }) => step),
+          [],
+        ),
+      )
+      expect(sentencesIn(text)).toBeGreaterThan(5)
+    },
+  )
 
   it('is refused while nothing has happened', async () => {
     const { first } = toldCluster(plainHeader)

@@ -1,12 +1,12 @@
+import { listed } from '../../../core/explain/words'
 import { RequestError } from '../../../core/lib/request-error'
-import { scenarioOf } from '../../../runtime/scenario/from-run/run-from'
 import { parseScenario } from '../../../runtime/scenario/language/parse'
 import { isTooLong } from '../../../runtime/scenario/language/words'
-import type { StoryStep } from '../story/story-step'
+import type { Draft } from './draft'
+import { exactFormOf } from './exact-form'
 import { headLines, sayLine } from './lesson-lines'
-import { matchOf } from './match'
-import { narrate } from './narrate'
-import { startRehearsal } from './rehearsal'
+import { isTrue, matchOf } from './match'
+import { dropperIn, startRehearsal } from './rehearsal'
 import { shortFormOf } from './short-form'
 import type { ToldRun } from './told-run'
 
@@ -14,7 +14,7 @@ import type { ToldRun } from './told-run'
 interface RunLesson {
   readonly text: string
   /** exact: it has a line for each message, because short lines didn't tell the same story. */
-  readonly form: 'short' | 'exact'
+  readonly form: Draft['form']
   /** What the teacher should know about it. The text begins with these as comments. */
   readonly notes: readonly string[]
 }
@@ -22,8 +22,8 @@ interface RunLesson {
 type Breathe = (part: number) => Promise<void>
 
 /**
- * Makes a lesson whose steps are those of a run's story. Its notes say where the steps or their pictures differ from
- * the run. `breathe` is awaited now and then, with the progress from 0 to 1.
+ * Makes a lesson with the steps and the sentences of a run's story. If no lines repeat a step, the lesson ends before it,
+ * and a note says so. `breathe` is awaited now and then, with the progress from 0 to 1.
  */
 export async function lessonOf(
   run: ToldRun,
@@ -32,19 +32,21 @@ export async function lessonOf(
   if (run.scenes.length === 0)
     throw new RequestError('Nothing has happened in this run yet, so there is no lesson to make.')
   const short = await shortFormOf(run, breathe)
-  if (short.type === 'stuck')
-    return exactLesson(run, `Short lines could not repeat the step “${short.step.title}”`, breathe)
-  const text = textOf(short.notes, [...Object.values(headLines), ...short.lines])
-  if (await tellsStory(text, run)) return { text, form: 'short', notes: short.notes }
-  return exactLesson(run, 'Short lines told another story', breathe)
+  const isWhole = short.steps.length === run.scenes.length
+  if (isWhole && (await tellsStory(lessonFrom(short, run).text, run))) return lessonFrom(short, run)
+  const exact = cutToFit(await exactFormOf(run, breathe), run)
+  if (isWhole || short.steps.length <= exact.steps.length) return lessonFrom(exact, run)
+  const begun = lessonFrom(short, run)
+  const told = { ...run, scenes: run.scenes.slice(0, short.steps.length) }
+  return (await tellsStory(begun.text, told)) ? begun : lessonFrom(exact, run)
 }
 
 /** Plays a lesson from its text. At each step, its picture must show the run's step, with a sentence that fits. */
-export async function tellsStory(text: string, { scenes }: ToldRun): Promise<boolean> {
+export async function tellsStory(text: string, { steps, scenes }: ToldRun): Promise<boolean> {
   const parsed = parseScenario(text)
   if (parsed.type === 'bad') return false
   const statements = parsed.scenario.lines.flatMap(({ statement }) => statement ?? [])
-  const stage = startRehearsal(statements)
+  const stage = startRehearsal(statements, dropperIn(steps))
   const opening = statements.find(({ type }) => type === 'say')
   let told = 0
   let since = 0
@@ -53,8 +55,8 @@ export async function tellsStory(text: string, { scenes }: ToldRun): Promise<boo
       if (!(await stage.play(statement))) return false
       if (statement.type !== 'say' || statement === opening) continue
       const scene = scenes[told++]
-      const match = scene === undefined ? null : matchOf(stage, scene, since)
-      if (match === null || sayLine(match.sentence) !== sayLine(statement.text)) return false
+      if (scene === undefined || !isTrue(matchOf(stage, scene, since), scene)) return false
+      if (sayLine(scene.step.sentence) !== sayLine(statement.text)) return false
       since = stage.world().count
     }
     return told === scenes.length
@@ -63,44 +65,45 @@ export async function tellsStory(text: string, { scenes }: ToldRun): Promise<boo
   }
 }
 
-async function exactLesson(run: ToldRun, why: string, breathe: Breathe): Promise<RunLesson> {
-  const { first, scenes } = run
-  const steps = run.steps.filter(({ event }) => event <= (scenes.at(-1)?.step.event ?? 0))
-  const exact = await scenarioOf(first, steps, (done) => breathe(done / steps.length))
-  const parsed = parseScenario(exact.text)
-  if (parsed.type === 'bad') throw new RequestError('This run can’t be written as a lesson.')
-  const bare = parsed.scenario.lines
-    .filter(({ statement }) => statement !== null && statement.type !== 'expect')
-    .map((line) => ({ ...line, comment: null }))
-  const { lines, told } = await narrate({ lines: bare }, breathe)
-  const wanted = scenes.map(({ step }) => step)
-  const notes = [
-    `${why}, so this lesson has a line for each message.`,
-    ...differenceNotes(told, wanted),
-    ...exact.notes,
-  ]
-  const text = textOf(notes, lines)
-  if (!isTooLong(text)) return { text, form: 'exact', notes }
-  return cutToFit(
-    [...notes, 'Its last steps are left out, because a lesson can’t be longer.'],
-    lines,
-  )
+function lessonFrom(draft: Draft, run: ToldRun): RunLesson {
+  const { form, head, steps } = draft
+  const ending = endingOf(draft, run)
+  const notes = [...ending, ...formNotes(draft, run), ...draft.notes]
+  const lines = [...Object.values(headLines), ...head, ...steps.flat()]
+  const text = [...notes.map(commentOf), ...lines, ...ending.map(commentOf), ''].join('\n')
+  return { text, form, notes }
 }
 
-function differenceNotes(told: readonly StoryStep[], wanted: readonly StoryStep[]): string[] {
-  const other = wanted.find(({ title }, i) => title !== told[i]?.title)
-  if (other !== undefined) return [`From “${other.title}” on, its steps differ from the run’s.`]
-  return told.length > wanted.length ? ['It ends with steps that the run doesn’t have.'] : []
+/** Says where and why a lesson ends before its run does. Its first step only shows the servers. */
+function endingOf({ form, steps, differing }: Draft, { scenes }: ToldRun): readonly string[] {
+  const next = scenes[steps.length]
+  if (next === undefined) return []
+  const why =
+    differing.length > 0
+      ? `a lesson can’t bring ${listed(differing)} into the state that the run has there`
+      : form === 'exact'
+        ? 'a lesson can’t be longer'
+        : 'a lesson can’t repeat that step as it happened'
+  const share = `It has ${steps.length} of the run’s ${scenes.length} steps.`
+  return [`The lesson ends before “${next.step.title}”, because ${why}. ${share}`]
 }
 
-function cutToFit(notes: readonly string[], lines: readonly string[]): RunLesson {
-  let end = lines.length
-  while (isTooLong(textOf(notes, lines.slice(0, end))))
-    end = lines.findLastIndex((line, i) => i < end - 1 && line.startsWith('say ')) + 1
-  return { text: textOf(notes, lines.slice(0, end)), form: 'exact', notes }
+function formNotes({ form, steps }: Draft, { scenes }: ToldRun): readonly string[] {
+  if (form === 'exact')
+    return ['It takes a line for each message to repeat this run, so the text is long.']
+  const hasLinkRule = scenes.slice(0, steps.length).some(({ isLinkRule }) => isLinkRule)
+  return hasLinkRule
+    ? ['The lesson shows what came of the faulty links, but not each lost or copied message.']
+    : []
 }
 
-function textOf(notes: readonly string[], lines: readonly string[]): string {
-  const comments = notes.map((note) => `# Note: ${note.replace(/\s+/gu, ' ')}`)
-  return [...comments, ...lines, ''].join('\n')
+function cutToFit(draft: Draft, run: ToldRun): Draft {
+  let cut = draft
+  while (cut.steps.length > 0 && isTooLong(lessonFrom(cut, run).text))
+    cut = { ...cut, steps: cut.steps.slice(0, -1), differing: [] }
+  return cut
+}
+
+function commentOf(note: string): string {
+  return `# Note: ${note.replace(/\s+/gu, ' ')}`
 }

@@ -1,16 +1,23 @@
 import { decodeCommand } from '../../../core/kv/command'
+import { withTexts, type Operation } from '../../../core/kv/operation'
 import { entriesBetween, lastIndex, logIndex, type Log } from '../../../core/raft/index'
 import { logOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
+import { createTextWriter } from '../../../runtime/scenario/from-run/from-run-texts'
 
-/** What a lesson has to repeat of each server, as texts that can be compared: its role, its term and its log. */
-export function serverStates({ servers }: World): readonly string[] {
+/**
+ * What a lesson has to repeat of each server, as texts that can be compared: its role, its term and its log. Of the
+ * first `declared` entries only the terms count, because a `node` line can't name every command.
+ */
+export function serverStates({ servers }: World, declared: number): readonly string[] {
   return Object.values(servers).map((slot) => {
     const raft = slot.server?.raft
-    const entries = distinctEntries(logOf(slot))
     // Followers learn of a commit with the next heartbeat, which a lesson may leave out.
     const commitIndex = raft?.role.type === 'leader' ? raft.commitIndex : 0
-    const log = entries.map(({ index, text }) => (index <= commitIndex ? `${text}!` : text))
+    const log = comparedEntries(logOf(slot)).flatMap(({ index, term, text, isRetry }) => {
+      if (isRetry && index > declared) return []
+      return `${term}:${index > declared ? text : ''}${index <= commitIndex ? '!' : ''}`
+    })
     return [slot.id, raft?.role.type, raft?.currentTerm, ...log].join(' ')
   })
 }
@@ -19,32 +26,40 @@ export function serverStates({ servers }: World): readonly string[] {
 export function hasRetries({ servers }: World): boolean {
   return Object.values(servers)
     .map(logOf)
-    .some((log) => distinctEntries(log).length < lastIndex(log) - log.baseIndex)
+    .some((log) => comparedEntries(log).some(({ isRetry }) => isRetry))
 }
 
-interface DistinctEntry {
+interface ComparedEntry {
   readonly index: number
+  readonly term: number
+  /** It doesn't name the client, since a lesson renames it. */
   readonly text: string
+  readonly isRetry: boolean
 }
 
-const entryCache = new WeakMap<Log, readonly DistinctEntry[]>()
+const entryCache = new WeakMap<Log, readonly ComparedEntry[]>()
 
-/** The entries without a client's retries. Their texts don't name the client, since a lesson renames it. */
-function distinctEntries(log: Log): readonly DistinctEntry[] {
+function comparedEntries(log: Log): readonly ComparedEntry[] {
   const known = entryCache.get(log)
   if (known !== undefined) return known
   const first = logIndex(log.baseIndex + 1)
   const seen = new Set<string>()
-  const entries = entriesBetween(log, first, lastIndex(log)).flatMap((entry, i) => {
-    const index = first + i
-    if (entry.type !== 'command') return { index, text: `${entry.term}:${entry.type}` }
+  const entries = entriesBetween(log, first, lastIndex(log)).map((entry, i) => {
+    const place = { index: first + i, term: entry.term }
+    if (entry.type !== 'command') return { ...place, text: entry.type, isRetry: false }
     const command = decodeCommand(entry.command)
     const key = `${entry.term} ${command?.client} ${command?.serial}`
-    if (seen.has(key)) return []
+    const isRetry = seen.has(key)
     seen.add(key)
-    const what = command?.type === 'operation' ? Object.values(command.operation) : command?.type
-    return { index, text: `${entry.term}:${JSON.stringify(what)}` }
+    const text = command?.type === 'operation' ? textOf(command.operation) : `${command?.type}`
+    return { ...place, text, isRetry }
   })
   entryCache.set(log, entries)
   return entries
+}
+
+/** With keys and values as a scenario writes them. */
+function textOf(operation: Operation): string {
+  const { key, value } = createTextWriter(() => {})
+  return JSON.stringify(Object.values(withTexts<Operation>(operation, key, value)))
 }

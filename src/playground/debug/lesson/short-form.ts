@@ -3,27 +3,15 @@ import type { World } from '../../../core/world/world'
 import { headOf } from '../../../runtime/scenario/from-run/from-run-head'
 import { createRequestWriter } from '../../../runtime/scenario/from-run/from-run-requests'
 import { createTextWriter } from '../../../runtime/scenario/from-run/from-run-texts'
-import { printLine } from '../../../runtime/scenario/language/print'
 import type { Statement } from '../../../runtime/scenario/language/syntax'
-import type { StoryStep } from '../story/story-step'
 import { cuesOf, isSentIn, type Cue } from './cues'
+import { print, type Draft } from './draft'
 import { expectLine, openingLine, sayLine } from './lesson-lines'
-import { faultsOf, isFaithful, matchOf, type Match } from './match'
+import { faultsOf, isFaithful, isTrue, matchOf, type Match } from './match'
 import { distance, fineFlows, joinDeliveries, plainFlows, playCue, type Move } from './moves'
-import { startRehearsal, type Rehearsal } from './rehearsal'
+import { dropperIn, startRehearsal, type Rehearsal } from './rehearsal'
 import { hasRetries } from './server-state'
 import type { Scene, ToldRun } from './told-run'
-
-/** The lines of a lesson, or the first step of the run that short lines can't bring about. */
-type ShortForm =
-  | {
-      readonly type: 'written'
-      readonly lines: readonly string[]
-      readonly notes: readonly string[]
-      /** How many steps have other servers than the run. */
-      readonly differing: number
-    }
-  | { readonly type: 'stuck'; readonly step: StoryStep }
 
 /** Plays the cues of one step of the story. */
 type Plan = (stage: Rehearsal, cues: readonly Cue[], scene: Scene) => Promise<void>
@@ -33,40 +21,40 @@ const plans: readonly Plan[] = [withWinnerOnly, withAllTimers, withEveryMessage,
 
 /** More lines are no short form. */
 const maxLines = 1500
+/** The most changed keys and values that the notes name. */
+const maxRenamed = 10
 
 /**
  * Writes a run with few lines: what the user did, the timers that mattered, and `settle` for the rest. For each step of
  * the story it tries several ways in the simulator, and takes the plainest one that shows the same servers.
+ * It ends before the first step for which none does.
  */
 export async function shortFormOf(
   run: ToldRun,
   breathe: (part: number) => Promise<void>,
-): Promise<ShortForm> {
+): Promise<Draft> {
   const short = await write(run, plans, breathe)
+  if (short.steps.length === run.scenes.length) return short
   // A short cut in one step may leave a server in a state from which a later step can't follow.
-  if (differingIn(short) === 0) return short
   const longer = await write(run, [withEveryMessage, afterPause], breathe)
-  return differingIn(longer) < differingIn(short) ? longer : short
-}
-
-function differingIn(form: ShortForm): number {
-  return form.type === 'written' ? form.differing : Infinity
+  return longer.steps.length > short.steps.length ? longer : short
 }
 
 async function write(
   { first, steps, scenes }: ToldRun,
   allowed: readonly Plan[],
   breathe: (part: number) => Promise<void>,
-): Promise<ShortForm> {
-  const texts = createTextWriter(() => {})
+): Promise<Draft> {
+  const renamed: string[] = []
+  const texts = createTextWriter((note) => renamed.push(note))
   const head = headOf(first, steps, texts)
   const statements = head.statements.flatMap(withoutUsualLimits)
   const cues = cuesOf(first, steps, createRequestWriter(texts))
   const commands = cues.flatMap((cue) => (cue.type === 'line' ? [cue.statement] : []))
-  const stage = startRehearsal([...statements, ...commands])
+  const stage = startRehearsal([...statements, ...commands], dropperIn(steps))
   try {
     await playAll(stage, statements)
-    const lines = [...statements.map(print), '', openingLine(statements)]
+    const written: string[][] = []
     const matches: Match[] = []
     let left = cues
     for (const [i, scene] of scenes.entries()) {
@@ -74,16 +62,20 @@ async function write(
       const own = cuesFor(scene, scenes[i + 1], left)
       left = left.filter((cue) => !own.includes(cue))
       const known = stage.lines().length
-      const isShort = lines.length + own.filter(isByUser).length < maxLines
+      const isShort = known + 3 * i + own.filter(isByUser).length < maxLines
       const match = isShort ? await playScene(stage, allowed, own, scene) : null
-      if (match === null) return { type: 'stuck', step: scene.step }
+      if (!isTrue(match, scene)) break
       matches.push(match)
       const played = stage.lines().slice(known).map(print)
-      lines.push('', ...played, expectLine(stage.world()), sayLine(match.sentence))
+      written.push(['', ...played, expectLine(stage.world()), sayLine(scene.step.sentence)])
     }
-    const notes = [...notesOn(matches, scenes), ...head.notes]
-    const differing = matches.filter((match) => match.differing > 0).length
-    return { type: 'written', lines, notes, differing }
+    const notes = [
+      ...notesOn(matches, scenes.slice(0, written.length)),
+      ...head.notes,
+      ...renamed.slice(0, maxRenamed),
+    ]
+    const opening = [...statements.map(print), '', openingLine(statements)]
+    return { form: 'short', head: opening, steps: written, notes, differing: [] }
   } finally {
     await stage.close()
   }
@@ -109,7 +101,6 @@ function notesOn(matches: readonly Match[], scenes: readonly Scene[]): readonly 
     return numbers.length === 0 ? [] : [`In ${steps}, ${what}.`]
   }
   return [
-    ...noteOn(({ differing }) => differing > 0, 'a role, a term or a log differs from the run'),
     ...noteOn(
       ({ type }) => type === 'client',
       'the sentence tells what the run’s client did, and the picture shows only the servers',
@@ -244,8 +235,4 @@ function withoutUsualLimits(statement: Statement): readonly Statement[] {
 
 function isByUser(cue: Cue): boolean {
   return cue.type === 'message' ? cue.isByHand : cue.type !== 'timer'
-}
-
-function print(statement: Statement): string {
-  return printLine({ number: 0, statement, columns: [], comment: null })
 }

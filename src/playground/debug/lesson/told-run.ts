@@ -1,6 +1,10 @@
+import { lastIndex, type ServerId } from '../../../core/raft/index'
+import { logOf } from '../../../core/world/queries'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
+import { bootedSlot } from '../../../runtime/scenario/from-run/from-run-head'
 import type { Branch } from '../debugger'
+import { changeOf } from '../plot/faults'
 import { storyOf } from '../story/story'
 import type { StoryStep } from '../story/story-step'
 import { extendTimeline, newTimeline, withViolation } from '../timeline/timeline'
@@ -18,8 +22,10 @@ export interface Scene {
   readonly step: StoryStep
   readonly world: World
   readonly story: readonly StoryStep[]
-  /** The states of the servers from that moment until the next step begins. A lesson may show any of them. */
-  readonly states: ReadonlySet<string>
+  /** Whether the step only changes how links lose, copy or delay messages. No line of a scenario does that. */
+  readonly isLinkRule: boolean
+  /** The servers of a lesson whose role, term or log the run doesn't have from that moment until its next step begins. */
+  differing(lesson: World): readonly ServerId[]
 }
 
 export function tellRun(
@@ -36,13 +42,28 @@ export function tellRun(
   })
   const story = storyOf(timeline)
   const placeOf = (event: number) => event - first.count - 1
+  const declared = declaredEntries(first, steps)
   const scenes = story.flatMap((step, i) => {
     const place = placeOf(step.event)
     const [then, world] = [timelines[place], steps[place]?.applied.world]
     if (then === undefined || world === undefined) return []
     const during = steps.slice(place, placeOf(story[i + 1]?.from ?? Infinity))
-    const states = new Set(during.flatMap(({ applied }) => serverStates(applied.world)))
-    return [{ step, world, story: storyOf(then), states }]
+    const states = new Set(during.flatMap(({ applied }) => serverStates(applied.world, declared)))
+    const differing = (lesson: World) => {
+      const shown = serverStates(lesson, declared)
+      return Object.values(lesson.servers).flatMap(({ id }, n) =>
+        states.has(shown[n] ?? '') ? [] : [id],
+      )
+    }
+    const before = steps[place - 1]?.applied.world ?? first
+    const isLinkRule = changeOf(before.links, world.links) === 'rule'
+    return [{ step, world, story: storyOf(then), isLinkRule, differing }]
   })
   return { first, steps, scenes }
+}
+
+/** The length of the longest log that a server begins with. */
+function declaredEntries(first: World, steps: readonly RecordedStep[]): number {
+  const slots = Object.values(first.servers).map((slot) => bootedSlot(slot, steps))
+  return Math.max(0, ...slots.map((slot) => lastIndex(logOf(slot))))
 }

@@ -65,7 +65,8 @@ function votersOf({ header }: World, slots: readonly ServerSlot[]): readonly Ser
   return first ?? slots.map(({ id }) => id)
 }
 
-function bootedSlot(slot: ServerSlot, steps: readonly RecordedStep[]): ServerSlot {
+/** A server as its first boot found it. */
+export function bootedSlot(slot: ServerSlot, steps: readonly RecordedStep[]): ServerSlot {
   if (slot.status !== 'starting') return slot
   const boot = steps.find(({ record }) => record.type === 'boot' && record.server === slot.id)
   return boot?.applied.world.servers[slot.id] ?? slot

@@ -21,6 +21,10 @@ export interface Paper {
   pass(why: string): void
   /** Notes a difference between the recording's end and this one: `S1.commit is 3, here 2`. */
   differ(words: string): void
+  /** The statements of all lines so far. */
+  statements(): readonly Statement[]
+  /** The notes on what the language can't say, without the differences that follow from it. */
+  caveats(): readonly string[]
   length(): number
   isFull(): boolean
   written(): { readonly text: string; readonly notes: readonly string[] }
@@ -37,6 +41,7 @@ const mostDifferences = 4
 
 export function createPaper(): Paper {
   const texts: string[] = []
+  const statements: Statement[] = []
   const notes = new Set<string>()
   const renamed: string[] = []
   const passed = new Map<string, number>()
@@ -53,27 +58,22 @@ export function createPaper(): Paper {
     const times = (count: number) => (count === 1 ? 'once' : `${grouped(count)} times`)
     const all = [
       ...notes,
+      ...(isFull ? ['The run is longer than a scenario may be: it is written up to there.'] : []),
       ...[...passed].map(
         ([why, count]) => `Left out ${times(count)}, since it cannot be done here: ${why}`,
       ),
-      ...(differences.length > 0 ? [differenceNote()] : []),
+      ...(differences.length > 0 ? [differenceNote(differences)] : []),
       ...renamed,
     ]
     const more = all.length - mostNotes
     return more > 0 ? [...all.slice(0, mostNotes), `And ${more} more.`] : all
   }
 
-  function differenceNote(): string {
-    const more = differences.length - mostDifferences
-    const shown = differences.slice(0, mostDifferences).join('; ')
-    return `The end is not that of the recording. There ${shown}${more > 0 ? `; and ${more} more` : ''}.`
-  }
-
   return {
     line(statement) {
+      statements.push(statement)
       push(printLine({ number: 0, statement, columns: [], comment: null }))
       isFull = texts.length > limits.lines - spareLines || length > limits.bytes - spareBytes
-      if (isFull) notes.add('The run is longer than a scenario may be: it is written up to there.')
     },
     comment(step) {
       // The lines for links, disks and messages already say what happened.
@@ -95,6 +95,8 @@ export function createPaper(): Paper {
     noteRenamed: (sentence) => void renamed.push(sentence),
     pass: (why) => void passed.set(why, (passed.get(why) ?? 0) + 1),
     differ: (words) => void differences.push(words),
+    statements: () => statements,
+    caveats: () => [...notes, ...renamed].slice(0, mostNotes),
     length: () => texts.length,
     isFull: () => isFull,
     written() {
@@ -103,4 +105,10 @@ export function createPaper(): Paper {
       return { text: all.map((text) => `${text}\n`).join(''), notes: said }
     },
   }
+}
+
+function differenceNote(differences: readonly string[]): string {
+  const more = differences.length - mostDifferences
+  const shown = differences.slice(0, mostDifferences).join('; ')
+  return `The end is not that of the recording. There ${shown}${more > 0 ? `; and ${more} more` : ''}.`
 }

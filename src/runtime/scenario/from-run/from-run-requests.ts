@@ -52,10 +52,10 @@ export function createRequestWriter(texts: TextWriter): RequestWriter {
     return serial === next || serial === 0 ? null : serial
   }
 
-  function read(from: string, key: string, server: ServerId, mode: ReadMode): Read {
+  function read(from: string, key: string, server: ServerId, mode: Read['mode']): Read {
     const { client, name } = nameOf(from)
     serials.set(client, (serials.get(client) ?? 0) + 1)
-    return { type: 'read', name, key, server, mode: mode === 'log' ? null : words[mode] }
+    return { type: 'read', name, key, server, mode }
   }
 
   return {
@@ -83,15 +83,21 @@ export function createRequestWriter(texts: TextWriter): RequestWriter {
       const { server, mode, as } = asked
       const operation = withTexts<Operation>(asked, texts.key, texts.value)
       if (operation.type === 'get')
-        return read(as.client, operation.key, server, mode ?? before.options.reads)
+        return read(as.client, operation.key, server, modeWord(mode, before.options.reads))
       const { client, name } = nameOf(as.client)
       return { type: 'write', name, operation, server, seq: stated(client, as.serial) }
     },
   }
 }
 
+/** A line names its mode, unless both it and the option send the read through the log. */
+function modeWord(asked: ReadMode | null, usual: ReadMode): Read['mode'] {
+  const mode = asked ?? usual
+  return mode === 'log' && usual === 'log' ? null : words[mode]
+}
+
 /** The core's names of the read modes, and the language's. */
-const words = { readIndex: 'readindex', lease: 'lease', local: 'local' } as const
+const words = { log: 'log', readIndex: 'readindex', lease: 'lease', local: 'local' } as const
 
 /** `C1` of `C1.k3f9`: the first part of a request's name. */
 function writableClient(client: string): string {

@@ -5,7 +5,7 @@ import { unreachable } from '../../../core/lib/assert'
 import { digest } from '../../../core/lib/digest'
 import { get } from '../../../core/lib/persistent-map'
 import { micros, serverId, type Micros, type ServerId, type Timer } from '../../../core/raft/index'
-import { linkKey, type LinkRules } from '../../../core/server/links'
+import { isServer, linkKey, type LinkRules } from '../../../core/server/links'
 import {
   clientId,
   type ClientRead,
@@ -340,6 +340,15 @@ export function askedWith(request: Request, { inFlight }: World): Request | null
   const message = get(inFlight, request.message)?.message
   const isAsked = message?.type === 'ClientRequest' || message?.type === 'ClientRead'
   return isAsked ? requestedBy(message) : null
+}
+
+/** Whether a cut link lost a client's message in this step. A scenario's commands always arrive, so it needs no line. */
+export function isCommandCutOff({ record, applied }: RecordedStep): boolean {
+  return (
+    record.type === 'discard' &&
+    record.reason === 'cut' &&
+    applied.taken.some(({ from }) => !isServer(from))
+  )
 }
 
 /** A client's message as a request made by hand in its name; null if no request can express it. */

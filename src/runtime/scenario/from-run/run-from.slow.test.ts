@@ -311,6 +311,14 @@ describe('a run by hand, written down', () => {
     expect(again.options.maxEntries).toBe(1_000_000)
   })
 
+  it('keeps a read in the log where the option sends reads another way', async () => {
+    const { lines } = await written(
+      () => ({ type: 'setOptions', options: { reads: 'readIndex' } }),
+      () => ({ type: 'get', key: 'x', server: s1, mode: 'log', as: { client: 'A', serial: 1 } }),
+    )
+    expect(lines).toContain('get A x @S1 mode=log')
+  })
+
   it('says what cannot be said', async () => {
     const { text, notes } = await written(
       () => campaign(s1),

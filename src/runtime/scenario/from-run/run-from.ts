@@ -2,9 +2,10 @@ import type { RecordedStep } from '../../cluster/cluster'
 import { openSimulatedCluster } from '../../cluster/simulated/simulated-cluster'
 import { queueOf } from '../../cluster/paused'
 import { shortened } from '../../../core/explain/words'
-import { emptyMap, get, set } from '../../../core/lib/persistent-map'
+import { emptyMap, entries, get, set } from '../../../core/lib/persistent-map'
 import { micros, serverId, type ServerId } from '../../../core/raft/index'
 import { isServer } from '../../../core/server/links'
+import type { MessageId } from '../../../core/server/messages'
 import type { Request } from '../../../core/world/request'
 import type { InFlight, World } from '../../../core/world/world'
 import { settingsBetween } from '../language/options'
@@ -17,8 +18,9 @@ import { isUnsaidFault, lineOf } from './from-run-lines'
 import { createPaper, type Paper } from './from-run-paper'
 import { createRequestWriter, type RequestWriter } from './from-run-requests'
 import { createTextWriter } from './from-run-texts'
-import { rename } from './rename'
-import { requestReader } from './requests-in'
+import { failedWrites, type FailedWrite } from './failed-writes'
+import { piecesOf, rename } from './rename'
+import { isCommandCutOff, requestReader } from './requests-in'
 
 /** A run as a scenario file, with notes on what the language cannot express. */
 export interface WrittenScenario {
@@ -37,6 +39,25 @@ export async function scenarioOf(
   steps: readonly RecordedStep[],
   breathe: (done: number) => Promise<void> = async () => {},
 ): Promise<WrittenScenario> {
+  const { paper, world, recorded } = await repeatRun(first, steps, breathe)
+  expectAll(paper, world, recorded)
+  return paper.written()
+}
+
+/** The lines of a run, the world that they lead to, and the recorded world at that step. */
+interface Repeated {
+  readonly paper: Paper
+  readonly world: World
+  readonly recorded: World
+}
+
+/** Writes and carries out the lines of each step, for as long as they fit and `goesOn` says so after a step. */
+export async function repeatRun(
+  first: World,
+  steps: readonly RecordedStep[],
+  breathe: (done: number) => Promise<void>,
+  goesOn: (repeated: Repeated) => boolean = () => true,
+): Promise<Repeated> {
   const paper = createPaper()
   const texts = createTextWriter(paper.noteRenamed)
   const head = headOf(first, steps, texts)
@@ -45,24 +66,33 @@ export async function scenarioOf(
   const requests = createRequestWriter(texts)
   const declared = declaredLines(head.statements, requests.clientsOf(first, steps))
   const running = startScenario({ lines: declared }, cluster)
-  const writing: Writing = { paper, running, requests, before: first, passed: 0 }
+  const writing: Writing = {
+    paper,
+    running,
+    requests,
+    taken: new Set(steps.flatMap(({ applied }) => applied.taken.map(({ id }) => id))),
+    stalled: new Map(),
+    before: first,
+    passed: 0,
+  }
+  const repeated = () => ({ paper, world: stageWorld(running), recorded: writing.before })
   const read = requestReader()
-  const full = fullDisks(first, steps)
+  const failed = failedWrites(first, steps)
   try {
     for (const statement of head.statements) await write(writing, statement)
     for (const [i, step] of steps.entries()) {
       if (paper.isFull()) break
       if (i % stepsABreath === 0) await breathe(i)
       const length = paper.length()
-      for (const server of full.get(i) ?? [])
-        await write(writing, { type: 'disk', server, isFull: true })
+      await stall(writing, failed.get(i))
       for (const request of read(step, writing.before)) await writeRequest(writing, request, step)
       await writeFates(writing, step)
       if (paper.length() > length) paper.comment(step)
+      await endStall(writing, step)
       writing.before = step.applied.world
+      if (!goesOn(repeated())) break
     }
-    expectAll(paper, stageWorld(running), writing.before)
-    return paper.written()
+    return repeated()
   } finally {
     running.end()
     await cluster.close()
@@ -74,6 +104,10 @@ interface Writing {
   readonly paper: Paper
   readonly running: RunningScenario
   readonly requests: RequestWriter
+  /** The messages that arrive or are discarded at some step of the run. */
+  readonly taken: ReadonlySet<MessageId>
+  /** The servers that wait for a write which will never reach their disk. */
+  readonly stalled: Map<ServerId, FailedWrite>
   /** The recorded world before the step that is written now. */
   before: World
   /** Microseconds that have passed in the recording since the last line. */
@@ -86,6 +120,35 @@ async function write(writing: Writing, statement: Statement, wasRefused = false)
   const [failure] = failures
   if (failure === undefined) writing.paper.line(statement)
   else if (!wasRefused) writing.paper.pass(failure.sentence)
+  if (failure === undefined && writing.stalled.size > 0) await completeOtherWrites(writing)
+}
+
+/** A scenario's writes are complete at once. One that never completes needs `disk=hand` until its server crashes. */
+async function stall(writing: Writing, failed: FailedWrite | undefined): Promise<void> {
+  if (failed === undefined) return
+  const { server, isFull } = failed
+  if (isFull) await write(writing, { type: 'disk', server, isFull })
+  if (writing.before.disk === 'hand') return
+  if (writing.stalled.size === 0) await writeDiskMode(writing, 'hand')
+  writing.stalled.set(server, failed)
+}
+
+async function completeOtherWrites(writing: Writing): Promise<void> {
+  const waiting = Object.values(stageWorld(writing.running).servers).find(
+    (slot) => slot.status === 'up' && slot.writing !== null && !writing.stalled.has(slot.id),
+  )
+  if (waiting !== undefined) await write(writing, { type: 'complete', server: waiting.id })
+}
+
+async function endStall(writing: Writing, { record, applied }: RecordedStep): Promise<void> {
+  if (record.type !== 'crash' || !writing.stalled.delete(record.server)) return
+  if (writing.stalled.size === 0) await writeDiskMode(writing, applied.world.disk)
+}
+
+async function writeDiskMode(writing: Writing, disk: World['disk']): Promise<void> {
+  const world = stageWorld(writing.running)
+  const settings = settingsBetween(world, { ...world, disk })
+  if (settings.length > 0) await write(writing, { type: 'opt', settings })
 }
 
 async function writeRequest(writing: Writing, request: Request, step: RecordedStep): Promise<void> {
@@ -93,6 +156,16 @@ async function writeRequest(writing: Writing, request: Request, step: RecordedSt
     writing.passed += Math.round(request.ms * 1000)
     return
   }
+  if (request.type === 'deliver' || request.type === 'drop') {
+    const meant = get(writing.before.inFlight, request.message)
+    const pieces =
+      meant === undefined || meant.isHeld ? [] : piecesOf(meant, stageWorld(writing.running))
+    if (pieces.length > 0) {
+      await writeWait(writing, step)
+      return writeEach(writing, request.type, pieces)
+    }
+  }
+  if (isCommandCutOff(step)) return
   const isHeld = await letGo(writing, request)
   const statement = statementFor(writing, request, step)
   if (statement === null) return
@@ -143,12 +216,20 @@ function statementFor(writing: Writing, request: Request, step: RecordedStep): S
     case 'setOptions':
     case 'setRule':
     case 'setDisk': {
-      const settings = settingsBetween(world, step.applied.world)
+      const disk = writing.stalled.size > 0 ? 'hand' : step.applied.world.disk
+      const settings = settingsBetween(world, { ...step.applied.world, disk })
       return settings.length === 0 ? null : { type: 'opt', settings }
     }
     case 'crash':
       // The server failed in the recording, and has already failed here too.
       if (isByItself(step) && world.servers[request.server]?.server === null) return null
+      // A full disk refuses the write, and that ends the server.
+      if (
+        isByItself(step) &&
+        writing.stalled.get(request.server)?.isFull === true &&
+        world.servers[request.server]?.writing != null
+      )
+        return { type: 'complete', server: request.server }
       if (isUnsaidFault(request.fault))
         writing.paper.note(
           `The disk of ${request.server} is damaged in a way that a scenario cannot say.`,
@@ -195,18 +276,47 @@ async function writeFates(writing: Writing, step: RecordedStep): Promise<void> {
   )
     await write(writing, { type: 'snapshot', server: record.server })
   const isBirthOrDeath = record.type === 'crash' || record.type === 'boot'
-  if (!isBirthOrDeath || applied.world.perMille === 0) return
-  const { server: to } = record
-  if (queueOf(stageWorld(writing.running)).some((flying) => flying.to === to))
-    await write(writing, {
-      type: 'drop',
-      pattern: { types: '*', link: { from: '*', to: [to] }, nth: null },
-    })
+  if (isBirthOrDeath && applied.world.perMille !== 0)
+    await dropStrays(writing, record.server, applied.world)
+}
+
+/**
+ * Drops the messages to a server that has crashed or started. One that was sent just before the start may still
+ * arrive in the run, and the leader's next messages depend on its answer, so that one stays.
+ */
+async function dropStrays(writing: Writing, to: ServerId, recorded: World): Promise<void> {
+  const world = stageWorld(writing.running)
+  const kept = [...entries(recorded.inFlight)].flatMap(([, flying]) => {
+    if (flying.to !== to || !writing.taken.has(flying.id)) return []
+    const renamed = rename({ type: 'deliver', message: flying.id }, recorded, world)
+    return renamed !== null && 'message' in renamed ? [renamed.message] : []
+  })
+  const waiting = queueOf(world).filter((flying) => flying.to === to)
+  const strays = waiting.filter(({ id }) => !kept.includes(id))
+  if (strays.length > 0 && strays.length === waiting.length) {
+    const link = { from: '*', to: [to] } as const
+    return write(writing, { type: 'drop', pattern: { types: '*', link, nth: null } })
+  }
+  await writeEach(writing, 'drop', strays)
+}
+
+/** These messages are those of the scenario, not of the recording. */
+async function writeEach(
+  writing: Writing,
+  type: 'deliver' | 'drop',
+  messages: readonly InFlight[],
+): Promise<void> {
+  for (const { id: message } of messages) {
+    const line = lineOf({ type, message }, stageWorld(writing.running))
+    if (line !== null && line.type !== 'unsaid') await write(writing, line)
+  }
 }
 
 async function writeFate(writing: Writing, request: Request, flying: InFlight): Promise<void> {
   const sent = { ...writing.before, inFlight: only(flying) }
   const world = stageWorld(writing.running)
+  const pieces = request.type === 'drop' ? piecesOf(flying, world) : []
+  if (pieces.length > 0) return writeEach(writing, 'drop', pieces)
   const renamed = rename(request, sent, world)
   const written = renamed === null ? null : lineOf(renamed, world)
   if (written !== null && written.type !== 'unsaid') await write(writing, written)
@@ -277,33 +387,4 @@ function isBetweenServers({ from, to }: InFlight): boolean {
 
 function only(flying: InFlight): World['inFlight'] {
   return set(emptyMap<InFlight>(), flying.id, flying)
-}
-
-/**
- * The servers whose disks must be full before a step, by the step's position. A recording only says
- * that a write failed; in a scenario the disk must be full before the write begins.
- */
-function fullDisks(
-  first: World,
-  steps: readonly RecordedStep[],
-): ReadonlyMap<number, readonly ServerId[]> {
-  const full = new Map<number, readonly ServerId[]>()
-  /** The position at which each server's pending write began. */
-  const begun = new Map<ServerId, number>()
-  let before = first
-  for (const [i, { record, applied }] of steps.entries()) {
-    if (record.type === 'step') {
-      const { server, inputs } = record
-      const place = begun.get(server) ?? i
-      if (inputs.some(({ type }) => type === 'storeFailed'))
-        full.set(place, [...(full.get(place) ?? []), server])
-      if (serialOut(before, server) !== serialOut(applied.world, server)) begun.set(server, i)
-    }
-    before = applied.world
-  }
-  return full
-}
-
-function serialOut({ servers }: World, server: ServerId): number | null {
-  return servers[server]?.server?.writing?.serial ?? null
 }
