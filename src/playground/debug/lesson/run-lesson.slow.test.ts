@@ -47,6 +47,13 @@ async function linkedRun(name: string): Promise<ToldRun> {
   return tellRun(first, steps, violations)
 }
 
+function simulatedRun(seed: number): ToldRun {
+  const events = drawnRun(seed)
+  const first = events[0]?.before ?? expect.fail('the run has events')
+  const steps = events.map(({ step }) => step)
+  return tellRun(first, steps, [])
+}
+
 function scenarioIn(text: string) {
   const parsed = parseScenario(text)
   if (parsed.type === 'bad') throw new Error(JSON.stringify(parsed.errors))
@@ -166,9 +173,15 @@ describe('a lesson that is made from a run', () => {
     expect([steps.length, differing]).toEqual([run.scenes.length, []])
   })
 
-  it('repeats a write that a crash cuts short, on a slow disk or a full one', async () => {
-    const slow = [disk(leader, 2000, false), put('1'), crashLeader, restart]
-    const full = [
+  it('repeats a write that a crash cuts short', async () => {
+    const run = simulatedRun(1)
+    const { steps } = await exactFormOf(run, async () => {})
+    expect(steps.length).toBe(run.scenes.length)
+    expect(steps.flat().join('\n')).toMatch(/^opt disk=hand$[^]*^crash S2$[^]*^opt disk=auto$/mu)
+  })
+
+  it('repeats a write that a full disk refuses', async () => {
+    const acts = [
       keepNoEntries,
       crashFollower,
       link(20, 0),
@@ -176,8 +189,7 @@ describe('a lesson that is made from a run', () => {
       put('1'),
       restart,
     ]
-    for (const acts of [slow, full])
-      expect((await trueLessonOf(await runOf(acts, 1, defaultRaftOptions))).isWhole).toBe(true)
+    expect((await trueLessonOf(await runOf(acts, 1, defaultRaftOptions))).isWhole).toBe(true)
   })
 
   it('ends before a step that no line can repeat, and says where and why', async () => {
@@ -211,15 +223,7 @@ describe('a lesson that is made from a run', () => {
   it.each([1, 2, 5])(
     'is true as far as it goes under the simulator’s load and faults: seed %i',
     async (seed) => {
-      const events = drawnRun(seed)
-      const first = events[0]?.before ?? expect.fail('the run has events')
-      const { text } = await trueLessonOf(
-        tellRun(
-          first,
-          events.map(({ step }) => step),
-          [],
-        ),
-      )
+      const { text } = await trueLessonOf(simulatedRun(seed))
       expect(sentencesIn(text)).toBeGreaterThan(5)
     },
   )
