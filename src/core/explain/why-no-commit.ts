@@ -1,4 +1,4 @@
-import { hasQuorum, votersOf, type Configuration, type ServerId } from '../raft/index'
+import { commitRules, hasQuorum, votersOf, type Configuration, type ServerId } from '../raft/index'
 import { configurationIn, countText, leaderOf, neededText, placedOf } from '../world/queries'
 import type { World } from '../world/world'
 import { contactOf, isInContact } from './contact'
@@ -8,12 +8,14 @@ type Form = 'full' | 'brief' | 'script'
 
 /**
  * What keeps a command from being committed in this world, such as `S2 reaches 2 of 5 and needs 3`. Null if
- * nothing does. `server` is the server that is asked; null stands for whichever server leads.
+ * nothing does. `server` is the server that is asked; null stands for whichever server leads. The screen counts the
+ * quorum that the leader needs by `rules`; scripts always count a majority.
  */
 export function whyNoCommit(
   world: World,
   server: ServerId | null,
   form: Form = 'script',
+  rules = commitRules(world.rules),
 ): string | null {
   if (server === null) return whyNoLeaderCommits(world, form)
   const slot = world.servers[server]
@@ -23,16 +25,19 @@ export function whyNoCommit(
   if (slot.server.raft.role.type !== 'leader') return `${server} does not lead`
   const { configuration } = placedOf(slot)
   const isReached = (id: ServerId) => isInContact(world, server, id)
-  if (hasQuorum(configuration, isReached)) return null
+  const needs = form === 'script' ? undefined : rules
+  if (hasQuorum(configuration, isReached, needs)) return null
   const reached = countText(configuration, ({ voters }) => voters.filter(isReached).length)
-  const needed = form === 'brief' ? '' : ` and needs ${neededText(configuration)}`
+  const isWeak = needs?.isMajorityNeeded === false || needs?.areBothHalvesNeeded === false
+  const needed = form === 'brief' || isWeak ? '' : ` and needs ${neededText(configuration)}`
   const contact = form === 'script' ? 'reaches' : contactOf(world, server, configuration)
   return `${server} ${contact} ${reached}${needed}`
 }
 
 function whyNoLeaderCommits(world: World, form: Form): string | null {
   const configuration = configurationIn(world)
-  if (!hasQuorum(configuration, (id) => isUp(world, id)))
+  const needs = form === 'script' ? undefined : commitRules(world.rules)
+  if (!hasQuorum(configuration, (id) => isUp(world, id), needs))
     return `no majority: ${notRunning(world, configuration)}`
   const leader = leaderOf(world)
   return leader === null ? 'there is no leader' : whyNoCommit(world, leader, form)

@@ -39,7 +39,7 @@ export {
   raftOptions,
 } from './options'
 export type { QuorumRules } from './quorum'
-export { commitRules, countVotes, electionRules, hasQuorum } from './quorum'
+export { commitRules, countVotes, electionRules, hasQuorum, readRules } from './quorum'
 export { leaseEnd } from './reads'
 export type * from './rules'
 export { allRules, obeysAll } from './rules'

@@ -47,7 +47,8 @@ export function scenarioCommands({
       const { client, serial, operation, server, result, event } = request
       const [index, isReplaced] = [committedIndexOf(world, id), isReplacedIn(world, id, request)]
       const endEvent = result === null ? null : event
-      return { client, serial, operation, server, result, index, isReplaced, event, endEvent }
+      const command = { client, serial, operation, isLocal: false }
+      return { ...command, server, result, index, isReplaced, event, endEvent }
     })
     .toSorted((a, b) => Number(a.isReplaced) - Number(b.isReplaced))
 }

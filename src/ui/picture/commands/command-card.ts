@@ -1,12 +1,12 @@
 import type { ClientResult } from '../../../core/client/client'
 import { canSend, canTalk } from '../../../core/explain/contact'
-import { whyNoCommit } from '../../../core/explain/why-no-commit'
 import type { Operation } from '../../../core/kv/operation'
 import type { ServerId } from '../../../core/raft/index'
 import { clientId } from '../../../core/server/messages'
 import type { World } from '../../../core/world/world'
 import type { PictureSpec } from '../../parts/picture-context'
 import { answerText, requestText } from './client-texts'
+import { whyNoAnswer } from './command-obstacle'
 
 /** What is known of a command at one moment, whether a scenario or the page has sent it. */
 export interface CommandState {
@@ -14,6 +14,8 @@ export interface CommandState {
   readonly serial: number
   /** Null if the client asks for a session. */
   readonly operation: Operation | null
+  /** Whether the user has asked for a local read. A scenario says that in its own words. */
+  readonly isLocal: boolean
   /** The server that its card stands beside. */
   readonly server: ServerId | null
   /** Null while the client waits. */
@@ -42,7 +44,8 @@ export interface CommandCard extends Pick<
 
 export function cardOf(command: CommandState, world: World, spec: PictureSpec): CommandCard {
   const { client, serial, server, event, endEvent, operation } = command
-  const request = requestText(operation, spec.parts.has('sessions') ? serial : null)
+  const text = requestText(operation, spec.parts.has('sessions') ? serial : null)
+  const request = command.isLocal ? `${text} (local)` : text
   const wrongWord = operation?.type === 'get' ? 'stale' : 'wrong'
   return {
     client,
@@ -91,8 +94,9 @@ function isNonLeader({ client, server }: CommandState, world: World): boolean {
   return slot.server?.raft.role.type !== 'leader'
 }
 
-function obstacleOf({ client, server, index }: CommandState, world: World): string | null {
+function obstacleOf(command: CommandState, world: World): string | null {
+  const { client, server, index } = command
   if (server !== null && !canSend(world, clientId(client), server)) return `cut off from ${server}`
   if (server !== null && !canSend(world, server, clientId(client))) return `can’t hear ${server}`
-  return index === null ? whyNoCommit(world, server, 'brief') : null
+  return index === null ? whyNoAnswer(command, server, world, 'brief') : null
 }

@@ -16,6 +16,8 @@ export interface SentCommand {
   readonly client: string
   readonly serial: number
   readonly operation: Operation
+  /** Whether it is a local read. */
+  readonly isLocal: boolean
   readonly submittedAt: number
   /** The only server to ask; null for any. */
   readonly pinned: ServerId | null
@@ -77,7 +79,9 @@ async function readCommands(source: Source, timeline: Timeline, world: World, mo
   }
   const starts = await readEach(source, 'start', startsAt, lastEvents(timeline.asked))
   const ended = await readEach(source, 'end', endsAt, lastEvents(timeline.answered))
-  const waiting = Object.values(world.clients).flatMap((client) => waitingOf(client).slice(-most))
+  const waiting = Object.values(world.clients).flatMap((client) =>
+    waitingOf(client, world).slice(-most),
+  )
   const found = new Map([...ended, ...waiting].map((command) => [command.id, command]))
   for (const start of starts.slice(-most)) {
     if (found.has(start.id)) continue
@@ -119,10 +123,11 @@ async function readEach<T>(
   return (await Promise.all(found)).flat()
 }
 
-export function waitingOf({ id: client, pending }: Client): readonly Found[] {
-  return pending.map(({ serial, operation, submittedAt, pinned }) => {
+export function waitingOf({ id: client, pending }: Client, { options }: World): readonly Found[] {
+  return pending.map(({ serial, operation, submittedAt, pinned, request }) => {
     const id = commandId(client, serial)
-    return { id, client, serial, operation, submittedAt, pinned, end: null }
+    const isLocal = request.type === 'read' && (request.mode ?? options.reads) === 'local'
+    return { id, client, serial, operation, isLocal, submittedAt, pinned, end: null }
   })
 }
 
@@ -150,7 +155,7 @@ async function endsAt({ run, branch }: Source, event: number): Promise<readonly 
   if (step?.record.type !== 'clientStep') return []
   const { settled, taken, world } = step.applied
   const client = (await run.worldAt(event - 1, branch)).clients[step.record.client]
-  return (client === undefined ? [] : waitingOf(client)).flatMap((command) => {
+  return (client === undefined ? [] : waitingOf(client, world)).flatMap((command) => {
     const result = settled.find(({ serial }) => serial === command.serial)?.result
     if (result === undefined) return []
     const answers = taken

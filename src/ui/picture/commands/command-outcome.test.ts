@@ -177,6 +177,57 @@ it.each([
   expect((await texts())[0]?.split(' | ')[1]).toBe(outcome)
 })
 
+describe('the card of a command to a leader that is cut off', () => {
+  /** Every text that the card has while its client waits, up to the text `last`. */
+  async function waitsOf(page: Awaited<ReturnType<typeof sandbox>>, line: string, last: string) {
+    const seen = new Set<string | undefined>()
+    await page.ask({ type: 'partition', groups: [[S1], [S2, S3]] })
+    await page.send(line)
+    await page.stepUntil(async () => {
+      const card = (await page.cards()).at(-1)
+      seen.add(card)
+      return card?.includes(last) === true
+    })
+    return [...seen]
+  }
+
+  it('blames no majority for a local read', async () => {
+    expect(await waitsOf(await sandbox(), 'get x local @S1', 'x=1')).toEqual([
+      'get x (local) at S1, waits for S1',
+      'get x (local) at S1, x=1',
+    ])
+  })
+
+  it('blames no majority for a read under a lease', async () => {
+    const page = await sandbox({
+      ...plainHeader,
+      options: { ...plainHeader.options, sticky: true },
+    })
+    expect(await waitsOf(page, 'get x lease @S1', 'x=1')).toEqual([
+      'get x at S1, waits for S1',
+      'get x at S1, x=1',
+    ])
+  })
+
+  it('blames the majority once the leader asks it about a read', async () => {
+    expect(await waitsOf(await sandbox(), 'get x readindex @S1', 'reaches')).toEqual([
+      'get x at S1, waits for S1',
+      'get x at S1, waits: S1 reaches 1 of 3',
+    ])
+  })
+
+  it('blames no majority for a write that needs none', async () => {
+    const rules = { ...plainHeader.rules, majorityCommits: false }
+    expect(
+      await waitsOf(
+        await sandbox({ ...plainHeader, rules }),
+        'cas x 1 5 @S1',
+        'x=5 if 1 at S1, x=5',
+      ),
+    ).toEqual(['x=5 if 1 at S1, waits for S1', 'x=5 if 1 at S1, x=5'])
+  })
+})
+
 it('a put says each thing that it waits for', async () => {
   const { send, stepUntil, rows } = await sandbox()
   const seen = new Set<string | undefined>()

@@ -9,6 +9,7 @@ import { countText, logOf, placedOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import { commandsIn, committedIndexOf } from './command-entries'
 import type { CommandEnd, EntryPlace, SentCommand } from './command-history'
+import { whyNoAnswer } from './command-obstacle'
 
 /** A command as the list shows it. */
 export interface CommandRow extends Outcome {
@@ -104,9 +105,7 @@ function whyWaiting(command: SentCommand, copies: readonly EntryPlace[], world: 
   }
   if (!canSend(world, client.id, slot.id)) return `the client is cut off from ${slot.id}`
   if (!canSend(world, slot.id, client.id)) return `the client can’t hear ${slot.id}`
-  const { request } = client.pending.find(({ serial }) => serial === command.serial) ?? {}
-  const isLocal = request?.type === 'read' && request.mode === 'local' && slot.status === 'up'
-  const obstacle = isLocal ? null : whyNoCommit(world, slot.id, 'full')
+  const obstacle = whyNoAnswer(command, slot.id, world, 'full')
   if (obstacle !== null) return obstacle
   const copy = copies.find((each) => each.server === slot.id)
   const hint = world.perMille === 0 ? '. Step on, or press Play' : ''

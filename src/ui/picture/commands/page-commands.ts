@@ -21,7 +21,7 @@ export function pageCommandReader(cluster: Debugger) {
  */
 function commandsThatMatter(recent: readonly SentCommand[], world: World): readonly CommandState[] {
   const older = Object.values(world.clients)
-    .flatMap((client) => waitingOf(client).slice(0, searched))
+    .flatMap((client) => waitingOf(client, world).slice(0, searched))
     .filter(({ id }) => !recent.some((each) => each.id === id))
     .map((command): SentCommand => ({ ...command, firstAsked: null, replaced: null }))
   const newestAt = recent[0]?.submittedAt ?? 0
@@ -54,7 +54,7 @@ function fewOf(commands: readonly CommandState[]): readonly CommandState[] {
 }
 
 function stateOf(command: SentCommand, world: World): CommandState {
-  const { id, client, serial, operation, pinned, firstAsked, end, replaced } = command
+  const { id, client, serial, operation, isLocal, pinned, firstAsked, end, replaced } = command
   const index = committedIndexOf(world, id) ?? end?.index ?? null
   const isStored = Object.values(world.servers).some((slot) => commandsIn(logOf(slot)).has(id))
   const isOpen = index === null && (end === null || end.result.type === 'unknown')
@@ -66,6 +66,7 @@ function stateOf(command: SentCommand, world: World): CommandState {
     client,
     serial,
     operation,
+    isLocal,
     server: isReplaced ? replaced.server : server,
     result: end?.result ?? null,
     index,

@@ -60,6 +60,8 @@ function causesIn(world: World | null): readonly unknown[] {
     status,
     server?.raft.log,
     server?.raft.role.type,
+    server?.raft.commitIndex,
+    server?.reads.length,
   ])
-  return [world.links, world.committed.index, ...clients, ...servers]
+  return [world.links, world.rules, world.committed.index, ...clients, ...servers]
 }
