@@ -36,7 +36,7 @@ export function LogValues({ slot, room, hasTwoLines }: LogValuesProps) {
 
 function whyNoValues({ server, status }: ServerSlot, hasTwoLines: boolean): string {
   if (server === null) return status === 'starting' ? status : 'down'
-  if (server.lastApplied >= lastIndex(server.raft.log)) return 'empty'
+  if (server.lastApplied > 0 || lastIndex(server.raft.log) === 0) return 'empty'
   return hasTwoLines ? 'not yet \napplied' : 'none yet'
 }
 

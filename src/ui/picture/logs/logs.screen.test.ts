@@ -144,6 +144,11 @@ describe('the logs of the playground', () => {
     `)
   })
 
+  it('call a store empty after a delete, although a later entry waits', async () => {
+    await openLogs(`${threeInStep}del D x @S1\nsettle\nput E y=1 @S1`)
+    expect(textsOf('tbody tr')[0]).toMatch(/y=1 empty$/u)
+  })
+
   it('draw the attempts of one command as one cell, and keep the indexes true', async () => {
     const attempts = ['b', 'c', 'd'].map((call) => `incr c.${call} n @S1 seq=1`).join('\n')
     const app = await openLogs(
