@@ -11,6 +11,7 @@ import { Diamond } from './CompareStates'
 import styles from './CompareView.module.css'
 import { countWords, sideOf } from './compare-words'
 import { maxCompared, type ComparedRow } from './differences'
+import { describeContent } from './differences-content'
 import type { Compared } from './read-comparison'
 
 interface CompareEventsProps {
@@ -155,7 +156,7 @@ const EventButton = memo(function EventButton(props: EventButtonProps) {
       </span>
       <span>
         {type !== 'both' && <Diamond />}
-        {describeStep(step)}
+        {type === 'both' ? describeContent(step) : describeStep(step)}
         {type === 'differs' && <small> different result</small>}
         {(type === 'onlyA' || type === 'onlyB') && <small> only here</small>}
       </span>

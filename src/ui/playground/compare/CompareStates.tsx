@@ -163,13 +163,14 @@ function CompareLog({ server, mine, other, columns, committed, known }: CompareL
           <span className="vh">from index {first.index}</span>
         </li>
       )}
-      {cells.map(({ index, term, text, isCommitted, isCut, differs, label }) => (
+      {cells.map(({ index, term, text, isWide, isCommitted, isCut, differs, label }) => (
         <li key={index} data-differs={differs}>
           <span
             className={styles.cell}
             data-state={
               isCut ? 'cut' : term === null ? 'none' : isCommitted ? 'committed' : 'stored'
             }
+            data-wide={isWide}
             title={label}
           >
             <span aria-hidden="true">

@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest'
 
+import { encodeCommand } from '../../../core/kv/command'
 import { logAfter, logIndex, term, type Log } from '../../../core/raft/index'
+import { clientId } from '../../../core/server/messages'
 import { cellsOf, columnsOf, countWords, sideOf, termsOf } from './compare-words'
 import type { ComparedRow, Comparison } from './differences'
 import type { ServerDifference } from './differences-state'
@@ -44,6 +46,25 @@ it('counts a snapshot as committed, and an entry as different if the other serve
   expect(cellsOf('S1', logOf([1], 1), null, [1, 2], 0)).toMatchObject([
     { isCut: true, isCommitted: true, differs: false },
     { isCut: false, isCommitted: false, differs: true },
+  ])
+})
+
+it('gives a compare-and-set, and the entry beside it, room for the whole text', () => {
+  const operation = { type: 'cas', key: 'x', expected: '1', value: '2' } as const
+  const command = encodeCommand({
+    type: 'operation',
+    client: clientId('C1'),
+    serial: 1,
+    lowest: 0,
+    operation,
+  })
+  const long = logAfter(logIndex(0), term(0), [{ type: 'command', term: term(1), command }])
+  expect(cellsOf('S1', long, logOf([1]), [1], 0)).toMatchObject([
+    { text: 'x=2 if 1', isWide: true },
+  ])
+  expect(cellsOf('S1', logOf([1, 1]), long, [1, 2], 0).map(({ isWide }) => isWide)).toEqual([
+    true,
+    false,
   ])
 })
 

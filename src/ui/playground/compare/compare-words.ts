@@ -7,6 +7,7 @@ import {
   firstIndex,
   lastIndex,
   logIndex,
+  type Entry,
   type Log,
 } from '../../../core/raft/index'
 import type { RecordedStep } from '../../../core/world/recorded-step'
@@ -22,6 +23,8 @@ export interface ComparedCell {
   /** null: the log has no entry here. */
   readonly term: number | null
   readonly text: string
+  /** Whether this entry or the one beside it has a long text, so that both get more room. */
+  readonly isWide: boolean
   readonly isCommitted: boolean
   /** Whether a snapshot has replaced the entry. */
   readonly isCut: boolean
@@ -31,7 +34,7 @@ export interface ComparedCell {
 
 /** The most columns that are drawn. */
 const mostColumns = 9
-const lettersInCell = 7
+const lettersInCell = { usual: 7, wide: 12 }
 
 /** The indexes to draw: around the first entry that differs, or else the end of the logs. */
 export function columnsOf({ logs, log }: ServerDifference): readonly number[] {
@@ -65,9 +68,14 @@ export function cellsOf(
         ? 'no entry'
         : `term ${entry.term}, ${describeEntry(entry)}, ${isCommitted ? 'committed' : 'stored'}`
     const label = `${server}, index ${index}: ${what}${differs ? ', differs' : ''}`
-    const text = entry === null ? '' : fitText(cellText(entry), lettersInCell)
-    return { index, term: entry?.term ?? null, text, isCommitted, isCut, differs, label }
+    const text = textOf(entry)
+    const isWide = Math.max(text.length, textOf(theirs).length) > lettersInCell.usual
+    return { index, term: entry?.term ?? null, text, isWide, isCommitted, isCut, differs, label }
   })
+}
+
+function textOf(entry: Entry | null): string {
+  return entry === null ? '' : fitText(cellText(entry), lettersInCell.wide)
 }
 
 /** The terms of the newest entries, such as `1,2,4`, for tests and tools. */

@@ -1,4 +1,5 @@
 import type { RecordedClientInput } from '../../../core/client/report'
+import { describeStep } from '../../../core/explain/sentences'
 import { get } from '../../../core/lib/persistent-map'
 import { originOf, type MessageId } from '../../../core/server/messages'
 import type { RecordedInput } from '../../../core/server/report'
@@ -26,6 +27,15 @@ export function contentOf(step: RecordedStep): EventContent | null {
   const made = contentNow(step)
   contents.set(step, made)
   return made
+}
+
+/** An event's sentence without what `contentOf` leaves out, so that events that are paired as equal read alike. */
+export function describeContent(step: RecordedStep): string {
+  const { record, applied } = step
+  if (record.type !== 'step' || applied.world.disk === 'hand') return describeStep(step)
+  const inputs = record.inputs.filter(({ type }) => type !== 'stored')
+  const decisions = applied.decisions.filter(({ type }) => type !== 'stored')
+  return describeStep({ record: { ...record, inputs }, applied: { ...applied, decisions } })
 }
 
 /** Cached, because a growing branch is compared again and again. */

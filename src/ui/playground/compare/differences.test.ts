@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 
+import { describeStep } from '../../../core/explain/sentences'
 import { toldCluster } from '../../../runtime/cluster/testing/told-cluster'
 import { drawnRun } from '../../../playground/debug/testing/drawn-run'
 import { s1 } from '../../../core/server/testing/servers'
@@ -9,7 +10,7 @@ import { plainHeader } from '../../../core/world/testing/header'
 import { sampleChange } from '../../../core/world/testing/sample-change'
 import { serverView } from '../../parts/server-view'
 import { compare, maxCompared, commonPairs, type ComparedRow, type Comparison } from './differences'
-import { contentOf } from './differences-content'
+import { contentOf, describeContent } from './differences-content'
 import { stateDifferences } from './differences-state'
 
 /** A random run with load and faults. Runs with different seeds have few events in common, in any order. */
@@ -194,4 +195,13 @@ it('calls a learner a learner', () => {
     .filter(({ server }) => serverView(world, server)?.role === 'learner')
     .map(({ fields }) => fields.find(({ name }) => name === 'role')?.a)
   expect(roles).toEqual(['learner'])
+})
+
+it('does not describe an event by a write that the comparison ignores', () => {
+  const isAboutWrite = (text: string) => /has write \d+ on its disk/u.test(text)
+  const steps = [1, 2, 3]
+    .flatMap((seed) => stepsOf(seed, 2000))
+    .filter((step) => contentOf(step) !== null && isAboutWrite(describeStep(step)))
+  expect(steps.length).toBeGreaterThan(0)
+  expect(steps.map(describeContent).filter(isAboutWrite)).toEqual([])
 })
