@@ -52,6 +52,11 @@ export function peerName(peer: Peer | string): string {
   return dot < 0 ? peer : peer.slice(0, dot)
 }
 
+/** A violation's detail for the screen. It is kept as text, in which scripts know a command as `C1.3xzz4x/4`. */
+export function withoutRunIds(detail: string): string {
+  return detail.replace(/^(C\d+)\.\S+\/(\d+)/u, 'Command $2 of $1')
+}
+
 /** A role as it is written in sentences. */
 export function roleName(role: string): string {
   return role === 'preCandidate' ? 'pre-candidate' : role

@@ -4,12 +4,10 @@ import { decodeCommand } from '../../../core/kv/command'
 import type { Operation } from '../../../core/kv/operation'
 import {
   commitRules,
-  currentConfiguration,
   entryAt,
+  readRules,
   termAt,
-  type Configuration,
   type LogIndex,
-  type Position,
   type RaftNode,
   type ReadMode,
 } from '../../../core/raft/index'
@@ -22,9 +20,10 @@ import {
 } from '../../../core/server/messages'
 import type { ServerDecision } from '../../../core/server/step'
 import type { Applied } from '../../../core/world/applied'
-import { leaderOf, logOf } from '../../../core/world/queries'
+import { leaderOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
-import type { Counts, EpisodeOf, Obstacle, Reach } from './episode'
+import { committedCopiesOf, copiesOf, isCommitWeak, tooFewCopiesOf } from './copies'
+import type { Counts, EpisodeOf, Obstacle, ReadBasis } from './episode'
 import { placeInLoad } from './load-put'
 import {
   advance,
@@ -38,14 +37,14 @@ import {
   type OpenCommand,
   type Plot,
 } from './plot'
-import { isQuorumWeak, reachOf, votersWhere } from './reach'
+import { reachOf } from './reach'
 
 /** This many commands in a row, each within `gapMs` of real time, are a load. They are only counted. */
 const load = { commands: 8, gapMs: 1200 }
 /** The most commands that are followed at a time. Older ones are only counted when they end. */
 const maxOpenCommands = 16
 
-type Sent = Pick<OpenCommand, 'id' | 'operation' | 'server' | 'asked'>
+type Sent = Pick<OpenCommand, 'id' | 'operation' | 'mode' | 'server' | 'asked'>
 type Named = Pick<OpenCommand, 'id' | 'operation'>
 type Execution = Extract<ServerDecision, { readonly type: 'applied' }>
 
@@ -57,8 +56,15 @@ export function afterClientStep(before: Plot, record: ClientStepReport, applied:
   if (inputs.some(({ type }) => type === 'submit')) {
     const given = inputs.flatMap((input) => (input.type === 'submit' ? [input.operation] : []))
     const latest = world.clients[client]?.pending.slice(-given.length) ?? []
-    for (const { serial, operation, pinned: server, lastAsked } of latest) {
-      const sent = { id: `${client} ${serial}`, operation, server, asked: server ?? lastAsked }
+    for (const { serial, operation, pinned: server, lastAsked, request } of latest) {
+      const mode = request.type === 'read' ? (request.mode ?? world.options.reads) : null
+      const sent = {
+        id: `${client} ${serial}`,
+        operation,
+        mode,
+        server,
+        asked: server ?? lastAsked,
+      }
       if (given.includes(operation)) plot = send(plot, world, sent)
     }
   }
@@ -103,7 +109,8 @@ export function afterRequest(plot: Plot, world: World, request: ClientRequest | 
       ? { type: 'get', key: request.key }
       : sentIn(request.command)?.operation
   if (operation === undefined || find(plot, from, serial) !== undefined) return plot
-  return send(plot, world, { id: `${from} ${serial}`, operation, server, asked: server })
+  const mode = request.type === 'ClientRead' ? (request.mode ?? world.options.reads) : null
+  return send(plot, world, { id: `${from} ${serial}`, operation, mode, server, asked: server })
 }
 
 /** A command without a client ends when the server replies. */
@@ -140,8 +147,8 @@ export function followCommands(
       const copies = copiesOf(world, raft, entry)
       const isSentAgain = command.entry !== null && command.server !== raft.id
       const stored = { ...command, server: raft.id, entry, copies, isReplaced: false, isSentAgain }
-      const isWeak = isQuorumWeak(raft.rules, copies.configuration)
-      return progress(plot, event, { ...stored, obstacle, isQuorumWeak: isWeak })
+      const isWeak = isCommitWeak(raft, copies.configuration)
+      return progress(plot, event, { ...stored, obstacle, isCommitWeak: isWeak })
     }
     case 'appended':
       return plot.commands.reduce((next, command) => {
@@ -153,6 +160,8 @@ export function followCommands(
       }, plot)
     case 'applied':
       return raft.role.type === 'leader' ? afterCommit(plot, world, raft, decision) : plot
+    case 'readNoted':
+      return afterLeaseMissed(plot, world, raft)
     case 'readAnswered': {
       const command = find(plot, decision.client, decision.serial)
       if (command === undefined) return plot
@@ -170,6 +179,15 @@ export function followCommands(
   }
 }
 
+/** A lease read needs a majority only once the leader has found that it has no lease. */
+function afterLeaseMissed(plot: Plot, world: World, { id, rules }: RaftNode): Plot {
+  if (!rules.confirmReads || reachOf(world, id, readRules(rules)).isQuorum) return plot
+  return plot.commands
+    .filter(({ mode, asked, readBy }) => mode === 'lease' && asked === id && readBy === null)
+    .filter(({ obstacle }) => obstacle === null)
+    .reduce((next, each) => progress(next, world.count, { ...each, obstacle: 'noMajority' }), plot)
+}
+
 /**
  * What the reply to a read relied on. Null if this step doesn't show it, or if a rule is off that a confirmation by a
  * majority needs.
@@ -178,7 +196,7 @@ function basisOfRead(
   mode: ReadMode,
   raft: RaftNode,
   decisions: readonly ServerDecision[],
-): ReadMode | null {
+): ReadBasis | null {
   if (mode === 'local' || mode === 'log') return mode
   const isLeased = decisions.some(({ type }) => type === 'leaseRead')
   const isConfirmed = decisions.some(({ type }) => type === 'readConfirmed')
@@ -186,6 +204,7 @@ function basisOfRead(
   if (mode === 'lease' && isLeased === isConfirmed) return null
   if (mode === 'lease' && isLeased) return 'lease'
   const { confirmReads, confirmByNewRounds, echoOnlyWithinTerm, bothHalvesDecide } = raft.rules
+  if (!confirmReads && isConfirmed) return 'unconfirmed'
   const isSound = confirmReads && confirmByNewRounds && echoOnlyWithinTerm && bothHalvesDecide
   return isSound === true ? 'readIndex' : null
 }
@@ -194,10 +213,11 @@ function basisOfRead(
 export function afterCommitLearned(plot: Plot, world: World, raft: RaftNode, from: number): Plot {
   const last = plot.episodes.at(-1)
   if (last?.type !== 'command') return plot
-  const { entry, committedAt } = last.command
-  if (entry === null || committedAt === null) return plot
+  const { entry, committedAt, tooFew } = last.command
+  // A commit without a majority is shown when it happens, together with what it breaks.
+  if (entry === null || committedAt === null || tooFew !== null) return plot
   if (entry.index < from || entry.index > raft.commitIndex) return plot
-  const command = { ...last.command, copies: committedCopiesOf(world, raft, entry) }
+  const command = { ...last.command, ...committedCopiesOf(world, raft, entry) }
   return advance(plot, { ...last, command }, world.count)
 }
 
@@ -255,13 +275,15 @@ function tell(plot: Plot, world: World, sent: Sent): Plot {
     from: event,
     entry: null,
     copies: null,
+    isWritten: false,
+    tooFew: null,
     obstacle: obstacleFor(world, sent),
     committedAt: null,
     reply: null,
     isRepeat: false,
     isReplaced: false,
     isSentAgain: false,
-    isQuorumWeak: false,
+    isCommitWeak: false,
     isInherited: false,
     readBy: null,
     result: null,
@@ -287,13 +309,16 @@ function beginLoad(plot: Plot): Plot {
   return advance(rest, { type: 'sum', key: `load ${from}`, from, event, counts }, event)
 }
 
-function obstacleFor(world: World, { server, asked }: Sent): Obstacle | null {
-  if (server === null && leaderOf(world) === null) return 'noLeader'
+function obstacleFor(world: World, { mode, server, asked }: Sent): Obstacle | null {
+  if (server === null && mode !== 'local' && leaderOf(world) === null) return 'noLeader'
   if (asked === null) return null
   const slot = world.servers[asked]
   if (slot?.status !== 'up') return slot?.status === 'frozen' ? 'frozen' : 'down'
   const isLeader = slot.server?.raft.role.type === 'leader'
-  const { isQuorum } = reachOf(world, asked, commitRules(world.rules))
+  const { rules } = world
+  const isLogged = mode === null || mode === 'log'
+  if (!isLogged && (mode !== 'readIndex' || !rules.confirmReads)) return null
+  const { isQuorum } = reachOf(world, asked, isLogged ? commitRules(rules) : readRules(rules))
   return isLeader && !isQuorum ? 'noMajority' : null
 }
 
@@ -324,7 +349,8 @@ function afterCommit(
     ...open,
     server: raft.id,
     entry,
-    copies: committedCopiesOf(world, raft, entry),
+    ...committedCopiesOf(world, raft, entry),
+    tooFew: tooFewCopiesOf(world, raft, entry),
     obstacle: null,
     committedAt: world.count,
     reply,
@@ -341,8 +367,8 @@ function end(plot: Plot, event: number, open: OpenCommand, result: ClientResult)
   const isDone = result.type === 'done'
   if (isDone && episode !== undefined && episode.command.committedAt !== null) {
     const answered = { ...episode, command: { ...episode.command, result } }
-    const isLatest = episode === plot.episodes.at(-1)
-    return forget(isLatest ? advance(plot, answered, event) : amend(plot, answered), command)
+    const movesOn = episode === plot.episodes.at(-1) && command.tooFew === null
+    return forget(movesOn ? advance(plot, answered, event) : amend(plot, answered), command)
   }
   // An entry that is still in some log may be committed after its client has given up.
   const mayHappen = !isDone && command.entry !== null && command.committedAt === null
@@ -381,28 +407,6 @@ function hasTurned({ episodes }: Plot, since: EpisodeOf<'command'>): boolean {
   return episodes.some(
     ({ type, event }) => event > since.event && type !== 'command' && type !== 'sum',
   )
-}
-
-/** The members may have changed since the commit, even in the same step. Then the earlier ones are counted. */
-function committedCopiesOf(world: World, raft: RaftNode, entry: Position): Reach {
-  const first = raft.configurations.findLastIndex(({ index }) => index < entry.index)
-  const counts = raft.configurations
-    .slice(Math.max(0, first))
-    .map(({ configuration }) => copiesOf(world, raft, entry, configuration))
-  return counts.findLast(({ isQuorum }) => isQuorum) ?? copiesOf(world, raft, entry)
-}
-
-function copiesOf(
-  { servers }: World,
-  raft: RaftNode,
-  { index, term }: Position,
-  configuration: Configuration = currentConfiguration(raft),
-): Reach {
-  return votersWhere(configuration, (id) => {
-    const slot = servers[id]
-    const log = slot === undefined ? null : logOf(slot)
-    return log !== null && (index < log.baseIndex || termAt(log, index) === term)
-  })
 }
 
 function find({ commands }: Plot, client: string, serial: number): OpenCommand | undefined {

@@ -158,12 +158,16 @@ export function failedVoteOf({ candidacies, ledTerm }: Election): readonly Candi
   return term > ledTerm && isAnswered && isRefused ? rivals : []
 }
 
-/** A split vote stays a step of its own when a later term begins, and a sole candidate's loss at any next try. */
+/**
+ * A split vote or a leader's end stays a step of its own when a later term begins, and a sole candidate's loss at any
+ * next try.
+ */
 function closeFailedVote(plot: Plot, term: number): Plot {
   const election = openElection(plot)
   if (election === undefined) return plot
   const failed = failedVoteOf(election)
-  const isOver = failed.length === 1 || failed.some((each) => each.term < term)
+  const hasDeposed = election.deposed !== null && election.deposed.term < term
+  const isOver = hasDeposed || failed.length === 1 || failed.some((each) => each.term < term)
   return isOver ? amend(plot, { ...election, end: { type: 'failed' } }) : plot
 }
 
@@ -181,7 +185,7 @@ function afterWin(
   const old = Object.values(servers).find(
     (slot) => slot.server?.raft.role.type === 'leader' && slot.server.raft.currentTerm < term,
   )
-  const oldLeader = old?.id ?? null
+  const oldLeader = old === undefined ? null : { server: old.id, isFrozen: old.status === 'frozen' }
   const end = { type: 'won', server, term, votes, voters, isMajority, oldLeader } as const
   const election = openElection(plot) ?? newElection(plot, event, term)
   const led = term < plot.ledTerm ? plot : { ...plot, ledTerm: term, leader: server }

@@ -1,4 +1,5 @@
 import type { Operation } from '../../../core/kv/operation'
+import { digest } from '../../../core/lib/digest'
 import {
   commitRules,
   emptyLog,
@@ -22,6 +23,7 @@ import { advance, begin, lastTold, type Plot } from './plot'
 import { isQuorumWeak, reachOf } from './reach'
 
 type DecisionOf<Type extends Decision['type']> = Extract<Decision, { readonly type: Type }>
+type Snapshot = Omit<EpisodeOf<'snapshot'>, 'type' | 'key' | 'from' | 'event' | 'servers'>
 
 /** The number of terms whose commits are remembered. */
 const maxCommittedTerms = 256
@@ -54,7 +56,8 @@ export function followEntries(
       // The snapshot is still being written, so the disk has the old log.
       const old = world.servers[raft.id]?.disk.log ?? emptyLog
       const isNeeded = index > old.baseIndex && termAt(old, index) !== lastIncludedTerm
-      const snapshot = { sender, isByHand: false, isNeeded, index, kept: 0 }
+      const discarded = isNeeded && raft.rules.dropConflictingLog ? uncommittedIn(plot, old) : null
+      const snapshot = { sender, isByHand: false, isNeeded, index, kept: 0, discarded }
       return withSnapshot(notBehind(plot, raft.id), world.count, raft.id, snapshot)
     }
     case 'configurationTaken':
@@ -72,7 +75,8 @@ export function afterCompaction(
   { lastIncludedIndex: index, baseIndex }: DecisionOf<'compacted'>,
   isByHand: boolean,
 ): Plot {
-  const snapshot = { sender: null, isByHand, isNeeded: true, index, kept: index - baseIndex }
+  const kept = index - baseIndex
+  const snapshot = { sender: null, isByHand, isNeeded: true, index, kept, discarded: null }
   return withSnapshot(plot, event, server, snapshot)
 }
 
@@ -244,12 +248,19 @@ function commandsIn(log: Log, fromIndex: number, toIndex: number): CommandsById 
   return commands
 }
 
-function withSnapshot(
-  plot: Plot,
-  event: number,
-  server: ServerId,
-  snapshot: Pick<EpisodeOf<'snapshot'>, 'sender' | 'isByHand' | 'isNeeded' | 'index' | 'kept'>,
-): Plot {
+/** The commands and changes of members at the end of a log that are not known to be committed. */
+function uncommittedIn({ committed }: Plot, log: Log): Snapshot['discarded'] {
+  let index = lastIndex(log)
+  let hasMembers = false
+  while (index > log.baseIndex && index > (committed[termAt(log, index) ?? 0] ?? 0)) {
+    hasMembers ||= entryAt(log, index)?.type === 'configuration'
+    index = logIndex(index - 1)
+  }
+  const writes = writesIn(log, index + 1, lastIndex(log))
+  return writes.count > 0 || hasMembers ? { writes, hasMembers } : null
+}
+
+function withSnapshot(plot: Plot, event: number, server: ServerId, snapshot: Snapshot): Plot {
   const last = lastTold(plot)
   const isSame =
     last?.type === 'snapshot' &&
@@ -257,12 +268,12 @@ function withSnapshot(
     last.isByHand === snapshot.isByHand &&
     last.isNeeded === snapshot.isNeeded &&
     Math.min(last.kept, 2) === Math.min(snapshot.kept, 2) &&
+    digest(last.discarded) === digest(snapshot.discarded) &&
+    (last.index === snapshot.index || snapshot.sender === null) &&
     !last.servers.includes(server)
-  // Servers that reach their threshold do so at slightly different indexes, which the story doesn't name.
-  const isAutomatic = snapshot.sender === null && !snapshot.isByHand
-  if (isSame && (isAutomatic || (last.index === snapshot.index && last.kept === snapshot.kept)))
-    return advance(plot, { ...last, servers: [...last.servers, server] }, event)
-  return begin(plot, event, { type: 'snapshot', servers: [server], ...snapshot })
+  if (!isSame) return begin(plot, event, { type: 'snapshot', servers: [server], ...snapshot })
+  const index = last.index === snapshot.index && last.kept === snapshot.kept ? last.index : null
+  return advance(plot, { ...last, index, servers: [...last.servers, server] }, event)
 }
 
 function afterConfiguration(

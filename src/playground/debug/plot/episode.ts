@@ -106,9 +106,12 @@ export type Facts =
       readonly isByHand: boolean
       /** Whether a snapshot that was sent has entries that its receivers lacked. */
       readonly isNeeded: boolean
-      readonly index: number
+      /** Null if the servers' snapshots differ in their index or in what they keep. */
+      readonly index: number | null
       /** How many of the entries in the snapshot also stay in the log. */
       readonly kept: number
+      /** The uncommitted part of the old log, which a snapshot that was sent has replaced. */
+      readonly discarded: { readonly writes: Writes; readonly hasMembers: boolean } | null
     }
   | {
       readonly type: 'members'
@@ -179,6 +182,8 @@ export interface Command {
   /** The event at which it was sent. */
   readonly from: number
   readonly operation: Operation
+  /** How a get is to be answered; null for other commands. */
+  readonly mode: ReadMode | null
   /** The server that handles it, or the only one that the client asks; null while there is none. */
   readonly server: ServerId | null
   /** The server that the client asks; null while it opens its session. It need not be the leader. */
@@ -186,6 +191,10 @@ export interface Command {
   readonly entry: Position | null
   /** The voters whose logs hold the entry. */
   readonly copies: Reach | null
+  /** Whether each of those has the committed entry on its disk too. */
+  readonly isWritten: boolean
+  /** The confirmed copies on disks at the moment of the commit, if they were no majority. */
+  readonly tooFew: Reach | null
   readonly obstacle: Obstacle | null
   /** The event at which a leader committed the entry. */
   readonly committedAt: number | null
@@ -196,15 +205,18 @@ export interface Command {
   readonly isReplaced: boolean
   /** Whether another server had stored it before the one that has it now. */
   readonly isSentAgain: boolean
-  /** Whether a rule is off, so that fewer copies than a majority commit the entry. */
-  readonly isQuorumWeak: boolean
+  /** Whether a rule is off, so that the commit does not wait for the disks of a majority. */
+  readonly isCommitWeak: boolean
   /** Whether the entry is of an earlier term, and so was committed only by a later entry (§5.4.2). */
   readonly isInherited: boolean
   /** What a read's reply relied on, if that is known. A lease read falls back to a round of messages. */
-  readonly readBy: ReadMode | null
+  readonly readBy: ReadBasis | null
   /** What the client was told, or why it gave up. */
   readonly result: ClientResult | null
 }
+
+/** unconfirmed: a rule is off, so the leader has not asked whether it still leads. */
+export type ReadBasis = ReadMode | 'unconfirmed'
 
 /** Why a command waits. */
 export type Obstacle = 'noLeader' | 'noMajority' | 'down' | 'frozen'
@@ -244,10 +256,10 @@ interface ElectionFacts {
         /** Without some rules, fewer votes than a majority win. */
         readonly isMajority: boolean
         /** A leader of an older term that still leads. */
-        readonly oldLeader: ServerId | null
+        readonly oldLeader: { readonly server: ServerId; readonly isFrozen: boolean } | null
       }
     | { readonly type: 'needless'; readonly leader: ServerId }
-    /** The votes were split or refused, and the next term is an episode of its own. */
+    /** The votes were split or refused, or a leader has stepped down, and the next term is an episode of its own. */
     | { readonly type: 'failed' }
     | null
 }

@@ -10,8 +10,7 @@ import {
 } from '../../../core/explain/words'
 import { definitionOf, withTexts, type Operation, type Reply } from '../../../core/kv/operation'
 import { spellingOf } from '../../../core/kv/spelling'
-import type { ReadMode } from '../../../core/raft/index'
-import type { Command, Counted, Counts, EpisodeOf, Reach } from '../plot/episode'
+import type { Command, Counted, Counts, EpisodeOf, Reach, ReadBasis } from '../plot/episode'
 import { reachText } from './reach-words'
 import type { StepWords } from './story-step'
 
@@ -31,7 +30,8 @@ export function commandWords(episode: EpisodeOf<'command'>): StepWords {
 }
 
 /** A command with its verb. Those of several words are quoted, or their words would mix with the sentence's. */
-function fullName(operation: Operation): string {
+function fullName({ operation, mode }: Pick<Command, 'operation' | 'mode'>): string {
+  if (mode === 'local') return `${describeOperation(operation)} (local)`
   const isShort = ['put', 'get', 'delete'].includes(operation.type)
   return isShort ? describeOperation(operation) : inQuotes(operation)
 }
@@ -54,22 +54,24 @@ function changesNothing({ type }: Operation, reply: Reply): boolean {
   return reply.type === 'mismatch' || reply.type === 'notANumber' || reply.type === 'tooLong'
 }
 
-function openWords({ operation, server, asked, copies, obstacle, isQuorumWeak }: Command): Words {
-  const [full, name] = [fullName(operation), commandName(operation)]
+function openWords(command: Command): Words {
+  const { operation, server, asked, copies, obstacle, isCommitWeak } = command
+  const [full, name] = [fullName(command), commandName(operation)]
   const to = server ?? asked
   const goes = `${full} goes to ${to}`
   if (copies !== null) {
-    const stores = `${to} stores ${name} on ${reachText(copies)}`
+    // A log in memory is ahead of its disk, so the entry is not called stored.
+    const logs = `${name} is in the logs of ${reachText(copies)}`
     const why = copies.isQuorum
-      ? `, but too few replies reach it, so the client waits.`
-      : '. That is no majority, so the client waits.'
-    const enough = isQuorumWeak ? 'enough servers have it' : 'a majority has it'
+      ? `, but too few replies reach ${to}, so the client waits.`
+      : `. That is ${isCommitWeak ? 'too few' : 'no majority'}, so the client waits.`
+    const enough = isCommitWeak ? 'enough servers have it' : 'a majority has it on disk'
     return obstacle === null
       ? {
           title: goes,
-          sentence: `${stores} so far. It is committed once ${to} knows that ${enough}.`,
+          sentence: `${logs}. It is committed once ${to} knows that ${enough}.`,
         }
-      : { title: `${goes}, and waits`, sentence: `${stores}${why}` }
+      : { title: `${goes}, and waits`, sentence: `${logs}${why}` }
   }
   const sends = `A client sends ${full}`
   switch (obstacle) {
@@ -103,8 +105,8 @@ function openWords({ operation, server, asked, copies, obstacle, isQuorumWeak }:
 }
 
 function commitWords({ command, isOutcome, waiting }: EpisodeOf<'command'>, copies: Reach): Words {
-  const { operation, server, result, reply, isRepeat, isInherited } = command
-  const [full, name] = [fullName(operation), commandName(operation)]
+  const { operation, server, result, reply, isRepeat } = command
+  const [full, name] = [fullName(command), commandName(operation)]
   if (isRepeat) {
     const sentence = `${server} knows ${name} from the client’s session, so it repeats the reply and does not execute it again.`
     return { title: `${full} is a retry`, sentence }
@@ -116,17 +118,26 @@ function commitWords({ command, isOutcome, waiting }: EpisodeOf<'command'>, copi
   }
   const done = isOutcome ? `${full} is committed` : `${full} goes to ${server}, and is committed`
   const title = reply?.type === 'expired' ? `${full} is committed, but not executed` : done
-  const stores = `${server} stores ${name} on ${reachText(copies)}`
-  const isMore = copies.voters.length > Math.floor(copies.configuration.voters.length / 2) + 1
-  const committed = !copies.isQuorum
-    ? `${stores} and commits it, although that is no majority.`
-    : isInherited
-      ? `${name} is in the logs of ${reachText(copies)}. It is from an earlier term, so ${server} commits it only together with a newer entry.`
-      : isMore
-        ? `${stores}. A majority is enough, so it is committed.`
-        : `${stores}, so it is committed.`
+  const committed = commitText(command, copies)
   const again = command.isSentAgain ? `The client has sent ${name} again. ` : ''
   return { title, sentence: `${again}${committed}${afterCommitText(operation, result, waiting)}` }
+}
+
+/** Why an entry is committed. A server "stores" only what is on its disk. */
+function commitText(command: Command, copies: Reach): string {
+  const { operation, server, tooFew, isInherited, isWritten } = command
+  const name = commandName(operation)
+  if (tooFew !== null)
+    return `${server} commits ${name} with confirmed copies on the disks of ${reachText(tooFew)}, although that is no majority.`
+  const logs = `${name} is in the logs of ${reachText(copies)}`
+  if (isInherited)
+    return `${logs}. It is from an earlier term, so ${server} commits it only together with a newer entry.`
+  if (!isWritten) return `${logs}. A majority has it on disk, so it is committed.`
+  const stores = `${server} stores ${name} on ${reachText(copies)}`
+  const isMore = copies.voters.length > Math.floor(copies.configuration.voters.length / 2) + 1
+  return isMore
+    ? `${stores}. A majority is enough, so it is committed.`
+    : `${stores}, so it is committed.`
 }
 
 function afterCommitText(
@@ -142,33 +153,33 @@ function afterCommitText(
   return waiting === null ? '' : ` ${commandName(waiting)} still waits.`
 }
 
-const readReasons: Readonly<Record<ReadMode, string>> = {
+const readReasons: Readonly<Record<ReadBasis, string>> = {
+  unconfirmed: 'without checking that it still leads, because a rule is off',
   readIndex: 'after a majority has confirmed the leader',
   lease: 'at once, because it trusts its lease',
   local: 'from its own memory, which may be out of date',
   log: 'after the read has gone through the log',
 }
 
-function readWords({ operation, server, readBy }: Command, result: Done): Words {
+function readWords(command: Command, result: Done): Words {
+  const { operation, server, readBy } = command
   const { reply, mode } = result
-  if (reply.type !== 'ok') return endWords({ operation, server }, result)
+  if (reply.type !== 'ok') return endWords(command, result)
   const key = quoted(operation.key)
   const value = reply.value === null ? null : quoted(reply.value)
   const answer = value === null ? `that ${key} is absent` : `with ${key}=${value}`
   const basis = mode === 'log' ? mode : readBy
   const reason = basis === null ? '' : `, ${readReasons[basis]}`
   return {
-    title: `${describeOperation(operation)} returns ${value ?? 'nothing'}`,
+    title: `${fullName({ operation, mode })} returns ${value ?? 'nothing'}`,
     sentence: `${server ?? 'A server'} replies ${answer}${reason}.`,
   }
 }
 
 /** A command that has ended without a commit that the story has seen. */
-function endWords(
-  { operation, server }: Pick<Command, 'operation' | 'server'>,
-  result: ClientResult,
-): Words {
-  const full = fullName(operation)
+function endWords(command: Command, result: ClientResult): Words {
+  const { operation, server } = command
+  const full = fullName(command)
   const asked = server ?? 'The server'
   const refused = (why: string) => ({
     title: `${server ?? 'The cluster'} refuses ${full}`,

@@ -131,11 +131,11 @@ function winSentence(election: Election, won: Won): string {
   const rivals = candidacies.filter((each) => each.term === term && each.server !== server)
   const effect =
     oldLeader !== null
-      ? ` ${oldLeader} does not know, and still acts as leader.`
-      : rivals.length > 0
-        ? ` ${listed(rivals.map((each) => each.server).toSorted(), 4)} also tried.`
-        : deposed !== null && deposed !== handedOverBy && deposed !== server
-          ? ` ${deposed} has stepped down.`
+      ? ` ${oldLeader.server} ${oldLeader.isFrozen ? 'is frozen, and does not know' : 'does not know, and still acts as leader'}.`
+      : deposed !== null && deposed !== handedOverBy && deposed !== server
+        ? ` ${deposed} has stepped down.`
+        : rivals.length > 0
+          ? ` ${listed(rivals.map((each) => each.server).toSorted(), 4)} also tried.`
           : ''
   if (handedOverBy !== null)
     return `${handedOverBy} hands over its leadership, and ${server} ${wins}.`

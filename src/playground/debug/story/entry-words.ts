@@ -62,7 +62,7 @@ function writesText({ count: n, first }: Writes): string {
 }
 
 export function snapshotWords(episode: EpisodeOf<'snapshot'>): StepWords {
-  const { servers, sender, isByHand, isNeeded, index, kept } = episode
+  const { servers, sender, isByHand, isNeeded, index, kept, discarded } = episode
   const kind = 'snapshot'
   const isOne = servers.length === 1
   if (sender !== null) {
@@ -70,18 +70,32 @@ export function snapshotWords(episode: EpisodeOf<'snapshot'>): StepWords {
     const why = isNeeded
       ? `because ${sender} no longer has the entries that ${isOne ? 'it lacks' : 'they lack'}`
       : `although ${isOne ? 'it has' : 'they have'} those entries already`
-    return { kind, title, sentence: `${title} up to index ${index}, ${why}.` }
+    if (discarded === null)
+      return { kind, title, sentence: `${title} up to index ${index}, ${why}.` }
+    const lost = listed([
+      ...(discarded.writes.count > 0 ? [writesText(discarded.writes)] : []),
+      ...(discarded.hasMembers ? ['a change of members'] : []),
+    ])
+    const discards = isOne ? 'discards' : 'discard'
+    return {
+      kind,
+      title: `${title}, and ${discards} ${lost}`,
+      sentence: `${title} up to index ${index}. ${isOne ? 'It' : 'Each'} discards its old log, with ${lost}.`,
+    }
   }
   const title = `${doing(servers, 'takes', 'take')} a snapshot`
   const cause = isByHand
-    ? ` up to index ${index}`
+    ? index === null
+      ? ' of what each has applied'
+      : ` up to index ${index}`
     : isOne
       ? ', because its log has grown'
       : ', because their logs have grown'
   const [keeps, drops] = isOne ? ['It keeps', 'It drops'] : ['Each keeps', 'Each drops']
-  const several = isByHand
-    ? `${kept === index ? 'all' : 'the last'} ${grouped(kept)} entries`
-    : 'the last entries'
+  const several =
+    isByHand && index !== null
+      ? `${kept === index ? 'all' : 'the last'} ${grouped(kept)} entries`
+      : 'the last entries'
   const tail = kept === 1 ? 'the last entry' : several
   const effect =
     kept === 0

@@ -69,7 +69,7 @@ describe('the story of a partition with a write on each side', () => {
       'S1 stores x=1 on all 5 servers. A majority is enough, so it is committed.',
       'A partition splits the network. S1 still leads, but reaches only S2.',
       'S3 times out, asks for votes and wins term 2 with 3 of 5 votes. S1 does not know, and still acts as leader.',
-      'S1 stores x=2 on 2 of 5 servers. That is no majority, so the client waits.',
+      'x=2 is in the logs of 2 of 5 servers. That is no majority, so the client waits.',
       'S3 stores x=3 on 3 of 5 servers, so it is committed. x=2 still waits.',
       'The network heals. S1 hears of term 2 from S3, and steps down.',
       'S1 and S2 replace x=2 with the leader’s entries. It was never committed, so no promise is broken.',
@@ -131,12 +131,16 @@ describe('the story of a partition with a write on each side', () => {
 })
 
 async function storyOfScenario(text: string): Promise<readonly StoryStep[]> {
+  return storyOf((await branchOfScenario(text)).timeline)
+}
+
+async function branchOfScenario(text: string) {
   const parsed = parseScenario(text)
   if (parsed.type === 'bad') throw new Error(JSON.stringify(parsed.errors))
   const cluster = openDebugger(openSimulatedCluster(scenarioHeader))
   expect((await runScenario(parsed.scenario, cluster)).failures).toEqual([])
   await cluster.verify()
-  return storyOf(cluster.state().branches.at(-1)?.timeline ?? expect.unreachable())
+  return cluster.state().branches.at(-1) ?? expect.unreachable()
 }
 
 const led = `cluster S1 S2 S3
@@ -196,7 +200,7 @@ describe('the story of', () => {
       lines: 'opt noop=true; put A x=2 @S1; deliver AE *>S2; crash S1; timeout S2; settle',
       told: [
         'The option “No-op on election” is now on.',
-        'S1 stores x=2 on 2 of 3 servers so far. It is committed once S1 knows that a majority has it.',
+        'x=2 is in the logs of 2 of 3 servers. It is committed once S1 knows that a majority has it on disk.',
         'The leader S1 crashes. 2 of 3 servers still run, which is a majority.',
         'S2 times out, asks for votes and wins term 2 with 2 of 3 votes.',
         'x=2 is in the logs of all 3 servers. It is from an earlier term, so S2 commits it only together with a newer entry.',
@@ -220,7 +224,7 @@ describe('the story of', () => {
       lines: 'cut S2>S1; cut S3>S1; put A x=2 @S1; settle',
       told: [
         'The links S2 → S1, S3 → S1 are cut. S1 still leads, but hears from no other voter.',
-        'S1 stores x=2 on all 3 servers, but too few replies reach it, so the client waits.',
+        'x=2 is in the logs of all 3 servers, but too few replies reach S1, so the client waits.',
       ],
     },
     {
@@ -311,6 +315,22 @@ describe('the story of', () => {
       told: ['S1 replies with x=1, after a majority has confirmed the leader.'],
     },
     {
+      what: 'a leader that steps down, and then asks for votes itself',
+      lines: 'timeout S3; deliver RV S3>S1; timeout S1',
+      told: [
+        'S3 times out and asks for votes in term 2. S1 steps down.',
+        'S1 times out and asks for votes in term 3.',
+      ],
+    },
+    {
+      what: 'a frozen leader',
+      lines: 'freeze S1; timeout S2; settle',
+      told: [
+        'S1 is frozen. It keeps its memory but does nothing, and its messages wait.',
+        'S2 times out, asks for votes and wins term 2 with 2 of 3 votes. S1 is frozen, and does not know.',
+      ],
+    },
+    {
       what: 'a freeze',
       lines: 'freeze S2; thaw S2',
       told: [
@@ -371,7 +391,10 @@ describe('the story of', () => {
       rule: 'answerOwnEntry',
       told: 'S1 replaces x=2 with the leader’s entries. It was never committed.',
     },
-    { rule: 'confirmReads', told: 'S1 replies with x=1.' },
+    {
+      rule: 'confirmReads',
+      told: 'S1 replies with x=1, without checking that it still leads, because a rule is off.',
+    },
     {
       rule: 'confirmByNewRounds',
       told: 'S1 replies with x=1.',
@@ -379,6 +402,50 @@ describe('the story of', () => {
   ] as const)('a run without $rule does not vouch for that rule', async ({ rule, told }) => {
     const story = await storyOfScenario(ruleScenarios(rule).off)
     expect(sentences(story).join('\n')).toContain(told)
+  })
+
+  const storyAfter = (lines: string) => storyOfScenario(`${led}; ${lines}`.replaceAll('; ', '\n'))
+
+  it('a commit without a majority is told as that, although all servers get the entry later', async () => {
+    const lines = `${led}; opt majorityCommits=false; put A x=2 @S1; settle; hb S1; settle`
+    const { timeline } = await branchOfScenario(lines.replaceAll('; ', '\n'))
+    expect(titles(storyOf(timeline)).at(-1)).toBe(
+      'put x=2 goes to S1, and is committed; Durability is broken',
+    )
+    expect(sentences(storyOf({ plot: timeline.plot, violations: [] })).at(-1)).toBe(
+      'S1 commits x=2 with confirmed copies on the disks of 1 of 3 servers, although that is no majority.',
+    )
+  })
+
+  it('a local read says that it is local, and waits for no majority', async () => {
+    const story = await storyAfter('part S1|S2,S3; get A x @S1 mode=local; settle')
+    expect(titles(story).at(-1)).toBe('get x (local) returns 1')
+  })
+
+  it('a lease read waits for a majority if the leader has no lease', async () => {
+    const story = await storyAfter('part S1|S2,S3; get A x @S1 mode=lease; settle')
+    expect(titles(story).at(-1)).toBe('get x goes to S1, and waits')
+  })
+
+  it('snapshots at different indexes are one step, and an install says what it discards', async () => {
+    const split =
+      'part S1|S2,S3; put A x=2 @S1; remove S3; timeout S2; settle; put B y=1 @S2; settle'
+    const story = await storyAfter(`${split}; snapshot S2; snapshot S1; heal; hb S2; settle`)
+    expect(sentences(story.filter(({ kind }) => kind === 'snapshot'))).toEqual([
+      'S1 and S2 take a snapshot of what each has applied. Each drops the entries that the snapshot holds.',
+      'S1 installs S2’s snapshot up to index 2. It discards its old log, with x=2 and a change of members.',
+    ])
+  })
+
+  it('a violation names a command without the id of its run, and keeps its cause in the title', async () => {
+    const { timeline } = await branchOfScenario(`${led}\ncrash S3`)
+    const event = storyOf(timeline)[0]?.event ?? 0
+    const detail = 'C1.3xzz4x/4 was executed at 6 and at 7.'
+    const names = ['Durability', 'Log Matching', 'Exactly Once'] as const
+    const violations = names.map((invariant) => ({ event, invariant, detail }))
+    const [step] = storyOf({ plot: timeline.plot, violations })
+    expect(step?.title).toBe('S3 crashes; Exactly Once is broken, and 2 other steps')
+    expect(step?.sentence).toContain('Exactly Once is broken. Command 4 of C1 was executed at 6')
   })
 
   it('a split vote has a step of its own, with the tallies', async () => {

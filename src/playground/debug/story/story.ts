@@ -1,4 +1,4 @@
-import { count } from '../../../core/explain/words'
+import { count, withoutRunIds } from '../../../core/explain/words'
 import { ellipsize } from '../../../core/lib/printable'
 import type { Episode } from '../plot/episode'
 import { foldPlot } from '../timeline/fold-plot'
@@ -96,12 +96,12 @@ function wordsOf(episode: Episode): StepWords {
 
 function violationStep({ event, invariant, detail }: Violation): StoryStep {
   const title = `${invariant} is broken`
-  const sentence = fitted(detail === undefined ? `${title}.` : `${title}. ${detail}`)
+  const sentence = fitted(detail === undefined ? `${title}.` : `${title}. ${withoutRunIds(detail)}`)
   const key = `violation ${event} ${invariant}`
   return { key, kind: 'violation', from: event, event, title, sentence }
 }
 
-/** Steps with the same moment are one. It has the last one's kind, and as many sentences as fit. */
+/** Steps with the same moment are one. It has the last one's kind, the cause first in its title, and as many sentences as fit. */
 function joined(steps: readonly StoryStep[]): StoryStep {
   return steps.reduce((before, step, i) => {
     const both = `${before.sentence} ${step.sentence}`
@@ -111,7 +111,9 @@ function joined(steps: readonly StoryStep[]): StoryStep {
       key: before.key,
       from: Math.min(before.from, step.from),
       title:
-        i < 3 ? `${before.title}; ${step.title}` : `${step.title}, and ${count(i, 'other step')}`,
+        i < 3
+          ? `${before.title}; ${step.title}`
+          : `${steps[0]?.title}; ${step.title}, and ${count(i - 1, 'other step')}`,
       sentence: both.length <= longestJoined ? both : step.sentence,
     }
   })

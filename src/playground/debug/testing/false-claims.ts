@@ -6,6 +6,7 @@ import {
   serverId,
   termAt,
   votersOf,
+  type Log,
   type RaftNode,
 } from '../../../core/raft/index'
 import { isCut, ruleOf } from '../../../core/server/links'
@@ -76,6 +77,39 @@ const claims: readonly Claim[] = [
   [
     /(S\d) (?:still leads|does not know, and still acts as leader)/u,
     ({ world }, id) => raftOf(world, id)?.role.type === 'leader',
+  ],
+  [
+    /(S\d) does not know, and still acts/u,
+    ({ world }, id) => world.servers[serverId(id)]?.status === 'up',
+  ],
+  [
+    /in term (\d+)\. (S\d) steps down/u,
+    (facts, term, id) =>
+      decisionsOf(facts, 'becameFollower', id).some(
+        (each) => each.wasRole === 'leader' && each.term === Number(term),
+      ),
+  ],
+  [/\(local\).*(?:majority|No server leads)/u, () => false],
+  [
+    /stores (\S+=\S+) on (?:all )?(\d+)/u,
+    ({ world }, name, copies) => disksWith(world, name) >= Number(copies),
+  ],
+  [
+    /(\S+=\S+) is in the logs of (?:all|\d+ of) (\d+) \w+\. A majority has it on disk/u,
+    ({ world }, name, all) => disksWith(world, name) * 2 > Number(all),
+  ],
+  [
+    /(S\d) stores (\S+=\S+) on .*so it is committed/u,
+    (facts, id, name) =>
+      indexesOf(facts.world, id, name)
+        .slice(0, 1)
+        .every((index) =>
+          decisionsOf(facts, 'committed', id)
+            .filter(({ fromIndex, toIndex }) => fromIndex <= index && index === toIndex)
+            .every(
+              ({ stored, voters }) => facts.world.rules.majorityCommits || stored * 2 > voters,
+            ),
+        ),
   ],
   [/(S\d) still leads.*, but not .*\1/u, () => false],
   [
@@ -191,10 +225,17 @@ const claims: readonly Claim[] = [
         : indexesOf(world, id, name).some((index) => index <= world.committed.index),
   ],
   [
-    /commits it, although that is no majority/u,
-    ({ world }) => Object.values(world.rules).includes(false),
+    /commits .*, although that is no majority/u,
+    ({ world, past }) =>
+      Object.values(world.rules).includes(false) ||
+      past.some(({ record }) => record.type === 'crash' && record.fault !== null),
   ],
-  [/once S\d knows that a majority has it/u, ({ world }) => world.rules.majorityCommits],
+  [
+    /once S\d knows that a majority has it/u,
+    ({ world: { rules } }) =>
+      rules.majorityCommits && rules.answerWhenDurable && rules.countOwnCopyWhenDurable,
+  ],
+  [/without checking that it still leads/u, ({ world }) => !world.rules.confirmReads],
   [/A decision needs/u, ({ world }) => world.rules.majorityCommits && world.rules.bothHalvesDecide],
   [
     /(S\d) stores .* on all \d+ servers/u,
@@ -379,8 +420,17 @@ function executionsOf(facts: Facts, id: string) {
 /** The indexes at which a server's log has the command with this name. */
 function indexesOf({ servers }: World, id: string, name: string): readonly number[] {
   const slot = servers[serverId(id)]
-  if (slot === undefined) return []
-  const log = logOf(slot)
+  return slot === undefined ? [] : indexesIn(logOf(slot), name)
+}
+
+/** The number of disks that have a command, or a snapshot that may hold it. */
+function disksWith({ servers }: World, name: string): number {
+  return Object.values(servers).filter(
+    ({ disk: { log } }) => log.baseIndex > 0 || indexesIn(log, name).length > 0,
+  ).length
+}
+
+function indexesIn(log: Log, name: string): readonly number[] {
   return Array.from({ length: lastIndex(log) }, (_, i) => logIndex(i + 1)).filter((index) => {
     const command = commandAt({ log }, index)
     return command !== undefined && commandName(command.operation) === name

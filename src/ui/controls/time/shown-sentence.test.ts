@@ -99,7 +99,7 @@ it('tells the wait of a write that running on has passed', async () => {
   await expect.poll(caption).toContain('A client sends put x=2')
   await stores.cluster.move('nextStep')
   expect(caption()).toBe(
-    'S1 stores x=2 on 1 of 3 servers. That is no majority, so the client waits.',
+    'x=2 is in the logs of 1 of 3 servers. That is no majority, so the client waits.',
   )
 })
 

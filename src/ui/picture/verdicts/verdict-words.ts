@@ -2,7 +2,7 @@ import type { Invariant } from '../../../core/invariants/checker'
 import type { Audit } from '../../../runtime/cluster/cluster'
 import type { Branch } from '../../../playground/debug/debugger'
 import type { ClientVerdict } from '../../../playground/debug/verdicts/watch-clients'
-import { count } from '../../../core/explain/words'
+import { count, withoutRunIds } from '../../../core/explain/words'
 
 export interface VerdictWords {
   /** open: not checked yet. */
@@ -35,7 +35,7 @@ export function safetyWords(
     if (answer !== undefined && answer.event < violation.event)
       return { state: 'bad', text, detail: answer.sentence, event: answer.event }
     const { invariant, detail, event } = violation
-    return { state: 'bad', text, detail: `${invariant}: ${detail}`, event }
+    return { state: 'bad', text, detail: `${invariant}: ${withoutRunIds(detail)}`, event }
   }
   if (answer !== undefined) {
     const text = answer.operation.type === 'get' ? 'a read was wrong' : 'an answer was wrong'

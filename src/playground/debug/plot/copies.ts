@@ -1,0 +1,74 @@
+import {
+  currentConfiguration,
+  termAt,
+  type Configuration,
+  type Log,
+  type Position,
+  type RaftNode,
+  type ServerId,
+} from '../../../core/raft/index'
+import { diskOf } from '../../../core/world/disk-of'
+import { logOf } from '../../../core/world/queries'
+import type { World } from '../../../core/world/world'
+import type { Command, Reach } from './episode'
+import { isQuorumWeak, votersWhere } from './reach'
+
+/** The voters whose logs hold an entry. It need not be on their disks yet. */
+export function copiesOf(world: World, raft: RaftNode, entry: Position): Reach {
+  return votersWhere(currentConfiguration(raft), (id) => isInLog(world, id, entry))
+}
+
+/** The copies of a committed entry, and whether all of them are on disk. */
+export function committedCopiesOf(
+  world: World,
+  raft: RaftNode,
+  entry: Position,
+): Pick<Command, 'copies' | 'isWritten'> {
+  const copies = countSince(raft, entry, (id) => isInLog(world, id, entry))
+  return { copies, isWritten: copies.voters.every((id) => isOnDisk(world, id, entry)) }
+}
+
+/** The copies that a leader's commit rests on, if they are no majority. `world` is that of the commit. */
+export function tooFewCopiesOf(world: World, leader: RaftNode, entry: Position): Reach | null {
+  const { role, rules } = leader
+  const isWeak = isQuorumWeak(rules, currentConfiguration(leader))
+  // With a weak quorum, a majority may have the entry by chance, before the leader knows of it.
+  const isConfirmed = (id: ServerId) =>
+    !isWeak ||
+    id === leader.id ||
+    (role.type === 'leader' && (role.progress[id]?.matchIndex ?? 0) >= entry.index)
+  const copies = countSince(leader, entry, (id) => isOnDisk(world, id, entry) && isConfirmed(id))
+  return copies.isQuorum ? null : copies
+}
+
+/** Whether a rule is off, so that a commit does not wait for the disks of a majority. */
+export function isCommitWeak({ rules }: RaftNode, configuration: Configuration): boolean {
+  const waitsForDisks = rules.answerWhenDurable && rules.countOwnCopyWhenDurable
+  return !waitsForDisks || isQuorumWeak(rules, configuration)
+}
+
+/** The members may have changed since the commit, even in the same step. Then the earlier ones are counted. */
+function countSince(raft: RaftNode, entry: Position, isCounted: (id: ServerId) => boolean): Reach {
+  const first = raft.configurations.findLastIndex(({ index }) => index < entry.index)
+  const counts = raft.configurations
+    .slice(Math.max(0, first))
+    .map(({ configuration }) => votersWhere(configuration, isCounted))
+  return (
+    counts.findLast(({ isQuorum }) => isQuorum) ??
+    votersWhere(currentConfiguration(raft), isCounted)
+  )
+}
+
+function isInLog({ servers }: World, id: ServerId, entry: Position): boolean {
+  const slot = servers[id]
+  return slot !== undefined && holds(logOf(slot), entry)
+}
+
+function isOnDisk({ servers }: World, id: ServerId, entry: Position): boolean {
+  const slot = servers[id]
+  return slot !== undefined && holds(diskOf(slot).log, entry)
+}
+
+function holds(log: Log, { index, term }: Position): boolean {
+  return index < log.baseIndex || termAt(log, index) === term
+}
