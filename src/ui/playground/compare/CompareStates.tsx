@@ -1,4 +1,4 @@
-import { Fragment, useState } from 'react'
+import { Fragment, useState, type CSSProperties } from 'react'
 
 import type { Log } from '../../../core/raft/index'
 import { Icon } from '../../parts/Icon'
@@ -163,14 +163,14 @@ function CompareLog({ server, mine, other, columns, committed, known }: CompareL
           <span className="vh">from index {first.index}</span>
         </li>
       )}
-      {cells.map(({ index, term, text, isWide, isCommitted, isCut, differs, label }) => (
+      {cells.map(({ index, term, text, letters, isCommitted, isCut, differs, label }) => (
         <li key={index} data-differs={differs}>
           <span
             className={styles.cell}
             data-state={
               isCut ? 'cut' : term === null ? 'none' : isCommitted ? 'committed' : 'stored'
             }
-            data-wide={isWide}
+            style={{ '--letters': letters } as CSSProperties}
             title={label}
           >
             <span aria-hidden="true">

@@ -59,12 +59,9 @@ it('gives a compare-and-set, and the entry beside it, room for the whole text', 
     operation,
   })
   const long = logAfter(logIndex(0), term(0), [{ type: 'command', term: term(1), command }])
-  expect(cellsOf('S1', long, logOf([1]), [1], 0)).toMatchObject([
-    { text: 'x=2 if 1', isWide: true },
-  ])
-  expect(cellsOf('S1', logOf([1, 1]), long, [1, 2], 0).map(({ isWide }) => isWide)).toEqual([
-    true,
-    false,
+  expect(cellsOf('S1', long, logOf([1]), [1], 0)).toMatchObject([{ text: 'x=2 if 1', letters: 8 }])
+  expect(cellsOf('S1', logOf([1, 1]), long, [1, 2], 0).map(({ letters }) => letters)).toEqual([
+    8, 5,
   ])
 })
 

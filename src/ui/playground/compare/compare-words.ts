@@ -23,8 +23,8 @@ export interface ComparedCell {
   /** null: the log has no entry here. */
   readonly term: number | null
   readonly text: string
-  /** Whether this entry or the one beside it has a long text, so that both get more room. */
-  readonly isWide: boolean
+  /** The length of the longer text of this entry and the one beside it, so that both are equally wide. */
+  readonly letters: number
   readonly isCommitted: boolean
   /** Whether a snapshot has replaced the entry. */
   readonly isCut: boolean
@@ -34,7 +34,7 @@ export interface ComparedCell {
 
 /** The most columns that are drawn. */
 const mostColumns = 9
-const lettersInCell = { usual: 7, wide: 12 }
+const lettersInCell = 12
 
 /** The indexes to draw: around the first entry that differs, or else the end of the logs. */
 export function columnsOf({ logs, log }: ServerDifference): readonly number[] {
@@ -69,13 +69,13 @@ export function cellsOf(
         : `term ${entry.term}, ${describeEntry(entry)}, ${isCommitted ? 'committed' : 'stored'}`
     const label = `${server}, index ${index}: ${what}${differs ? ', differs' : ''}`
     const text = textOf(entry)
-    const isWide = Math.max(text.length, textOf(theirs).length) > lettersInCell.usual
-    return { index, term: entry?.term ?? null, text, isWide, isCommitted, isCut, differs, label }
+    const letters = Math.max(text.length, textOf(theirs).length)
+    return { index, term: entry?.term ?? null, text, letters, isCommitted, isCut, differs, label }
   })
 }
 
 function textOf(entry: Entry | null): string {
-  return entry === null ? '' : fitText(cellText(entry), lettersInCell.wide)
+  return entry === null ? '' : fitText(cellText(entry), lettersInCell)
 }
 
 /** The terms of the newest entries, such as `1,2,4`, for tests and tools. */
