@@ -442,7 +442,9 @@ describe('the story of', () => {
     const event = storyOf(timeline)[0]?.event ?? 0
     const detail = 'C1.3xzz4x/4 was executed at 6 and at 7.'
     const names = ['Durability', 'Log Matching', 'Exactly Once'] as const
-    const violations = names.map((invariant) => ({ event, invariant, detail }))
+    const violations = names.map(
+      (invariant) => ({ type: 'violation', event, invariant, detail }) as const,
+    )
     const [step] = storyOf({ plot: timeline.plot, violations })
     expect(step?.title).toBe('S3 crashes; Exactly Once is broken, and 2 other steps')
     expect(step?.sentence).toContain('Exactly Once is broken. Command 4 of C1 was executed at 6')

@@ -1,4 +1,5 @@
 import type { ClientResult } from '../../../core/client/client'
+import { serverObstacle } from '../../../core/explain/server-obstacle'
 import { decodeCommand } from '../../../core/kv/command'
 import type { Operation } from '../../../core/kv/operation'
 import { termAt, type LogIndex, type ServerId } from '../../../core/raft/index'
@@ -47,8 +48,20 @@ export function scenarioCommands({
       const { client, serial, operation, server, result, event } = request
       const [index, isReplaced] = [committedIndexOf(world, id), isReplacedIn(world, id, request)]
       const endEvent = result === null ? null : event
-      const command = { client, serial, operation, isLocal: false }
-      return { ...command, server, result, index, isReplaced, event, endEvent }
+      // A scenario's request and its answer take no time, so one that waits does need other servers.
+      const obstacle = serverObstacle(world, server, 'brief')
+      return {
+        client,
+        serial,
+        operation,
+        server,
+        result,
+        index,
+        isReplaced,
+        event,
+        endEvent,
+        obstacle,
+      }
     })
     .toSorted((a, b) => Number(a.isReplaced) - Number(b.isReplaced))
 }

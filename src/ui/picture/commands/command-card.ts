@@ -6,7 +6,6 @@ import { clientId } from '../../../core/server/messages'
 import type { World } from '../../../core/world/world'
 import type { PictureSpec } from '../../parts/picture-context'
 import { answerText, requestText } from './client-texts'
-import { whyNoAnswer } from './command-obstacle'
 
 /** What is known of a command at one moment, whether a scenario or the page has sent it. */
 export interface CommandState {
@@ -15,7 +14,9 @@ export interface CommandState {
   /** Null if the client asks for a session. */
   readonly operation: Operation | null
   /** Whether the user has asked for a local read. A scenario says that in its own words. */
-  readonly isLocal: boolean
+  readonly isLocal?: boolean
+  /** What keeps its server from answering, in brief. */
+  readonly obstacle: string | null
   /** The server that its card stands beside. */
   readonly server: ServerId | null
   /** Null while the client waits. */
@@ -94,9 +95,11 @@ function isNonLeader({ client, server }: CommandState, world: World): boolean {
   return slot.server?.raft.role.type !== 'leader'
 }
 
-function obstacleOf(command: CommandState, world: World): string | null {
-  const { client, server, index } = command
+function obstacleOf(
+  { client, server, index, obstacle }: CommandState,
+  world: World,
+): string | null {
   if (server !== null && !canSend(world, clientId(client), server)) return `cut off from ${server}`
   if (server !== null && !canSend(world, server, clientId(client))) return `can’t hear ${server}`
-  return index === null ? whyNoAnswer(command, server, world, 'brief') : null
+  return index === null ? obstacle : null
 }

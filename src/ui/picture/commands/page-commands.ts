@@ -4,6 +4,7 @@ import type { World } from '../../../core/world/world'
 import type { CommandState } from './command-card'
 import { commandsIn, committedIndexOf } from './command-entries'
 import { commandReader, waitingOf, type SentCommand } from './command-history'
+import { whyNoAnswer } from './command-obstacle'
 
 /** How many of the last commands can still matter after they have ended. */
 const searched = 4
@@ -67,6 +68,7 @@ function stateOf(command: SentCommand, world: World): CommandState {
     serial,
     operation,
     isLocal,
+    obstacle: whyNoAnswer(command, server, world, 'brief'),
     server: isReplaced ? replaced.server : server,
     result: end?.result ?? null,
     index,
