@@ -146,8 +146,12 @@ test.describe('to a new visitor', () => {
     // A visitor has the paper's Raft. With check quorum, the leader that is cut off would step down.
     await raft.visit('./?speed=0.3')
     await expect(view.crashLeader).toBeEnabled()
+    // While a visitor reads, the page's client opens its session.
+    await raft.until(({ servers }) => servers.every(({ commitIndex }) => commitIndex >= 2))
+    const { id } = await raft.untilLeader()
     await view.crashLeader.press('Enter')
     await expect(view.captionText).toBeFocused()
+    await expect.poll(() => raft.server(id)).toMatchObject({ isUp: false, lastIndex: 2 })
     await expect(view.caption).toContainText(/S\d leads term \d+\. A majority has stored x=1/)
     await expect(view.leaders).toHaveCount(1)
 

@@ -18,7 +18,12 @@ import styles from './Introduction.module.css'
 import type { FirstRun } from './use-first-run'
 
 const parts = ['The leader crashes', 'Two leaders', 'One log again'] as const
-const partOf: Partial<Record<FirstRun['state'], number>> = { parted: 1, rivals: 1, healed: 2 }
+const partOf: Partial<Record<FirstRun['state'], number>> = {
+  parted: 1,
+  rivals: 1,
+  healed: 2,
+  over: parts.length,
+}
 
 /**
  * Explains what happens after the visitor's first crash, with the numbers of this run. The ring stays where the first
@@ -102,6 +107,8 @@ function captionOf({ state, story }: FirstRun, world: World, now: number): strin
       return rivalsText(story, world)
     case 'healed':
       return healedText(story, world)
+    case 'over':
+      return 'The sandbox opens, with a cluster of your own.'
     default:
       return settledText(story, world)
   }

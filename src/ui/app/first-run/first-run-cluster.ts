@@ -1,9 +1,11 @@
+import { decodeCommand } from '../../../core/kv/command'
 import {
   entriesBetween,
   firstIndex,
   lastIndex,
   paperOptions,
   type Log,
+  type Entry,
 } from '../../../core/raft/index'
 import { defaultLinkRule } from '../../../core/server/links'
 import { newWorld } from '../../../core/world/new-world'
@@ -137,7 +139,13 @@ function isAsNew({ header, servers, links, options, rules, perMille, count }: Wo
 
 function hasCommands(log: Log): boolean {
   const entries = entriesBetween(log, firstIndex(log), lastIndex(log))
-  return log.baseIndex > 0 || entries.some(({ type }) => type !== 'noop')
+  return log.baseIndex > 0 || !entries.every(isAutomatic)
+}
+
+/** A leader's no-op and the session of the page's client come without anything that the visitor does. */
+function isAutomatic(entry: Entry): boolean {
+  if (entry.type !== 'command') return entry.type === 'noop'
+  return decodeCommand(entry.command)?.type === 'register'
 }
 
 function hasAll<Settings extends object>(given: Settings, wanted: Settings): boolean {

@@ -1,4 +1,4 @@
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 
 import { lastIndex, serverId } from '../../../core/raft/index'
 import { logOf } from '../../../core/world/queries'
@@ -135,6 +135,15 @@ describe('the introduction', () => {
     await arrivesAt('#/sandbox')
     await waitFor(() => expect(summaryOf(app)).toEqual(before))
     expect(speedOf(app)).toBe(0.05)
+  })
+
+  it('says nothing of its own servers while it goes back to the visitor’s', async () => {
+    const { app } = await openWithLeader()
+    for (const part of parts.slice(0, 2)) await part(app)
+    vi.spyOn(app.cluster, 'backToOwn').mockReturnValue(new Promise(() => {}))
+    await app.press('Skip the introduction')
+    await waitFor(() => expect(caption()).toBe('The sandbox opens, with a cluster of your own.'))
+    expect(all('[aria-current=step]')).toEqual([])
   })
 
   it.each<[string, Request]>([
