@@ -89,10 +89,9 @@ function otherStandingOf(world: World, slot: ServerSlot): string {
   const { of, configuration, index, isCommitted } = membersOf(world)
   const standing = standingOf(configuration, slot.id)
   if (standing === ownStanding(slot)) return ''
-  const isRemoved = standing === 'outside' && index > placedOf(slot).index
-  if (isRemoved && isCommitted) return 'removed, but does not know it'
-  const word = isRemoved ? 'removed' : standing === 'voter' ? standing : roleWords[standing]
-  return `${word} in ${of}’s log`
+  const word = standing === 'voter' ? standing : roleWords[standing]
+  const isOut = standing === 'outside' && isCommitted && index > placedOf(slot).index
+  return isOut ? `${word}, but does not know it` : `${word} in ${of}’s log`
 }
 
 /** A leader stops counting at a majority, so the later votes are read from the voters. */

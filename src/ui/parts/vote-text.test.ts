@@ -67,10 +67,14 @@ describe('a server’s role follows its own log', () => {
   const parted = `${led}; part S1,S2|S3,S4,S5`
   const withLearner = `${led}; demote S5; settle; hb S1; settle`
   it.each([
-    [`${parted}; remove S5; settle`, 'follower', 'removed in S1’s log'],
+    [`${parted}; remove S5; settle`, 'follower', 'not a member in S1’s log'],
     [`${parted}; demote S5; settle`, 'follower', 'learner in S1’s log'],
     [`${parted}; remove S5; settle; timeout S3; settle`, 'follower', ''],
-    [`${led}; part S1,S2,S3,S4|S5; remove S5; settle`, 'follower', 'removed, but does not know it'],
+    [
+      `${led}; part S1,S2,S3,S4|S5; remove S5; settle`,
+      'follower',
+      'not a member, but does not know it',
+    ],
     [withLearner, 'learner', ''],
     [`${withLearner}; part S1,S2|S3,S4,S5; promote S5; settle`, 'learner', 'voter in S1’s log'],
     [

@@ -136,7 +136,11 @@ function offersFor(
   if (world !== null && subject.type === 'link') {
     const link = { world, a: subject.a, b: subject.b }
     const actions = [linkActions.cutOrHeal, linkActions.dropHalfOrNone]
-    return { first: applying(actions.map((action) => offerOf(action, link))), more: [] }
+    const directions = [link, { world, a: link.b, b: link.a }]
+    return {
+      first: applying(actions.map((action) => offerOf(action, link))),
+      more: directions.map((direction) => offerOf(linkActions.cutOrHealOneWay, direction)),
+    }
   }
   const slot = subject.type === 'server' ? world?.servers[subject.server] : undefined
   if (world === null || slot === undefined) return { first: [], more: [] }

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { s1, s2 } from '../../../core/server/testing/servers'
 import { emptyHeader } from '../../../runtime/scenario/run/first-world'
 import { sampleWorld } from '../../../core/world/testing/sample-world'
-import { controls, openApp } from '../../app/testing/open-app'
+import { controls, openApp, waitFor } from '../../app/testing/open-app'
 import {
   all,
   attributesOf,
@@ -235,6 +235,16 @@ describe('the stage', () => {
     expect(document.activeElement?.textContent).toMatch(/^Link S1–S2/u)
     click(/^Link S1–S2/u)
     await seesTexts('[aria-label=Selection] > b', ['S1–S2'])
+  })
+
+  it('cuts one direction of a link from its menu', async () => {
+    const app = await openApp('#/sandbox', { scenario: threeInStep, only: stage })
+    click(/^Link S1–S2/u)
+    await seesTexts('[aria-label=Selection] > b', ['S1–S2'])
+    click(/^More: this link/u)
+    await seesTexts('[aria-label^="Cut S"]', ['Cut S1 → S2', 'Cut S2 → S1'])
+    click(/^Cut S2 → S1/u)
+    await waitFor(() => expect(app.clusterStore.getState().world?.links.cuts).toEqual(['S2>S1']))
   })
 
   it('shows both majorities of joint consensus', async () => {

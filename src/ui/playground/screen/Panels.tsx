@@ -47,6 +47,7 @@ export function Panels({ className }: { readonly className: string | undefined }
   useEffect(() => {
     const options = { block: 'nearest', inline: 'nearest' } as const
     if (front !== 'story') tabs.current?.querySelector(`#tab-${front}`)?.scrollIntoView(options)
+    else tabs.current?.querySelector('[role=tablist]')?.scrollTo({ left: 0 })
   }, [front])
   return (
     <aside className={`${className} ${styles.panels}`} aria-label="Panels">
