@@ -27,7 +27,7 @@ export function failedWrites(
         failed.set(begun.get(server) ?? i, { server, isFull: true })
       if (serialOut(before, server) !== serialOut(applied.world, server)) begun.set(server, i)
     }
-    if (record.type === 'crash' && serialOut(before, record.server) !== null) {
+    if (record.type === 'crash' && losesWrite(record.server, before, steps, i)) {
       const { server } = record
       const place = begun.get(server)
       if (place !== undefined && !failed.has(place)) failed.set(place, { server, isFull: false })
@@ -35,6 +35,20 @@ export function failedWrites(
     before = applied.world
   }
   return failed
+}
+
+/** Whether a server that crashes at this position has a pending write, and does not find it at its next start. */
+function losesWrite(
+  server: ServerId,
+  before: World,
+  steps: readonly RecordedStep[],
+  position: number,
+): boolean {
+  const pending = serialOut(before, server)
+  if (pending === null) return false
+  for (const { record } of steps.slice(position))
+    if (record.type === 'boot' && record.server === server) return record.serial !== pending
+  return true
 }
 
 function serialOut({ servers }: World, server: ServerId): number | null {

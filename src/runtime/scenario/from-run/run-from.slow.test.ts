@@ -360,6 +360,13 @@ describe('a run of servers that ran by themselves', () => {
     expect(looks(await rerun(text))).toEqual(looks(endOf({ first, steps })))
   })
 
+  it('keeps a write that reached the disk just before a crash', async () => {
+    const steps = simulatedSteps(15, 1500)
+    const first = newWorld(headerOf(drawPlan(15)))
+    const { text } = await scenarioOf(first, steps)
+    expect(looks(await rerun(text))).toEqual(looks(endOf({ first, steps })))
+  })
+
   /** Here, batches are taken one by one, and disk faults differ in detail. Notes mention the differences. */
   it.each(Array.from({ length: 6 }, (_, i) => ({ seed: i + 5 })))(
     'under faults comes to the same, or says where it does not: seed $seed',
