@@ -92,10 +92,7 @@ export const clusterActions = {
   dropEntries: {
     label: 'Snapshot, and drop the entries',
     hint: 'Sets “Keep entries” to 0 and takes a snapshot. A server that lacks an entry then gets InstallSnapshot (§7)',
-    whyNot: ({ world }) =>
-      runningIn(world).some(hasNewEntries)
-        ? null
-        : 'No running server has applied an entry since its last snapshot. Send a command first.',
+    whyNot: ({ world }) => whyNoEntriesDrop(world),
     run: dropEntries,
   },
   addServer: {
@@ -177,6 +174,15 @@ async function dropEntries(page: ActionPage, { world }: ClusterSubject): Promise
   const keepNone: Request = { type: 'setOptions', options: { snapshotTail: 0 } }
   await Promise.all([cluster.request(keepNone), followNewBranch(page, [keepNone])])
   await Promise.all(snapshotsIn(world).map((request) => cluster.request(request)))
+}
+
+/** A server without new entries takes no snapshot, and keeps its log. What counts is the leader's. */
+function whyNoEntriesDrop(world: World): string | null {
+  const leader = leaderOf(world)
+  const senders = runningIn(world).filter(({ id }) => leader === null || id === leader)
+  if (senders.some(hasNewEntries)) return null
+  const subject = leader === null ? 'No running server has applied an' : `${leader} has applied no`
+  return `${subject} entry since its last snapshot. Send a command first.`
 }
 
 function hasNewEntries({ server }: ServerSlot): boolean {

@@ -150,6 +150,15 @@ describe('servers', () => {
     )
   })
 
+  it('does not offer to drop the entries if the leader would take no new snapshot', async () => {
+    const { press } = await openTools(null, `${ledByS3}\nheartbeat S3\nsettle\nsnapshot S3`)
+    await press('More', find('[aria-label=Tools]'))
+    await one('[role=menu]')
+    const offered = textsOf('[role=menuitem]:not([aria-disabled=true], :disabled)').join()
+    expect(offered).toContain('Take a snapshot')
+    expect(offered).not.toContain('Snapshot, and drop the entries')
+  })
+
   it('damages the disk of the chosen server, and closes', async () => {
     const { press, user, requests, dialogs } = await openTools('disks')
     await user.selectOptions(await screen.findByLabelText(/^The disk of/u), 'S4')
