@@ -80,7 +80,7 @@ export function sidesOf(world: World): readonly Side[] {
 }
 
 /** Whether every link within a side works. */
-export function isWhole(world: World, side: Side): boolean {
+function isWhole(world: World, side: Side): boolean {
   return side.every((a) => side.every((b) => a === b || isLinked(world, a, b)))
 }
 

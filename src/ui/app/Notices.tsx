@@ -1,3 +1,4 @@
+import { withoutRunIds } from '../../core/explain/words'
 import { dismissNotice } from '../../playground/store/cluster-store'
 import { modeOf } from '../../route'
 import { Icon } from '../parts/Icon'
@@ -65,7 +66,7 @@ function Alarm() {
     if (audit === null) return ''
     const [first] = audit.violations
     if (first !== undefined && audit.divergence === null)
-      return `${first.invariant} was broken at event ${first.event}: ${first.detail}`
+      return `${first.invariant} was broken at event ${first.event}: ${withoutRunIds(first.detail)}`
     return audit.divergence === null
       ? ''
       : `The replay differs from the running servers: ${audit.divergence}`

@@ -4,11 +4,6 @@ import type { StoryStep } from '../story/story-step'
 import { headLines, openingLine, sayLine } from './lesson-lines'
 import { startRehearsal } from './rehearsal'
 
-/** A scenario with sentences. */
-interface Narrated {
-  readonly lines: readonly string[]
-}
-
 /** Lines that only say what the lesson is about and how the servers begin. */
 const sceneTypes = new Set<Statement['type']>([
   ...(['cluster', 'spare', 'opt', 'node', 'ready', 'seed', 'show', 'hide'] as const),
@@ -36,7 +31,7 @@ const linesABreath = 100
 export async function narrate(
   { lines }: Scenario,
   breathe: (part: number) => Promise<void> = async () => {},
-): Promise<Narrated> {
+): Promise<readonly string[]> {
   const statements = lines.flatMap(({ statement }) => statement ?? [])
   const stage = startRehearsal(statements)
   const start = lines.findIndex(({ statement }) => statement && !sceneTypes.has(statement.type))
@@ -68,7 +63,7 @@ export async function narrate(
     const head = Object.entries(headLines).flatMap(([type, line]) =>
       statements.some((each) => each.type === type) ? [] : [line],
     )
-    return { lines: [...head, ...texts.flat()] }
+    return [...head, ...texts.flat()]
   } finally {
     await stage.close()
   }

@@ -237,7 +237,7 @@ describe('a lesson that is made from a run', () => {
 it('a scenario gets the sentences of its story in each branch, and keeps its own lines', async () => {
   const text =
     'title "Mine"\ncluster S1 S2 S3\nmark m\ntimeout S1 # first\nsettle\nfork m\ntimeout S2\nsettle'
-  const { lines } = await narrate(scenarioIn(text))
+  const lines = await narrate(scenarioIn(text))
   expect(lines.filter((line) => !/^(say|about|show|pace) /u.test(line))).toEqual(text.split('\n'))
   expect(lines.join('\n')).toMatch(
     /S3\nsay "The run begins with 3 servers."\n[^]*settle\nsay "S1 .*\nfork m\n[^]*settle\nsay "S2 /u,

@@ -83,7 +83,7 @@ function endingOf({ form, steps, differing }: Draft, { scenes }: ToldRun): reado
       ? `a lesson can’t bring ${listed(differing)} into the state that the run has there`
       : form === 'exact'
         ? 'a lesson can’t be longer'
-        : 'a lesson can’t repeat that step as it happened'
+        : 'a lesson can’t follow the run any further'
   const share = `It has ${steps.length} of the run’s ${scenes.length} steps.`
   return [`The lesson ends before “${next.step.title}”, because ${why}. ${share}`]
 }

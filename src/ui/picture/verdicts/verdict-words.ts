@@ -22,7 +22,9 @@ export function safetyWords(
   const [[violation], [answer]] = [violations, wrong]
   if (isDiverged) {
     const found =
-      violation === undefined ? answer?.sentence : `${violation.invariant}: ${violation.detail}`
+      violation === undefined
+        ? answer?.sentence
+        : `${violation.invariant}: ${withoutRunIds(violation.detail)}`
     return {
       state: 'unknown',
       text: 'safety not known',

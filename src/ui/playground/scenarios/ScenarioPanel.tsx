@@ -137,7 +137,7 @@ function LessonButton({ scenario, text, name }: LessonButtonProps) {
   const { run } = useRequest('notice')
   async function addSentences(): Promise<void> {
     const { narrate } = await import('../../../playground/debug/lesson/narrate')
-    const { lines } = await narrate(scenario)
+    const lines = await narrate(scenario)
     openScenario(`${lines.join('\n')}\n`, name)
   }
   function preview(): void {
