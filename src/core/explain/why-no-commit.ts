@@ -1,5 +1,6 @@
 import { commitRules, hasQuorum, votersOf, type Configuration, type ServerId } from '../raft/index'
 import { configurationIn, leaderOf } from '../world/queries'
+import { scriptConfigurationIn } from '../world/script-configuration'
 import type { World } from '../world/world'
 import { serverObstacle, type Form } from './server-obstacle'
 
@@ -16,7 +17,7 @@ export function whyNoCommit(
 }
 
 function whyNoLeaderCommits(world: World, form: Form): string | null {
-  const configuration = configurationIn(world)
+  const configuration = form === 'script' ? scriptConfigurationIn(world) : configurationIn(world)
   const needs = form === 'script' ? undefined : commitRules(world.rules)
   if (!hasQuorum(configuration, (id) => isUp(world, id), needs))
     return `no majority: ${notRunning(world, configuration)}`

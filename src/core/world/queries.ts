@@ -36,8 +36,8 @@ export function serversOf(world: World | null): readonly ServerId[] {
 
 const noServers: readonly ServerId[] = []
 
-export function membersOf(world: World): Members {
-  const of = leaderOf(world) ?? mostUpToDate(world)
+/** Without a current leader, they are those of the most up-to-date log. `of` chooses another server's. */
+export function membersOf(world: World, of = currentLeaderOf(world) ?? holderOf(world)): Members {
   const slot = of === null ? undefined : world.servers[of]
   if (slot === undefined) {
     const configuration = firstConfiguration(world.header.servers)
@@ -46,6 +46,13 @@ export function membersOf(world: World): Members {
   const { index, configuration } = placedOf(slot)
   const isCommitted = index <= committedThrough(world, logOf(slot))
   return { of, configuration, index, isCommitted }
+}
+
+/** Running servers that have all committed entries come first: an uncommitted change on a crashed one has no effect. */
+function holderOf(world: World): ServerId | null {
+  const counts = ({ server }: ServerSlot) =>
+    server !== null && committedThrough(world, server.raft.log) >= world.committed.index
+  return mostUpToDate(world, counts) ?? mostUpToDate(world)
 }
 
 /** The current configuration alone. */
@@ -119,12 +126,23 @@ export function leaderOf(world: World): ServerId | null {
   return leader
 }
 
+/** The same, but null if a log shows that a later term had a leader. That one may have crashed since. */
+export function currentLeaderOf(world: World): ServerId | null {
+  const leader = leaderOf(world)
+  const term = (leader && world.servers[leader]?.server?.raft.currentTerm) ?? 0
+  const isLater = (slot: ServerSlot) => lastPosition(logOf(slot)).term > term
+  return Object.values(world.servers).some(isLater) ? null : leader
+}
+
 /** The server whose log is the most up-to-date; the first if there are several. */
-export function mostUpToDate(world: World): ServerId | null {
+export function mostUpToDate(
+  world: World,
+  counts: (slot: ServerSlot) => boolean = () => true,
+): ServerId | null {
   let best: ServerId | null = null
   let bestTerm = -1
   let bestIndex = -1
-  for (const slot of Object.values(world.servers)) {
+  for (const slot of Object.values(world.servers).filter(counts)) {
     const { term, index } = lastPosition(logOf(slot))
     if (term < bestTerm || (term === bestTerm && index <= bestIndex)) continue
     best = slot.id

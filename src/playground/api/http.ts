@@ -10,7 +10,8 @@ import type { ClusterStore } from '../store/cluster-store'
 import type { Healths } from '../store/health'
 import { healthOf } from '../store/health-store'
 import { readMode } from '../../core/world/option-schemas'
-import { halvesOf, leaderOf, membersOf, mostUpToDate, standingOf } from '../../core/world/queries'
+import { halvesOf, leaderOf, mostUpToDate, standingOf } from '../../core/world/queries'
+import { scriptConfigurationIn } from '../../core/world/script-configuration'
 import type { World } from '../../core/world/world'
 import { CommandError } from './commands'
 import {
@@ -299,7 +300,7 @@ function statusOf(raft: RaftApi, world: World): object {
 }
 
 function membersIn(world: World): readonly object[] {
-  const { configuration } = membersOf(world)
+  const configuration = scriptConfigurationIn(world)
   return Object.values(world.servers).flatMap(({ id, status }) => {
     const membership = standingOf(configuration, id)
     return membership === 'outside' ? [] : [{ id, membership, status }]
@@ -316,7 +317,7 @@ function whyUnhealthy(world: World): string | null {
     if (id === leader) return true
     return raft?.role.type === 'follower' && raft.currentTerm === term
   }
-  const { configuration } = membersOf(world)
+  const configuration = scriptConfigurationIn(world)
   const isFollowed = halvesOf(configuration).every(
     ({ voters, needed }) => voters.filter(follows).length >= needed,
   )

@@ -2,7 +2,13 @@ import { isVoter, type ServerId } from '../../core/raft/index'
 import { isCut } from '../../core/server/links'
 import { whyBusy } from '../../core/world/next-events'
 import { changeSide, partitionOf } from '../../core/world/partition'
-import { configurationIn, leaderOf, serversOf, standingOf } from '../../core/world/queries'
+import {
+  configurationIn,
+  leaderOf,
+  placedOf,
+  serversOf,
+  standingOf,
+} from '../../core/world/queries'
 import type { Request } from '../../core/world/request'
 import type { ServerSlot, World } from '../../core/world/world'
 import { select } from '../../playground/store/selection-store'
@@ -207,7 +213,7 @@ function whyNotMadeLeader(subject: ServerSubject): string | null {
 function successorOf({ world, slot }: ServerSubject): ServerId | null {
   const role = slot.server?.raft.role
   if (role?.type !== 'leader') return null
-  const configuration = configurationIn(world)
+  const { configuration } = placedOf(slot)
   let best: ServerId | null = null
   let bestMatch = -1
   for (const { id: other, status } of Object.values(world.servers)) {

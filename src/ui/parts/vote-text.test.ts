@@ -76,6 +76,11 @@ describe('a server’s role follows its own log', () => {
       'not a member, but does not know it',
     ],
     [withLearner, 'learner', ''],
+    [
+      `${led}; part S1|S2,S3,S4,S5; timeout S2; settle; put B x=2 @S2; settle; demote S5; settle; crash S2`,
+      'learner',
+      '',
+    ],
     [`${withLearner}; part S1,S2|S3,S4,S5; promote S5; settle`, 'learner', 'voter in S1’s log'],
     [
       `${withLearner}; part S1,S5|S2,S3,S4; promote S5; settle; timeout S2; settle`,

@@ -12,7 +12,7 @@ import {
   type Rules,
 } from '../../../core/raft/index'
 import { flag, whole } from '../../../core/world/option-schemas'
-import { configurationIn } from '../../../core/world/queries'
+import { scriptConfigurationIn } from '../../../core/world/script-configuration'
 import { checkRequest } from '../../../core/world/validate'
 import type { World } from '../../../core/world/world'
 
@@ -38,7 +38,11 @@ export function chaosSettings(world: World, given: ChaosOptions = {}): ChaosSett
   const [other] = Object.keys(others)
   if (other !== undefined) throw new RequestError(unknownName('option', other, ['seed', 'faults']))
   const { options, rules } = world
-  return { ...parseNumbers(seed, faults, votersOf(configurationIn(world)).length), options, rules }
+  return {
+    ...parseNumbers(seed, faults, votersOf(scriptConfigurationIn(world)).length),
+    options,
+    rules,
+  }
 }
 
 /** The fragment of an address that runs chaos with these settings. It names only what differs from the defaults. */

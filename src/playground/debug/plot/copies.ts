@@ -15,7 +15,7 @@ import { isQuorumWeak, votersWhere } from './reach'
 
 /** The voters whose logs hold an entry. It need not be on their disks yet. */
 export function copiesOf(world: World, raft: RaftNode, entry: Position): Reach {
-  return votersWhere(currentConfiguration(raft), (id) => isInLog(world, id, entry))
+  return votersWhere(world, currentConfiguration(raft), (id) => isInLog(world, id, entry))
 }
 
 /** The copies of a committed entry, and whether all of them are on disk. */
@@ -24,7 +24,7 @@ export function committedCopiesOf(
   raft: RaftNode,
   entry: Position,
 ): Pick<Command, 'copies' | 'isWritten'> {
-  const copies = countSince(raft, entry, (id) => isInLog(world, id, entry))
+  const copies = countSince(world, raft, entry, (id) => isInLog(world, id, entry))
   return { copies, isWritten: copies.voters.every((id) => isOnDisk(world, id, entry)) }
 }
 
@@ -37,7 +37,12 @@ export function tooFewCopiesOf(world: World, leader: RaftNode, entry: Position):
     !isWeak ||
     id === leader.id ||
     (role.type === 'leader' && (role.progress[id]?.matchIndex ?? 0) >= entry.index)
-  const copies = countSince(leader, entry, (id) => isOnDisk(world, id, entry) && isConfirmed(id))
+  const copies = countSince(
+    world,
+    leader,
+    entry,
+    (id) => isOnDisk(world, id, entry) && isConfirmed(id),
+  )
   return copies.isQuorum ? null : copies
 }
 
@@ -48,14 +53,19 @@ export function isCommitWeak({ rules }: RaftNode, configuration: Configuration):
 }
 
 /** The members may have changed since the commit, even in the same step. Then the earlier ones are counted. */
-function countSince(raft: RaftNode, entry: Position, isCounted: (id: ServerId) => boolean): Reach {
+function countSince(
+  world: World,
+  raft: RaftNode,
+  entry: Position,
+  isCounted: (id: ServerId) => boolean,
+): Reach {
   const first = raft.configurations.findLastIndex(({ index }) => index < entry.index)
   const counts = raft.configurations
     .slice(Math.max(0, first))
-    .map(({ configuration }) => votersWhere(configuration, isCounted))
+    .map(({ configuration }) => votersWhere(world, configuration, isCounted))
   return (
     counts.findLast(({ isQuorum }) => isQuorum) ??
-    votersWhere(currentConfiguration(raft), isCounted)
+    votersWhere(world, currentConfiguration(raft), isCounted)
   )
 }
 

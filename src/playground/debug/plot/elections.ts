@@ -16,7 +16,7 @@ import { leaderOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import type { Ballot, Candidacy, EpisodeOf } from './episode'
 import { advance, amend, begin, lastTold, type Plot } from './plot'
-import { reachOf } from './reach'
+import { latestLeader, reachOf } from './reach'
 
 type Election = EpisodeOf<'election'>
 type DecisionOf<Type extends Decision['type']> = Extract<Decision, { readonly type: Type }>
@@ -81,11 +81,12 @@ export function afterLoss(plot: Plot, event: number, message: Message): Plot {
   return withBallot(plot, event, { server, term, isPreVote }, from, { type: 'voteLost' })
 }
 
-/** Ends the open election if its candidates have given up and the cluster has a leader. */
+/** Ends the open election if its candidates have given up and the cluster has a leader that reaches a majority. */
 export function closeNeedlessElection(plot: Plot, world: World): Plot {
   const election = openElection(plot)
-  const leader = election === undefined ? null : leaderOf(world)
+  const leader = election === undefined ? null : latestLeader(plot, world)
   if (election === undefined || leader === null) return plot
+  if (!reachOf(world, leader).isQuorum) return plot
   const leadersTerm = world.servers[leader]?.server?.raft.currentTerm ?? 0
   const goesOn = Object.values(world.servers).some(({ id, server }) => {
     if (server === null || plot.stuck.includes(id)) return false
@@ -117,6 +118,7 @@ function afterCandidacy(
 ): Plot {
   const { id: server } = raft
   const { count: event, servers } = world
+  const isPreVote = type === 'becamePreCandidate'
   const reach = reachOf(world, server, electionRules(raft.rules))
   if (!reach.isQuorum && raft.role.type !== 'leader') {
     if (plot.stuck.includes(server)) return plot
@@ -124,13 +126,14 @@ function afterCandidacy(
     const last = lastTold(plot)
     const isAlike =
       last?.type === 'stuck' &&
+      last.isPreVote === isPreVote &&
       !isJoint(reach.configuration) &&
       digest(last.reach.configuration) === digest(reach.configuration) &&
       last.reach.contact === reach.contact &&
       last.reach.voters.length === reach.voters.length
     return isAlike
       ? advance(stuck, { ...last, servers: [...new Set([...last.servers, server])] }, event)
-      : begin(stuck, event, { type: 'stuck', servers: [server], reach })
+      : begin(stuck, event, { type: 'stuck', servers: [server], isPreVote, reach })
   }
   const firstBallot = (id: ServerId): Ballot =>
     id === server ? counted : { type: servers[id]?.server == null ? 'down' : 'unanswered' }
@@ -141,7 +144,7 @@ function afterCandidacy(
   const election = openElection(next) ?? reopened(next) ?? newElection(next, event, term)
   const candidacies = [
     ...election.candidacies.filter((each) => each.server !== server || each.term !== term),
-    { server, term, isPreVote: type === 'becamePreCandidate', ballots },
+    { server, term, isPreVote, ballots },
   ].slice(-maxCandidacies)
   return advance(next, { ...election, candidacies }, event)
 }

@@ -32,7 +32,14 @@ export type Facts =
   | SumFacts
   | LinksFacts
   /** Servers ask for votes, but reach too few voters to win. */
-  | { readonly type: 'stuck'; readonly servers: readonly ServerId[]; readonly reach: ServerReach }
+  | {
+      readonly type: 'stuck'
+      readonly servers: readonly ServerId[]
+      readonly isPreVote: boolean
+      readonly reach: ServerReach
+    }
+  /** A new server starts during a partition, with links to all of its sides. */
+  | { readonly type: 'bridge'; readonly server: ServerId; readonly sides: number }
   | ({ readonly type: 'stepDown' } & Resignation)
   | {
       readonly type: 'crash'
@@ -132,6 +139,8 @@ export type Settings = Pick<World, 'options' | 'rules'>
 export interface Reach {
   readonly voters: readonly ServerId[]
   readonly configuration: Configuration
+  /** Whether there are other servers too: learners, and those that are removed or not yet added. */
+  readonly hasNonVoters: boolean
   readonly isQuorum: boolean
 }
 
@@ -144,6 +153,8 @@ export interface ServerReach extends Reach {
 export interface Connected {
   readonly server: ServerId
   readonly others: readonly ServerId[]
+  /** Whether no link among those is cut either. */
+  readonly isWhole: boolean
 }
 
 export interface MembersChange {

@@ -3,7 +3,7 @@ import { obeysAll } from '../../../core/raft/index'
 import type { StepReport } from '../../../core/server/report'
 import type { Applied } from '../../../core/world/applied'
 import { committedLog } from '../../../core/world/committed'
-import { leaderOf } from '../../../core/world/queries'
+import { currentLeaderOf } from '../../../core/world/queries'
 import type { AppliedRecord } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
 import { afterClientStep, afterReplies, afterRequest, countWrite, followCommands } from './commands'
@@ -18,11 +18,12 @@ import {
   afterReturn,
 } from './faults'
 import { begin, emptyPlot, tally, type Plot } from './plot'
+import { latestLeader } from './reach'
 
 /** The plot of a run that begins with this world. */
 export function newPlot(world: World): Plot {
   const { links, options, rules, committed } = world
-  const leader = leaderOf(world)
+  const leader = currentLeaderOf(world)
   const first: Plot = {
     ...emptyPlot,
     ledTerm: leader === null ? 0 : (world.servers[leader]?.server?.raft.currentTerm ?? 0),
@@ -93,7 +94,8 @@ export function plotAfterJump(before: Plot, world: World, skipped: number): Plot
     lastExecuted: index,
   }
   const changed = afterOptions(afterLinks(counting, world), world)
-  const plot = { ...afterUnseenElection(changed, world), leader: leaderOf(world) }
+  const elected = afterUnseenElection(changed, world)
+  const plot = { ...elected, leader: latestLeader(elected, world) }
   const hasMissed = index > known && before.episodes.length > 0
   return hasMissed ? tally(plot, world.count, { skipped }) : plot
 }

@@ -9,8 +9,8 @@ import {
 import type { LinkRules } from '../../../core/server/links'
 import type { Message } from '../../../core/server/messages'
 import type { BootReport } from '../../../core/server/report'
-import { partitionOf } from '../../../core/world/partition'
-import { configurationIn, leaderOf, serversOf } from '../../../core/world/queries'
+import { isLinked, partitionOf } from '../../../core/world/partition'
+import { configurationIn, serversOf } from '../../../core/world/queries'
 import type { CrashRecord } from '../../../core/world/record'
 import type { World } from '../../../core/world/world'
 import { commandAt } from './commands'
@@ -18,7 +18,7 @@ import { closeNeedlessElection } from './elections'
 import { noteBehind, noteOldTerm } from './entries'
 import type { EpisodeOf } from './episode'
 import { advance, begin, sameAct, type Plot } from './plot'
-import { bestConnected, reachOf, votersWhere } from './reach'
+import { bestConnected, latestLeader, reachOf, votersWhere } from './reach'
 
 export function afterCrash(before: Plot, world: World, record: CrashRecord): Plot {
   const { server, failure, fault } = record
@@ -29,7 +29,7 @@ export function afterCrash(before: Plot, world: World, record: CrashRecord): Plo
   const hasLed = before.leader === server
   const leader = hasLed ? server : null
   const plot = closeNeedlessElection(hasLed ? { ...before, leader: null } : before, world)
-  const running = votersWhere(configurationIn(world), (id) => servers[id]?.server != null)
+  const running = votersWhere(world, configurationIn(world), (id) => servers[id]?.server != null)
   const connected = bestConnected(world)
   const last = sameAct(plot, event)
   const isPlain = (crash: Pick<CrashRecord, 'fault' | 'failure'>) =>
@@ -53,7 +53,8 @@ export function afterBoot(before: Plot, world: World, record: BootReport): Plot 
     (each): each is EpisodeOf<'crash'> => each.type === 'crash' && each.servers.includes(server),
   )
   const isFirstStart = incarnation === 1 && crash === undefined && dropped === undefined
-  if (log === undefined || isFirstStart) return before
+  if (log === undefined) return before
+  if (isFirstStart) return afterFirstStart(before, world, server)
   const plot = afterReturn(noteOldTerm(before, world, server), world, [server])
   const { rememberTerm, rememberVote } = record.rules
   const forgets = !rememberTerm ? 'term' : rememberVote ? null : 'vote'
@@ -68,6 +69,14 @@ export function afterBoot(before: Plot, world: World, record: BootReport): Plot 
   const lostWrite = lostEntries === 1 ? (crash?.lastWrite ?? null) : null
   const facts = { servers: [server], fault, isDropped, lostEntries, lostWrite, forgets } as const
   return begin(plot, event, { type: 'restart', ...facts })
+}
+
+/** A partition does not cut the links of a server that is added later. */
+function afterFirstStart(plot: Plot, world: World, server: ServerId): Plot {
+  const { [server]: _, ...others } = world.servers
+  const { length: sides } = partitionOf({ ...world, servers: others })
+  const isBridge = sides > 0 && serversOf(world).every((id) => isLinked(world, server, id))
+  return isBridge ? begin(plot, world.count, { type: 'bridge', server, sides }) : plot
 }
 
 /** These servers can take part again, after a restart, a thaw or a repair of their links. */
@@ -86,7 +95,7 @@ export function afterLinks(told: Plot, world: World): Plot {
     before.cuts.some((key) => key.endsWith(`>${id}`) && !after.cuts.includes(key)),
   )
   const plot = afterReturn({ ...told, links: after }, world, freed)
-  const server = leaderOf(world)
+  const server = latestLeader(plot, world)
   const isAwake = server !== null && world.servers[server]?.status === 'up'
   const leader = isAwake ? { server, reach: reachOf(world, server) } : null
   const facts = { after, sides: partitionOf(world), leader, resignation: null }

@@ -47,10 +47,10 @@ export function electionWords(election: Election): StepWords {
   return { kind, title, sentence: `${asking}${effect}`, ...votes }
 }
 
-/** A sole candidate that has every answer, with the two commonest reasons. */
+/** A sole candidate that has every answer, with two reasons. */
 function lossWords({ server, term, ballots }: Candidacy): Words {
   const score = `${tallyOf({ ballots })} of ${Object.keys(ballots).length}`
-  const reasons = reasonsOf(Object.entries(ballots), true).slice(0, 2).join('; ')
+  const reasons = mainReasons(Object.entries(ballots), 2).join('; ')
   return {
     title: `${server} gets too few votes in term ${term}`,
     sentence: `${server} gets only ${score} votes in term ${term}: ${reasons}.`,
@@ -73,7 +73,19 @@ function refusalOf([candidacy, ...rivals]: readonly Candidacy[]): string | null 
     ([voter, ballot]) =>
       ballot.type === 'logBehind' || (ballot.type === 'leaderHeard' && ballot.leaderId !== voter),
   )
-  return reasonsOf(refusals, true)[0] ?? null
+  return mainReasons(refusals, 1)[0] ?? null
+}
+
+/** The commonest reasons. A refusal for the log is always among them, because waiting does not end it. */
+function mainReasons(ballots: readonly [string, Ballot][], most: number): readonly string[] {
+  const all = reasonsOf(ballots, true)
+  const chosen = [...new Set([...logReasons(ballots), ...all])].slice(0, most)
+  return all.filter((reason) => chosen.includes(reason))
+}
+
+function logReasons(ballots: readonly [string, Ballot][]): readonly string[] {
+  const refusals = ballots.filter(([, { type }]) => type === 'logBehind')
+  return reasonsOf(refusals, true)
 }
 
 function splitWords(rivals: readonly Candidacy[], term: number): Words {
@@ -134,9 +146,7 @@ function winSentence(election: Election, won: Won): string {
       ? ` ${oldLeader.server} ${oldLeader.isFrozen ? 'is frozen, and does not know' : 'does not know, and still acts as leader'}.`
       : deposed !== null && deposed !== handedOverBy && deposed !== server
         ? ` ${deposed} has stepped down.`
-        : rivals.length > 0
-          ? ` ${listed(rivals.map((each) => each.server).toSorted(), 4)} also tried.`
-          : ''
+        : rivalsText(rivals)
   if (handedOverBy !== null)
     return `${handedOverBy} hands over its leadership, and ${server} ${wins}.`
   const failed = failedTermsText(election, term)
@@ -144,6 +154,18 @@ function winSentence(election: Election, won: Won): string {
   return !candidacies.some((each) => each.server === server && each.term === term)
     ? `${server} ${wins}.${effect}`
     : `${server} times out, asks for votes and ${wins}.${effect}`
+}
+
+/** The winner's rivals, as a sentence after a space. It says if one was refused for its log. */
+function rivalsText(rivals: readonly Candidacy[]): string {
+  if (rivals.length === 0) return ''
+  const tried = ` ${listed(rivals.map((each) => each.server).toSorted(), 4)} also tried`
+  for (const { server, ballots } of rivals) {
+    const [reason] = logReasons(Object.entries(ballots))
+    if (reason === undefined) continue
+    return `${tried}${rivals.length === 1 ? ', but' : `. ${server} was refused:`} ${reason}.`
+  }
+  return `${tried}.`
 }
 
 /** What became of the election's terms before this one; null if there were none. */
@@ -165,13 +187,15 @@ function failedTermsText(election: Election, term: number): string | null {
     : `${earlier[0]?.server} does not win term ${firstTerm}: ${refusal}.`
 }
 
-export function stuckWords({ servers, reach }: EpisodeOf<'stuck'>): StepWords {
-  const ask = `${doing(servers, 'asks', 'ask')} for votes`
+export function stuckWords({ servers, isPreVote, reach }: EpisodeOf<'stuck'>): StepWords {
+  const ask = `${doing(servers, 'asks', 'ask')} for ${isPreVote ? 'pre-votes' : 'votes'}`
+  const keepsTerm =
+    servers.length === 1 ? 'it does not raise its term' : 'they do not raise their terms'
   const reaches = servers.length === 1 ? reach.contact : `each ${reach.contact}`
   return {
     kind: 'election',
     title: `${ask}, but cannot win`,
-    sentence: `${ask}, but ${reaches} only ${reachText(reach)}. That is no majority, so every try fails.`,
+    sentence: `${ask}, but ${reaches} only ${reachText(reach)}. That is no majority, so ${isPreVote ? keepsTerm : 'every try fails'}.`,
   }
 }
 
@@ -232,7 +256,7 @@ function answerOf(ballot: Ballot | undefined, voter: string, isOver: boolean): V
     case 'leaderHeard':
       return no(
         ballot.leaderId === null
-          ? 'waits for a lease to end'
+          ? 'had just restarted or heard a leader'
           : ballot.leaderId === voter
             ? 'leads'
             : `had heard from ${ballot.leaderId}`,
@@ -306,7 +330,8 @@ function reasonOf(ballot: Ballot, voter: string, isOver: boolean): Reason | null
     case 'olderTerm':
       return ['was in a later term', 'were in a later term']
     case 'leaderHeard':
-      if (ballot.leaderId === null) return ['waited for a lease to end']
+      if (ballot.leaderId === null)
+        return ['had restarted or heard from a leader too recently to vote']
       return [
         ballot.leaderId === voter
           ? 'still led'

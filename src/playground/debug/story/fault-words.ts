@@ -30,9 +30,9 @@ function runningText({ running, connected }: EpisodeOf<'crash'>): string {
   if (length === votersOf(running.configuration).length) return 'Every voter still runs.'
   if (!running.isQuorum) return `Only ${run}. That is no majority.`
   if (connected === null) return `${run}, but no majority can exchange messages.`
-  const { server, others } = connected
-  if (others.length === length - 1) return `${run}, which is a majority.`
-  return `${run}. Of these, ${server} is connected to ${listed(others)}, which makes a majority.`
+  const { server, others, isWhole } = connected
+  if (isWhole && others.length === length - 1) return `${run}, which is a majority.`
+  return `${run}. Of these, ${server} is connected to ${listed(others, 8)}, which makes a majority.`
 }
 
 function damageText(fault: DiskFault): string {

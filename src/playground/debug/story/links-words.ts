@@ -33,6 +33,15 @@ export function linksWords(episode: Links): StepWords {
   return { kind, title, sentence: `${title}.${leaderText(episode)}` }
 }
 
+export function bridgeWords({ server, sides }: EpisodeOf<'bridge'>): StepWords {
+  const reaches = `reaches ${sides === 2 ? 'both' : 'all'} sides of the partition`
+  return {
+    kind: 'members',
+    title: `${server} starts, and ${reaches}`,
+    sentence: `${server} starts. None of its links is cut, so it ${reaches}.`,
+  }
+}
+
 function healWords({ resignation }: Links): StepWords {
   const [kind, heals] = ['repair', 'The network heals'] as const
   if (resignation === null)

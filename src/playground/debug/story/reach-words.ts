@@ -4,10 +4,9 @@ import { countText } from '../../../core/world/queries'
 import type { Reach } from '../plot/episode'
 
 /** `2 of 5 servers`, `all 5 servers`; during joint consensus `2 of the old 3 and 3 of the new 5 servers`. */
-export function reachText({ voters, configuration }: Reach): string {
+export function reachText({ voters, configuration, hasNonVoters }: Reach): string {
   const { length } = configuration.voters
-  // Learners are servers too, but are not counted.
-  const noun = configuration.learners.length > 0 ? 'voter' : 'server'
+  const noun = hasNonVoters ? 'voter' : 'server'
   if (!isJoint(configuration) && voters.length === length)
     return [`no ${noun}`, `the only ${noun}`, `both ${noun}s`][length] ?? `all ${length} ${noun}s`
   const counted = countText(

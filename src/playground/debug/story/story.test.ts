@@ -253,7 +253,7 @@ describe('the story of', () => {
         'part S1|S2,S3; remove S3; timeout S2; settle; put A x=2 @S2; settle; heal; hb S2; settle',
       told: [
         'A partition splits the network. S1 still leads, but reaches no other voter.',
-        'S1 has the removal of S3 in its log. It reaches only 1 of 2 servers, so it cannot commit that.',
+        'S1 has the removal of S3 in its log. It reaches only 1 of 2 voters, so it cannot commit that.',
         'S2 times out, asks for votes and wins term 2 with 2 of 3 votes. S1 does not know, and still acts as leader.',
         'S2 stores x=2 on 2 of 3 servers, so it is committed.',
         'S1 replaces index 2 with the leader’s entries. It was never committed, so no promise is broken. The removal of S3 is undone.',
@@ -495,6 +495,85 @@ settle`)
     expect(sentences(story).at(-1)).toBe(
       'S1 crashes. 4 of 5 servers still run. Of these, S3 is connected to S4 and S5, which makes a majority.',
     )
+  })
+
+  describe('a cluster whose latest leader crashes while an older one is cut off', () => {
+    const five = 'cluster S1 S2 S3 S4 S5; opt noop=true; timeout S3; settle'
+    const replaced = `${five}; part S3|S1,S2,S4,S5; timeout S1; settle`
+    const toldAfter = async (lines: string) =>
+      sentences(await storyOfScenario(`${replaced}; ${lines}`.replaceAll('; ', '\n')))
+
+    it('does not count a removed server', async () => {
+      expect((await toldAfter('remove S2; settle; crash S1')).at(-1)).toBe(
+        'The leader S1 crashes. 3 of 4 voters still run, but no majority can exchange messages.',
+      )
+    })
+
+    it('counts an added server, which reaches both sides', async () => {
+      const told = await toldAfter('add S6; settle; crash S1')
+      expect(told).toContain(
+        'S6 starts. None of its links is cut, so it reaches both sides of the partition.',
+      )
+      expect(told.at(-1)).toBe(
+        'The leader S1 crashes. 5 of 6 servers still run. Of these, S6 is connected to S2, S3, S4 and S5, which makes a majority.',
+      )
+    })
+
+    it('does not say that the older one stays the leader', async () => {
+      const stuck = 'add S6; settle; crash S1; crash S2; timeout S4; settle'
+      const told = await toldAfter(`${stuck}; cut S6>S3; timeout S6; settle; timeout S4; settle`)
+      const healed = await toldAfter(
+        `${stuck}; timeout S6; timeout S4; timeout S4; deliver RV S4>S6`,
+      )
+      expect([...told, ...healed].join('\n')).not.toContain('stays the leader')
+    })
+
+    it('does not call the older one the leader when links change', async () => {
+      expect((await toldAfter('crash S1; cut S4>S5')).at(-1)).toBe('The link S4 → S5 is cut.')
+    })
+  })
+
+  it('a crash does not count by a change of members that only the crashed server has', async () => {
+    expect(sentences(await storyAfter('part S1|S2,S3; remove S3; crash S1')).at(-1)).toBe(
+      'The leader S1 crashes. 2 of 3 servers still run, which is a majority.',
+    )
+  })
+
+  it('a write counts voters once a server is removed', async () => {
+    const story = await storyAfter('remove S3; settle; remove S2; settle; put A x=2 @S1; settle')
+    expect(sentences(story).at(-1)).toBe('S1 stores x=2 on the only voter, so it is committed.')
+  })
+
+  it('a pre-candidate that is cut off keeps its term', async () => {
+    const story = await storyAfter('opt prevote=true; part S3|S1,S2; timeout S3; settle')
+    expect(sentences(story).at(-1)).toBe(
+      'S3 asks for pre-votes, but reaches only 1 of 3 servers. That is no majority, so it does not raise its term.',
+    )
+  })
+
+  it('voters that have just restarted are not said to wait for a lease', async () => {
+    const restarted = 'crash S1; crash S2; crash S3; restart S1; restart S2; restart S3'
+    const story = await storyAfter(
+      `opt sticky=true; opt safeLeases=true; ${restarted}; timeout S2; settle`,
+    )
+    expect(sentences(story).at(-1)).toBe(
+      'S2 gets only 1 of 3 votes in term 2: S1 and S3 had restarted or heard from a leader too recently to vote.',
+    )
+  })
+
+  it('a rival with an old log has its reason in the winner’s sentence', async () => {
+    const behind = 'crash S3; put A x=2 @S1; settle; crash S1; restart S1; restart S3'
+    const tries = 'timeout S3; settle; timeout S2; settle'
+    expect(sentences(await storyAfter(`opt prevote=true; ${behind}; ${tries}`))).toContain(
+      'S2 times out, asks for votes and wins term 2 with 2 of 3 votes. S3 also tried, but S1 had a newer log.',
+    )
+  })
+
+  it('a refusal for an old log is told, although other reasons are commoner', async () => {
+    const behind = 'opt sticky=true; timeout S4; settle; crash S1; put A x=1 @S4; settle'
+    const lines = `${behind}; crash S2; crash S5; restart S5; restart S1; timeout S1; settle`
+    const story = await storyOfScenario(`cluster S1 S2 S3 S4 S5; ${lines}`.replaceAll('; ', '\n'))
+    expect(sentences(story).at(-1)).toContain('S5 had a newer log')
   })
 
   it('a sole voter has no plural', async () => {

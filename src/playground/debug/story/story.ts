@@ -8,7 +8,7 @@ import { commandWords, sumWords } from './command-words'
 import { electionWords, stepDownWords, stuckWords } from './election-words'
 import { catchUpWords, membersWords, replacementWords, snapshotWords } from './entry-words'
 import { byHandWords, crashWords, optionsWords, recordWords, restartWords } from './fault-words'
-import { linksWords } from './links-words'
+import { bridgeWords, linksWords } from './links-words'
 import type { StepWords, StoryStep } from './story-step'
 
 /** Only long keys, values and error texts make a sentence this long. It is cut there. */
@@ -73,6 +73,8 @@ function wordsOf(episode: Episode): StepWords {
       return stepDownWords(episode)
     case 'links':
       return linksWords(episode)
+    case 'bridge':
+      return bridgeWords(episode)
     case 'crash':
       return crashWords(episode)
     case 'restart':

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 
+import { defaultRaftOptions, paperOptions } from '../../../core/raft/index'
 import { ruleNames, type RuleName } from '../../../core/raft/rule-table'
 import { newWorld } from '../../../core/world/new-world'
 import { recordedStep } from '../../../core/world/recorded-step'
@@ -14,6 +15,7 @@ import { drawPlan } from '../../../runtime/sim/draw-plan'
 import { runPlan } from '../../../runtime/sim/run-plan'
 import { headerOf } from '../../../runtime/sim/simulation'
 import { openDebugger } from '../open-debugger'
+import { memberActs, playActs } from '../testing/acted-run'
 import { checkStory } from '../testing/false-claims'
 
 /** `STORY_SEEDS=10` runs ten times as many. */
@@ -90,6 +92,17 @@ it.each(drawnCuts.map((cuts) => [cuts.join(' '), cuts] as const))(
       ].join('\n'),
     )
     expect(sentences).toContainEqual(expect.stringMatching(/^S4 crashes/u))
+    expect(falseOnes).toEqual([])
+  },
+)
+
+it.each(Array.from({ length: 12 * rounds }, (_, i) => i + 1))(
+  'the story of run %i with a replaced leader, new members and crashes says nothing false',
+  async (seed) => {
+    const options = seed % 2 === 0 ? defaultRaftOptions : paperOptions
+    const { first, steps } = await playActs(memberActs(seed), seed, options)
+    const { sentences, falseOnes } = checkStory(first, steps)
+    expect(sentences).toContainEqual(expect.stringMatching(/^A partition splits/u))
     expect(falseOnes).toEqual([])
   },
 )

@@ -1,7 +1,8 @@
 import type { Operation } from '../../../core/kv/operation'
 import { drawInteger, randomFrom } from '../../../core/lib/random'
-import { paperOptions, serverId, type ServerId } from '../../../core/raft/index'
+import { paperOptions, serverId, type RaftOptions, type ServerId } from '../../../core/raft/index'
 import { leaderOf } from '../../../core/world/queries'
+import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { Request } from '../../../core/world/request'
 import { plainHeader } from '../../../core/world/testing/header'
 import type { World } from '../../../core/world/world'
@@ -11,12 +12,22 @@ import { tellRun, type ToldRun } from '../lesson/told-run'
 const servers = ['S1', 'S2', 'S3', 'S4', 'S5'].map(serverId)
 type Act = (world: World) => Request
 
-/** A cluster of five whose time runs for 0.8 s after each act. */
+/** The run of `playActs`, with its story. */
 export async function runOf(
   acts: readonly Act[],
   seed = 1,
   options = paperOptions,
 ): Promise<ToldRun> {
+  const { first, steps } = await playActs(acts, seed, options)
+  return tellRun(first, steps, [])
+}
+
+/** A cluster of five whose time runs for 0.8 s after each act. */
+export async function playActs(
+  acts: readonly Act[],
+  seed: number,
+  options: RaftOptions,
+): Promise<{ readonly first: World; readonly steps: readonly RecordedStep[] }> {
   const told = toldCluster({ ...plainHeader, servers, seed, options })
   async function run(): Promise<void> {
     const end = told.world().at + 800_000
@@ -28,11 +39,7 @@ export async function runOf(
     told.ask(act(told.world())).catch(() => {})
     await run()
   }
-  return tellRun(
-    told.first,
-    told.steps.map(({ step }) => step),
-    [],
-  )
+  return { first: told.first, steps: told.steps.map(({ step }) => step) }
 }
 
 export const leader = (world: World) => leaderOf(world) ?? serverId('S1')
@@ -118,6 +125,14 @@ export function randomActs(seed: number): readonly Act[] {
 export function mixedActs(seed: number): readonly Act[] {
   const start = [[keepNoEntries], commands, mixedFaults, commands, [snapshot], mixedRepairs]
   return drawActs(seed, [...start, mixedFaults, commands, mixedRepairs])
+}
+
+/** A leader is cut off and replaced, the members change, and leaders crash. */
+export function memberActs(seed: number): readonly Act[] {
+  const changes = [add, remove]
+  const more = [...crashes, ...changes, ...commands.slice(0, 2), cutOneWay, restart]
+  const start = [[isolateLeader, cutOffTwo], changes, more, [crashLeader]]
+  return drawActs(seed, [...start, more, [heal, restart], more])
 }
 
 function drawActs(seed: number, choices: readonly (readonly Act[])[]): readonly Act[] {

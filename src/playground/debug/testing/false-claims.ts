@@ -3,6 +3,7 @@ import {
   isJoint,
   lastIndex,
   logIndex,
+  obeysAll,
   serverId,
   termAt,
   votersOf,
@@ -10,7 +11,8 @@ import {
   type RaftNode,
 } from '../../../core/raft/index'
 import { isCut, ruleOf } from '../../../core/server/links'
-import { configurationIn, logOf, placedOf } from '../../../core/world/queries'
+import { isLinked } from '../../../core/world/partition'
+import { configurationIn, logOf, placedOf, serversOf } from '../../../core/world/queries'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
 import { commandAt } from '../plot/commands'
@@ -89,6 +91,44 @@ const claims: readonly Claim[] = [
         (each) => each.wasRole === 'leader' && each.term === Number(term),
       ),
   ],
+  [
+    /(S\d) (?:stays the leader|still leads(?:,| and)|still reaches every)/u,
+    (facts, id) =>
+      decisionsOf(facts, 'becameLeader').every(
+        ({ term }) => term <= (raftOf(facts.world, id)?.currentTerm ?? term),
+      ),
+  ],
+  [
+    /(\d+) of (\d+) (?:servers|voters) still run/u,
+    ({ world }, running, all) =>
+      !obeysAll(world.rules) ||
+      latestVoters(world).some(
+        (voters) =>
+          `${voters.filter((id) => raftOf(world, id)).length} ${voters.length}` ===
+          `${running} ${all}`,
+      ),
+  ],
+  [
+    /(\d+) of (\d+) servers still run/u,
+    ({ world }, running, all) =>
+      serversOf(world).length === Number(all) &&
+      serversOf(world).filter((id) => raftOf(world, id)).length === Number(running),
+  ],
+  [/the only server/u, ({ world }) => serversOf(world).length === 1],
+  [
+    about('asks? for (pre-)?votes, but'),
+    (facts, ids, pre) =>
+      listOf(ids).every(
+        (id) =>
+          decisionsOf(facts, pre === '' ? 'becameCandidate' : 'becamePreCandidate', id).length > 0,
+      ),
+  ],
+  [
+    /(S\d) starts\. None of its links is cut/u,
+    ({ world }, id) =>
+      world.links.cuts.length > 0 &&
+      serversOf(world).every((other) => isLinked(world, serverId(id), other)),
+  ],
   [/\(local\).*(?:majority|No server leads)/u, () => false],
   [
     /stores (\S+=\S+) on (?:all )?(\d+)/u,
@@ -133,7 +173,7 @@ const claims: readonly Claim[] = [
   ],
   [
     about(
-      String.raw`(?:asks? for votes, but (?:each )?|has .* in its log\. It )${contact} only (\d+) of \d+ `,
+      String.raw`(?:asks? for (?:pre-)?votes, but (?:each )?|has .* in its log\. It )${contact} only (\d+) of \d+ `,
     ),
     ({ world }, ids, verb, n) =>
       listOf(ids).every((id) => contactsOf(world, id, verb).length === Number(n)),
@@ -146,7 +186,7 @@ const claims: readonly Claim[] = [
     /still run, which is a majority/u,
     ({ world }) => {
       const running = votersOf(configurationIn(world)).filter((id) => raftOf(world, id))
-      return running.some((id) => running.every((other) => areConnected(world, id, other)))
+      return running.every((id) => running.every((other) => areConnected(world, id, other)))
     },
   ],
   [
@@ -351,6 +391,15 @@ export function checkStory(
     })
   })
   return { sentences: [...seen.values()].map(({ sentence }) => sentence), falseOnes }
+}
+
+/** The voters in each log that has all committed entries. Other logs may have members that are out of date. */
+function latestVoters({ servers, committed }: World): readonly (readonly string[])[] {
+  const isComplete = (log: Log) =>
+    committed.index <= log.baseIndex || termAt(log, committed.index) === committed.term
+  return Object.values(servers)
+    .filter((slot) => isComplete(logOf(slot)))
+    .map((slot) => votersOf(placedOf(slot).configuration))
 }
 
 function listOf(ids: string): readonly string[] {

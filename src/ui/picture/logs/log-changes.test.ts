@@ -50,6 +50,14 @@ describe('what has changed', () => {
     })
   })
 
+  it('has every try of a command that a snapshot replaces, also those before its index', async () => {
+    const tries = ['a', 'b', 'c', 'd'].map((name) => `put c1.${name} y=1 @S1 seq=1`).join('; ')
+    const cut = `${repaired}; part S1|S2,S3; ${tries}; settle; timeout S2; settle`
+    const compacted = `${cut}; put B z=1 @S2; settle; put C z=2 @S2; settle; snapshot S2`
+    const [was, is] = [await after(compacted), await after(`${compacted}; heal; hb S2; settle`)]
+    expect(logChange(was, is, serverId('S1')).gone?.first).toBe(3)
+  })
+
   it('has no ghost of entries that went into a snapshot', async () => {
     const [was, is] = [await after(repaired), await after(`${repaired}; snapshot S3`)]
     expect(logChange(was, is, s3)).toMatchObject({ isSnapshotNew: true, gone: null })

@@ -10,6 +10,7 @@ import {
 import type { DiskFault } from '../../../core/server/disk-fault'
 import { lastWriteOf } from '../../../core/world/last-write'
 import type { ServerSlot, World } from '../../../core/world/world'
+import { runsOf } from './log-folds'
 import { rowView } from './log-view'
 
 /** What has happened to one server's log between two worlds of one branch. */
@@ -44,13 +45,16 @@ export function logChange(before: World | null, after: World | null, id: ServerI
   // The entries of an unfinished write are still drawn, with a torn edge, so they get no ghosts.
   const slot = after.servers[id]
   const firstGone = firstDifference(was.log, (slot && tearOf(slot))?.log ?? is.log)
+  // The entries before a snapshot's index can't be compared. Earlier tries of a lost command are lost with it.
+  const tries = firstGone === is.log.baseIndex ? runsOf(was.log, [], was.commitIndex + 1) : []
+  const firstTry = tries.find(({ last }) => last >= firstGone)?.first ?? firstGone
   const isBusy = after.committed.index - before.committed.index > maxOutlined
   return {
     firstNew: isBusy ? Infinity : first,
     committed: isBusy ? unchanged.committed : [was.commitIndex, is.commitIndex],
     settled: before.committed.index,
     isSnapshotNew: is.snapshotIndex > was.snapshotIndex,
-    gone: firstGone <= lastIndex(was.log) ? { log: was.log, first: firstGone } : null,
+    gone: firstGone <= lastIndex(was.log) ? { log: was.log, first: firstTry } : null,
   }
 }
 

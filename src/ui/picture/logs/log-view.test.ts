@@ -20,7 +20,8 @@ function cell(server: string, index: number) {
 
 describe('the logs of the sample world', () => {
   it('has the leader’s log as reference and room for every nextIndex', () => {
-    expect([view.leader, view.referenceOf, view.start, view.end]).toEqual(['S1', 'S1', 1, 12])
+    expect([view.leader, view.start, view.end]).toEqual(['S1', 1, 12])
+    expect(view.reference).toBe(rowView(world, serverId('S1')).log)
     expect(view.commitIndex).toBe(10)
   })
 

@@ -16,6 +16,7 @@ import { committedLog } from '../../../core/world/committed'
 import { diskOf } from '../../../core/world/disk-of'
 import {
   halvesOf,
+  currentLeaderOf,
   leaderOf,
   logOf,
   membersOf,
@@ -30,18 +31,13 @@ export interface LogsView {
   readonly servers: readonly ServerId[]
   /** The configuration whose majority commits entries. */
   readonly configuration: Configuration
-  /** The leader of the highest term, or null. */
+  /** The leader of the highest term. Null if there is none, or if it was replaced. */
   readonly leader: ServerId | null
-  /**
-   * The server whose log the other logs are compared with: the leader, else the one with the most up-to-date
-   * log.
-   */
-  readonly referenceOf: ServerId | null
+  /** The log that the others are compared with: the leader's, else the most up-to-date one. */
   readonly reference: Log
   /** The log of a server that has every committed entry. */
   readonly committed: Log
   readonly commitIndex: number
-  readonly isEmpty: boolean
   /** The leader whose matchIndex and nextIndex are marked, or null. */
   readonly marked: ServerId | null
   /** Whether a row shows only what its own server knows, and nothing that takes a look at all servers. */
@@ -96,11 +92,9 @@ const noLogs: LogsView = {
   servers: [],
   configuration: configurationOf([]),
   leader: null,
-  referenceOf: null,
   reference: emptyLog,
   committed: emptyLog,
   commitIndex: 0,
-  isEmpty: true,
   marked: null,
   isLocal: false,
   start: 1,
@@ -121,7 +115,7 @@ export function logsView(
   { only, showsProgress = true, isLocal = false, keepsCompacted = false }: LogsOptions = {},
 ): LogsView {
   if (world === null) return noLogs
-  const leader = leaderOf(world)
+  const leader = currentLeaderOf(world)
   const referenceOf = leader ?? mostUpToDate(world)
   let base = Infinity
   let end = 0
@@ -131,7 +125,7 @@ export function logsView(
     const snapshot = slot.server?.raft.snapshot ?? diskOf(slot).snapshot
     if (lastIndex(log) > 0) base = Math.min(base, snapshot?.lastIncludedIndex ?? log.baseIndex)
   }
-  const marked = showsProgress === true ? leader : showsProgress || null
+  const marked = showsProgress === true ? leaderOf(world) : showsProgress || null
   for (const { nextIndex } of Object.values(progressOf(world, marked)))
     end = Math.max(end, nextIndex)
   const reference = referenceOf === null ? undefined : world.servers[referenceOf]
@@ -139,11 +133,9 @@ export function logsView(
     servers: steadily(only === undefined ? serversOf(world) : [only]),
     configuration: membersOf(world).configuration,
     leader,
-    referenceOf,
     reference: reference === undefined ? emptyLog : logOf(reference),
     committed: committedLog(world),
     commitIndex: world.committed.index,
-    isEmpty: base === Infinity,
     marked,
     isLocal,
     start: base === Infinity ? 1 : Math.max(1, keepsCompacted ? base - snapshotColumns + 1 : base),

@@ -15,6 +15,7 @@ import {
   countText,
   halvesOf,
   leaderOf,
+  membersOf,
   placedOf,
   quorumText,
   serversOf,
@@ -40,7 +41,8 @@ function leadership(world: World): string {
   const leaders = leadersOf(world)
   if (leaders.length > 1) return severalLeaders(world, leaders)
   const leader = leaderOf(world)
-  const configuration = configurationIn(world)
+  // A leader counts by its own log, even if it was replaced.
+  const { configuration } = membersOf(world, leader ?? undefined)
   const voters = votersOf(configuration)
   const up = voters.filter((id) => world.servers[id]?.server != null)
   const isUp = (id: ServerId) => up.includes(id)
