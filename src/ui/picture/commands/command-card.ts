@@ -73,19 +73,26 @@ function outcomeOf(
   const { operation, server, result, index } = command
   if (command.isReplaced) return { state: 'replaced', outcome: 'replaced' }
   if (result === null || result.type === 'unknown') {
-    const word = result === null ? 'waits' : 'no answer'
     // The reason would answer an open question, or speak of leaders before the lesson has.
     const reason = isAsking || !parts.has('roles') ? null : obstacleOf(command, world)
-    const plain = result === null && server !== null ? `waits for ${server}` : word
-    if (reason === null) return { state: 'waiting', outcome: plain }
-    const isWaitingForNonLeader = result === null && isNonLeader(command, world)
-    const outcome = isWaitingForNonLeader ? `${plain}, which does not lead` : `${word}: ${reason}`
-    return { state: 'waiting', outcome }
+    const textOf = result === null ? waitingText : unansweredText
+    return { state: 'waiting', outcome: textOf(command, world, reason) }
   }
   const isDone = result.type === 'done' && result.reply.type === 'ok'
   const hasIndex = isDone && index !== null && showsNoValue(operation) && parts.has('commit')
   const outcome = answerText(operation, result) + (hasIndex ? `, index ${index}` : '')
   return { state: isDone ? 'done' : 'failed', outcome }
+}
+
+function waitingText(command: CommandState, world: World, reason: string | null): string {
+  const waits = command.server === null ? 'waits' : `waits for ${command.server}`
+  if (reason === null) return waits
+  return isNonLeader(command, world) ? `${waits}, which does not lead` : `waits: ${reason}`
+}
+
+/** The obstacle is that of this moment, and need not be why the client gave up. A follower would have answered. */
+function unansweredText(command: CommandState, world: World, reason: string | null): string {
+  return reason === null || isNonLeader(command, world) ? 'no answer' : `no answer; ${reason}`
 }
 
 /** Whether the command's server runs, and the client can reach it, but it does not lead. */

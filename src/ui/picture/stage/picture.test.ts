@@ -58,7 +58,8 @@ describe('the clients on the stage', () => {
     ],
     ['put A x=1 @S1', ['A put x=1 at S1, waits for S1']],
     ['put A x=1 @S2', ['A put x=1 at S2, ask S1']],
-    ['put A x=1 @S1; crash S1', ['A put x=1 at S1, no answer: S1 is down']],
+    ['put A x=1 @S1; crash S1', ['A put x=1 at S1, no answer; S1 is down']],
+    ['put A x=1 @S1; crash S1; restart S1', ['A put x=1 at S1, no answer']],
     ['part S1|S2,S3; put A x=1 @S1', ['A put x=1 at S1, waits: S1 reaches 1 of 3']],
     ['cut S2>S1; cut S3>S1; put A x=1 @S1', ['A put x=1 at S1, waits: S1 hears from 1 of 3']],
     [
