@@ -1,3 +1,5 @@
+import { useMemo } from 'react'
+
 import { navigate } from '../../../playground/store/navigate'
 import type { World } from '../../../core/world/world'
 import { PageBar } from '../../controls/header/PageBar'
@@ -30,7 +32,14 @@ const partOf: Partial<Record<FirstRun['state'], number>> = {
  * page has it, and logs, tools and sentence stand where the sandbox has them.
  */
 export function Introduction({ firstRun }: { readonly firstRun: FirstRun }) {
+  const { clusterStore } = useStores()
   const part = partOf[firstRun.state] ?? 0
+  const isHealed = firstRun.state === 'healed'
+  // The story goes on to the restarted server, but the last caption stays with the replaced entry.
+  const beforeHeal = useMemo(
+    () => (isHealed ? clusterStore.getState().world : null),
+    [isHealed, clusterStore],
+  )
   return (
     <main className={pageStyles.page}>
       <div className={pageStyles.stage}>
@@ -42,7 +51,7 @@ export function Introduction({ firstRun }: { readonly firstRun: FirstRun }) {
       <Ways firstRun={firstRun} />
       <div className={styles.side}>
         <div className={styles.logs}>
-          <LogGrid />
+          <LogGrid since={beforeHeal} />
         </div>
         <div className={styles.parts}>
           <PageBar title="Introduction">

@@ -137,6 +137,19 @@ describe('the introduction', () => {
     expect(speedOf(app)).toBe(0.05)
   })
 
+  it('keeps the replaced entry marked while its last caption stands', async () => {
+    const { app } = await openWithLeader()
+    for (const part of parts) await part(app)
+    await app.cluster.request({
+      type: 'crash',
+      server: serverId(leadersOf(app)[0] ?? ''),
+      fault: null,
+    })
+    await sees('crashed')
+    await drawn()
+    expect(all('[data-mark=gone]').map(textOf).join()).toContain('x=2')
+  })
+
   it('says nothing of its own servers while it goes back to the visitor’s', async () => {
     const { app } = await openWithLeader()
     for (const part of parts.slice(0, 2)) await part(app)

@@ -1,3 +1,4 @@
+import type { World } from '../../../core/world/world'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import styles from './LogGrid.module.css'
@@ -6,10 +7,21 @@ import { Logs, type LogsProps, type PartProps } from './Logs'
 import { selectionWords } from './entry-words'
 import { useWorldBefore } from './use-world-before'
 
+interface LogGridProps extends Omit<LogsProps, 'before' | 'Foot'> {
+  /** Marks the changes since this world instead. */
+  readonly since?: World | null
+}
+
 /** The logs of a run. They mark what has changed in the current step of its story. */
-export function LogGrid(props: Omit<LogsProps, 'before' | 'Foot'>) {
-  const before = useWorldBefore()
-  return <Logs {...props} before={before} Foot={props.size === 'slide' ? undefined : LogFoot} />
+export function LogGrid({ since, ...props }: LogGridProps) {
+  const beforeStep = useWorldBefore()
+  return (
+    <Logs
+      {...props}
+      before={since ?? beforeStep}
+      Foot={props.size === 'slide' ? undefined : LogFoot}
+    />
+  )
 }
 
 /** The small print about what is selected, and the strip of a long log. */
