@@ -196,8 +196,8 @@ function endWords(command: Command, result: ClientResult): Words {
         ? ''
         : ' It cannot know whether the write happened.'
       return {
-        title: `${full} gets no reply`,
-        sentence: `The client gets no reply to ${full} in time, and gives up.${doubt}`,
+        title: `${full} gets no result`,
+        sentence: `The client gets no result for ${full} in time, and gives up.${doubt}`,
       }
     }
     case 'noSession':

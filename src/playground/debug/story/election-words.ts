@@ -92,7 +92,7 @@ function splitWords(rivals: readonly Candidacy[], term: number): Words {
   const tallies = listed(rivals.map((each) => `${each.server} has ${tallyOf(each)}`).toSorted(), 9)
   if (haveMostVoted(rivals)) {
     const title = `The votes split in term ${term}`
-    return { title, sentence: `${title}: ${tallies}. None has enough to win.` }
+    return { title, sentence: `${title}: ${tallies}.${lossText(rivals)} None has enough to win.` }
   }
   const title = `No candidate has enough votes in term ${term}`
   const sticky = Object.keys(rivals[0]?.ballots ?? {}).filter((voter) =>
@@ -102,7 +102,20 @@ function splitWords(rivals: readonly Candidacy[], term: number): Words {
     sticky.length === 0
       ? ''
       : ` ${doing(sticky, 'has', 'have')} heard from a leader too recently to vote.`
-  return { title, sentence: `${title}: ${tallies}.${cause}` }
+  return { title, sentence: `${title}: ${tallies}.${cause}${lossText(rivals)}` }
+}
+
+/** The votes that the network has cost these candidates, as sentences after a space. */
+function lossText(rivals: readonly Candidacy[]): string {
+  const voters = Object.keys(rivals[0]?.ballots ?? {})
+  const answers = (voter: string) => rivals.map(({ ballots }) => ballots[voter]?.type)
+  const lost = voters.filter((voter) => answers(voter).includes('voteLost'))
+  const unasked = voters.filter((voter) => answers(voter).every((type) => type === 'requestLost'))
+  const votes = lost.length === 1 ? `${lost[0]}’s vote is` : `The votes of ${listed(lost, 5)} are`
+  return [
+    lost.length === 0 ? '' : ` ${votes} lost.`,
+    unasked.length === 0 ? '' : ` No request reaches ${listed(unasked, 5)}.`,
+  ].join('')
 }
 
 /** Whether a majority has voted in the term of these candidacies. Otherwise a sole candidate would have failed too. */

@@ -450,6 +450,21 @@ describe('the story of', () => {
     expect(step?.sentence).toContain('Exactly Once is broken. Command 4 of C1 was executed at 6')
   })
 
+  it('a split vote names the votes and the requests that are lost', async () => {
+    const story = await storyOfScenario(`cluster S1 S2 S3 S4 S5
+timeout S1
+timeout S4
+deliver RV S1>S2
+drop RVR S2>S1
+deliver RV S4>S3
+drop RV S1>S5
+drop RV S4>S5
+settle`)
+    expect(sentences(story).at(-1)).toBe(
+      'The votes split in term 1: S1 has 1 and S4 has 2. S2’s vote is lost. No request reaches S5. None has enough to win.',
+    )
+  })
+
   it('a split vote has a step of its own, with the tallies', async () => {
     const story = await storyOfScenario(`cluster S1 S2 S3 S4
 timeout S1
