@@ -296,11 +296,24 @@ function afterConfiguration(
   return begin(plot, world.count, { type: 'members', ...facts, obstacle, isQuorumWeak: isWeak })
 }
 
-/** Moves the latest change's moment on while the servers learn of its commit. */
+/**
+ * Moves the latest change's moment on while the servers learn of its commit. If the change has waited and the story
+ * has moved on, its commit is a new episode.
+ */
 function spreadMembers(plot: Plot, { count }: World, raft: RaftNode, fromIndex: number): Plot {
-  const last = plot.episodes.at(-1)
-  if (last?.type !== 'members' || last.index === null) return plot
-  const isLatest = raft.configurations.at(-1)?.index === last.index
-  const isLearned = fromIndex <= last.index && last.index <= raft.commitIndex
-  return isLatest && isLearned ? advance(plot, { ...last, obstacle: null }, count) : plot
+  const latest = raft.configurations.at(-1)
+  if (latest === undefined || latest.index < fromIndex || latest.index > raft.commitIndex)
+    return plot
+  // Another leader may have put another change at the same index.
+  const told = plot.episodes.findLast(
+    (each): each is EpisodeOf<'members'> =>
+      each.type === 'members' &&
+      each.index === latest.index &&
+      digest(each.after) === digest(latest.configuration),
+  )
+  if (told === undefined) return plot
+  const committed = { ...told, obstacle: null }
+  if (told === plot.episodes.at(-1)) return advance(plot, committed, count)
+  if (told.obstacle === null) return plot
+  return begin(plot, count, { ...committed, isQuorumWeak: isQuorumWeak(raft.rules, told.after) })
 }

@@ -171,6 +171,8 @@ export function countsOf(episode: Episode): Counts {
     case 'record':
       return episode.record.type === 'freeze' ? { faults: 1 } : {}
     case 'members':
+      // A change that waits is counted by the episode of its commit.
+      return episode.obstacle === null ? { changes: 1 } : {}
     case 'options':
       return { changes: 1 }
     default:

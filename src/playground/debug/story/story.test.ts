@@ -11,6 +11,7 @@ import { ruleScenarios } from '../../../runtime/scenario/rules/rule-scenarios'
 import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
 import { runScenario } from '../../../runtime/scenario/run/run'
 import { openDebugger } from '../open-debugger'
+import { countsOf, total } from '../plot/plot'
 import { openLink } from '../sharing/share-run'
 import { foldPlot } from '../timeline/fold-plot'
 import {
@@ -552,6 +553,18 @@ settle`)
     expect(sentences(await storyAfter('part S1|S2,S3; remove S3; crash S1')).at(-1)).toBe(
       'The leader S1 crashes. 2 of 3 servers still run, which is a majority.',
     )
+  })
+
+  it('a removal that has waited ends with a step of its own', async () => {
+    const lines = `${led}; crash S2; remove S3; settle; restart S2; hb S1; settle; hb S1; settle`
+    const { timeline } = await branchOfScenario(lines.replaceAll('; ', '\n'))
+    expect(titles(storyOf(timeline))).toEqual([
+      'S2 crashes',
+      'The removal of S3 waits',
+      'S2 restarts',
+      'S3 is removed',
+    ])
+    expect(total(foldPlot(timeline.plot).episodes.map(countsOf)).changes).toBe(1)
   })
 
   it('a write counts voters once a server is removed', async () => {
