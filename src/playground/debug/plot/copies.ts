@@ -7,9 +7,10 @@ import {
   type RaftNode,
   type ServerId,
 } from '../../../core/raft/index'
+import { isLeftToRecovery } from '../../../core/server/disk-fault'
 import { diskOf } from '../../../core/world/disk-of'
 import { logOf } from '../../../core/world/queries'
-import type { World } from '../../../core/world/world'
+import type { ServerSlot, World } from '../../../core/world/world'
 import type { Command, Reach } from './episode'
 import { isQuorumWeak, votersWhere } from './reach'
 
@@ -71,12 +72,17 @@ function countSince(
 
 function isInLog({ servers }: World, id: ServerId, entry: Position): boolean {
   const slot = servers[id]
-  return slot !== undefined && holds(logOf(slot), entry)
+  return slot !== undefined && !isDamaged(slot) && holds(logOf(slot), entry)
 }
 
 function isOnDisk({ servers }: World, id: ServerId, entry: Position): boolean {
   const slot = servers[id]
-  return slot !== undefined && holds(diskOf(slot).log, entry)
+  return slot !== undefined && !isDamaged(slot) && holds(diskOf(slot).log, entry)
+}
+
+/** Only the next start finds out what is left on a disk with damaged bytes, so it counts as no copy. */
+function isDamaged({ server, fault }: ServerSlot): boolean {
+  return server === null && isLeftToRecovery(fault)
 }
 
 function holds(log: Log, { index, term }: Position): boolean {

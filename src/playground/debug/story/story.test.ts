@@ -418,6 +418,19 @@ describe('the story of', () => {
     )
   })
 
+  it.each([
+    {
+      lines: 'crash S3; put A x=2 @S1; deliver AE S1>S2',
+      told: 'S1 commits x=2 with confirmed copies on the disks of 1 of 3 servers, although that is no majority.',
+    },
+    {
+      lines: 'put A x=2 @S1; deliver AE S1>S2; deliver AE S1>S3',
+      told: 'S1 stores x=2 on 2 of 3 servers, so it is committed.',
+    },
+  ])('a torn write is no copy after $lines', async ({ lines, told }) => {
+    expect(sentences(await storyAfter(`${lines}; crash S2 tear; settle`)).at(-1)).toBe(told)
+  })
+
   it('a local read says that it is local, and waits for no majority', async () => {
     const story = await storyAfter('part S1|S2,S3; get A x @S1 mode=local; settle')
     expect(titles(story).at(-1)).toBe('get x (local) returns 1')

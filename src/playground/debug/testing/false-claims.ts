@@ -10,7 +10,9 @@ import {
   type Log,
   type RaftNode,
 } from '../../../core/raft/index'
+import { isLeftToRecovery } from '../../../core/server/disk-fault'
 import { isCut, ruleOf } from '../../../core/server/links'
+import { diskOf } from '../../../core/world/disk-of'
 import { isLinked } from '../../../core/world/partition'
 import { configurationIn, logOf, placedOf, serversOf } from '../../../core/world/queries'
 import type { RecordedStep } from '../../../core/world/recorded-step'
@@ -472,11 +474,12 @@ function indexesOf({ servers }: World, id: string, name: string): readonly numbe
   return slot === undefined ? [] : indexesIn(logOf(slot), name)
 }
 
-/** The number of disks that have a command, or a snapshot that may hold it. */
+/** The number of undamaged disks that have a command, or a snapshot that may hold it. */
 function disksWith({ servers }: World, name: string): number {
-  return Object.values(servers).filter(
-    ({ disk: { log } }) => log.baseIndex > 0 || indexesIn(log, name).length > 0,
-  ).length
+  return Object.values(servers)
+    .filter(({ server, fault }) => server !== null || !isLeftToRecovery(fault))
+    .map(diskOf)
+    .filter(({ log }) => log.baseIndex > 0 || indexesIn(log, name).length > 0).length
 }
 
 function indexesIn(log: Log, name: string): readonly number[] {
