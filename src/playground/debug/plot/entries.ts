@@ -51,6 +51,13 @@ export function followEntries(
       return afterTruncation(notBehind(plot, raft.id), world, raft, decision)
     case 'appended':
       return afterAppend(plot, world.count, raft, decision.from)
+    case 'heartbeatAccepted':
+      // Without a no-op, a heartbeat is all that a server gets from the leader of a new term.
+      return lacksOnlyTerm(plot, raft.id)
+        ? afterAppend(plot, world.count, raft, decision.from)
+        : plot
+    case 'becameLeader':
+      return lacksOnlyTerm(plot, raft.id) ? notBehind(plot, raft.id) : plot
     case 'snapshotInstalled': {
       const { from: sender, lastIncludedIndex: index, lastIncludedTerm } = decision
       // The snapshot is still being written, so the disk has the old log.
@@ -113,6 +120,10 @@ export function noteOldTerm(plot: Plot, { servers }: World, server: ServerId): P
   }
 }
 
+function lacksOnlyTerm({ behind }: Plot, id: ServerId): boolean {
+  return behind.some(({ server, toIndex }) => server === id && toIndex === 0)
+}
+
 function notBehind(plot: Plot, id: ServerId): Plot {
   return { ...plot, behind: plot.behind.filter(({ server }) => server !== id) }
 }
@@ -121,6 +132,8 @@ function afterAppend(before: Plot, event: number, raft: RaftNode, leader: Server
   const { id, log, currentTerm: term } = raft
   const missing = before.behind.find(({ server }) => server === id)
   if (missing === undefined || lastIndex(log) < missing.toIndex) return before
+  // Following a replaced leader is not catching up.
+  if (lacksOnlyTerm(before, id) && term < before.ledTerm) return before
   const plot = notBehind(before, id)
   const writes = writesIn(log, missing.fromIndex, missing.toIndex)
   const last = lastTold(plot)

@@ -436,6 +436,24 @@ describe('the story of', () => {
     expect(titles(story).at(-1)).toBe('get x (local) returns 1')
   })
 
+  describe('a server that restarts in an old term, without no-ops', () => {
+    const back = 'crash S3; timeout S2; settle; restart S3'
+    const catchUps = async (lines: string) =>
+      sentences(await storyAfter(`${back}; ${lines}`)).filter((each) => each.includes('catches up'))
+
+    it('catches up with the first heartbeat', async () => {
+      const later = 'timeout S1; settle; put A x=2 @S1; settle'
+      expect(await catchUps(`hb S2; settle; ${later}`)).toEqual([
+        'S3 catches up: it now follows S2 in term 2.',
+      ])
+    })
+
+    it('does not catch up once it has led', async () => {
+      const leads = 'timeout S3; settle; timeout S3; settle'
+      expect(await catchUps(`${leads}; timeout S1; settle; put A x=2 @S1; settle`)).toEqual([])
+    })
+  })
+
   it('a lease read waits for a majority if the leader has no lease', async () => {
     const story = await storyAfter('part S1|S2,S3; get A x @S1 mode=lease; settle')
     expect(titles(story).at(-1)).toBe('get x goes to S1, and waits')
