@@ -272,6 +272,7 @@ const claims: readonly Claim[] = [
       Object.values(world.rules).includes(false) ||
       past.some(({ record }) => record.type === 'crash' && record.fault !== null),
   ],
+  [/on the disks of (.*), although that is no majority/u, (_, copies) => isMinority(copies)],
   [
     /once S\d knows that a majority has it/u,
     ({ world: { rules } }) =>
@@ -402,6 +403,13 @@ function latestVoters({ servers, committed }: World): readonly (readonly string[
   return Object.values(servers)
     .filter((slot) => isComplete(logOf(slot)))
     .map((slot) => votersOf(placedOf(slot).configuration))
+}
+
+/** Whether a count such as `1 of 3 servers` is no quorum. In joint consensus, one half without a majority is enough. */
+function isMinority(counted: string): boolean {
+  return [...counted.matchAll(/(\d+) of (?:the (?:old|new) )?(\d+)/gu)].some(
+    ([, some, all]) => Number(some) * 2 <= Number(all),
+  )
 }
 
 function listOf(ids: string): readonly string[] {
