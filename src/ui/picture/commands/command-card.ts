@@ -70,7 +70,7 @@ function outcomeOf(
   world: World,
   { parts, isAsking }: PictureSpec,
 ): Pick<CommandCard, 'state' | 'outcome'> {
-  const { operation, server, result, index } = command
+  const { operation, result, index } = command
   if (command.isReplaced) return { state: 'replaced', outcome: 'replaced' }
   if (result === null || result.type === 'unknown') {
     // The reason would answer an open question, or speak of leaders before the lesson has.
