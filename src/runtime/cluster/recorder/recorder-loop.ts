@@ -89,13 +89,7 @@ export function startRecorderLoop(recorder: Recorder): RecorderLoop {
       hurried--
       return last
     },
-    async drain(source) {
-      let before: number
-      do {
-        before = countOf(source)
-        await yieldToBrowser()
-      } while (countOf(source) > before)
-    },
+    drain: (source) => yieldWhileGrowing(() => countOf(source)),
     endSource,
     settle: (hashes) =>
       found(() => {
@@ -114,6 +108,14 @@ export function startRecorderLoop(recorder: Recorder): RecorderLoop {
       clearInterval(watch)
     },
   }
+}
+
+async function yieldWhileGrowing(count: () => number): Promise<void> {
+  let before: number
+  do {
+    before = count()
+    await yieldToBrowser()
+  } while (count() > before)
 }
 
 /** Callers whose answers are not there yet. */
