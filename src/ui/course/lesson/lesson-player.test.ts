@@ -184,6 +184,21 @@ describe('in real time', () => {
     expect(player.playback.getState()).toMatchObject({ phase, still: null })
   })
 
+  it('shows the picture of a step at once if the servers are behind its pace', async () => {
+    const { player } = play({}, `pace 2\n${long}\ncrash S1\nsay "C."`)
+    await pass(100)
+    player.next()
+    await pass(300)
+    const shown: (string | undefined)[] = []
+    player.playback.subscribe(({ text, still }) => {
+      const world = still?.clusterStore.getState().world
+      if (text === 'C.') shown.push(world?.servers[serverId('S1')]?.status)
+    })
+    player.next()
+    await pass(100)
+    expect(shown[0]).toBe('down')
+  })
+
   it('does not count a pause towards the pace', async () => {
     const { player } = play({}, `pace 2\n${long}`)
     await pass(100)

@@ -165,7 +165,10 @@ export class LessonPlayer {
     try {
       const step = await this.rehearsed(index)
       const first = await this.startOf(index, isReplay)
-      const start = clock.isInstant && isMoving(first) ? { ...first, ...aheadAt(step) } : first
+      // Servers that are still busy with an earlier step could not keep the pace.
+      const isBehind = this.lesson.pace !== null && this.playback.getState().phase !== 'ready'
+      const skipsMotion = (clock.isInstant || isBehind) && isMoving(first)
+      const start = skipsMotion ? { ...first, ...aheadAt(step) } : first
       // A pause may have come meanwhile, for the motion before.
       clock.setPaused(false)
       set(start)
