@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest'
 
 import { serverId } from '../../core/raft/index'
 import { lessonFiles, readLesson } from './course'
-import { codesIn, judgeSolution, solutionLink, startAttempt } from './puzzle-solution'
+import { judgeSolution, startAttempt } from './puzzle-solution'
+import { codesIn, solutionLink } from './solution-link'
 
 const puzzles = lessonFiles.flatMap((file) => {
   const lesson = readLesson(file)

@@ -9,7 +9,7 @@ import {
   serverMoves,
   type BoardMove,
 } from '../../../course/lesson/puzzle-moves'
-import { solutionLink } from '../../../course/lesson/puzzle-solution'
+import { solutionLink } from '../../../course/lesson/solution-link'
 import type { ClusterStore } from '../../../playground/store/cluster-store'
 import { isLinked } from '../../../route'
 import { select, type Selection } from '../../../playground/store/selection-store'

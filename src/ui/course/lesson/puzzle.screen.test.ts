@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
-import { solutionLink } from '../../../course/lesson/puzzle-solution'
+import { solutionLink } from '../../../course/lesson/solution-link'
 import { controls, sees, textOf, waitFor, type OpenedApp } from '../../app/testing/open-app'
 import { all, arrivesAt, find, linksIn, textsOf } from '../../app/testing/read-page'
 import { openSlides, questionForm, says, stepRow } from '../../app/testing/slides'
