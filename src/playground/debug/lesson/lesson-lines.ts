@@ -38,7 +38,8 @@ export function sayLine(sentence: string): string {
 
 /** A text can't contain straight quotation marks, and braces in it would stand for a value. */
 function quotable(sentence: string): string {
-  const text = sentence.replaceAll('"', '”').replaceAll('{', '(').replaceAll('}', ')')
+  const quoted = sentence.replaceAll(/"([^"]*)"/gu, '“$1”').replaceAll('"', '”')
+  const text = quoted.replaceAll('{', '(').replaceAll('}', ')')
   return text.replace(/[\s\p{Cc}\p{Cf}]+/gu, ' ')
 }
 

@@ -135,7 +135,7 @@ function afterAppend(before: Plot, event: number, raft: RaftNode, leader: Server
   // Following a replaced leader is not catching up.
   if (lacksOnlyTerm(before, id) && term < before.ledTerm) return before
   const plot = notBehind(before, id)
-  const writes = writesIn(log, missing.fromIndex, missing.toIndex)
+  const writes = newWritesIn(log, missing.fromIndex, missing.toIndex)
   const last = lastTold(plot)
   if (
     last?.type === 'catchUp' &&
@@ -244,7 +244,16 @@ function retriesOf(
 }
 
 function writesIn(log: Log, fromIndex: number, toIndex: number): Writes {
-  const commands = [...commandsIn(log, fromIndex, toIndex).values()]
+  return writesOf([...commandsIn(log, fromIndex, toIndex).values()])
+}
+
+/** The same without retries of commands that the log has further down. */
+function newWritesIn(log: Log, fromIndex: number, toIndex: number): Writes {
+  const commands = [...commandsIn(log, 1, toIndex).values()]
+  return writesOf(commands.filter(({ index }) => index >= fromIndex))
+}
+
+function writesOf(commands: readonly { readonly operation: Operation }[]): Writes {
   return { count: commands.length, first: commands.slice(0, 2).map(({ operation }) => operation) }
 }
 

@@ -11,7 +11,7 @@ import {
 import { definitionOf, withTexts, type Operation, type Reply } from '../../../core/kv/operation'
 import { spellingOf } from '../../../core/kv/spelling'
 import type { Command, Counted, Counts, EpisodeOf, Reach, ReadBasis } from '../plot/episode'
-import { reachText } from './reach-words'
+import { noMajority, reachText } from './reach-words'
 import type { StepWords } from './story-step'
 
 type Words = Pick<StepWords, 'title' | 'sentence'>
@@ -64,7 +64,7 @@ function openWords(command: Command): Words {
     const logs = `${name} is in the logs of ${reachText(copies)}`
     const why = copies.isQuorum
       ? `, but too few replies reach ${to}, so the client waits.`
-      : `. That is ${isCommitWeak ? 'too few' : 'no majority'}, so the client waits.`
+      : `. That is ${isCommitWeak ? 'too few' : noMajority(copies)}, so the client waits.`
     const enough = isCommitWeak ? 'enough servers have it' : 'a majority has it on disk'
     return obstacle === null
       ? {
@@ -197,7 +197,7 @@ function endWords(command: Command, result: ClientResult): Words {
         : ' It cannot know whether the write happened.'
       return {
         title: `${full} gets no result`,
-        sentence: `The client gets no result for ${full} in time, and gives up.${doubt}`,
+        sentence: `The client gives up on ${full} without a result.${doubt}`,
       }
     }
     case 'noSession':

@@ -1,7 +1,7 @@
 import { listed } from '../../../core/explain/words'
 import { failedVoteOf } from '../plot/elections'
 import type { Ballot, Candidacy, EpisodeOf, Resignation } from '../plot/episode'
-import { doing, reachText } from './reach-words'
+import { doing, noMajority, reachText } from './reach-words'
 import type { StepWords, TermVotes, VoteAnswer } from './story-step'
 
 type Election = EpisodeOf<'election'>
@@ -208,7 +208,7 @@ export function stuckWords({ servers, isPreVote, reach }: EpisodeOf<'stuck'>): S
   return {
     kind: 'election',
     title: `${ask}, but cannot win`,
-    sentence: `${ask}, but ${reaches} only ${reachText(reach)}. That is no majority, so ${isPreVote ? keepsTerm : 'every try fails'}.`,
+    sentence: `${ask}, but ${reaches} only ${reachText(reach)}. That is ${noMajority(reach)}, so ${isPreVote ? keepsTerm : 'every try fails'}.`,
   }
 }
 

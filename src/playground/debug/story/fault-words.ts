@@ -7,7 +7,7 @@ import type { DiskFault } from '../../../core/server/disk-fault'
 import type { Message } from '../../../core/server/messages'
 import type { EpisodeOf } from '../plot/episode'
 import { commandName } from './command-words'
-import { doing, reachText } from './reach-words'
+import { doing, noMajority, reachText } from './reach-words'
 import type { StepWords } from './story-step'
 
 export function crashWords(episode: EpisodeOf<'crash'>): StepWords {
@@ -28,7 +28,7 @@ function runningText({ running, connected }: EpisodeOf<'crash'>): string {
   const run = `${reachText(running)} still ${length === 1 ? 'runs' : 'run'}`
   if (length === 0) return 'No voter runs, but the disks keep the logs.'
   if (length === votersOf(running.configuration).length) return 'Every voter still runs.'
-  if (!running.isQuorum) return `Only ${run}. That is no majority.`
+  if (!running.isQuorum) return `Only ${run}. That is ${noMajority(running)}.`
   if (connected === null) return `${run}, but no majority can exchange messages.`
   const { server, others, isWhole } = connected
   if (isWhole && others.length === length - 1) return `${run}, which is a majority.`

@@ -83,7 +83,8 @@ function ruleWords(before: LinkRules, after: LinkRules): StepWords {
     rule.lossPercent > 0
       ? `${rule.lossPercent} % of messages ${subject} are lost`
       : `Messages ${subject} ${faults.length > 0 ? 'may arrive twice' : wasLossy ? 'are reliable again' : delay}`
-  const sentence = `Messages ${subject} now ${delay}, and ${faults.length === 0 ? 'none is lost at random' : listed(faults)}.`
+  const pace = min === was.delayMinMs && max === was.delayMaxMs ? 'still' : 'now'
+  const sentence = `Messages ${subject} ${pace} ${delay}, and ${faults.length === 0 ? 'none is lost at random' : listed(faults)}.`
   return { kind: isMended ? 'repair' : 'fault', title, sentence }
 }
 

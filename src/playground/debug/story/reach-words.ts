@@ -16,6 +16,11 @@ export function reachText({ voters, configuration, hasNonVoters }: Reach): strin
   return `${counted} ${noun}s`
 }
 
+/** Why these servers are too few. During joint consensus they may be a majority of one half. */
+export function noMajority({ configuration }: Reach): string {
+  return isJoint(configuration) ? 'not a majority of both' : 'no majority'
+}
+
 /** Servers in order, with the form of the verb that fits: `S1 crashes`, `S1 and S2 crash`. */
 export function doing(servers: readonly string[], one: string, many: string): string {
   return `${listed(servers.toSorted(), 5)} ${servers.length === 1 ? one : many}`

@@ -431,6 +431,18 @@ describe('the story of', () => {
     expect(sentences(await storyAfter(`${lines}; crash S2 tear; settle`)).at(-1)).toBe(told)
   })
 
+  it('a server does not lack a command of which it only gets a retry', async () => {
+    const stored = 'put c7.a x=2 @S1 seq=1; deliver AE S1>S2; deliver AE S1>S3; crash S1'
+    const retried = 'timeout S2; settle; put c7.b x=2 @S2 seq=1; settle; put B y=3 @S2; settle'
+    const story = await storyAfter(`${stored}; ${retried}; restart S1; hb S2; settle`)
+    expect(sentences(story).at(-1)).toBe('S1 catches up: S2 sends it y=3, which it lacked.')
+  })
+
+  it('a write that waits in joint consensus needs a majority of both', async () => {
+    const story = await storyAfter('part S1,S2|S3; joint S1 S1,S3; put A x=2 @S1; settle')
+    expect(sentences(story).at(-1)).toContain('That is not a majority of both')
+  })
+
   it('a local read says that it is local, and waits for no majority', async () => {
     const story = await storyAfter('part S1|S2,S3; get A x @S1 mode=local; settle')
     expect(titles(story).at(-1)).toBe('get x (local) returns 1')

@@ -228,7 +228,7 @@ it('a lesson gets the title and the note that were typed for the link', async ()
   await arrivesAt('#/edit')
   const lines = scenarioStore.getState().text.split('\n')
   expect(lines).toEqual(
-    expect.arrayContaining(['title "Week ”5”"', 'about "Who wins?"', 'say "Who wins?"']),
+    expect.arrayContaining(['title "Week “5”"', 'about "Who wins?"', 'say "Who wins?"']),
   )
 })
 
