@@ -24,6 +24,9 @@ export function commandWords(episode: EpisodeOf<'command'>): StepWords {
   const { operation, committedAt, copies, result } = command
   if (result?.type === 'done' && operation.type === 'get')
     return { kind, ...readWords(command, result) }
+  const isCommitTold = committedAt !== null && committedAt < episode.from
+  if (isCommitTold && result !== null && result.type !== 'done')
+    return { kind, ...giveUpWords(command) }
   if (committedAt !== null && copies !== null)
     return { kind, ...commitWords(episode, copies), whyEvent: committedAt }
   return { kind, ...(result === null ? openWords(command) : endWords(command, result)) }
@@ -121,6 +124,15 @@ function commitWords({ command, isOutcome, waiting }: EpisodeOf<'command'>, copi
   const committed = commitText(command, copies)
   const again = command.isSentAgain ? `The client has sent ${name} again. ` : ''
   return { title, sentence: `${again}${committed}${afterCommitText(operation, result, waiting)}` }
+}
+
+/** The client ends a command whose commit an earlier step has told. */
+function giveUpWords(command: Command): Words {
+  const full = fullName(command)
+  return {
+    title: `The client gives up on ${full}`,
+    sentence: `The client gives up on ${full}. It does not know that the command was committed.`,
+  }
 }
 
 /** Why an entry is committed. A server "stores" only what is on its disk. */

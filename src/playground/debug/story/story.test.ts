@@ -711,3 +711,22 @@ settle`)
     ])
   })
 })
+
+it('tells a commit once, although its client gives up much later', async () => {
+  const link = readFileSync('src/playground/debug/testing/late-give-up.link.txt', 'utf8')
+  const opened = await openLink(link.trim())
+  if (opened?.type !== 'opened') throw new Error(opened?.refusal)
+  const { header, records, stood } = opened.run
+  let world = newWorld(header)
+  let timeline = newTimeline(world)
+  for (const record of records) {
+    const step = recordedStep(pausedIfForked(world, stood), record)
+    world = step.applied.world
+    timeline = extendTimeline(timeline, step)
+  }
+  expect(titles(storyOf(timeline)).filter((title) => title.includes('put y=2'))).toEqual([
+    expect.stringMatching(/^put y=2 goes to /u),
+    'put y=2 is committed',
+    'The client gives up on put y=2',
+  ])
+})
