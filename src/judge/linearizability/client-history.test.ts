@@ -70,7 +70,7 @@ function stepOf(
       settled: Object.entries(settled).map(([serial, result]) => ({
         type: 'settled',
         serial: Number(serial),
-        operation: put,
+        operation: after.pending.find((each) => each.serial === Number(serial))?.operation ?? put,
         result,
         submittedAt: at,
       })),

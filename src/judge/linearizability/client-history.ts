@@ -248,6 +248,10 @@ function applyEvent(drafts: Drafts, event: ClientEvent, at: number): void {
     const isRead = event.operation.type === 'get' || draft?.operation.type === 'get'
     const isNew = draft === undefined || (isRead && draft.response !== null)
     if (isNew && !isExecuted(drafts.store, event)) addDraft(drafts, event, at)
+    if (isNew || !isRead || isSameRead(event.operation, draft.operation)) return
+    // Two operations wait under one number. An answer could be for either, so neither gets it.
+    addDraft(drafts, event, at)
+    drafts.byId.delete(idOf(event))
     return
   }
   if (draft === undefined || draft.response !== null) return
@@ -266,6 +270,10 @@ function applyEvent(drafts: Drafts, event: ClientEvent, at: number): void {
     drafts.all.delete(draft)
     drafts.byId.delete(idOf(event))
   }
+}
+
+function isSameRead(a: Operation, b: Operation): boolean {
+  return a.type === 'get' && b.type === 'get' && a.key === b.key
 }
 
 function idOf({ client, serial }: RequestId): string {

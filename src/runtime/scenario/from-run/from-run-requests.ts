@@ -1,5 +1,5 @@
 import { withTexts, type Operation } from '../../../core/kv/operation'
-import type { ReadMode, ServerId } from '../../../core/raft/index'
+import type { ReadMode } from '../../../core/raft/index'
 import { addressOf } from '../../../core/server/messages'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { Request } from '../../../core/world/request'
@@ -52,12 +52,6 @@ export function createRequestWriter(texts: TextWriter): RequestWriter {
     return serial === next || serial === 0 ? null : serial
   }
 
-  function read(from: string, key: string, server: ServerId, mode: Read['mode']): Read {
-    const { client, name } = nameOf(from)
-    serials.set(client, (serials.get(client) ?? 0) + 1)
-    return { type: 'read', name, key, server, mode }
-  }
-
   return {
     clientsOf(first, steps) {
       const hadSession = new Map<string, boolean>()
@@ -82,10 +76,18 @@ export function createRequestWriter(texts: TextWriter): RequestWriter {
       if (!('mode' in asked) || asked.as === null || asked.server === null) return null
       const { server, mode, as } = asked
       const operation = withTexts<Operation>(asked, texts.key, texts.value)
-      if (operation.type === 'get')
-        return read(as.client, operation.key, server, modeWord(mode, before.options.reads))
       const { client, name } = nameOf(as.client)
-      return { type: 'write', name, operation, server, seq: stated(client, as.serial) }
+      const seq = stated(client, as.serial)
+      if (operation.type !== 'get') return { type: 'write', name, operation, server, seq }
+      const { key } = operation
+      const read: Read = {
+        type: 'read',
+        name,
+        key,
+        server,
+        mode: modeWord(mode, before.options.reads),
+      }
+      return seq === null ? read : { ...read, seq }
     },
   }
 }

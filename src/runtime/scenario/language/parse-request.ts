@@ -15,7 +15,7 @@ import {
   type Reader,
   type Reading,
 } from './reading'
-import { clientOf, readModes, type Statement, type WriteOperation } from './syntax'
+import { clientOf, readModes, type Read, type Statement, type WriteOperation } from './syntax'
 import { splitOnce } from './words'
 
 /** The words that begin a write, and what each writes. */
@@ -40,10 +40,11 @@ export function parseRead(reading: Reading): Statement | undefined {
   const name = takeNewRequest(reading)
   const key = takeAs(reading, readKey)
   const server = takeAs(reading, readAddress)
-  const mode = takeSettings(reading, modeReaders)
+  const settings = takeSettings(reading, readSettingReaders)
   if (name === undefined || key === undefined) return undefined
-  if (server === undefined || mode === undefined) return undefined
-  return { type: 'read', name, key, server, mode: mode[0] ?? null }
+  if (server === undefined || settings === undefined) return undefined
+  const read: Read = { type: 'read', name, key, server, mode: null }
+  return settings.reduce<Read>((all, setting) => ({ ...all, ...setting }), read)
 }
 
 /** `register c2 @S1 limit=1` */
@@ -72,7 +73,10 @@ const readClient: Reader<string> = (reading, word) => {
 
 const limitReaders = new Map([settingOf('limit', wholeFrom(1), (_, limit) => limit)])
 const seqReaders = new Map([settingOf('seq', wholeFrom(1), (_, seq) => seq)])
-const modeReaders = new Map([settingOf('mode', oneOf(readModes), (_, mode) => mode)])
+const readSettingReaders = new Map<string, Reader<Partial<Read>>>([
+  settingOf('mode', oneOf(readModes), (_, mode) => ({ mode })),
+  settingOf('seq', wholeFrom(1), (_, seq) => ({ seq })),
+])
 
 function takeNewRequest(reading: Reading): string | undefined {
   const word = take(reading)

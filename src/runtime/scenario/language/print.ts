@@ -182,8 +182,11 @@ function printRequest(statement: Read | Write | Registration): readonly string[]
   const to = `@${statement.server}`
   switch (statement.type) {
     case 'read': {
-      const { name, key, mode } = statement
-      return ['get', name, key, to, ...(mode === null ? [] : [`mode=${mode}`])]
+      const { name, key, mode, seq } = statement
+      const words = ['get', name, key, to]
+      if (mode !== null) words.push(`mode=${mode}`)
+      if (seq !== undefined) words.push(`seq=${seq}`)
+      return words
     }
     case 'write': {
       const { name, operation, seq } = statement

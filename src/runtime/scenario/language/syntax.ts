@@ -178,6 +178,8 @@ export interface Read {
   readonly key: string
   readonly server: ServerId
   readonly mode: ReadMode | null
+  /** As in a write. */
+  readonly seq?: number
 }
 
 export const readModes = ['log', 'readindex', 'lease', 'local'] as const

@@ -166,6 +166,8 @@ describe('a request that is sent again', () => {
   it.each([
     { text: 'crash S1\nrestart S1\ntimeout S1\nsettle\nput c1.b x=1 @S1 seq=1\nsettle\nexpect op.c1.a=pending op.c1.b=ok lin=true', why: 'leaves what a crash lost pending' },
     { text: 'settle\ncrash S1\nput c1.b x=1 @S1 seq=1\nrestart S1\ntimeout S1\nsettle\nput c1.c x=1 @S1 seq=1\nsettle\nexpect op.c1.a=ok op.c1.b=pending op.c1.c=ok', why: 'leaves what a server never got pending' },
+    { text: 'settle\nget c1.b x @S1 mode=readindex\ncrash S1\nrestart S1\ntimeout S1\nsettle\ncas c1.c x=7 8 @S1 seq=2\nsettle\nexpect op.c1.b=pending lin=true', why: 'gets no answer of a write with the same number' },
+    { text: 'settle\nget c1.b x @S2\nget c1.c x @S1 seq=2\nsettle\nput c1.d x=3 @S1\nput c1.e x=4 @S1 seq=3\nsettle\nget c1.f x @S1\nsettle\nexpect op.c1.f=ok:3', why: 'keeps its number when a read is sent again' },
     { text: 'hold AE\ncut S1>*\ntimeout S2\nsettle\nput c2.a x=2 @S2\nsettle\nput c1.b x=1 @S2 seq=1\nsettle\nget c2.b x @S2\nsettle\nexpect op.c1.a=pending op.c2.b=ok:1 lin=true', why: 'may have happened since its first call' },
     { text: 'settle\nput c2.a x=2 @S1\nsettle\nopt sessions=false\nput c1.b x=1 @S1 seq=1\nsettle\nget c2.b x @S1\nsettle\nexpect op.c2.b=ok:1 lin=false', why: 'must not happen a second time' },
   ])('$why', async ({ text }) => {

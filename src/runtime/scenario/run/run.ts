@@ -297,7 +297,7 @@ async function operate(run: Run, statement: Read | Write): Promise<void> {
   const { name, server } = statement
   const operation =
     statement.type === 'read' ? ({ type: 'get', key: statement.key } as const) : statement.operation
-  const stated = statement.type === 'write' ? statement.seq : null
+  const stated = statement.seq ?? null
   const client = clientOf(name)
   const isLost = now(run).servers[server]?.server == null
   const serial = observerOf(run).invoke({ name, client, server, operation, isLost }, stated)

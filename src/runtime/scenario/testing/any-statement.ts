@@ -148,6 +148,7 @@ export function anyRequest(name: string, servers: readonly ServerId[]): fc.Arbit
   const seq = fc.option(upTo(1_000_000_000))
   return fc.oneof(
     fc.record({ type: is('read'), ...common, key: anyKey, mode }),
+    fc.record({ type: is('read'), ...common, key: anyKey, mode, seq: upTo(1_000_000_000) }),
     fc.record({ type: is('write'), ...common, operation: anyWrite, seq }),
   )
 }
