@@ -152,11 +152,11 @@ test.describe('to a new visitor', () => {
     await view.crashLeader.press('Enter')
     await expect(view.captionText).toBeFocused()
     await expect.poll(() => raft.server(id)).toMatchObject({ isUp: false, lastIndex: 2 })
-    await expect(view.caption).toContainText(/S\d leads term \d+\. A majority has stored x=1/)
+    await expect(view.caption).toContainText(/S\d leads term \d+, .* A majority has stored x=1/)
     await expect(view.leaders).toHaveCount(1)
 
     await view.button(/^Cut S\d off$/).click()
-    await expect(view.caption).toContainText(/Both take writes/)
+    await expect(view.caption).toContainText(/Only S\d reaches a majority/)
     await expect(view.logs).toContainText('x=2')
     await view.button(/^Heal, and restart S\d$/).click()
     await expect(view.caption).toContainText(/in place of x=2/)

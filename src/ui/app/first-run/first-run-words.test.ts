@@ -37,7 +37,7 @@ describe('the words of the first run', () => {
   it('says nothing of writes that the logs don’t have', () => {
     const empty = { ...world, servers: {} }
     expect(settledText(story, empty)).not.toContain('committed')
-    expect(rivalsText(story, empty)).not.toContain('Both take writes')
+    expect(rivalsText(story, empty)).not.toContain('commit')
   })
 })
 

@@ -107,11 +107,12 @@ export function votingText(world: World): string {
   return `${listed(all.map(({ id }) => id))} ask for votes in term ${term}: ${votes}. A leader needs ${needed}.`
 }
 
-/** The caption after the election. */
+/** The caption after the election. The commit comes too soon to replace it, so it is added. */
 export function settledText({ leader, term }: Story, world: World): string {
+  const elected = `${leader} leads term ${term}, and a client sends it put x=1.`
   return fateOf('first', leader, world) === 'committed'
-    ? `${leader} leads term ${term}. A majority has stored x=1, so it is committed: the cluster works without the crashed server.`
-    : `${leader} wins term ${term} with a majority of the votes. A client sends it put x=1.`
+    ? `${elected} A majority has stored x=1, so it is committed: the cluster works without the crashed server.`
+    : elected
 }
 
 /** The caption while the leader is cut off from the majority. */
@@ -123,9 +124,10 @@ export function partedText({ rival }: Story): string {
 export function rivalsText({ rival, leader, term }: Story, world: World): string {
   const isShown =
     fateOf('lost', rival, world) === 'stored' && fateOf('kept', leader, world) === 'committed'
+  const rivals = `${leader} leads term ${term}, and ${rival} does not know it. Each gets a write.`
   return isShown
-    ? `Both take writes, but only ${leader} reaches a majority. It has committed x=3. ${rival} can’t commit x=2, so that client waits.`
-    : `${leader} leads term ${term}, and ${rival} does not know it. One client sends put x=2 to ${rival}, and another sends put x=3 to ${leader}.`
+    ? `${rivals} Only ${leader} reaches a majority, and commits x=3. ${rival} can’t commit x=2, so that client waits.`
+    : rivals
 }
 
 /** The caption after the network was healed. */

@@ -99,7 +99,7 @@ const parts: readonly ((app: OpenedApp) => Promise<void>)[] = [
     // The servers' seed is random, and so is the winner.
     await runUntil(app, () => leadersOf(app).length === 1)
     const [leader] = leadersOf(app)
-    await sees(`${leader} wins term`)
+    await sees(`${leader} leads term`)
     expect(stepRow()).toBe('')
     await runUntilSaid(app, 'A majority has stored x=1, so it is committed')
     expect([stepRow(), speedOf(app)]).toEqual([`Cut ${leader} off`, 0.05])
@@ -112,7 +112,7 @@ const parts: readonly ((app: OpenedApp) => Promise<void>)[] = [
     await runUntil(app, () => leadersOf(app).length === 2)
     const winner = leadersOf(app).find((id) => id !== rival)
     await sees(`and ${rival} does not know it.`)
-    await runUntilSaid(app, `Both take writes, but only ${winner} reaches a majority.`)
+    await runUntilSaid(app, `Each gets a write. Only ${winner} reaches a majority`)
     expect(asked(app, 'put').slice(1)).toMatchObject([
       { value: '2', server: rival },
       { value: '3', server: winner },

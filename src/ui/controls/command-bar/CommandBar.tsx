@@ -5,6 +5,7 @@ import {
   useSyncExternalStore,
   type FormEvent,
   type KeyboardEvent,
+  type MouseEvent,
 } from 'react'
 
 import { describeResult } from '../../../core/explain/operation-words'
@@ -25,6 +26,7 @@ const historyLength = 50
 /** One input line for client commands, and the server that they go to. The stage shows their outcomes. */
 export function CommandBar() {
   const { line, setLine, example, problem, forgetProblem, onKeyDown, onSubmit } = useCommandLine()
+  const onSendClick = useDoubleClickGuard(line)
   const field = useWantedFocus()
   return (
     <form
@@ -50,7 +52,7 @@ export function CommandBar() {
         onKeyDown={onKeyDown}
       />
       <TargetPicker />
-      <button type="submit" className="btn ink">
+      <button type="submit" className="btn ink" onClick={onSendClick}>
         Send
       </button>
       {problem === null ? (
@@ -76,6 +78,15 @@ function useWantedFocus() {
     viewStore.setState({ wantsCommandLine: false })
   }, [isWanted, viewStore])
   return field
+}
+
+/** The first click of a double click sends the typed line. The second would send the example, which nobody meant. */
+function useDoubleClickGuard(line: string): (event: MouseEvent) => void {
+  const wasTyped = useRef(false)
+  return (event) => {
+    if (event.detail === 2 && wasTyped.current && line === '') event.preventDefault()
+    wasTyped.current = line !== ''
+  }
 }
 
 /** The typed line, and why the last one was refused. */

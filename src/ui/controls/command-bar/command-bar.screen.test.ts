@@ -26,6 +26,14 @@ describe('the command line', () => {
     expect(field.value).toBe('')
   })
 
+  it('sends only the typed line for a double click', async () => {
+    const { user, requests, field } = await open()
+    await user.type(field, 'put y=7')
+    await user.dblClick(await one('button[type=submit]'))
+    await user.type(field, 'get y{Enter}')
+    expect(requests).toMatchObject([{ type: 'put', key: 'y' }, { type: 'get' }])
+  })
+
   it('asks the chosen server, unless the line names another', async () => {
     const { user, press, requests } = await open()
     await press('Send: to any')
