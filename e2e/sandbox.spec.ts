@@ -170,8 +170,8 @@ test('a stale answer is marked on the card of its client', async ({ raft, view }
   ]
   const text = [...lines, 'get B x @S3 mode=local', 'get C x @S1 mode=local'].join('\n')
   await raft.visit(`./#/scenario?${new URLSearchParams({ text })}`)
-  await expect(view.button('Client B, get x at S3, no x, stale')).toBeVisible()
-  await expect(view.button('Client C, get x at S1, x=1')).toBeVisible()
+  await expect(view.button('Client B, get x (local) at S3, no x, stale')).toBeVisible()
+  await expect(view.button('Client C, get x (local) at S1, x=1')).toBeVisible()
   await expect(view.button(/^Client C1/)).toHaveCount(0)
 })
 

@@ -17,7 +17,7 @@ function shownAfter(...steps: readonly (readonly [record: object, applied?: obje
 }
 
 function read(from: string) {
-  const request = { type: 'ClientRead', from, to: 'S1', serial: 2, key: 'x' }
+  const request = { type: 'ClientRead', from, to: 'S1', serial: 2, key: 'x', mode: 'readIndex' }
   const inputs = [{ type: 'tick' }, { type: 'ask', ask: { type: 'request', request } }]
   return [{ type: 'step', inputs }] as const
 }
@@ -48,6 +48,7 @@ it.each([
     client: 'A',
     serial: 2,
     operation: { type: 'get', key: 'x' },
+    isLocal: false,
     server: 'S1',
     entry: null,
     result,
@@ -96,4 +97,13 @@ it('keeps a waiting command beside the next one of its client, until it is repla
   expect(await commandsAfter(split)).toEqual(['2 waits', '3 done'])
   expect(await commandsAfter(healed)).toEqual(['3 done', '2 replaced'])
   expect(await commandsAfter([...healed, 'put C.4 x=4 @S2', 'settle'])).toEqual(['4 done'])
+})
+
+it('keeps a command without an answer while its client only retries another one', async () => {
+  const elected = ['cluster S1 S2 S3', 'timeout S1', 'settle']
+  const waiting = [...elected, 'put C x=1 @S1', 'put C.2 y=1 @S1', 'crash S1', 'restart S1']
+  expect(await commandsAfter([...waiting, 'put C.3 y=1 @S2 seq=2'])).toEqual([
+    '1 unknown',
+    '2 redirected',
+  ])
 })

@@ -17,6 +17,7 @@ interface LastRequest {
   readonly serial: number
   /** Null if the client asks for a session. */
   readonly operation: Operation | null
+  readonly isLocal: boolean
   /** The server that was asked. */
   readonly server: ServerId
   /** The entry that this server made of it. */
@@ -45,7 +46,7 @@ export function scenarioCommands({
   return all
     .filter((each) => each[1].result === null || answered.includes(each))
     .map(([id, request]) => {
-      const { client, serial, operation, server, result, event } = request
+      const { client, serial, operation, isLocal, server, result, event } = request
       const [index, isReplaced] = [committedIndexOf(world, id), isReplacedIn(world, id, request)]
       const endEvent = result === null ? null : event
       // A scenario's request and its answer take no time, so one that waits does need other servers.
@@ -54,6 +55,7 @@ export function scenarioCommands({
         client,
         serial,
         operation,
+        isLocal,
         server,
         result,
         index,
@@ -108,10 +110,9 @@ function fold(requests: Map<string, LastRequest>, { record, applied, event }: Re
       const operation = operationOf(input.ask.request)
       const id = commandId(from, serial)
       const entry = entryOf(applied.world, server, id)
-      const request = { client: from, serial, operation, server, entry, result: null, event }
-      for (const [key, earlier] of requests)
-        if (key === id || isSuperseded(earlier, request, applied.world)) requests.delete(key)
-      requests.set(id, request)
+      const isLocal = isLocalRead(input.ask.request, applied.world)
+      const asked = { client: from, serial, operation, isLocal, server, entry }
+      remember(requests, { ...asked, result: null, event }, applied.world)
     }
     for (const { message } of applied.sent) {
       if (message.type !== 'ClientResponse') continue
@@ -121,6 +122,16 @@ function fold(requests: Map<string, LastRequest>, { record, applied, event }: Re
         requests.set(id, { ...request, result: resultOf(message.outcome), event })
     }
   }
+}
+
+/** A retry takes only the place of its earlier try, because the client has not gone on to anything new. */
+function remember(requests: Map<string, LastRequest>, next: LastRequest, world: World): void {
+  const id = commandId(next.client, next.serial)
+  const isRetry = requests.delete(id)
+  if (!isRetry)
+    for (const [key, earlier] of requests)
+      if (isSuperseded(earlier, next, world)) requests.delete(key)
+  requests.set(id, next)
 }
 
 /** A client's next request takes the place of an earlier one, unless that still waits. A read is retried under a new serial number. */
@@ -147,6 +158,10 @@ function operationOf(request: ClientRequest | ClientRead): Operation | null {
   if (request.type === 'ClientRead') return { type: 'get', key: request.key }
   const command = decodeCommand(request.command)
   return command?.type === 'operation' ? command.operation : null
+}
+
+function isLocalRead(request: ClientRequest | ClientRead, { options }: World): boolean {
+  return request.type === 'ClientRead' && (request.mode ?? options.reads) === 'local'
 }
 
 function resultOf(outcome: ClientOutcome): ClientResult {

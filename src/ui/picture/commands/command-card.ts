@@ -13,8 +13,8 @@ export interface CommandState {
   readonly serial: number
   /** Null if the client asks for a session. */
   readonly operation: Operation | null
-  /** Whether the user has asked for a local read. A scenario says that in its own words. */
-  readonly isLocal?: boolean
+  /** Whether it is a read that its server answers from its own memory. */
+  readonly isLocal: boolean
   /** What keeps its server from answering, in brief. */
   readonly obstacle: string | null
   /** The server that its card stands beside. */

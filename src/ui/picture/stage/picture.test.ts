@@ -66,7 +66,7 @@ describe('the clients on the stage', () => {
       'part S1|S2,S3; put A x=1 @S1; timeout S2; settle; put B x=2 @S2; settle; heal; hb S2; settle',
       ['B put x=2 at S2, done, index 1', 'A put x=1 at S1, replaced'],
     ],
-    ['get A x @S2 mode=local', ['A get x at S2, no x']],
+    ['get A x @S2 mode=local', ['A get x (local) at S2, no x']],
     [
       'put A x=1 @S1; settle; get B x @S1 mode=readindex; settle',
       ['A put x=1 at S1, done, index 1', 'B get x at S1, x=1'],

@@ -186,7 +186,7 @@ describe('the stage', () => {
     expect(clients()).toMatchInlineSnapshot(`
       [
         "Client A, put x=2 at S1, done, index 2 | done",
-        "Client B, get x at S3, x=1, stale | wrong",
+        "Client B, get x (local) at S3, x=1, stale | wrong",
         "Client C, put x=3 at S1, waits for S1 | waiting",
         "Client D, put x=4 at S2, ask S1 | failed",
       ]
