@@ -43,6 +43,12 @@ describe('what has changed', () => {
     ])
   })
 
+  it('is not the whole log of a restarted server that learns again what is committed', async () => {
+    const restarted = `${repaired}; put A y=1 @S1; put B y=2 @S1; settle; crash S3; restart S3`
+    const [was, is] = [await after(restarted), await after(`${restarted}; ${repaired}`)]
+    expect(logChange(was, is, s3)).toMatchObject({ firstNew: 5, committed: [4, 4] })
+  })
+
   it('is nothing without the earlier world', async () => {
     expect(logChange(null, await after(repaired), s3)).toMatchObject({
       firstNew: Infinity,

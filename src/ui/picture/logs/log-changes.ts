@@ -36,6 +36,8 @@ const unchanged: LogChange = {
 
 /** If more entries than this were committed, an outline on each would tell nothing. */
 const maxOutlined = 8
+/** A restarted server learns again which entries are committed. If they are more than this, none is outlined. */
+const maxRelearned = 3
 
 /** The change of a server's log. Without the earlier world, nothing is marked. */
 export function logChange(before: World | null, after: World | null, id: ServerId): LogChange {
@@ -49,9 +51,13 @@ export function logChange(before: World | null, after: World | null, id: ServerI
   const tries = firstGone === is.log.baseIndex ? runsOf(was.log, [], was.commitIndex + 1) : []
   const firstTry = tries.find(({ last }) => last >= firstGone)?.first ?? firstGone
   const isBusy = after.committed.index - before.committed.index > maxOutlined
+  const hasForgotten = (slot?.incarnation ?? 0) > 1 && was.commitIndex === was.snapshotIndex
+  const relearned = Math.min(is.commitIndex, before.committed.index)
+  const isRebuilt = hasForgotten && relearned - was.commitIndex > maxRelearned
+  const knew = isRebuilt ? relearned : was.commitIndex
   return {
     firstNew: isBusy ? Infinity : first,
-    committed: isBusy ? unchanged.committed : [was.commitIndex, is.commitIndex],
+    committed: isBusy ? unchanged.committed : [knew, is.commitIndex],
     settled: before.committed.index,
     isSnapshotNew: is.snapshotIndex > was.snapshotIndex,
     gone: firstGone <= lastIndex(was.log) ? { log: was.log, first: firstTry } : null,
