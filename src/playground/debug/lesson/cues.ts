@@ -6,7 +6,10 @@ import type { RecordedStep } from '../../../core/world/recorded-step'
 import { isOperation, type Request } from '../../../core/world/request'
 import type { InFlight, World } from '../../../core/world/world'
 import { get } from '../../../core/lib/persistent-map'
-import type { RequestWriter } from '../../../runtime/scenario/from-run/from-run-requests'
+import {
+  isRedirectInDoubt,
+  type RequestWriter,
+} from '../../../runtime/scenario/from-run/from-run-requests'
 import {
   askedWith,
   isCommandCutOff,
@@ -110,7 +113,8 @@ function cuesFor(request: Request, context: Context): readonly CueContent[] {
 }
 
 function commandCue(request: Request, command: Request, context: Context): readonly CueContent[] {
-  const { before, writer, asked } = context
+  const { step, before, writer, asked } = context
+  if (isRedirectInDoubt(request, step, before)) return []
   if (!('server' in command) || command.server === null) return []
   const as =
     command.type === 'register'

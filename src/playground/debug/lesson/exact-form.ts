@@ -6,9 +6,11 @@ import type { ToldRun } from './told-run'
 
 /** Writes a run with a line for each message, and each sentence of its story at the event of that step. */
 export async function exactFormOf(
-  { first, steps: events, scenes }: ToldRun,
+  run: ToldRun,
   breathe: (part: number) => Promise<void>,
 ): Promise<Draft> {
+  const { first, steps: events, scenes } = run
+  const moments = scenes.map((_, i) => momentOf(run, i))
   /** How many lines come before each sentence. */
   const ends: number[] = []
   let differing: readonly ServerId[] = []
@@ -19,7 +21,7 @@ export async function exactFormOf(
     ({ paper: written, world, recorded }) => {
       const scene = scenes[ends.length]
       if (scene === undefined) return false
-      if (recorded.count < scene.step.event) return true
+      if (recorded.count < (moments[ends.length] ?? 0)) return true
       differing = scene.differing(world)
       if (differing.length === 0) ends.push(written.statements().length)
       return differing.length === 0
@@ -41,4 +43,21 @@ export async function exactFormOf(
     notes: paper.caveats(),
     differing,
   }
+}
+
+/**
+ * The event whose picture a step gets. The story tells of a command once it is sent, but its line, and so its card, only
+ * comes when it arrives. So the picture waits for that, unless the next step begins first.
+ */
+function momentOf({ first, steps, scenes }: ToldRun, i: number): number {
+  const [step, next] = [scenes[i]?.step, scenes[i + 1]?.step]
+  if (step?.kind !== 'command') return step?.event ?? 0
+  const placeOf = (event: number) => event - first.count - 1
+  const [told, ...later] = steps.slice(placeOf(step.event), placeOf(next?.from ?? Infinity))
+  const sent = told?.applied.sent.find(
+    ({ message }) =>
+      (message.type === 'ClientRequest' || message.type === 'ClientRead') && message.serial > 0,
+  )
+  const arrival = later.find(({ applied }) => applied.taken.some(({ id }) => id === sent?.id))
+  return arrival?.event ?? step.event
 }

@@ -2,7 +2,7 @@ import { lastIndex, micros, type ServerId } from '../../../core/raft/index'
 import { isCut } from '../../../core/server/links'
 import { whyNotDelivered } from '../../../core/world/next-events'
 import { leaderOf, logOf } from '../../../core/world/queries'
-import type { World } from '../../../core/world/world'
+import type { InFlight, World } from '../../../core/world/world'
 import { queueOf } from '../../../runtime/cluster/paused'
 import { lineOf } from '../../../runtime/scenario/from-run/from-run-lines'
 import { chosenBy, type Pattern } from '../../../runtime/scenario/language/pattern'
@@ -30,6 +30,20 @@ export const fineFlows: readonly Move[] = [
 
 /** The most lines of a fine flow. */
 const maxDeliveries = 24
+
+/** Ways to take some messages out of flight: they arrive, or else they are lost. */
+export function clearingFlows(find: (world: World) => readonly InFlight[]): readonly Move[] {
+  const clear =
+    (type: 'deliver' | 'drop'): Move =>
+    async (stage) => {
+      for (let i = 0; i < maxDeliveries; i++) {
+        const [next] = find(stage.world())
+        const line = next && lineOf({ type, message: next.id }, stage.world())
+        if (line == null || line.type === 'unsaid' || !(await stage.play(line))) return
+      }
+    }
+  return [async () => {}, settle, clear('deliver'), clear('drop')]
+}
 
 /** Repeats one thing that happened in the run, as far as that is possible. */
 export async function playCue(stage: Rehearsal, cue: Cue): Promise<void> {

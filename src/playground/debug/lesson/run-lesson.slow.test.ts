@@ -1,5 +1,3 @@
-import { readFileSync } from 'node:fs'
-
 import { describe, expect, it } from 'vitest'
 
 import { defaultRaftOptions, paperOptions, serverId } from '../../../core/raft/index'
@@ -9,9 +7,6 @@ import { toldCluster } from '../../../runtime/cluster/testing/told-cluster'
 import { parseScenario } from '../../../runtime/scenario/language/parse'
 import { emptyHeader } from '../../../runtime/scenario/run/first-world'
 import { runScenario } from '../../../runtime/scenario/run/run'
-import { openDebugger } from '../open-debugger'
-import { openLink } from '../sharing/share-run'
-import { shownRun } from '../sharing/written-run'
 import {
   add,
   crashFollower,
@@ -30,22 +25,13 @@ import {
   tear,
 } from '../testing/acted-run'
 import { drawnRun } from '../testing/drawn-run'
+import { linkedRun } from '../testing/linked-run'
 import { exactFormOf } from './exact-form'
 import { sayLine } from './lesson-lines'
 import { narrate } from './narrate'
 import { startRehearsal } from './rehearsal'
 import { lessonOf, tellsStory } from './run-lesson'
 import { tellRun, type ToldRun } from './told-run'
-
-async function linkedRun(name: string): Promise<ToldRun> {
-  const link = readFileSync(`src/playground/debug/testing/${name}.link.txt`, 'utf8').trim()
-  const opened = await openLink(link)
-  if (opened?.type !== 'opened') throw new Error('the link opens')
-  const cluster = openDebugger(openSimulatedCluster(emptyHeader))
-  await cluster.open(opened.run)
-  const { first, steps, violations } = await shownRun(cluster, async () => {}, 'end')
-  return tellRun(first, steps, violations)
-}
 
 function simulatedRun(seed: number): ToldRun {
   const events = drawnRun(seed)

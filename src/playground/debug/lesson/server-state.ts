@@ -6,14 +6,13 @@ import type { World } from '../../../core/world/world'
 import { createTextWriter } from '../../../runtime/scenario/from-run/from-run-texts'
 
 /**
- * What a lesson has to repeat of each server, as texts that can be compared: its role, its term and its log. Of the
- * first `declared` entries only the terms count, because a `node` line can't name every command.
+ * What a lesson has to repeat of each server, as texts that can be compared: its role, its term, its log and which entries it knows to be
+ * committed. Of the first `declared` entries only the terms count, because a `node` line can't name every command.
  */
 export function serverStates({ servers }: World, declared: number): readonly string[] {
   return Object.values(servers).map((slot) => {
     const raft = slot.server?.raft
-    // Followers learn of a commit with the next heartbeat, which a lesson may leave out.
-    const commitIndex = raft?.role.type === 'leader' ? raft.commitIndex : 0
+    const commitIndex = raft?.commitIndex ?? 0
     const log = comparedEntries(logOf(slot)).flatMap(({ index, term, text, isRetry }) => {
       if (isRetry && index > declared) return []
       return `${term}:${index > declared ? text : ''}${index <= commitIndex ? '!' : ''}`

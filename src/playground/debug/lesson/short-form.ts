@@ -8,7 +8,15 @@ import { cuesOf, isSentIn, type Cue } from './cues'
 import { print, type Draft } from './draft'
 import { expectLine, openingLine, sayLine } from './lesson-lines'
 import { faultsOf, isFaithful, isTrue, matchOf, type Match } from './match'
-import { distance, fineFlows, joinDeliveries, plainFlows, playCue, type Move } from './moves'
+import {
+  clearingFlows,
+  distance,
+  fineFlows,
+  joinDeliveries,
+  plainFlows,
+  playCue,
+  type Move,
+} from './moves'
 import { dropperIn, startRehearsal, type Rehearsal } from './rehearsal'
 import { hasRetries } from './server-state'
 import type { Scene, ToldRun } from './told-run'
@@ -26,7 +34,7 @@ const maxRenamed = 10
 
 /**
  * Writes a run with few lines: what the user did, the timers that mattered, and `settle` for the rest. For each step of
- * the story it tries several ways in the simulator, and takes the plainest one that shows the same servers.
+ * the story it tries several ways in the simulator, and takes the plainest one that shows the same servers and no other messages.
  * It ends before the first step for which none does.
  */
 export async function shortFormOf(
@@ -64,7 +72,7 @@ async function write(
       const known = stage.lines().length
       const isShort = known + 3 * i + own.filter(isByUser).length < maxLines
       const match = isShort ? await playScene(stage, allowed, own, scene) : null
-      if (!isTrue(match, scene)) break
+      if (!isTrue(match, scene) || scene.surplus(stage.world()).length > 0) break
       matches.push(match)
       const played = stage.lines().slice(known).map(print)
       written.push(['', ...played, expectLine(stage.world()), sayLine(scene.step.sentence)])
@@ -134,6 +142,9 @@ async function playScene(
   const restore = await stage.save()
   const known = stage.lines().length
   if ((await playBest(stage, ways, faults)) === Infinity) return null
+  const surplusFaults = () => 1000 * faults() + scene.surplus(stage.world()).length
+  if (scene.surplus(stage.world()).length > 0)
+    await playBest(stage, clearingFlows(scene.surplus), surplusFaults)
   const lines = stage.lines().slice(known)
   const joined = joinDeliveries(lines)
   if (joined.length === lines.length) return match()
@@ -143,7 +154,7 @@ async function playScene(
       () =>
         playAll(stage, each),
   )
-  await playBest(stage, versions, flowFaults)
+  await playBest(stage, versions, () => flowFaults() + surplusFaults())
   return match()
 }
 

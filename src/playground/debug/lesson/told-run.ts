@@ -1,8 +1,10 @@
-import { lastIndex, type ServerId } from '../../../core/raft/index'
+import { lastIndex, serverId, type ServerId } from '../../../core/raft/index'
 import { logOf } from '../../../core/world/queries'
 import type { RecordedStep } from '../../../core/world/recorded-step'
-import type { World } from '../../../core/world/world'
+import type { InFlight, World } from '../../../core/world/world'
+import { queueOf } from '../../../runtime/cluster/paused'
 import { bootedSlot } from '../../../runtime/scenario/from-run/from-run-head'
+import { byKind } from '../../../runtime/scenario/from-run/surplus'
 import type { Branch } from '../debugger'
 import { changeOf } from '../plot/faults'
 import { storyOf } from '../story/story'
@@ -24,8 +26,10 @@ export interface Scene {
   readonly story: readonly StoryStep[]
   /** Whether the step only changes how links lose, copy or delay messages. No line of a scenario does that. */
   readonly isLinkRule: boolean
-  /** The servers of a lesson whose role, term or log the run doesn't have from that moment until its next step begins. */
+  /** The servers of a lesson whose role, term, log or commit index the run doesn't have from that moment until its next step begins. */
   differing(lesson: World): readonly ServerId[]
+  /** The messages of a lesson beyond those that the run has in flight during that time. */
+  readonly surplus: (lesson: World) => readonly InFlight[]
 }
 
 export function tellRun(
@@ -55,11 +59,31 @@ export function tellRun(
         states.has(shown[n] ?? '') ? [] : [id],
       )
     }
+    const surplus = surplusOver([world, ...during.map(({ applied }) => applied.world)])
     const before = steps[place - 1]?.applied.world ?? first
     const isLinkRule = changeOf(before.links, world.links) === 'rule'
-    return [{ step, world, story: storyOf(then), isLinkRule, differing }]
+    return [{ step, world, story: storyOf(then), isLinkRule, differing, surplus }]
   })
   return { first, steps, scenes }
+}
+
+/** Returns a function that finds the oldest messages of each kind of which a lesson has more than any of these worlds. */
+function surplusOver(worlds: readonly World[]): Scene['surplus'] {
+  const most = new Map<string, number>()
+  for (const world of worlds)
+    for (const [kind, { length }] of byKind(drawnMessages(world)))
+      most.set(kind, Math.max(length, most.get(kind) ?? 0))
+  return (lesson) =>
+    [...byKind(drawnMessages(lesson))].flatMap(([kind, messages]) =>
+      messages.slice(0, Math.max(0, messages.length - (most.get(kind) ?? 0))),
+    )
+}
+
+/** The picture leaves out the messages that wait for a server which is down. */
+function drawnMessages(world: World): readonly InFlight[] {
+  return queueOf(world).filter(
+    ({ to, isStray }) => !isStray && world.servers[serverId(to)]?.server != null,
+  )
 }
 
 /** The length of the longest log that a server begins with. */

@@ -16,11 +16,12 @@ import { looksOf } from './from-run-expect'
 import { headOf } from './from-run-head'
 import { isUnsaidFault, lineOf } from './from-run-lines'
 import { createPaper, type Paper } from './from-run-paper'
-import { createRequestWriter, type RequestWriter } from './from-run-requests'
+import { createRequestWriter, isRedirectInDoubt, type RequestWriter } from './from-run-requests'
 import { createTextWriter } from './from-run-texts'
 import { failedWrites, type FailedWrite } from './failed-writes'
 import { piecesOf, rename } from './rename'
 import { isCommandCutOff, requestReader } from './requests-in'
+import { surplusIn } from './surplus'
 
 /** A run as a scenario file, with notes on what the language cannot express. */
 export interface WrittenScenario {
@@ -89,6 +90,8 @@ export async function repeatRun(
       await writeFates(writing, step)
       if (paper.length() > length) paper.comment(step)
       await endStall(writing, step)
+      const surplus = surplusIn(stageWorld(running), step, writing.taken)
+      await writeEach(writing, 'drop', surplus)
       writing.before = step.applied.world
       if (!goesOn(repeated())) break
     }
@@ -165,7 +168,7 @@ async function writeRequest(writing: Writing, request: Request, step: RecordedSt
       return writeEach(writing, request.type, pieces)
     }
   }
-  if (isCommandCutOff(step)) return
+  if (isCommandCutOff(step) || isRedirectInDoubt(request, step, writing.before)) return
   const isHeld = await letGo(writing, request)
   const statement = statementFor(writing, request, step)
   if (statement === null) return
