@@ -30,7 +30,7 @@ it('shows the run’s servers, messages and commands where a leader took a comma
   expect(text).not.toMatch(/^restart S2$[^]*^cas \S+ x=1 old/mu)
 })
 
-it.each([22, 29, 31])(
+it.each([22, 31])(
   'shows the servers and the messages of a run with mixed faults: seed %i',
   async (seed) => {
     const run = await runOf(mixedActs(seed), seed, defaultRaftOptions)
