@@ -164,6 +164,7 @@ function chunkOf(importers: readonly string[]): string | null {
 /** The later bundles that get their share of a bundle in files of its own, because they must not wait for the rest. */
 function splitFor(name: string): readonly string[] {
   if (name === 'lesson') return ['learn', 'sandbox', 'services', 'debugger']
+  if (name === 'sandbox') return ['services', 'pictures', 'trace', 'editor']
   return ['services', 'pictures', 'trace']
 }
 
