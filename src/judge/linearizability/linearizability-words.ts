@@ -1,5 +1,5 @@
-import { definitionOf, withTexts } from '../../core/kv/operation'
-import { describeOperation } from '../../core/kv/spelling'
+import { definitionOf, withTexts, type Operation } from '../../core/kv/operation'
+import { describeOperation, spellingOf } from '../../core/kv/spelling'
 import { printable } from '../../core/lib/printable'
 import type { Violation } from '../../core/invariants/checker'
 import { initialClient, type History, type HistoryOperation, type Observation } from './history'
@@ -36,8 +36,11 @@ export function describeVerdict(verdict: Verdict, { operations }: History): stri
   )
 }
 
+/** How a sentence names a write. The screen has words, and programs read formulas such as `x?1→9`. */
+export type WriteNames = 'words' | 'formulas'
+
 /** Plainer words for a read that missed a write which was complete; null for every other verdict. */
-export function describeStaleRead(verdict: Verdict): string | null {
+export function describeStaleRead(verdict: Verdict, names: WriteNames): string | null {
   if (verdict.type !== 'illegal') return null
   const { order, stuck } = verdict.longest
   const write = order.findLast(({ operation }) => !definitionOf(operation).isRead)
@@ -47,12 +50,17 @@ export function describeStaleRead(verdict: Verdict): string | null {
   // The page's clients have the name of their run behind a dot.
   const [reader, writer] = [stuck, write].map(({ client }) => shorten(client.split('.')[0] ?? ''))
   const read = `${describeKeys([verdict.key])} as ${describeSeen(stuck.response.seen, 'absent')}`
-  const written = describeOperation(withTexts(write.operation, shorten))
+  const written = writeName(withTexts(write.operation, shorten), names)
   const before =
     write.client === initialClient
       ? `${written} was committed`
       : `${writer} was told that ${written} is done`
   return `${reader} read ${read} after ${before}.`
+}
+
+function writeName(write: Operation, names: WriteNames): string {
+  if (names === 'formulas' || write.type === 'put') return describeOperation(write)
+  return `“${spellingOf(write).describe(write, '=')}”`
 }
 
 /** How many of the preceding operations the sentence lists. */

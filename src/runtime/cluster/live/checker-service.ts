@@ -21,7 +21,8 @@ const decodeOperations = createCachedDecoder<readonly HistoryOperation[]>()
 
 /** What the checker's worker offers. Text crosses to another thread several times as fast as objects. */
 export const checkerService = {
-  findWrongAnswers: (operations: CachedJson) => findWrongAnswers(decodeOperations(operations)),
+  findWrongAnswers: (operations: CachedJson) =>
+    findWrongAnswers(decodeOperations(operations), 'words'),
   explain: (json: string): string =>
     JSON.stringify(explainHistory({ initial: emptyMap(), ...JSON.parse(json) })),
   async explainFile(
