@@ -23,11 +23,10 @@ import type { Applied } from '../../../core/world/applied'
 import { leaderOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import { committedCopiesOf, copiesOf, isCommitWeak, tooFewCopiesOf } from './copies'
-import type { Counts, EpisodeOf, Obstacle, ReadBasis } from './episode'
+import type { Command, Counts, EpisodeOf, Obstacle, ReadBasis } from './episode'
 import { placeInLoad } from './load-put'
 import {
   advance,
-  amend,
   countOf,
   countsOf,
   isAutomatic,
@@ -73,7 +72,7 @@ export function afterClientStep(before: Plot, record: ClientStepReport, applied:
   for (const { serial, operation, result } of settled) {
     const command = find(plot, client, serial)
     if (command === undefined) counts.push(countOf(operation, result))
-    else plot = end(plot, world.count, command, result)
+    else plot = end(plot, world, command, result)
   }
   return tally(plot, world.count, total(counts))
 }
@@ -120,7 +119,7 @@ export function afterReplies(before: Plot, { world, sent, decisions }: Applied):
     if (message.type !== 'ClientResponse' || message.to in world.clients) continue
     const { to, serial, outcome } = message
     const command = find(plot, to, serial)
-    if (command !== undefined) plot = end(plot, world.count, command, resultOf(outcome))
+    if (command !== undefined) plot = end(plot, world, command, resultOf(outcome))
     else if (serial > 0) plot = tally(plot, world.count, countOfReply(message, decisions))
   }
   return plot
@@ -217,8 +216,14 @@ export function afterCommitLearned(plot: Plot, world: World, raft: RaftNode, fro
   // A commit without a majority is shown when it happens, together with what it breaks.
   if (entry === null || committedAt === null || tooFew !== null) return plot
   if (entry.index < from || entry.index > raft.commitIndex) return plot
-  const command = { ...last.command, ...committedCopiesOf(world, raft, entry) }
-  return advance(plot, { ...last, command }, world.count)
+  return advance(plot, { ...last, command: recounted(world, raft, last.command) }, world.count)
+}
+
+/** A committed command with the copies that it has now. */
+function recounted(world: World, raft: RaftNode | undefined, command: Command): Command {
+  const { entry } = command
+  if (raft === undefined || entry === null) return command
+  return { ...command, ...committedCopiesOf(world, raft, entry) }
 }
 
 /** The command in an entry, with its client and serial number as an id. */
@@ -361,14 +366,18 @@ function afterCommit(
   return command.result === null ? told : forget(told, command)
 }
 
-function end(plot: Plot, event: number, open: OpenCommand, result: ClientResult): Plot {
+function end(plot: Plot, world: World, open: OpenCommand, result: ClientResult): Plot {
+  const { count: event, servers } = world
   const command = { ...open, result }
   const episode = episodeOf(plot, command)
   const isDone = result.type === 'done'
   if (isDone && episode !== undefined && episode.command.committedAt !== null) {
-    const answered = { ...episode, command: { ...episode.command, result } }
-    const movesOn = episode === plot.episodes.at(-1) && command.tooFew === null
-    return forget(movesOn ? advance(plot, answered, event) : amend(plot, answered), command)
+    // A step that stays at its commit does not tell the later reply. A get has nothing else to tell, so it moves.
+    const isLatest = episode === plot.episodes.at(-1) && command.tooFew === null
+    if (!isLatest && command.operation.type !== 'get') return forget(plot, command)
+    const raft = command.server === null ? undefined : servers[command.server]?.server?.raft
+    const answered = recounted(world, raft, { ...episode.command, result })
+    return forget(advance(plot, { ...episode, command: answered }, event), command)
   }
   // An entry that is still in some log may be committed after its client has given up.
   const mayHappen = !isDone && command.entry !== null && command.committedAt === null

@@ -1,6 +1,7 @@
 import {
   currentConfiguration,
   termAt,
+  votersOf,
   type Configuration,
   type Log,
   type Position,
@@ -11,12 +12,13 @@ import { isLeftToRecovery } from '../../../core/server/disk-fault'
 import { diskOf } from '../../../core/world/disk-of'
 import { logOf } from '../../../core/world/queries'
 import type { ServerSlot, World } from '../../../core/world/world'
-import type { Command, Reach } from './episode'
+import type { Command, Copies, Reach } from './episode'
 import { isQuorumWeak, votersWhere } from './reach'
 
 /** The voters whose logs hold an entry. It need not be on their disks yet. */
-export function copiesOf(world: World, raft: RaftNode, entry: Position): Reach {
-  return votersWhere(world, currentConfiguration(raft), (id) => isInLog(world, id, entry))
+export function copiesOf(world: World, raft: RaftNode, entry: Position): Copies {
+  const known = votersWhere(world, currentConfiguration(raft), (id) => isInLog(world, id, entry))
+  return withDoubts(world, entry, known)
 }
 
 /** The copies of a committed entry, and whether all of them are on disk. */
@@ -25,7 +27,8 @@ export function committedCopiesOf(
   raft: RaftNode,
   entry: Position,
 ): Pick<Command, 'copies' | 'isWritten'> {
-  const copies = countSince(world, raft, entry, (id) => isInLog(world, id, entry))
+  const known = countSince(world, raft, entry, (id) => isInLog(world, id, entry))
+  const copies = withDoubts(world, entry, known)
   return { copies, isWritten: copies.voters.every((id) => isOnDisk(world, id, entry)) }
 }
 
@@ -70,6 +73,14 @@ function countSince(
   )
 }
 
+function withDoubts({ servers }: World, entry: Position, known: Reach): Copies {
+  const inDoubt = votersOf(known.configuration).filter((id) => {
+    const slot = servers[id]
+    return slot !== undefined && isDamaged(slot) && holds((slot.writing ?? slot.disk).log, entry)
+  })
+  return { ...known, inDoubt }
+}
+
 function isInLog({ servers }: World, id: ServerId, entry: Position): boolean {
   const slot = servers[id]
   return slot !== undefined && !isDamaged(slot) && holds(logOf(slot), entry)
@@ -80,11 +91,12 @@ function isOnDisk({ servers }: World, id: ServerId, entry: Position): boolean {
   return slot !== undefined && !isDamaged(slot) && holds(diskOf(slot).log, entry)
 }
 
-/** Only the next start finds out what is left on a disk with damaged bytes, so it counts as no copy. */
+/** Only the next start finds out what is left on a disk with damaged bytes. */
 function isDamaged({ server, fault }: ServerSlot): boolean {
   return server === null && isLeftToRecovery(fault)
 }
 
-function holds(log: Log, { index, term }: Position): boolean {
+/** Whether a log has an entry, or a snapshot in its place. */
+export function holds(log: Log, { index, term }: Position): boolean {
   return index < log.baseIndex || termAt(log, index) === term
 }

@@ -41,7 +41,7 @@ export function followElections(
       const term = decision.term + 1
       const next = closeFailedVote(plot, term)
       const election = openElection(next) ?? newElection(next, event, term)
-      return advance(next, { ...election, handOver: { from: decision.from, to: id, term } }, event)
+      return moveOn(next, { ...election, handOver: { from: decision.from, to: id, term } }, event)
     }
     case 'voteGranted':
     case 'voteRefused': {
@@ -144,9 +144,9 @@ function afterCandidacy(
   const election = openElection(next) ?? reopened(next) ?? newElection(next, event, term)
   const candidacies = [
     ...election.candidacies.filter((each) => each.server !== server || each.term !== term),
-    { server, term, isPreVote, ballots },
+    { server, term, isPreVote, ballots, tries: 1 },
   ].slice(-maxCandidacies)
-  return advance(next, { ...election, candidacies }, event)
+  return moveOn(next, { ...election, candidacies }, event)
 }
 
 /** The candidacies of an election's last term if voters have refused them and no answer is still to come, else none. */
@@ -192,7 +192,7 @@ function afterWin(
   const end = { type: 'won', server, term, votes, voters, isMajority, oldLeader } as const
   const election = openElection(plot) ?? newElection(plot, event, term)
   const led = term < plot.ledTerm ? plot : { ...plot, ledTerm: term, leader: server }
-  return advance(led, { ...election, end }, event)
+  return moveOn(led, { ...election, end }, event)
 }
 
 /** A leader's end belongs to the election or the repair that caused it, if there is one. */
@@ -206,7 +206,7 @@ function afterStepDown(
   const election = openElection(plot)
   const isRunning = election?.candidacies.some((each) => each.term === term && !each.isPreVote)
   if (election !== undefined && isRunning === true && because === 'higherTerm')
-    return advance(plot, { ...election, deposed: { server, term } }, event)
+    return moveOn(plot, { ...election, deposed: { server, term } }, event)
   const resignation = { server, term, because, sender }
   const last = lastTold(plot)
   const isAfterRepair =
@@ -225,7 +225,7 @@ function rankOf({ type }: Ballot): number {
 function withBallot(
   plot: Plot,
   event: number,
-  { server, term, isPreVote }: Omit<Candidacy, 'ballots'>,
+  { server, term, isPreVote }: Pick<Candidacy, 'server' | 'term' | 'isPreVote'>,
   voter: ServerId,
   ballot: Ballot,
 ): Plot {
@@ -242,7 +242,42 @@ function withBallot(
   const next = { ...election, candidacies }
   // The moment of a failed vote is that of its last answer, so that the picture shows the tallies.
   const hasFailed = election.end === null && failedVoteOf(next).includes(changed)
-  return hasFailed ? advance(plot, next, event) : amend(plot, next)
+  if (hasFailed) return foldRepeatedLoss(moveOn(plot, next, event))
+  // A pre-vote has no end of its own, so its moment is that of its latest refusal.
+  const isRefusal = isPreVote && (ballot.type === 'leaderHeard' || ballot.type === 'logBehind')
+  const isLatest = election.end === null && election === lastTold(plot)
+  return isRefusal && isLatest ? moveOn(plot, next, event) : amend(plot, next)
+}
+
+/** Moves an election's moment to this event, so that its sentence may tell of all answers so far. */
+function moveOn(plot: Plot, election: Election, event: number): Plot {
+  return advance(plot, { ...election, shown: election.candidacies }, event)
+}
+
+/** Makes one episode of the last two if a sole candidate has lost both with the same answers. */
+function foldRepeatedLoss(plot: Plot): Plot {
+  const [before, last] = plot.episodes.slice(-2)
+  if (before?.type !== 'election' || last?.type !== 'election') return plot
+  const [earlier, loss] = [soleLossOf(before), soleLossOf(last)]
+  if (earlier === undefined || loss === undefined) return plot
+  const isNextTry = earlier.server === loss.server && earlier.term === loss.term - 1
+  if (!isNextTry || answersOf(earlier) !== answersOf(loss)) return plot
+  const candidacies = [{ ...loss, tries: earlier.tries + 1 }]
+  const folded = { ...last, key: before.key, from: before.from, candidacies }
+  return moveOn({ ...plot, episodes: plot.episodes.slice(0, -1) }, folded, last.event)
+}
+
+/** The candidacy of an election that has had no other, and no effect. */
+function soleLossOf(election: Election): Candidacy | undefined {
+  const { candidacies, deposed, handOver } = election
+  const isAlone = candidacies.length === 1 && deposed === null && handOver === null
+  return isAlone ? failedVoteOf(election)[0] : undefined
+}
+
+function answersOf({ ballots }: Candidacy): string {
+  return Object.values(ballots)
+    .map((ballot) => (ballot.type === 'leaderHeard' ? ballot.leaderId : ballot.type))
+    .join()
 }
 
 function lastElection({ episodes }: Plot): Election | undefined {
@@ -263,6 +298,6 @@ function reopened(plot: Plot): Election | undefined {
 
 function newElection({ ledTerm }: Plot, event: number, firstTerm: number): Election {
   const span = { key: `election ${event}`, from: event, event }
-  const facts = { candidacies: [], handOver: null, deposed: null, end: null }
+  const facts = { candidacies: [], shown: [], handOver: null, deposed: null, end: null }
   return { type: 'election', firstTerm, ledTerm, ...span, ...facts }
 }

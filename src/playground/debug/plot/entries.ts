@@ -5,6 +5,7 @@ import {
   emptyLog,
   entryAt,
   lastIndex,
+  lastPosition,
   logIndex,
   obeysAll,
   termAt,
@@ -16,8 +17,10 @@ import {
 } from '../../../core/raft/index'
 import type { ServerDecision } from '../../../core/server/step'
 import { committedLog } from '../../../core/world/committed'
+import { logOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import { afterCommitLearned, commandAt } from './commands'
+import { holds } from './copies'
 import type { EpisodeOf, MembersChange, Writes } from './episode'
 import { advance, begin, lastTold, type Plot } from './plot'
 import { isQuorumWeak, reachOf } from './reach'
@@ -50,12 +53,10 @@ export function followEntries(
     case 'truncated':
       return afterTruncation(notBehind(plot, raft.id), world, raft, decision)
     case 'appended':
-      return afterAppend(plot, world.count, raft, decision.from)
+      return afterAppend(plot, world, raft, decision.from)
     case 'heartbeatAccepted':
       // Without a no-op, a heartbeat is all that a server gets from the leader of a new term.
-      return lacksOnlyTerm(plot, raft.id)
-        ? afterAppend(plot, world.count, raft, decision.from)
-        : plot
+      return lacksOnlyTerm(plot, raft.id) ? afterAppend(plot, world, raft, decision.from) : plot
     case 'becameLeader':
       return lacksOnlyTerm(plot, raft.id) ? notBehind(plot, raft.id) : plot
     case 'snapshotInstalled': {
@@ -128,10 +129,17 @@ function notBehind(plot: Plot, id: ServerId): Plot {
   return { ...plot, behind: plot.behind.filter(({ server }) => server !== id) }
 }
 
-function afterAppend(before: Plot, event: number, raft: RaftNode, leader: ServerId): Plot {
+/** Whether a log has every committed entry, and none that the leader lacks. */
+function hasCaughtUp({ servers, committed }: World, log: Log, leader: ServerId): boolean {
+  const slot = servers[leader]
+  return slot !== undefined && holds(log, committed) && holds(logOf(slot), lastPosition(log))
+}
+
+function afterAppend(before: Plot, world: World, raft: RaftNode, leader: ServerId): Plot {
+  const { count: event } = world
   const { id, log, currentTerm: term } = raft
   const missing = before.behind.find(({ server }) => server === id)
-  if (missing === undefined || lastIndex(log) < missing.toIndex) return before
+  if (missing === undefined || !hasCaughtUp(world, log, leader)) return before
   // Following a replaced leader is not catching up.
   if (lacksOnlyTerm(before, id) && term < before.ledTerm) return before
   const plot = notBehind(before, id)

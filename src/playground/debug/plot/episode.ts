@@ -144,6 +144,12 @@ export interface Reach {
   readonly isQuorum: boolean
 }
 
+/** The voters that are known to have an entry. */
+export interface Copies extends Reach {
+  /** Crashed voters that had it before their disks were damaged. With any, the number of copies is not known. */
+  readonly inDoubt: readonly ServerId[]
+}
+
 /** The voters that a server can exchange messages with. */
 export interface ServerReach extends Reach {
   readonly contact: Contact
@@ -201,7 +207,7 @@ export interface Command {
   readonly asked: ServerId | null
   readonly entry: Position | null
   /** The voters whose logs hold the entry. */
-  readonly copies: Reach | null
+  readonly copies: Copies | null
   /** Whether each of those has the committed entry on its disk too. */
   readonly isWritten: boolean
   /** The confirmed copies on disks at the moment of the commit, if they were no majority. */
@@ -248,6 +254,8 @@ interface ElectionFacts {
   readonly ledTerm: number
   /** The latest ones, oldest first. */
   readonly candidacies: readonly Candidacy[]
+  /** The same at the episode's moment, without the answers that came later. */
+  readonly shown: readonly Candidacy[]
   /** A leader has asked a successor to campaign for this term. */
   readonly handOver: {
     readonly from: ServerId
@@ -281,6 +289,8 @@ export interface Candidacy {
   readonly term: number
   readonly isPreVote: boolean
   readonly ballots: Readonly<Record<string, Ballot>>
+  /** In how many terms in a row, up to this one, the server got these answers. */
+  readonly tries: number
 }
 
 export type Ballot =

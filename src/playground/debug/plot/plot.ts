@@ -156,8 +156,12 @@ export function countsOf(episode: Episode): Counts {
       if (tellsCommit && !isRepeat && !definitionOf(operation).isRead) return { writes: 1 }
       return result === null ? {} : countOf(operation, result)
     }
-    case 'election':
-      return episode.end?.type === 'won' || episode.end?.type === 'failed' ? { elections: 1 } : {}
+    case 'election': {
+      const isOver = episode.end?.type === 'won' || episode.end?.type === 'failed'
+      const earlier = (episode.candidacies[0]?.tries ?? 1) - 1
+      const elections = isOver ? earlier + 1 : earlier
+      return elections === 0 ? {} : { elections }
+    }
     case 'replacement':
       return { replacements: 1 }
     case 'snapshot':

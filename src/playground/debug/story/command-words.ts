@@ -10,8 +10,8 @@ import {
 } from '../../../core/explain/words'
 import { definitionOf, withTexts, type Operation, type Reply } from '../../../core/kv/operation'
 import { spellingOf } from '../../../core/kv/spelling'
-import type { Command, Counted, Counts, EpisodeOf, Reach, ReadBasis } from '../plot/episode'
-import { noMajority, reachText } from './reach-words'
+import type { Command, Copies, Counted, Counts, EpisodeOf, ReadBasis } from '../plot/episode'
+import { doing, noMajority, reachText } from './reach-words'
 import type { StepWords } from './story-step'
 
 type Words = Pick<StepWords, 'title' | 'sentence'>
@@ -62,7 +62,7 @@ function openWords(command: Command): Words {
   const [full, name] = [fullName(command), commandName(operation)]
   const to = server ?? asked
   const goes = `${full} goes to ${to}`
-  if (copies !== null) {
+  if (copies?.inDoubt.length === 0) {
     // A log in memory is ahead of its disk, so the entry is not called stored.
     const logs = `${name} is in the logs of ${reachText(copies)}`
     const why = copies.isQuorum
@@ -107,7 +107,7 @@ function openWords(command: Command): Words {
   }
 }
 
-function commitWords({ command, isOutcome, waiting }: EpisodeOf<'command'>, copies: Reach): Words {
+function commitWords({ command, isOutcome, waiting }: EpisodeOf<'command'>, copies: Copies): Words {
   const { operation, server, result, reply, isRepeat } = command
   const [full, name] = [fullName(command), commandName(operation)]
   if (isRepeat) {
@@ -136,9 +136,11 @@ function giveUpWords(command: Command): Words {
 }
 
 /** Why an entry is committed. A server "stores" only what is on its disk. */
-function commitText(command: Command, copies: Reach): string {
+function commitText(command: Command, copies: Copies): string {
   const { operation, server, tooFew, isInherited, isWritten } = command
   const name = commandName(operation)
+  if (copies.inDoubt.length > 0)
+    return `${server} commits ${name}. ${doing(copies.inDoubt, 'has a damaged disk', 'have damaged disks')}, so the number of copies is not known.`
   if (tooFew !== null)
     return `${server} commits ${name} with confirmed copies on the disks of ${reachText(tooFew)}, although that is no majority.`
   const logs = `${name} is in the logs of ${reachText(copies)}`

@@ -1,4 +1,4 @@
-import { listed } from '../../../core/explain/words'
+import { capital, listed } from '../../../core/explain/words'
 import { failedVoteOf } from '../plot/elections'
 import type { Ballot, Candidacy, EpisodeOf, Resignation } from '../plot/episode'
 import { doing, noMajority, reachText } from './reach-words'
@@ -8,31 +8,41 @@ type Election = EpisodeOf<'election'>
 type Won = Extract<Election['end'], { readonly type: 'won' }>
 type Words = Pick<StepWords, 'title' | 'sentence'>
 
+/** The sentence tells what is true at the step's moment. The table of votes also has the answers that came later. */
 export function electionWords(election: Election): StepWords {
+  const votes = election.candidacies.length === 0 ? {} : { votes: votesOf(election) }
+  return {
+    kind: 'election',
+    ...momentWords({ ...election, candidacies: election.shown }),
+    ...votes,
+  }
+}
+
+function momentWords(election: Election): Words {
   const { end, candidacies } = election
-  const kind = 'election'
-  const votes = candidacies.length === 0 ? {} : { votes: votesOf(election) }
   const term = Math.max(election.firstTerm, ...candidacies.map((each) => each.term))
   const latest = candidacies.filter((each) => each.term === term)
   const isPreVote = latest.every((each) => each.isPreVote)
   const askers = latest.filter((each) => each.isPreVote === isPreVote)
   const servers = askers.map(({ server }) => server)
-  const wanted = `for ${isPreVote ? 'pre-votes for' : 'votes in'} term ${term}`
+  const terms = termsText(term - (askers[0]?.tries ?? 1) + 1, term)
+  const wanted = `for ${isPreVote ? 'pre-votes for' : 'votes in'} ${terms}`
   const title = `${doing(servers, 'asks', 'ask')} ${wanted}`
   if (end?.type === 'won') {
     const won = `${end.server} wins term ${end.term} with ${votesText(end)}`
-    return { kind, title: won, sentence: winSentence(election, end), ...votes }
+    return { title: won, sentence: winSentence(election, end) }
   }
   if (end?.type === 'needless') {
     const refusal = refusalOf(askers)
     const sentence = `${title}, but ${end.leader} stays the leader.${refusal === null ? '' : ` ${refusal}.`}`
-    return { kind, title: `${title}, in vain`, sentence, ...votes }
+    return { title: `${title}, in vain`, sentence }
   }
   const deposed = election.deposed?.term === term ? election.deposed.server : null
   const [loser, ...rivals] = failedVoteOf(election)
   if (loser !== undefined) {
-    const words = rivals.length > 0 ? splitWords([loser, ...rivals], term) : lossWords(loser)
-    return { kind, ...withStepDown(words, deposed), ...votes }
+    const words =
+      rivals.length > 0 ? splitWords([loser, ...rivals], term, deposed) : lossWords(loser, deposed)
+    return withStepDown(words, deposed)
   }
   const handedOverBy = handedOverTo(election, servers, term)
   const cause =
@@ -44,17 +54,27 @@ export function electionWords(election: Election): StepWords {
       ? `${doing(servers, 'times out and asks', 'time out and ask')} ${wanted}.`
       : `${cause} ${title}.`
   const effect = deposed === null ? '' : ` ${deposed} steps down.`
-  return { kind, title, sentence: `${asking}${effect}`, ...votes }
+  return { title, sentence: `${asking}${effect}` }
 }
 
-/** A sole candidate that has every answer, with two reasons. */
-function lossWords({ server, term, ballots }: Candidacy): Words {
+/** A sole candidate that has every answer, with the main reasons. A deposed leader has a sentence of its own. */
+function lossWords({ server, term, ballots, tries }: Candidacy, deposed: string | null): Words {
   const score = `${tallyOf({ ballots })} of ${Object.keys(ballots).length}`
-  const reasons = mainReasons(Object.entries(ballots), 2).join('; ')
+  const others = Object.entries(ballots).filter(
+    ([voter, { type }]) => voter !== deposed || type === 'logBehind',
+  )
+  const reasons = mainReasons(others, deposed === null ? 2 : 1).join('; ')
+  const terms = termsText(term - tries + 1, term)
   return {
-    title: `${server} gets too few votes in term ${term}`,
-    sentence: `${server} gets only ${score} votes in term ${term}: ${reasons}.`,
+    title: `${server} gets too few votes in ${terms}`,
+    sentence: `${server} gets only ${score} votes in ${tries > 1 ? 'each of ' : ''}${terms}${reasons === '' ? '' : `: ${reasons}`}.`,
   }
+}
+
+/** `term 2`, `terms 2 and 3`, `terms 2 to 7` */
+function termsText(first: number, last: number): string {
+  if (first === last) return `term ${last}`
+  return `terms ${first} ${first === last - 1 ? 'and' : 'to'} ${last}`
 }
 
 /** A term ends a leadership, even if its candidates lose. */
@@ -62,7 +82,7 @@ function withStepDown(words: Words, deposed: string | null): Words {
   if (deposed === null) return words
   return {
     title: `${words.title}; ${deposed} steps down`,
-    sentence: `${words.sentence} That term makes ${deposed} step down.`,
+    sentence: `${words.sentence} The leader ${deposed} learns of that term, and steps down.`,
   }
 }
 
@@ -88,11 +108,13 @@ function logReasons(ballots: readonly [string, Ballot][]): readonly string[] {
   return reasonsOf(refusals, true)
 }
 
-function splitWords(rivals: readonly Candidacy[], term: number): Words {
+function splitWords(rivals: readonly Candidacy[], term: number, deposed: string | null): Words {
   const tallies = listed(rivals.map((each) => `${each.server} has ${tallyOf(each)}`).toSorted(), 9)
+  // A deposed leader needs the room in the sentence.
+  const losses = deposed === null ? lossText(rivals) : ''
   if (haveMostVoted(rivals)) {
     const title = `The votes split in term ${term}`
-    return { title, sentence: `${title}: ${tallies}.${lossText(rivals)} None has enough to win.` }
+    return { title, sentence: `${title}: ${tallies}.${losses} None has enough to win.` }
   }
   const title = `No candidate has enough votes in term ${term}`
   const sticky = Object.keys(rivals[0]?.ballots ?? {}).filter((voter) =>
@@ -102,7 +124,7 @@ function splitWords(rivals: readonly Candidacy[], term: number): Words {
     sticky.length === 0
       ? ''
       : ` ${doing(sticky, 'has', 'have')} heard from a leader too recently to vote.`
-  return { title, sentence: `${title}: ${tallies}.${cause}${lossText(rivals)}` }
+  return { title, sentence: `${title}: ${tallies}.${cause}${losses}` }
 }
 
 /** The votes that the network has cost these candidates, as sentences after a space. */
@@ -186,8 +208,7 @@ function failedTermsText(election: Election, term: number): string | null {
   const { candidacies, ledTerm } = election
   const firstTerm = Math.max(election.firstTerm, ledTerm + 1)
   if (firstTerm >= term) return null
-  if (firstTerm < term - 1)
-    return `Terms ${firstTerm} ${firstTerm === term - 2 ? 'and' : 'to'} ${term - 1} have no winner.`
+  if (firstTerm < term - 1) return `${capital(termsText(firstTerm, term - 1))} have no winner.`
   const earlier = candidacies.filter((each) => each.term === firstTerm)
   const ballots = earlier.flatMap((each) => Object.values(each.ballots))
   if (ballots.some(({ type }) => type === 'voteLost'))

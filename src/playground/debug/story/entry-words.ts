@@ -58,7 +58,8 @@ export function catchUpWords({ servers, leader, term, writes }: EpisodeOf<'catch
 }
 
 function writesText({ count: n, first }: Writes): string {
-  return n <= first.length ? listed(first.map(commandName)) : count(n, 'command')
+  const names = [...new Set(first.map(commandName))]
+  return n <= names.length ? listed(names) : count(n, 'command')
 }
 
 export function snapshotWords(episode: EpisodeOf<'snapshot'>): StepWords {

@@ -1,7 +1,7 @@
 import { messageName } from '../../../core/explain/messages'
 import { optionNames } from '../../../core/explain/option-names'
-import { count, listed, peerName } from '../../../core/explain/words'
-import { optionList, votersOf, type RaftOption } from '../../../core/raft/index'
+import { capital, count, listed, peerName } from '../../../core/explain/words'
+import { optionList, votersOf, type OptionName, type RaftOption } from '../../../core/raft/index'
 import { ruleNames, ruleWords } from '../../../core/raft/rule-table'
 import type { DiskFault } from '../../../core/server/disk-fault'
 import type { Message } from '../../../core/server/messages'
@@ -139,9 +139,7 @@ export function optionsWords({ before, after }: EpisodeOf<'options'>): StepWords
   const rules = ruleNames.filter((name) => before.rules[name] !== after.rules[name])
   const options = optionList
     .filter(([name]) => before.options[name] !== after.options[name])
-    .map(
-      ([name, option]) => `“${optionNames[name]}” is now ${valueText(option, after.options[name])}`,
-    )
+    .map(([name, option]) => optionText(name, option, after.options[name]))
   const [rule] = rules
   if (rule !== undefined && rules.length === 1 && options.length === 0) {
     const title = `A rule is switched ${after.rules[rule] === true ? 'on' : 'off'}`
@@ -153,11 +151,32 @@ export function optionsWords({ before, after }: EpisodeOf<'options'>): StepWords
   }
   const changes = [...switched('off'), ...switched('on'), ...options]
   if (rules.length === 0 && options.length === 1) {
-    const title = `The option ${listed(changes)}`
+    const title = capital(listed(changes))
     return { kind, title, sentence: `${title}.` }
   }
   const title = `The ${options.length === 0 ? 'rules' : 'options'} change`
-  return { kind, title, sentence: `${title} on all servers: ${listed(changes, 3)}.` }
+  return { kind, title, sentence: `${capital(listed(changes, 3))}.` }
+}
+
+/** What a new value means. Most options' names say that, but some are only clear beside their fields. */
+function optionText(
+  name: OptionName,
+  option: RaftOption,
+  value: string | number | boolean | undefined,
+): string {
+  const now = valueText(option, value)
+  const entries = count(Number(value), 'entry', 'entries')
+  const meanings: Partial<Record<OptionName, string>> = {
+    electionTimeoutMin: `the shortest election timeout is now ${now}`,
+    electionTimeoutMax: `the longest election timeout is now ${now}`,
+    heartbeatInterval: `a leader now sends a heartbeat every ${now}`,
+    snapshotThreshold:
+      value === 0
+        ? 'the number of entries no longer causes a snapshot'
+        : `a server now takes a snapshot after ${entries}`,
+    snapshotTail: `servers now ${value === 0 ? 'drop all' : `keep up to ${now} of the`} entries that a new snapshot holds`,
+  }
+  return meanings[name] ?? `the option “${optionNames[name]}” is now ${now}`
 }
 
 function valueText({ type }: RaftOption, value: string | number | boolean | undefined): string {

@@ -13,6 +13,7 @@ import { runScenario } from '../../../runtime/scenario/run/run'
 import { openDebugger } from '../open-debugger'
 import { countsOf, total } from '../plot/plot'
 import { openLink } from '../sharing/share-run'
+import { linkedRun } from '../testing/linked-run'
 import { foldPlot } from '../timeline/fold-plot'
 import {
   eventTimeOf,
@@ -156,7 +157,7 @@ describe('the story of', () => {
       what: 'a snapshot that keeps a tail',
       lines: 'opt tail=1; put A x=2 @S1; settle; hb S1; settle; snapshot S2; snapshot S3',
       told: [
-        'The option “Keep entries” is now 1.',
+        'Servers now keep up to 1 of the entries that a new snapshot holds.',
         'S1 stores x=2 on all 3 servers. A majority is enough, so it is committed.',
         'S2 and S3 take a snapshot up to index 2. Each keeps the last entry too, for followers that are only a little behind.',
       ],
@@ -276,8 +277,31 @@ describe('the story of', () => {
       lines: 'opt sticky=true; hb S1; settle; timeout S3; settle; hb S1; settle; timeout S1',
       told: [
         'The option “Leader stickiness” is now on.',
-        'S3 gets only 1 of 3 votes in term 2: S1 still led; S2 had heard from S1 too recently to vote. That term makes S1 step down.',
+        'S3 gets only 1 of 3 votes in term 2: S2 had heard from S1 too recently to vote. The leader S1 learns of that term, and steps down.',
         'S1 times out and asks for votes in term 3.',
+      ],
+    },
+    {
+      what: 'a candidate that loses again and again',
+      lines:
+        'crash S3; put A x=2 @S1; settle; crash S1; restart S3; timeout S3; settle; timeout S3; settle; timeout S3; settle; restart S1; timeout S3; settle',
+      told: [
+        'S3 crashes. 2 of 3 servers still run, which is a majority.',
+        'S1 stores x=2 on 2 of 3 servers, so it is committed.',
+        'The leader S1 crashes. Only 1 of 3 servers still runs. That is no majority.',
+        'S3 restarts as a follower, with the term and the log from its disk.',
+        'S3 gets only 1 of 3 votes in each of terms 2 to 4: S1 was down; S2 had a newer log.',
+        'S1 restarts as a follower, with the term and the log from its disk.',
+        'S3 gets only 1 of 3 votes in term 5: S1 and S2 had newer logs.',
+      ],
+    },
+    {
+      what: 'snapshots that keep no entries',
+      lines: 'opt tail=1; put A x=2 @S1; settle; opt tail=0',
+      told: [
+        'Servers now keep up to 1 of the entries that a new snapshot holds.',
+        'S1 stores x=2 on all 3 servers. A majority is enough, so it is committed.',
+        'Servers now drop all entries that a new snapshot holds.',
       ],
     },
     {
@@ -419,16 +443,24 @@ describe('the story of', () => {
   })
 
   it.each([
-    {
-      lines: 'crash S3; put A x=2 @S1; deliver AE S1>S2',
-      told: 'S1 commits x=2 with confirmed copies on the disks of 1 of 3 servers, although that is no majority.',
-    },
-    {
-      lines: 'put A x=2 @S1; deliver AE S1>S2; deliver AE S1>S3',
-      told: 'S1 stores x=2 on 2 of 3 servers, so it is committed.',
-    },
-  ])('a torn write is no copy after $lines', async ({ lines, told }) => {
-    expect(sentences(await storyAfter(`${lines}; crash S2 tear; settle`)).at(-1)).toBe(told)
+    'crash S3; put A x=2 @S1; deliver AE S1>S2',
+    'put A x=2 @S1; deliver AE S1>S2; deliver AE S1>S3',
+  ])('a torn write leaves the number of copies open after %s', async (lines) => {
+    expect(sentences(await storyAfter(`${lines}; crash S2 tear; settle`)).at(-1)).toBe(
+      'S1 commits x=2. S2 has a damaged disk, so the number of copies is not known.',
+    )
+  })
+
+  it('a disk that was damaged before a write leaves no doubt', async () => {
+    expect(sentences(await storyAfter('crash S2 tear; put A x=2 @S1; settle')).at(-1)).toBe(
+      'S1 stores x=2 on 2 of 3 servers, so it is committed.',
+    )
+  })
+
+  it('a server that lacks two equal commands lacks their number', async () => {
+    const twice = 'put A x=2 @S1; settle; put B x=2 @S1; settle'
+    const story = await storyAfter(`crash S3; ${twice}; restart S3; hb S1; settle`)
+    expect(sentences(story).at(-1)).toBe('S3 catches up: S1 sends it 2 commands, which it lacked.')
   })
 
   it('a server does not lack a command of which it only gets a retry', async () => {
@@ -712,21 +744,32 @@ settle`)
   })
 })
 
+async function storyOfLink(name: string): Promise<readonly StoryStep[]> {
+  const { first, steps } = await linkedRun(name)
+  return storyOf(steps.reduce(extendTimeline, newTimeline(first)))
+}
+
 it('tells a commit once, although its client gives up much later', async () => {
-  const link = readFileSync('src/playground/debug/testing/late-give-up.link.txt', 'utf8')
-  const opened = await openLink(link.trim())
-  if (opened?.type !== 'opened') throw new Error(opened?.refusal)
-  const { header, records, stood } = opened.run
-  let world = newWorld(header)
-  let timeline = newTimeline(world)
-  for (const record of records) {
-    const step = recordedStep(pausedIfForked(world, stood), record)
-    world = step.applied.world
-    timeline = extendTimeline(timeline, step)
-  }
-  expect(titles(storyOf(timeline)).filter((title) => title.includes('put y=2'))).toEqual([
+  const story = await storyOfLink('late-give-up')
+  expect(titles(story).filter((title) => title.includes('put y=2'))).toEqual([
     expect.stringMatching(/^put y=2 goes to /u),
     'put y=2 is committed',
     'The client gives up on put y=2',
   ])
+})
+
+it('tells that a server catches up when it has the entries, not when it learns the term', async () => {
+  const story = await storyOfLink('late-give-up')
+  // S5 accepts its first heartbeat at event 848.
+  expect(story.find(({ title }) => title === 'S5 catches up')?.event).toBe(857)
+})
+
+it('tells no reply and no refusal before it has happened', async () => {
+  const story = await storyOfLink('late-replies')
+  expect(story.find(({ event }) => event === 395)?.sentence).toMatch(/so it is committed\.$/u)
+  // S2 asks at event 679.
+  expect(story.find(({ title }) => title.endsWith('in vain'))).toMatchObject({
+    event: 683,
+    sentence: expect.stringContaining('S3 and S4 had heard from S5'),
+  })
 })

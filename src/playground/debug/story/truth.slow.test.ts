@@ -15,8 +15,9 @@ import { drawPlan } from '../../../runtime/sim/draw-plan'
 import { runPlan } from '../../../runtime/sim/run-plan'
 import { headerOf } from '../../../runtime/sim/simulation'
 import { openDebugger } from '../open-debugger'
-import { memberActs, playActs } from '../testing/acted-run'
+import { memberActs, mixedActs, playActs } from '../testing/acted-run'
 import { checkStory } from '../testing/false-claims'
+import { linkedRun } from '../testing/linked-run'
 
 /** `STORY_SEEDS=10` runs ten times as many. */
 const rounds = Number(process.env['STORY_SEEDS'] ?? 1)
@@ -71,6 +72,34 @@ it.each(ruleNames)('the story of what breaks without %s says nothing false', asy
   expect(sentences).not.toEqual([])
   expect(falseOnes).toEqual([])
 })
+
+it('the story of a commit beside a damaged disk says nothing false', async () => {
+  const elected = ['cluster S1 S2 S3', 'timeout S1', 'settle']
+  const torn = ['put A x=2 @S1', 'deliver AE S1>S2', 'deliver AE S1>S3', 'crash S2 tear', 'settle']
+  const { sentences, falseOnes } = await checkScenario([...elected, ...torn].join('\n'))
+  expect(falseOnes).toEqual([])
+  expect(sentences).toContainEqual(expect.stringMatching(/^S1 commits x=2/u))
+})
+
+it.each(['late-give-up', 'late-replies'])(
+  'the story of the run %s says nothing false',
+  async (name) => {
+    const { first, steps } = await linkedRun(name)
+    const { sentences, falseOnes } = checkStory(first, steps)
+    expect(sentences).not.toEqual([])
+    expect(falseOnes).toEqual([])
+  },
+)
+
+it.each([2, 4, 6, 8])(
+  'the story of run %i with lost elections says nothing false',
+  async (seed) => {
+    const { first, steps } = await playActs(mixedActs(seed), seed, paperOptions)
+    const { sentences, falseOnes } = checkStory(first, steps)
+    expect(sentences).toContainEqual(expect.stringMatching(/^S\d gets only/u))
+    expect(falseOnes).toEqual([])
+  },
+)
 
 const servers = ['S1', 'S2', 'S3', 'S4', 'S5']
 const directions = servers.flatMap((a) => servers.filter((b) => b !== a).map((b) => `${a}>${b}`))

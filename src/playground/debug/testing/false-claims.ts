@@ -220,6 +220,29 @@ const claims: readonly Claim[] = [
       }),
   ],
   [
+    about(String.raw`catch(?:es)? up: (?:(?:it|they) now follows? )?(S\d)`),
+    ({ world }, ids, leader) => listOf(ids).some((id) => hasLogOf(world, id, leader)),
+  ],
+  [
+    /(\S+=\S+) (?:on|is in the logs of|with confirmed copies on the disks of) \d+ of/u,
+    ({ world }, name) => !isOnDamagedDisk(world, name),
+  ],
+  [/(“[^”]*”)[^“]* The reply: /u, hasReply],
+  [
+    new RegExp(`term (\\d+)\\D.*?${names} had (?:heard from|(?:a )?newer log)`, 'u'),
+    (facts, term, ids) => listOf(ids).every((id) => hasRefused(facts, id, Number(term))),
+  ],
+  [/(S\d)[^.;:]* (?:never got the request|still led).* \1 (?:learns|steps?)/u, () => false],
+  [
+    /(S\d) gets only \d+ of \d+ votes in each of terms (\d+) \w+ (\d+)/u,
+    (facts, id, first, last) => {
+      const isMeant = ({ term }: { term: number }) => Number(first) <= term && term <= Number(last)
+      const { length } = decisionsOf(facts, 'becameCandidate', id).filter(isMeant)
+      const hasWon = decisionsOf(facts, 'becameLeader', id).some(isMeant)
+      return length === Number(last) - Number(first) + 1 && !hasWon
+    },
+  ],
+  [
     / is undone\./u,
     (facts) => decisionsOf(facts, 'configurationTaken').some(({ because }) => because === 'cutOff'),
   ],
@@ -403,6 +426,48 @@ function latestVoters({ servers, committed }: World): readonly (readonly string[
   return Object.values(servers)
     .filter((slot) => isComplete(logOf(slot)))
     .map((slot) => votersOf(placedOf(slot).configuration))
+}
+
+/** Whether a server has every committed entry, and its last entry is the leader's too. */
+function hasLogOf({ servers, committed }: World, id: string, leader: string): boolean {
+  const [own, leaders] = [id, leader]
+    .map((each) => servers[serverId(each)])
+    .map((slot) => slot && logOf(slot))
+  if (own === undefined || leaders === undefined) return false
+  const end = lastIndex(own)
+  return (
+    end >= committed.index && (end < leaders.baseIndex || termAt(own, end) === termAt(leaders, end))
+  )
+}
+
+/** Whether a crashed voter with a damaged disk had the latest command of this name. */
+function isOnDamagedDisk(world: World, name: string): boolean {
+  const latest = Math.max(...serversOf(world).flatMap((id) => indexesOf(world, id, name)))
+  return Object.values(world.servers)
+    .filter(({ id }) => votersOf(configurationIn(world)).includes(id))
+    .filter(({ server, fault }) => server === null && isLeftToRecovery(fault))
+    .some(({ writing, disk }) => indexesIn((writing ?? disk).log, name).includes(latest))
+}
+
+/** Whether a client has got a reply to a command of this name. A command without a client ends when the reply is sent. */
+function hasReply({ world, past }: Facts, name: string): boolean {
+  return past.some(
+    ({ applied: { settled, sent } }) =>
+      settled.some(
+        ({ operation, result }) => result.type === 'done' && commandName(operation) === name,
+      ) ||
+      sent.some(
+        ({ message }) => message.type === 'ClientResponse' && !(message.to in world.clients),
+      ),
+  )
+}
+
+/** Whether a server has refused its vote or pre-vote for this term or a later one. */
+function hasRefused(facts: Facts, id: string, term: number): boolean {
+  return [
+    ...decisionsOf(facts, 'voteRefused', id),
+    ...decisionsOf(facts, 'voteRequestIgnored', id),
+  ].some((each) => each.term >= term)
 }
 
 /** Whether a count such as `1 of 3 servers` is no quorum. In joint consensus, one half without a majority is enough. */
