@@ -17,7 +17,7 @@ import {
 } from '../../../core/raft/index'
 import type { ServerDecision } from '../../../core/server/step'
 import { committedLog } from '../../../core/world/committed'
-import { logOf } from '../../../core/world/queries'
+import { configurationIn, logOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import { afterCommitLearned, commandAt } from './commands'
 import { holds } from './copies'
@@ -175,7 +175,9 @@ function afterTruncation(
   const isDeleted = fromIndex > lastIndex(log)
   const retries = retriesOf(world, log, isOld ? commandsIn(old, fromIndex, toIndex) : new Map())
   const writes = isOld ? writesIn(old, fromIndex, toIndex) : { count: 0, first: [] }
-  const undone = isOld ? undoneChange(raft, old, fromIndex) : null
+  const cut = isOld ? undoneChange(raft, old, fromIndex) : null
+  // The new leader may have made the same change.
+  const undone = digest(cut?.after) === digest(configurationIn(world)) ? null : cut
   const last = plot.episodes.findLast((each) => each.type === 'replacement')
   const wasCommitted = (plot.committed[term] ?? 0) >= fromIndex
   const isSame =
