@@ -32,7 +32,7 @@ export function CompareEvents({ compared, names, side }: CompareEventsProps) {
   const here = useFrameStore(debugStore, ({ moment }) =>
     moment === null ? '' : `${moment.branch} ${moment.event}`,
   )
-  const { a, b, parting, comparison } = compared
+  const { a, b, partedAt, parting, comparison } = compared
   const { isCut } = comparison
   const rows = comparison.rows.filter((row) => !isFiltered || row.type !== 'both')
   const cut = [isCut.a ? names.a : '', isCut.b ? names.b : ''].filter((name) => name !== '')
@@ -59,9 +59,9 @@ export function CompareEvents({ compared, names, side }: CompareEventsProps) {
         </button>
       </div>
       <p className={styles.note} role="note">
-        {parting === null
-          ? 'They have no events in common. '
-          : `They split after event ${parting.event}. `}
+        {partedAt === null
+          ? 'Each is listed from its first stored event. '
+          : `They split after event ${partedAt}. `}
         {countWords(comparison, names.a, names.b)}
         {cut.length > 0 &&
           ` Only the first ${grouped(maxCompared)} events of ${cut.join(' and ')} are compared.`}

@@ -5,7 +5,7 @@ import { Icon } from '../../parts/Icon'
 import { EntryCell } from '../../picture/logs/EntryCell'
 import { Disc } from '../../picture/stage/ServerDisc'
 import styles from './CompareView.module.css'
-import { columnsOf, termsOf, cellsOf } from './compare-words'
+import { columnsOf, termsOf, cellsOf, statesWords } from './compare-words'
 import type { FieldPair, ServerDifference } from './differences-state'
 import type { Compared } from './read-comparison'
 
@@ -14,13 +14,10 @@ interface CompareStatesProps {
   readonly names: { readonly a: string; readonly b: string }
 }
 
-/** Each server's state at the same time in both branches: the logs entry by entry, and the fields that differ. */
+/** Each server's state in both branches: the logs entry by entry, and the fields that differ. */
 export function CompareStates({ compared, names }: CompareStatesProps) {
   const { states, ends } = compared
   const [isOpen, setOpen] = useState(true)
-  const differing = states.filter(({ isSame }) => !isSame).length
-  const summary =
-    differing === 0 ? 'no differences' : `${differing} of ${states.length} servers differ`
   return (
     <details
       className={styles.states}
@@ -28,7 +25,7 @@ export function CompareStates({ compared, names }: CompareStatesProps) {
       onToggle={(event) => setOpen(event.currentTarget.open)}
     >
       <summary>
-        <h2>Servers</h2> <span>{summary}</span>
+        <h2>Servers</h2> <span>{statesWords(states)}</span>
       </summary>
       <table aria-label="Servers">
         <thead>

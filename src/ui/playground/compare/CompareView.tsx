@@ -6,14 +6,13 @@ import { useFrameStore } from '../../parts/use-frame-store'
 import { CompareEvents } from './CompareEvents'
 import { CompareStates } from './CompareStates'
 import styles from './CompareView.module.css'
-import { timeWords } from './compare-words'
-import { outcomeSentence } from './outcome'
+import { headline } from './compare-words'
 import { useComparison, comparedPair } from './use-comparison'
 
 /** The columns that a narrow screen shows. */
 type Side = 'a' | 'b' | 'both'
 
-/** Two branches side by side: whether the outcome differs, their servers at the same time, and every event since they parted. */
+/** Two branches side by side: whether the outcome differs, their servers, and every event since they parted. */
 export function CompareView() {
   const { debugStore, viewStore } = useStores()
   const branches = useFrameStore(debugStore, (state) =>
@@ -81,10 +80,13 @@ interface BothProps {
 }
 
 function Both({ a, b, names }: BothProps) {
-  const compared = useComparison(a, b)
+  const [wantsEnds, setWantsEnds] = useState(false)
+  const compared = useComparison(a, b, wantsEnds)
   const [side, setSide] = useState<Side>('both')
   if (compared === null) return <p className={styles.note}>Loading both branches…</p>
   if (typeof compared === 'string') return <p className={styles.note}>{compared}</p>
+  const { partedAt, duration, goesOn } = compared
+  const canSwitch = duration === null ? partedAt !== null : goesOn.a || goesOn.b
   const sides: readonly (readonly [Side, string])[] = [
     ['a', names.a],
     ['b', names.b],
@@ -93,11 +95,15 @@ function Both({ a, b, names }: BothProps) {
   return (
     <div className={styles.body} data-side={side}>
       <p className={styles.outcome} data-outcome>
-        {outcomeSentence(compared.outcomes.a, compared.outcomes.b, names)}
+        {headline(compared, names)}
       </p>
-      <p className={styles.note} data-time>
-        {timeWords(compared, names)}
-      </p>
+      {canSwitch && (
+        <p className={styles.ends}>
+          <button type="button" className="btn" onClick={() => setWantsEnds(!wantsEnds)}>
+            {wantsEnds ? 'Show both at the same time' : 'Show each at its end'}
+          </button>
+        </p>
+      )}
       <div className={styles.sides} role="group" aria-label="Which branch">
         {sides.map(([id, words]) => (
           <button key={id} type="button" aria-pressed={id === side} onClick={() => setSide(id)}>

@@ -14,7 +14,7 @@ import type { RecordedStep } from '../../../core/world/recorded-step'
 import { cellText, fitText } from '../../picture/logs/log-texts'
 import type { ComparedRow, Comparison } from './differences'
 import type { ServerDifference } from './differences-state'
-import type { Names } from './outcome'
+import { endsSentence, outcomeSentence, type Names } from './outcome'
 import type { Compared } from './read-comparison'
 
 /** One log entry, drawn beside the entry at the same index of the other log. */
@@ -99,18 +99,33 @@ export function countWords({ counts }: Comparison, a: string, b: string): string
   return `${parts.join(', ')}.`
 }
 
-/** Says at which time the branches are compared, and what is left out. */
-export function timeWords(
-  { parting, duration, goesOn }: Pick<Compared, 'parting' | 'duration' | 'goesOn'>,
-  names: Names,
-): string {
+/** Says first how far the branches are compared, and then what came of them. */
+export function headline(compared: Compared, names: Names): string {
+  const { a, b } = compared.outcomes
+  const sentence = compared.duration === null ? endsSentence : outcomeSentence
+  return `${scopeWords(compared, names)} ${sentence(a, b, names)}`
+}
+
+function scopeWords({ partedAt, duration, goesOn }: Compared, names: Names): string {
+  if (partedAt === null)
+    return 'These branches have no stored moment in common, so each is shown at its own end.'
+  if (duration === null) return 'Each branch is shown at its own end.'
   const ms = Math.round(duration / 1000)
   const time = ms < 1000 ? `${ms} ms` : `${(ms / 1000).toFixed(1)} s`
-  const since = ms === 0 ? '' : `, ${time} after they ${parting === null ? 'begin' : 'part'}`
-  const shown = `Both are shown at the same time${since}.`
-  const longer = (['a', 'b'] as const).filter((side) => goesOn[side]).map((side) => names[side])
-  if (longer.length === 0) return shown
-  return `${shown} Later events of ${longer.join(' and ')} are not compared.`
+  if (goesOn.a && goesOn.b) return `This compares only the first ${time} after the branches part.`
+  const when = ms === 0 ? 'at the time when they part' : `${time} after they part`
+  if (!goesOn.a && !goesOn.b) return `Both branches end ${when}.`
+  const shorter = goesOn.a ? names.b : names.a
+  return `This compares only up to the end of the shorter branch, ${shorter}, ${when}.`
+}
+
+/** How many servers differ. Entries that a snapshot has replaced can't be compared. */
+export function statesWords(states: readonly ServerDifference[]): string {
+  const differing = states.filter(({ isSame }) => !isSame).length
+  if (differing > 0) return `${differing} of ${states.length} servers differ`
+  const logs = states.flatMap((state) => [state.logs.a, state.logs.b])
+  const hasSnapshot = logs.some((log) => log !== null && log.baseIndex > 0)
+  return hasSnapshot ? 'no differences; snapshots are not compared' : 'no differences'
 }
 
 /** The row as one branch has it, or null if the event is not in that branch. */

@@ -134,6 +134,15 @@ describe('two branches side by side', () => {
     await one(`${view} [aria-current="step"]`, 'S5 leads term 5')
   })
 
+  it('say that the shorter one limits them, and can be shown at their ends', async () => {
+    await open(`${shortFork.replace('\n', '\nseed 1\n')}\nrun 2s`, CompareView)
+    await one('[data-outcome]', 'This compares only up to the end of the shorter branch, run 1,')
+    await stores.press('Show each at its end')
+    await one('[data-outcome]', 'Each branch is shown at its own end. There, fork 1 is led by S')
+    await stores.press('Show both at the same time')
+    await one('[data-outcome]', 'the shorter branch')
+  })
+
   it('follow what comes to the one that lives', async () => {
     await open(shortFork, CompareView)
     await one(`${view} tr[data-row]`)

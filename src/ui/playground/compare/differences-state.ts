@@ -109,7 +109,7 @@ function logOf(slot: ServerSlot): Log {
   return slot.server?.raft.log ?? diskOf(slot).log
 }
 
-/** Skips entries that either log has compacted: they are committed, so they are equal. */
+/** Skips entries that either log has compacted. */
 function logDifference(a: Log | null, b: Log | null): LogDifference | null {
   if (a === null || b === null) return null
   const isOneList = a.baseIndex === b.baseIndex

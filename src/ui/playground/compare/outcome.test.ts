@@ -8,7 +8,7 @@ import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulat
 import { parseScenario } from '../../../runtime/scenario/language/parse'
 import { emptyHeader } from '../../../runtime/scenario/run/first-world'
 import { runScenario } from '../../../runtime/scenario/run/run'
-import { timeWords } from './compare-words'
+import { headline, statesWords } from './compare-words'
 import { outcomeSentence } from './outcome'
 import { comparisonReader } from './read-comparison'
 
@@ -40,14 +40,14 @@ describe('the outcome of two branches', () => {
     [
       put('A', '1'),
       'put A x=1 @S1\ndrop AE S1>S3\nsettle',
-      /^The outcome is the same so far: both are led by S1 in term 1, and the same commands were committed and the same answers given\.$/,
+      /^Up to there, the outcome is the same: both are led by S1 in term 1, and the same commands were committed and the same answers given\.$/,
     ],
-    ['hb S1', 'hb S1\ndrop AE', /same so far: .*no command was committed or answered\.$/],
     [
-      put('A', '1'),
-      'put A x=1 @S1\ndrop AE',
-      /differs so far: put x ?= ?1 is committed only in old\.$/,
+      'hb S1',
+      'hb S1\ndrop AE',
+      /the same: .*no command was committed or answered since they parted\.$/,
     ],
+    [put('A', '1'), 'put A x=1 @S1\ndrop AE', /differs: put x ?= ?1 is committed only in old\.$/],
     [
       `${put('A', '1')}\n${put('B', '2')}`,
       `${put('B', '2')}\n${put('A', '1')}`,
@@ -64,18 +64,15 @@ describe('the outcome of two branches', () => {
   it('is not called the same if both break a safety rule, which may be different ones', () => {
     const unsafe = { leaders: [], committed: [], answers: [], isSafe: false }
     expect(outcomeSentence(unsafe, unsafe, names)).toBe(
-      'Both branches break a safety rule. Apart from that, neither has a leader, and no command was committed or answered.',
+      'Both branches break a safety rule. Apart from that, neither has a leader, and no command was committed or answered since they parted.',
     )
   })
 
   it('is taken at the time that both have reached', async () => {
     const cluster = await branchesOf(`run 0.5s\n${put('A', '1')}`, 'hb S1\ndrop AE S1>S2\nrun 0.2s')
     const compared = await readerOf(cluster)()
-    expect(timeWords(compared, names)).toBe(
-      'Both are shown at the same time, 200 ms after they part. Later events of old are not compared.',
-    )
-    expect(outcomeSentence(compared.outcomes.a, compared.outcomes.b, names)).toContain(
-      'is the same',
+    expect(headline(compared, names)).toMatch(
+      /^This compares only up to the end of the shorter branch, new, 200 ms after they part\. Up to there, the outcome is the same/,
     )
     expect(compared.states.filter(({ isSame }) => !isSame)).toEqual([])
   })
@@ -91,5 +88,52 @@ describe('the outcome of two branches', () => {
     expect((await read()).ends.b).toBeGreaterThan(hit)
     await cluster.pauseAt(hit)
     expect((await read()).ends.b).toBe(hit)
+  })
+})
+
+describe('branches without a common moment', () => {
+  const noMoment =
+    'These branches have no stored moment in common, so each is shown at its own end.'
+
+  async function twoRuns(...texts: readonly string[]): Promise<Debugger> {
+    const cluster = openDebugger(openSimulatedCluster(emptyHeader))
+    for (const text of texts) {
+      const parsed = parseScenario(`cluster S1 S2 S3\nseed 1\n${text}`)
+      if (parsed.type === 'bad') throw new Error(parsed.errors[0]?.sentence)
+      expect((await runScenario(parsed.scenario, cluster)).failures).toEqual([])
+    }
+    return cluster
+  }
+
+  it('are each shown at their end, however short one of them is', async () => {
+    const cluster = await twoRuns(`run 0.05s\ntimeout S1\nsettle\n${put('A', '1')}`, 'run 0.01s')
+    const compared = await readerOf(cluster)()
+    expect(headline(compared, names)).toBe(
+      `${noMoment} There, old is led by S1 in term 1, and new has no leader.`,
+    )
+    const [a, b] = cluster.state().branches.slice(-2)
+    expect(compared.ends).toEqual({ a: a?.length, b: b?.length })
+    expect(statesWords(compared.states)).toBe('3 of 3 servers differ')
+  })
+
+  it('include those whose parting is no longer stored', async () => {
+    const cluster = await branchesOf(`${put('A', '1')}\nhb S1\nsettle`, 'hb S1\nsettle')
+    const branches = cluster
+      .state()
+      .branches.map((each) =>
+        each.name === 'run 1' ? { ...each, earliest: each.length - 1 } : each,
+      )
+    const forgetful = { ...cluster, state: () => ({ ...cluster.state(), branches }) }
+    expect(headline(await readerOf(forgetful)(), names)).toBe(
+      `${noMoment} There, old is led by S1 in term 1, and new is led by S1 in term 1.`,
+    )
+  })
+
+  it('are not called equal where a snapshot hides the difference', async () => {
+    const hidden = (value: string) =>
+      `timeout S1\nsettle\n${put('A', value)}\nhb S1\nsettle\n` +
+      ['S1', 'S2', 'S3'].map((id) => `snapshot ${id}\nsettle\ncrash ${id}`).join('\n')
+    const { states } = await readerOf(await twoRuns(hidden('1'), hidden('2')))()
+    expect(statesWords(states)).toBe('no differences; snapshots are not compared')
   })
 })

@@ -33,9 +33,13 @@ export interface Names {
   readonly b: string
 }
 
-/** The outcome of the events that follow a world. */
-export function outcomeOf(first: World, steps: readonly RecordedStep[], isSafe: boolean): Outcome {
-  const last = steps.at(-1)?.applied.world ?? first
+/** The outcome of the events between two worlds. */
+export function outcomeOf(
+  first: World,
+  steps: readonly RecordedStep[],
+  last: World,
+  isSafe: boolean,
+): Outcome {
   const leaders = Object.values(last.servers).flatMap(({ id, server }) =>
     server?.raft.role.type === 'leader' ? [`${id} in term ${server.raft.currentTerm}`] : [],
   )
@@ -43,19 +47,31 @@ export function outcomeOf(first: World, steps: readonly RecordedStep[], isSafe: 
   return { leaders, committed, answers: steps.flatMap(answersIn), isSafe }
 }
 
-/** One sentence that says whether two outcomes differ, and names the difference that matters most. */
+/**
+ * One sentence that says whether two outcomes differ, and names the difference that matters most. Both must begin at
+ * the same moment and cover the same time.
+ */
 export function outcomeSentence(a: Outcome, b: Outcome, names: Names): string {
   const difference = differenceOf(a, b, names)
-  if (difference !== null) return `The outcome differs so far: ${difference}.`
+  if (difference !== null) return `Up to there, the outcome differs: ${difference}.`
   const leaders = a.leaders.length === 0 ? 'neither has a leader' : `both are led by ${ledBy(a)}`
   const commands =
     a.committed.length + a.answers.length === 0
-      ? 'no command was committed or answered'
+      ? 'no command was committed or answered since they parted'
       : 'the same commands were committed and the same answers given'
   const opening = a.isSafe
-    ? 'The outcome is the same so far:'
+    ? 'Up to there, the outcome is the same:'
     : 'Both branches break a safety rule. Apart from that,'
   return `${opening} ${leaders}, and ${commands}.`
+}
+
+/** Says how each branch ends. It gives no verdict, because their events don't cover the same time. */
+export function endsSentence(a: Outcome, b: Outcome, names: Names): string {
+  const endIn = (name: string, outcome: Outcome) => {
+    const leaders = outcome.leaders.length === 0 ? 'has no leader' : `is led by ${ledBy(outcome)}`
+    return `${name} ${leaders}${outcome.isSafe ? '' : ' and has broken a safety rule'}`
+  }
+  return `There, ${endIn(names.a, a)}, and ${endIn(names.b, b)}.`
 }
 
 function differenceOf(a: Outcome, b: Outcome, names: Names): string | null {

@@ -11,17 +11,20 @@ import { outcomeOf, type Outcome } from './outcome'
 type Side = 'a' | 'b'
 export type Both<T> = Readonly<Record<Side, T>>
 
-/** Two branches, compared up to the latest world time that both have reached. */
+/** Two branches, compared up to the latest world time that both have reached, or each at its end. */
 export interface Compared extends Both<string> {
-  /** The last event that they have in common, or null if there is none. */
+  /** The number of the last event that they have in common. Null if there is none, or if it is no longer stored. */
+  readonly partedAt: number | null
+  /** That event, if it can be read. */
   readonly parting: RecordedStep | null
   readonly comparison: Comparison
   readonly states: readonly ServerDifference[]
+  /** If each branch is taken at its end, their commands and answers may be incomplete. */
   readonly outcomes: Both<Outcome>
   /** The last event of each branch that is compared. */
   readonly ends: Both<number>
-  /** The world time from the beginning of the comparison to its end, in microseconds. */
-  readonly duration: number
+  /** The world time from their parting to the end of the comparison, in microseconds. Null if each is taken at its end. */
+  readonly duration: number | null
   /** The branches that go on after that time. */
   readonly goesOn: Both<boolean>
 }
@@ -32,38 +35,56 @@ interface Read {
   readonly steps: RecordedStep[]
 }
 
+/** Where the comparison begins, and what was read since. */
+interface Start extends Pick<Compared, 'partedAt' | 'parting'> {
+  readonly reads: Both<Read>
+}
+
+/** The events of a branch that are compared, and the world that is shown of it. */
+interface Part {
+  readonly steps: readonly RecordedStep[]
+  readonly world: World
+}
+
 /** The most events that are read of each branch, and how many at a time. */
 const limits = { events: 20_000, slice: 500 } as const
 
 /**
  * Returns a function that compares two branches as they are now. Each call reads only the events that are new, and
- * must wait for the call before it.
+ * must wait for the call before it. Branches without a common moment have no common clock, so each is taken at its end.
  */
-export function comparisonReader(cluster: Debugger, ids: Both<string>): () => Promise<Compared> {
-  let reads: Both<Read> | null = null
+export function comparisonReader(
+  cluster: Debugger,
+  ids: Both<string>,
+  wantsEnds = false,
+): () => Promise<Compared> {
+  let start: Start | null = null
   return async () => {
-    const parting = partingOf(cluster.state().branches, ids.a, ids.b)
-    const begin = async (id: string): Promise<Read> => {
-      const event = Math.max(parting?.event ?? 0, branchOf(cluster, id).earliest)
-      return { first: await cluster.worldAt(event, id), steps: [] }
+    start ??= await startOf(cluster, ids)
+    const { partedAt, parting, reads } = start
+    const isAtEnds = wantsEnds || partedAt === null
+    const duration = isAtEnds ? null : await readInTurns(cluster, ids, reads)
+    const partOf = async (side: Side): Promise<Part> =>
+      duration === null ? readToEnd(cluster, ids[side], reads[side]) : until(reads[side], duration)
+    const [a, b] = [await partOf('a'), await partOf('b')]
+    const outcomeIn = (side: Side, { steps, world }: Part): Outcome => {
+      const { violations } = branchOf(cluster, ids[side])
+      const isSafe = violations.every(({ event }) => event > world.count)
+      return outcomeOf(reads[side].first, steps, world, isSafe)
     }
-    reads ??= { a: await begin(ids.a), b: await begin(ids.b) }
-    const duration = await readInTurns(cluster, ids, reads)
-    const a = until(cluster, ids.a, reads.a, duration)
-    const b = until(cluster, ids.b, reads.b, duration)
-    const [last = null] =
-      parting === null || parting.event === 0
-        ? []
-        : await cluster.events(parting.event, parting.event, parting.branch)
     return {
       ...ids,
-      parting: last,
+      partedAt,
+      parting,
       comparison: compare(a.steps, b.steps),
       states: stateDifferences(a.world, b.world),
-      outcomes: { a: a.outcome, b: b.outcome },
+      outcomes: { a: outcomeIn('a', a), b: outcomeIn('b', b) },
       ends: { a: a.world.count, b: b.world.count },
       duration,
-      goesOn: { a: a.goesOn, b: b.goesOn },
+      goesOn: {
+        a: a.world.count < endOf(cluster, ids.a),
+        b: b.world.count < endOf(cluster, ids.b),
+      },
     }
   }
 }
@@ -74,6 +95,23 @@ export function endOf(cluster: Debugger, id: string): number {
   return (id === live ? pausedAt : null) ?? branchOf(cluster, id).length
 }
 
+/** Both begin where they parted. If either doesn't have that moment, each begins at its earliest event. */
+async function startOf(cluster: Debugger, ids: Both<string>): Promise<Start> {
+  const place = partingOf(cluster.state().branches, ids.a, ids.b)
+  const earliest = { a: branchOf(cluster, ids.a).earliest, b: branchOf(cluster, ids.b).earliest }
+  const common = place !== null && place.event >= Math.max(earliest.a, earliest.b) ? place : null
+  const begin = async (side: Side): Promise<Read> => ({
+    first: await cluster.worldAt(common?.event ?? earliest[side], ids[side]),
+    steps: [],
+  })
+  const reads = { a: await begin('a'), b: await begin('b') }
+  if (common === null) return { partedAt: null, parting: null, reads }
+  const { event, branch } = common
+  const isReadable = event > branchOf(cluster, branch).earliest
+  const [parting = null] = isReadable ? await cluster.events(event, event, branch) : []
+  return { partedAt: event, parting, reads }
+}
+
 /** Reads on in the branch that is behind, until one of them ends. Returns the time that both have reached. */
 async function readInTurns(
   cluster: Debugger,
@@ -81,24 +119,37 @@ async function readInTurns(
   reads: Both<Read>,
 ): Promise<number> {
   const ends = { a: endOf(cluster, ids.a), b: endOf(cluster, ids.b) }
-  for (const side of ['a', 'b'] as const) {
-    const { first, steps } = reads[side]
-    steps.length = Math.min(steps.length, Math.max(0, ends[side] - first.count))
-  }
-  const readOn = async (side: Side): Promise<boolean> => {
-    const { first, steps } = reads[side]
-    const done = first.count + steps.length
-    const to = Math.min(ends[side], done + limits.slice, first.count + limits.events)
-    const more = to > done ? await cluster.events(done + 1, to, ids[side]) : []
-    steps.push(...more)
-    return more.length > 0
-  }
+  for (const side of ['a', 'b'] as const) dropAfter(reads[side], ends[side])
+  const readOn = (side: Side) => readSlice(cluster, ids[side], reads[side], ends[side])
   for (;;) {
     const [a, b] = [durationOf(reads.a), durationOf(reads.b)]
     // While time is paused, many events have the same time, so both are read on.
     const hasMore = (a <= b && (await readOn('a'))) || (b <= a && (await readOn('b')))
     if (!hasMore) return Math.min(a, b)
   }
+}
+
+/** The world is the branch's last one, even if there are more events than are read. */
+async function readToEnd(cluster: Debugger, id: string, read: Read): Promise<Part> {
+  const end = endOf(cluster, id)
+  dropAfter(read, end)
+  let hasMore = true
+  while (hasMore) hasMore = await readSlice(cluster, id, read, end)
+  return { steps: read.steps, world: await cluster.worldAt(end, id) }
+}
+
+function dropAfter({ first, steps }: Read, end: number): void {
+  steps.length = Math.min(steps.length, Math.max(0, end - first.count))
+}
+
+/** Reads the next events of a branch. Returns whether there were any. */
+async function readSlice(cluster: Debugger, id: string, read: Read, end: number): Promise<boolean> {
+  const { first, steps } = read
+  const done = first.count + steps.length
+  const to = Math.min(end, done + limits.slice, first.count + limits.events)
+  const more = to > done ? await cluster.events(done + 1, to, id) : []
+  steps.push(...more)
+  return more.length > 0
 }
 
 function durationOf({ first, steps }: Read): number {
@@ -110,12 +161,9 @@ function timeOf(step: RecordedStep | undefined, first: World): Micros {
 }
 
 /** The part of a branch within a time. */
-function until(cluster: Debugger, id: string, { first, steps: all }: Read, duration: number) {
+function until({ first, steps: all }: Read, duration: number): Part {
   const steps = all.filter((step) => timeOf(step, first) - first.at <= duration)
-  const world = steps.at(-1)?.applied.world ?? first
-  const isSafe = branchOf(cluster, id).violations.every(({ event }) => event > world.count)
-  const goesOn = world.count < endOf(cluster, id)
-  return { steps, world, goesOn, outcome: outcomeOf(first, steps, isSafe) }
+  return { steps, world: steps.at(-1)?.applied.world ?? first }
 }
 
 function branchOf(cluster: Debugger, id: string): Branch {

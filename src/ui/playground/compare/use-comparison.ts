@@ -11,11 +11,11 @@ import { comparisonReader, endOf, type Both, type Compared } from './read-compar
 const restMs = 1000
 
 /** Compares two branches, and again when they grow. Null until they are read; a text says why they can't be. */
-export function useComparison(a: string, b: string): Compared | string | null {
+export function useComparison(a: string, b: string, wantsEnds: boolean): Compared | string | null {
   const { cluster } = useStores()
   const [compared, setCompared] = useState<Compared | string | null>(null)
   useEffect(() => {
-    const read = comparisonReader(cluster, { a, b })
+    const read = comparisonReader(cluster, { a, b }, wantsEnds)
     let isStopped = false
     let timer: ReturnType<typeof setTimeout> | undefined
     let ends = ''
@@ -35,7 +35,7 @@ export function useComparison(a: string, b: string): Compared | string | null {
       isStopped = true
       clearTimeout(timer)
     }
-  }, [cluster, a, b])
+  }, [cluster, a, b, wantsEnds])
   return compared
 }
 
