@@ -31,7 +31,7 @@ export function ReloadOffer() {
       <p>
         {recording === offer.id
           ? 'This is a recording from before the reload. Its servers don’t run.'
-          : 'The reload restarted all servers from their disks.'}
+          : 'The reload restarted all servers from their disks, and removed any partition or network fault.'}
       </p>
       <button type="button" className="btn ink" onClick={onContinue}>
         Continue where I was

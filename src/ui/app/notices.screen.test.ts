@@ -81,6 +81,9 @@ describe('notices', () => {
 })
 
 describe('the offer after a reload', () => {
+  const restarted =
+    'The reload restarted all servers from their disks, and removed any partition or network fault.'
+
   it('continues the run from before it', async () => {
     const before = await openApp('#/sandbox', { header: { ...plainHeader, run: 'old' }, only: '' })
     await before.cluster.request({ type: 'timeout', server: s2, timer: 'election' })
@@ -108,7 +111,7 @@ describe('the offer after a reload', () => {
     await becomes(() => reloadStore.getState().offer?.name, 'before reload')
     await seesTexts('p', [])
     await app.cluster.backToOwn()
-    await seesTexts('p', ['The reload restarted all servers from their disks.'])
+    await seesTexts('p', [restarted])
   })
 
   it('does not call a branch that runs a recording', async () => {
@@ -120,13 +123,13 @@ describe('the offer after a reload', () => {
     await cluster.fork()
     expect(cluster.state().shown).not.toBe(cluster.state().own)
     await drawn()
-    await seesTexts('p', ['The reload restarted all servers from their disks.'])
+    await seesTexts('p', [restarted])
   })
 
   it('can be dismissed', async () => {
     reloadStore.setState({ offer: { id: 'old', name: 'old', length: 9, at: 0, text: '' } })
     const app = await open('#/sandbox')
-    await sees('The reload restarted all servers from their disks.')
+    await sees(restarted)
     await app.press('Dismiss the offer to continue')
     await seesTexts('p', [])
   })
