@@ -65,3 +65,17 @@ test('what is typed before the list of commands is there goes into it, and does 
   await view.press('Enter')
   await expect(view.server(leader.id)).toHaveAttribute('data-role', 'down')
 })
+
+test('no letter is lost while the search appears for the first time', async ({ raft, view }) => {
+  const leader = await raft.openWithLeader()
+  await view.server(leader.id).click()
+  await expect(view.server(leader.id)).toHaveAttribute('aria-pressed', 'true')
+  await view.press('Control+k')
+  let typed = ''
+  while (!(await view.wanted.isVisible())) {
+    await view.type('a')
+    typed += 'a'
+  }
+  await view.type('z')
+  await expect(view.wanted).toHaveValue(`${typed}z`)
+})

@@ -13,7 +13,7 @@ export interface LinkSubject {
   readonly b: Peer
 }
 
-/** What the user can do to the link between two peers. The search lists only the first, because there are many links. */
+/** What the user can do to the link between two peers. The search lists only cutting and healing, because there are many links. */
 export const linkActions = {
   cutOrHeal: {
     label: (link) => (cutsOf(link) > 0 ? 'Heal' : 'Cut'),
@@ -37,7 +37,6 @@ export const linkActions = {
   cutOrHealOneWay: {
     label: ({ world, a, b }) =>
       `${isCut(world.links, a, b) ? 'Heal' : 'Cut'} ${peerName(a)} → ${peerName(b)}`,
-    searchLabel: null,
     requests: ({ world, a, b }) => [
       { type: isCut(world.links, a, b) ? 'heal' : 'cut', from: a, to: b },
     ],

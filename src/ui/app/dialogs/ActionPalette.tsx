@@ -15,7 +15,7 @@ import { useFrameStore } from '../../parts/use-frame-store'
 import { useSpoken } from '../../parts/use-spoken'
 import styles from './ActionPalette.module.css'
 import { filterActions, paletteActions, type NamedOffer } from './palette-actions'
-import { typedAhead } from './typed-ahead'
+import { takeTypedAhead } from './typed-ahead'
 
 interface ActionPaletteProps {
   readonly isOpen: boolean
@@ -56,7 +56,7 @@ function Search({ onChoose }: SearchProps) {
   const breakpoints = useFrameStore(debugStore, (state) => state.breakpoints)
   const debug = useFrameStore(debugStore, (state) => state, 500)
   const branches = listedBranches(debug).map((branch) => branchSubjectOf(debug, branch.id))
-  const [text, setText] = useState(typedAhead)
+  const [text, setText] = useState('')
   const [at, setAt] = useState(0)
   const id = useId()
   const tools = useToolSubject()
@@ -96,6 +96,7 @@ function Search({ onChoose }: SearchProps) {
           setText(target.value)
           setAt(0)
         }}
+        onFocus={() => setText(text + takeTypedAhead())}
         onKeyDown={onKeyDown}
       />
       <Matches id={id} found={found} place={place} onChoose={onChoose} />

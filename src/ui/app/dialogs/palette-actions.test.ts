@@ -197,6 +197,12 @@ describe('every ability and page is found', () => {
     ['crash leader', 'Crash leader'],
     ['Crash  Leader ', 'Crash leader'],
     ['crash lead', 'Crash leader'],
+    ['kill leader', 'Crash leader'],
+    ['9 servers', 'New cluster…'],
+    ['one way', 'Cut S1 → S2'],
+    ['one-way s4', 'Cut S1 → S4'],
+    ['cut s4 → s2', 'Cut S4 → S2'],
+    ['cut s1 s2', 'Cut S1 – S2'],
     ['sandbox', 'Sandbox'],
     ['breakpoints', 'Breakpoints'],
   ])('“%s” has %s first', (text, label) => {

@@ -164,11 +164,16 @@ function selectedEventOffers({ selection, event, isPast }: ActionState): readonl
 function serverAndLinkOffers(world: World): readonly NamedOffer[] {
   const servers = serversOf(world)
   const links = servers.flatMap((a, i) => servers.slice(i + 1).map((b) => ({ world, a, b })))
+  const directions = servers.flatMap((a) =>
+    servers.filter((b) => b !== a).map((b) => ({ world, a, b })),
+  )
+  const { cutOrHealOneWay, ...wholeLink } = actions.link
   const slots = Object.values(world.servers)
   const { crashWithFault } = actions.disk
   const offers = [
     ...slots.flatMap((slot) => named(actions.server, { world, slot }, searchWords.server)),
-    ...links.flatMap((link) => named(actions.link, link)),
+    ...links.flatMap((link) => named(wholeLink, link)),
+    ...directions.flatMap((link) => named({ cutOrHealOneWay }, link, searchWords.link)),
     ...slots.flatMap((slot) =>
       diskFaultKinds.flatMap(([kind]) =>
         named({ crashWithFault }, { slot, kind, lost: 1, delayMs: 0, isFull: false }),

@@ -16,6 +16,7 @@ export function useTypedAhead(isAskedFor: boolean): void {
       event.preventDefault()
       event.stopPropagation()
       if (event.key.length === 1) typed += event.key
+      if (event.key === 'Backspace') typed = typed.slice(0, -1)
     }
     window.addEventListener('keydown', keep, { capture: true })
     return () => {
@@ -25,7 +26,12 @@ export function useTypedAhead(isAskedFor: boolean): void {
   }, [isAskedFor])
 }
 
-/** Can be called more than once, because React may render the dialog more than once. */
-export function typedAhead(): string {
-  return typed
+/**
+ * Returns the characters once. Call it when the field gets the focus: React renders a dialog that was loaded some time
+ * before it shows it, and the user types on meanwhile.
+ */
+export function takeTypedAhead(): string {
+  const taken = typed
+  typed = ''
+  return taken
 }
