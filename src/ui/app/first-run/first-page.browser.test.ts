@@ -5,7 +5,7 @@ import { page } from 'vitest/browser'
 import { patiently } from '../../../core/lib/testing/patiently'
 import { defaultLinks } from '../../../core/server/links'
 import { newWorld } from '../../../core/world/new-world'
-import { sampleHeader } from '../../../core/world/testing/sample-world'
+import { sampleHeader, sampleWorld } from '../../../core/world/testing/sample-world'
 import type { World } from '../../../core/world/world'
 import { createStillCluster } from '../../../playground/store/still-cluster'
 import { App } from '../App'
@@ -75,3 +75,24 @@ it.each(screens)('on $screen the first page shows the whole ring and its button'
     }
   }
 })
+
+it.each(screens)(
+  'on $screen each label is nearest to its own server',
+  async ({ width, height }) => {
+    await page.viewport(width, height)
+    await patiently(() => expect([innerWidth, innerHeight]).toEqual([width, height]))
+    render(sampleWorld())
+    const servers = ['S1', 'S2', 'S3', 'S4', 'S5']
+    const gap = (label: string, server: string) => {
+      const [box] = boxesOf(`[data-label=${label}]`)
+      const [disc] = boxesOf(`button[data-server=${server}]`)
+      if (box === undefined || disc === undefined) throw new Error('not drawn yet')
+      const [x, y] = [disc.x + disc.width / 2, disc.y + disc.height / 2]
+      const across = Math.max(0, box.left - x, x - box.right)
+      return Math.hypot(across, Math.max(0, box.top - y, y - box.bottom))
+    }
+    const nearestTo = (label: string) =>
+      servers.toSorted((a, b) => gap(label, a) - gap(label, b))[0]
+    await patiently(() => expect(servers.map(nearestTo)).toEqual(servers))
+  },
+)
