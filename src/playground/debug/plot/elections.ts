@@ -13,7 +13,7 @@ import {
 import type { Message } from '../../../core/server/messages'
 import type { ServerDecision } from '../../../core/server/step'
 import { leaderOf } from '../../../core/world/queries'
-import type { World } from '../../../core/world/world'
+import type { ServerSlot, World } from '../../../core/world/world'
 import type { Ballot, Candidacy, EpisodeOf } from './episode'
 import { advance, amend, begin, lastTold, type Plot } from './plot'
 import { latestLeader, reachOf } from './reach'
@@ -94,6 +94,13 @@ export function closeNeedlessElection(plot: Plot, world: World): Plot {
     return role.type === 'candidate' || role.type === 'preCandidate' || currentTerm > leadersTerm
   })
   return goesOn ? plot : amend(plot, { ...election, end: { type: 'needless', leader } })
+}
+
+/** Notes the terms of servers whose past the plot has not seen. */
+export function withUnseenTerms(plot: Plot, slots: readonly (ServerSlot | undefined)[]): Plot {
+  const terms = slots.map((slot) => (slot?.server?.raft ?? slot?.disk)?.currentTerm ?? 0)
+  const unseenTerm = Math.max(...terms)
+  return unseenTerm > plot.unseenTerm ? { ...plot, unseenTerm } : plot
 }
 
 /** Tells of a leader whose election happened in events that were skipped. */
@@ -296,7 +303,8 @@ function reopened(plot: Plot): Election | undefined {
   return isNeedless ? { ...last, end: null } : undefined
 }
 
-function newElection({ ledTerm }: Plot, event: number, firstTerm: number): Election {
+function newElection(plot: Plot, event: number, firstTerm: number): Election {
+  const ledTerm = Math.max(plot.ledTerm, plot.unseenTerm)
   const span = { key: `election ${event}`, from: event, event }
   const facts = { candidacies: [], shown: [], handOver: null, deposed: null, end: null }
   return { type: 'election', firstTerm, ledTerm, ...span, ...facts }

@@ -250,7 +250,7 @@ interface CommandFacts {
 interface ElectionFacts {
   readonly type: 'election'
   readonly firstTerm: number
-  /** The highest term that had a leader before. A server that is behind may ask for votes in it. */
+  /** The highest term that had a leader before, or may have had one. A server that is behind may ask for votes in it. */
   readonly ledTerm: number
   /** The latest ones, oldest first. */
   readonly candidacies: readonly Candidacy[]

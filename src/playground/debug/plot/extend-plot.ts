@@ -7,7 +7,7 @@ import { currentLeaderOf } from '../../../core/world/queries'
 import type { AppliedRecord } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
 import { afterClientStep, afterReplies, afterRequest, countWrite, followCommands } from './commands'
-import { afterLoss, afterUnseenElection, followElections } from './elections'
+import { afterLoss, afterUnseenElection, followElections, withUnseenTerms } from './elections'
 import { afterCompaction, followEntries, withCommitted } from './entries'
 import {
   afterBoot,
@@ -33,7 +33,8 @@ export function newPlot(world: World): Plot {
     links,
     settings: { options, rules },
   }
-  return withCommitted(first, committedLog(world), 1, committed.index)
+  const plot = withUnseenTerms(first, Object.values(world.servers))
+  return withCommitted(plot, committedLog(world), 1, committed.index)
 }
 
 /** Adds one event. For a heartbeat and other routine, the result is the same object. */
@@ -47,8 +48,11 @@ export function extendPlot(plot: Plot, { record, applied }: AppliedRecord): Plot
       return afterClientStep(plot, record, applied)
     case 'crash':
       return afterCrash(plot, world, record)
-    case 'boot':
-      return afterBoot(plot, world, record)
+    case 'boot': {
+      // After a reload, a server brings a disk from before the run.
+      const slots = record.disk === null ? [] : [world.servers[record.server]]
+      return afterBoot(withUnseenTerms(plot, slots), world, record)
+    }
     case 'links':
       return afterLinks(plot, world)
     case 'options':
@@ -94,7 +98,7 @@ export function plotAfterJump(before: Plot, world: World, skipped: number): Plot
     lastExecuted: index,
   }
   const changed = afterOptions(afterLinks(counting, world), world)
-  const elected = afterUnseenElection(changed, world)
+  const elected = withUnseenTerms(afterUnseenElection(changed, world), Object.values(world.servers))
   const plot = { ...elected, leader: latestLeader(elected, world) }
   const hasMissed = index > known && before.episodes.length > 0
   return hasMissed ? tally(plot, world.count, { skipped }) : plot

@@ -28,6 +28,8 @@ export interface Plot {
   /** The highest term that had a leader, and that server while it leads. */
   readonly ledTerm: number
   readonly leader: ServerId | null
+  /** The highest term that began before the run, or in skipped events. Any term up to it may have had a leader. */
+  readonly unseenTerm: number
   /** Whether no rule has been off so far. */
   readonly hasAllRules: boolean
   readonly links: LinkRules
@@ -69,6 +71,7 @@ export const emptyPlot: Plot = {
   committed: {},
   lastWrite: 0,
   ledTerm: 0,
+  unseenTerm: 0,
   leader: null,
   hasAllRules: true,
   links: defaultLinks,

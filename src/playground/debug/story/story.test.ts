@@ -712,6 +712,19 @@ settle`)
     ])
   })
 
+  it('does not say that a term from before the run had no winner', async () => {
+    const story = await storyOfScenario(`cluster S1 S2 S3
+node S1 term=1 log=1
+node S2 term=2 vote=S2 log=1,2
+node S3 term=2 vote=S2 log=1,2
+ready
+timeout S1
+timeout S2
+settle`)
+    expect(sentences(story).at(-1)).toMatch(/S2 .*wins term 3/u)
+    expect(sentences(story).join(' ')).not.toMatch(/no winner|votes split/u)
+  })
+
   it('a candidate with an old log names the refusal', async () => {
     const lines =
       'crash S3\nput A x=2 @S1\nsettle\ncrash S1\nrestart S3\ntimeout S3\nsettle\ntimeout S2\nsettle'
