@@ -126,7 +126,7 @@ export function rivalsText({ rival, leader, term }: Story, world: World): string
     fateOf('lost', rival, world) === 'stored' && fateOf('kept', leader, world) === 'committed'
   const rivals = `${leader} leads term ${term}, and ${rival} does not know it. Each gets a write.`
   return isShown
-    ? `${rivals} Only ${leader} reaches a majority, and commits x=3. ${rival} can’t commit x=2, so that client waits.`
+    ? `${rivals} Only ${leader} reaches a majority, so it commits x=3 while x=2 waits.`
     : rivals
 }
 
