@@ -32,7 +32,10 @@ interface ChaosPorts {
 const livePorts: ChaosPorts = {
   tick: () => afterMs(15),
   check: async (operations) =>
-    (await import('../../../runtime/cluster/live/checker-thread')).checkInWorker(operations),
+    (await import('../../../runtime/cluster/live/checker-thread')).checkInWorker(
+      operations,
+      'formulas',
+    ),
   page: () => `${location.origin}${location.pathname}`,
 }
 

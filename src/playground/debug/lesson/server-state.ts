@@ -6,8 +6,9 @@ import type { World } from '../../../core/world/world'
 import { createTextWriter } from '../../../runtime/scenario/from-run/from-run-texts'
 
 /**
- * What a lesson has to repeat of each server, as texts that can be compared: its role, its term, its log and which entries it knows to be
- * committed. Of the first `declared` entries only the terms count, because a `node` line can't name every command.
+ * What a lesson has to repeat of each server, as texts that can be compared: its role, its term, its log and which
+ * entries it knows to be committed. Of the first `declared` entries only the terms count, because a `node` line can't
+ * name every command.
  */
 export function serverStates({ servers }: World, declared: number): readonly string[] {
   return Object.values(servers).map((slot) => {

@@ -7,8 +7,10 @@ import {
   lastIndex,
   lastPosition,
   logIndex,
+  members,
   obeysAll,
   termAt,
+  type Configuration,
   type Decision,
   type Log,
   type LogIndex,
@@ -17,7 +19,7 @@ import {
 } from '../../../core/raft/index'
 import type { ServerDecision } from '../../../core/server/step'
 import { committedLog } from '../../../core/world/committed'
-import { configurationIn, logOf } from '../../../core/world/queries'
+import { configurationIn, logOf, standingOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import { afterCommitLearned, commandAt } from './commands'
 import { holds } from './copies'
@@ -176,8 +178,7 @@ function afterTruncation(
   const retries = retriesOf(world, log, isOld ? commandsIn(old, fromIndex, toIndex) : new Map())
   const writes = isOld ? writesIn(old, fromIndex, toIndex) : { count: 0, first: [] }
   const cut = isOld ? undoneChange(raft, old, fromIndex) : null
-  // The new leader may have made the same change.
-  const undone = digest(cut?.after) === digest(configurationIn(world)) ? null : cut
+  const undone = cut === null || isInForce(cut, configurationIn(world)) ? null : cut
   const last = plot.episodes.findLast((each) => each.type === 'replacement')
   const wasCommitted = (plot.committed[term] ?? 0) >= fromIndex
   const isSame =
@@ -225,6 +226,16 @@ function undoneChange(raft: RaftNode, old: Log, fromIndex: LogIndex): MembersCha
     if (entry?.type === 'configuration') return { before, after: entry.configuration }
   }
   return null
+}
+
+/** Whether a new leader has made the same change, perhaps among others. */
+function isInForce({ before, after }: MembersChange, now: Configuration): boolean {
+  const goalOf = (of: Configuration, id: ServerId) => standingOf({ ...of, outgoing: [] }, id)
+  const changed = [...members(before), ...members(after)].filter(
+    (id) => goalOf(before, id) !== goalOf(after, id),
+  )
+  if (changed.length === 0) return digest(after) === digest(now)
+  return changed.every((id) => goalOf(now, id) === goalOf(after, id))
 }
 
 /** Without `truncateOnlyOnConflict`, a follower cuts off entries and appends the same ones again. */

@@ -128,11 +128,9 @@ function commitWords({ command, isOutcome, waiting }: EpisodeOf<'command'>, copi
 
 /** The client ends a command whose commit an earlier step has told. */
 function giveUpWords(command: Command): Words {
-  const full = fullName(command)
-  return {
-    title: `The client gives up on ${full}`,
-    sentence: `The client gives up on ${full}. It does not know that the command was committed.`,
-  }
+  const ends = command.result?.type === 'unknown' ? 'gives up on' : 'is turned away with'
+  const title = `The client ${ends} ${fullName(command)}`
+  return { title, sentence: `${title}. It does not know that the command was committed.` }
 }
 
 /** Why an entry is committed. A server "stores" only what is on its disk. */
@@ -159,8 +157,8 @@ function afterCommitText(
   result: ClientResult | null,
   waiting: Operation | null,
 ): string {
-  if (result !== null && result.type !== 'done')
-    return ' Its client has given up, and does not know.'
+  if (result?.type === 'unknown') return ' Its client has given up, and does not know.'
+  if (result !== null && result.type !== 'done') return ' Its client does not know.'
   if (result?.reply.type === 'expired') return ' Its session has ended, so nothing changes.'
   if (result !== null && (operation.type !== 'put' || result.reply.type !== 'ok'))
     return ` The reply: ${describeResult(operation, result)}.`

@@ -642,14 +642,17 @@ settle`)
     expect(total(foldPlot(timeline.plot).episodes.map(countsOf)).changes).toBe(1)
   })
 
-  it('a removal is not undone if the new leader has made it too', async () => {
-    const five = 'cluster S1 S2 S3 S4 S5; opt noop=true; timeout S1; settle'
-    const twice = 'part S1|S2,S3,S4,S5; remove S5; timeout S2; settle; remove S5; settle'
-    const lines = `${five}; ${twice}; heal; hb S2; settle`
-    expect(sentences(await storyOfScenario(lines.replaceAll('; ', '\n'))).at(-1)).toBe(
-      'S1 replaces index 2 with the leader’s entries. It was never committed, so no promise is broken.',
-    )
-  })
+  it.each(['', '; remove S4; settle'])(
+    'a removal is not undone if the new leader has made it too%s',
+    async (more) => {
+      const five = 'cluster S1 S2 S3 S4 S5; opt noop=true; timeout S1; settle'
+      const twice = 'part S1|S2,S3,S4,S5; remove S5; timeout S2; settle; remove S5; settle'
+      const lines = `${five}; ${twice}${more}; heal; hb S2; settle`
+      expect(sentences(await storyOfScenario(lines.replaceAll('; ', '\n'))).at(-1)).toBe(
+        'S1 replaces index 2 with the leader’s entries. It was never committed, so no promise is broken.',
+      )
+    },
+  )
 
   it('a write counts voters once a server is removed', async () => {
     const story = await storyAfter('remove S3; settle; remove S2; settle; put A x=2 @S1; settle')

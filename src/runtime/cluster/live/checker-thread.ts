@@ -2,6 +2,7 @@ import { proxy, wrap, type Remote } from 'comlink'
 
 import type { ExplainedHistory } from '../../../judge/linearizability/explain-history'
 import type { HistoryOperation } from '../../../judge/linearizability/history'
+import type { WriteNames } from '../../../judge/linearizability/linearizability-words'
 import type { AnswerCheck } from '../../../judge/linearizability/wrong-answers'
 import type { CheckProgress, checkerService } from './checker-service'
 import { createOpenAnswers } from './open-answers'
@@ -21,8 +22,11 @@ interface Checker {
 let shared: Promise<Checker> | null = null
 
 /** Runs `findWrongAnswers` in a worker. */
-export function checkInWorker(operations: readonly HistoryOperation[]): Promise<AnswerCheck> {
-  return callShared((remote, encode) => remote.findWrongAnswers(encode(operations)))
+export function checkInWorker(
+  operations: readonly HistoryOperation[],
+  names: WriteNames,
+): Promise<AnswerCheck> {
+  return callShared((remote, encode) => remote.findWrongAnswers(encode(operations), names))
 }
 
 /** Runs `explainHistory` in the same worker. */

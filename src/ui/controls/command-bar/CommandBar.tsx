@@ -84,8 +84,8 @@ function useWantedFocus() {
 function useDoubleClickGuard(line: string): (event: MouseEvent) => void {
   const wasTyped = useRef(false)
   return (event) => {
-    if (event.detail === 2 && wasTyped.current && line === '') event.preventDefault()
-    wasTyped.current = line !== ''
+    if (event.detail <= 1) wasTyped.current = line !== ''
+    else if (wasTyped.current && line === '') event.preventDefault()
   }
 }
 

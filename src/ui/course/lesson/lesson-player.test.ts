@@ -199,6 +199,16 @@ describe('in real time', () => {
     expect(shown[0]).toBe('down')
   })
 
+  it('replays a step with a pace from its start, also during its motion', async () => {
+    const { player } = play({}, `pace 2\n${long}`)
+    await pass(100)
+    player.next()
+    await pass(300)
+    player.replay()
+    await pass(100)
+    expect(player.playback.getState()).toMatchObject({ phase: 'moving', isAhead: false })
+  })
+
   it('does not count a pause towards the pace', async () => {
     const { player } = play({}, `pace 2\n${long}`)
     await pass(100)

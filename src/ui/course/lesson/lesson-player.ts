@@ -166,7 +166,8 @@ export class LessonPlayer {
       const step = await this.rehearsed(index)
       const first = await this.startOf(index, isReplay)
       // Servers that are still busy with an earlier step could not keep the pace.
-      const isBehind = this.lesson.pace !== null && this.playback.getState().phase !== 'ready'
+      const isBusy = this.playback.getState().phase !== 'ready'
+      const isBehind = this.lesson.pace !== null && isBusy && !isReplay
       const skipsMotion = (clock.isInstant || isBehind) && isMoving(first)
       const start = skipsMotion ? { ...first, ...aheadAt(step) } : first
       // A pause may have come meanwhile, for the motion before.

@@ -38,7 +38,11 @@ function checkOf({ cluster, debugStore }: Stores): Check {
       import('../../../playground/debug/verdicts/watch-clients'),
       import('../../../runtime/cluster/live/checker-thread'),
     ])
-    watchClients({ cluster, check: checkInWorker, onVerdict: (verdict) => store.setState(verdict) })
+    watchClients({
+      cluster,
+      check: (operations) => checkInWorker(operations, 'words'),
+      onVerdict: (verdict) => store.setState(verdict),
+    })
   })
   checks.set(debugStore, { store, start })
   return { store, start }
