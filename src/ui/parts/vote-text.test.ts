@@ -35,6 +35,7 @@ describe('the votes below the servers', () => {
     ['timeout S1; timeout S3; settle', false, ' |  | '],
     ['timeout S1; timeout S3; settle; crash S1', false, ' |  | '],
     ['timeout S1; settle; part S1,S2|S3; timeout S3', false, ' |  | 1 of 3 votes'],
+    ['node S1 term=1 vote=S1; node S2 role=leader term=2 vote=S2; ready', false, ' |  | '],
     ['node S1 term=1 vote=S1; ready', false, 'voted for itself |  | '],
     ['node S1 role=leader term=1 vote=S1; ready', true, ' |  | '],
   ])('after “%s”, with the tally %s: %s', async (lines, hasTally, texts) => {

@@ -26,12 +26,13 @@ function hasLaterCandidate(world: World, id: ServerId, term: number): boolean {
   })
 }
 
-/** Whether a server's term has had its leader, whoever it voted for, and no candidate of that term can still ask it. */
+/** Whether a server's term or a later one has had its leader, whoever it voted for, and no candidate of that term can still ask it. */
 function isElectionOver(world: World, id: ServerId, term: number): boolean {
   let isDecided = false
   for (const slot of Object.values(world.servers)) {
     if (slot.server === null) continue
     const { role, currentTerm } = slot.server.raft
+    if (currentTerm > term && role.type === 'leader') isDecided = true
     if (currentTerm !== term) continue
     if (role.type === 'candidate' && slot.status === 'up' && isLinked(world, slot.id, id))
       return false

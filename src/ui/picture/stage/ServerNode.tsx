@@ -8,7 +8,7 @@ import { useFrameStore } from '../../parts/use-frame-store'
 import { StepContext } from '../layout/stage-context'
 import { ServerDisc, type Arc } from './ServerDisc'
 import styles from './ServerNode.module.css'
-import { isNewVoter } from './new-voter'
+import { isNewVoter } from './new-member'
 
 export interface ServerNodeProps {
   readonly data: { readonly server: string }

@@ -12,8 +12,9 @@ import { openStores } from '../../parts/stores'
 import { usualSpec } from '../../parts/picture-context'
 import { scenarioCommands } from '../commands/client-requests'
 import { cardOf } from '../commands/command-card'
-import { isNewVoter } from './new-voter'
+import { isNewVoter } from './new-member'
 import { serverChanges } from './server-changes'
+import { labelWord } from './slide-labels'
 
 /** The page's stores after S1 was elected and these lines have run. */
 async function after(lines: string) {
@@ -125,6 +126,15 @@ it.each([
 ])('a learner is marked as a new voter until the next entry: "%s" %s', async (lines, isMarked) => {
   const { world } = await after(`put A x=1 @S1; settle; demote S3; settle${lines}`)
   expect(['S2', 'S3'].map((id) => isNewVoter(world, serverId(id)))).toEqual([false, isMarked])
+})
+
+it.each([
+  ['remove S3; settle', 'S3', 'not a member'],
+  ['add S4 as=learner', 'S4', 'joining'],
+  ['add S4 as=learner; settle', 'S4', 'learner'],
+])('after "%s", %s is labelled "%s"', async (lines, id, word) => {
+  const { world } = await after(`put A x=1 @S1; settle; ${lines}`)
+  expect(labelWord(world!, serverId(id), usualSpec.parts, false)).toBe(word)
 })
 
 it('a leader’s tally includes the votes after the majority', async () => {

@@ -12,7 +12,7 @@ import {
   type ServerView,
 } from '../../parts/server-view'
 import { voteText } from '../../parts/vote-text'
-import { isNewVoter } from './new-voter'
+import { isJoining, isNewVoter } from './new-member'
 
 /** Without roles, every running server is drawn as a follower is. */
 export function viewWith(view: ServerView, parts: Parts): ServerView {
@@ -28,6 +28,7 @@ export function labelWord(world: World, id: ServerId, parts: Parts, isOnSlide: b
   const view = serverView(world, id)
   if (view?.status === 'starting') return 'starting'
   if (view === null || view.role === 'down' || !parts.has('roles')) return ''
+  if (view.role === 'outside' && isJoining(world, id)) return 'joining'
   if (view.role === 'follower' && isNewVoter(world, id)) return 'new voter'
   if (view.role === 'follower' && serversOf(world).length > 5) return ''
   const isPlain = view.role === 'follower' || view.role === 'leader'

@@ -17,3 +17,9 @@ export function isNewVoter(world: World | null, id: ServerId): boolean {
     standingOf(before.configuration, id) !== 'voter'
   )
 }
+
+/** Whether the cluster has added a server that does not have that entry yet. */
+export function isJoining(world: World, id: ServerId): boolean {
+  const { configuration, index } = membersOf(world)
+  return standingOf(configuration, id) !== 'outside' && membersOf(world, id).index < index
+}
