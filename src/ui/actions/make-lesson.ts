@@ -16,11 +16,10 @@ import type { Stores } from '../parts/stores'
 export async function makeLesson(
   { cluster, clusterStore, viewStore }: Stores,
   onProgress: (part: number) => void = () => {},
-  typed: LinkWords = { title: null, note: null },
+  typed?: LinkWords,
 ): Promise<void> {
   const { route } = viewStore.getState()
-  const ofLink = wordsIn(route.page === 'debug' ? (route.link ?? '') : '')
-  const words = { title: typed.title ?? ofLink.title, note: typed.note ?? ofLink.note }
+  const words = typed ?? wordsIn(route.page === 'debug' ? (route.link ?? '') : '')
   async function breathe(part: number): Promise<void> {
     onProgress(part)
     await new Promise((resolve) => setTimeout(resolve))

@@ -1,5 +1,6 @@
 import { useState } from 'react'
 
+import { wordsIn } from '../../../playground/debug/sharing/scenario-link'
 import { storyOf } from '../../../playground/debug/story/story'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { formatRoute } from '../../../route'
@@ -64,7 +65,10 @@ function ShareForm({ onClose }: Pick<ShareDialogProps, 'onClose'>) {
     shown === null ? 'moment' : firstExtent(shown),
   )
   const [route] = useState(() => stores.viewStore.getState().route)
-  const [words, setWords] = useState({ title: '', note: '' })
+  const [words, setWords] = useState(() => {
+    const { title, note } = wordsIn(route.page === 'debug' ? (route.link ?? '') : '')
+    return { title: title ?? '', note: note ?? '' }
+  })
   const isLesson = route.page === 'lesson'
   return (
     <>

@@ -1,4 +1,4 @@
-import { createElement, Fragment } from 'react'
+import { createElement, Fragment, type ReactNode } from 'react'
 import { describe, expect, it, vi } from 'vitest'
 
 import { worldHash } from '../../../core/world/hash'
@@ -50,7 +50,7 @@ async function openSharing(address = '#/sandbox', scenario = election): Promise<
   return app
 }
 
-function openLink(link: string): Promise<OpenedApp> {
+function openLink(link: string, beside: ReactNode = null): Promise<OpenedApp> {
   return openApp(link, {
     header: emptyHeader,
     only: createElement(
@@ -58,6 +58,7 @@ function openLink(link: string): Promise<OpenedApp> {
       null,
       createElement(LinkPage, { link: parseRoute(link) as Link }),
       createElement(LinkTitle),
+      beside,
     ),
   })
 }
@@ -127,6 +128,22 @@ describe('the link of a run', () => {
     await sees('Hi S2')
     navigate(reader.viewStore, { page: 'sandbox' })
     await waitFor(() => expect(textOf()).not.toContain('Hi S2'))
+  })
+
+  it('keeps its title and note when its reader shares it again', async () => {
+    const sender = await openSharing()
+    await share(sender)
+    const words = '&title=Week+5&note=Who+wins%3F'
+    const hash = new URL((await linkField()).value).hash + words
+    sender.close()
+
+    const reader = await openLink(hash, createElement(Sharing))
+    await sees('Week 5 Who wins?')
+    await share(reader)
+    const { value } = await linkField()
+    expect(value.slice(-words.length)).toBe(words)
+    expect(find('[aria-label="Title for the reader"]')).toHaveProperty('value', 'Week 5')
+    expect(find('[aria-label="Note for the reader"]')).toHaveProperty('value', 'Who wins?')
   })
 
   it('keeps the panel that is in front, and Present', async () => {
