@@ -50,8 +50,8 @@ export function startRehearsal(
       timeline = steps.reduce(extendTimeline, timeline)
     }
     if (event.type === 'audit')
-      for (const { event: at, invariant } of event.audit.violations)
-        timeline = withViolation(timeline, at, invariant)
+      for (const { event: at, invariant, detail } of event.audit.violations)
+        timeline = withViolation(timeline, at, invariant, detail)
   })
 
   async function take(statement: Statement): Promise<boolean> {

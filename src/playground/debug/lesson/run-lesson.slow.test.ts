@@ -153,6 +153,29 @@ describe('a lesson that is made from a run', () => {
     expect(text).not.toContain('by hand')
   })
 
+  it('gives the reason of each violation, as the story does', async () => {
+    const { text, isWhole } = await trueLessonOf(await linkedRun('lost-entry'))
+    expect(isWhole).toBe(true)
+    expect(text).toMatch(/^say "Leader Completeness is broken\. S1 led term 6 without /mu)
+    expect(text).toMatch(/^say "State Machine Safety is broken\. S\d and S\d applied different /mu)
+    const narrated = await narrate(scenarioIn(text.replaceAll(/^say .*\n/gmu, '')))
+    expect(narrated).toContainEqual(expect.stringContaining('is broken. S1 led term 6 without '))
+  })
+
+  it('goes on after a violation whose reason names a client of the run', async () => {
+    const { first, steps, scenes } = await linkedRun('lost-entry')
+    const event = scenes.findLast(({ step }) => step.kind === 'violation')?.step.event ?? 0
+    const earlier = scenes.find(({ step }) => step.kind === 'violation')?.step.event ?? 0
+    const detail = 'C1.3xzz4x/4 was executed at 6 and at 7.'
+    const run = tellRun(first, steps, [
+      { event: earlier, invariant: 'Leader Completeness', detail },
+      { event, invariant: 'State Machine Safety', detail },
+    ])
+    const { text, isWhole } = await trueLessonOf(run)
+    expect(isWhole).toBe(true)
+    expect(text).toContain('is broken. Command 4 of C1 was executed')
+  })
+
   it('follows a leader that took several commands in one step, and sent them in one message', async () => {
     const run = await linkedRun('batches')
     const { steps, differing } = await exactFormOf(run, async () => {})

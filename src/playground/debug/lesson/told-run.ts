@@ -40,8 +40,8 @@ export function tellRun(
   let timeline = newTimeline(first)
   const timelines = steps.map((step) => {
     timeline = extendTimeline(timeline, step)
-    for (const { event, invariant } of violations)
-      if (event === step.event) timeline = withViolation(timeline, event, invariant)
+    for (const { event, invariant, detail } of violations)
+      if (event === step.event) timeline = withViolation(timeline, event, invariant, detail)
     return timeline
   })
   const story = storyOf(timeline)
