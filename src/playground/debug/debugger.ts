@@ -57,6 +57,8 @@ export interface Stop {
   /** `S2 becomes leader`. */
   readonly sentence: string
   readonly breakpoint: Breakpoint
+  /** Whether time was running, and the view went to the hit by itself. */
+  readonly interruptsPlay?: boolean
 }
 
 /** A long task and its progress. */
@@ -180,7 +182,7 @@ export interface Debugger extends Cluster {
   backToPresent(): Promise<void>
   /** Pauses, and takes an event that has just happened in the live branch as the present: see `pausedAt`. */
   pauseAt(event: number): Promise<void>
-  /** Plays on from `pausedAt`. If one of the events after it hits a breakpoint, time stays paused there. */
+  /** Plays on where `canResume` holds. If one of the later events hits a breakpoint, time stays paused there. */
   resume(): Promise<void>
   /** Continues the servers from the moment that is shown, in a new branch and with time paused. */
   fork(): Promise<void>
@@ -222,6 +224,13 @@ export interface Debugger extends Cluster {
   setBreakpoints(breakpoints: readonly SetBreakpoint[]): void
   /** The events that a request would cause at the moment that is shown. Nothing is changed. */
   foresee(request: Request): Promise<readonly RecordedStep[]>
+}
+
+/** Whether *Play* lets the servers run on. It does at a violation that stopped them, although that is a past moment. */
+export function canResume(state: DebugState): boolean {
+  const { moment, live, stop } = state
+  const isAtStop = moment?.branch === live && moment.event === stop?.event
+  return isAtPause(state) || (isAtStop && stop.interruptsPlay === true)
 }
 
 /** Whether the moment at `pausedAt` is shown, which for the user is the present. */

@@ -332,6 +332,7 @@ describe('actions on time', () => {
     [{ isPlaying: true }, 'Pause'],
     [{ isPlaying: true, isPast: true }, 'Pause'],
     [{ isPast: true }, 'Replay'],
+    [{ isPast: true, canResume: true }, 'Play'],
     [{}, 'Play'],
     [{ isBusy: true }, 'Stop'],
   ])('the play button with %j says %s', (state, label) => {

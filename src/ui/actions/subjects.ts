@@ -1,7 +1,7 @@
 import { listedBranches } from '../../playground/debug/branches/branch-relations'
 import { inPerMille } from '../../core/world/request'
 import type { World } from '../../core/world/world'
-import type { DebugState } from '../../playground/debug/debugger'
+import { canResume, type DebugState } from '../../playground/debug/debugger'
 import { firstPerMille } from '../../runtime/cluster/speeds'
 import { hasLesson } from '../../playground/store/navigate'
 import { modeOf } from '../../route'
@@ -20,6 +20,7 @@ export interface TimeSubject extends Shown {
   readonly isPlaying: boolean
   /** The speed of the current or the next play. */
   readonly perMille: number
+  readonly canResume: boolean
   readonly wayToLive: WayToLive
   /** Whether the debugger is running on, or searching. */
   readonly isBusy: boolean
@@ -55,6 +56,7 @@ export function keyStateOf(stores: Stores): KeyState {
 export function debugPart(state: DebugState) {
   return {
     ...shownOf(state),
+    canResume: canResume(state),
     wayToLive: wayToLive(state),
     isBusy: state.work !== null,
     branches: listedBranches(state).length,

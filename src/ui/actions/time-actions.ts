@@ -15,8 +15,8 @@ import type { TimeSubject } from './subjects'
 /** What the user can do to time: play it, move through the run, and change between branches. */
 export const timeActions = {
   toggle: {
-    label: ({ isBusy, isPlaying, isPast }) =>
-      isBusy ? 'Stop' : isPlaying ? 'Pause' : isPast ? 'Replay' : 'Play',
+    label: ({ isBusy, isPlaying, isPast, canResume }) =>
+      isBusy ? 'Stop' : isPlaying ? 'Pause' : isPast && !canResume ? 'Replay' : 'Play',
     searchLabel: 'Play or pause',
     key: {
       codes: [' ', '.'],

@@ -8,7 +8,7 @@ import { hitBy } from './hits'
 import { apply } from '../../../core/world/apply'
 import { newWorld } from '../../../core/world/new-world'
 import type { WorldRecord } from '../../../core/world/record'
-import type { Debugger } from '../debugger'
+import { canResume, type Debugger } from '../debugger'
 import { openDebugger } from '../open-debugger'
 import '../moves/moves'
 import './breakpoint-catch-up'
@@ -305,6 +305,24 @@ describe('an invariant that breaks in what was jumped over', () => {
     expect(played.world().perMille).toBe(0)
   })
 
+  it('can be resumed from, to the next violation and then in the same branch', async () => {
+    played.tell(10)
+    played.jump(200)
+    played.judge([broken(77), { ...broken(90), invariant: 'Log Matching' }])
+    await stopped()
+    await debug.goTo(76)
+    expect(canResume(debug.state())).toBe(false)
+    await debug.goTo(77)
+    expect(canResume(debug.state())).toBe(true)
+    await debug.resume()
+    expect((await stopped()).event).toBe(90)
+    expect(canResume(debug.state())).toBe(true)
+    const request = vi.spyOn(played, 'request')
+    await debug.resume()
+    expect(debug.state()).toMatchObject({ stop: null, moment: null, branches: [{}] })
+    expect(request.mock.calls).toEqual([[{ type: 'play' }]])
+  })
+
   it('is shown where time was paused by hand meanwhile', async () => {
     played.tell(10)
     await debug.request({ type: 'pause' })
@@ -320,6 +338,8 @@ describe('an invariant that breaks in what was jumped over', () => {
     await debug.settled()
     await quiet()
     expect(debug.state()).toMatchObject({ stop: { event: 12 }, moment: null })
+    await debug.goTo(12)
+    expect(canResume(debug.state())).toBe(false)
   })
 
   it('gives way to an earlier hit that is found later', async () => {

@@ -62,7 +62,9 @@ export async function stepWhile(
 export async function resume(context: DebuggerContext, travel: Travel): Promise<void> {
   context.change({ stop: null })
   const isAtEnd = await context.work('Running on', (report) => goToHit(context, travel, report))
+  const { stop } = context.state()
   if (isAtEnd) await context.cluster.request({ type: 'play' })
+  else if (stop !== null) context.change({ stop: { ...stop, interruptsPlay: true } })
 }
 
 /** An invalid predicate never becomes true. */

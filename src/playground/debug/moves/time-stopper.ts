@@ -42,16 +42,16 @@ export function createTimeStopper(
   function stopAt(event: number, hit: Hit): void {
     const { stop: known, moment } = context.state()
     if (known !== null && known.event <= event) return
-    const stop = { event, ...hit }
+    // If the user looks at something else while time is paused, the view stays there.
+    const isElsewhere = moment !== null && moment.event !== known?.event
+    const interruptsPlay = context.isRunning() || (event <= rewindLimit && !isElsewhere)
+    const stop = { event, ...hit, interruptsPlay }
     watcher.cut(event)
     context.abort()
     context.change({ stop })
-    // If the user looks at something else while time is paused, the view stays there.
-    const isElsewhere = moment !== null && moment.event !== known?.event
     // The events after a violation are evidence, and those after a pause may be the user's work. Both must stay.
     const isPresent = context.isRunning() && hit.breakpoint.type !== 'violation'
-    if (context.isRunning() || (event <= rewindLimit && !isElsewhere))
-      showMoment(stop, isPresent).catch(ignoreEndedRun)
+    if (interruptsPlay) showMoment(stop, isPresent).catch(ignoreEndedRun)
   }
 
   async function showMoment(stop: Stop, isPresent: boolean): Promise<void> {

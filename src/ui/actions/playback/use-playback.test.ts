@@ -1,5 +1,9 @@
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 
+import { patiently } from '../../../core/lib/testing/patiently'
+import { newWorld } from '../../../core/world/new-world'
+import { drawnRecords } from '../../../playground/debug/testing/drawn-run'
+import { playedCluster } from '../../../playground/debug/testing/played-cluster'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { plainHeader } from '../../../core/world/testing/header'
 import { openStores } from '../../parts/stores'
@@ -12,4 +16,19 @@ it('shows a speed that chaos or a script sets while time is paused', async () =>
   const { state } = playback.getState()
   await stores.cluster.request({ type: 'setSpeed', speed: 0.2 })
   expect(playback.getState()).toMatchObject({ state, perMille: 200 })
+})
+
+it('plays on with one press where a violation has stopped time', async () => {
+  const { header, records } = drawnRecords(15)
+  const running = { type: 'speed', perMille: 1000, at: newWorld(header).at } as const
+  const played = playedCluster(header, [running, ...records])
+  const request = vi.spyOn(played, 'request')
+  const stores = openStores(played, {})
+  const playback = startPlayback(stores)
+  played.tell(10)
+  played.judge([{ invariant: 'Election Safety', detail: '', event: 7 }])
+  await patiently(() => expect(stores.debugStore.getState().moment?.event).toBe(7))
+  playback.getState().send({ type: 'toggle' })
+  await patiently(() => expect(request).toHaveBeenLastCalledWith({ type: 'play' }))
+  expect(stores.cluster.state()).toMatchObject({ moment: null, branches: [{}] })
 })

@@ -2,7 +2,7 @@ import { useSyncExternalStore } from 'react'
 import { createActor } from 'xstate'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 
-import { isAtPause } from '../../../playground/debug/debugger'
+import { canResume } from '../../../playground/debug/debugger'
 import { addNotice, type ClusterState } from '../../../playground/store/cluster-store'
 import { moveScenario } from '../../../playground/store/scenario-run-store'
 import { inPerMille, type Request } from '../../../core/world/request'
@@ -69,7 +69,7 @@ export function startPlayback({ cluster, clusterStore, debugStore }: Stores): St
       const isToggle = event.type === 'toggle'
       if (isToggle && work !== null) cluster.stopRunning()
       else if (isToggle && playingTo !== null) cluster.goTo(playingTo).catch(showProblem)
-      else if (isToggle && isAtPause(debugStore.getState())) cluster.resume().catch(showProblem)
+      else if (isToggle && canResume(debugStore.getState())) cluster.resume().catch(showProblem)
       else if (isToggle && moment !== null) set({ isReplaying: !get().isReplaying })
       else if (!isToggle || !moveScenario('goOn', live)) actor.send(event)
     },

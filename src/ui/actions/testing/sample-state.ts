@@ -18,6 +18,7 @@ export function sampleState(): ActionState {
     perMille: 50,
     isPlaying: false,
     isPast: false,
+    canResume: false,
     isLive: true,
     isAway: false,
     wayToLive: null,
