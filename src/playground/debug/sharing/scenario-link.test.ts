@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
-import { parseScenarioLink, scenarioLink, withWords, wordsIn } from './scenario-link'
+import { parseScenarioLink, scenarioLink, wordsIn } from './scenario-link'
+import { withWords } from './share-run'
 
 const text = 'cluster S1 S2 S3 # three\nexpect S1.voters=S1S2+S2S3\nsay "50 % & more “ü”"\n'
 

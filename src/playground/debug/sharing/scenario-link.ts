@@ -39,9 +39,3 @@ export function wordsIn(fragment: string): LinkWords {
   const read = (name: keyof LinkWords) => readName(fields.get(name), longest[name])
   return { title: read('title'), note: read('note') }
 }
-
-/** Adds a title and a note to a link. Empty ones are left out. */
-export function withWords(link: string, words: Readonly<Record<keyof LinkWords, string>>): string {
-  const fields = Object.entries(words).filter(([, text]) => text.trim() !== '')
-  return fields.length === 0 ? link : `${link}&${new URLSearchParams(fields).toString()}`
-}

@@ -17,7 +17,7 @@ import { takeFromPicture } from '../recording/run-picture'
 import { refused, type SharedRun, type Opened } from '../recording/shared-run'
 import { verifyRun } from '../recording/verify-run'
 import { inSlices } from '../recording/in-slices'
-import { parseScenarioLink } from './scenario-link'
+import { parseScenarioLink, type LinkWords } from './scenario-link'
 
 type OnProgress = (done: number) => void
 
@@ -89,4 +89,10 @@ async function verified(opened: Opened, onProgress?: OnProgress): Promise<Opened
   const lacksHash =
     complaints.length === 0 && [opened.run.hash, opened.run.beside?.hash].includes(NaN)
   return { ...opened, run, complaints, ...(lacksHash && { lacksHash }) }
+}
+
+/** Adds a title and a note to a link. Empty ones are left out. */
+export function withWords(link: string, words: Readonly<Record<keyof LinkWords, string>>): string {
+  const fields = Object.entries(words).filter(([, text]) => text.trim() !== '')
+  return fields.length === 0 ? link : `${link}&${new URLSearchParams(fields).toString()}`
 }
