@@ -129,7 +129,7 @@ test('a run is opened from its file by a button, and a scenario goes into its ed
   await debug.show('Compare')
   await share.openDialog()
   await expect(share.alone).toHaveText(
-    /paused [\w ]+\. opened 1 and main have no events in common, so only opened 1 is shared\.$/,
+    /paused [\w ]+\. opened 1 and main are separate recordings, so only opened 1 is shared\.$/,
   )
   await share.close()
 

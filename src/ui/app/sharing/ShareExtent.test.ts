@@ -36,7 +36,7 @@ it.each([
     9,
     { names, roles: null },
     [
-      `${opens} at step 1. calm and rough have no events in common, so only calm is shared.`,
+      `${opens} at step 1. calm and rough are separate recordings, so only calm is shared.`,
       question,
       'The whole run, 3 steps',
       'Up to this moment, without 2 later steps',

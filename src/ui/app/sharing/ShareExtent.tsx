@@ -74,5 +74,5 @@ function choicesOf(
 function aloneWords({ compared, name }: Shown): string | null {
   if (compared === null || compared.roles !== null) return null
   const [a, b] = compared.names
-  return `${a} and ${b} have no events in common, so only ${name} is shared.`
+  return `${a} and ${b} are separate recordings, so only ${name} is shared.`
 }

@@ -77,6 +77,15 @@ describe('the outcome of two branches', () => {
     expect(compared.states.filter(({ isSame }) => !isSame)).toEqual([])
   })
 
+  it('is the same if the fork has lost its parent, as after a reload', async () => {
+    const cluster = await branchesOf(put('A', '1'), put('A', '2'))
+    const branches = cluster.state().branches.map((each) => ({ ...each, parent: null }))
+    const apart = { ...cluster, state: () => ({ ...cluster.state(), branches }) }
+    const [known, found] = [await readerOf(cluster)(), await readerOf(apart)()]
+    expect(found.partedAt).toBe(known.partedAt)
+    expect(headline(found, names)).toMatch(/the outcome differs: put x=1 is committed only in old/)
+  })
+
   it('leaves out the events after a breakpoint', async () => {
     const cluster = openDebugger(openSimulatedCluster(plainHeader))
     await cluster.request({ type: 'timeout', server: serverId('S1'), timer: 'election' })

@@ -6,6 +6,7 @@ import { partingOf } from '../../../playground/debug/branches/branch-relations'
 import type { Branch, Debugger } from '../../../playground/debug/debugger'
 import { compare, type Comparison } from './differences'
 import { stateDifferences, type ServerDifference } from './differences-state'
+import { findParting } from './find-parting'
 import { outcomeOf, type Outcome } from './outcome'
 
 type Side = 'a' | 'b'
@@ -97,8 +98,10 @@ export function endOf(cluster: Debugger, id: string): number {
 
 /** Both begin where they parted. If either doesn't have that moment, each begins at its earliest event. */
 async function startOf(cluster: Debugger, ids: Both<string>): Promise<Start> {
-  const place = partingOf(cluster.state().branches, ids.a, ids.b)
-  const earliest = { a: branchOf(cluster, ids.a).earliest, b: branchOf(cluster, ids.b).earliest }
+  const [a, b] = [branchOf(cluster, ids.a), branchOf(cluster, ids.b)]
+  const place =
+    partingOf(cluster.state().branches, a.id, b.id) ?? (await findParting(cluster, a, b))
+  const earliest = { a: a.earliest, b: b.earliest }
   const common = place !== null && place.event >= Math.max(earliest.a, earliest.b) ? place : null
   const begin = async (side: Side): Promise<Read> => ({
     first: await cluster.worldAt(common?.event ?? earliest[side], ids[side]),

@@ -35,7 +35,7 @@ export interface Shown {
 
 interface Compared {
   readonly names: readonly [string, string]
-  /** null: the branches have no event in common, so they can't be shared as one run. */
+  /** null: the branches are not of one tree, so they can't be shared as one run. */
   readonly roles: Roles | null
 }
 
