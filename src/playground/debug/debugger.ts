@@ -57,7 +57,7 @@ export interface Stop {
   /** `S2 becomes leader`. */
   readonly sentence: string
   readonly breakpoint: Breakpoint
-  /** Whether time was running, and the view went to the hit by itself. */
+  /** Whether the view went to the hit by itself, so that *Play* goes on from it. */
   readonly interruptsPlay?: boolean
 }
 

@@ -235,7 +235,11 @@ function isInForce({ before, after }: MembersChange, now: Configuration): boolea
     (id) => goalOf(before, id) !== goalOf(after, id),
   )
   if (changed.length === 0) return digest(after) === digest(now)
-  return changed.every((id) => goalOf(now, id) === goalOf(after, id))
+  return changed.every((id) =>
+    goalOf(before, id) === 'outside'
+      ? goalOf(now, id) !== 'outside'
+      : goalOf(now, id) === goalOf(after, id),
+  )
 }
 
 /** Without `truncateOnlyOnConflict`, a follower cuts off entries and appends the same ones again. */

@@ -128,7 +128,7 @@ function commitWords({ command, isOutcome, waiting }: EpisodeOf<'command'>, copi
 
 /** The client ends a command whose commit an earlier step has told. */
 function giveUpWords(command: Command): Words {
-  const ends = command.result?.type === 'unknown' ? 'gives up on' : 'is turned away with'
+  const ends = command.result?.type === 'unknown' ? 'gives up on' : 'gets a refusal for'
   const title = `The client ${ends} ${fullName(command)}`
   return { title, sentence: `${title}. It does not know that the command was committed.` }
 }

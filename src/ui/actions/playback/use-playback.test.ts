@@ -32,3 +32,20 @@ it('plays on with one press where a violation has stopped time', async () => {
   await patiently(() => expect(request).toHaveBeenLastCalledWith({ type: 'play' }))
   expect(stores.cluster.state()).toMatchObject({ moment: null, branches: [{}] })
 })
+
+it('pauses a replay at that violation, and does not play on', async () => {
+  const { header, records } = drawnRecords(15)
+  const running = { type: 'speed', perMille: 1000, at: newWorld(header).at } as const
+  const played = playedCluster(header, [running, ...records])
+  const stores = openStores(played, {})
+  const playback = startPlayback(stores)
+  played.tell(10)
+  played.judge([{ invariant: 'Election Safety', detail: '', event: 7 }])
+  await patiently(() => expect(stores.debugStore.getState().moment?.event).toBe(7))
+  await stores.cluster.goTo(3)
+  playback.getState().send({ type: 'toggle' })
+  await stores.cluster.goTo(7)
+  playback.getState().send({ type: 'toggle' })
+  expect(playback.getState().isReplaying).toBe(false)
+  expect(stores.cluster.state()).toMatchObject({ stop: { event: 7 }, work: null })
+})

@@ -69,8 +69,9 @@ export function startPlayback({ cluster, clusterStore, debugStore }: Stores): St
       const isToggle = event.type === 'toggle'
       if (isToggle && work !== null) cluster.stopRunning()
       else if (isToggle && playingTo !== null) cluster.goTo(playingTo).catch(showProblem)
+      else if (isToggle && get().isReplaying) get().stopReplay()
       else if (isToggle && canResume(debugStore.getState())) cluster.resume().catch(showProblem)
-      else if (isToggle && moment !== null) set({ isReplaying: !get().isReplaying })
+      else if (isToggle && moment !== null) set({ isReplaying: true })
       else if (!isToggle || !moveScenario('goOn', live)) actor.send(event)
     },
   }))

@@ -21,5 +21,7 @@ export function isNewVoter(world: World | null, id: ServerId): boolean {
 /** Whether the cluster has added a server that does not have that entry yet. */
 export function isJoining(world: World, id: ServerId): boolean {
   const { configuration, index } = membersOf(world)
-  return standingOf(configuration, id) !== 'outside' && membersOf(world, id).index < index
+  // An entry that is not committed may be the server's own attempt to leave.
+  const own = membersOf(world, id)
+  return standingOf(configuration, id) !== 'outside' && own.isCommitted && own.index < index
 }

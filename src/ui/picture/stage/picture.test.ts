@@ -131,6 +131,11 @@ it.each([
 it.each([
   ['remove S3; settle', 'S3', 'not a member'],
   ['add S4 as=learner', 'S4', 'joining'],
+  [
+    'part S1|S2,S3; remove S1; crash S1; restart S1; timeout S2; settle; put B x=2 @S2; settle; add S4 as=learner',
+    'S1',
+    'not a member',
+  ],
   ['add S4 as=learner; settle', 'S4', 'learner'],
 ])('after "%s", %s is labelled "%s"', async (lines, id, word) => {
   const { world } = await after(`put A x=1 @S1; settle; ${lines}`)

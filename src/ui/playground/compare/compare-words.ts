@@ -113,10 +113,11 @@ function scopeWords({ partedAt, duration, goesOn }: Compared, names: Names): str
   const ms = Math.round(duration / 1000)
   const time = ms < 1000 ? `${ms} ms` : `${(ms / 1000).toFixed(1)} s`
   if (goesOn.a && goesOn.b) return `This compares only the first ${time} after the branches part.`
-  const when = ms === 0 ? 'at the time when they part' : `${time} after they part`
-  if (!goesOn.a && !goesOn.b) return `Both branches end ${when}.`
+  if (!goesOn.a && !goesOn.b) return 'Both branches are compared to their ends.'
   const shorter = goesOn.a ? names.b : names.a
-  return `This compares only up to the end of the shorter branch, ${shorter}, ${when}.`
+  // While time is paused, many events take no time.
+  const when = ms === 0 ? '' : `, ${time} after they part`
+  return `This compares only up to the end of the shorter branch, ${shorter}${when}.`
 }
 
 /** How many servers differ. Entries that a snapshot has replaced can't be compared. */

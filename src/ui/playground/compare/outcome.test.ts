@@ -83,7 +83,9 @@ describe('the outcome of two branches', () => {
     const apart = { ...cluster, state: () => ({ ...cluster.state(), branches }) }
     const [known, found] = [await readerOf(cluster)(), await readerOf(apart)()]
     expect(found.partedAt).toBe(known.partedAt)
-    expect(headline(found, names)).toMatch(/the outcome differs: put x=1 is committed only in old/)
+    expect(headline(found, names)).toMatch(
+      /^Both branches are compared to their ends\. .*differs: put x=1 is committed only in old/,
+    )
   })
 
   it('leaves out the events after a breakpoint', async () => {

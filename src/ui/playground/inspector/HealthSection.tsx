@@ -1,14 +1,14 @@
-import { createContext, useContext } from 'react'
+import { useContext } from 'react'
 
 import { count, grouped } from '../../../core/explain/words'
 import type { ServerId } from '../../../core/raft/index'
 import type { Health } from '../../../playground/store/health'
-import type { HealthStore } from '../../../playground/store/health-store'
 import { quantile, type Latencies } from '../../../playground/store/latencies'
 import controls from '../../parts/Controls.module.css'
 import panel from '../../parts/Panel.module.css'
 import { Section, Fields } from '../../parts/Section'
 import { usePolled } from '../../parts/use-frame-store'
+import { HealthContext } from './health-context'
 
 /** The server's metrics. */
 export function HealthSection({ id }: { readonly id: ServerId }) {
@@ -145,8 +145,6 @@ function some(...parts: readonly (readonly [number, string, string?])[]): string
   const said = parts.filter(([n]) => n > 0).map(([n, one, many]) => count(n, one, many))
   return said.length === 0 ? 'none' : said.join(', ')
 }
-
-export const HealthContext = createContext<HealthStore | null>(null)
 
 /** A server's metrics, updated slowly enough to be read. Null before the server's first record. */
 function useHealth(id: ServerId): Health | null {

@@ -1,6 +1,6 @@
 import { healthOf } from '../../../playground/store/health-store'
 import { showMode } from '../../../playground/store/navigate'
-import { HealthContext } from '../inspector/HealthSection'
+import { HealthContext } from '../inspector/health-context'
 import { Inspector } from '../inspector/Inspector'
 import { useStores } from '../../parts/stores'
 import { Transport } from '../transport/Transport'
