@@ -54,7 +54,7 @@ export function peerName(peer: Peer | string): string {
 
 /** A violation's detail for the screen. It is kept as text, in which scripts know a command as `C1.3xzz4x/4`. */
 export function withoutRunIds(detail: string): string {
-  return detail.replace(/^(C\d+)\.\S+\/(\d+)/u, 'Command $2 of $1')
+  return detail.replace(/\b(C\d+)\.\S+\/(\d+)/u, '$1’s command $2')
 }
 
 /** A role as it is written in sentences. */

@@ -173,7 +173,7 @@ describe('a lesson that is made from a run', () => {
     ])
     const { text, isWhole } = await trueLessonOf(run)
     expect(isWhole).toBe(true)
-    expect(text).toContain('is broken. Command 4 of C1 was executed')
+    expect(text).toContain('is broken. C1’s command 4 was executed')
   })
 
   it('follows a leader that took several commands in one step, and sent them in one message', async () => {

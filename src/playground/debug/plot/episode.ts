@@ -188,6 +188,8 @@ interface LinksFacts {
   /** The sides, if the cuts are exactly a partition. */
   readonly sides: readonly (readonly ServerId[])[]
   readonly leader: { readonly server: ServerId; readonly reach: ServerReach } | null
+  /** The event of the last change. */
+  readonly changedAt: number
   /** The leader that stepped down once the links were repaired. */
   readonly resignation: Resignation | null
 }

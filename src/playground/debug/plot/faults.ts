@@ -98,7 +98,7 @@ export function afterLinks(told: Plot, world: World): Plot {
   const server = latestLeader(plot, world)
   const isAwake = server !== null && world.servers[server]?.status === 'up'
   const leader = isAwake ? { server, reach: reachOf(world, server) } : null
-  const facts = { after, sides: partitionOf(world), leader, resignation: null }
+  const facts = { after, sides: partitionOf(world), leader, changedAt: event, resignation: null }
   const last = sameAct(plot, event)
   const isSame =
     last?.type === 'links' &&

@@ -17,6 +17,8 @@ export interface StoryStep {
     | 'violation'
   /** The first event that leads to the step. What differs from the world before it has changed. */
   readonly from: number
+  /** Stands in for `from` as the start of the changes, if they began before the previous step's moment. */
+  readonly changesFrom?: number
   /** The moment that shows the step. It increases strictly along the story. */
   readonly event: number
   /** The row of the list: "S1 and S2 replace x=2". */

@@ -523,7 +523,7 @@ describe('the story of', () => {
     )
     const [step] = storyOf({ plot: timeline.plot, violations })
     expect(step?.title).toBe('S3 crashes; Exactly Once is broken, and 2 other steps')
-    expect(step?.sentence).toContain('Exactly Once is broken. Command 4 of C1 was executed at 6')
+    expect(step?.sentence).toContain('Exactly Once is broken. C1’s command 4 was executed at 6')
   })
 
   it('a split vote names the votes and the requests that are lost', async () => {
@@ -713,6 +713,27 @@ settle`)
     expect(story[2]?.votes?.[0]?.losers).toEqual([
       'In term 1, S1 got 1 of 3: S2 said yes, but its vote was lost; S3 was down.',
     ])
+  })
+
+  it('a heal comes before the violation that it causes', async () => {
+    const { scenes } = await linkedRun('heal-and-violation')
+    const story = scenes.map(({ step }) => step)
+    expect(titles(story).filter((title) => /heals|State Machine|S3 steps/u.test(title))).toEqual([
+      'The network heals',
+      expect.stringMatching(/State Machine Safety is broken/u),
+      'S3 steps down',
+    ])
+    expect(sentences(story).join(' ')).not.toMatch(/C1\./u)
+  })
+
+  it('a replacement is marked from its first server on, though the old leader steps down after it', async () => {
+    const five = 'cluster S1 S2 S3 S4 S5; opt noop=true; timeout S1; settle'
+    const parted = 'part S1,S2|S3,S4,S5; put A x=2 @S1; settle; timeout S3; settle'
+    const lines = `${five}; ${parted}; heal; hb S3; drop AE S3>S1; settle; hb S1; settle; hb S3; settle`
+    const story = await storyOfScenario(lines.replaceAll('; ', '\n'))
+    const [stepDown, replacement] = story.slice(-2)
+    expect(titles(story).slice(-2)).toEqual(['S1 steps down', 'S1 and S2 replace x=2'])
+    expect(replacement?.changesFrom).toBeLessThan(stepDown?.event ?? 0)
   })
 
   it('does not say that a term from before the run had no winner', async () => {

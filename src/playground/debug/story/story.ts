@@ -32,13 +32,17 @@ export function storyOf({
   const { episodes } = foldPlot(plot)
   const known = stories.get(episodes)
   if (known?.violations === violations) return known.steps
-  const all = [...episodes.map(stepOf), ...violations.map(violationStep)]
+  const told = episodes.flatMap((episode) => splitAtViolation(episode, violations))
+  const all = [...told.map(stepOf), ...violations.map(violationStep)]
   const moments = [...new Set(all.map(({ event }) => event))].toSorted((a, b) => a - b)
   const steps = moments.map((event, i) => {
     const step = joined(all.filter((each) => each.event === event))
     // Steps overlap in time, but each event is played for one of them only.
     const earliest = (moments[i - 1] ?? -1) + 1
-    return step.from < earliest ? { ...step, from: earliest } : step
+    if (step.from >= earliest) return step
+    // Its first server may have replaced the entry during an earlier step.
+    const marks = step.kind === 'replacement' && { changesFrom: step.from }
+    return { ...step, ...marks, from: earliest }
   })
   stories.set(episodes, { violations, steps })
   return steps
@@ -47,6 +51,17 @@ export function storyOf({
 /** The index of the last step that has happened at an event, or -1. */
 export function stepAt(story: readonly StoryStep[], event: number): number {
   return story.findLastIndex((step) => step.event <= event)
+}
+
+/** A repair is told when the old leader steps down. A violation before that must not precede its cause. */
+function splitAtViolation(episode: Episode, violations: readonly Violation[]): readonly Episode[] {
+  if (episode.type !== 'links' || episode.resignation === null) return [episode]
+  const { changedAt, event, resignation } = episode
+  if (!violations.some((each) => changedAt < each.event && each.event < event)) return [episode]
+  return [
+    { ...episode, event: changedAt, resignation: null },
+    { type: 'stepDown', key: `stepDown ${event}`, from: event, event, ...resignation },
+  ]
 }
 
 function stepOf(episode: Episode): StoryStep {

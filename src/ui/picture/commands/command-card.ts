@@ -55,7 +55,7 @@ export function cardOf(command: CommandState, world: World, spec: PictureSpec): 
     event,
     endEvent,
     request,
-    wrongWord: showsNoValue(operation) ? null : wrongWord,
+    wrongWord: command.result?.type !== 'done' || showsNoValue(operation) ? null : wrongWord,
     ...outcomeOf(command, world, spec),
   }
 }

@@ -77,6 +77,15 @@ describe('a put on each side of a partition', () => {
     first,
   ]
 
+  it('has no card that could be called wrong before its answer', async () => {
+    const { cluster, world, send } = await bothSides()
+    await send('append x 4 @S1')
+    const commands = await pageCommandReader(cluster)(world())
+    const cards = commands.map((each) => cardOf(each, world(), usualSpec))
+    const append = cards.find(({ request }) => !request.startsWith('put'))
+    expect(append).toMatchObject({ state: 'waiting', wrongWord: null })
+  })
+
   it('waits on the minority and commits on the majority', async () => {
     const { texts, rows } = await bothSides()
     expect(await texts()).toEqual(waitsAndCommits)

@@ -17,7 +17,8 @@ export function useWorldBefore(): World | null | undefined {
     branch: state.shown,
     run: shownBranch(state).header.run,
   }))
-  const event = (steps[current]?.from ?? 0) - 1
+  const step = steps[current]
+  const event = (step?.changesFrom ?? step?.from ?? 0) - 1
   const key = `${run} ${branch} ${event}`
   const [loaded, setLoaded] = useState<{ key: string; world: World | null } | null>(null)
   useEffect(() => {
