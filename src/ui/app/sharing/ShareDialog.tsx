@@ -1,6 +1,5 @@
 import { useState } from 'react'
 
-import { wordsIn } from '../../../playground/debug/sharing/scenario-link'
 import { storyOf } from '../../../playground/debug/story/story'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { formatRoute } from '../../../route'
@@ -18,6 +17,7 @@ import { ShareExports } from './ShareExports'
 import { ShareExtent } from './ShareExtent'
 import { ShareLinkRow } from './ShareLinkRow'
 import { firstExtent, shownNow, type Extent } from '../../playground/sharing/shared-from'
+import { useLinkWords } from './use-link-words'
 
 interface ShareDialogProps {
   readonly isOpen: boolean
@@ -65,10 +65,7 @@ function ShareForm({ onClose }: Pick<ShareDialogProps, 'onClose'>) {
     shown === null ? 'moment' : firstExtent(shown),
   )
   const [route] = useState(() => stores.viewStore.getState().route)
-  const [words, setWords] = useState(() => {
-    const { title, note } = wordsIn(route.page === 'debug' ? (route.link ?? '') : '')
-    return { title: title ?? '', note: note ?? '' }
-  })
+  const [words, setWords] = useLinkWords()
   const isLesson = route.page === 'lesson'
   return (
     <>

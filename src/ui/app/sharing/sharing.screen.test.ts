@@ -146,6 +146,15 @@ describe('the link of a run', () => {
     expect(find('[aria-label="Note for the reader"]')).toHaveProperty('value', 'Who wins?')
   })
 
+  it('keeps a typed title when the dialog is closed and opened again', async () => {
+    const app = await openSharing()
+    await share(app)
+    await app.user.type(await one('[aria-label="Title for the reader"]'), 'Week 6')
+    await app.press('Close')
+    await share(app)
+    expect(await one('[aria-label="Title for the reader"]')).toHaveProperty('value', 'Week 6')
+  })
+
   it('keeps the panel that is in front, and Present', async () => {
     const sender = await openSharing('#/debug/branches')
     setPresenting(sender.viewStore, true)
