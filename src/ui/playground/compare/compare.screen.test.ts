@@ -136,7 +136,7 @@ describe('two branches side by side', () => {
 
   it('say that the shorter one limits them, and can be shown at their ends', async () => {
     await open(`${shortFork.replace('\n', '\nseed 1\n')}\nrun 2s`, CompareView)
-    await one('[data-outcome]', 'This compares only up to the end of the shorter branch, run 1,')
+    await one('[data-outcome]', 'This compares only up to the end of the shorter branch, run 1.')
     await stores.press('Show each at its end')
     await one('[data-outcome]', 'Each branch is shown at its own end. There, fork 1 is led by S')
     await stores.press('Show both at the same time')
