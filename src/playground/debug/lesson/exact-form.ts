@@ -47,13 +47,14 @@ export async function exactFormOf(
 
 /**
  * The event whose picture a step gets. The story tells of a command once it is sent, but its line, and so its card, only
- * comes when it arrives. So the picture waits for that, unless the next step begins first.
+ * comes when it arrives. So the picture waits for that, unless it is a retry or the next step begins first.
  */
 function momentOf({ first, steps, scenes }: ToldRun, i: number): number {
-  const [step, next] = [scenes[i]?.step, scenes[i + 1]?.step]
+  const { step, retriedAt = Infinity } = scenes[i] ?? {}
   if (step?.kind !== 'command') return step?.event ?? 0
+  const end = Math.min(retriedAt, scenes[i + 1]?.step.from ?? Infinity)
   const placeOf = (event: number) => event - first.count - 1
-  const [told, ...later] = steps.slice(placeOf(step.event), placeOf(next?.from ?? Infinity))
+  const [told, ...later] = steps.slice(placeOf(step.event), placeOf(end))
   const sent = told?.applied.sent.find(
     ({ message }) =>
       (message.type === 'ClientRequest' || message.type === 'ClientRead') && message.serial > 0,

@@ -23,15 +23,28 @@ export function serverStates({ servers }: World, declared: number): readonly str
 }
 
 /** Whether a log holds a command twice in one term, because its client has retried. */
-export function hasRetries({ servers }: World): boolean {
-  return Object.values(servers)
-    .map(logOf)
-    .some((log) => comparedEntries(log).some(({ isRetry }) => isRetry))
+export function hasRetries(world: World): boolean {
+  return entriesIn(world).some(({ isRetry }) => isRetry)
+}
+
+/** Returns a function that tells whether a later world has one of this world's commands in a higher term, too. */
+export function retryDetector(world: World): (later: World) => boolean {
+  const terms = new Map<string | null, number>()
+  for (const { sender, term } of entriesIn(world))
+    if (sender !== null) terms.set(sender, Math.max(term, terms.get(sender) ?? 0))
+  return (later) =>
+    entriesIn(later).some(({ sender, term }) => term > (terms.get(sender) ?? Infinity))
+}
+
+function entriesIn({ servers }: World): readonly ComparedEntry[] {
+  return Object.values(servers).map(logOf).flatMap(comparedEntries)
 }
 
 interface ComparedEntry {
   readonly index: number
   readonly term: number
+  /** The client and the serial number of a command. Null for other entries. */
+  readonly sender: string | null
   /** It doesn't name the client, since a lesson renames it. */
   readonly text: string
   readonly isRetry: boolean
@@ -46,13 +59,15 @@ function comparedEntries(log: Log): readonly ComparedEntry[] {
   const seen = new Set<string>()
   const entries = entriesBetween(log, first, lastIndex(log)).map((entry, i) => {
     const place = { index: first + i, term: entry.term }
-    if (entry.type !== 'command') return { ...place, text: entry.type, isRetry: false }
+    if (entry.type !== 'command')
+      return { ...place, sender: null, text: entry.type, isRetry: false }
     const command = decodeCommand(entry.command)
-    const key = `${entry.term} ${command?.client} ${command?.serial}`
+    const sender = `${command?.client} ${command?.serial}`
+    const key = `${entry.term} ${sender}`
     const isRetry = seen.has(key)
     seen.add(key)
     const text = command?.type === 'operation' ? textOf(command.operation) : `${command?.type}`
-    return { ...place, text, isRetry }
+    return { ...place, sender, text, isRetry }
   })
   entryCache.set(log, entries)
   return entries

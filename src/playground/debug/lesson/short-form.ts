@@ -90,13 +90,15 @@ async function write(
 }
 
 /** The cues up to a step. The story tells of a command once it is sent, but its cue only comes when it arrives. */
-function cuesFor({ step, world }: Scene, next: Scene | undefined, left: readonly Cue[]): Cue[] {
+function cuesFor(scene: Scene, next: Scene | undefined, left: readonly Cue[]): Cue[] {
+  const { step, world, retriedAt } = scene
   const own = left.filter(({ event }) => event <= step.event)
   const coming = left.find((cue) => cue.event > step.event && isByUser(cue))
   const isOnItsWay =
     step.kind === 'command' &&
     coming !== undefined &&
     coming.event <= (next?.step.event ?? Infinity) &&
+    coming.event < retriedAt &&
     isSentIn(world, coming)
   return isOnItsWay ? [...own, coming] : own
 }

@@ -30,6 +30,19 @@ it('shows the run’s servers, messages and commands where a leader took a comma
   expect(text).not.toMatch(/^restart S2$[^]*^cas \S+ x=1 old/mu)
 })
 
+it('shows a waiting command in the logs that its sentence counts, before the client retries at the new leader', async () => {
+  const run = await linkedRun('retry-at-new-leader')
+  const waiting = run.scenes.findIndex(({ step }) => step.sentence.includes('logs of 2 of 5'))
+  const parsed = parseScenario((await lessonOf(run)).text)
+  if (parsed.type === 'bad') throw new Error(JSON.stringify(parsed.errors))
+  const slides = (await lessonMoments(parsed.scenario)).slice(1)
+  expect(slides.length).toBe(run.scenes.length)
+  const lengths = Object.values(slides[waiting]?.servers ?? {})
+    .map(logOf)
+    .map(lastIndex)
+  expect(lengths).toEqual([4, 4, 4, 4, 4])
+})
+
 it.each([22, 31])(
   'shows the servers and the messages of a run with mixed faults: seed %i',
   async (seed) => {

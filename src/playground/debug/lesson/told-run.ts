@@ -10,7 +10,7 @@ import { changeOf } from '../plot/faults'
 import { storyOf } from '../story/story'
 import type { StoryStep } from '../story/story-step'
 import { extendTimeline, newTimeline, withViolation } from '../timeline/timeline'
-import { serverStates } from './server-state'
+import { retryDetector, serverStates } from './server-state'
 
 /** The events of a run, and the steps of its story. */
 export interface ToldRun {
@@ -26,7 +26,12 @@ export interface Scene {
   readonly story: readonly StoryStep[]
   /** Whether the step only changes how links lose, copy or delay messages. No line of a scenario does that. */
   readonly isLinkRule: boolean
-  /** The servers of a lesson whose role, term, log or commit index the run doesn't have from that moment until its next step begins. */
+  /**
+   * The first event, up to the next step, at which a command of this moment's logs is appended again in a higher term.
+   * From there on, the logs are no longer those that the sentence counts. Infinity if there is none.
+   */
+  readonly retriedAt: number
+  /** The servers of a lesson whose role, term, log or commit index the run doesn't have from that moment until that event or its next step. */
   differing(lesson: World): readonly ServerId[]
   /** The messages of a lesson beyond those that the run has in flight during that time. */
   readonly surplus: (lesson: World) => readonly InFlight[]
@@ -51,7 +56,11 @@ export function tellRun(
     const place = placeOf(step.event)
     const [then, world] = [timelines[place], steps[place]?.applied.world]
     if (then === undefined || world === undefined) return []
-    const during = steps.slice(place, placeOf(story[i + 1]?.from ?? Infinity))
+    const next = story[i + 1]
+    const hasRetry = retryDetector(world)
+    const upToNext = steps.slice(place, placeOf(next?.event ?? Infinity) + 1)
+    const retriedAt = upToNext.find(({ applied }) => hasRetry(applied.world))?.event ?? Infinity
+    const during = steps.slice(place, placeOf(Math.min(retriedAt, next?.from ?? Infinity)))
     const states = new Set(during.flatMap(({ applied }) => serverStates(applied.world, declared)))
     const differing = (lesson: World) => {
       const shown = serverStates(lesson, declared)
@@ -62,7 +71,7 @@ export function tellRun(
     const surplus = surplusOver([world, ...during.map(({ applied }) => applied.world)])
     const before = steps[place - 1]?.applied.world ?? first
     const isLinkRule = changeOf(before.links, world.links) === 'rule'
-    return [{ step, world, story: storyOf(then), isLinkRule, differing, surplus }]
+    return [{ step, world, story: storyOf(then), isLinkRule, retriedAt, differing, surplus }]
   })
   return { first, steps, scenes }
 }
