@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync, readFileSync, rmSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, relative } from 'node:path'
 
 import { root } from './install.mjs'
 
@@ -56,6 +56,7 @@ export function vitest(projects, filters = []) {
         passed: json.numPassedTests,
         failed: json.numFailedTests,
         skipped: json.numPendingTests + json.numTodoTests,
+        failures: vitestFailures(json),
       }
     })
   }
@@ -72,13 +73,42 @@ export function playwright(name, args) {
   const execute = async (output) => {
     const report = freshReport('e2e')
     const code = await run('@playwright/test', 'cli.js', ['test', '-c', 'e2e', ...args], output)
-    return count(code, report, ({ stats }) => ({
+    return count(code, report, ({ stats, suites }) => ({
       passed: stats.expected,
       failed: stats.unexpected + stats.flaky,
       skipped: stats.skipped,
+      failures: suites.flatMap(playwrightFailures),
     }))
   }
   return { name, execute }
+}
+
+/**
+ * @param {any} json a report of vitest
+ * @returns {string[]}
+ */
+function vitestFailures({ testResults }) {
+  const failures = []
+  for (const { name, message, assertionResults } of testResults) {
+    const file = relative(root, name)
+    if (message !== '') failures.push(`${file}: ${message}`)
+    for (const { status, fullName, failureMessages } of assertionResults)
+      if (status === 'failed') failures.push(`${file} › ${fullName}: ${failureMessages[0]}`)
+  }
+  return failures
+}
+
+/**
+ * @param {any} suite a file or a group in a report of Playwright
+ * @returns {string[]}
+ */
+function playwrightFailures({ specs, suites = [] }) {
+  const failures = suites.flatMap(playwrightFailures)
+  for (const { ok, file, title, tests } of specs) {
+    const error = tests[0]?.results.at(-1)?.error
+    if (!ok) failures.push(`${file} › ${title}: ${error?.message}`)
+  }
+  return failures
 }
 
 /**

@@ -2,9 +2,17 @@
 import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs'
 import { availableParallelism, tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { stripVTControlCharacters } from 'node:util'
+
+const maxFailures = 10
+const maxFailureLength = 600
 
 /**
- * @typedef {{ passed: number, failed: number, skipped: number }} Count
+ * @typedef {object} Count
+ * @property {number} passed
+ * @property {number} failed
+ * @property {number} skipped
+ * @property {readonly string[]} [failures] for each failed test, its name and the start of its error
  * @typedef {'inherit' | number} Output where a stage's programs write: the terminal, or an open file
  * @typedef {object} Stage
  * @property {string} name
@@ -15,7 +23,7 @@ import { join } from 'node:path'
 
 /**
  * Runs all stages of a test run. After a failed stage it continues, so that one run finds every problem. It only
- * skips stages that need the result of a failed one. The last lines name the failed stages and show the total.
+ * skips stages that need the result of a failed one. The last lines name what failed and show the total.
  *
  * The stages of an inner list run side by side, one on each core. That is for stages that keep only one core busy.
  *
@@ -38,11 +46,25 @@ export async function runStages(stages) {
     sum.failed += count.failed
     sum.skipped += count.skipped
   }
-  const failed = [...results.keys()].filter((name) => hasFailed(name, results))
-  if (failed.length > 0) console.log(`\nFailed: ${failed.join(', ')}. Each one's output is above.`)
+  if (sum.failed > 0) console.log(`\n${failureLines(results).join('\n')}`)
   const skipped = sum.skipped > 0 ? `, ${sum.skipped} skipped` : ''
   console.log(`${sum.passed} passed, ${sum.failed} failed${skipped}`)
   return sum.failed === 0
+}
+
+/**
+ * `.ci/run` repeats these lines at its end, since a CI service may keep only the end of the output.
+ *
+ * @param {Results} results
+ */
+function failureLines(results) {
+  return [...results].flatMap(([name, { failed, failures = [] }]) => {
+    const reasons = failed > 0 && failures.length === 0 ? ['Its output is above.'] : failures
+    return reasons.slice(0, maxFailures).map((reason) => {
+      const line = stripVTControlCharacters(reason).replace(/\s+/gu, ' ')
+      return `Failed in ${name}: ${line.slice(0, maxFailureLength)}`
+    })
+  })
 }
 
 /**
