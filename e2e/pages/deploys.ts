@@ -2,7 +2,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
-import { expect, type Page } from '@playwright/test'
+import { expect, type CDPSession, type Page } from '@playwright/test'
 
 const dist = fileURLToPath(new URL('../../dist', import.meta.url))
 
@@ -45,12 +45,43 @@ export async function untilActive(page: Page, { name }: Version): Promise<void> 
   // The browser would look for a new one by itself, but only some seconds after a page has loaded.
   await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()))
   await expect.poll(() => keptVersions(page)).toContain(name)
+  await expect.poll(() => unloadedFiles(page)).toEqual([])
+  const devTools = await page.context().newCDPSession(page)
+  await stopReplacedWorkers(devTools)
   const isActive = () =>
     page.evaluate(async () => {
       const { installing, waiting, active } = await navigator.serviceWorker.ready
       return installing === null && waiting === null && active?.state === 'activated'
     })
   await expect.poll(isActive).toBe(true)
+  await devTools.detach()
+}
+
+/** The files that the page is still going to load. Stopping a worker would cut their requests off. */
+function unloadedFiles(page: Page): Promise<string[]> {
+  return page.evaluate(() => {
+    const later = document.querySelector('meta[name=later]')?.getAttribute('content')
+    const isLoaded = (file: string) =>
+      performance.getEntriesByName(new URL(file, location.href).href).length > 0
+    return later?.split(' ').filter((file) => !isLoaded(file)) ?? []
+  })
+}
+
+/**
+ * A new worker takes over once the old one is idle. Chromium stops the old one for that, but a request of the page may
+ * start it again. For a visitor it is then idle after 30 seconds. With Playwright attached it never is, so this stops it.
+ */
+async function stopReplacedWorkers(devTools: CDPSession): Promise<void> {
+  const workers = new Map<string, { readonly status: string; readonly runningStatus: string }>()
+  devTools.on('ServiceWorker.workerVersionUpdated', ({ versions }) => {
+    for (const version of versions) workers.set(version.versionId, version)
+    const isOneWaiting = [...workers.values()].some(({ status }) => status === 'installed')
+    for (const [versionId, { status, runningStatus }] of workers)
+      if (isOneWaiting && status === 'activated' && runningStatus === 'running')
+        // It fails if the worker has stopped by itself meanwhile.
+        devTools.send('ServiceWorker.stopWorker', { versionId }).catch(() => {})
+  })
+  await devTools.send('ServiceWorker.enable')
 }
 
 /** The files of a version that the page cannot load. */
