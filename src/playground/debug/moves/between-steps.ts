@@ -21,9 +21,16 @@ export function eventBetweenSteps(
   // A run may end on any event while time runs, or while the servers of a new branch start.
   const isAtEnd = moment === null || (moment.isEnd && shown !== live)
   if (isAtEnd && (applied.world.perMille > 0 || isBookkeeping(record))) return null
+  if (isAtEnd && moment !== null && trailsPause(main)) return null
   // Next has made these events happen, on its way to a step.
   if (moment === null && main.event <= (ranOn?.event ?? 0)) return null
   return main
+}
+
+/** Whether a record only completes a pause: a step that was reported after it, or the time that has passed until then. */
+function trailsPause({ record, applied }: RecordedStep): boolean {
+  if (record.type === 'step' || record.type === 'clientStep') return record.at < applied.world.at
+  return record.type === 'advance'
 }
 
 const settingInputs: ReadonlySet<string> = new Set(['servers', 'links', 'configure'])

@@ -151,3 +151,22 @@ it('tells the last step after a pause, also if servers took more steps before th
   await stores.cluster.move('next')
   expect(caption()).not.toBe(story().at(-1)?.sentence)
 })
+
+it('tells the last step at the end of a shared run, if only a late report follows its pause', async () => {
+  await captions('next', 60)
+  const state = stores.debugStore.getState()
+  const cluster = stores.clusterStore.getState()
+  const last = cluster.lately.at(-1) ?? expect.unreachable()
+  const { world } = last.applied
+  const endingWith = (record) => {
+    const recent = [...cluster.lately, { ...last, event: last.event + 1, record }]
+    const moment = { branch: state.shown, event: last.event + 1, isEnd: true, world, recent }
+    return sentenceOf({ ...state, live: 'another', moment }, cluster, false).text
+  }
+  const inputs = [{ type: 'wake' }]
+  const step = { type: 'step', server: s1, incarnation: 1, n: 99, now: world.at, inputs }
+  const { sentence } = story().at(-1) ?? expect.unreachable()
+  expect(endingWith({ ...step, at: world.at - 1 })).toBe(sentence)
+  expect(endingWith({ type: 'advance', at: world.at })).toBe(sentence)
+  expect(endingWith({ ...step, at: world.at })).not.toBe(sentence)
+})
