@@ -48,7 +48,9 @@ it('stages that run side by side are all counted, and each prints its own output
   for (const name of ['a', 'b', 'c'])
     expect(stdout).toContain(`— ${name}\n${name} begins\n${name} ends\n`)
   expect(stdout).toContain('— d: not run, since this failed: build')
-  expect(stdout).toContain('Failed: build, b.')
+  expect(stdout).toContain(
+    'Failed in build: Its output is above.\nFailed in b: Its output is above.\n',
+  )
   expect(stdout.trim().split('\n').at(-1)).toBe('2 passed, 2 failed')
 })
 
