@@ -30,7 +30,8 @@ const bundles = {
     'judge/linearizability/linearizability.ts',
   ],
   lesson: ['ui/course/lesson/LessonPage.tsx'],
-  learn: ['ui/course/pages/LearnPage.tsx'],
+  // Without the second file here, a practice question would load the editor to get it.
+  learn: ['ui/course/pages/LearnPage.tsx', 'ui/playground/sharing/lesson-text.ts'],
   // Puzzles and the debugger say what an event would do.
   foresee: ['ui/playground/debugger/next-words.ts', 'ui/playground/debugger/use-foreseen.ts'],
   playback: ['ui/actions/playback/use-playback.ts'],
@@ -48,6 +49,8 @@ const bundles = {
     'ui/playground/debugger/StopBand.tsx',
   ],
   offer: ['ui/app/ReloadOffer.tsx'],
+  // Links and the workshop read runs, and need none of the services.
+  recordings: ['playground/debug/recording/run-file.ts'],
   window: ['ui/playground/window/open-server-window.tsx'],
   // The editor and frames need these, and little else of the later bundles.
   scenario: [
@@ -164,6 +167,7 @@ function chunkOf(importers: readonly string[]): string | null {
 /** The later bundles that get their share of a bundle in files of its own, because they must not wait for the rest. */
 function splitFor(name: string): readonly string[] {
   if (name === 'lesson') return ['learn', 'sandbox', 'services', 'debugger']
+  if (name === 'learn') return ['workshop']
   if (name === 'sandbox') return ['services', 'pictures', 'trace', 'editor']
   return ['services', 'pictures', 'trace']
 }

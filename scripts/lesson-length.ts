@@ -1,4 +1,5 @@
-import { chapters, courseText, readLesson } from '../src/course/lesson/course'
+import { chapters, readLesson } from '../src/course/lesson/course'
+import { courseText } from '../src/course/lesson/course-text'
 import {
   measureLesson,
   median,

@@ -28,7 +28,11 @@ const pages = [
     parts: [...slide, 'use-first-run.ts', 'Flights.tsx', 'BusyLinks.tsx'],
   },
   { name: 'a lesson', budgetKb: 350, parts: lesson },
-  { name: 'a lesson, with every kind of picture', budgetKb: 400, parts: [...lesson, ...pictures] },
+  {
+    name: 'a lesson, with pictures and practice',
+    budgetKb: 400,
+    parts: [...lesson, ...pictures, 'PracticePage.tsx'],
+  },
   { name: 'Learn', budgetKb: 350, parts: [...shell, 'LearnPage.tsx'] },
   { name: 'sandbox', budgetKb: 440, parts: sandbox },
   {

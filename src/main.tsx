@@ -10,7 +10,7 @@ import { pendingCluster } from './runtime/cluster/pending-cluster'
 import { openCluster, type Opened } from './runtime/cluster/open-cluster'
 import { followAddress } from './playground/store/address'
 import { addNotice, windowsStore } from './playground/store/cluster-store'
-import { parseRoute } from './route'
+import { parseRoute, type LessonPage } from './route'
 import { keepMoved, keepView, recallPage, recallView } from './playground/store/view-memory'
 import { isGreeted, nextFrame } from './ui/app/first-run/first-frame'
 import { App, preloadPage } from './ui/app/App'
@@ -47,12 +47,12 @@ async function start(): Promise<void> {
   } else if (import.meta.env.DEV && address.searchParams.has('preview')) {
     const { preview } = await import('./ui/app/preview')
     preview(root)
-  } else await (named?.page === 'lesson' ? openLessonFirst() : openClusterFirst())
+  } else await (named?.page === 'lesson' ? openLessonFirst(named) : openClusterFirst())
 }
 
 async function openClusterFirst(): Promise<void> {
   const isLanding = document.querySelector('#first-frame:not([hidden], [data-returning])') !== null
-  const page = isLanding ? null : preloadPage(named?.page ?? 'sandbox')
+  const page = isLanding ? null : preloadPage(named ?? { page: 'sandbox' })
   const opened = await openCluster(address)
   if (opened.type !== 'open') return explainRefusal(opened)
   const route = { ...recallPage(opened.site, isGreeted(address)), isPresenting }
@@ -66,7 +66,7 @@ async function openClusterFirst(): Promise<void> {
 }
 
 /** A lesson's first picture comes from its rehearsal, so it needn't wait for threads and databases. */
-async function openLessonFirst(): Promise<void> {
+async function openLessonFirst(lesson: LessonPage): Promise<void> {
   let provide: (cluster: Cluster) => void = () => {}
   const cluster = pendingCluster(new Promise((resolve) => (provide = resolve)))
   // The first script has applied the stored theme.
@@ -76,7 +76,7 @@ async function openLessonFirst(): Promise<void> {
     theme: theme === 'light' || theme === 'dark' ? theme : 'auto',
   })
   followAddress(stores.viewStore, stores.clusterStore)
-  await preloadPage('lesson')
+  await preloadPage(lesson)
   const drawn = nextFrame()
   delayLazyParts(drawn)
   const remove = flushSync(() => draw(root, stores))

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
-import { practiceText } from '../practice/practice'
+import { practiceText } from '../practice/practice-text'
 import { measureLesson, median, minutesOf } from '../testing/lesson-length'
 import { lessons, puzzles } from '../../runtime/scenario/testing/scenario-files'
 import {

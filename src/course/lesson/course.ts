@@ -1,4 +1,4 @@
-import { practiceName, practiceOf, practiceText, type Practice } from '../practice/practice'
+import { practiceName, practiceOf, type Practice } from '../practice/practice'
 import { parseLesson, type Lesson } from './lesson'
 import { isBreakIt } from './puzzle'
 
@@ -165,10 +165,9 @@ export const lessonFiles: readonly LessonFile[] = chapters.flatMap(({ files, ext
   ...extras,
 ])
 
-/** The text of a lesson, a puzzle or a practice question. */
-export function courseText(name: string): string | undefined {
-  const practice = practiceOf(name)
-  return practice === null ? texts.get(name) : practiceText(practice)
+/** The text of a lesson or a puzzle. */
+export function fileText(name: string): string | undefined {
+  return texts.get(name)
 }
 
 /** Where the course goes on, and the label of the button that leads there. */

@@ -1,8 +1,10 @@
 import { seedOf } from '../../core/lib/seed-of'
 import { createRandom, type Random } from '../practice/exercise'
-import { practiceName, practiceText, type Practice } from '../practice/practice'
+import { practiceName, type Practice } from '../practice/practice'
+import { practiceText } from '../practice/practice-text'
 import { builtAnswer } from './answers'
-import { courseText, readLesson } from './course'
+import { readLesson } from './course'
+import { courseText } from './course-text'
 import type { Answer, Lesson, Question } from './lesson'
 import { findPublishedAnswer } from './published-answers'
 

@@ -7,7 +7,8 @@ import { entries } from '../../core/lib/persistent-map'
 import { entriesBetween, firstIndex, lastIndex } from '../../core/raft/index'
 import type { ServerSlot, World } from '../../core/world/world'
 import { lessonMoments } from '../../runtime/scenario/run/lesson-moments'
-import { courseText, lessonFiles, readLesson } from './course'
+import { lessonFiles, readLesson } from './course'
+import { courseText } from './course-text'
 import { findStep } from './lesson'
 
 /** One line for each released address `#/learn/NAME/STEP`. Lines may be added, but never changed. */

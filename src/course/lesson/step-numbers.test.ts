@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest'
 
 import { omissions } from '../omissions/omissions'
-import { courseText, lessonFiles, readLesson } from './course'
+import { lessonFiles, readLesson } from './course'
+import { courseText } from './course-text'
 import { findStep, stepLabel, type Lesson } from './lesson'
 import { findUncountedStep, numberedPositions, stepNumber } from './step-numbers'
 

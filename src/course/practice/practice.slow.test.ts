@@ -9,7 +9,8 @@ import { answerWords, type Answer, type Question } from '../lesson/lesson'
 import { lessonMoments } from '../../runtime/scenario/run/lesson-moments'
 import { measureLesson } from '../testing/lesson-length'
 import { listOf } from './exercise'
-import { practiceName, practiceOf, practiceText } from './practice'
+import { practiceName, practiceOf } from './practice'
+import { practiceText } from './practice-text'
 
 /** `PRACTICE_SEEDS=1000` checks more questions of each kind. */
 const seeds = Number(process.env['PRACTICE_SEEDS'] ?? 16)

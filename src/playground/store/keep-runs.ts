@@ -2,7 +2,7 @@ import type { Debugger } from '../debug/debugger'
 import type { ClusterStore } from './cluster-store'
 import { startKeepingBranches } from './kept-branches-store'
 import { keepOpenBranch } from './open-branch'
-import { keepAcrossReload } from './reload-store'
+import { keepAcrossReload } from './keep-across-reload'
 import { modeOf } from '../../route'
 import type { ViewStore } from './selection-store'
 

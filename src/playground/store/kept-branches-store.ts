@@ -6,7 +6,7 @@ import { openStored } from '../../runtime/storage/stored'
 import type { LeftRun } from '../debug/sharing/before-reload'
 import { keepBranches, keepOwnName, putBranch } from '../debug/branches/kept-branches'
 import type { Debugger } from '../debug/debugger'
-import type { KeptAcrossReload } from './reload-store'
+import type { KeptAcrossReload } from './keep-across-reload'
 
 /**
  * The branches stored in the browser: those of earlier pages, and those of this page as last

@@ -1,12 +1,6 @@
 import { createStore } from 'zustand/vanilla'
 
-import { sectionOf } from '../../route'
-import { storageKeys } from '../../runtime/storage/keys'
-import { openStored } from '../../runtime/storage/stored'
-import { recordForReload, type LeftRun } from '../debug/sharing/before-reload'
-import type { Debugger } from '../debug/debugger'
-import { bringsItsRun } from './navigate'
-import type { ViewStore } from './selection-store'
+import type { LeftRun } from '../debug/sharing/before-reload'
 
 interface ReloadState {
   /** The run that the page offers to continue after a reload. Null once the offer is taken or dismissed. */
@@ -16,42 +10,3 @@ interface ReloadState {
 }
 
 export const reloadStore = createStore<ReloadState>(() => ({ offer: null, next: null }))
-
-export interface KeptAcrossReload {
-  /** The runs that the page before this one has left. */
-  readonly earlier: readonly LeftRun[]
-  /** The runs that this page would leave now. */
-  readonly current: () => readonly LeftRun[]
-}
-
-/**
- * Saves the user's runs when the page ends, and offers the one that the page before it has left. A page on which the user
- * did nothing passes the offer on to the next one.
- */
-export function keepAcrossReload(
-  cluster: Debugger,
-  view: ViewStore,
-  name: string,
-): KeptAcrossReload {
-  const stored = openStored(storageKeys.runsBeforeReload)
-  const earlier = stored.read(name) ?? []
-  const isIntroduction = () => sectionOf(view.getState().route) === null
-  const isRunRemade = () => isIntroduction() || bringsItsRun(view.getState().route)
-  const left = recordForReload(cluster, isIntroduction)
-  const current = () => left().filter(({ id }) => id === cluster.state().own || !isRunRemade())
-  reloadStore.setState({ offer: earlier.at(-1) ?? null, next: earlier.at(-2) ?? null })
-  const { own } = cluster.state()
-  // The user has asked for a new cluster.
-  cluster.watch((state) => {
-    if (state.own !== own && reloadStore.getState().offer !== null)
-      reloadStore.setState({ offer: null })
-  })
-  addEventListener('pagehide', () => {
-    const runs = current()
-    if (runs.length === 0 && reloadStore.getState().offer !== null) return
-    // If the new runs don't fit, the next page must not offer the old ones instead.
-    stored.remove(name)
-    if (runs.length > 0) stored.write(name, runs)
-  })
-  return { earlier, current }
-}

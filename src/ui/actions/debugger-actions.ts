@@ -1,5 +1,5 @@
 import { grouped } from '../../core/explain/words'
-import { nearestTo } from '../../playground/debug/branches/branch-relations'
+import { nearestTo } from '../../playground/debug/branches/branch-list'
 import { breakpointText, type Breakpoint } from '../../playground/debug/breakpoints/breakpoint'
 import type { DebugState } from '../../playground/debug/debugger'
 import { shownBranch } from '../../playground/store/debug-store'

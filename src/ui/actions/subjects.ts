@@ -1,4 +1,4 @@
-import { listedBranches } from '../../playground/debug/branches/branch-relations'
+import { listedBranches } from '../../playground/debug/branches/branch-list'
 import { inPerMille } from '../../core/world/request'
 import type { World } from '../../core/world/world'
 import { canResume, type DebugState } from '../../playground/debug/debugger'

@@ -1,6 +1,6 @@
 import { grouped } from '../../core/explain/words'
 import { stepSpeed } from '../../runtime/cluster/speeds'
-import { listedBranches } from '../../playground/debug/branches/branch-relations'
+import { listedBranches } from '../../playground/debug/branches/branch-list'
 import type { Move } from '../../playground/debug/debugger'
 import { showMode } from '../../playground/store/navigate'
 import { followNewBranch } from '../../playground/store/new-branch'

@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useState, useSyncExternalStore } from 'react'
 
 import type { DialogName, ViewState, ViewStore } from '../../playground/store/selection-store'
-import type { PageName } from '../../route'
+import type { Page } from '../../route'
 import type { FirstRun } from './first-run/use-first-run'
 import { DialogContext } from '../parts/Dialog'
 import { Region, lazy } from '../parts/Region'
@@ -9,7 +9,7 @@ import { useStores } from '../parts/stores'
 import styles from './App.module.css'
 import { Header } from '../controls/header/Header'
 import { useTheme } from '../parts/use-theme'
-import { viewOf } from './pages'
+import { partOf, viewOf } from './pages'
 
 const FirstRunProgress = lazy(async () => ({
   default: (await import('./first-run/use-first-run')).FirstRunProgress,
@@ -20,8 +20,8 @@ const Announcer = lazy(async () => ({ default: (await import('./Announcer')).Ann
 const Overlays = lazy(async () => ({ default: (await import('./Overlays')).Overlays }))
 
 /** Loads the code of a page. On a slow network it resolves first, so that the app can say that it is loading. */
-export async function preloadPage(page: PageName): Promise<void> {
-  const loaded = Promise.all([viewOf(page).part?.preload(), Overlays.preload()])
+export async function preloadPage(page: Page): Promise<void> {
+  const loaded = Promise.all([partOf(page)?.preload(), Overlays.preload()])
   await Promise.race([loaded, new Promise((resolve) => setTimeout(resolve, 1000))])
 }
 

@@ -1,5 +1,5 @@
-import { beforeReload } from '../../playground/debug/branches/kept-branches'
-import { continueRun } from '../../playground/debug/sharing/before-reload'
+import { beforeReload } from '../../playground/debug/branches/branch-names'
+import { continueRun } from '../../playground/debug/sharing/continue-run'
 import { reloadStore } from '../../playground/store/reload-store'
 import { Icon } from '../parts/Icon'
 import { useStores } from '../parts/stores'

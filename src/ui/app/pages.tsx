@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 
-import type { PageName, PageNamed } from '../../route'
+import type { Page, PageName, PageNamed } from '../../route'
 import { lazy } from '../parts/Region'
 import { FirstRunPage } from './first-run/FirstRunPage'
 import type { FirstRun } from './first-run/use-first-run'
@@ -12,6 +12,9 @@ const LearnPage = lazy(async () => ({
 }))
 const LessonPage = lazy(async () => ({
   default: (await import('../course/lesson/LessonPage')).LessonPage,
+}))
+const PracticePage = lazy(async () => ({
+  default: (await import('../course/lesson/PracticePage')).PracticePage,
 }))
 const Figure2Page = lazy(async () => ({
   default: (await import('../course/pages/Figure2Page')).Figure2Page,
@@ -85,13 +88,15 @@ const views: { readonly [Name in PageName]: PageView<Name> } = {
   debug: panels,
   lessons: {
     part: LearnPage,
-    next: [LessonPage],
+    next: [LessonPage, PracticePage],
     draw: () => <LearnPage />,
   },
   lesson: {
     canPresent: true,
     part: LessonPage,
-    draw: ({ name }) => <LessonPage name={name} />,
+    next: [PracticePage],
+    draw: ({ name }) =>
+      isPractice(name) ? <PracticePage name={name} /> : <LessonPage name={name} />,
   },
   edit: {
     part: LessonEditor,
@@ -132,4 +137,13 @@ const views: { readonly [Name in PageName]: PageView<Name> } = {
 
 export function viewOf<Name extends PageName>(page: Name): PageView<Name> {
   return views[page]
+}
+
+/** The code that a page needs before it can be drawn. */
+export function partOf(page: Page): LazyPart | null {
+  return page.page === 'lesson' && isPractice(page.name) ? PracticePage : viewOf(page.page).part
+}
+
+function isPractice(name: string): boolean {
+  return name.startsWith('practice-')
 }

@@ -51,3 +51,6 @@ export function givenName(tree: Named, id: string, text: string): string {
 function namesOf(tree: Named): ReadonlySet<string> {
   return new Set(tree.branches().map(({ name }) => name))
 }
+
+/** The name under which the own cluster's run is stored when its page ends. */
+export const beforeReload = 'before reload'

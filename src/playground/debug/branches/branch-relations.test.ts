@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest'
 
 import { branch, branches } from '../testing/branches'
-import { lineOf, nearestTo, partingOf, treeOf, type BranchNode } from './branch-relations'
+import { lineOf, partingOf } from './branch-relations'
+import { nearestTo, treeOf, type BranchNode } from './branch-list'
 
 describe('branches', () => {
   it.each([

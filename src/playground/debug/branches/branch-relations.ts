@@ -1,4 +1,4 @@
-import type { Branch, DebugState } from '../debugger'
+import type { Branch } from '../debugger'
 
 /**
  * The last event that two branches share, and the branch in which it happened; null if they share
@@ -32,47 +32,4 @@ export function lineOf(
     branch = branches.find((each) => each.id === next?.branch)
   }
   return line
-}
-
-/** The branches to offer the user. Those of a lesson that was only watched are left out once it is off the screen. */
-export function listedBranches({
-  branches,
-  shown,
-  live,
-}: Pick<DebugState, 'branches' | 'shown' | 'live'>): readonly Branch[] {
-  if (branches.every(({ isWatched }) => isWatched !== true)) return branches
-  const rootOf = (id: string) => lineOf(branches, id).at(-1)?.branch
-  const used = branches.filter(({ isWatched }) => isWatched !== true).map(({ id }) => id)
-  const roots = new Set([shown, live, ...used].map(rootOf))
-  return branches.filter(({ id }) => roots.has(rootOf(id)))
-}
-
-/** A branch and its forks, in the order in which they left it. */
-export interface BranchNode<B = Branch> {
-  readonly branch: B
-  readonly children: readonly BranchNode<B>[]
-}
-
-/** The branches without a parent, each with all its descendants. */
-export function treeOf<B extends Pick<Branch, 'id' | 'parent'>>(
-  branches: readonly B[],
-): readonly BranchNode<B>[] {
-  const below = (parent: string | null): readonly BranchNode<B>[] =>
-    branches
-      .filter((branch) => (branch.parent?.branch ?? null) === parent)
-      .toSorted((a, b) => (a.parent?.event ?? 0) - (b.parent?.event ?? 0))
-      .map((branch) => ({ branch, children: below(branch.id) }))
-  return below(null)
-}
-
-/** The branch to compare another one with: its parent, else a fork or a sibling of it, else any. */
-export function nearestTo(branches: readonly Branch[], id: string): string | null {
-  const branch = branches.find((each) => each.id === id)
-  const others = branches.filter((each) => each.id !== id)
-  const parent = branch?.parent?.branch
-  const near =
-    others.find((each) => each.id === parent) ??
-    others.find((each) => each.parent?.branch === id) ??
-    others[0]
-  return near?.id ?? null
 }

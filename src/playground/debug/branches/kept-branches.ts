@@ -5,6 +5,7 @@ import { writeRunFile } from '../recording/run-file'
 import { isGiven, readName, type SharedRun } from '../recording/shared-run'
 import { inSlices } from '../recording/in-slices'
 import { growth } from './checkpoints'
+import { beforeReload } from './branch-names'
 
 /** The most branches that are stored. At least the last events of each are kept. */
 export const maxBranches = 10
@@ -22,8 +23,6 @@ const maxLetters = 5_000_000
  */
 const usualRestMs = 5000
 const restPerWork = 20
-/** The name under which the own cluster's run is stored when its page ends. */
-export const beforeReload = 'before reload'
 /** How many such runs are stored besides the branches. */
 const maxReloads = 3
 /** The names that a reload, chaos and the futures of an entry give their branches. */

@@ -7,19 +7,16 @@ import { packed, unknownFields } from './schema-parts'
 import {
   readName,
   lastOf,
-  openingMoment,
   finish,
   firstEventOf,
-  isWithin,
-  readHash,
   refused,
-  sizeText,
   type BesideBranch,
   type SharedRun,
-  type Extents,
   type Opened,
   type Progress,
 } from './shared-run'
+import { sizeText } from './size-text'
+import { openingMoment, isWithin, readHash, type Extents } from './opening-moment'
 import { readHeader } from './state-schemas'
 import { readBeside, readBreakpoints, readSelection, readStage, readPauses } from './view-schema'
 

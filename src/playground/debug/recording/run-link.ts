@@ -6,17 +6,14 @@ import { formatOf, lastEventOf, type Ending, type ReadRun } from './run-codec'
 import {
   readName,
   lastOf,
-  lastShown,
-  openingMoment,
-  isWithin,
   firstEventOf,
-  readHash,
   refused,
   type SharedRun,
   type StageView,
   type Opened,
   type Selection,
 } from './shared-run'
+import { lastShown, openingMoment, isWithin, readHash } from './opening-moment'
 import { readStage, readBreakpoints, readSelection } from './view-schema'
 
 /** Mail and chat programs keep links up to this many characters intact. */

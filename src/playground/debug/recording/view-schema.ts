@@ -4,7 +4,8 @@ import type { SetBreakpoint } from '../breakpoints/breakpoint'
 import { breakpointSchema } from '../breakpoints/breakpoint-code'
 import { maxPauses } from './codec-header'
 import * as part from './schema-parts'
-import { readName, readHash, type BesideBranch, type StageView, type Selection } from './shared-run'
+import { readName, type BesideBranch, type StageView, type Selection } from './shared-run'
+import { readHash } from './opening-moment'
 
 const { client, count, messageId, peer, server } = part
 

@@ -7,7 +7,8 @@ import { plainHeader } from '../../../core/world/testing/header'
 import type { Debugger } from '../debugger'
 import { openDebugger } from '../open-debugger'
 import { decodeRunFile } from '../recording/run-file'
-import { continueRun, recordForReload, type LeftRun } from './before-reload'
+import { recordForReload, type LeftRun } from './before-reload'
+import { continueRun } from './continue-run'
 
 const [s1, s2, s3] = [serverId('S1'), serverId('S2'), serverId('S3')]
 const breakpoints = [{ id: 1, breakpoint: { type: 'violation' }, isOn: false }] as const

@@ -1,7 +1,7 @@
 import { useEffect, useId, useRef, useState, type KeyboardEvent } from 'react'
 import { flushSync } from 'react-dom'
 
-import { listedBranches } from '../../../playground/debug/branches/branch-relations'
+import { listedBranches } from '../../../playground/debug/branches/branch-list'
 import { count } from '../../../core/explain/words'
 import { navigate } from '../../../playground/store/navigate'
 import { branchSubjectOf } from '../../actions/debugger-actions'

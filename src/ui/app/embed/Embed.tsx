@@ -7,6 +7,7 @@ import { useTheme } from '../../parts/use-theme'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { StepMarks } from '../../picture/stage/StepMarks'
+import { lessonText } from '../../playground/sharing/lesson-text'
 import { useLink } from '../sharing/LinkPage'
 import { OpenRun } from '../sharing/OpenRun'
 import styles from './Embed.module.css'
@@ -21,7 +22,7 @@ export function Embed(options: EmbedOptions) {
   const route = useFrameStore(viewStore, (state) => state.route)
   const mode = modeOf(route)
   const name = 'name' in route ? route.name : null
-  const lesson = useLesson(name)
+  const lesson = useLesson(name, lessonText)
   const notice = useFrameStore(
     clusterStore,
     ({ notices }) => notices.findLast(({ kind }) => kind === 'problem')?.text ?? null,

@@ -1,7 +1,7 @@
 import { useId, useState, useEffect } from 'react'
 
 import { maxLinkLength } from '../../../playground/debug/recording/run-link'
-import { sizeText } from '../../../playground/debug/recording/shared-run'
+import { sizeText } from '../../../playground/debug/recording/size-text'
 import { shareAsLink, withWords } from '../../../playground/debug/sharing/share-run'
 import { longest } from '../../../playground/debug/sharing/scenario-link'
 import { panelOf } from '../../../playground/store/navigate'

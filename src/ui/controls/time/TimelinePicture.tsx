@@ -2,7 +2,7 @@ import { memo, type ComponentType } from 'react'
 
 import { markWords } from '../../../playground/debug/timeline/mark'
 import { atOf } from '../../../playground/debug/timeline/milestones'
-import { quietAt } from '../../../playground/debug/timeline/quiet'
+import { quietAt } from '../../../playground/debug/timeline/quiet-lookup'
 import type { Timeline } from '../../../playground/debug/timeline/timeline-data'
 import { grouped } from '../../../core/explain/words'
 import styles from './Timeline.module.css'

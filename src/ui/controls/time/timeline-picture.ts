@@ -1,7 +1,7 @@
 import { between, countThrough } from '../../../playground/debug/timeline/event-list'
 import type { TimelineMark, Stretch } from '../../../playground/debug/timeline/mark'
 import { atOf } from '../../../playground/debug/timeline/milestones'
-import { minGapEvents } from '../../../playground/debug/timeline/quiet'
+import { minGapEvents } from '../../../playground/debug/timeline/quiet-lookup'
 import type { Timeline } from '../../../playground/debug/timeline/timeline-data'
 import { grouped } from '../../../core/explain/words'
 import { at, emptyList, slice, type List } from '../../../core/lib/persistent-list'

@@ -1,7 +1,8 @@
 import { useEffect, useRef, type ReactNode } from 'react'
 
 import { count } from '../../../core/explain/words'
-import { courseText, readLesson } from '../../../course/lesson/course'
+import { readLesson } from '../../../course/lesson/course'
+import { courseText } from '../../../course/lesson/course-text'
 import type { ExamQuestion } from '../../../course/lesson/exam'
 import type { Answer } from '../../../course/lesson/lesson'
 import { navigate } from '../../../playground/store/navigate'

@@ -12,15 +12,23 @@ import { LessonMenu } from './LessonMenu'
 import { PuzzleButtons } from './Puzzle'
 import { StepButtons } from './StepButtons'
 import type { LessonPlayer } from './lesson-player'
-import { lessonText } from '../../playground/sharing/lesson-text'
+import { writtenText } from '../../playground/sharing/written-text'
 import { usePosition } from './position'
 import { returnToOwnAfterLessons } from './return-to-own'
 import { useLessonSlide } from './use-lesson-slide'
 import { usePlayer, usePlayerState } from './use-player'
 
+/** Finds a lesson's text by its name. */
+type TextSource = (name: string) => string | undefined
+
+interface LessonPageProps {
+  readonly name: string
+  readonly textOf?: TextSource
+}
+
 /** A lesson or a puzzle on the page's servers. */
-export function LessonPage({ name }: { readonly name: string }) {
-  const lesson = useLesson(name)
+export function LessonPage({ name, textOf = writtenText }: LessonPageProps) {
+  const lesson = useLesson(name, textOf)
   if (lesson !== null) return <PlayedLesson key={name} name={name} lesson={lesson} />
   const text = <p>There is no lesson “{name}”.</p>
   return (
@@ -31,11 +39,11 @@ export function LessonPage({ name }: { readonly name: string }) {
 }
 
 /** Null if there is no such lesson. */
-export function useLesson(name: string | null): Lesson | null {
+export function useLesson(name: string | null, textOf: TextSource): Lesson | null {
   return useMemo(() => {
-    const text = name === null ? undefined : lessonText(name)
+    const text = name === null ? undefined : textOf(name)
     return name === null || text === undefined ? null : readLesson({ name, text })
-  }, [name])
+  }, [name, textOf])
 }
 
 function PlayedLesson({ name, lesson }: { readonly name: string; readonly lesson: Lesson }) {

@@ -1,5 +1,6 @@
 import { entriesBetween, firstIndex, lastIndex } from '../../../core/raft/index'
-import { courseText, readLesson } from '../../../course/lesson/course'
+import { readLesson } from '../../../course/lesson/course'
+import { courseText } from '../../../course/lesson/course-text'
 import type { Lesson, LessonStep, Question } from '../../../course/lesson/lesson'
 import { practiceName, practiceOf, practiceTitle } from '../../../course/practice/practice'
 import { lessonMoments } from '../../../runtime/scenario/run/lesson-moments'

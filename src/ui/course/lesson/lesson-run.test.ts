@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
-import { listedBranches } from '../../../playground/debug/branches/branch-relations'
+import { listedBranches } from '../../../playground/debug/branches/branch-list'
 import { openDebugger } from '../../../playground/debug/open-debugger'
 import { serverId } from '../../../core/raft/index'
 import { lessonFiles, readLesson } from '../../../course/lesson/course'

@@ -26,6 +26,7 @@ import { DialogContext } from '../../parts/Dialog'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { LessonPage } from './LessonPage'
+import { PracticePage } from './PracticePage'
 
 const link = scenarioLink(shortLesson)
 const lastSentence = 'Skipped: A writes x. S3 is down.'
@@ -33,7 +34,11 @@ const lastSentence = 'Skipped: A writes x. S3 is down.'
 /** The lesson of the address. The pages that it leads to are not drawn. */
 function LessonOnly() {
   const route = useFrameStore(useStores().viewStore, (view) => view.route)
-  const page = route.page === 'lesson' && createElement(LessonPage, { name: route.name })
+  const page =
+    route.page === 'lesson' &&
+    createElement(route.name.startsWith('practice-') ? PracticePage : LessonPage, {
+      name: route.name,
+    })
   return createElement(DialogContext, { value: () => {} }, page)
 }
 

@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 
-import { courseText, readLesson } from '../../../course/lesson/course'
+import { readLesson } from '../../../course/lesson/course'
+import { courseText } from '../../../course/lesson/course-text'
 import { lessonMoments } from '../../../runtime/scenario/run/lesson-moments'
 import type { World } from '../../../core/world/world'
 import { Icon } from '../../parts/Icon'

@@ -1,7 +1,7 @@
 import { lastIndex } from '../../../core/raft/index'
 import type { ServerSlot } from '../../../core/world/world'
 import styles from './LogGrid.module.css'
-import { valueTexts } from './log-texts'
+import { valueTexts } from './state-texts'
 
 interface LogValuesProps {
   readonly slot: ServerSlot

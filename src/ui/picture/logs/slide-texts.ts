@@ -26,16 +26,8 @@ import type { Parts, PictureSpec } from '../../parts/picture-context'
 import { isCampaign } from '../../parts/server-view'
 import { voteText } from '../../parts/vote-text'
 import type { LogContent } from './log-layout'
-import {
-  cellText,
-  fitText,
-  longest,
-  maxCommandLength,
-  minValuesLength,
-  rangeText,
-  textLengths,
-  voterTexts,
-} from './log-texts'
+import { cellText, fitText, maxCommandLength, rangeText } from './log-texts'
+import { longest, minValuesLength, textLengths, voterTexts } from './state-texts'
 import type { LogsView } from './log-view'
 
 /** What the logs have to show with these parts of the picture. `valuesRoom` is in characters. */

@@ -32,7 +32,7 @@ import {
   type Row,
 } from './log-rows'
 import { firstConflict } from './log-story'
-import { textLengths } from './log-texts'
+import { textLengths } from './state-texts'
 import type { LogsView } from './log-view'
 import { logContent } from './slide-texts'
 import { useColumnScroll, type ColumnScroll } from './use-column-scroll'

@@ -1,10 +1,7 @@
 import { useEffect, useRef, useState, useEffectEvent } from 'react'
 
-import {
-  acrossQuiet,
-  lastMarkedEvent,
-  nearestShownEvent,
-} from '../../../playground/debug/timeline/quiet'
+import { lastMarkedEvent } from '../../../playground/debug/timeline/quiet'
+import { acrossQuiet, nearestShownEvent } from '../../../playground/debug/timeline/quiet-lookup'
 import { shownBranch } from '../../../playground/store/debug-store'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import { useStores } from '../../parts/stores'

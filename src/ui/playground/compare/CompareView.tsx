@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 
-import { listedBranches } from '../../../playground/debug/branches/branch-relations'
+import { listedBranches } from '../../../playground/debug/branches/branch-list'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { CompareEvents } from './CompareEvents'

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 
-import { listedBranches, nearestTo } from '../../../playground/debug/branches/branch-relations'
+import { listedBranches, nearestTo } from '../../../playground/debug/branches/branch-list'
 import type { DebugState } from '../../../playground/debug/debugger'
 import type { ViewState } from '../../../playground/store/selection-store'
 import { useStores } from '../../parts/stores'

@@ -5,7 +5,7 @@ import {
   listedBranches,
   treeOf,
   type BranchNode,
-} from '../../../playground/debug/branches/branch-relations'
+} from '../../../playground/debug/branches/branch-list'
 import type { Branch } from '../../../playground/debug/debugger'
 import { count } from '../../../core/explain/words'
 import { offerOf } from '../../actions/action'

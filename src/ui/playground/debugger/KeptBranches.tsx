@@ -1,10 +1,6 @@
 import type { KeptBranch } from '../../../runtime/adapters/branches-indexeddb'
-import { withFreeNames } from '../../../playground/debug/branches/branch-names'
-import {
-  beforeReload,
-  maxBranches,
-  maxEvents,
-} from '../../../playground/debug/branches/kept-branches'
+import { beforeReload, withFreeNames } from '../../../playground/debug/branches/branch-names'
+import { maxBranches, maxEvents } from '../../../playground/debug/branches/kept-branches'
 import { count, grouped } from '../../../core/explain/words'
 import { addNotice } from '../../../playground/store/cluster-store'
 import { keptBranchesStore } from '../../../playground/store/kept-branches-store'

@@ -1,6 +1,6 @@
 import { useEffect, useRef, type ComponentType } from 'react'
 
-import { listedBranches } from '../../../playground/debug/branches/branch-relations'
+import { listedBranches } from '../../../playground/debug/branches/branch-list'
 import type { StageView } from '../../../playground/debug/recording/shared-run'
 import { chaosStoreOf } from '../../../playground/store/chaos-store'
 import { panelOf, showPanel } from '../../../playground/store/navigate'

@@ -1,8 +1,7 @@
-import { parseScenarioLink } from '../../../playground/debug/sharing/scenario-link'
-import { courseText } from '../../../course/lesson/course'
-import { replacedLessons } from '../../../route'
+import { courseText } from '../../../course/lesson/course-text'
+import { writtenText } from './written-text'
 
-/** The text of a lesson of the page, or of the one in a link. */
+/** The text of any lesson, including a practice question. */
 export function lessonText(name: string): string | undefined {
-  return parseScenarioLink(name)?.text ?? courseText(replacedLessons.get(name) ?? name)
+  return writtenText(name) ?? courseText(name)
 }

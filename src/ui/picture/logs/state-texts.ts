@@ -1,0 +1,85 @@
+import { quoted } from '../../../core/explain/words'
+import { decodeCommand } from '../../../core/kv/command'
+import { entries, get } from '../../../core/lib/persistent-map'
+import {
+  asText,
+  entryAt,
+  isJoint,
+  lastIndex,
+  logIndex,
+  type Entry,
+  type Log,
+} from '../../../core/raft/index'
+import type { Server } from '../../../core/server/server'
+import { halvesOf, logOf, placedOf } from '../../../core/world/queries'
+import type { ServerSlot, World } from '../../../core/world/world'
+import { fitText, lengthOf } from './log-texts'
+
+/** The column of values has room for the words that say why there are none. */
+export const minValuesLength = 5
+
+const maxValues = 3
+/** How many of a log's last entries are read, so that its length doesn't matter. */
+const tailLength = 16
+
+/**
+ * A server's values in about `room` characters: `x=1`, `y=2`, and `…` for the rest. If not all fit, those of its
+ * latest commands are chosen.
+ */
+export function valueTexts(server: Server, room: number): readonly string[] {
+  const { values } = server.store
+  const keys = new Set<string>()
+  for (const entry of tailOf(server.raft.log, server.lastApplied)) {
+    const command = entry.type === 'command' ? decodeCommand(entry.command) : null
+    if (command?.type === 'operation' && get(values, command.operation.key) !== undefined)
+      keys.add(command.operation.key)
+  }
+  for (const [key] of entries(values)) {
+    if (keys.size >= maxValues) break
+    keys.add(key)
+  }
+  const texts = [...keys]
+    .slice(0, maxValues)
+    .map((key) => `${quoted(key)}=${quoted(get(values, key) ?? '')}`)
+  const shown = () => texts.toSorted().concat(values.size > texts.length ? ['…'] : [])
+  while (texts.length > 1 && lengthOf(shown().join(' ')) > room) texts.pop()
+  const [only] = texts
+  if (only === undefined || texts.length > 1) return shown()
+  const others = shown().slice(1)
+  return [fitText(only, room - 2 * others.length), ...others]
+}
+
+/** The voters that a server knows: one line, or during joint consensus two. */
+export function voterTexts(slot: ServerSlot): readonly string[] {
+  return halvesOf(placedOf(slot).configuration).map(({ name, voters }) =>
+    name === 'voters' ? voters.join(' ') || 'none' : `${name} ${voters.join(' ')}`,
+  )
+}
+
+/** The lengths of the longest texts. Voters are shown only while servers disagree about them, or have two lists. */
+export function textLengths(
+  world: World | null,
+  valuesRoom: number,
+): { readonly valuesLength: number; readonly votersLength: number; readonly termLength: number } {
+  const slots = Object.values(world?.servers ?? {})
+  const newest = slots.flatMap((slot) => tailOf(logOf(slot), lastIndex(logOf(slot))))
+  const values = slots.map(({ server }) => (server ? valueTexts(server, valuesRoom).join(' ') : ''))
+  const hasValues = longest(values) > 0 || newest.some(({ type }) => type === 'command')
+  const lists = slots.map((slot) => placedOf(slot).configuration)
+  const hasVoters = lists.some(isJoint) || new Set(lists.map(asText).filter(Boolean)).size > 1
+  return {
+    termLength: longest(newest.map(({ term }) => String(term))),
+    valuesLength: hasValues ? Math.min(valuesRoom, Math.max(minValuesLength, longest(values))) : 0,
+    votersLength: hasVoters ? Math.max(7, longest(slots.flatMap(voterTexts))) : 0,
+  }
+}
+
+export function longest(texts: readonly string[]): number {
+  return Math.max(0, ...texts.map(lengthOf))
+}
+
+/** The entries up to an index, the newest first. */
+function tailOf(log: Log, last: number): readonly Entry[] {
+  const length = Math.min(tailLength, last)
+  return Array.from({ length }, (_, i) => entryAt(log, logIndex(last - i)) ?? []).flat()
+}
