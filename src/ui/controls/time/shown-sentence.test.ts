@@ -1,6 +1,7 @@
 import { beforeEach, expect, it } from 'vitest'
 
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
+import { micros } from '../../../core/raft/index'
 import { clientId } from '../../../core/server/messages'
 import { s1, s2, s3 } from '../../../core/server/testing/servers'
 import { plainHeader } from '../../../core/world/testing/header'
@@ -158,15 +159,15 @@ it('tells the last step at the end of a shared run, if only a late report follow
   const cluster = stores.clusterStore.getState()
   const last = cluster.lately.at(-1) ?? expect.unreachable()
   const { world } = last.applied
-  const endingWith = (record) => {
+  const endingWith = (record: typeof last.record) => {
     const recent = [...cluster.lately, { ...last, event: last.event + 1, record }]
     const moment = { branch: state.shown, event: last.event + 1, isEnd: true, world, recent }
     return sentenceOf({ ...state, live: 'another', moment }, cluster, false).text
   }
-  const inputs = [{ type: 'wake' }]
-  const step = { type: 'step', server: s1, incarnation: 1, n: 99, now: world.at, inputs }
+  const inputs = [{ type: 'wake' }] as const
+  const step = { type: 'step', server: s1, incarnation: 1, n: 99, now: world.at, inputs } as const
   const { sentence } = story().at(-1) ?? expect.unreachable()
-  expect(endingWith({ ...step, at: world.at - 1 })).toBe(sentence)
+  expect(endingWith({ ...step, at: micros(world.at - 1) })).toBe(sentence)
   expect(endingWith({ type: 'advance', at: world.at })).toBe(sentence)
   expect(endingWith({ ...step, at: world.at })).not.toBe(sentence)
 })
