@@ -49,7 +49,7 @@ test('a lesson is red at its stale read, and green a step before', async ({ raft
   const stale = lesson.position('stale-read')
   await raft.visit('./?speed=0#/learn/minority-leader/stale-read')
   await learn.expectStep(lesson.say(stale))
-  await verdict.expect('a read was stale')
+  await verdict.expect('a read was wrong')
   await learn.press('ArrowLeft', lesson.say(stale - 1))
   await verdict.expect('Safe so far')
 })

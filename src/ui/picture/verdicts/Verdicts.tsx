@@ -9,9 +9,9 @@ import { useRequest } from '../../parts/use-request'
 import { useClientVerdict } from './use-client-verdict'
 import {
   brokenWords,
+  headerWords,
   replayWords,
   safetyWords,
-  slideWords,
   type VerdictWords,
 } from './verdict-words'
 import styles from './Verdicts.module.css'
@@ -84,18 +84,18 @@ function Safety({ isUpToMoment }: { readonly isUpToMoment: boolean }) {
   const { run } = useRequest('notice')
   const { violations, until } = useFrameStore(debugStore, (state) => ({
     violations: shownBranch(state).violations,
-    until: isUpToMoment ? (state.moment?.event ?? Infinity) : Infinity,
+    until: state.moment?.event ?? Infinity,
   }))
   const isDiverged = useReplayWords().state === 'bad'
   const isShown = ({ event }: { readonly event: number }) => event <= until
-  const { state, text, detail, event, isBusy } = useClientVerdict((clients) => ({
-    ...(isUpToMoment ? slideWords : safetyWords)(
-      violations.filter(isShown),
-      { ...clients, wrong: clients.wrong.filter(isShown) },
-      isDiverged,
-    ),
-    isBusy: clients.progress !== 'current',
-  }))
+  const { state, text, detail, event, isBusy } = useClientVerdict((clients) => {
+    const wrong = clients.wrong.filter(isShown)
+    const soFar = safetyWords(violations.filter(isShown), { ...clients, wrong }, isDiverged)
+    const words = isUpToMoment
+      ? soFar
+      : headerWords(soFar, safetyWords(violations, clients, isDiverged))
+    return { ...words, isBusy: clients.progress !== 'current' }
+  })
 
   function explain(): void {
     // The alarm already names the first broken invariant of the running servers.

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 
 import type { ClientVerdict } from '../../../playground/debug/verdicts/watch-clients'
-import { brokenWords, replayWords, safetyWords, slideWords } from './verdict-words'
+import { brokenWords, replayWords, safetyWords } from './verdict-words'
 
 const fine: ClientVerdict = { wrong: [], unknown: null, progress: 'current' }
 const operation = { type: 'get', key: 'x' } as const
@@ -33,13 +33,13 @@ it('does not count a wrong answer as an invariant', () => {
 
 it.each([
   [[], fine, 'Safe so far', ''],
-  [[], stale, 'a read was stale', ''],
-  [['Exactly Once'], fine, 'a command ran twice', 'Went wrong: a command ran twice'],
+  [[], stale, 'a read was wrong', ''],
+  [['Exactly Once'], fine, '1 safety rule broken', 'Broken: Exactly Once (a command ran twice)'],
   [
     ['Terms and Votes', 'Election Safety'],
     stale,
-    '1 safety rule broken',
-    'Broken: Election Safety',
+    '2 safety rules broken',
+    'Broken: Terms and Votes (a term or vote was forgotten), Election Safety',
   ],
   [
     ['Leader Completeness', 'State Machine Safety', 'Leader Completeness'],
@@ -49,7 +49,7 @@ it.each([
   ],
 ])('a slide counts what it lists: %j', (names, clients, header, list) => {
   const violations = names.map((invariant) => ({ invariant, detail: '', event: 9 }))
-  expect(slideWords(violations, clients, false).text).toBe(header)
+  expect(safetyWords(violations, clients, false).text).toBe(header)
   expect(brokenWords(violations)).toBe(list)
 })
 

@@ -54,38 +54,22 @@ export function safetyWords(
   return { state: 'ok', text: 'Safe so far', detail, event: null }
 }
 
-/** The same verdict in the words of the course, where only the five of Figure 3 are safety properties. */
-export function slideWords(
-  violations: Audit['violations'],
-  clients: ClientVerdict,
-  isDiverged: boolean,
-): VerdictWords {
-  const words = safetyWords(violations, clients, isDiverged)
-  if (words.state === 'ok') {
-    const detail = 'So far all five safety rules hold, and every answer to a client is right.'
-    return { ...words, detail }
-  }
-  if (words.state !== 'bad') return words
-  const { properties, faults } = sortOut(violations)
-  if (properties.length > 0)
-    return {
-      ...words,
-      text: `${count(properties.length, 'safety rule')} broken`,
-    }
-  const [answer] = clients.wrong
-  if (answer === undefined) return { ...words, text: faults[0] ?? words.text }
-  const text = answer.operation.type === 'get' ? 'a read was stale' : 'an answer was wrong'
-  return { ...words, text, detail: answer.sentence }
+/** The header's verdict. If the run is not broken yet at the moment that is shown, it says what comes later. */
+export function headerWords(soFar: VerdictWords, whole: VerdictWords): VerdictWords {
+  if (soFar.state === 'bad' || whole.state !== 'bad') return soFar
+  return { ...whole, text: `later: ${whole.text}` }
 }
 
-/** The safety properties that `slideWords` counts, by name. Without one, the other faults. Empty if there is none. */
+/** The safety rules that `safetyWords` counts, by name. Empty if none is broken. */
 export function brokenWords(violations: Audit['violations']): string {
-  const { properties, faults } = sortOut(violations)
-  if (properties.length > 0) return `Broken: ${properties.join(', ')}`
-  return faults.length === 0 ? '' : `Went wrong: ${faults.join('; ')}`
+  const names = invariantsOf(violations).map((name) => {
+    const fault = faultWords.get(name) ?? null
+    return fault === null ? name : `${name} (${fault})`
+  })
+  return names.length === 0 ? '' : `Broken: ${names.join(', ')}`
 }
 
-/** What has happened if an invariant is broken. Null for the safety properties, which are known by name. */
+/** What has happened if an invariant is broken. Null for the five of Figure 3, which the course teaches by name. */
 const faultWords = new Map(
   Object.entries({
     'Election Safety': null,
@@ -100,13 +84,6 @@ const faultWords = new Map(
     Linearizability: 'an answer was wrong',
   } satisfies Record<Invariant, string | null>),
 )
-
-function sortOut(violations: Audit['violations']) {
-  const names = invariantsOf(violations)
-  const properties = names.filter((name) => faultWords.get(name) === null)
-  const others = names.filter((name) => !properties.includes(name))
-  return { properties, faults: others.map((name) => faultWords.get(name) ?? name) }
-}
 
 function invariantsOf(violations: Audit['violations']): readonly string[] {
   return [...new Set(violations.map(({ invariant }) => invariant))]

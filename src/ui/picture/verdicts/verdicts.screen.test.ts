@@ -25,11 +25,13 @@ describe('the verdicts in the header', () => {
     expect(attributesOf('li', 'data-state')).toEqual(['warn', 'ok'])
   })
 
-  it('count the rules that are off, and stay red before the error', async () => {
+  it('count the rules that are off, and say before the error that it comes later', async () => {
     const { cluster, debugStore } = await openPicture(twoLeaders, header)
     await seesTexts('li', ['1 rule off', '2 safety rules broken'])
+    await cluster.goTo(debugStore.getState().branches.at(-1)?.violations[0]?.event ?? NaN)
+    await seesTexts(safety, ['1 safety rule broken'])
     await cluster.goTo(1)
-    await becomes(() => debugStore.getState().moment?.event, 1)
+    await seesTexts(safety, ['later: 2 safety rules broken'])
     expect(attributesOf(safety, 'data-state')).toEqual(['bad'])
   })
 
@@ -44,21 +46,28 @@ describe('the verdicts in the header', () => {
       ]
     `)
     expect(app.debugStore.getState().moment?.event).toMatchInlineSnapshot(`16`)
+    await seesTexts(safety, ['a read was wrong'])
+    await app.cluster.goTo(15)
+    await app.press('later: a read was wrong')
+    await becomes(() => app.debugStore.getState().moment?.event, 16)
   })
 })
 
 it('the verdict of a lesson covers only the run up to the moment that is shown', async () => {
   const only = inLesson({}, createElement(SafetyVerdict), createElement(BrokenRules))
   const { cluster, debugStore } = await openPicture(twoLeaders, only)
-  await seesTexts(safety, ['1 safety rule broken'])
-  expect(textsOf('[role=alert]')).toEqual(['Broken: Election Safety'])
+  await seesTexts(safety, ['2 safety rules broken'])
+  const forgotten = 'Broken: Terms and Votes (a term or vote was forgotten)'
+  expect(textsOf('[role=alert]')).toEqual([`${forgotten}, Election Safety`])
   // S2's second vote is the first fault. There are two leaders only later.
   const secondVote = debugStore.getState().branches.at(-1)?.violations[0]?.event ?? NaN
   await cluster.goTo(secondVote - 1)
   await seesTexts(`${safety}, [role=alert]`, ['Safe so far'])
   await cluster.goTo(secondVote)
-  await seesTexts(`${safety}, [role=alert]`, [
-    'a term or vote was forgotten',
-    'Went wrong: a term or vote was forgotten',
-  ])
+  await seesTexts(`${safety}, [role=alert]`, ['1 safety rule broken', forgotten])
+})
+
+it('the verdict of a lesson has the words of the header for a stale read', async () => {
+  await openPicture(staleRead, inLesson({}, createElement(SafetyVerdict)))
+  await seesTexts(safety, ['a read was wrong'])
 })
