@@ -12,7 +12,7 @@ import {
 } from '../../../core/raft/index'
 import type { Message } from '../../../core/server/messages'
 import type { ServerDecision } from '../../../core/server/step'
-import { leaderOf } from '../../../core/world/queries'
+import { leaderOf, membersOf, standingOf } from '../../../core/world/queries'
 import type { ServerSlot, World } from '../../../core/world/world'
 import type { Ballot, Candidacy, EpisodeOf } from './episode'
 import { advance, amend, begin, lastTold, type Plot } from './plot'
@@ -151,9 +151,14 @@ function afterCandidacy(
   const election = openElection(next) ?? reopened(next) ?? newElection(next, event, term)
   const candidacies = [
     ...election.candidacies.filter((each) => each.server !== server || each.term !== term),
-    { server, term, isPreVote, ballots, tries: 1 },
+    { server, term, isPreVote, isOutside: isOutside(world, server), ballots, tries: 1 },
   ].slice(-maxCandidacies)
   return moveOn(next, { ...election, candidacies }, event)
+}
+
+function isOutside(world: World, server: ServerId): boolean {
+  const { configuration, isCommitted } = membersOf(world)
+  return isCommitted && standingOf(configuration, server) === 'outside'
 }
 
 /** The candidacies of an election's last term if voters have refused them and no answer is still to come, else none. */

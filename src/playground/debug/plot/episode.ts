@@ -290,6 +290,8 @@ export interface Candidacy {
   readonly server: ServerId
   readonly term: number
   readonly isPreVote: boolean
+  /** Whether a committed configuration has left the server out, whether or not it knows. */
+  readonly isOutside: boolean
   readonly ballots: Readonly<Record<string, Ballot>>
   /** In how many terms in a row, up to this one, the server got these answers. */
   readonly tries: number

@@ -11,11 +11,17 @@ type Words = Pick<StepWords, 'title' | 'sentence'>
 /** The sentence tells what is true at the step's moment. The table of votes also has the answers that came later. */
 export function electionWords(election: Election): StepWords {
   const votes = election.candidacies.length === 0 ? {} : { votes: votesOf(election) }
-  return {
-    kind: 'election',
-    ...momentWords({ ...election, candidacies: election.shown }),
-    ...votes,
-  }
+  const { title, sentence } = momentWords({ ...election, candidacies: election.shown })
+  return { kind: 'election', title, sentence: `${outsidersText(election)}${sentence}`, ...votes }
+}
+
+/** The candidates of the latest term that are not members, as a sentence before a space. A win is about the winner. */
+function outsidersText({ shown, end }: Election): string {
+  const term = Math.max(...shown.map((each) => each.term))
+  const outsiders = shown.filter((each) => each.term === term && each.isOutside)
+  if (outsiders.length === 0 || end?.type === 'won') return ''
+  const servers = outsiders.map(({ server }) => server)
+  return `${doing(servers, 'is not a member', 'are not members')}. `
 }
 
 function momentWords(election: Election): Words {
@@ -58,12 +64,15 @@ function momentWords(election: Election): Words {
 }
 
 /** A sole candidate that has every answer, with the main reasons. A deposed leader has a sentence of its own. */
-function lossWords({ server, term, ballots, tries }: Candidacy, deposed: string | null): Words {
+function lossWords(
+  { server, term, isOutside, ballots, tries }: Candidacy,
+  deposed: string | null,
+): Words {
   const score = `${tallyOf({ ballots })} of ${Object.keys(ballots).length}`
   const others = Object.entries(ballots).filter(
     ([voter, { type }]) => voter !== deposed || type === 'logBehind',
   )
-  const reasons = mainReasons(others, deposed === null ? 2 : 1).join('; ')
+  const reasons = mainReasons(others, deposed === null && !isOutside ? 2 : 1).join('; ')
   const terms = termsText(term - tries + 1, term)
   return {
     title: `${server} gets too few votes in ${terms}`,

@@ -517,13 +517,53 @@ describe('the story of', () => {
     const { timeline } = await branchOfScenario(`${led}\ncrash S3`)
     const event = storyOf(timeline)[0]?.event ?? 0
     const detail = 'C1.3xzz4x/4 was executed at 6 and at 7.'
-    const names = ['Durability', 'Log Matching', 'Exactly Once'] as const
+    const names = ['Exactly Once', 'Durability', 'Log Matching'] as const
     const violations = names.map(
       (invariant) => ({ type: 'violation', event, invariant, detail }) as const,
     )
     const [step] = storyOf({ plot: timeline.plot, violations })
-    expect(step?.title).toBe('S3 crashes; Exactly Once is broken, and 2 other steps')
-    expect(step?.sentence).toContain('Exactly Once is broken. C1’s command 4 was executed at 6')
+    expect(step?.title).toBe('S3 crashes; Exactly Once, Durability and Log Matching are broken')
+    expect(step?.sentence).toContain('C1’s command 4 was executed at index 6 and at index 7.')
+  })
+
+  it.each([
+    ['Second.', 'First. Second.'],
+    ['A long reason. '.repeat(6), 'First.'],
+  ])(
+    'rules that break at one event are all named, with the reasons that fit: %s',
+    async (detail, reasons) => {
+      const { timeline } = await branchOfScenario(led)
+      const violations = [
+        { type: 'violation', event: 1, invariant: 'Leader Completeness', detail: 'First.' },
+        { type: 'violation', event: 1, invariant: 'Durability', detail },
+      ] as const
+      expect(sentences(storyOf({ plot: timeline.plot, violations }))).toEqual([
+        `Leader Completeness and Durability are broken. ${reasons}`,
+      ])
+    },
+  )
+
+  it('a command that is executed twice is named, with both indexes', async () => {
+    const story = await storyOfScenario(ruleScenarios('executeOnce').off)
+    expect(story.find(({ kind }) => kind === 'violation')?.sentence).toContain(
+      'Exactly Once is broken. The command “increment x by 1” was executed at index 2 and at index 3.',
+    )
+  })
+
+  it.each([
+    ['timeout S3', 'S3 is not a member. S3 times out and asks for votes in term 2.'],
+    [
+      'opt sticky=true; timeout S3; settle',
+      'S3 is not a member. S3 gets only 1 of 3 votes in term 2: S1 still led.',
+    ],
+  ])('a removed server that campaigns is called no member: %s', async (lines, told) => {
+    const removal = 'remove S3; deliver AE S1>S2; deliver AER; drop AE S1>S3'
+    expect(sentences(await storyAfter(`${removal}; ${lines}`)).at(-1)).toBe(told)
+  })
+
+  it('a server whose removal is not committed is still a member', async () => {
+    const story = await storyAfter('remove S3; drop AE; timeout S3')
+    expect(sentences(story).at(-1)).toBe('S3 times out and asks for votes in term 2.')
   })
 
   it('a split vote names the votes and the requests that are lost', async () => {
@@ -724,6 +764,7 @@ settle`)
       'S3 steps down',
     ])
     expect(sentences(story).join(' ')).not.toMatch(/C1\./u)
+    expect(sentences(story).join(' ')).toContain('S3 answered the command “append b to k”, entry 4')
   })
 
   it('a replacement is marked from its first server on, though the old leader steps down after it', async () => {

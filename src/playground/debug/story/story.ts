@@ -1,4 +1,4 @@
-import { count, withoutRunIds } from '../../../core/explain/words'
+import { count } from '../../../core/explain/words'
 import { ellipsize } from '../../../core/lib/printable'
 import type { Episode } from '../plot/episode'
 import { foldPlot } from '../timeline/fold-plot'
@@ -10,6 +10,7 @@ import { catchUpWords, membersWords, replacementWords, snapshotWords } from './e
 import { byHandWords, crashWords, optionsWords, recordWords, restartWords } from './fault-words'
 import { bridgeWords, linksWords } from './links-words'
 import type { StepWords, StoryStep } from './story-step'
+import { violationWords } from './violation-words'
 
 /** Only long keys, values and error texts make a sentence this long. It is cut there. */
 const maxSentenceLength = 160
@@ -33,7 +34,7 @@ export function storyOf({
   const known = stories.get(episodes)
   if (known?.violations === violations) return known.steps
   const told = episodes.flatMap((episode) => splitAtViolation(episode, violations))
-  const all = [...told.map(stepOf), ...violations.map(violationStep)]
+  const all = [...told.map(stepOf), ...violationSteps(violations, episodes)]
   const moments = [...new Set(all.map(({ event }) => event))].toSorted((a, b) => a - b)
   const steps = moments.map((event, i) => {
     const step = joined(all.filter((each) => each.event === event))
@@ -111,11 +112,19 @@ function wordsOf(episode: Episode): StepWords {
   }
 }
 
-function violationStep({ event, invariant, detail }: Violation): StoryStep {
-  const title = `${invariant} is broken`
-  const sentence = fitted(detail === undefined ? `${title}.` : `${title}. ${withoutRunIds(detail)}`)
-  const key = `violation ${event} ${invariant}`
-  return { key, kind: 'violation', from: event, event, title, sentence }
+/** One step for each event at which rules are broken. */
+function violationSteps(
+  violations: readonly Violation[],
+  episodes: readonly Episode[],
+): readonly StoryStep[] {
+  return violations.flatMap((violation) => {
+    const { event, invariant } = violation
+    const together = violations.filter((each) => each.event === event)
+    if (violation !== together[0]) return []
+    const words = violationWords(together, episodes, longestJoined)
+    const key = `violation ${event} ${invariant}`
+    return [{ ...words, key, from: event, event, sentence: fitted(words.sentence) }]
+  })
 }
 
 /** Steps with the same moment are one. It has the last one's kind, the cause first in its title, and as many sentences as fit. */
