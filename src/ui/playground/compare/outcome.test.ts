@@ -49,6 +49,21 @@ describe('the outcome of two branches', () => {
     ],
     [put('A', '1'), 'put A x=1 @S1\ndrop AE', /differs: put x ?= ?1 is committed only in old\.$/],
     [
+      put('A', '2'),
+      put('A', '99'),
+      /differs: put x=2 is committed only in old, and put x=99 is committed only in new\.$/,
+    ],
+    [
+      'hb S1',
+      `${put('A', '1')}\n${put('B', '2')}\n${put('C', '3')}`,
+      /differs: put x=1 and 2 more are committed only in new\.$/,
+    ],
+    [
+      'put A x=1 @S2',
+      'put B x=1 @S3',
+      /only in old, A gets S2’s answer to its request 1; only in new, B gets S3’s answer to its request 1\.$/,
+    ],
+    [
       `${put('A', '1')}\n${put('B', '2')}`,
       `${put('B', '2')}\n${put('A', '1')}`,
       /in another order\.$/,

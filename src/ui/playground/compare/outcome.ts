@@ -3,7 +3,7 @@ import {
   describeOperation,
   describeResult,
 } from '../../../core/explain/operation-words'
-import { peerName } from '../../../core/explain/words'
+import { grouped, peerName } from '../../../core/explain/words'
 import { decodeCommand } from '../../../core/kv/command'
 import { digest } from '../../../core/lib/digest'
 import { entryAt, logIndex, type Entry } from '../../../core/raft/index'
@@ -78,38 +78,50 @@ function differenceOf(a: Outcome, b: Outcome, names: Names): string | null {
   if (a.isSafe !== b.isSafe)
     return `a safety rule is broken only in ${a.isSafe ? names.b : names.a}`
   const committed = onlyInOne(a.committed, b.committed, names)
-  if (committed !== null) return `${committed.words} is committed only in ${committed.name}`
+  if (committed.length > 0) return committed.map(committedText).join(', and ')
   if (a.committed.some(({ key }, i) => key !== b.committed[i]?.key))
     return 'the same commands are committed in another order'
   if (ledBy(a) !== ledBy(b))
     return `${names.a} is led by ${ledBy(a)}, and ${names.b} by ${ledBy(b)}`
-  const answer = onlyInOne(a.answers, b.answers, names)
-  return answer === null ? null : `only in ${answer.name}, ${answer.words}`
+  const answers = onlyInOne(a.answers, b.answers, names)
+  if (answers.length === 0) return null
+  return answers.map(({ name, first }) => `only in ${name}, ${first.words}`).join('; ')
+}
+
+function committedText({ name, first, more }: Surplus): string {
+  const subject = more === 0 ? `${first.words} is` : `${first.words} and ${grouped(more)} more are`
+  return `${subject} committed only in ${name}`
 }
 
 function ledBy({ leaders }: Outcome): string {
   return leaders.join(' and ') || 'no server'
 }
 
-/** The first fact that one branch has more often than the other, and the name of that branch. */
-function onlyInOne(
-  a: readonly Fact[],
-  b: readonly Fact[],
-  names: Names,
-): { readonly words: string; readonly name: string } | null {
-  const inA = firstSurplus(a, b)
-  if (inA !== undefined) return { words: inA.words, name: names.a }
-  const inB = firstSurplus(b, a)
-  return inB === undefined ? null : { words: inB.words, name: names.b }
+/** The facts that a branch has more often than the other: the first, and the number of the rest. */
+interface Surplus {
+  readonly name: string
+  readonly first: Fact
+  readonly more: number
 }
 
-function firstSurplus(mine: readonly Fact[], theirs: readonly Fact[]): Fact | undefined {
+/** The surplus of each branch that has one. */
+function onlyInOne(a: readonly Fact[], b: readonly Fact[], names: Names): readonly Surplus[] {
+  const sides = [
+    { name: names.a, facts: surplusOf(a, b) },
+    { name: names.b, facts: surplusOf(b, a) },
+  ]
+  return sides.flatMap(({ name, facts: [first, ...rest] }) =>
+    first === undefined ? [] : [{ name, first, more: rest.length }],
+  )
+}
+
+function surplusOf(mine: readonly Fact[], theirs: readonly Fact[]): readonly Fact[] {
   const left = new Map<number, number>()
   for (const { key } of theirs) left.set(key, (left.get(key) ?? 0) + 1)
-  return mine.find(({ key }) => {
+  return mine.filter(({ key }) => {
     const times = left.get(key) ?? 0
     left.set(key, times - 1)
-    return times === 0
+    return times <= 0
   })
 }
 
