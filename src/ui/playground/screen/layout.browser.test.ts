@@ -106,6 +106,18 @@ describe('the layout of the screen', () => {
     expect(topRow && edgesInView(topRow)).toEqual([true, true])
   })
 
+  it.each(['ring', 'space', 'history', 'compare'] as const)(
+    'has room for every tab beside the view %s, at 1280×720',
+    async (stage) => {
+      const { viewStore } = await open('sandbox', 1280, 720)
+      viewStore.setState({ stage })
+      await patiently(() => expect(all(`[data-view=${stage}] [role=tablist]`)).toHaveLength(1))
+      await document.fonts.ready
+      const [tabs] = all('[aria-label=Panels] [role=tablist]')
+      expect(tabs?.scrollWidth).toBe(tabs?.clientWidth)
+    },
+  )
+
   it('shows all five logs on a phone on its side, also in Present', async () => {
     const { viewStore } = await open('sandbox', 844, 390)
     await patiently(() => expect(wholeInView(logRows)).toBe(5))
