@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 
+import type { HistoryOperation } from '../../../judge/linearizability/history'
 import { findWrongAnswers } from '../../../judge/linearizability/wrong-answers'
 import type { ClusterEvent } from '../../../runtime/cluster/cluster'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
@@ -20,10 +21,11 @@ const usual: ChaosSettings = { ...chaosSettings(empty, { seed: 1 }), servers: 5 
 /** `CHAOS_SEEDS=10` runs ten. */
 const seeds = Array.from({ length: Number(process.env['CHAOS_SEEDS'] ?? 1) }, (_, i) => i + 1)
 
-/** Chaos on a simulated cluster that seems to run at a tenth of real time. */
+/** Chaos on a simulated cluster that seems to run at a tenth of real time. With `history`, that is judged instead of the run's own. */
 async function simulate(
   change: Partial<ChaosSettings>,
   onTick?: (progress: ChaosProgress, cluster: Debugger, store: ChaosStore) => unknown,
+  history?: readonly HistoryOperation[],
 ) {
   const simulated = openSimulatedCluster(plainHeader)
   const speeds: number[] = []
@@ -45,7 +47,7 @@ async function simulate(
   const store: ChaosStore = { getState: () => state, setState: (next) => (state = next) }
   const result = await runChaos(cluster, { ...usual, ...change }, store, {
     page: () => '',
-    check: async (operations) => findWrongAnswers(operations),
+    check: async (operations, names) => findWrongAnswers(history ?? operations, names),
     async tick() {
       await simulated.request({ type: 'advance', ms: 15 })
       // All that is due at once, which is much faster than `step`. One event may make another impossible.
@@ -94,6 +96,18 @@ describe('a chaos run', () => {
     })
     expect(result.verdict).toBe('fail')
     expect((await cluster.verify()).violations).toEqual([])
+  })
+
+  it('names a missed write by its formula, because programs read the reason', async () => {
+    const seen = (value: string | null) =>
+      ({ type: 'outcome', outcome: { type: 'ok', value } }) as const
+    const cas = { type: 'cas', key: 'x', expected: null, value: '9' } as const
+    const get = { type: 'get', key: 'x' } as const
+    const { result } = await simulate({ servers: 1, faults: 1 }, undefined, [
+      { client: 'C1', operation: cas, invokedAt: 1, response: { at: 2, seen: seen('9') } },
+      { client: 'C2', operation: get, invokedAt: 3, response: { at: 4, seen: seen(null) } },
+    ])
+    expect(result.reason).toBe('C2 read x as absent after C1 was told that x?∅→9 is done.')
   })
 
   it('finds every kind of fault for a single server', async () => {

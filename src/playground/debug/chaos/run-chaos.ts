@@ -1,4 +1,5 @@
 import type { HistoryOperation } from '../../../judge/linearizability/history'
+import type { WriteNames } from '../../../judge/linearizability/linearizability-words'
 import type { AnswerCheck } from '../../../judge/linearizability/wrong-answers'
 import { newClient, pageClientOptions } from '../../../core/client/client'
 import { RequestError } from '../../../core/lib/request-error'
@@ -24,18 +25,18 @@ import { unknown, verdictOf } from './verdict'
 interface ChaosPorts {
   /** Lets a little time pass. */
   readonly tick: () => Promise<unknown>
-  readonly check: (operations: readonly HistoryOperation[]) => Promise<AnswerCheck>
+  readonly check: (
+    operations: readonly HistoryOperation[],
+    names: WriteNames,
+  ) => Promise<AnswerCheck>
   /** The address of the page, for the link. */
   readonly page: () => string
 }
 
 const livePorts: ChaosPorts = {
   tick: () => afterMs(15),
-  check: async (operations) =>
-    (await import('../../../runtime/cluster/live/checker-thread')).checkInWorker(
-      operations,
-      'formulas',
-    ),
+  check: async (operations, names) =>
+    (await import('../../../runtime/cluster/live/checker-thread')).checkInWorker(operations, names),
   page: () => `${location.origin}${location.pathname}`,
 }
 
@@ -224,9 +225,10 @@ async function finalVerdict(run: Run, hasRecovered: boolean): Promise<ChaosVerdi
   await cluster.request({ type: 'pause' })
   const audit = await cluster.verify()
   checkLive(run)
+  // The reason is read by programs, which know a write by its formula.
   const answers = await cluster
     .recording(run.world.count, branch)
-    .then((recorded) => run.check(historyOfRun(recorded, 'counted')))
+    .then((recorded) => run.check(historyOfRun(recorded, 'counted'), 'formulas'))
     .catch((error: unknown) => ({ wrong: [], unknown: reasonOf(error) }))
   const written = workload.written()
   return verdictOf({ audit, answers, wrongAppend, written, faults: faults.length, hasRecovered })
