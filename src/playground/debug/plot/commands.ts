@@ -22,7 +22,14 @@ import type { ServerDecision } from '../../../core/server/step'
 import type { Applied } from '../../../core/world/applied'
 import { leaderOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
-import { committedCopiesOf, copiesOf, isCommitWeak, tooFewCopiesOf } from './copies'
+import {
+  atCommit,
+  committedCopiesOf,
+  copiesAmong,
+  copiesOf,
+  isCommitWeak,
+  tooFewCopiesOf,
+} from './copies'
 import type { Command, Counts, EpisodeOf, Obstacle, ReadBasis } from './episode'
 import { placeInLoad } from './load-put'
 import {
@@ -158,7 +165,8 @@ export function followCommands(
         return progress(next, event, { ...command, copies: copiesOf(world, raft, entry) })
       }, plot)
     case 'applied':
-      return raft.role.type === 'leader' ? afterCommit(plot, world, raft, decision) : plot
+      if (raft.role.type !== 'leader') return plot
+      return afterCommit(plot, world, atCommit(raft, decisions), decision)
     case 'readNoted':
       return afterLeaseMissed(plot, world, raft)
     case 'readAnswered': {
@@ -216,14 +224,14 @@ export function afterCommitLearned(plot: Plot, world: World, raft: RaftNode, fro
   // A commit without a majority is shown when it happens, together with what it breaks.
   if (entry === null || committedAt === null || tooFew !== null) return plot
   if (entry.index < from || entry.index > raft.commitIndex) return plot
-  return advance(plot, { ...last, command: recounted(world, raft, last.command) }, world.count)
+  return advance(plot, { ...last, command: recounted(world, last.command) }, world.count)
 }
 
-/** A committed command with the copies that it has now. */
-function recounted(world: World, raft: RaftNode | undefined, command: Command): Command {
-  const { entry } = command
-  if (raft === undefined || entry === null) return command
-  return { ...command, ...committedCopiesOf(world, raft, entry) }
+/** A committed command with the copies that it has now, among the members that committed it. */
+function recounted(world: World, command: Command): Command {
+  const { entry, copies } = command
+  if (entry === null || copies === null) return command
+  return { ...command, ...copiesAmong(world, copies.configuration, entry) }
 }
 
 /** The command in an entry, with its client and serial number as an id. */
@@ -367,7 +375,7 @@ function afterCommit(
 }
 
 function end(plot: Plot, world: World, open: OpenCommand, result: ClientResult): Plot {
-  const { count: event, servers } = world
+  const { count: event } = world
   const command = { ...open, result }
   const episode = episodeOf(plot, command)
   const isDone = result.type === 'done'
@@ -375,8 +383,7 @@ function end(plot: Plot, world: World, open: OpenCommand, result: ClientResult):
     // A step that stays at its commit does not tell the later reply. A get has nothing else to tell, so it moves.
     const isLatest = episode === plot.episodes.at(-1) && command.tooFew === null
     if (!isLatest && command.operation.type !== 'get') return forget(plot, command)
-    const raft = command.server === null ? undefined : servers[command.server]?.server?.raft
-    const answered = recounted(world, raft, { ...episode.command, result })
+    const answered = recounted(world, { ...episode.command, result })
     return forget(advance(plot, { ...episode, command: answered }, event), command)
   }
   // An entry that is still in some log may be committed after its client has given up.

@@ -9,11 +9,14 @@ import {
   type ServerId,
 } from '../../../core/raft/index'
 import { isLeftToRecovery } from '../../../core/server/disk-fault'
+import type { ServerDecision } from '../../../core/server/step'
 import { diskOf } from '../../../core/world/disk-of'
 import { logOf } from '../../../core/world/queries'
 import type { ServerSlot, World } from '../../../core/world/world'
 import type { Command, Copies, Reach } from './episode'
 import { isQuorumWeak, votersWhere } from './reach'
+
+type MembersTaken = Extract<ServerDecision, { readonly type: 'configurationTaken' }>
 
 /** The voters whose logs hold an entry. It need not be on their disks yet. */
 export function copiesOf(world: World, raft: RaftNode, entry: Position): Copies {
@@ -27,9 +30,34 @@ export function committedCopiesOf(
   raft: RaftNode,
   entry: Position,
 ): Pick<Command, 'copies' | 'isWritten'> {
-  const known = countSince(world, raft, entry, (id) => isInLog(world, id, entry))
+  const { configuration } = countSince(world, raft, entry, (id) => isInLog(world, id, entry))
+  return copiesAmong(world, configuration, entry)
+}
+
+/** The same among the voters of a configuration. */
+export function copiesAmong(
+  world: World,
+  configuration: Configuration,
+  entry: Position,
+): Pick<Command, 'copies' | 'isWritten'> {
+  const known = votersWhere(world, configuration, (id) => isInLog(world, id, entry))
   const copies = withDoubts(world, entry, known)
   return { copies, isWritten: copies.voters.every((id) => isOnDisk(world, id, entry)) }
+}
+
+/** The changes of members that a leader appends in a step after its last commit, such as a promotion that waited for it. */
+export function changesAfterCommit(decisions: readonly ServerDecision[]): readonly MembersTaken[] {
+  const commit = decisions.findLastIndex(({ type }) => type === 'committed')
+  if (commit < 0) return []
+  return decisions.slice(commit).filter((each) => each.type === 'configurationTaken')
+}
+
+/** A leader with the members by which it has committed in this step. */
+export function atCommit(leader: RaftNode, decisions: readonly ServerDecision[]): RaftNode {
+  const [change] = changesAfterCommit(decisions)
+  if (change === undefined) return leader
+  const configurations = leader.configurations.filter(({ index }) => index < change.index)
+  return { ...leader, configurations }
 }
 
 /** The copies that a leader's commit rests on, if they are no majority. `world` is that of the commit. */

@@ -1,12 +1,14 @@
 import { get } from '../../../core/lib/persistent-map'
 import { obeysAll } from '../../../core/raft/index'
 import type { StepReport } from '../../../core/server/report'
+import type { ServerDecision } from '../../../core/server/step'
 import type { Applied } from '../../../core/world/applied'
 import { committedLog } from '../../../core/world/committed'
 import { currentLeaderOf } from '../../../core/world/queries'
 import type { AppliedRecord } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
 import { afterClientStep, afterReplies, afterRequest, countWrite, followCommands } from './commands'
+import { changesAfterCommit } from './copies'
 import { afterLoss, afterUnseenElection, followElections, withUnseenTerms } from './elections'
 import { afterCompaction, followEntries, withCommitted } from './entries'
 import {
@@ -115,7 +117,7 @@ function afterStep(before: Plot, { server, inputs }: StepReport, applied: Applie
     if (input.ask.type === 'request') plot = afterRequest(plot, world, input.ask.request)
     isSnapshotAsked ||= input.ask.type === 'snapshot'
   }
-  for (const decision of decisions) {
+  for (const decision of inOrderOfCause(decisions)) {
     if (decision.type === 'compacted')
       plot = afterCompaction(plot, world.count, server, decision, isSnapshotAsked)
     plot = followElections(plot, world, raft, decision)
@@ -125,4 +127,11 @@ function afterStep(before: Plot, { server, inputs }: StepReport, applied: Applie
   }
   for (const { message } of lost) plot = afterLoss(plot, world.count, message)
   return afterReplies(plot, applied)
+}
+
+/** A server applies commands at the end of its step, but their commit comes before a change of members that follows from it. */
+function inOrderOfCause(decisions: readonly ServerDecision[]): readonly ServerDecision[] {
+  const changes: readonly ServerDecision[] = changesAfterCommit(decisions)
+  if (changes.length === 0) return decisions
+  return [...decisions.filter((each) => !changes.includes(each)), ...changes]
 }

@@ -91,6 +91,16 @@ it.each(['late-give-up', 'late-replies'])(
   },
 )
 
+it('tells a commit by the old members before the promotion that it allows', async () => {
+  const { first, steps, scenes } = await linkedRun('commit-before-promotion')
+  expect(checkStory(first, steps).falseOnes).toEqual([])
+  const afterRestart = scenes.findIndex(({ step }) => step.sentence.startsWith('S2 restarts')) + 1
+  expect(scenes.slice(afterRestart, afterRestart + 2).map(({ step }) => step.sentence)).toEqual([
+    'S1 stores x=2 on 3 of 5 voters, so it is committed.',
+    'S6 becomes a voter, because it has caught up. A majority is now 4 of 6.',
+  ])
+})
+
 it.each([2, 4, 6, 8])(
   'the story of run %i with lost elections says nothing false',
   async (seed) => {

@@ -153,6 +153,17 @@ const claims: readonly Claim[] = [
             ),
         ),
   ],
+  [
+    /(S\d) stores (\S+=\S+) on (?:all|\d+ of) (\d+) (?:servers|voters)[,.].*so it is committed/u,
+    (facts, id, name, all) => {
+      const indexes = indexesOf(facts.world, id, name)
+      const commits = decisionsOf(facts, 'committed', id).filter(({ fromIndex, toIndex }) =>
+        indexes.some((index) => fromIndex <= index && index <= toIndex),
+      )
+      // A snapshot may have dropped the entry.
+      return indexes.length === 0 || commits.some(({ voters }) => voters === Number(all))
+    },
+  ],
   [/(S\d) still leads.*, but not .*\1/u, () => false],
   [
     new RegExp(
