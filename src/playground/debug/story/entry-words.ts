@@ -23,7 +23,8 @@ export function replacementWords(episode: EpisodeOf<'replacement'>): StepWords {
     : ' with the leader’s entries'
   const ofCopies = copies === 'copy' ? 'This copy was' : 'These copies were'
   const ofCommands = writes.count > 1 ? 'They were' : 'It was'
-  const was = hasRetry ? ofCopies : ofCommands
+  // The index itself may be committed by now, with the leader's entry.
+  const was = writes.count === 0 ? 'What stood there was' : hasRetry ? ofCopies : ofCommands
   const verdict = wasCommitted
     ? `Index ${fromIndex} was committed, so a promise is broken.`
     : committedAt !== null

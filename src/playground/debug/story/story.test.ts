@@ -258,7 +258,7 @@ describe('the story of', () => {
         'S1 has the removal of S3 in its log. It reaches only 1 of 2 voters, so it cannot commit that.',
         'S2 times out, asks for votes and wins term 2 with 2 of 3 votes. S1 does not know, and still acts as leader.',
         'S2 stores x=2 on 2 of 3 servers, so it is committed.',
-        'S1 replaces index 2 with the leader’s entries. It was never committed, so no promise is broken. The removal of S3 is undone.',
+        'S1 replaces index 2 with the leader’s entries. What stood there was never committed, so no promise is broken. The removal of S3 is undone.',
       ],
     },
     {
@@ -689,7 +689,7 @@ settle`)
       const twice = 'part S1|S2,S3,S4,S5; remove S5; timeout S2; settle; remove S5; settle'
       const lines = `${five}; ${twice}${more}; heal; hb S2; settle`
       expect(sentences(await storyOfScenario(lines.replaceAll('; ', '\n'))).at(-1)).toBe(
-        'S1 replaces index 2 with the leader’s entries. It was never committed, so no promise is broken.',
+        'S1 replaces index 2 with the leader’s entries. What stood there was never committed, so no promise is broken.',
       )
     },
   )

@@ -334,7 +334,7 @@ const claims: readonly Claim[] = [
       ),
   ],
   [
-    /(?:It was|They were) never committed/u,
+    /(?:It was|They were|What stood there was) never committed/u,
     (facts) => lostCommands(facts).every((id) => executionsOf(facts, id).length === 0),
   ],
   [
