@@ -56,6 +56,16 @@ it.each([
   })
 })
 
+it.each([
+  ['still waits', []],
+  ['has failed', [answer({ type: 'failed', because: 'lostLeadership' })]],
+  ['went to a server that has crashed', [crash('S1')]],
+])('takes the result of an earlier try at another server, while the retry %s', (_, steps) => {
+  const done = { type: 'done', reply: { type: 'ok', value: '1' }, mode: 'readIndex' }
+  const shown = shownAfter(read('A'), ...steps, answer(done, { from: 'S2' }))
+  expect(lastRequestOf(shown, 'A')).toMatchObject({ server: 'S2', result: done })
+})
+
 it('remembers the eight clients that asked last', () => {
   const names = ['A', 'B', 'C', 'D', 'E', 'F', 'G', 'H', 'I']
   const shown = shownAfter(...[...names, 'A'].map(read))

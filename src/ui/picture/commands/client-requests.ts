@@ -3,7 +3,12 @@ import { serverObstacle } from '../../../core/explain/server-obstacle'
 import { decodeCommand } from '../../../core/kv/command'
 import type { Operation } from '../../../core/kv/operation'
 import { termAt, type LogIndex, type ServerId } from '../../../core/raft/index'
-import type { ClientOutcome, ClientRead, ClientRequest } from '../../../core/server/messages'
+import type {
+  ClientOutcome,
+  ClientRead,
+  ClientRequest,
+  ClientResponse,
+} from '../../../core/server/messages'
 import type { ClusterState } from '../../../playground/store/cluster-store'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import { logOf } from '../../../core/world/queries'
@@ -18,7 +23,7 @@ interface LastRequest {
   /** Null if the client asks for a session. */
   readonly operation: Operation | null
   readonly isLocal: boolean
-  /** The server that was asked. */
+  /** The server that was asked last, or the one that gave the result. */
   readonly server: ServerId
   /** The entry that this server made of it. */
   readonly entry: { readonly index: LogIndex; readonly term: number | null } | null
@@ -118,10 +123,17 @@ function fold(requests: Map<string, LastRequest>, { record, applied, event }: Re
       if (message.type !== 'ClientResponse') continue
       const id = commandId(message.to, message.serial)
       const request = requests.get(id)
-      if (request?.result === null && request.server === message.from)
-        requests.set(id, { ...request, result: resultOf(message.outcome), event })
+      if (request === undefined || !isTaken(request, message)) continue
+      const result = resultOf(message.outcome)
+      requests.set(id, { ...request, server: message.from, result, event })
     }
   }
+}
+
+/** A client takes the first result of any of its tries, but a refusal only for its last try. */
+function isTaken({ result, server }: LastRequest, { from, outcome }: ClientResponse): boolean {
+  if (outcome.type === 'done') return result?.type !== 'done'
+  return result === null && server === from
 }
 
 /** A retry takes only the place of its earlier try, because the client has not gone on to anything new. */
