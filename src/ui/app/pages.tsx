@@ -94,7 +94,8 @@ const views: { readonly [Name in PageName]: PageView<Name> } = {
   lesson: {
     canPresent: true,
     part: LessonPage,
-    next: [PracticePage],
+    // Lessons and practice questions lead to each other, and either may be opened first.
+    next: [LessonPage, PracticePage],
     draw: ({ name }) =>
       isPractice(name) ? <PracticePage name={name} /> : <LessonPage name={name} />,
   },
