@@ -43,6 +43,18 @@ test('a released recording of a stale read opens red, as a file and as a link', 
   }
 })
 
+test('a long verdict leaves room for the menu in a narrow header', async ({ raft }) => {
+  const verdict = new SafetyVerdict(raft.page)
+  await raft.openWithLeader()
+  await raft.page.evaluate((text) => window.raft.open(text), released('link.txt'))
+  await raft.page.evaluate(() => window.raft.goTo(1))
+  await verdict.expect('later: a read was wrong')
+  for (const width of [844, 700]) {
+    await raft.page.setViewportSize({ width, height: 390 })
+    await expect(verdict.menu).toBeInViewport({ ratio: 0.99 })
+  }
+})
+
 test('a lesson is red at its stale read, and green a step before', async ({ raft, learn }) => {
   const verdict = new SafetyVerdict(raft.page)
   const lesson = lessonFile('minority-leader')

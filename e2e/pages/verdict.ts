@@ -4,10 +4,13 @@ import { expect, type Locator, type Page } from '@playwright/test'
 export class SafetyVerdict {
   private readonly item: Locator
   readonly alarm: Locator
+  /** The last button of the header, which a long verdict must not push out of the window. */
+  readonly menu: Locator
 
   constructor(page: Page) {
     this.item = page.getByTestId('verdict-invariants')
     this.alarm = page.getByRole('alert')
+    this.menu = page.getByRole('banner').getByRole('button').last()
   }
 
   /** Waits until the verdict covers all answers and has this text. */
