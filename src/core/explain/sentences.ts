@@ -3,6 +3,7 @@ import {
   entryAt,
   isJoint,
   type Configuration,
+  type Entry,
   type RaftNode,
   type ServerId,
 } from '../raft/index'
@@ -56,8 +57,7 @@ export function sentencesOf(step: AppliedRecord): readonly Sentence[] {
     const isJointThen =
       raft !== undefined && isJoint(configurationAt(raft, applied.decisions, first))
     const { text, section } = describeDecision(first, { ...speaker, isJoint: isJointThen })
-    const isEntry = first.type === 'proposed' || first.type === 'applied'
-    const entry = isEntry && raft !== undefined ? entryAt(raft.log, first.index) : undefined
+    const entry = raft === undefined ? undefined : entryOf(first, raft)
     return {
       subject: server,
       text:
@@ -68,6 +68,13 @@ export function sentencesOf(step: AppliedRecord): readonly Sentence[] {
       isMilestone,
     }
   })
+}
+
+/** The entry that a decision has appended or applied, unless a later decision of the step has replaced it. */
+function entryOf(decision: ServerDecision, { log }: RaftNode): Entry | undefined {
+  if (decision.type !== 'proposed' && decision.type !== 'applied') return undefined
+  const entry = entryAt(log, decision.index)
+  return decision.type === 'proposed' && entry?.term !== decision.term ? undefined : entry
 }
 
 /**

@@ -142,6 +142,8 @@ export function followCommands(
   const { count: event } = world
   switch (decision.type) {
     case 'proposed': {
+      // The entry may have been replaced later in the same step.
+      if (termAt(raft.log, decision.index) !== decision.term) return plot
       const id = commandAt(raft, decision.index)?.id
       const command = plot.commands.find((each) => each.id === id)
       // A retry in the same term adds a copy of the entry, which is no news.

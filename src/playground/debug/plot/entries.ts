@@ -18,6 +18,7 @@ import {
   type ServerId,
 } from '../../../core/raft/index'
 import type { ServerDecision } from '../../../core/server/step'
+import type { Applied } from '../../../core/world/applied'
 import { committedLog } from '../../../core/world/committed'
 import { configurationIn, logOf, standingOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
@@ -36,10 +37,11 @@ const maxCommittedTerms = 256
 /** Follows commits, replaced entries, snapshots and changes of members through one decision of a server. */
 export function followEntries(
   plot: Plot,
-  world: World,
+  applied: Applied,
   raft: RaftNode,
   decision: ServerDecision,
 ): Plot {
+  const { world } = applied
   switch (decision.type) {
     case 'committed': {
       const next = withCommitted(plot, raft.log, decision.fromIndex, decision.toIndex)
@@ -53,7 +55,7 @@ export function followEntries(
       return spreadMembers(next, world, raft, fromIndex)
     }
     case 'truncated':
-      return afterTruncation(notBehind(plot, raft.id), world, raft, decision)
+      return afterTruncation(notBehind(plot, raft.id), applied, raft, decision)
     case 'appended':
       return afterAppend(plot, world, raft, decision.from)
     case 'heartbeatAccepted':
@@ -162,7 +164,7 @@ function afterAppend(before: Plot, world: World, raft: RaftNode, leader: ServerI
 
 function afterTruncation(
   plot: Plot,
-  world: World,
+  { world, decisions }: Applied,
   raft: RaftNode,
   { fromIndex: cutFrom, toIndex, oldTerm }: DecisionOf<'truncated'>,
 ): Plot {
@@ -207,6 +209,7 @@ function afterTruncation(
     writes,
     undone,
     isDeleted,
+    isJustAppended: decisions.some((each) => each.type === 'proposed' && each.index === fromIndex),
     ...retries,
   }
   return begin(plot, event, {

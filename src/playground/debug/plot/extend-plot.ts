@@ -123,7 +123,7 @@ function afterStep(before: Plot, { server, inputs }: StepReport, applied: Applie
     plot = followElections(plot, world, raft, decision)
     if (decision.type === 'applied') plot = countWrite(plot, world.count, decision)
     if (plot.commands.length > 0) plot = followCommands(plot, applied, raft, decision)
-    plot = followEntries(plot, world, raft, decision)
+    plot = followEntries(plot, applied, raft, decision)
   }
   for (const { message } of lost) plot = afterLoss(plot, world.count, message)
   return afterReplies(plot, applied)

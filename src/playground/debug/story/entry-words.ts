@@ -18,6 +18,12 @@ export function replacementWords(episode: EpisodeOf<'replacement'>): StepWords {
     ? doing(servers, 'deletes', 'delete')
     : doing(servers, 'replaces', 'replace')
   const title = `${does} ${what}`
+  if (episode.isJustAppended && servers.length === 1 && !wasCommitted && !isDeleted) {
+    const appends = `${servers[0]} still acts as leader and appends an entry at index ${fromIndex}.`
+    const replaces =
+      'It then reads the new leader’s messages, and replaces that entry, which was never committed.'
+    return { kind: 'replacement', title, sentence: `${appends} ${replaces}` }
+  }
   const how = isDeleted
     ? ', although the leader’s entries don’t conflict'
     : ' with the leader’s entries'

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 
+import { sentencesOf } from '../../../core/explain/sentences'
 import { defaultRaftOptions, paperOptions } from '../../../core/raft/index'
 import { ruleNames, type RuleName } from '../../../core/raft/rule-table'
 import { newWorld } from '../../../core/world/new-world'
@@ -99,6 +100,17 @@ it('tells a commit by the old members before the promotion that it allows', asyn
     'S1 stores x=2 on 3 of 5 voters, so it is committed.',
     'S6 becomes a voter, because it has caught up. A majority is now 4 of 6.',
   ])
+})
+
+it('tells of an entry that a thawed leader appends and replaces in one step', async () => {
+  const { first, steps, scenes } = await linkedRun('thawed-leader')
+  expect(checkStory(first, steps).falseOnes).toEqual([])
+  const { step } = scenes.find((each) => each.step.kind === 'replacement') ?? expect.unreachable()
+  expect(step.sentence).toBe(
+    'S3 still acts as leader and appends an entry at index 4. It then reads the new leader’s messages, and replaces that entry, which was never committed.',
+  )
+  const event = steps.find((each) => each.event === step.event) ?? expect.unreachable()
+  expect(sentencesOf(event)[0]?.text).toBe('adds index 4 to its log in term 1')
 })
 
 it.each([2, 4, 6, 8])(
