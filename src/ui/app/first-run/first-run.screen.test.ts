@@ -96,16 +96,16 @@ const parts: readonly ((app: OpenedApp) => Promise<void>)[] = [
     await waitFor(() => expect(speedOf(app)).toBe(0.01))
   },
   async (app) => {
-    // The servers' seed is random, and so is the winner.
     await runUntil(app, () => leadersOf(app).length === 1)
-    const [leader] = leadersOf(app)
-    await sees(`${leader} leads term`)
+    await sees(`${leadersOf(app)[0]} leads term`)
     expect(stepRow()).toBe('')
     await runUntilSaid(app, 'A majority has stored x=1, so it is committed')
-    expect([stepRow(), speedOf(app)]).toEqual([`Cut ${leader} off`, 0.05])
+    // Another server may have timed out and taken over meanwhile.
+    expect([stepRow(), speedOf(app)]).toEqual([`Cut ${leadersOf(app).join()} off`, 0.05])
   },
   async (app) => {
     const [rival] = leadersOf(app)
+    const earlierPuts = asked(app, 'put').length
     await app.press(`Cut ${rival} off`)
     await sees(`${rival} is cut off`)
     await waitFor(() => expect(worldOf(app).links.cuts).not.toEqual([]))
@@ -113,7 +113,7 @@ const parts: readonly ((app: OpenedApp) => Promise<void>)[] = [
     const winner = leadersOf(app).find((id) => id !== rival)
     await sees(`and ${rival} does not know it.`)
     await runUntilSaid(app, `Each gets a write. Only ${winner} reaches a majority`)
-    expect(asked(app, 'put').slice(1)).toMatchObject([
+    expect(asked(app, 'put').slice(earlierPuts)).toMatchObject([
       { value: '2', server: rival },
       { value: '3', server: winner },
     ])
@@ -137,9 +137,18 @@ describe('the introduction', () => {
     expect(speedOf(app)).toBe(0.05)
   })
 
+  it('goes on to its end if the first winner is replaced at once', async () => {
+    vi.spyOn(crypto, 'getRandomValues').mockReturnValue(Uint32Array.of(16))
+    const { app } = await openWithLeader()
+    for (const part of parts) await part(app)
+    // The first write is sent again to the next leader.
+    expect(asked(app, 'put')).toMatchObject(['1', '1', '2', '3'].map((value) => ({ value })))
+  })
+
   it('keeps the replaced entry marked while its last caption stands', async () => {
     const { app } = await openWithLeader()
     for (const part of parts) await part(app)
+    expect(asked(app, 'put')).toHaveLength(3)
     await app.cluster.request({
       type: 'crash',
       server: serverId(leadersOf(app)[0] ?? ''),

@@ -5,6 +5,7 @@ import { configure } from '@testing-library/dom'
 import { beforeEach, onTestFinished, vi } from 'vitest'
 import type * as Zustand from 'zustand/vanilla'
 
+import { createDice } from '../../../core/lib/dice'
 import type * as Compress from '../../../runtime/adapters/compress'
 import type * as TaskQueue from '../../../runtime/cluster/task-queue'
 import type { runInFrame as RunInFrame } from '../../../workshop/sandbox/run-in-frame'
@@ -181,8 +182,20 @@ vi.mock('zustand/vanilla', async (importOriginal) => {
   }
 })
 
+/** The page draws the seeds of new clusters, questions and tests. Every test gets the same ones in every run. */
+function seedRandomNumbers(): void {
+  const [forMath, forCrypto] = [createDice(1, 'Math'), createDice(1, 'crypto')]
+  Math.random = () => forMath.fraction()
+  vi.spyOn(crypto, 'getRandomValues').mockImplementation((numbers) => {
+    if (!(numbers instanceof Uint32Array)) throw new Error('Only 32-bit numbers are seeded.')
+    numbers.set(numbers.map(() => forCrypto.integer(0, 2 ** 32 - 1)))
+    return numbers
+  })
+}
+
 beforeEach(() => {
   onTestFinished(startClock())
+  seedRandomNumbers()
   for (const store of moduleStores) store.setState(store.getInitialState(), true)
   localStorage.clear()
   sessionStorage.clear()
