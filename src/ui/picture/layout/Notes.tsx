@@ -10,7 +10,7 @@ import type { StoreApi } from 'zustand/vanilla'
 
 import type { Disc, Point } from './lane'
 import styles from './Notes.module.css'
-import { placeNotes, type Box, type NoteWish } from './place-notes'
+import { needsTie, placeNotes, type Box, type NoteWish } from './place-notes'
 import type { StageLayout } from './stage-layout'
 
 interface NotesProps {
@@ -126,6 +126,7 @@ function arrangeNotes(
     if (box === null) return
     element.style.left = `${Math.round(box.x - box.width / 2)}px`
     element.style.top = `${Math.round(box.y - box.height / 2)}px`
+    element.toggleAttribute('data-needs-tie', needsTie(box, wish.anchor, discs))
     for (const tail of element.querySelectorAll('[data-tail]'))
       tail.setAttribute('d', tailOf(box, wish.anchor))
   })

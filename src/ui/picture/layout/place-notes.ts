@@ -42,7 +42,7 @@ const costs = {
   nearerDisc: 70,
   edgePerPx: 5,
   leftOut: 300,
-  behind: 300,
+  behind: 1000,
   overlap: 2000,
   overlapPerPx: 200,
   farMenu: 100_000,
@@ -141,6 +141,19 @@ function coveringCost(
     cost += weight * overlapCost(Math.min(across, down) + margin)
   }
   return cost
+}
+
+/** A note reads as its server's only if every other server is this many times as far from its middle. */
+const clearLead = 1.5
+
+/** Whether a reader could take a note for that of another server, so that it needs a line to its own. */
+export function needsTie(box: Box, anchor: Disc, servers: readonly Point[]): boolean {
+  const away = (server: Point) => distance(box, server) - anchor.radius
+  return servers
+    .filter((server) => distance(server, anchor) > 0)
+    .some(
+      (other) => away(other) < clearLead * away(anchor) || gapTo(box, other) < gapTo(box, anchor),
+    )
 }
 
 /** A note that is nearer to another server than to its own would be read as that server's. */

@@ -15,6 +15,9 @@ interface ServerLabelProps {
 export function ServerLabel({ id, word, lines = [], children }: ServerLabelProps) {
   return (
     <Note at={id} className={styles.label} data-label={id}>
+      <svg aria-hidden="true">
+        <path data-tail />
+      </svg>
       {word !== '' && (
         <b data-quiet={word === 'follower'} aria-hidden="true">
           {word}

@@ -14,6 +14,7 @@ import '../../parts/base.css'
 import { PictureContext, usualSpec } from '../../parts/picture-context'
 import { StoresContext, openStores, type Stores } from '../../parts/stores'
 import '../../parts/tokens.css'
+import { distance, type Point } from '../layout/lane'
 import { specOf } from '../slide/picture-spec'
 import { viewOf } from '../slide/SlidePicture'
 import { showAside, stillOf } from '../slide/still'
@@ -78,12 +79,30 @@ function faultsIn(frame: HTMLElement): readonly string[] {
         ...discs.filter((disc) => touchesDisc(box, disc.box)),
       ].map((other) => `${name} covers ${other.name}`),
     ),
+    ...strayLabelsIn(frame).map((id) => `the label of ${id} is nearer to another server`),
     ...messages.flatMap(({ name, box }) =>
       words
         .filter((word) => overlap(box, word.box))
         .map((word) => `the message ${name} covers ${word.name}`),
     ),
   ]
+}
+
+/** The servers whose label has no line to them, although its middle is nearer to another server. */
+function strayLabelsIn(frame: HTMLElement): readonly string[] {
+  const discs = [...frame.querySelectorAll<HTMLElement>('[data-server]')]
+  return [...frame.querySelectorAll<HTMLElement>('[data-label]')].flatMap((label) => {
+    const isTied = [...label.querySelectorAll('[data-tail][d]')].some(isShown)
+    const away = (disc: Element) => distance(middleOf(label), middleOf(disc))
+    const [nearest] = discs.toSorted((a, b) => away(a) - away(b))
+    const id = label.dataset['label'] ?? ''
+    return isTied || nearest?.dataset['server'] === id ? [] : [id]
+  })
+}
+
+function middleOf(part: Element): Point {
+  const { x, y, width, height } = part.getBoundingClientRect()
+  return { x: x + width / 2, y: y + height / 2 }
 }
 
 function isShown(part: Element): boolean {
@@ -186,6 +205,14 @@ it('nothing overprints on the stage at any step of the partition demo', async ()
       expect.soft(texts.join().includes(word), `${word}, ${screen}`).toBe(true)
   }
   expect(words.map(({ text }) => text).join()).toContain('healed')
+})
+
+it.each([6, 9])('each label of %i crashed servers can be told from the others', async (count) => {
+  const servers = Array.from({ length: count }, (_, i) => serverId(`S${i + 1}`))
+  const stores = openStores(openSimulatedCluster({ ...plainHeader, servers }), {})
+  for (const server of servers) await stores.cluster.request({ type: 'crash', server, fault: null })
+  const { faults } = await draw(framed('crashed', stillOf(stores, null), createElement(Stage)))
+  expect(faults.filter((fault) => fault.includes('the label of'))).toEqual([])
 })
 
 it.each([5, 9])('nothing overprints among %i servers with many long commands', async (count) => {
