@@ -76,6 +76,7 @@ export function LogRow(props: LogRowProps) {
       {layout.values > 0 && (
         <LogValues
           slot={slot}
+          before={row.serverBefore}
           room={content.valuesLength}
           hasTwoLines={layout.form === 'stacked'}
         />

@@ -5,15 +5,18 @@ import { valueTexts } from './state-texts'
 
 interface LogValuesProps {
   readonly slot: ServerSlot
+  /** The server before the step. If it is undefined, no value counts as new. */
+  readonly before: ServerSlot['server'] | undefined
   /** In characters. */
   readonly room: number
   readonly hasTwoLines: boolean
 }
 
-/** The state machine at the end of a server's log. A value's key is its text, so that a new one lights up. */
-export function LogValues({ slot, room, hasTwoLines }: LogValuesProps) {
+/** The state machine at the end of a server's log. A value that the step has changed lights up. */
+export function LogValues({ slot, before, room, hasTwoLines }: LogValuesProps) {
   const { id, server } = slot
   const texts = server === null ? null : valueTexts(server, room)
+  const oldTexts = before === undefined ? texts : before && valueTexts(before, room)
   const none = whyNoValues(slot, hasTwoLines)
   return (
     <td
@@ -25,7 +28,11 @@ export function LogValues({ slot, room, hasTwoLines }: LogValuesProps) {
     >
       <div>
         {texts?.length ? (
-          [...new Set(texts)].map((text) => <span key={text}>{text}</span>)
+          [...new Set(texts)].map((text) => (
+            <span key={text} data-new={!oldTexts?.includes(text)}>
+              {text}
+            </span>
+          ))
         ) : (
           <small>{none}</small>
         )}

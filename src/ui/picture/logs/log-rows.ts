@@ -21,6 +21,8 @@ import { entryText, isCommand, snapshotTexts } from './slide-texts'
 /** A server's log with all that is drawn on it. */
 export interface Row extends RowView, FoldedLog {
   readonly slot: ServerSlot
+  /** The server in the world before. Undefined if there is no such world, and null if it did not run then. */
+  readonly serverBefore: ServerSlot['server'] | undefined
   readonly change: LogChange
   readonly tear: Tear | null
   /** Its earlier log, if the entries that it has lost are drawn in their own columns. */
@@ -63,7 +65,8 @@ export function rowsOf(
       lastIndex(gone.log) <= Math.max(view.end, gone.first + maxGhosts - 1)
     const lost = hasOwnColumns ? gone.log : null
     const aside = (hasOwnColumns ? null : ghostsOf(change, spec, maxGhosts)) ?? torn
-    return { ...row, log, slot, change, tear, runs, lost, aside }
+    const serverBefore = before === null ? undefined : (before.servers[id]?.server ?? null)
+    return { ...row, log, slot, serverBefore, change, tear, runs, lost, aside }
   })
 }
 

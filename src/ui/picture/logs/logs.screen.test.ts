@@ -181,6 +181,16 @@ describe('the logs of the playground', () => {
     expect(ghosts()).toEqual([])
   })
 
+  it('light up only the values that differ from the world before', async () => {
+    const { cluster, debugStore } = await openLogs(
+      `${threeInStep}put B x=7 @S1\nsettle\nhb S1\nsettle\ncrash S3\nput C y=8 @S1\nsettle`,
+    )
+    const steps = storyOf(shownBranch(debugStore.getState()).timeline)
+    await cluster.goTo(steps.at(-1)?.event ?? 0)
+    await becomes(() => textsOf('[data-values] [data-new=true]'), ['y=8'])
+    expect(textsOf('[data-values] [data-new=false]')).toEqual(['x=7', 'x=7'])
+  })
+
   it('keep their size at a replacement, where the ghost’s note gives way', async () => {
     const usual = document.createElement('div').clientWidth
     onTestFinished(() => setWidth(usual))
