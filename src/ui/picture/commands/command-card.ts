@@ -102,11 +102,23 @@ function isNonLeader({ client, server }: CommandState, world: World): boolean {
   return slot.server?.raft.role.type !== 'leader'
 }
 
+/** Whether a follower can answer this read itself, once it has asked its leader for the index (thesis §6.4). */
+export function isFollowerRead(
+  operation: Operation | null,
+  server: ServerId | null,
+  world: World,
+): boolean {
+  const slot = server === null ? undefined : world.servers[server]
+  if (operation?.type !== 'get' || slot?.status !== 'up' || slot.server === null) return false
+  const { role, options } = slot.server.raft
+  return options.forward && role.type === 'follower' && role.leaderId !== null
+}
+
 function obstacleOf(
-  { client, server, index, obstacle }: CommandState,
+  { client, server, index, operation, obstacle }: CommandState,
   world: World,
 ): string | null {
   if (server !== null && !canSend(world, clientId(client), server)) return `cut off from ${server}`
   if (server !== null && !canSend(world, server, clientId(client))) return `can’t hear ${server}`
-  return index === null ? obstacle : null
+  return index === null && !isFollowerRead(operation, server, world) ? obstacle : null
 }

@@ -2,6 +2,7 @@ import { serverObstacle } from '../../../core/explain/server-obstacle'
 import { whyNoCommit } from '../../../core/explain/why-no-commit'
 import { readRules, type ServerId } from '../../../core/raft/index'
 import type { World } from '../../../core/world/world'
+import { isFollowerRead } from './command-card'
 import { commandsIn } from './command-entries'
 import type { SentCommand } from './command-history'
 
@@ -18,6 +19,7 @@ export function whyNoAnswer(
   const slot = asked === null ? undefined : world.servers[asked]
   const server = slot?.status === 'up' ? slot.server : null
   if (isLocal && (server !== null || asked === null)) return null
+  if (isFollowerRead(operation, asked, world)) return null
   if (server?.raft.role.type !== 'leader') return whyNoCommit(world, asked, form)
   const { raft, reads } = server
   const index = commandsIn(raft.log).get(id)

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { emptyList } from '../../../core/lib/persistent-list'
+import { entries } from '../../../core/lib/persistent-map'
 import { serverId } from '../../../core/raft/index'
 import { leaderOf } from '../../../core/world/queries'
 import type { Request } from '../../../core/world/request'
@@ -9,6 +10,7 @@ import { plainHeader } from '../../../core/world/testing/header'
 import { parseCommand } from '../../controls/command-bar/parse-command'
 import { openStores } from '../../parts/stores'
 import { usualSpec } from '../../parts/picture-context'
+import { isLateReply } from '../layout/detail'
 import { cardOf } from './command-card'
 import { commandReader } from './command-history'
 import { commandRow } from './command-outcome'
@@ -184,6 +186,39 @@ it.each([
   await send(line)
   await stepUntil(async () => (await rows())[0]?.state !== 'waiting')
   expect((await texts())[0]?.split(' | ')[1]).toBe(outcome)
+})
+
+it.each([
+  ['get x readindex @S2', true, 'get x at S2, waits for S2', 'sent to S2'],
+  [
+    'get x readindex @S2',
+    false,
+    'get x at S2, waits for S2, which does not lead',
+    'S2 does not lead',
+  ],
+  ['put x 2 @S2', true, 'put x=2 at S2, waits for S2, which does not lead', 'S2 does not lead'],
+])('%s, where followers forward reads: %s, has the card "%s"', async (line, forward, card, row) => {
+  const { send, cards, texts } = await sandbox({
+    ...plainHeader,
+    options: { ...plainHeader.options, forward },
+  })
+  await send(line)
+  expect((await cards()).at(-1)).toBe(card)
+  expect((await texts())[0]).toContain(`waiting: ${row}`)
+})
+
+it('a reply counts as late only once its client has ended the command', async () => {
+  const { send, stepUntil, world } = await sandbox()
+  const replies = () =>
+    [...entries(world().inFlight)].flatMap(([, flight]) =>
+      flight.message.type === 'ClientResponse' ? [flight] : [],
+    )
+  await send('get x readindex @S1')
+  await stepUntil(() => replies().length === 1)
+  const reply = replies()[0] ?? expect.unreachable()
+  expect(isLateReply(reply, world())).toBe(false)
+  await stepUntil(() => replies().length === 0)
+  expect(isLateReply(reply, world())).toBe(true)
 })
 
 describe('the card of a command to a leader that is cut off', () => {

@@ -48,6 +48,14 @@ export function isQuiet({ message, from, to }: InFlight, world: World | null): b
   )
 }
 
+/** Whether a message answers a command that its client has already ended, so that the client will ignore it. */
+export function isLateReply({ message }: InFlight, world: World | null): boolean {
+  if (message.type !== 'ClientResponse') return false
+  const client = world?.clients[message.to]
+  if (client === undefined || client.registration !== null) return false
+  return client.pending.every(({ serial }) => serial !== message.serial)
+}
+
 /** The most messages that are drawn at the same time. */
 const maxBodies = 40
 

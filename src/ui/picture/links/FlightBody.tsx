@@ -9,7 +9,7 @@ import { useFrameStore } from '../../parts/use-frame-store'
 import styles from './Flights.module.css'
 import { MessageShape } from './MessageShape'
 import { slideName, tagOf } from './tag'
-import { isQuiet } from '../layout/detail'
+import { isLateReply, isQuiet } from '../layout/detail'
 import { headingOf } from '../layout/lane'
 import { useStage } from '../layout/stage-context'
 
@@ -32,13 +32,15 @@ export const FlightBody = memo(function FlightBody({ flight, isFirst, isNamed }:
   })
   // A message keeps its form on the way.
   const [isDot] = useState(() => isQuiet(flight, clusterStore.getState().world))
+  // The mark of a late reply could contradict the outcome on the command's card.
+  const isLate = useFrameStore(clusterStore, ({ world }) => isLateReply(flight, world))
   const { message } = flight
   const lane = layout.lane(flight.from, flight.to)
   if (lane === null) return null
   const spoken = parts.has('terms')
     ? spokenFlight(flight)
     : `${unnumberedName(flight, parts)}, ${flight.from} to ${flight.to}`
-  const form = isDot ? 'quiet' : 'brief'
+  const form = isDot || isLate ? 'quiet' : 'brief'
   return (
     <li
       ref={element}
