@@ -27,7 +27,7 @@ test('Figure 8 by hand: (d) and (e) from one fork point, side by side', async ({
   await test.step('the tree has the one under the other', async () => {
     await debug.openBranches()
     await expect(debug.branch('fork 1')).toContainText(`from event ${parting.event}, `)
-    await expect(debug.branch('fork 1')).toContainText('live')
+    await expect(debug.branch('fork 1')).toContainText('active')
     await debug.branch('main').click()
     await debug.action('Compare with fork 1').click()
   })
@@ -60,7 +60,7 @@ test('Figure 8 by hand: (d) and (e) from one fork point, side by side', async ({
   await test.step('from the end of (d) the own cluster goes on, where it was left', async () => {
     await debug.branch('main').click()
     await debug.action('Continue here').click()
-    await expect(debug.branch('main')).toContainText('live')
+    await expect(debug.branch('main')).toContainText('active')
     await debug.fire('S5', 'heartbeat')
     await debug.settle()
     expect(await raft.server('S5')).toMatchObject({ role: 'leader', term: 5 })

@@ -160,14 +160,14 @@ describe('the tree of branches', () => {
     expect(textsOf(`${tree} button`)).toEqual([
       'main 1 event',
       'run 1 16 events',
-      'fork 1 from event 6, 10 events shown live',
+      'fork 1 from event 6, 10 events shown active',
       'Compare with run 1',
       'Rename',
     ])
     const fork = await one(`${tree} [data-branch] [data-branch] > button`, 'fork 1')
     expect(fork.textContent).toMatch(/from event \d+, \d+ events/)
     expect(fork.textContent).toContain('shown')
-    expect(fork.textContent).toContain('live')
+    expect(fork.textContent).toContain('active')
   })
 
   it('is walked by arrows, past the actions', async () => {

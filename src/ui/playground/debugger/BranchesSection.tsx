@@ -167,7 +167,7 @@ function BranchButton({ branch, tree }: BranchButtonProps) {
         <BranchLength id={id} />
       </span>
       {id === tree.shown && <em>shown</em>}
-      {id === tree.live && <em>live</em>}
+      {id === tree.live && <em>active</em>}
     </button>
   )
 }

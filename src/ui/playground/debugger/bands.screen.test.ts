@@ -58,7 +58,7 @@ describe('the panel of branches', () => {
     await sees('You can safely go back')
     expect(textsOf('h3, li button')).toEqual([
       'Branches 1 branch',
-      'main 7 events shown live',
+      'main 7 events shown active',
       'Rename',
     ])
     await fork(app)
@@ -66,7 +66,7 @@ describe('the panel of branches', () => {
     await seesTexts('h3, li button, p', [
       'Branches 2 branches',
       'main 9 events',
-      'fork 1 from event 6, 9 events shown live',
+      'fork 1 from event 6, 9 events shown active',
       'Show live',
       'Compare with main',
       'Rename',
