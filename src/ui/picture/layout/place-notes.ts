@@ -42,7 +42,7 @@ const costs = {
   nearerDisc: 70,
   edgePerPx: 5,
   leftOut: 300,
-  behind: 1000,
+  behind: 500,
   overlap: 2000,
   overlapPerPx: 200,
   farMenu: 100_000,
