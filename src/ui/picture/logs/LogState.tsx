@@ -1,7 +1,7 @@
 import { lastIndex } from '../../../core/raft/index'
 import type { ServerSlot } from '../../../core/world/world'
 import styles from './LogGrid.module.css'
-import { valueTexts } from './state-texts'
+import { changedValueTexts, valueTexts } from './state-texts'
 
 interface LogValuesProps {
   readonly slot: ServerSlot
@@ -16,7 +16,8 @@ interface LogValuesProps {
 export function LogValues({ slot, before, room, hasTwoLines }: LogValuesProps) {
   const { id, server } = slot
   const texts = server === null ? null : valueTexts(server, room)
-  const oldTexts = before === undefined ? texts : before && valueTexts(before, room)
+  const changed =
+    server === null || before === undefined ? [] : changedValueTexts(server, before, room)
   const none = whyNoValues(slot, hasTwoLines)
   return (
     <td
@@ -29,7 +30,7 @@ export function LogValues({ slot, before, room, hasTwoLines }: LogValuesProps) {
       <div>
         {texts?.length ? (
           [...new Set(texts)].map((text) => (
-            <span key={text} data-new={!oldTexts?.includes(text)}>
+            <span key={text} data-new={changed.includes(text)}>
               {text}
             </span>
           ))

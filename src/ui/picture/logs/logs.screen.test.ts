@@ -191,6 +191,17 @@ describe('the logs of the playground', () => {
     expect(textsOf('[data-values] [data-new=false]')).toEqual(['x=7', 'x=7'])
   })
 
+  it('do not light up an old value that a read brings into view', async () => {
+    const puts = ['x=7', 'a=1', 'b=2', 'c=3'].map((put, i) => `put P${i} ${put} @S1\nsettle\n`)
+    const { cluster, debugStore } = await openLogs(
+      `${threeInStep}${puts.join('')}hb S1\nsettle\ncrash S3\nget C x @S1 mode=log\nsettle`,
+    )
+    const steps = storyOf(shownBranch(debugStore.getState()).timeline)
+    await cluster.goTo(steps.at(-1)?.event ?? 0)
+    await becomes(() => textsOf('[data-values=S1] span').includes('x=7'), true)
+    expect(textsOf('[data-values] [data-new=true]')).toEqual([])
+  })
+
   it('keep their size at a replacement, where the ghost’s note gives way', async () => {
     const usual = document.createElement('div').clientWidth
     onTestFinished(() => setWidth(usual))

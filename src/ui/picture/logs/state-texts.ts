@@ -27,6 +27,29 @@ const tailLength = 16
  * latest commands are chosen.
  */
 export function valueTexts(server: Server, room: number): readonly string[] {
+  return shownValues(server, room).map(({ text }) => text)
+}
+
+/** Those of `valueTexts` whose key had another value before. A server that did not run had none. */
+export function changedValueTexts(
+  server: Server,
+  before: Server | null,
+  room: number,
+): readonly string[] {
+  const hasChanged = (key: string) =>
+    before === null || get(before.store.values, key) !== get(server.store.values, key)
+  return shownValues(server, room)
+    .filter(({ key }) => key !== null && hasChanged(key))
+    .map(({ text }) => text)
+}
+
+interface ShownValue {
+  /** Null for the mark that stands for the other values. */
+  readonly key: string | null
+  readonly text: string
+}
+
+function shownValues(server: Server, room: number): readonly ShownValue[] {
   const { values } = server.store
   const keys = new Set<string>()
   for (const entry of tailOf(server.raft.log, server.lastApplied)) {
@@ -38,15 +61,16 @@ export function valueTexts(server: Server, room: number): readonly string[] {
     if (keys.size >= maxValues) break
     keys.add(key)
   }
-  const texts = [...keys]
+  const chosen: ShownValue[] = [...keys]
     .slice(0, maxValues)
-    .map((key) => `${quoted(key)}=${quoted(get(values, key) ?? '')}`)
-  const shown = () => texts.toSorted().concat(values.size > texts.length ? ['…'] : [])
-  while (texts.length > 1 && lengthOf(shown().join(' ')) > room) texts.pop()
-  const [only] = texts
-  if (only === undefined || texts.length > 1) return shown()
-  const others = shown().slice(1)
-  return [fitText(only, room - 2 * others.length), ...others]
+    .map((key) => ({ key, text: `${quoted(key)}=${quoted(get(values, key) ?? '')}` }))
+  const rest = () => (values.size > chosen.length ? [{ key: null, text: '…' }] : [])
+  const lineLength = () => lengthOf([...chosen, ...rest()].map(({ text }) => text).join(' '))
+  while (chosen.length > 1 && lineLength() > room) chosen.pop()
+  const [only] = chosen
+  if (only === undefined || chosen.length > 1)
+    return [...chosen.toSorted((a, b) => (a.text < b.text ? -1 : 1)), ...rest()]
+  return [{ ...only, text: fitText(only.text, room - 2 * rest().length) }, ...rest()]
 }
 
 /** The voters that a server knows: one line, or during joint consensus two. */
