@@ -48,7 +48,7 @@ it.each([
     client: 'A',
     serial: 2,
     operation: { type: 'get', key: 'x' },
-    isLocal: false,
+    readMode: 'readIndex',
     server: 'S1',
     entry: null,
     result,

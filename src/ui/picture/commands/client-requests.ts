@@ -2,7 +2,7 @@ import type { ClientResult } from '../../../core/client/client'
 import { serverObstacle } from '../../../core/explain/server-obstacle'
 import { decodeCommand } from '../../../core/kv/command'
 import type { Operation } from '../../../core/kv/operation'
-import { termAt, type LogIndex, type ServerId } from '../../../core/raft/index'
+import { termAt, type LogIndex, type ReadMode, type ServerId } from '../../../core/raft/index'
 import type {
   ClientOutcome,
   ClientRead,
@@ -22,7 +22,7 @@ interface LastRequest {
   readonly serial: number
   /** Null if the client asks for a session. */
   readonly operation: Operation | null
-  readonly isLocal: boolean
+  readonly readMode: ReadMode | null
   /** The server that was asked last, or the one that gave the result. */
   readonly server: ServerId
   /** The entry that this server made of it. */
@@ -51,7 +51,7 @@ export function scenarioCommands({
   return all
     .filter((each) => each[1].result === null || answered.includes(each))
     .map(([id, request]) => {
-      const { client, serial, operation, isLocal, server, result, event } = request
+      const { client, serial, operation, readMode, server, result, event } = request
       const [index, isReplaced] = [committedIndexOf(world, id), isReplacedIn(world, id, request)]
       const endEvent = result === null ? null : event
       // A scenario's request and its answer take no time, so one that waits does need other servers.
@@ -60,7 +60,7 @@ export function scenarioCommands({
         client,
         serial,
         operation,
-        isLocal,
+        readMode,
         server,
         result,
         index,
@@ -115,8 +115,8 @@ function fold(requests: Map<string, LastRequest>, { record, applied, event }: Re
       const operation = operationOf(input.ask.request)
       const id = commandId(from, serial)
       const entry = entryOf(applied.world, server, id)
-      const isLocal = isLocalRead(input.ask.request, applied.world)
-      const asked = { client: from, serial, operation, isLocal, server, entry }
+      const readMode = readModeOf(input.ask.request, applied.world)
+      const asked = { client: from, serial, operation, readMode, server, entry }
       remember(requests, { ...asked, result: null, event }, applied.world)
     }
     for (const { message } of applied.sent) {
@@ -172,8 +172,8 @@ function operationOf(request: ClientRequest | ClientRead): Operation | null {
   return command?.type === 'operation' ? command.operation : null
 }
 
-function isLocalRead(request: ClientRequest | ClientRead, { options }: World): boolean {
-  return request.type === 'ClientRead' && (request.mode ?? options.reads) === 'local'
+function readModeOf(request: ClientRequest | ClientRead, { options }: World): ReadMode | null {
+  return request.type === 'ClientRead' ? (request.mode ?? options.reads) : null
 }
 
 function resultOf(outcome: ClientOutcome): ClientResult {

@@ -1,7 +1,7 @@
 import type { ClientResult } from '../../../core/client/client'
 import { canSend, canTalk } from '../../../core/explain/contact'
 import type { Operation } from '../../../core/kv/operation'
-import type { ServerId } from '../../../core/raft/index'
+import type { ReadMode, ServerId } from '../../../core/raft/index'
 import { clientId } from '../../../core/server/messages'
 import type { World } from '../../../core/world/world'
 import type { PictureSpec } from '../../parts/picture-context'
@@ -13,8 +13,8 @@ export interface CommandState {
   readonly serial: number
   /** Null if the client asks for a session. */
   readonly operation: Operation | null
-  /** Whether it is a read that its server answers from its own memory. */
-  readonly isLocal: boolean
+  /** Null for a write. */
+  readonly readMode: ReadMode | null
   /** What keeps its server from answering, in brief. */
   readonly obstacle: string | null
   /** The server that its card stands beside. */
@@ -46,7 +46,7 @@ export interface CommandCard extends Pick<
 export function cardOf(command: CommandState, world: World, spec: PictureSpec): CommandCard {
   const { client, serial, server, event, endEvent, operation } = command
   const text = requestText(operation, spec.parts.has('sessions') ? serial : null)
-  const request = command.isLocal ? `${text} (local)` : text
+  const request = command.readMode === 'local' ? `${text} (local)` : text
   const wrongWord = operation?.type === 'get' ? 'stale' : 'wrong'
   return {
     client,
@@ -104,21 +104,23 @@ function isNonLeader({ client, server }: CommandState, world: World): boolean {
 
 /** Whether a follower can answer this read itself, once it has asked its leader for the index (thesis §6.4). */
 export function isFollowerRead(
-  operation: Operation | null,
+  readMode: ReadMode | null,
   server: ServerId | null,
   world: World,
 ): boolean {
   const slot = server === null ? undefined : world.servers[server]
-  if (operation?.type !== 'get' || slot?.status !== 'up' || slot.server === null) return false
+  if (readMode === null || readMode === 'log') return false
+  if (slot?.status !== 'up' || slot.server === null) return false
   const { role, options } = slot.server.raft
-  return options.forward && role.type === 'follower' && role.leaderId !== null
+  if (!options.forward || role.type !== 'follower' || role.leaderId === null) return false
+  return canTalk(world, slot.id, role.leaderId)
 }
 
 function obstacleOf(
-  { client, server, index, operation, obstacle }: CommandState,
+  { client, server, index, readMode, obstacle }: CommandState,
   world: World,
 ): string | null {
   if (server !== null && !canSend(world, clientId(client), server)) return `cut off from ${server}`
   if (server !== null && !canSend(world, server, clientId(client))) return `can’t hear ${server}`
-  return index === null && !isFollowerRead(operation, server, world) ? obstacle : null
+  return index === null && !isFollowerRead(readMode, server, world) ? obstacle : null
 }

@@ -4,7 +4,7 @@ import { between, countThrough } from '../../../playground/debug/timeline/event-
 import type { Timeline } from '../../../playground/debug/timeline/timeline-data'
 import type { Operation } from '../../../core/kv/operation'
 import { slice, type List } from '../../../core/lib/persistent-list'
-import type { LogIndex, ServerId } from '../../../core/raft/index'
+import type { LogIndex, ReadMode, ServerId } from '../../../core/raft/index'
 import { logOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import { commandId, commandsIn, committedIndexOf } from './command-entries'
@@ -16,8 +16,8 @@ export interface SentCommand {
   readonly client: string
   readonly serial: number
   readonly operation: Operation
-  /** Whether it is a local read. */
-  readonly isLocal: boolean
+  /** Null for a write. */
+  readonly readMode: ReadMode | null
   readonly submittedAt: number
   /** The only server to ask; null for any. */
   readonly pinned: ServerId | null
@@ -126,8 +126,8 @@ async function readEach<T>(
 export function waitingOf({ id: client, pending }: Client, { options }: World): readonly Found[] {
   return pending.map(({ serial, operation, submittedAt, pinned, request }) => {
     const id = commandId(client, serial)
-    const isLocal = request.type === 'read' && (request.mode ?? options.reads) === 'local'
-    return { id, client, serial, operation, isLocal, submittedAt, pinned, end: null }
+    const readMode = request.type === 'read' ? (request.mode ?? options.reads) : null
+    return { id, client, serial, operation, readMode, submittedAt, pinned, end: null }
   })
 }
 

@@ -11,15 +11,15 @@ import type { SentCommand } from './command-history'
  * not for an entry that it has committed, and not for a read that it answers by itself.
  */
 export function whyNoAnswer(
-  { id, client, serial, operation, isLocal }: SentCommand,
+  { id, client, serial, operation, readMode }: SentCommand,
   asked: ServerId | null,
   world: World,
   form: 'brief' | 'full',
 ): string | null {
   const slot = asked === null ? undefined : world.servers[asked]
   const server = slot?.status === 'up' ? slot.server : null
-  if (isLocal && (server !== null || asked === null)) return null
-  if (isFollowerRead(operation, asked, world)) return null
+  if (readMode === 'local' && (server !== null || asked === null)) return null
+  if (isFollowerRead(readMode, asked, world)) return null
   if (server?.raft.role.type !== 'leader') return whyNoCommit(world, asked, form)
   const { raft, reads } = server
   const index = commandsIn(raft.log).get(id)

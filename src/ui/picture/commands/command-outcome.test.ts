@@ -196,6 +196,7 @@ it.each([
     'get x at S2, waits for S2, which does not lead',
     'S2 does not lead',
   ],
+  ['get x log @S2', true, 'get x at S2, waits for S2, which does not lead', 'S2 does not lead'],
   ['put x 2 @S2', true, 'put x=2 at S2, waits for S2, which does not lead', 'S2 does not lead'],
 ])('%s, where followers forward reads: %s, has the card "%s"', async (line, forward, card, row) => {
   const { send, cards, texts } = await sandbox({

@@ -55,7 +55,7 @@ function fewOf(commands: readonly CommandState[]): readonly CommandState[] {
 }
 
 function stateOf(command: SentCommand, world: World): CommandState {
-  const { id, client, serial, operation, isLocal, pinned, firstAsked, end, replaced } = command
+  const { id, client, serial, operation, readMode, pinned, firstAsked, end, replaced } = command
   const index = committedIndexOf(world, id) ?? end?.index ?? null
   const isStored = Object.values(world.servers).some((slot) => commandsIn(logOf(slot)).has(id))
   const isOpen = index === null && (end === null || end.result.type === 'unknown')
@@ -67,7 +67,7 @@ function stateOf(command: SentCommand, world: World): CommandState {
     client,
     serial,
     operation,
-    isLocal,
+    readMode,
     obstacle: whyNoAnswer(command, server, world, 'brief'),
     server: isReplaced ? replaced.server : server,
     result: end?.result ?? null,
