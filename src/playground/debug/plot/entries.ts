@@ -202,6 +202,7 @@ function afterTruncation(
       },
       event,
     )
+  const proposed = decisions.filter((each) => each.type === 'proposed')
   const facts = {
     servers: [server],
     fromIndex,
@@ -209,7 +210,7 @@ function afterTruncation(
     writes,
     undone,
     isDeleted,
-    isJustAppended: decisions.some((each) => each.type === 'proposed' && each.index === fromIndex),
+    justAppended: proposed[0]?.index === fromIndex ? proposed.length : 0,
     ...retries,
   }
   return begin(plot, event, {

@@ -89,8 +89,8 @@ export type Facts =
       readonly undone: MembersChange | null
       /** Whether the log has no other entries in their place. That happens only if a rule is off. */
       readonly isDeleted: boolean
-      /** Whether the server has appended the first entry as leader in this very step, so that no picture shows it. */
-      readonly isJustAppended: boolean
+      /** How many entries the server has appended as leader in this very step, if it loses no others. No picture shows them. */
+      readonly justAppended: number
       /** Where the commands are committed as other entries, if all of them are. Clients retry. */
       readonly committedAt: readonly number[] | null
       /** Whether another copy of one of the commands is in the new log, or may have been committed. */

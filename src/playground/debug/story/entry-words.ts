@@ -18,12 +18,8 @@ export function replacementWords(episode: EpisodeOf<'replacement'>): StepWords {
     ? doing(servers, 'deletes', 'delete')
     : doing(servers, 'replaces', 'replace')
   const title = `${does} ${what}`
-  if (episode.isJustAppended && servers.length === 1 && !wasCommitted && !isDeleted) {
-    const appends = `${servers[0]} still acts as leader and appends an entry at index ${fromIndex}.`
-    const replaces =
-      'It then reads the new leader’s messages, and replaces that entry, which was never committed.'
-    return { kind: 'replacement', title, sentence: `${appends} ${replaces}` }
-  }
+  if (episode.justAppended > 0 && servers.length === 1 && !wasCommitted && !isDeleted)
+    return { kind: 'replacement', title, sentence: justAppendedSentence(episode) }
   const how = isDeleted
     ? ', although the leader’s entries don’t conflict'
     : ' with the leader’s entries'
@@ -44,6 +40,16 @@ export function replacementWords(episode: EpisodeOf<'replacement'>): StepWords {
     title: writes.count === 0 ? `${doing(servers, 'undoes', 'undo')} ${change}` : title,
     sentence: `${told.sentence} ${capital(change)} is undone.`,
   }
+}
+
+function justAppendedSentence(episode: EpisodeOf<'replacement'>): string {
+  const { servers, fromIndex, justAppended } = episode
+  const [entries, lost] =
+    justAppended === 1
+      ? [`an entry at index ${fromIndex}`, 'that entry, which was']
+      : [`${justAppended} entries from index ${fromIndex}`, 'those entries, which were']
+  const appends = `${servers[0]} still acts as leader and appends ${entries}.`
+  return `${appends} It then reads the new leader’s messages, and replaces ${lost} never committed.`
 }
 
 function retriedText(indexes: readonly number[]): string {

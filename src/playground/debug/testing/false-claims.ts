@@ -334,6 +334,16 @@ const claims: readonly Claim[] = [
       ),
   ],
   [
+    /still acts as leader and appends (?:an entry at|(\d+) entries from) index (\d+)\./u,
+    (facts, entries, index) => {
+      const last = { ...facts, past: facts.past.slice(-1) }
+      return (
+        decisionsOf(last, 'proposed').length === Number(entries || 1) &&
+        decisionsOf(last, 'truncated').some((each) => each.fromIndex === Number(index))
+      )
+    },
+  ],
+  [
     /(?:It was|They were|What stood there was) never committed/u,
     (facts) => lostCommands(facts).every((id) => executionsOf(facts, id).length === 0),
   ],
