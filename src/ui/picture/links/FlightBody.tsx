@@ -30,7 +30,7 @@ export const FlightBody = memo(function FlightBody({ flight, isFirst, isNamed }:
   const isSelected = useFrameStore(viewStore, ({ selection }) => {
     return selection?.type === 'message' && selection.id === flight.id
   })
-  // A message keeps its form on the way.
+  // A heartbeat stays a dot on the way.
   const [isDot] = useState(() => isQuiet(flight, clusterStore.getState().world))
   // The mark of a late reply could contradict the outcome on the command's card.
   const isLate = useFrameStore(clusterStore, ({ world }) => isLateReply(flight, world))

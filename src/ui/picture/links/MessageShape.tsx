@@ -11,7 +11,7 @@ interface MessageShapeProps {
   readonly message: Message
   /** The direction in which it flies, in degrees. */
   readonly heading: number
-  /** named: with its name and term. brief: with what it carries. quiet: a dot, for a heartbeat and its reply. */
+  /** named: with its name and term. brief: with what it carries. quiet: a dot, for a heartbeat, its reply, or a late reply to a client. */
   readonly form: 'named' | 'brief' | 'quiet'
 }
 
