@@ -360,3 +360,16 @@ describe.each([
     )
   })
 })
+
+it.each([
+  { begins: 0, words: 'entry 2 in term 1.' },
+  { begins: 2, words: 'entry 2 of term 1.' },
+])('Leader Completeness names only a term that it knows: $words', ({ begins, words }) => {
+  const moves = [
+    lead('S1', 1, { log: '1a 1b', commit: 2 }),
+    step('S1', { term: 6, log: '1a 1b', commit: 2 }),
+    lead('S2', 7, { log: '1a' }),
+  ]
+  const [broken] = violationsOf((first) => [leaderCompleteness(first)], moves, begins)
+  expect(broken?.detail).toBe(`S2 led term 7 without what was committed up to ${words}`)
+})

@@ -11,6 +11,8 @@ interface Committed {
   readonly entryTerm: Term
   /** null if the entry is covered by a snapshot. */
   readonly digest: number | null
+  /** Whether it was known when the recording began. Then it may have been committed before `term`. */
+  readonly isInitial: boolean
 }
 
 /** A leader, with its log at its election or at the beginning of the recording. */
@@ -31,14 +33,14 @@ export function leaderCompleteness(first: World): Checker {
   let elected: readonly Elected[] = []
   const commitOf = new Map<ServerId, Server>()
 
-  function onCommit({ raft }: Server): Violation | null {
+  function onCommit({ raft }: Server, isInitial: boolean): Violation | null {
     const { commitIndex: index, currentTerm: term, log } = raft
     const entryTerm = termAt(log, index)
     const earlier = committed.filter((each) => each.term <= term)
     if (entryTerm === null || (earlier.at(-1)?.index ?? 0) >= index) return null
     const entry = entryAt(log, index)
     const digest = entry === undefined ? null : entryDigest(entry)
-    const last: Committed = { term, index, entryTerm, digest }
+    const last: Committed = { term, index, entryTerm, digest, isInitial }
     const before = earlier.filter((each) => each.term < term).slice(-mostTerms)
     const later = committed.filter((each) => each.term > term && each.index > index)
     committed = [...before, last, ...later]
@@ -55,7 +57,7 @@ export function leaderCompleteness(first: World): Checker {
 
   for (const server of runningServers(first)) {
     commitOf.set(server.id, server)
-    onCommit(server)
+    onCommit(server, true)
   }
   // A leader also holds what its own followers know to be committed.
   const initial = runningServers(first).map(({ id, raft: { role, currentTerm: term, log } }) => {
@@ -70,7 +72,8 @@ export function leaderCompleteness(first: World): Checker {
     const term = Object.values(first.servers)
       .map(({ server, disk }) => (server?.raft ?? disk).currentTerm)
       .reduce((a, b) => (a > b ? a : b), lastTerm)
-    committed = [...committed, { term, index: lastCommitted, entryTerm: lastTerm, digest: null }]
+    const last = { term, index: lastCommitted, entryTerm: lastTerm, digest: null, isInitial: true }
+    committed = [...committed, last]
   }
   return withInitial(initial, (folded) => {
     const server = movedServer(folded)
@@ -81,7 +84,7 @@ export function leaderCompleteness(first: World): Checker {
       server.raft.commitIndex > 0 &&
       (before?.incarnation !== server.incarnation ||
         before.raft.commitIndex !== server.raft.commitIndex)
-    const broken = hasCommitted ? onCommit(server) : null
+    const broken = hasCommitted ? onCommit(server, false) : null
     const election = folded.applied.decisions.find((decision) => decision.type === 'becameLeader')
     return broken ?? (election === undefined ? null : onElected(server, election.term))
   })
@@ -95,10 +98,13 @@ function holds(log: Log, { index, entryTerm, digest }: Committed): boolean {
   return entry === undefined || digest === null || entryDigest(entry) === digest
 }
 
-function violation({ id, term }: Elected, { index, term: inTerm }: Committed): Violation {
+function violation({ id, term }: Elected, missing: Committed): Violation {
+  const { index, entryTerm } = missing
+  const isCommitTermKnown = !missing.isInitial || missing.term === entryTerm
+  const which = isCommitTermKnown ? `in term ${missing.term}` : `of term ${entryTerm}`
   return {
     invariant: 'Leader Completeness',
-    detail: `${id} led term ${term} without what was committed up to entry ${index} in term ${inTerm}.`,
+    detail: `${id} led term ${term} without what was committed up to entry ${index} ${which}.`,
   }
 }
 

@@ -1,5 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 
+import type { ViolationAt } from '../../core/invariants/checked-fold'
 import type { Branch, DebugState, Debugger } from '../debug/debugger'
 
 /** The user's position in time and among the branches, as the debugger reports it. */
@@ -15,4 +16,13 @@ export function shownBranch({ branches, shown }: DebugState): Branch {
   const found = branches.find(({ id }) => id === shown)
   if (found === undefined) throw new Error('the branch that is shown is there')
   return found
+}
+
+/**
+ * A violation of the running servers, as their branch has it. A fork's checker finds it in its first world, while the
+ * branch has the event at which it happened.
+ */
+export function asInLiveBranch({ branches, live }: DebugState, found: ViolationAt): ViolationAt {
+  const violations = branches.find(({ id }) => id === live)?.violations ?? []
+  return violations.find(({ invariant }) => invariant === found.invariant) ?? found
 }

@@ -1,5 +1,7 @@
 import { withoutRunIds } from '../../core/explain/words'
+import type { ViolationAt } from '../../core/invariants/checked-fold'
 import { dismissNotice } from '../../playground/store/cluster-store'
+import { asInLiveBranch } from '../../playground/store/debug-store'
 import { modeOf } from '../../route'
 import { Icon } from '../parts/Icon'
 import { Region, lazy } from '../parts/Region'
@@ -61,19 +63,22 @@ export function Notices() {
 
 /** Reports a broken invariant, or a replay that differs from the workers. Nothing else interrupts the user. */
 function Alarm() {
-  const { clusterStore } = useStores()
-  const sentence = useFrameStore(clusterStore, ({ audit }) => {
-    if (audit === null) return ''
-    const [first] = audit.violations
-    if (first !== undefined && audit.divergence === null)
-      return `${first.invariant} was broken at event ${first.event}: ${withoutRunIds(first.detail)}`
-    return audit.divergence === null
-      ? ''
-      : `The replay differs from the running servers: ${audit.divergence}`
-  })
+  const { clusterStore, debugStore } = useStores()
+  const { found, divergence } = useFrameStore(clusterStore, ({ audit }) => ({
+    found: audit?.violations[0],
+    divergence: audit?.divergence ?? null,
+  }))
+  const first = useFrameStore(debugStore, (state) => found && asInLiveBranch(state, found))
+  const sentence = alarmSentence(first, divergence)
   return (
     <div role="alert" className={styles.alarm} data-empty={sentence === ''}>
       {sentence}
     </div>
   )
+}
+
+function alarmSentence(first: ViolationAt | undefined, divergence: string | null): string {
+  if (divergence !== null) return `The replay differs from the running servers: ${divergence}`
+  if (first === undefined) return ''
+  return `${first.invariant} was broken at event ${first.event}: ${withoutRunIds(first.detail)}`
 }

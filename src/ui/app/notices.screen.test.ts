@@ -64,6 +64,26 @@ describe('notices', () => {
     await seesTexts('[role=alert]', ['The replay differs from the running servers: S1 at event 4'])
   })
 
+  it('keep the event and the words of a violation in a fork after it', async () => {
+    const scenario = [
+      'cluster S1 S2 S3\nopt voteOnlyForUpToDateLog=false\ntimeout S1\nsettle',
+      'crash S3\nput A x=1 @S1\nsettle\nrestart S3\ntimeout S3\nsettle',
+    ].join('\n')
+    const { cluster, debugStore } = await openApp('#/sandbox', {
+      scenario,
+      only: createElement(Notices),
+    })
+    const { id, violations } = shownBranch(debugStore.getState())
+    const { event } = violations[0] ?? expect.unreachable()
+    await cluster.goTo(event + 1)
+    await cluster.request({ type: 'crash', server: s1, fault: null })
+    expect(debugStore.getState().live).not.toBe(id)
+    await drawn()
+    await seesTexts('[role=alert]', [
+      `Leader Completeness was broken at event ${event}: S3 led term 2 without what was committed up to entry 1 in term 1.`,
+    ])
+  })
+
   it.each([
     ['#/learn', ['Of the cluster.', 'Of the page.']],
     ['#/trace', ['Of the page.']],

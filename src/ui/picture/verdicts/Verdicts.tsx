@@ -1,6 +1,6 @@
 import { count } from '../../../core/explain/words'
 import { addNotice } from '../../../playground/store/cluster-store'
-import { shownBranch } from '../../../playground/store/debug-store'
+import { asInLiveBranch, shownBranch } from '../../../playground/store/debug-store'
 import { Icon } from '../../parts/Icon'
 import { usePicture } from '../../parts/picture-context'
 import { useStores } from '../../parts/stores'
@@ -99,7 +99,8 @@ function Safety({ isUpToMoment }: { readonly isUpToMoment: boolean }) {
 
   function explain(): void {
     // The alarm already names the first broken invariant of the running servers.
-    const [alarm] = clusterStore.getState().audit?.violations ?? []
+    const [found] = clusterStore.getState().audit?.violations ?? []
+    const alarm = found && asInLiveBranch(debugStore.getState(), found)
     const isSaid = clusterStore.getState().notices.some((notice) => notice.text === detail)
     if (alarm?.event !== event && !isSaid) addNotice(clusterStore, detail)
     if (event !== null) run(() => cluster.goTo(event))
