@@ -1,6 +1,5 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 
-import type { ViolationAt } from '../../core/invariants/checked-fold'
 import type { Branch, DebugState, Debugger } from '../debug/debugger'
 
 /** The user's position in time and among the branches, as the debugger reports it. */
@@ -18,11 +17,16 @@ export function shownBranch({ branches, shown }: DebugState): Branch {
   return found
 }
 
+export type FoundViolation = Branch['violations'][number]
+
 /**
  * A violation of the running servers, as their branch has it. A fork's checker finds it in its first world, while the
  * branch has the event at which it happened.
  */
-export function asInLiveBranch({ branches, live }: DebugState, found: ViolationAt): ViolationAt {
+export function asInLiveBranch(
+  { branches, live }: DebugState,
+  found: FoundViolation,
+): FoundViolation {
   const violations = branches.find(({ id }) => id === live)?.violations ?? []
   return violations.find(({ invariant }) => invariant === found.invariant) ?? found
 }

@@ -1,7 +1,6 @@
 import { withoutRunIds } from '../../core/explain/words'
-import type { ViolationAt } from '../../core/invariants/checked-fold'
 import { dismissNotice } from '../../playground/store/cluster-store'
-import { asInLiveBranch } from '../../playground/store/debug-store'
+import { asInLiveBranch, type FoundViolation } from '../../playground/store/debug-store'
 import { modeOf } from '../../route'
 import { Icon } from '../parts/Icon'
 import { Region, lazy } from '../parts/Region'
@@ -77,7 +76,7 @@ function Alarm() {
   )
 }
 
-function alarmSentence(first: ViolationAt | undefined, divergence: string | null): string {
+function alarmSentence(first: FoundViolation | undefined, divergence: string | null): string {
   if (divergence !== null) return `The replay differs from the running servers: ${divergence}`
   if (first === undefined) return ''
   return `${first.invariant} was broken at event ${first.event}: ${withoutRunIds(first.detail)}`
