@@ -155,7 +155,9 @@ export function optionsWords({ before, after }: EpisodeOf<'options'>): StepWords
     return { kind, title, sentence: `${title}.` }
   }
   const title = `The ${options.length === 0 ? 'rules' : 'options'} change`
-  return { kind, title, sentence: `${capital(listed(changes, 3))}.` }
+  const which =
+    rule !== undefined && rules.length === 1 ? ` The rule: “${ruleWords[rule].text}”.` : ''
+  return { kind, title, sentence: `${capital(listed(changes, 3))}.${which}` }
 }
 
 /** What a new value means. Most options' names say that, but some are only clear beside their fields. */
@@ -174,7 +176,7 @@ function optionText(
       value === 0
         ? 'the number of entries no longer causes a snapshot'
         : `a server now takes a snapshot after ${entries}`,
-    snapshotTail: `servers now ${value === 0 ? 'drop all' : `keep up to ${now} of the`} entries that a new snapshot holds`,
+    snapshotTail: `future snapshots will leave ${value === 0 ? 'none' : `up to ${now}`} of their entries in the log`,
   }
   return meanings[name] ?? `the option “${optionNames[name]}” is now ${now}`
 }

@@ -157,7 +157,7 @@ describe('the story of', () => {
       what: 'a snapshot that keeps a tail',
       lines: 'opt tail=1; put A x=2 @S1; settle; hb S1; settle; snapshot S2; snapshot S3',
       told: [
-        'Servers now keep up to 1 of the entries that a new snapshot holds.',
+        'Future snapshots will leave up to 1 of their entries in the log.',
         'S1 stores x=2 on all 3 servers. A majority is enough, so it is committed.',
         'S2 and S3 take a snapshot up to index 2. Each keeps the last entry too, for followers that are only a little behind.',
       ],
@@ -299,9 +299,23 @@ describe('the story of', () => {
       what: 'snapshots that keep no entries',
       lines: 'opt tail=1; put A x=2 @S1; settle; opt tail=0',
       told: [
-        'Servers now keep up to 1 of the entries that a new snapshot holds.',
+        'Future snapshots will leave up to 1 of their entries in the log.',
         'S1 stores x=2 on all 3 servers. A majority is enough, so it is committed.',
-        'Servers now drop all entries that a new snapshot holds.',
+        'Future snapshots will leave none of their entries in the log.',
+      ],
+    },
+    {
+      what: 'a rule and an option that change together',
+      lines: 'opt rememberVote=false prevote=true',
+      told: [
+        '1 rule is switched off and the option “Pre-vote” is now on. The rule: “A restarted server remembers its vote”.',
+      ],
+    },
+    {
+      what: 'more changes than fit, in whole sentences',
+      lines: 'opt rememberVote=false prevote=true tail=1',
+      told: [
+        '1 rule is switched off, the option “Pre-vote” is now on and future snapshots will leave up to 1 of their entries in the log.',
       ],
     },
     {

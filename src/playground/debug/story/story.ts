@@ -145,6 +145,11 @@ function joined(steps: readonly StoryStep[]): StoryStep {
   })
 }
 
-function fitted(sentence: string): string {
-  return ellipsize(sentence, maxSentenceLength, maxSentenceLength - 1)
+/** A text that is too long loses its last sentences. Only a first sentence is cut. */
+function fitted(text: string): string {
+  if (text.length <= maxSentenceLength) return text
+  const end = text.lastIndexOf('. ', maxSentenceLength - 1)
+  return end > 0
+    ? text.slice(0, end + 1)
+    : ellipsize(text, maxSentenceLength, maxSentenceLength - 1)
 }
