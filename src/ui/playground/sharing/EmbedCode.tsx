@@ -9,7 +9,7 @@ import styles from './EmbedCode.module.css'
 /** The HTML that shows a lesson or a run in another page, and a button that copies it. */
 export function EmbedCode({ fragment }: { readonly fragment: string }) {
   const address = new URL(`?embed${fragment}`, location.href).href.replaceAll('&', '&amp;')
-  const code = `<iframe src="${address}" title="Raft playground" width="800" height="580"></iframe>`
+  const code = `<iframe src="${address}" title="Raft playground" width="800" height="580" style="max-width: 100%"></iframe>`
   const [copied, setCopied] = useState('')
   const { run, problem } = useRequest()
   useSpoken(copied === code ? 'Code copied' : '')
