@@ -12,8 +12,9 @@ import { bridgeWords, linksWords } from './links-words'
 import type { StepWords, StoryStep } from './story-step'
 import { violationWords } from './violation-words'
 
-/** Only long keys, values and error texts make a sentence this long. It is cut there. */
+/** Few sentences are this long, mostly through long keys, values and error texts. They are cut there. */
 const maxSentenceLength = 160
+const longestWord = 20
 /** Two sentences of the same moment are both said up to this length. */
 const longestJoined = 130
 
@@ -145,11 +146,9 @@ function joined(steps: readonly StoryStep[]): StoryStep {
   })
 }
 
-/** A text that is too long loses its last sentences. Only a first sentence is cut. */
+/** A text that is too long is cut after a word, unless that would lose much of it. */
 function fitted(text: string): string {
-  if (text.length <= maxSentenceLength) return text
-  const end = text.lastIndexOf('. ', maxSentenceLength - 1)
-  return end > 0
-    ? text.slice(0, end + 1)
-    : ellipsize(text, maxSentenceLength, maxSentenceLength - 1)
+  const wordEnd = text.lastIndexOf(' ', maxSentenceLength - 1)
+  const kept = wordEnd >= maxSentenceLength - longestWord ? wordEnd : maxSentenceLength - 1
+  return ellipsize(text, maxSentenceLength, kept)
 }
