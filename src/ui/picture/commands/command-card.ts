@@ -1,5 +1,5 @@
 import type { ClientResult } from '../../../core/client/client'
-import { canSend, canTalk } from '../../../core/explain/contact'
+import { canSend, canTalk, isInContact } from '../../../core/explain/contact'
 import type { Operation } from '../../../core/kv/operation'
 import type { ReadMode, ServerId } from '../../../core/raft/index'
 import { clientId } from '../../../core/server/messages'
@@ -95,25 +95,30 @@ function unansweredText(command: CommandState, world: World, reason: string | nu
   return reason === null || isNonLeader(command, world) ? 'no answer' : `no answer; ${reason}`
 }
 
-/** Whether the command's server runs, and the client can reach it, but it does not lead. */
-function isNonLeader({ client, server }: CommandState, world: World): boolean {
+/** Whether the command's server runs, and the client can reach it, but it does not lead and would have to. */
+function isNonLeader({ client, server, readMode }: CommandState, world: World): boolean {
+  if (forwardedTo(readMode, server, world) !== null) return false
   const slot = server === null ? undefined : world.servers[server]
   if (slot?.status !== 'up' || !canTalk(world, clientId(client), slot.id)) return false
   return slot.server?.raft.role.type !== 'leader'
 }
 
-/** Whether a follower can answer this read itself, once it has asked its leader for the index (thesis §6.4). */
-export function isFollowerRead(
+/** The leader that a follower asks for the index of this read (thesis §6.4). Null if it does not forward the read. */
+export function forwardedTo(
   readMode: ReadMode | null,
   server: ServerId | null,
   world: World,
-): boolean {
+): ServerId | null {
   const slot = server === null ? undefined : world.servers[server]
-  if (readMode === null || readMode === 'log') return false
-  if (slot?.status !== 'up' || slot.server === null) return false
+  if (readMode === null || readMode === 'log') return null
+  if (slot?.status !== 'up' || slot.server === null) return null
   const { role, options } = slot.server.raft
-  if (!options.forward || role.type !== 'follower' || role.leaderId === null) return false
-  return canTalk(world, slot.id, role.leaderId)
+  return options.forward && role.type === 'follower' ? role.leaderId : null
+}
+
+/** Why a follower gets no index from its leader, or null. */
+export function forwardObstacle(server: ServerId, leader: ServerId, world: World): string | null {
+  return isInContact(world, server, leader) ? null : `${server} does not reach ${leader}`
 }
 
 function obstacleOf(
@@ -122,5 +127,7 @@ function obstacleOf(
 ): string | null {
   if (server !== null && !canSend(world, clientId(client), server)) return `cut off from ${server}`
   if (server !== null && !canSend(world, server, clientId(client))) return `can’t hear ${server}`
-  return index === null && !isFollowerRead(readMode, server, world) ? obstacle : null
+  const leader = forwardedTo(readMode, server, world)
+  if (server !== null && leader !== null) return forwardObstacle(server, leader, world)
+  return index === null ? obstacle : null
 }

@@ -2,7 +2,7 @@ import { serverObstacle } from '../../../core/explain/server-obstacle'
 import { whyNoCommit } from '../../../core/explain/why-no-commit'
 import { readRules, type ServerId } from '../../../core/raft/index'
 import type { World } from '../../../core/world/world'
-import { isFollowerRead } from './command-card'
+import { forwardedTo, forwardObstacle } from './command-card'
 import { commandsIn } from './command-entries'
 import type { SentCommand } from './command-history'
 
@@ -19,7 +19,8 @@ export function whyNoAnswer(
   const slot = asked === null ? undefined : world.servers[asked]
   const server = slot?.status === 'up' ? slot.server : null
   if (readMode === 'local' && (server !== null || asked === null)) return null
-  if (isFollowerRead(readMode, asked, world)) return null
+  const leader = forwardedTo(readMode, asked, world)
+  if (asked !== null && leader !== null) return forwardObstacle(asked, leader, world)
   if (server?.raft.role.type !== 'leader') return whyNoCommit(world, asked, form)
   const { raft, reads } = server
   const index = commandsIn(raft.log).get(id)

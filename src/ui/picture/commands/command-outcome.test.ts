@@ -208,6 +208,21 @@ it.each([
   expect((await texts())[0]).toContain(`waiting: ${row}`)
 })
 
+it.each([
+  { type: 'crash', server: 'S1', fault: null },
+  { type: 'freeze', server: 'S1' },
+  { type: 'partition', groups: [['S1'], ['S2', 'S3']] },
+])('a forwarded read says that its leader is out of reach after $type', async (fault) => {
+  const { cluster, send, cards, texts } = await sandbox({
+    ...plainHeader,
+    options: { ...plainHeader.options, forward: true },
+  })
+  await cluster.request(fault as Request)
+  await send('get x readindex @S2')
+  expect((await cards()).at(-1)).toBe('get x at S2, waits: S2 does not reach S1')
+  expect((await texts())[0]).toContain('waiting: S2 does not reach S1')
+})
+
 it('a reply counts as late only once its client has ended the command', async () => {
   const { send, stepUntil, world } = await sandbox()
   const replies = () =>
