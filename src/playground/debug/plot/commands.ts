@@ -1,7 +1,7 @@
 import type { ClientResult } from '../../../core/client/client'
 import type { ClientStepReport } from '../../../core/client/report'
 import { decodeCommand } from '../../../core/kv/command'
-import type { Operation } from '../../../core/kv/operation'
+import { definitionOf, type Operation } from '../../../core/kv/operation'
 import {
   commitRules,
   entryAt,
@@ -10,6 +10,7 @@ import {
   type LogIndex,
   type RaftNode,
   type ReadMode,
+  type ServerId,
 } from '../../../core/raft/index'
 import {
   addressOf,
@@ -79,9 +80,18 @@ export function afterClientStep(before: Plot, record: ClientStepReport, applied:
   for (const { serial, operation, result } of settled) {
     const command = find(plot, client, serial)
     if (command === undefined) counts.push(countOf(operation, result))
-    else plot = end(plot, world, command, result)
+    else plot = end(plot, world, { ...command, answeredBy: answererOf(applied, serial) }, result)
   }
   return tally(plot, world.count, total(counts))
+}
+
+/** The server whose reply a client has used in a step. A result counts for more than a refusal. */
+function answererOf({ taken }: Applied, serial: number): ServerId | null {
+  const replies = taken
+    .map(({ message }) => message)
+    .filter((message) => message.type === 'ClientResponse')
+    .filter((message) => message.serial === serial)
+  return (replies.find(({ outcome }) => outcome.type === 'done') ?? replies.at(-1))?.from ?? null
 }
 
 /** Follows a client from server to server, until one of them takes its command. */
@@ -124,9 +134,10 @@ export function afterReplies(before: Plot, { world, sent, decisions }: Applied):
   let plot = before
   for (const { message } of sent) {
     if (message.type !== 'ClientResponse' || message.to in world.clients) continue
-    const { to, serial, outcome } = message
+    const { from, to, serial, outcome } = message
     const command = find(plot, to, serial)
-    if (command !== undefined) plot = end(plot, world, command, resultOf(outcome))
+    if (command !== undefined)
+      plot = end(plot, world, { ...command, answeredBy: from }, resultOf(outcome))
     else if (serial > 0) plot = tally(plot, world.count, countOfReply(message, decisions))
   }
   return plot
@@ -174,7 +185,10 @@ export function followCommands(
     case 'readAnswered': {
       const command = find(plot, decision.client, decision.serial)
       if (command === undefined) return plot
-      const readBy = basisOfRead(decision.mode, raft, decisions)
+      const basis = basisOfRead(decision.mode, raft, decisions)
+      // If a server answers twice in different ways, either reply may be the one that arrives.
+      const isSame = !(raft.id in command.readBy) || command.readBy[raft.id] === basis
+      const readBy = { ...command.readBy, [raft.id]: isSame ? basis : null }
       return remember(plot, { ...command, server: raft.id, readBy })
     }
     case 'truncated': {
@@ -192,7 +206,7 @@ export function followCommands(
 function afterLeaseMissed(plot: Plot, world: World, { id, rules }: RaftNode): Plot {
   if (!rules.confirmReads || reachOf(world, id, readRules(rules)).isQuorum) return plot
   return plot.commands
-    .filter(({ mode, asked, readBy }) => mode === 'lease' && asked === id && readBy === null)
+    .filter(({ mode, asked, readBy }) => mode === 'lease' && asked === id && !(id in readBy))
     .filter(({ obstacle }) => obstacle === null)
     .reduce((next, each) => progress(next, world.count, { ...each, obstacle: 'noMajority' }), plot)
 }
@@ -300,7 +314,9 @@ function tell(plot: Plot, world: World, sent: Sent): Plot {
     isSentAgain: false,
     isCommitWeak: false,
     isInherited: false,
-    readBy: null,
+    readBy: {},
+    answeredBy: null,
+    overlapping: null,
     result: null,
   }
   const commands = [...plot.commands.slice(1 - maxOpenCommands), command]
@@ -378,14 +394,20 @@ function afterCommit(
 
 function end(plot: Plot, world: World, open: OpenCommand, result: ClientResult): Plot {
   const { count: event } = world
-  const command = { ...open, result }
+  const overlapping = open.operation.type === 'get' ? writeDuring(plot, open) : null
+  const command = { ...open, result, overlapping }
   const episode = episodeOf(plot, command)
   const isDone = result.type === 'done'
   if (isDone && episode !== undefined && episode.command.committedAt !== null) {
     // A step that stays at its commit does not tell the later reply. A get has nothing else to tell, so it moves.
     const isLatest = episode === plot.episodes.at(-1) && command.tooFew === null
     if (!isLatest && command.operation.type !== 'get') return forget(plot, command)
-    const answered = recounted(world, { ...episode.command, result })
+    const answered = recounted(world, {
+      ...episode.command,
+      result,
+      answeredBy: open.answeredBy,
+      overlapping,
+    })
     return forget(advance(plot, { ...episode, command: answered }, event), command)
   }
   // An entry that is still in some log may be committed after its client has given up.
@@ -393,6 +415,17 @@ function end(plot: Plot, world: World, open: OpenCommand, result: ClientResult):
   if (!mayHappen) return forget(conclude(plot, event, command), command)
   // The replacement has told how the command ended.
   return command.isReplaced ? remember(plot, command) : conclude(plot, event, command)
+}
+
+/** The last write of a read's key that the story has seen committed since the read was sent. */
+function writeDuring({ episodes }: Plot, read: Command): Operation | null {
+  const writes = episodes
+    .flatMap((each) => (each.type === 'command' ? [each.command] : []))
+    .filter(
+      ({ operation }) => operation.key === read.operation.key && !definitionOf(operation).isRead,
+    )
+    .filter(({ committedAt, isRepeat }) => !isRepeat && (committedAt ?? 0) > read.from)
+  return writes.at(-1)?.operation ?? null
 }
 
 /** Tells an outcome: in the command's own episode if it came at once, else in a new one. */

@@ -230,8 +230,12 @@ export interface Command {
   readonly isCommitWeak: boolean
   /** Whether the entry is of an earlier term, and so was committed only by a later entry (§5.4.2). */
   readonly isInherited: boolean
-  /** What a read's reply relied on, if that is known. A lease read falls back to a round of messages. */
-  readonly readBy: ReadBasis | null
+  /** What each server's reply to a read relied on, or null if that is not known. A lease read falls back to a round of messages. */
+  readonly readBy: Readonly<Partial<Record<ServerId, ReadBasis | null>>>
+  /** The server whose reply ended the command. A client that retries may get several. */
+  readonly answeredBy: ServerId | null
+  /** The last write of its key that was committed while a read waited. */
+  readonly overlapping: Operation | null
   /** What the client was told, or why it gave up. */
   readonly result: ClientResult | null
 }

@@ -174,23 +174,31 @@ const readReasons: Readonly<Record<ReadBasis, string>> = {
 }
 
 function readWords(command: Command, result: Done): Words {
-  const { operation, server, readBy } = command
+  const { operation, answeredBy, readBy, overlapping } = command
   const { reply, mode } = result
   if (reply.type !== 'ok') return endWords(command, result)
   const key = quoted(operation.key)
   const value = reply.value === null ? null : quoted(reply.value)
   const answer = value === null ? `that ${key} is absent` : `with ${key}=${value}`
-  const basis = mode === 'log' ? mode : readBy
+  const known = answeredBy === null ? null : (readBy[answeredBy] ?? null)
+  const basis = mode === 'log' ? mode : known
   const reason = basis === null ? '' : `, ${readReasons[basis]}`
+  // A confirmed answer would look stale after the step of the write. Other answers may really be stale.
+  const isSeen = overlapping?.type === 'put' && overlapping.value === reply.value
+  const overlap =
+    overlapping === null || isSeen || (basis !== 'readIndex' && basis !== 'log')
+      ? ''
+      : ` The read was sent before ${commandName(overlapping)} was committed.`
   return {
     title: `${fullName({ operation, mode })} returns ${value ?? 'nothing'}`,
-    sentence: `${server ?? 'A server'} replies ${answer}${reason}.`,
+    sentence: `${answeredBy ?? 'A server'} replies ${answer}${reason}.${overlap}`,
   }
 }
 
 /** A command that has ended without a commit that the story has seen. */
 function endWords(command: Command, result: ClientResult): Words {
-  const { operation, server } = command
+  const { operation } = command
+  const server = command.answeredBy ?? command.server
   const full = fullName(command)
   const asked = server ?? 'The server'
   const refused = (why: string) => ({

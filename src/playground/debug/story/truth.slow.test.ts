@@ -102,6 +102,14 @@ it('tells a commit by the old members before the promotion that it allows', asyn
   ])
 })
 
+it('names the server whose reply the client took, if two have answered a read', async () => {
+  const { first, steps, scenes } = await linkedRun('two-replies')
+  expect(checkStory(first, steps).falseOnes).toEqual([])
+  expect(scenes.map(({ step }) => step.sentence)).toContain(
+    'S5 replies with x=old, after a majority has confirmed the leader. The read was sent before x=new was committed.',
+  )
+})
+
 it('tells of an entry that a thawed leader appends and replaces in one step', async () => {
   const { first, steps, scenes } = await linkedRun('thawed-leader')
   expect(checkStory(first, steps).falseOnes).toEqual([])

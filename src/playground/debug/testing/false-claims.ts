@@ -385,6 +385,23 @@ const claims: readonly Claim[] = [
   [/“[^”]*“/u, () => false],
   [/so no promise is broken/u, ({ world }) => !Object.values(world.rules).includes(false)],
   [
+    /(S\d) replies (?:with \S+=(\w+)[,.]|that|with)/u,
+    (facts, id, value) =>
+      outcomesOf(facts, id).some(
+        (outcome) =>
+          outcome.type === 'done' &&
+          outcome.reply.type === 'ok' &&
+          (value === '' || outcome.reply.value === value),
+      ),
+  ],
+  [
+    /(S\d) refuses .*, because/u,
+    (facts, id) =>
+      outcomesOf(facts, id).some(
+        (outcome) => outcome.type !== 'done' || outcome.reply.type === 'expired',
+      ),
+  ],
+  [
     /(S\d) replies .*because it trusts its lease/u,
     (facts, id) => decisionsOf(facts, 'leaseRead', id).length > 0,
   ],
@@ -481,6 +498,15 @@ function hasReply({ world, past }: Facts, name: string): boolean {
         ({ message }) => message.type === 'ClientResponse' && !(message.to in world.clients),
       ),
   )
+}
+
+/** The outcomes that a server has sent to clients so far. */
+function outcomesOf({ past }: Facts, id: string) {
+  return past
+    .flatMap(({ applied }) => applied.sent)
+    .flatMap(({ message }) =>
+      message.type === 'ClientResponse' && message.from === id ? [message.outcome] : [],
+    )
 }
 
 /** Whether a server has refused its vote or pre-vote for this term or a later one. */
