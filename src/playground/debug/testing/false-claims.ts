@@ -8,7 +8,6 @@ import {
   termAt,
   votersOf,
   type Log,
-  type RaftNode,
 } from '../../../core/raft/index'
 import { isLeftToRecovery } from '../../../core/server/disk-fault'
 import { isCut, ruleOf } from '../../../core/server/links'
@@ -22,21 +21,13 @@ import { commandName } from '../story/command-words'
 import { storyOf } from '../story/story'
 import type { StoryStep } from '../story/story-step'
 import { extendTimeline, newTimeline } from '../timeline/timeline'
+import { about, decisionsOf, listOf, names, raftOf, type Claim, type Facts } from './claim'
+import { stateClaims } from './state-claims'
 
-/** What a sentence is compared with: the run up to its step's moment. */
-interface Facts {
-  readonly world: World
-  readonly past: readonly RecordedStep[]
-}
-
-/** A claim as the story words it, and whether it is true. `parts` are the groups of the pattern. */
-type Claim = readonly [pattern: RegExp, isTrue: (facts: Facts, ...parts: string[]) => boolean]
-
-const names = String.raw`(S\d+(?:(?:, | and )S\d+)*)`
-const about = (words: string) => new RegExp(`${names} ${words}`, 'u')
 const contact = '(reaches|hears from|exchanges messages with)'
 
 const claims: readonly Claim[] = [
+  ...stateClaims,
   [
     /(S\d)[a-z, ]* wins term (\d+) with (\d+) of \d+ votes(, although)?/u,
     ({ world }, id, term, votes, although) => {
@@ -524,10 +515,6 @@ function isMinority(counted: string): boolean {
   )
 }
 
-function listOf(ids: string): readonly string[] {
-  return ids.split(/, | and /u)
-}
-
 /** Whether both servers are awake, and a message from one can arrive at the other. */
 function arrives({ servers, links }: World, from: string, to: string): boolean {
   const [a, b] = [serverId(from), serverId(to)]
@@ -554,20 +541,6 @@ function hasMajority(world: World, id: string): boolean {
     configuration !== undefined &&
     hasQuorum(configuration, (other) => areConnected(world, id, other))
   )
-}
-
-function raftOf({ servers }: World, id: string): RaftNode | undefined {
-  return servers[serverId(id)]?.server?.raft
-}
-
-type Decision = RecordedStep['applied']['decisions'][number]
-
-/** The decisions of one type so far, of one server or of all. */
-function decisionsOf<Type extends Decision['type']>({ past }: Facts, type: Type, id?: string) {
-  return past
-    .filter(({ record }) => record.type === 'step' && (id === undefined || record.server === id))
-    .flatMap(({ applied }) => applied.decisions)
-    .filter((each): each is Extract<Decision, { type: Type }> => each.type === type)
 }
 
 /** The ids of the commands that the last event has cut off a log. */

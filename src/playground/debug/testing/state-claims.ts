@@ -1,0 +1,90 @@
+import { serverId } from '../../../core/raft/index'
+import { configurationIn, placedOf, standingOf, type Standing } from '../../../core/world/queries'
+import type { World } from '../../../core/world/world'
+import { about, decisionsOf, listOf, raftOf, type Claim } from './claim'
+
+/** Claims about who runs, leads or is a member, and about links and snapshots. */
+export const stateClaims: readonly Claim[] = [
+  [about('crash(?:es)?[.,]'), ({ world }, ids) => listOf(ids).every((id) => !raftOf(world, id))],
+  [
+    /The leader (S\d) crashes/u,
+    ({ past }, id) =>
+      past.map(({ applied }) => raftOf(applied.world, id)).findLast((raft) => raft !== undefined)
+        ?.role.type === 'leader',
+  ],
+  [about('is frozen'), ({ world }, id) => statusOf(world, id) === 'frozen'],
+  [about('thaws'), ({ world }, id) => statusOf(world, id) === 'up'],
+  [
+    /Every voter still runs/u,
+    ({ world }) => configurationIn(world).voters.every((id) => raftOf(world, id)),
+  ],
+  [
+    /No voter runs/u,
+    ({ world }) => configurationIn(world).voters.every((id) => !raftOf(world, id)),
+  ],
+  [
+    /No server leads/u,
+    ({ world }) =>
+      Object.keys(world.servers).every((id) => raftOf(world, id)?.role.type !== 'leader'),
+  ],
+  [
+    /(S\d) (?:has stepped down|steps down, because|learns of that term, and steps down)/u,
+    (facts, id) =>
+      decisionsOf(facts, 'becameFollower', id).some(({ wasRole }) => wasRole === 'leader'),
+  ],
+  [/(S\d) has stepped down/u, ({ world }, id) => raftOf(world, id)?.role.type !== 'leader'],
+  [
+    about(String.raw`(?:times? out and )?asks? for pre-votes for term (\d+)`),
+    (facts, ids) =>
+      listOf(ids).every((id) => decisionsOf(facts, 'becamePreCandidate', id).length > 0),
+  ],
+  [
+    new RegExp(String.raw`wins term (\d+) .*?\. (S\d(?:(?:, | and )S\d)*) also tried`, 'u'),
+    (facts, term, ids) =>
+      listOf(ids).every((id) =>
+        [
+          ...decisionsOf(facts, 'becameCandidate', id),
+          ...decisionsOf(facts, 'becamePreCandidate', id),
+        ].some((each) => each.term >= Number(term) - 1),
+      ),
+  ],
+  [/No link is cut any more/u, ({ world }) => world.links.cuts.length === 0],
+  [
+    about('(?:is|are) (?:removed from the cluster|not a member|not members)'),
+    ({ world }, ids) => listOf(ids).every((id) => hasStanding(world, id, 'outside')),
+  ],
+  [about('becomes a voter'), ({ world }, id) => hasStanding(world, id, 'voter')],
+  [about('(?:joins as|becomes) a learner'), ({ world }, id) => hasStanding(world, id, 'learner')],
+  [
+    about(String.raw`installs? (S\d)’s snapshot up to index (\d+)`),
+    (facts, ids, leader, index) =>
+      listOf(ids).every((id) =>
+        decisionsOf(facts, 'snapshotInstalled', id).some(
+          (each) => each.from === leader && each.lastIncludedIndex === Number(index),
+        ),
+      ),
+  ],
+  [
+    about(String.raw`takes? a snapshot up to index (\d+)`),
+    ({ world }, ids, index) =>
+      listOf(ids).every(
+        (id) => (raftOf(world, id)?.snapshot?.lastIncludedIndex ?? Infinity) >= Number(index),
+      ),
+  ],
+  [
+    /The client gives up on /u,
+    ({ past }) =>
+      past.some(({ applied }) => applied.settled.some(({ result }) => result.type !== 'done')),
+  ],
+]
+
+function statusOf({ servers }: World, id: string): string | undefined {
+  return servers[serverId(id)]?.status
+}
+
+/** Whether the members in some server's log give a server this standing. */
+function hasStanding({ servers }: World, id: string, standing: Standing): boolean {
+  return Object.values(servers).some(
+    (slot) => standingOf(placedOf(slot).configuration, serverId(id)) === standing,
+  )
+}
