@@ -1,11 +1,12 @@
 import type { ClientResult } from '../../../core/client/client'
-import { canSend, canTalk, isInContact } from '../../../core/explain/contact'
+import { canSend, canTalk } from '../../../core/explain/contact'
 import type { Operation } from '../../../core/kv/operation'
 import type { ReadMode, ServerId } from '../../../core/raft/index'
 import { clientId } from '../../../core/server/messages'
 import type { World } from '../../../core/world/world'
 import type { PictureSpec } from '../../parts/picture-context'
 import { answerText, requestText } from './client-texts'
+import { forwardedTo, forwardObstacle } from './forwarded-read'
 
 /** What is known of a command at one moment, whether a scenario or the page has sent it. */
 export interface CommandState {
@@ -103,31 +104,14 @@ function isNonLeader({ client, server, readMode }: CommandState, world: World): 
   return slot.server?.raft.role.type !== 'leader'
 }
 
-/** The leader that a follower asks for the index of this read (thesis §6.4). Null if it does not forward the read. */
-export function forwardedTo(
-  readMode: ReadMode | null,
-  server: ServerId | null,
-  world: World,
-): ServerId | null {
-  const slot = server === null ? undefined : world.servers[server]
-  if (readMode === null || readMode === 'log') return null
-  if (slot?.status !== 'up' || slot.server === null) return null
-  const { role, options } = slot.server.raft
-  return options.forward && role.type === 'follower' ? role.leaderId : null
-}
-
-/** Why a follower gets no index from its leader, or null. */
-export function forwardObstacle(server: ServerId, leader: ServerId, world: World): string | null {
-  return isInContact(world, server, leader) ? null : `${server} does not reach ${leader}`
-}
-
 function obstacleOf(
-  { client, server, index, readMode, obstacle }: CommandState,
+  { client, serial, server, index, readMode, obstacle }: CommandState,
   world: World,
 ): string | null {
   if (server !== null && !canSend(world, clientId(client), server)) return `cut off from ${server}`
   if (server !== null && !canSend(world, server, clientId(client))) return `can’t hear ${server}`
   const leader = forwardedTo(readMode, server, world)
-  if (server !== null && leader !== null) return forwardObstacle(server, leader, world)
+  if (server !== null && leader !== null)
+    return forwardObstacle({ client, serial }, server, leader, world)
   return index === null ? obstacle : null
 }

@@ -2,9 +2,9 @@ import { serverObstacle } from '../../../core/explain/server-obstacle'
 import { whyNoCommit } from '../../../core/explain/why-no-commit'
 import { readRules, type ServerId } from '../../../core/raft/index'
 import type { World } from '../../../core/world/world'
-import { forwardedTo, forwardObstacle } from './command-card'
 import { commandsIn } from './command-entries'
 import type { SentCommand } from './command-history'
+import { forwardedTo, forwardObstacle } from './forwarded-read'
 
 /**
  * What keeps a server from answering a command, or null. Too few voters are the reason only if the leader needs them:
@@ -20,7 +20,8 @@ export function whyNoAnswer(
   const server = slot?.status === 'up' ? slot.server : null
   if (readMode === 'local' && (server !== null || asked === null)) return null
   const leader = forwardedTo(readMode, asked, world)
-  if (asked !== null && leader !== null) return forwardObstacle(asked, leader, world)
+  if (asked !== null && leader !== null)
+    return forwardObstacle({ client, serial }, asked, leader, world)
   if (server?.raft.role.type !== 'leader') return whyNoCommit(world, asked, form)
   const { raft, reads } = server
   const index = commandsIn(raft.log).get(id)

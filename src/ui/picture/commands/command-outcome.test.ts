@@ -208,19 +208,30 @@ it.each([
   expect((await texts())[0]).toContain(`waiting: ${row}`)
 })
 
-it.each([
-  { type: 'crash', server: 'S1', fault: null },
-  { type: 'freeze', server: 'S1' },
-  { type: 'partition', groups: [['S1'], ['S2', 'S3']] },
-])('a forwarded read says that its leader is out of reach after $type', async (fault) => {
-  const { cluster, send, cards, texts } = await sandbox({
-    ...plainHeader,
-    options: { ...plainHeader.options, forward: true },
+describe('a read at a follower that forwards reads', () => {
+  const header = { ...plainHeader, options: { ...plainHeader.options, forward: true } }
+
+  it.each([
+    [{ type: 'crash', server: S1, fault: null }, 'S1 is down'],
+    [{ type: 'freeze', server: S1 }, 'S1 is frozen'],
+    [{ type: 'partition', groups: [[S1], [S2, S3]] }, 'S2 does not reach S1'],
+    [{ type: 'cut', from: S1, to: S2 }, 'S2 can’t hear S1'],
+  ])('waits after %j, because %s', async (fault, reason) => {
+    const { ask, send, stepUntil, world, cards, texts } = await sandbox(header)
+    await ask(fault as Request)
+    await send('get x readindex @S2')
+    expect((await cards()).at(-1)).toBe('get x at S2, waits for S2')
+    await stepUntil(() => world().servers[S2]?.server?.reads.length === 1)
+    expect((await cards()).at(-1)).toBe(`get x at S2, waits: ${reason}`)
+    expect((await texts())[0]).toContain(`waiting: ${reason}`)
   })
-  await cluster.request(fault as Request)
-  await send('get x readindex @S2')
-  expect((await cards()).at(-1)).toBe('get x at S2, waits: S2 does not reach S1')
-  expect((await texts())[0]).toContain('waiting: S2 does not reach S1')
+
+  it('needs no leader if it is local', async () => {
+    const { ask, send, cards } = await sandbox(header)
+    await ask({ type: 'crash', server: S1, fault: null })
+    await send('get x local @S2')
+    expect((await cards()).at(-1)).toBe('get x (local) at S2, waits for S2')
+  })
 })
 
 it('a reply counts as late only once its client has ended the command', async () => {
