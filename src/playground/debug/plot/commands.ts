@@ -1,7 +1,7 @@
 import type { ClientResult } from '../../../core/client/client'
 import type { ClientStepReport } from '../../../core/client/report'
 import { decodeCommand } from '../../../core/kv/command'
-import { definitionOf, type Operation } from '../../../core/kv/operation'
+import type { Operation } from '../../../core/kv/operation'
 import {
   commitRules,
   entryAt,
@@ -394,7 +394,7 @@ function afterCommit(
 
 function end(plot: Plot, world: World, open: OpenCommand, result: ClientResult): Plot {
   const { count: event } = world
-  const overlapping = open.operation.type === 'get' ? writeDuring(plot, open) : null
+  const overlapping = replacingWrite(plot, open, result)
   const command = { ...open, result, overlapping }
   const episode = episodeOf(plot, command)
   const isDone = result.type === 'done'
@@ -417,15 +417,28 @@ function end(plot: Plot, world: World, open: OpenCommand, result: ClientResult):
   return command.isReplaced ? remember(plot, command) : conclude(plot, event, command)
 }
 
-/** The last write of a read's key that the story has seen committed since the read was sent. */
-function writeDuring({ episodes }: Plot, read: Command): Operation | null {
-  const writes = episodes
+/**
+ * The write that has replaced the value which a read returns, if it was committed after the read was sent. Null
+ * otherwise, and for writes that don't report the value before them.
+ */
+function replacingWrite({ episodes }: Plot, read: Command, result: ClientResult): Operation | null {
+  if (read.operation.type !== 'get' || result.type !== 'done' || result.reply.type !== 'ok')
+    return null
+  const { value } = result.reply
+  const write = episodes
     .flatMap((each) => (each.type === 'command' ? [each.command] : []))
-    .filter(
-      ({ operation }) => operation.key === read.operation.key && !definitionOf(operation).isRead,
-    )
     .filter(({ committedAt, isRepeat }) => !isRepeat && (committedAt ?? 0) > read.from)
-  return writes.at(-1)?.operation ?? null
+    .filter(
+      ({ operation }) => operation.key === read.operation.key && writesOther(operation, value),
+    )
+    .find(({ reply }) => reply?.type === 'ok' && reply.value === value)
+  return write?.operation ?? null
+}
+
+function writesOther(operation: Operation, value: string | null): boolean {
+  return operation.type === 'put'
+    ? operation.value !== value
+    : operation.type === 'delete' && value !== null
 }
 
 /** Tells an outcome: in the command's own episode if it came at once, else in a new one. */

@@ -234,7 +234,7 @@ export interface Command {
   readonly readBy: Readonly<Partial<Record<ServerId, ReadBasis | null>>>
   /** The server whose reply ended the command. A client that retries may get several. */
   readonly answeredBy: ServerId | null
-  /** The last write of its key that was committed while a read waited. */
+  /** A write that has replaced a read's value, and was committed after the read was sent. */
   readonly overlapping: Operation | null
   /** What the client was told, or why it gave up. */
   readonly result: ClientResult | null

@@ -183,10 +183,9 @@ function readWords(command: Command, result: Done): Words {
   const known = answeredBy === null ? null : (readBy[answeredBy] ?? null)
   const basis = mode === 'log' ? mode : known
   const reason = basis === null ? '' : `, ${readReasons[basis]}`
-  // A confirmed answer would look stale after the step of the write. Other answers may really be stale.
-  const isSeen = overlapping?.type === 'put' && overlapping.value === reply.value
+  // Without this, the answer would look stale after the step of the write.
   const overlap =
-    overlapping === null || isSeen || (basis !== 'readIndex' && basis !== 'log')
+    overlapping === null
       ? ''
       : ` The read was sent before ${commandName(overlapping)} was committed.`
   return {

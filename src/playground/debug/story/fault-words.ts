@@ -156,7 +156,9 @@ export function optionsWords({ before, after }: EpisodeOf<'options'>): StepWords
   }
   const title = `The ${options.length === 0 ? 'rules' : 'options'} change`
   const which =
-    rule !== undefined && rules.length === 1 ? ` The rule: “${ruleWords[rule].text}”.` : ''
+    rule !== undefined && rules.length === 1 && options.length === 1
+      ? ` The rule: “${ruleWords[rule].text}”.`
+      : ''
   return { kind, title, sentence: `${capital(listed(changes, 3))}.${which}` }
 }
 

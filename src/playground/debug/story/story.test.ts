@@ -312,10 +312,10 @@ describe('the story of', () => {
       ],
     },
     {
-      what: 'more changes than fit, cut after a word',
+      what: 'three changes, which leave no room for the rule’s text',
       lines: 'opt rememberVote=false prevote=true tail=1',
       told: [
-        '1 rule is switched off, the option “Pre-vote” is now on and future snapshots will leave up to 1 of their entries in the log. The rule: “A restarted server…',
+        '1 rule is switched off, the option “Pre-vote” is now on and future snapshots will leave up to 1 of their entries in the log.',
       ],
     },
     {

@@ -1,4 +1,4 @@
-import { serverId } from '../../../core/raft/index'
+import { serverId, votersOf } from '../../../core/raft/index'
 import { configurationIn, placedOf, standingOf, type Standing } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import { about, decisionsOf, listOf, raftOf, type Claim } from './claim'
@@ -16,11 +16,11 @@ export const stateClaims: readonly Claim[] = [
   [about('thaws'), ({ world }, id) => statusOf(world, id) === 'up'],
   [
     /Every voter still runs/u,
-    ({ world }) => configurationIn(world).voters.every((id) => raftOf(world, id)),
+    ({ world }) => votersOf(configurationIn(world)).every((id) => raftOf(world, id)),
   ],
   [
     /No voter runs/u,
-    ({ world }) => configurationIn(world).voters.every((id) => !raftOf(world, id)),
+    ({ world }) => votersOf(configurationIn(world)).every((id) => !raftOf(world, id)),
   ],
   [
     /No server leads/u,
@@ -35,8 +35,10 @@ export const stateClaims: readonly Claim[] = [
   [/(S\d) has stepped down/u, ({ world }, id) => raftOf(world, id)?.role.type !== 'leader'],
   [
     about(String.raw`(?:times? out and )?asks? for pre-votes for term (\d+)`),
-    (facts, ids) =>
-      listOf(ids).every((id) => decisionsOf(facts, 'becamePreCandidate', id).length > 0),
+    (facts, ids, term) =>
+      listOf(ids).every((id) =>
+        decisionsOf(facts, 'becamePreCandidate', id).some((each) => each.term === Number(term)),
+      ),
   ],
   [
     new RegExp(String.raw`wins term (\d+) .*?\. (S\d(?:(?:, | and )S\d)*) also tried`, 'u'),
@@ -68,7 +70,9 @@ export const stateClaims: readonly Claim[] = [
     about(String.raw`takes? a snapshot up to index (\d+)`),
     ({ world }, ids, index) =>
       listOf(ids).every(
-        (id) => (raftOf(world, id)?.snapshot?.lastIncludedIndex ?? Infinity) >= Number(index),
+        (id) =>
+          !raftOf(world, id) ||
+          (raftOf(world, id)?.snapshot?.lastIncludedIndex ?? 0) >= Number(index),
       ),
   ],
   [
