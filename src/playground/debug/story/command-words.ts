@@ -157,7 +157,7 @@ function afterCommitText(
   result: ClientResult | null,
   waiting: Operation | null,
 ): string {
-  if (result?.type === 'unknown') return ' Its client has given up, and does not know.'
+  if (result?.type === 'unknown') return ' Its client has given up.'
   if (result !== null && result.type !== 'done') return ' Its client does not know.'
   if (result?.reply.type === 'expired') return ' Its session has ended, so nothing changes.'
   if (result !== null && (operation.type !== 'put' || result.reply.type !== 'ok'))

@@ -40,7 +40,7 @@ function momentWords(election: Election): Words {
   }
   if (end?.type === 'needless') {
     const refusal = refusalOf(askers)
-    const sentence = `${title}, but ${end.leader} stays the leader.${refusal === null ? '' : ` ${refusal}.`}`
+    const sentence = `${title}, but ${end.leader} stays the leader.${refusal === null ? '' : ` ${refusal.text}.`}`
     return { title: `${title}, in vain`, sentence }
   }
   const deposed = election.deposed?.term === term ? election.deposed.server : null
@@ -72,11 +72,14 @@ function lossWords(
   const others = Object.entries(ballots).filter(
     ([voter, { type }]) => voter !== deposed || type === 'logBehind',
   )
-  const reasons = mainReasons(others, deposed === null && !isOutside ? 2 : 1).join('; ')
+  const named = mainReasons(others, deposed === null && !isOutside ? 2 : 1)
+  const reasons = textOf(named)
+  const isComplete = named.length === reasonsOf(others, true).length
+  const because = isComplete || isDecisive({ ballots }, named) ? ': ' : ', partly because '
   const terms = termsText(term - tries + 1, term)
   return {
     title: `${server} gets too few votes in ${terms}`,
-    sentence: `${server} gets only ${score} votes in ${tries > 1 ? 'each of ' : ''}${terms}${reasons === '' ? '' : `: ${reasons}`}.`,
+    sentence: `${server} gets only ${score} votes in ${tries > 1 ? 'each of ' : ''}${terms}${reasons === '' ? '' : `${because}${reasons}`}.`,
   }
 }
 
@@ -96,7 +99,7 @@ function withStepDown(words: Words, deposed: string | null): Words {
 }
 
 /** Why other followers have refused a sole candidate, if it is for its log or because they hear a leader. */
-function refusalOf([candidacy, ...rivals]: readonly Candidacy[]): string | null {
+function refusalOf([candidacy, ...rivals]: readonly Candidacy[]): VotersReason | null {
   if (candidacy === undefined || rivals.length > 0) return null
   const refusals = Object.entries(candidacy.ballots).filter(
     ([voter, ballot]) =>
@@ -106,13 +109,29 @@ function refusalOf([candidacy, ...rivals]: readonly Candidacy[]): string | null 
 }
 
 /** The commonest reasons. A refusal for the log is always among them, because waiting does not end it. */
-function mainReasons(ballots: readonly [string, Ballot][], most: number): readonly string[] {
+function mainReasons(ballots: readonly [string, Ballot][], most: number): readonly VotersReason[] {
   const all = reasonsOf(ballots, true)
-  const chosen = [...new Set([...logReasons(ballots), ...all])].slice(0, most)
-  return all.filter((reason) => chosen.includes(reason))
+  const chosen = [...new Set([...logReasons(ballots), ...all].map(({ text }) => text))].slice(
+    0,
+    most,
+  )
+  return all.filter(({ text }) => chosen.includes(text))
 }
 
-function logReasons(ballots: readonly [string, Ballot][]): readonly string[] {
+/** Whether the votes that these reasons cost would have made a majority. Only then are they the cause of a loss. */
+function isDecisive(
+  candidacy: Pick<Candidacy, 'ballots'>,
+  reasons: readonly VotersReason[],
+): boolean {
+  const missed = reasons.flatMap(({ voters }) => voters).length
+  return tallyOf(candidacy) + missed > Object.keys(candidacy.ballots).length / 2
+}
+
+function textOf(reasons: readonly VotersReason[]): string {
+  return reasons.map(({ text }) => text).join('; ')
+}
+
+function logReasons(ballots: readonly [string, Ballot][]): readonly VotersReason[] {
   const refusals = ballots.filter(([, { type }]) => type === 'logBehind')
   return reasonsOf(refusals, true)
 }
@@ -200,14 +219,15 @@ function winSentence(election: Election, won: Won): string {
     : `${server} times out, asks for votes and ${wins}.${effect}`
 }
 
-/** The winner's rivals, as a sentence after a space. It says if one was refused for its log. */
+/** The winner's rivals, as a sentence after a space. It says if one has lost for its log. */
 function rivalsText(rivals: readonly Candidacy[]): string {
   if (rivals.length === 0) return ''
   const tried = ` ${listed(rivals.map((each) => each.server).toSorted(), 4)} also tried`
   for (const { server, ballots } of rivals) {
-    const [reason] = logReasons(Object.entries(ballots))
-    if (reason === undefined) continue
-    return `${tried}${rivals.length === 1 ? ', but' : `. ${server} was refused:`} ${reason}.`
+    const reasons = logReasons(Object.entries(ballots))
+    const [reason] = reasons
+    if (reason === undefined || !isDecisive({ ballots }, reasons)) continue
+    return `${tried}${rivals.length === 1 ? ', but' : `. ${server} was refused:`} ${reason.text}.`
   }
   return `${tried}.`
 }
@@ -225,9 +245,10 @@ function failedTermsText(election: Election, term: number): string | null {
   if (ballots.some(({ type }) => type === 'voted') && haveMostVoted(earlier))
     return `The votes split, so term ${firstTerm} has no winner.`
   const refusal = refusalOf(earlier)
-  return refusal === null
-    ? `Term ${firstTerm} has no winner.`
-    : `${earlier[0]?.server} does not win term ${firstTerm}: ${refusal}.`
+  const [loser] = earlier
+  return loser !== undefined && refusal !== null && isDecisive(loser, [refusal])
+    ? `${loser.server} does not win term ${firstTerm}: ${refusal.text}.`
+    : `Term ${firstTerm} has no winner.`
 }
 
 export function stuckWords({ servers, isPreVote, reach }: EpisodeOf<'stuck'>): StepWords {
@@ -338,11 +359,17 @@ function loserSentence({ server, term, isPreVote, ballots }: Candidacy, isOver: 
   const got = tallyOf({ ballots })
   const reasons = reasonsOf(all, isOver)
   const score = `In term ${term}, ${server} ${isOver ? 'got' : 'has'} ${got} of ${all.length}${isPreVote ? ' pre-votes' : ''}`
-  return reasons.length === 0 ? `${score}.` : `${score}: ${reasons.join('; ')}.`
+  return reasons.length === 0 ? `${score}.` : `${score}: ${textOf(reasons)}.`
 }
 
-/** `S2 and S3 had already voted for S1`, and so on. The reason of the most voters comes first. */
-function reasonsOf(ballots: readonly [string, Ballot][], isOver: boolean): readonly string[] {
+/** Voters that had the same reason. Its text is, for example, `S2 and S3 had already voted for S1`. */
+interface VotersReason {
+  readonly voters: readonly string[]
+  readonly text: string
+}
+
+/** The reason of the most voters comes first. */
+function reasonsOf(ballots: readonly [string, Ballot][], isOver: boolean): readonly VotersReason[] {
   const byReason = new Map<string, { reason: Reason; voters: string[] }>()
   for (const [voter, ballot] of ballots) {
     const reason = reasonOf(ballot, voter, isOver)
@@ -352,7 +379,7 @@ function reasonsOf(ballots: readonly [string, Ballot][], isOver: boolean): reado
   }
   return [...byReason.values()]
     .toSorted((a, b) => b.voters.length - a.voters.length)
-    .map(({ reason: [one, many = one], voters }) => doing(voters, one, many))
+    .map(({ reason: [one, many = one], voters }) => ({ voters, text: doing(voters, one, many) }))
 }
 
 /** What a voter did instead of adding its vote, said of one voter and of several. */

@@ -738,6 +738,16 @@ settle`)
     )
   })
 
+  it('a refusal for an old log is not the reason of a loss that it did not decide', async () => {
+    const ahead =
+      'timeout S4; settle; part S4 | S1 S2 S3 S5; put A x=1 @S4; settle; crash S4; restart S4; heal'
+    const asked = 'deliver RV S2>S3; deliver RV S2>S5; deliver RV S2>S4; deliver RV S1>S4'
+    const lines = `cluster S1 S2 S3 S4 S5; ${ahead}; timeout S2; timeout S1; ${asked}; settle`
+    expect(sentences(await storyOfScenario(lines.replaceAll('; ', '\n')))).toContain(
+      'S2 times out, asks for votes and wins term 2 with 3 of 5 votes. S1 also tried.',
+    )
+  })
+
   it('a refusal for an old log is told, although other reasons are commoner', async () => {
     const behind = 'opt sticky=true; timeout S4; settle; crash S1; put A x=1 @S4; settle'
     const lines = `${behind}; crash S2; crash S5; restart S5; restart S1; timeout S1; settle`
