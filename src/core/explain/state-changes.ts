@@ -10,6 +10,7 @@ import {
 } from '../raft/index'
 import type { Server } from '../server/server'
 import type { AppliedRecord } from '../world/recorded-step'
+import { diskOf } from '../world/disk-of'
 import type { ServerSlot, World } from '../world/world'
 import { describeConfiguration } from './member-words'
 import { roleName } from './words'
@@ -71,7 +72,8 @@ const statusWords: Readonly<Record<ServerSlot['status'], string>> = {
 }
 
 function fieldsOf(slot: ServerSlot): readonly Field[] {
-  const { status, server, failure, disk } = slot
+  const { status, server, failure } = slot
+  const disk = diskOf(slot)
   return [
     field('status', statusWords[status]),
     ...(server === null ? [] : ofServer(server)),

@@ -11,6 +11,7 @@ import {
   type Log,
   type PlacedConfiguration,
   type ServerId,
+  type Term,
 } from '../raft/index'
 import { committedThrough } from './committed'
 import { diskOf } from './disk-of'
@@ -155,6 +156,11 @@ export function mostUpToDate(
 /** The log of a running server, or the one on its disk if it is down. */
 export function logOf(slot: ServerSlot): Log {
   return slot.server?.raft.log ?? diskOf(slot).log
+}
+
+/** A server's term: in its memory, or else on its disk as a fault has left it. */
+export function currentTermOf(slot: ServerSlot): Term {
+  return (slot.server?.raft ?? diskOf(slot)).currentTerm
 }
 
 /** The configuration that a server itself considers current. */

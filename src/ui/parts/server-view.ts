@@ -10,6 +10,7 @@ import {
 } from '../../core/raft/index'
 import { ownTime } from '../../core/server/own-clock'
 import {
+  currentTermOf,
   halvesOf,
   logOf,
   membersOf,
@@ -18,6 +19,7 @@ import {
   standingOf,
   type Standing,
 } from '../../core/world/queries'
+import { isLeftToRecovery } from '../../core/server/disk-fault'
 import type { ServerSlot, World } from '../../core/world/world'
 
 /**
@@ -60,7 +62,7 @@ export function serverView(world: World | null, id: ServerId): ServerView | null
     role: drawnRole(slot),
     standing: ownStanding(slot),
     otherStanding: otherStandingOf(world, slot),
-    term: server === null ? slot.disk.currentTerm : server.raft.currentTerm,
+    term: currentTermOf(slot),
     commitIndex: server?.raft.commitIndex ?? 0,
     lastIndex: last.index,
     lastTerm: last.term,
@@ -119,7 +121,8 @@ function noteOf(world: World, slot: ServerSlot): string {
   const { status, id, server } = slot
   if (status === 'frozen') return `${count(waitingFor(world, id), 'message')} waiting`
   if (status === 'refused') return 'see the inspector'
-  if (status === 'down') return `term ${slot.disk.currentTerm} on disk`
+  if (status === 'down')
+    return isLeftToRecovery(slot.fault) ? 'damaged disk' : `term ${currentTermOf(slot)} on disk`
   const role = server?.raft.role
   if (role?.type === 'leader' && role.transfer !== null) return `makes ${role.transfer.to} leader`
   return ''

@@ -6,6 +6,7 @@ import { practiceName, practiceOf, practiceTitle } from '../../../course/practic
 import { lessonMoments } from '../../../runtime/scenario/run/lesson-moments'
 import { formatRoute, lessonPage } from '../../../route'
 import { logOf } from '../../../core/world/queries'
+import { diskOf } from '../../../core/world/disk-of'
 import type { World } from '../../../core/world/world'
 import { AnswerText, Reasons } from './QuestionReasons'
 import { EntryCell } from '../../picture/logs/EntryCell'
@@ -141,8 +142,9 @@ function ServerTable({
         </tr>
       </thead>
       <tbody>
-        {slots.map(({ id, server, disk }) => {
-          const { currentTerm, votedFor, log } = server?.raft ?? disk
+        {slots.map((slot) => {
+          const { id, server } = slot
+          const { currentTerm, votedFor, log } = server?.raft ?? diskOf(slot)
           return (
             <tr key={id}>
               <th>

@@ -1,3 +1,4 @@
+import { currentTermOf } from '../../../core/world/queries'
 import { describeEntry } from '../../../core/explain/operation-words'
 import { count } from '../../../core/explain/words'
 import { entryAt, lastIndex, logIndex, termAt, type Entry } from '../../../core/raft/index'
@@ -89,7 +90,7 @@ export function LogRow(props: LogRowProps) {
 function RowName({ row, grid, spec: { parts } }: LogRowProps) {
   const hasRole = parts.has('roles') || row.status === 'down'
   const progress = parts.has('commit') ? progressText(row) : ''
-  const term = `term ${(row.slot.server?.raft ?? row.slot.disk).currentTerm}`
+  const term = `term ${currentTermOf(row.slot)}`
   const words = [
     row.id,
     hasRole && roleWords[row.role],

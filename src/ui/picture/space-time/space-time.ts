@@ -2,6 +2,7 @@ import type { Role } from '../../../core/raft/index'
 import { isServer } from '../../../core/server/links'
 import type { Peer } from '../../../core/server/messages'
 import type { RecordedStep } from '../../../core/world/recorded-step'
+import { currentTermOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import { processOf } from './causality'
 import { sendingsOf, type Sending } from './space-time-fates'
@@ -233,7 +234,7 @@ function stretchesOf(steps: readonly RecordedStep[], id: Peer): Lane['stretches'
     if (slot === undefined) continue
     const raft = slot.server?.raft
     const role = raft?.role.type ?? 'down'
-    const term = raft?.currentTerm ?? slot.disk.currentTerm
+    const term = currentTermOf(slot)
     const before = stretches.at(-1)
     if (before?.role !== role || before.term !== term) stretches.push({ event, role, term })
   }

@@ -21,6 +21,7 @@ import {
   serversOf,
   standingOf,
 } from '../../../core/world/queries'
+import { diskOf } from '../../../core/world/disk-of'
 import type { ServerSlot, World } from '../../../core/world/world'
 
 /** The headline above the stage: who leads, and what is wrong with the cluster. At most two sentences. */
@@ -167,7 +168,7 @@ export interface SplitVote {
  */
 export function splitVoteIn(world: World): SplitVote | null {
   const slots = Object.values(world.servers)
-  const stateOf = ({ server, disk }: ServerSlot) => server?.raft ?? disk
+  const stateOf = (slot: ServerSlot) => slot.server?.raft ?? diskOf(slot)
   const latest = term(Math.max(...slots.map((slot) => stateOf(slot).currentTerm)))
   const votes = new Map(
     slots.map((slot) => {

@@ -11,7 +11,7 @@ import { ownTime } from '../../../core/server/own-clock'
 import type { Server } from '../../../core/server/server'
 import { windowsStore } from '../../../playground/store/cluster-store'
 import { diskOf } from '../../../core/world/disk-of'
-import { placedOf } from '../../../core/world/queries'
+import { currentTermOf, placedOf } from '../../../core/world/queries'
 import type { ServerSlot, World } from '../../../core/world/world'
 import { usePerform } from '../../actions/use-perform'
 import panel from '../../parts/Panel.module.css'
@@ -91,7 +91,7 @@ function MemorySections({ id }: { readonly id: ServerId }) {
 
 function PanelHeadOf({ slot }: { readonly slot: ServerSlot }) {
   const role = drawnRole(slot)
-  const term = slot.server?.raft.currentTerm ?? slot.disk.currentTerm
+  const term = currentTermOf(slot)
   return (
     <PanelHead title={slot.id} icon={<RoleGlyph role={role} size={24} />}>
       <span>{roleWord({ status: slot.status, role })}</span>

@@ -5,18 +5,25 @@ import { serverId } from '../../../core/raft/index'
 import { parseScenario } from '../../../runtime/scenario/language/parse'
 import { scenarioHeader } from '../../../runtime/scenario/run/first-world'
 import { runScenario } from '../../../runtime/scenario/run/run'
+import { serverView } from '../../parts/server-view'
 import { openStores } from '../../parts/stores'
 import { electionTimerText, serverWhy } from './server-words'
 
-/** S3 after S1 was elected and these lines have run. */
-async function third(lines: string) {
+const S3 = serverId('S3')
+
+/** Three servers after S1 was elected and these lines have run. */
+async function played(lines: string) {
   const { cluster, clusterStore } = openStores(openSimulatedCluster(scenarioHeader), {})
   const text = `cluster S1 S2 S3; timeout S1; settle; ${lines}`.replaceAll('; ', '\n')
   const parsed = parseScenario(text)
   if (!('scenario' in parsed)) throw new Error(JSON.stringify(parsed))
   expect((await runScenario(parsed.scenario, cluster)).failures).toEqual([])
-  const world = clusterStore.getState().world!
-  const slot = world.servers[serverId('S3')]!
+  return { cluster, clusterStore }
+}
+
+async function third(lines: string) {
+  const world = (await played(lines)).clusterStore.getState().world!
+  const slot = world.servers[S3]!
   return { why: serverWhy(world, slot), raft: slot.server!.raft }
 }
 
@@ -38,4 +45,21 @@ it('a follower that was removed while it was cut off does not know', async () =>
 it('a timer that could not fire, as in a frozen server, has run out and no more', async () => {
   const { raft } = await third('hb S1')
   expect(electionTimerText(raft, 1e9)).toMatch(/^(\d+ ms) of \1$/)
+})
+
+it.each([
+  [null, 'term 1 on disk', 'Its disk has term 1 and 2 entries.'],
+  [{ type: 'erase' }, 'term 0 on disk', 'Its disk has term 0 and 0 entries.'],
+  [{ type: 'loseEntries', count: 1 }, 'term 1 on disk', 'Its disk has term 1 and 1 entry.'],
+  [
+    { type: 'tearLast' },
+    'damaged disk',
+    'Its disk is damaged, and only its next start finds out what is left.',
+  ],
+] as const)('a server that crashed with the fault %j has "%s"', async (fault, note, words) => {
+  const { cluster, clusterStore } = await played('put A x=1 @S1; put B x=2 @S1; settle')
+  await cluster.request({ type: 'crash', server: S3, fault })
+  const world = clusterStore.getState().world!
+  expect(serverWhy(world, world.servers[S3]!)).toBe(`The server has crashed. ${words}`)
+  expect(serverView(world, S3)?.note).toBe(note)
 })

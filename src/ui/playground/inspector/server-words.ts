@@ -13,22 +13,30 @@ import {
 } from '../../../core/raft/index'
 import { isCut } from '../../../core/server/links'
 import { membersOf, neededText, placedOf, standingOf } from '../../../core/world/queries'
+import { isLeftToRecovery } from '../../../core/server/disk-fault'
+import { diskOf } from '../../../core/world/disk-of'
 import type { ServerSlot, World } from '../../../core/world/world'
 
 /** Explains a server's state in one or two sentences. */
 export function serverWhy(world: World, slot: ServerSlot): string {
-  const { server, disk, failure, status } = slot
+  const { server, failure, status } = slot
   if (status === 'refused') return failure ?? 'It does not start.'
   if (status === 'starting') return 'The server is reading its disk.'
   if (server === null) {
     const reason = failure === null ? '' : `${failure} `
-    const size = count(lastIndex(disk.log) - disk.log.baseIndex, 'entry', 'entries')
-    return `${reason}The server has crashed. Its disk has term ${disk.currentTerm} and ${size}.`
+    return `${reason}The server has crashed. ${diskText(slot)}`
   }
   if (server.failure !== null) return `It stopped: ${server.failure}`
   if (status === 'frozen')
     return 'The server is suspended, and messages wait in its inbox. To the others it looks crashed.'
   return roleWhy(world, server.raft, placedOf(slot).configuration)
+}
+
+function diskText(slot: ServerSlot): string {
+  if (isLeftToRecovery(slot.fault))
+    return 'Its disk is damaged, and only its next start finds out what is left.'
+  const { currentTerm, log } = diskOf(slot)
+  return `Its disk has term ${currentTerm} and ${count(lastIndex(log) - log.baseIndex, 'entry', 'entries')}.`
 }
 
 function roleWhy(world: World, raft: RaftNode, configuration: Configuration): string {

@@ -3,7 +3,7 @@ import { useEffect } from 'react'
 import { entries, type PersistentMap } from '../../../core/lib/persistent-map'
 import { lastIndex, type ServerId } from '../../../core/raft/index'
 import type { ClusterState, ClusterStore } from '../../../playground/store/cluster-store'
-import { logOf } from '../../../core/world/queries'
+import { currentTermOf, logOf } from '../../../core/world/queries'
 import type { ServerSlot, World } from '../../../core/world/world'
 import { eventRows, isAbout } from '../story/event-rows'
 import { serverWhy } from '../inspector/server-words'
@@ -73,7 +73,7 @@ function keepTitle(store: ClusterStore, id: ServerId): () => void {
 }
 
 function Head({ slot }: Pick<SlotProps, 'slot'>) {
-  const term = slot.server?.raft.currentTerm ?? slot.disk.currentTerm
+  const term = currentTermOf(slot)
   return (
     <header className={styles.head}>
       <RoleGlyph role={drawnRole(slot)} size={64} />
