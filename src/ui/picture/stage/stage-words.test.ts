@@ -150,6 +150,8 @@ describe('the title of the stage', () => {
     const onDisk = { ...disk, currentTerm: term(5), votedFor: serverId('S4') }
     const crashed = withSlot(voted, 'S4', { disk: onDisk })
     expect(headlineOf(crashed).sentence).toBe('No leader. S1 and S3 ask for votes.')
+    const erased = withSlot(crashed, 'S4', { fault: { type: 'erase' } })
+    expect(headlineOf(erased).sentence).toBe('No leader. S1 and S3 ask for votes.')
   })
 
   it('says that writes wait while nobody campaigns', () => {

@@ -2,6 +2,7 @@ import { canTalk, contactOf, isInContact } from '../../../core/explain/contact'
 import { count, counts } from '../../../core/explain/words'
 import {
   hasQuorum,
+  lastPosition,
   isJoint,
   term,
   votersOf,
@@ -21,7 +22,6 @@ import {
   serversOf,
   standingOf,
 } from '../../../core/world/queries'
-import { diskOf } from '../../../core/world/disk-of'
 import type { ServerSlot, World } from '../../../core/world/world'
 
 /** The headline above the stage: who leads, and what is wrong with the cluster. At most two sentences. */
@@ -168,7 +168,8 @@ export interface SplitVote {
  */
 export function splitVoteIn(world: World): SplitVote | null {
   const slots = Object.values(world.servers)
-  const stateOf = (slot: ServerSlot) => slot.server?.raft ?? diskOf(slot)
+  // A vote that was cast stays cast, even if a disk has lost it since.
+  const stateOf = ({ server, disk }: ServerSlot) => server?.raft ?? disk
   const latest = term(Math.max(...slots.map((slot) => stateOf(slot).currentTerm)))
   const votes = new Map(
     slots.map((slot) => {
@@ -185,6 +186,7 @@ export function splitVoteIn(world: World): SplitVote | null {
       counted.some((slot) => slot.id === id),
     )
   }
-  if (candidates.length < 2 || candidates.some(canWin)) return null
+  const hadLeader = slots.some((slot) => lastPosition(stateOf(slot).log).term === latest)
+  if (hadLeader || candidates.length < 2 || candidates.some(canWin)) return null
   return { term: latest, candidates: candidates.map(({ id }) => id) }
 }
