@@ -1,5 +1,6 @@
+import { lastIndex } from '../raft/index'
 import type { Disk } from '../server/disk'
-import { applyDiskFault } from '../server/disk-fault'
+import { applyDiskFault, type DiskFault } from '../server/disk-fault'
 import type { ServerSlot } from './world'
 
 const suffered = new WeakMap<ServerSlot, Disk>()
@@ -14,4 +15,10 @@ export function diskOf(slot: ServerSlot): Disk {
   const known = suffered.get(slot) ?? applyDiskFault(disk, fault) ?? disk
   suffered.set(slot, known)
   return known
+}
+
+/** A crashed server's fault, with the number of entries that it has really cost. Those in a snapshot are spared. */
+export function sufferedFault(slot: ServerSlot): DiskFault | null {
+  if (slot.fault?.type !== 'loseEntries') return slot.fault
+  return { ...slot.fault, count: lastIndex(slot.disk.log) - lastIndex(diskOf(slot).log) }
 }

@@ -51,6 +51,8 @@ export type Facts =
       readonly running: Reach
       /** Null if none of them can exchange messages with a majority. */
       readonly connected: Connected | null
+      /** Whether no crashed server has suffered a disk fault. */
+      readonly areDisksWhole: boolean
       /** The end of the log before a disk fault, to tell after the restart what is missing. */
       readonly lastIndex: number
       readonly lastWrite: Operation | null

@@ -9,6 +9,7 @@ import {
 import type { LinkRules } from '../../../core/server/links'
 import type { Message } from '../../../core/server/messages'
 import type { BootReport } from '../../../core/server/report'
+import { sufferedFault } from '../../../core/world/disk-of'
 import { isLinked, partitionOf } from '../../../core/world/partition'
 import { configurationIn, serversOf } from '../../../core/world/queries'
 import type { CrashRecord } from '../../../core/world/record'
@@ -21,11 +22,14 @@ import { advance, begin, sameAct, type Plot } from './plot'
 import { bestConnected, latestLeader, reachOf, votersWhere } from './reach'
 
 export function afterCrash(before: Plot, world: World, record: CrashRecord): Plot {
-  const { server, failure, fault } = record
+  const { server, failure } = record
   const { count: event, servers } = world
   const slot = servers[server]
   if (slot === undefined) return before
-  const { log } = slot.writing ?? slot.disk
+  const fault = slot.fault?.type === 'loseEntries' ? sufferedFault(slot) : record.fault
+  // Any crash loses the write in progress, but a torn write is that write.
+  const { log } = (fault?.type === 'tearLast' ? slot.writing : null) ?? slot.disk
+  const areDisksWhole = Object.values(servers).every((each) => each.fault === null)
   const hasLed = before.leader === server
   const leader = hasLed ? server : null
   const plot = closeNeedlessElection(hasLed ? { ...before, leader: null } : before, world)
@@ -36,12 +40,21 @@ export function afterCrash(before: Plot, world: World, record: CrashRecord): Plo
     crash.fault === null && crash.failure === null
   if (last?.type === 'crash' && isPlain(last) && isPlain(record)) {
     const all = { servers: [...last.servers, server], leader: leader ?? last.leader }
-    return advance(plot, { ...last, ...all, running, connected }, event)
+    return advance(plot, { ...last, ...all, running, connected, areDisksWhole }, event)
   }
   const index = lastIndex(log)
   const operation = commandAt({ log }, logIndex(index))?.operation
   const end = { lastIndex: index, lastWrite: operation ?? null }
-  const facts = { servers: [server], leader, failure, fault, running, connected, ...end }
+  const facts = {
+    servers: [server],
+    leader,
+    failure,
+    fault,
+    running,
+    connected,
+    areDisksWhole,
+    ...end,
+  }
   return begin(plot, event, { type: 'crash', ...facts })
 }
 

@@ -127,6 +127,11 @@ function isDecisive(
   return tallyOf(candidacy) + missed > Object.keys(candidacy.ballots).length / 2
 }
 
+function hasLostDecidingVote(candidacy: Candidacy): boolean {
+  const lost = Object.entries(candidacy.ballots).filter(([, { type }]) => type === 'voteLost')
+  return lost.length > 0 && isDecisive(candidacy, reasonsOf(lost, true))
+}
+
 function textOf(reasons: readonly VotersReason[]): string {
   return reasons.map(({ text }) => text).join('; ')
 }
@@ -240,7 +245,7 @@ function failedTermsText(election: Election, term: number): string | null {
   if (firstTerm < term - 1) return `${capital(termsText(firstTerm, term - 1))} have no winner.`
   const earlier = candidacies.filter((each) => each.term === firstTerm)
   const ballots = earlier.flatMap((each) => Object.values(each.ballots))
-  if (ballots.some(({ type }) => type === 'voteLost'))
+  if (earlier.some(hasLostDecidingVote))
     return `A vote is lost, and term ${firstTerm} has no winner.`
   if (ballots.some(({ type }) => type === 'voted') && haveMostVoted(earlier))
     return `The votes split, so term ${firstTerm} has no winner.`

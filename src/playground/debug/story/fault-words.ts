@@ -17,16 +17,18 @@ export function crashWords(episode: EpisodeOf<'crash'>): StepWords {
   const subject = servers.length === 1 && leader !== null ? `The leader ${crashes}` : crashes
   if (failure !== null) return { kind, title: crashes, sentence: `${subject}. ${failure}` }
   if (fault !== null) {
-    const title = `${crashes} with ${fault.type === 'tearLast' ? 'a torn write' : 'a damaged disk'}`
+    const isHarmless = fault.type === 'loseEntries' && fault.count === 0
+    const damage = fault.type === 'tearLast' ? 'a torn write' : 'a damaged disk'
+    const title = isHarmless ? crashes : `${crashes} with ${damage}`
     return { kind, title, sentence: `${subject}, and its disk ${damageText(fault)}.` }
   }
   return { kind, title: subject, sentence: `${subject}. ${runningText(episode)}` }
 }
 
-function runningText({ running, connected }: EpisodeOf<'crash'>): string {
+function runningText({ running, connected, areDisksWhole }: EpisodeOf<'crash'>): string {
   const { length } = running.voters
   const run = `${reachText(running)} still ${length === 1 ? 'runs' : 'run'}`
-  if (length === 0) return 'No voter runs, but the disks keep the logs.'
+  if (length === 0) return `No voter runs${areDisksWhole ? ', but the disks keep the logs' : ''}.`
   if (length === votersOf(running.configuration).length) return 'Every voter still runs.'
   if (!running.isQuorum) return `Only ${run}. That is ${noMajority(running)}.`
   if (connected === null) return `${run}, but no majority can exchange messages.`
@@ -40,6 +42,7 @@ function damageText(fault: DiskFault): string {
     case 'tearLast':
       return 'holds only half of its last write'
     case 'loseEntries':
+      if (fault.count === 0) return 'loses nothing, because it has no entries outside a snapshot'
       return `loses the last ${fault.count === 1 ? 'entry' : count(fault.count, 'entry', 'entries')}`
     case 'loseVote':
       return 'loses its vote'

@@ -755,6 +755,25 @@ settle`)
     expect(sentences(story).at(-1)).toContain('S5 had a newer log')
   })
 
+  it.each([
+    [
+      'put A x=2 @S1; settle; hb S1; settle; snapshot S2; crash S2 lose=1',
+      'S2 crashes, and its disk loses nothing, because it has no entries outside a snapshot.',
+    ],
+    [
+      'opt disk=hand; put A x=2 @S1; crash S1 losevote; restart S1',
+      'S1 restarts. Its disk has the term, but no vote. Terms and Votes is broken. S1 forgot that it voted for S1 in term 1.',
+    ],
+    ['crash S1 erase; crash S2 erase; crash S3', 'S3 crashes. No voter runs.'],
+  ])('a disk fault is blamed only for what it has cost: %s', async (lines, sentence) => {
+    expect(sentences(await storyAfter(lines)).at(-1)).toBe(sentence)
+  })
+
+  it('a sentence that is too long is cut after a word', async () => {
+    const story = await storyAfter('opt tail=1000000 answerOwnEntry=false')
+    expect(sentences(story).at(-1)).toMatch(/“A client gets the answer to its own entry, not to…$/u)
+  })
+
   it('a sole voter has no plural', async () => {
     const story = await storyOfScenario('cluster S1\ntimeout S1\nsettle')
     expect(titles(story)).toEqual(['S1 wins term 1 with the only vote'])

@@ -110,6 +110,13 @@ it('names the server whose reply the client took, if two have answered a read', 
   )
 })
 
+it('calls a refusal only a part of the cause, if that vote would not have been enough', async () => {
+  const { scenes } = await linkedRun('removed-candidate')
+  expect(scenes.map(({ step }) => step.sentence)).toContain(
+    'S1 is not a member. S1 gets only 1 of 5 votes in term 3, partly because S5 had a newer log.',
+  )
+})
+
 it('tells of an entry that a thawed leader appends and replaces in one step', async () => {
   const { first, steps, scenes } = await linkedRun('thawed-leader')
   expect(checkStory(first, steps).falseOnes).toEqual([])

@@ -10,6 +10,7 @@ import {
   type ServerId,
 } from '../../../core/raft/index'
 import { committedThrough } from '../../../core/world/committed'
+import { isLeftToRecovery } from '../../../core/server/disk-fault'
 import { diskOf } from '../../../core/world/disk-of'
 import { logOf, serversOf } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
@@ -108,6 +109,7 @@ function placeAt(world: World, id: ServerId, index: LogIndex, entry: Entry): str
   const slot = world.servers[id]
   if (slot === undefined) return ''
   const isDown = slot.server === null
+  if (isDown && isLeftToRecovery(slot.fault)) return 'not known: its disk is damaged'
   const { log, snapshot } = diskOf(slot)
   if (index <= log.baseIndex)
     return `in its snapshot, through ${snapshot?.lastIncludedIndex ?? log.baseIndex}`

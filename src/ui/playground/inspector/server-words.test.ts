@@ -49,7 +49,7 @@ it('a timer that could not fire, as in a frozen server, has run out and no more'
 
 it.each([
   [null, 'term 1 on disk', 'Its disk has term 1 and 2 entries.'],
-  [{ type: 'erase' }, 'term 0 on disk', 'Its disk has term 0 and 0 entries.'],
+  [{ type: 'erase' }, 'term 0 on disk', 'Its disk is empty.'],
   [{ type: 'loseEntries', count: 1 }, 'term 1 on disk', 'Its disk has term 1 and 1 entry.'],
   [
     { type: 'tearLast' },

@@ -35,7 +35,8 @@ export function serverWhy(world: World, slot: ServerSlot): string {
 function diskText(slot: ServerSlot): string {
   if (isLeftToRecovery(slot.fault))
     return 'Its disk is damaged, and only its next start finds out what is left.'
-  const { currentTerm, log } = diskOf(slot)
+  const { serial, currentTerm, log } = diskOf(slot)
+  if (serial === 0 && currentTerm === 0) return 'Its disk is empty.'
   return `Its disk has term ${currentTerm} and ${count(lastIndex(log) - log.baseIndex, 'entry', 'entries')}.`
 }
 

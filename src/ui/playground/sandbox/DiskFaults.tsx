@@ -2,6 +2,7 @@ import { useState } from 'react'
 
 import { count } from '../../../core/explain/words'
 import type { DiskFault } from '../../../core/server/disk-fault'
+import { sufferedFault } from '../../../core/world/disk-of'
 import type { ServerSlot } from '../../../core/world/world'
 import { offerOf } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
@@ -90,7 +91,8 @@ export function DiskFaults({ slot, perform }: DiskFaultsProps) {
 }
 
 /** The faults since the server went down. */
-function faultText({ fault }: ServerSlot): string {
+function faultText(slot: ServerSlot): string {
+  const fault = sufferedFault(slot)
   if (fault === null) return 'none'
   return sufferedText(fault)
 }
