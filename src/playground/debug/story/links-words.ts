@@ -66,7 +66,9 @@ function leaderText({ leader }: Links): string {
   const { contact } = reach
   if (reach.isQuorum)
     return ` ${server} still leads and ${contact} a majority, but ${butNot[contact]} ${listed(missed)}.`
-  return ` ${server} still leads, but ${contact} ${others.length === 0 ? 'no other voter' : `only ${listed(others)}`}.`
+  if (others.length === 0) return ` ${server} still leads, but ${contact} no other voter.`
+  const among = reach.configuration.learners.length === 0 ? '' : ' among the voters'
+  return ` ${server} still leads, but ${contact} only ${listed(others)}${among}.`
 }
 
 function ruleWords(before: LinkRules, after: LinkRules): StepWords {

@@ -774,6 +774,14 @@ settle`)
     expect(sentences(story).at(-1)).toMatch(/“A client gets the answer to its own entry, not to…$/u)
   })
 
+  it('a leader with a learner on its side reaches only some of the voters', async () => {
+    const lines =
+      'cluster S1 S2 S3 S4 S5; timeout S1; settle; put A x=1 @S1; settle; add S6 as=learner; settle; part S1 S2 S6 | S3 S4 S5'
+    expect(sentences(await storyOfScenario(lines.replaceAll('; ', '\n'))).at(-1)).toBe(
+      'A partition splits the network. S1 still leads, but reaches only S2 among the voters.',
+    )
+  })
+
   it('a sole voter has no plural', async () => {
     const story = await storyOfScenario('cluster S1\ntimeout S1\nsettle')
     expect(titles(story)).toEqual(['S1 wins term 1 with the only vote'])
