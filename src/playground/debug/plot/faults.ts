@@ -6,6 +6,7 @@ import {
   obeysAll,
   type ServerId,
 } from '../../../core/raft/index'
+import { isLeftToRecovery } from '../../../core/server/disk-fault'
 import type { LinkRules } from '../../../core/server/links'
 import type { Message } from '../../../core/server/messages'
 import type { BootReport } from '../../../core/server/report'
@@ -27,8 +28,8 @@ export function afterCrash(before: Plot, world: World, record: CrashRecord): Plo
   const slot = servers[server]
   if (slot === undefined) return before
   const fault = slot.fault?.type === 'loseEntries' ? sufferedFault(slot) : record.fault
-  // Any crash loses the write in progress, but a torn write is that write.
-  const { log } = (fault?.type === 'tearLast' ? slot.writing : null) ?? slot.disk
+  // A crash may lose the write in progress by itself, but a torn write is that write.
+  const { log } = (isLeftToRecovery(fault) ? slot.writing : null) ?? slot.disk
   const areDisksWhole = Object.values(servers).every((each) => each.fault === null)
   const hasLed = before.leader === server
   const leader = hasLed ? server : null

@@ -128,8 +128,11 @@ function isDecisive(
 }
 
 function hasLostDecidingVote(candidacy: Candidacy): boolean {
-  const lost = Object.entries(candidacy.ballots).filter(([, { type }]) => type === 'voteLost')
-  return lost.length > 0 && isDecisive(candidacy, reasonsOf(lost, true))
+  const uncounted = Object.entries(candidacy.ballots).filter(
+    ([, { type }]) => type === 'voteLost' || type === 'granted',
+  )
+  const hasLost = uncounted.some(([, { type }]) => type === 'voteLost')
+  return hasLost && isDecisive(candidacy, reasonsOf(uncounted, true))
 }
 
 function textOf(reasons: readonly VotersReason[]): string {

@@ -42,7 +42,7 @@ function damageText(fault: DiskFault): string {
     case 'tearLast':
       return 'holds only half of its last write'
     case 'loseEntries':
-      if (fault.count === 0) return 'loses nothing, because it has no entries outside a snapshot'
+      if (fault.count === 0) return 'loses no entries'
       return `loses the last ${fault.count === 1 ? 'entry' : count(fault.count, 'entry', 'entries')}`
     case 'loseVote':
       return 'loses its vote'

@@ -758,7 +758,7 @@ settle`)
   it.each([
     [
       'put A x=2 @S1; settle; hb S1; settle; snapshot S2; crash S2 lose=1',
-      'S2 crashes, and its disk loses nothing, because it has no entries outside a snapshot.',
+      'S2 crashes, and its disk loses no entries.',
     ],
     [
       'opt disk=hand; put A x=2 @S1; crash S1 losevote; restart S1',
@@ -780,6 +780,15 @@ settle`)
     expect(sentences(await storyOfScenario(lines.replaceAll('; ', '\n'))).at(-1)).toBe(
       'A partition splits the network. S1 still leads, but reaches only S2 among the voters.',
     )
+  })
+
+  it('a majority of votes, of which one is lost and one is late, is no split vote', async () => {
+    const asked =
+      'timeout S1; timeout S5; deliver RV S1>S2; deliver RV S1>S3; deliver RV S5>S4; deliver RV S1>S4'
+    const replies = 'deliver RVR S4>S1; drop RVR S2>S1; hold RVR S3>S1'
+    const lines = `cluster S1 S2 S3 S4 S5; ${asked}; ${replies}; timeout S2; settle`
+    const story = await storyOfScenario(lines.replaceAll('; ', '\n'))
+    expect(sentences(story).at(-1)).toMatch(/^A vote is lost, and term 1 has no winner/u)
   })
 
   it('a sole voter has no plural', async () => {

@@ -158,7 +158,7 @@ const claims: readonly Claim[] = [
   [/(S\d) still leads.*, but not .*\1/u, () => false],
   [
     new RegExp(
-      String.raw`(S\d) still leads, but ${contact} (?:no other voter|only ${names})\.`,
+      String.raw`(S\d) still leads, but ${contact} (?:no other voter|only ${names}(?: among the voters)?)\.`,
       'u',
     ),
     ({ world }, id, verb, ids) =>
