@@ -86,7 +86,7 @@ export function afterClientStep(before: Plot, record: ClientStepReport, applied:
 }
 
 /** The server whose reply a client has used in a step. A result counts for more than a refusal. */
-function answererOf({ taken }: Applied, serial: number): ServerId | null {
+export function answererOf({ taken }: Applied, serial: number): ServerId | null {
   const replies = taken
     .map(({ message }) => message)
     .filter((message) => message.type === 'ClientResponse')

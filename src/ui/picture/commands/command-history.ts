@@ -1,5 +1,6 @@
 import type { Client, ClientResult } from '../../../core/client/client'
 import type { Debugger } from '../../../playground/debug/debugger'
+import { answererOf } from '../../../playground/debug/plot/commands'
 import { between, countThrough } from '../../../playground/debug/timeline/event-list'
 import type { Timeline } from '../../../playground/debug/timeline/timeline-data'
 import type { Operation } from '../../../core/kv/operation'
@@ -153,18 +154,14 @@ async function startsAt({ run, branch }: Source, event: number): Promise<readonl
 async function endsAt({ run, branch }: Source, event: number): Promise<readonly Found[]> {
   const [step] = await run.events(event, event, branch)
   if (step?.record.type !== 'clientStep') return []
-  const { settled, taken, world } = step.applied
+  const { settled, world } = step.applied
   const client = (await run.worldAt(event - 1, branch)).clients[step.record.client]
   return (client === undefined ? [] : waitingOf(client, world)).flatMap((command) => {
     const result = settled.find(({ serial }) => serial === command.serial)?.result
     if (result === undefined) return []
-    const answers = taken
-      .map(({ message }) => message)
-      .filter((message) => message.type === 'ClientResponse')
-      .filter(({ serial }) => serial === command.serial)
-    const answer = answers.find(({ outcome }) => outcome.type === 'done') ?? answers.at(-1)
+    const server = answererOf(step.applied, command.serial)
     const index = committedIndexOf(world, command.id)
-    return { ...command, end: { result, server: answer?.from ?? null, at: world.at, event, index } }
+    return { ...command, end: { result, server, at: world.at, event, index } }
   })
 }
 
