@@ -429,13 +429,13 @@ function replacingWrite({ episodes }: Plot, read: Command, result: ClientResult)
     .flatMap((each) => (each.type === 'command' ? [each.command] : []))
     .filter(({ committedAt, isRepeat }) => !isRepeat && (committedAt ?? 0) > read.from)
     .filter(
-      ({ operation }) => operation.key === read.operation.key && writesOther(operation, value),
+      ({ operation }) => operation.key === read.operation.key && changesValue(operation, value),
     )
     .find(({ reply }) => reply?.type === 'ok' && reply.value === value)
   return write?.operation ?? null
 }
 
-function writesOther(operation: Operation, value: string | null): boolean {
+function changesValue(operation: Operation, value: string | null): boolean {
   return operation.type === 'put'
     ? operation.value !== value
     : operation.type === 'delete' && value !== null

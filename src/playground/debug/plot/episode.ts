@@ -91,7 +91,7 @@ export type Facts =
       readonly undone: MembersChange | null
       /** Whether the log has no other entries in their place. That happens only if a rule is off. */
       readonly isDeleted: boolean
-      /** How many entries the server has appended as leader in this very step, if it loses no others. No picture shows them. */
+      /** The number of entries that the server appends and loses within this step, so that no picture shows them. It is 0 if it loses older ones too. */
       readonly justAppended: number
       /** Where the commands are committed as other entries, if all of them are. Clients retry. */
       readonly committedAt: readonly number[] | null

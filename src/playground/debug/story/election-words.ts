@@ -227,7 +227,7 @@ function winSentence(election: Election, won: Won): string {
     : `${server} times out, asks for votes and ${wins}.${effect}`
 }
 
-/** The winner's rivals, as a sentence after a space. It says if one has lost for its log. */
+/** The winner's rivals, as a sentence after a space. It says so if an old log has cost one of them the election. */
 function rivalsText(rivals: readonly Candidacy[]): string {
   if (rivals.length === 0) return ''
   const tried = ` ${listed(rivals.map((each) => each.server).toSorted(), 4)} also tried`

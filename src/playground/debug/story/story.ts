@@ -12,7 +12,7 @@ import { bridgeWords, linksWords } from './links-words'
 import type { StepWords, StoryStep } from './story-step'
 import { violationWords } from './violation-words'
 
-/** Few sentences are this long, mostly through long keys, values and error texts. They are cut there. */
+/** A longer sentence is cut. That mostly happens with long keys, values and error texts. */
 const maxSentenceLength = 160
 const longestWord = 20
 /** Two sentences of the same moment are both said up to this length. */
