@@ -112,6 +112,11 @@ const cases: { readonly [Name in KeyName]: Case<ValueOf<Name>> } = {
     ...lastWriteWins(scenario, { ...scenario, text: 'b' }),
     partlyDamaged: [{ ...scenario, drafts: [1] }, scenario],
   },
+  linkWords: {
+    key: 'raft-share/7',
+    siteKey: 'raft-share/7',
+    ...lastWriteWins({ title: 'a', note: '' }, { title: 'b', note: 'c' }),
+  },
   runsBeforeReload: {
     key: 'raft-reload/main',
     siteKey: `raft-reload/${site}main`,

@@ -100,3 +100,5 @@ export const leftRun = v.object({
   text: v.string(),
   shown: v.optional(v.number()),
 })
+
+export const linkWords = v.object({ title: v.string(), note: v.string() })

@@ -1,26 +1,27 @@
 import { useState } from 'react'
 
+import { digestText } from '../../../core/lib/digest'
 import { wordsIn, type LinkWords } from '../../../playground/debug/sharing/scenario-link'
-import { useStores, type Stores } from '../../parts/stores'
+import { storageKeys } from '../../../runtime/storage/keys'
+import { openStored } from '../../../runtime/storage/stored'
+import { useStores } from '../../parts/stores'
 
 type Words = Readonly<Record<keyof LinkWords, string>>
 
-/** What was last typed on a page, and the link that was open then. */
-const drafts = new WeakMap<Stores['viewStore'], { readonly link: string; readonly words: Words }>()
+const drafts = openStored(storageKeys.linkWords)
 
-/** The title and note for the reader. They begin as those of the open link, and outlast the dialog. */
+/** The title and note for the reader. They begin as those of the open link, and outlast the dialog and a reload. */
 export function useLinkWords(): readonly [Words, (words: Words) => void] {
   const { viewStore } = useStores()
   const { route } = viewStore.getState()
   const link = route.page === 'debug' ? (route.link ?? '') : ''
+  const draftName = String(digestText(link))
   const [words, setWords] = useState((): Words => {
-    const draft = drafts.get(viewStore)
-    if (draft?.link === link) return draft.words
     const { title, note } = wordsIn(link)
-    return { title: title ?? '', note: note ?? '' }
+    return drafts.read(draftName) ?? { title: title ?? '', note: note ?? '' }
   })
   function change(typed: Words): void {
-    drafts.set(viewStore, { link, words: typed })
+    drafts.write(draftName, typed)
     setWords(typed)
   }
   return [words, change]
