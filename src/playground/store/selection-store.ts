@@ -53,6 +53,8 @@ export interface ViewState {
   readonly stage: StageView
   /** The branches that are compared; null: the one that is shown and the nearest one. */
   readonly compared: { readonly a: string; readonly b: string } | null
+  /** The two branches that Compare shows each at its end. It shows any other pair at the same time. */
+  readonly comparedAtEnds: readonly string[]
   /** The branch whose name the user is typing. */
   readonly renamedBranch: string | null
   /** Whether the time bar shows single events and a lane for each server. */
@@ -86,6 +88,7 @@ export function createViewStore(initial: Partial<ViewState>): ViewStore {
     dialog: null,
     stage: 'ring',
     compared: null,
+    comparedAtEnds: [],
     renamedBranch: null,
     hasTimeDetails: false,
     wantsEventField: false,

@@ -90,12 +90,13 @@ export function codeBranches(
   const name = readName(coder.text(run === null ? null : (given?.name ?? '')))
   const isShown = (read & 2) !== 0
   const isFirst = (read & 4) !== 0
-  const found = { name, parting, isShown, isFirst, records: [], hash: NaN }
+  const view = (read & 8) === 0 ? {} : { showsEnds: true }
+  const found = { name, parting, isShown, isFirst, ...view, records: [], hash: NaN }
   return { stood, beside: { ...found, stood: codePauses(coder, parting, given?.stood ?? null) } }
 }
 
-function flagsOf({ isShown, isFirst }: BesideBranch): number {
-  return 1 + (isShown ? 2 : 0) + (isFirst ? 4 : 0)
+function flagsOf({ isShown, isFirst, showsEnds = false }: BesideBranch): number {
+  return 1 + (isShown ? 2 : 0) + (isFirst ? 4 : 0) + (showsEnds ? 8 : 0)
 }
 
 /** Each event as its distance from the one before. */

@@ -13,7 +13,7 @@ export interface SharedRun {
   readonly records: readonly WorldRecord[]
   /** The events after which time was paused although no record says so, because a fork began there. */
   readonly stood: readonly number[]
-  /** The name that the user gave the branch; null if none. */
+  /** The branch's name; null if it is shared alone and only has a numbered one. */
   readonly name: string | null
   /** The branch that it is compared with; null if it is shared alone. */
   readonly beside: BesideBranch | null
@@ -40,6 +40,8 @@ export interface BesideBranch {
   readonly isShown: boolean
   /** Whether this branch is on the left in the comparison. */
   readonly isFirst: boolean
+  /** Whether the comparison shows each branch at its end, and not both at the same time. */
+  readonly showsEnds?: boolean
   /** The hash of the last world of the branch that is not shown; NaN if it is unknown. */
   readonly hash: number
 }
@@ -61,7 +63,7 @@ export function readName(value: unknown, most = maxNameLength): string | null {
 
 /** Whether the user gave this name. Other branches have a numbered one. */
 export function isGiven(name: string): boolean {
-  return !/^(main|(fork|run|opened) \d+)$/.test(name)
+  return !/^(main|(fork|run|opened) \d+)( \(\d+\))*$/.test(name)
 }
 
 /** The last event of a branch beside a run. */

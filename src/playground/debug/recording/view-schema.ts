@@ -46,6 +46,7 @@ const beside = v.object({
   parting: count,
   isShown: v.boolean(),
   isFirst: v.boolean(),
+  showsEnds: v.exactOptional(v.boolean()),
   hash: v.string(),
   stood,
   name: v.optional(v.unknown()),

@@ -3,7 +3,7 @@ import { newWorld } from '../../../core/world/new-world'
 import type { RunHeader } from '../../../core/world/record'
 import { partingOf } from '../branches/branch-relations'
 import type { Branch, Debugger } from '../debugger'
-import { isGiven, firstEventOf, type BesideBranch, type SharedRun } from '../recording/shared-run'
+import { firstEventOf, type BesideBranch, type SharedRun } from '../recording/shared-run'
 
 /** Two branches that are compared, and the event of one of them that is shown. */
 export interface Pair {
@@ -46,29 +46,29 @@ type Recorded = Pick<
   'header' | 'records' | 'stood' | 'name' | 'beside' | 'moment' | 'hash'
 >
 
-/** Both branches up to their latest events, as one shared run. */
-export async function sharedPair(cluster: Debugger, roles: Roles): Promise<Recorded> {
+/** Both branches up to their latest events, as one shared run. Numbered names stay, because a note may use them. */
+export async function sharedPair(
+  cluster: Debugger,
+  roles: Roles,
+  showsEnds = false,
+): Promise<Recorded> {
   const { main, other, parting, event: moment, isOtherShown, isOtherFirst } = roles
   const { header, records, stood } = await cluster.recording(main.length, main.id)
   const whole = await cluster.recording(other.length, other.id)
   const [shown, unseen] = isOtherShown ? [other, main] : [main, other]
   const first = firstEventOf(header)
   const beside: BesideBranch = {
-    name: ownName(other),
+    name: other.name,
     parting,
     records: whole.records.slice(parting - first),
     stood: whole.stood.filter((event) => event >= parting),
     isShown: isOtherShown,
     isFirst: isOtherFirst,
+    ...(showsEnds && { showsEnds }),
     hash: await hashAt(cluster, header, unseen.id, unseen.length),
   }
   const hash = await hashAt(cluster, header, shown.id, moment)
-  return { header, records, stood, name: ownName(main), beside, moment, hash }
-}
-
-/** The name that the user gave a branch; null if it only has a numbered one. */
-export function ownName({ name }: Pick<Branch, 'name'>): string | null {
-  return isGiven(name) ? name : null
+  return { header, records, stood, name: main.name, beside, moment, hash }
 }
 
 async function hashAt(

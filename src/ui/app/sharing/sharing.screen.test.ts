@@ -4,13 +4,14 @@ import { describe, expect, it, vi } from 'vitest'
 import { worldHash } from '../../../core/world/hash'
 import type { World } from '../../../core/world/world'
 import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
-import { openLink as readLink } from '../../../playground/debug/sharing/share-run'
+import { openFile, openLink as readLink } from '../../../playground/debug/sharing/share-run'
 import { parseRoute, type LinkPage as Link } from '../../../route'
 import { ruleRunStore } from '../../../playground/store/rule-run-store'
 import { scenarioRunStore } from '../../../playground/store/scenario-run-store'
 import { editScenario, scenarioStore } from '../../../playground/store/scenario-store'
 import { emptyHeader } from '../../../runtime/scenario/run/first-world'
 import { navigate, setPresenting } from '../../../playground/store/navigate'
+import { CompareView } from '../../playground/compare/CompareView'
 import { LinkTitle } from '../../playground/sharing/LinkTitle'
 import { scenarioShown, shownNow, type Shown } from '../../playground/sharing/shared-from'
 import { replaceGlobal, savedBy } from '../testing/browser-outputs'
@@ -155,6 +156,25 @@ describe('the link of a run', () => {
     expect(await one('[aria-label="Title for the reader"]')).toHaveProperty('value', 'Week 6')
   })
 
+  it('keeps a typed title after a reload, apart from the one typed for an opened link', async () => {
+    const title = () => one('[aria-label="Title for the reader"]')
+    const own = await openSharing()
+    await share(own)
+    const { hash } = new URL((await linkField()).value)
+    await own.user.type(await title(), 'Mine')
+    own.close()
+
+    const reader = await openLink(`${hash}&title=Theirs`, createElement(Sharing))
+    await sees('Theirs')
+    await share(reader)
+    await reader.user.type(await title(), ', again')
+    expect(await title()).toHaveProperty('value', 'Theirs, again')
+    reader.close()
+
+    await share(await openSharing())
+    expect(await title()).toHaveProperty('value', 'Mine')
+  })
+
   it('keeps the panel that is in front, and Present', async () => {
     const sender = await openSharing('#/debug/branches')
     setPresenting(sender.viewStore, true)
@@ -219,6 +239,30 @@ describe('the link of a run', () => {
     const other = await openLink(alone)
     await waitFor(() => expect(other.viewStore.getState().route.page).toBe('debug'))
     expect([shownNow(other)?.name, other.viewStore.getState().stage]).toEqual(['rough', 'ring'])
+  })
+
+  it('keeps the numbered names of compared branches, and shows each at its end', async () => {
+    const sender = await openApp('#/sandbox', {
+      scenario: `${election}\nwait 200`,
+      header: emptyHeader,
+      only: createElement(Fragment, null, createElement(Sharing), createElement(CompareView)),
+    })
+    await sender.cluster.goTo(8)
+    await sender.cluster.fork()
+    await sender.cluster.request({ type: 'crash', server: 'S1' as never, fault: null })
+    await sender.cluster.caughtUp()
+    sender.viewStore.setState({ stage: 'compare', compared: null })
+    await sender.press('Show each at its end')
+    expect(shownNow(sender)?.compared?.names).toEqual(['fork 1', 'run 1'])
+    await share(sender)
+    const { hash } = new URL((await linkField()).value)
+    const file = await savedBy(() => sender.press('Download run'))
+    expect(await openFile(file, () => {})).toMatchObject({ run: { beside: { showsEnds: true } } })
+    sender.close()
+
+    const reader = await openLink(hash, createElement(CompareView))
+    await sees('Show both at the same time')
+    expect(shownNow(reader)?.compared?.names).toEqual(['fork 1', 'run 1'])
   })
 
   it('is the address of the step in a lesson', async () => {

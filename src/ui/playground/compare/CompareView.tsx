@@ -7,7 +7,7 @@ import { CompareEvents } from './CompareEvents'
 import { CompareStates } from './CompareStates'
 import styles from './CompareView.module.css'
 import { headline } from './compare-words'
-import { useComparison, comparedPair } from './use-comparison'
+import { useComparison, comparedPair, isComparedAtEnds } from './use-comparison'
 
 /** The columns that a narrow screen shows. */
 type Side = 'a' | 'b' | 'both'
@@ -80,7 +80,8 @@ interface BothProps {
 }
 
 function Both({ a, b, names }: BothProps) {
-  const [wantsEnds, setWantsEnds] = useState(false)
+  const { viewStore } = useStores()
+  const wantsEnds = useFrameStore(viewStore, (state) => isComparedAtEnds(state, a, b))
   const compared = useComparison(a, b, wantsEnds)
   const [side, setSide] = useState<Side>('both')
   if (compared === null) return <p className={styles.note}>Loading both branches…</p>
@@ -99,7 +100,11 @@ function Both({ a, b, names }: BothProps) {
       </p>
       {canSwitch && (
         <p className={styles.ends}>
-          <button type="button" className="btn" onClick={() => setWantsEnds(!wantsEnds)}>
+          <button
+            type="button"
+            className="btn"
+            onClick={() => viewStore.setState({ comparedAtEnds: wantsEnds ? [] : [a, b] })}
+          >
             {wantsEnds ? 'Show both at the same time' : 'Show each at its end'}
           </button>
         </p>

@@ -50,3 +50,7 @@ export function comparedPair(
   const near = nearestTo(listedBranches(state), shown)
   return near === null ? null : { a: shown, b: near }
 }
+
+export function isComparedAtEnds({ comparedAtEnds }: ViewState, a: string, b: string): boolean {
+  return comparedAtEnds.includes(a) && comparedAtEnds.includes(b)
+}

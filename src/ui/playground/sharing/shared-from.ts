@@ -1,18 +1,17 @@
-import { firstEventOf, type SharedRun } from '../../../playground/debug/recording/shared-run'
-import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
 import {
-  ownName,
-  rolesOf,
-  sharedPair,
-  type Roles,
-} from '../../../playground/debug/sharing/shared-pair'
+  firstEventOf,
+  isGiven,
+  type SharedRun,
+} from '../../../playground/debug/recording/shared-run'
+import { scenarioLink } from '../../../playground/debug/sharing/scenario-link'
+import { rolesOf, sharedPair, type Roles } from '../../../playground/debug/sharing/shared-pair'
 import { shownBranch } from '../../../playground/store/debug-store'
 import { formatRoute } from '../../../route'
 import { scenarioRunStore } from '../../../playground/store/scenario-run-store'
 import { worldHash } from '../../../core/world/hash'
 import type { RunHeader } from '../../../core/world/record'
 import type { World } from '../../../core/world/world'
-import { comparedPair } from '../compare/use-comparison'
+import { comparedPair, isComparedAtEnds } from '../compare/use-comparison'
 import type { Stores } from '../../parts/stores'
 
 /** What is shared: the events up to the shown moment or the last of them, the whole branch, or both compared branches. */
@@ -97,11 +96,12 @@ export async function sharedFrom(
   if (roles) {
     // Leaves out the selection if the shared branches don't contain the shown moment.
     const found = roles.event === world.count ? view : { ...view, selection: null }
-    return { ...(await sharedPair(cluster, roles)), ...found }
+    const showsEnds = isComparedAtEnds(viewStore.getState(), roles.main.id, roles.other.id)
+    return { ...(await sharedPair(cluster, roles, showsEnds)), ...found }
   }
   const most = extent === 'last' ? lastPart : undefined
   const recorded = await cluster.recording(lastEventOf(shown, extent), branch, most)
-  const alone = { name: ownName({ name }), beside: null }
+  const alone = { name: isGiven(name) ? name : null, beside: null }
   return { ...recorded, ...alone, moment: world.count, hash: worldHash(world), ...view }
 }
 

@@ -16,8 +16,12 @@ export async function showRun(
   // Compare needs a second branch, which this run doesn't have.
   const stage = run.stage === 'compare' && compared === null ? 'ring' : run.stage
   viewStore.setState({ selection: run.selection, stage })
-  if (compared !== null)
-    viewStore.setState({ compared: run.beside?.isFirst ? swapped(compared) : compared })
+  if (compared !== null) {
+    viewStore.setState({
+      compared: run.beside?.isFirst ? swapped(compared) : compared,
+      comparedAtEnds: run.beside?.showsEnds ? [compared.a, compared.b] : [],
+    })
+  }
   for (const complaint of complaints.concat(run.failure ?? [])) addNotice(clusterStore, complaint)
 }
 
