@@ -43,3 +43,16 @@ test('a repair goes from its failure to a pass, and code from a link waits for a
   await workshop.press(/^Workshop$/)
   await expect(workshop.main).toContainText(/done\s*A generous voter/)
 })
+
+test('no message covers a word, in any move of a failure', async ({ page, share }) => {
+  const workshop = new Workshop(page)
+  await page.setViewportSize({ width: 1280, height: 720 })
+  await share.openAt('./#/learn/workshop/the-vanishing-entry')
+  await expect(workshop.headline).toHaveText('Forbidden')
+  await expect.poll(async () => (await workshop.messages()).count).toBeGreaterThan(0)
+  for (let move = Number(await workshop.move.inputValue()); move > 0; move--) {
+    await expect(workshop.move).toHaveValue(String(move))
+    await expect.poll(async () => (await workshop.messages()).covering).toEqual([])
+    await page.keyboard.press('ArrowLeft')
+  }
+})

@@ -31,6 +31,24 @@ export class Workshop {
       .press('Enter')
   }
 
+  /** The number of messages on the ring, and those that cover a server's words. */
+  messages(): Promise<{ count: number; covering: string[] }> {
+    return this.page.getByRole('group', { name: 'Servers' }).evaluate((ring) => {
+      const messages = [...ring.querySelectorAll<HTMLElement>('[data-message]')]
+      const words = [...ring.querySelectorAll('[data-note], text')].filter((word) =>
+        word.checkVisibility({ visibilityProperty: true }),
+      )
+      const overlap = (a: DOMRect, b: DOMRect) =>
+        a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
+      const covering = messages.filter((message) =>
+        words.some((word) =>
+          overlap(message.getBoundingClientRect(), word.getBoundingClientRect()),
+        ),
+      )
+      return { count: messages.length, covering: covering.map(({ title }) => title) }
+    })
+  }
+
   /** Types above the first line. */
   async prepend(text: string): Promise<void> {
     await this.code.press('ControlOrMeta+Home')

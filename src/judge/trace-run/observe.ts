@@ -9,6 +9,7 @@ import {
   type SendEvent,
   type Sent,
   type StateChange,
+  type TraceEntry,
   type TraceEvent,
 } from '../traces/trace'
 import {
@@ -211,7 +212,11 @@ function stepOf(run: Observation, traced: TraceEvent, event: number): Partial<Dr
   }
 }
 
-function addMessage(run: Observation, { sent, request }: SendEvent, event: number): DraftMessage {
+function addMessage(
+  run: Observation,
+  { sent, request, reading }: SendEvent,
+  event: number,
+): DraftMessage {
   const { src, dest, message } = sent
   if ('term' in message) run.servers.add(src).add(dest)
   if (message.kind === 'AppendEntries' && message.prevLogIndex < 0) run.firstIndex = 0
@@ -220,7 +225,7 @@ function addMessage(run: Observation, { sent, request }: SendEvent, event: numbe
     from: src,
     to: dest,
     name: name === request?.name ? `the reply to ${name}` : name,
-    content: contentOf(message),
+    content: contentOf(message, reading.entries),
     request: run.messages.get(request) ?? null,
     sent: event,
     received: [],
@@ -230,7 +235,10 @@ function addMessage(run: Observation, { sent, request }: SendEvent, event: numbe
   return added
 }
 
-function contentOf(message: Message): Content {
+/** A long trace would fill the memory with all entries of all its messages. */
+const keptEntries = 3
+
+function contentOf(message: Message, entries: readonly TraceEntry[]): Content {
   if (!('term' in message)) return { type: 'other' }
   const { term } = message
   switch (message.kind) {
@@ -243,16 +251,17 @@ function contentOf(message: Message): Content {
         type: 'AppendEntries',
         term,
         prevLogIndex: message.prevLogIndex,
-        entries: { length: message.entryCount },
+        entryCount: message.entryCount,
+        firstEntries: entries.slice(0, keptEntries),
       }
     case 'Heartbeat':
-      return { type: 'AppendEntries', term, prevLogIndex: null, entries: { length: 0 } }
+      return { type: 'AppendEntries', term, prevLogIndex: null, entryCount: 0, firstEntries: [] }
     case 'AppendEntriesReply':
       return { type: 'AppendEntriesResponse', term, success: message.success }
     case 'InstallSnapshot':
       return { type: 'InstallSnapshot', term, lastIncludedIndex: message.lastIncludedIndex }
     case 'InstallSnapshotReply':
-      return { type: 'InstallSnapshotResponse', term, matchIndex: null }
+      return { type: 'InstallSnapshotResponse', term }
     case 'HeartbeatReply':
       return { type: 'other' }
   }

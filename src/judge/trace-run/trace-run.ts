@@ -1,6 +1,7 @@
 import type { History } from '../linearizability/history'
 import type { Knowledge } from '../traces/knowledge'
 import { type StatedEntry, statedEntry, type StatedLog } from '../traces/stated-log'
+import type { TraceEntry } from '../traces/trace'
 import type { Verdict } from '../traces/verdict'
 
 /**
@@ -84,11 +85,13 @@ export type Content =
       | {
           readonly type: 'AppendEntries'
           readonly prevLogIndex: number | null
-          readonly entries: { readonly length: number }
+          readonly entryCount: number
+          /** The first few entries, for the drawing. Empty if the trace gives only their number. */
+          readonly firstEntries: readonly TraceEntry[]
         }
       | { readonly type: 'AppendEntriesResponse'; readonly success: boolean }
       | { readonly type: 'InstallSnapshot'; readonly lastIncludedIndex: number }
-      | { readonly type: 'InstallSnapshotResponse'; readonly matchIndex: null }
+      | { readonly type: 'InstallSnapshotResponse' }
     ))
 
 /** A server as its `state` lines, or else its own messages, have shown it. */

@@ -1,6 +1,10 @@
 import type { ExplainedHistory } from '../linearizability/explain-history'
 import { headlineOfRule } from '../traces/rules'
 import type { RuleName, Verdict } from '../traces/verdict'
+import { shortOperation } from '../../core/explain/words'
+import type { Operation } from '../../core/kv/operation'
+import { parseJson } from '../../core/lib/json'
+import { isObject } from '../traces/trace'
 import { printable } from '../../core/lib/printable'
 import { resultOf } from './trace-result'
 import type { TraceMessage, TraceStep } from './trace-run'
@@ -27,14 +31,11 @@ export function labelOf({ content, name }: TraceMessage): string {
     case 'RequestVoteResponse':
       return content.voteGranted ? 'vote granted' : 'vote refused'
     case 'AppendEntries': {
-      const {
-        prevLogIndex,
-        entries: { length },
-      } = content
-      if (length === 0 || prevLogIndex === null) return 'heartbeat'
-      return length === 1
+      const { prevLogIndex, entryCount } = content
+      if (entryCount === 0 || prevLogIndex === null) return 'heartbeat'
+      return entryCount === 1
         ? `entry ${prevLogIndex + 1}`
-        : `entries ${prevLogIndex + 1}–${prevLogIndex + length}`
+        : `entries ${prevLogIndex + 1}–${prevLogIndex + entryCount}`
     }
     case 'AppendEntriesResponse':
       return content.success ? 'accepted' : 'refused'
@@ -71,9 +72,31 @@ export function shortNames(names: readonly string[], length: number): readonly s
   )
 }
 
-/** A command's JSON for a narrow cell: a string without its quotes, an object by its `type` if it has one. */
+/**
+ * A command's JSON for a narrow cell: a string without its quotes, Maelstrom's operations as the sandbox writes them,
+ * and another object by its `type` if it has one.
+ */
 export function commandText(json: string): string {
+  const operation = operationOf(parseJson(json))
+  if (operation !== null) return shortOperation(operation)
   return /^"(.*)"$/su.exec(json)?.[1] ?? /"type":"(\w+)"/iu.exec(json)?.[1] ?? json
+}
+
+function operationOf(command: unknown): Operation | null {
+  if (!isObject(command)) return null
+  const [key, value, from, to] = [command.key, command.value, command.from, command.to].map(
+    exactText,
+  )
+  if (key === undefined) return null
+  if (command.type === 'read') return { type: 'get', key }
+  if (command.type === 'write' && value !== undefined) return { type: 'put', key, value }
+  if (command.type !== 'cas' || from === undefined || to === undefined) return null
+  return { type: 'cas', key, expected: from, value: to }
+}
+
+/** Undefined for an object, and for a number that parsing may have rounded. */
+function exactText(value: unknown): string | undefined {
+  return typeof value === 'string' || Number.isSafeInteger(value) ? String(value) : undefined
 }
 
 /** One headline for the judge's result and the clients' history. It is calm only if both are. */

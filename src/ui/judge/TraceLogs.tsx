@@ -14,7 +14,8 @@ import styles from './Trace.module.css'
 import { firstVisibleIndex, traceCell } from './trace-log-view'
 import { isStated, type Cursor, type CursorProps, type Scale } from './use-cursor'
 
-const commandLength = 7
+/** The letters of a command in a cell. The workshop has short commands, and little room. */
+const commandLengths = { line: 7, move: 5 }
 
 /** The entries that the servers have sent or acknowledged, around the index that the current message is about. */
 export function TraceLogs({ cursor }: CursorProps) {
@@ -45,9 +46,7 @@ export function TraceLogs({ cursor }: CursorProps) {
       <div className={logStyles.foot}>
         <h2>Logs</h2>
         <p className={logStyles.readout}>
-          {isStated(step)
-            ? 'solid: up to that server’s commitIndex'
-            : 'as sent, or confirmed by a reply'}
+          {isStated(step) ? 'solid: up to its commitIndex' : 'as sent, or confirmed by a reply'}
         </p>
         <MoveButton name="Earlier entries" sign="‹" onMove={onEarlier} />
         <MoveButton name="Later entries" sign="›" onMove={onLater} />
@@ -115,7 +114,7 @@ function Row({ name, short, server, indexes, scale, form, focus }: RowProps) {
             index={index}
             term={term}
             state={term === null ? null : isCommitted ? 'committed' : 'stored'}
-            text={fitText(command || '?', commandLength)}
+            text={fitText(command || '?', commandLengths[scale.unit])}
             form={form}
             isCommitted={isCommitted}
             isSelected={index === focus}
@@ -143,26 +142,30 @@ function Axis({ indexes }: Pick<RowProps, 'indexes'>) {
 }
 
 /** The columns that fit. They follow the cursor, until the user pages. */
-function useColumns({ run, step }: Cursor, width: number) {
+function useColumns({ run, step, scale }: Cursor, width: number) {
   const [paged, setPaged] = useState({ step, by: 0 })
   const isFlat = useMedia('(max-height: 879px)') || run.servers.length > 5
   const servers = run.servers.map((name) => step.servers.get(name) ?? unobserved)
   const names = shortNames(run.servers, 6)
   const content = (step.message?.request ?? step.message)?.content
   const focus = content?.type === 'AppendEntries' ? content.prevLogIndex : null
-  // One more column shows that any log may be longer.
-  const end =
-    Math.max(run.firstIndex - 1, focus ?? -1, ...servers.map(({ log }) => log?.through ?? -1)) + 1
+  const last = Math.max(
+    run.firstIndex - 1,
+    focus ?? -1,
+    ...servers.map(({ log }) => log?.through ?? -1),
+  )
+  // Without `state` lines, one more column shows that any log may be longer.
+  const end = isStated(step) ? last : last + 1
   const termLength = String(Math.max(...servers.map(({ term }) => term ?? 0))).length
   const plain = logLayout(
     { rows: 0, termLength, valuesLength: 0, notesLength: 0, head: 'name' },
     13,
     isFlat ? 28 : 42,
   )
-  const longest = { text: ' '.repeat(commandLength), isQuiet: false }
+  const longest = { text: ' '.repeat(commandLengths[scale.unit]), isQuiet: false }
   const head = 44 + 9 * Math.max(...names.map(({ length }) => length))
   const layout = { ...plain, head, wide: widthOfCell(longest, plain) }
-  const columns = Math.max(1, Math.floor((width - 40 - head) / layout.wide))
+  const columns = Math.max(1, Math.floor((width - 24 - head) / layout.wide))
   // A finding may be about one entry in the middle of a long request.
   const finding = step.mark === 'forbidden' ? run.verdict.finding : null
   const by = paged.step === step ? paged.by : 0

@@ -1,25 +1,30 @@
-import { unobserved, type ObservedServer, type TraceMessage } from '../../judge/trace-run/trace-run'
-import { clip, labelOf, shortNames } from '../../judge/trace-run/trace-words'
+import { useMemo, useState } from 'react'
+import { createStore } from 'zustand/vanilla'
+
+import { unobserved, type ObservedServer } from '../../judge/trace-run/trace-run'
+import { clip, shortNames } from '../../judge/trace-run/trace-words'
 import { serverId } from '../../core/raft/index'
-import { headingOf, pathOf, pointAt } from '../picture/layout/lane'
+import { pathOf } from '../picture/layout/lane'
 import { Notes } from '../picture/layout/Notes'
+import type { Box } from '../picture/layout/place-notes'
 import { fullDisc } from '../picture/layout/ring'
-import { layoutStage, type StageLayout } from '../picture/layout/stage-layout'
+import { layoutStage } from '../picture/layout/stage-layout'
 import linkStyles from '../picture/links/LinkLine.module.css'
-import { MessageGlyph } from '../parts/MessageGlyph'
 import { roleWords } from '../parts/server-view'
 import { useSize } from '../parts/use-size'
 import { Disc } from '../picture/stage/ServerDisc'
 import { ServerLabel } from '../picture/stage/ServerLabel'
 import stageStyles from '../picture/stage/Stage.module.css'
 import styles from './Trace.module.css'
-import { isStated, placeName, type Cursor, type CursorProps } from './use-cursor'
+import { TraceMessages, type RingProps } from './TraceMessages'
+import { isStated, type CursorProps } from './use-cursor'
 
 /** Puts the servers of a trace and their messages on the stage. */
 export function TraceRing({ cursor }: CursorProps) {
   const { run, step } = cursor
   const [element, size] = useSize<HTMLDivElement>()
-  const layout = size && layoutStage(run.servers.map(serverId), size)
+  const layout = useMemo(() => size && layoutStage(run.servers.map(serverId), size), [run, size])
+  const [labels] = useState(() => createStore<readonly Box[]>(() => []))
   return (
     <>
       <div
@@ -40,9 +45,9 @@ export function TraceRing({ cursor }: CursorProps) {
                   .map(pathOf)
                   .join('')}
               />
-              <Messages cursor={cursor} layout={layout} />
             </svg>
-            <Servers cursor={cursor} layout={layout} />
+            <Servers cursor={cursor} layout={layout} labels={labels} />
+            <TraceMessages cursor={cursor} layout={layout} labels={labels} />
           </>
         )}
       </div>
@@ -58,10 +63,7 @@ export function TraceRing({ cursor }: CursorProps) {
   )
 }
 
-function Servers({
-  cursor: { run, step },
-  layout,
-}: CursorProps & { readonly layout: StageLayout }) {
+function Servers({ cursor: { run, step }, layout, labels }: RingProps) {
   const shorts = shortNames(run.servers, 4)
   const { disc } = layout
   const servers = run.servers.map((name, i) => {
@@ -92,7 +94,7 @@ function Servers({
           />
         </div>
       ))}
-      <Notes layout={layout}>
+      <Notes layout={layout} places={labels}>
         {servers.map(({ name, server, lines }) => (
           <ServerLabel key={name} id={name} word={wordOf(server)} lines={lines} />
         ))}
@@ -107,63 +109,4 @@ function wordOf({ role }: ObservedServer): string {
 
 function voteOf({ role, state }: ObservedServer): string {
   return state?.votedFor == null || role === 'down' ? '' : `voted for ${clip(state.votedFor, 8)}`
-}
-
-/** The most messages that are drawn in one direction of a link. */
-const maxOnLane = 3
-
-/** At the verdict its evidence. Elsewhere the messages on their way, and last those of the current steps. */
-function messagesAt({ run, step, current }: Cursor): readonly TraceMessage[] {
-  const isShown = ({ mark, sent, received: [first = 0] }: TraceMessage) =>
-    step.mark === 'forbidden' ? mark !== null : sent < step.event && first > step.event
-  const own = new Set(current.flatMap(({ message }) => message ?? []))
-  return [...run.messages.filter((each) => !own.has(each) && isShown(each)).slice(-100), ...own]
-}
-
-function Messages({ cursor, layout }: CursorProps & { readonly layout: StageLayout }) {
-  const { current, goTo } = cursor
-  const isTerse = layout.servers.size > 5 || layout.font <= 12
-  const [scale, aside] = isTerse ? [0.8, 5] : [1, 10]
-  const all = messagesAt(cursor)
-  return all.map((message) => {
-    const { from, to, content, sent } = message
-    const lane = from === to ? null : layout.lane(serverId(from), serverId(to))
-    const neighbours = all.filter((each) => each.from === from && each.to === to).slice(-maxOnLane)
-    const place = neighbours.indexOf(message)
-    if (lane === null || place < 0) return null
-    const step = current.findLast((each) => each.message === message)
-    const isCurrent = step !== undefined
-    const part =
-      isCurrent && step.type === 'recv' ? 0.95 : 0.5 + ((neighbours.length - 1) / 2 - place) * 0.4
-    const { x, y } = pointAt(lane, part)
-    const heading = headingOf(lane)
-    // To the right of its direction, away from the messages that go the other way.
-    const [dx, dy] = [-Math.sin((heading * Math.PI) / 180), Math.cos((heading * Math.PI) / 180)]
-    const drawn = content.type === 'other' ? ({ type: 'ClientRequest', term: 0 } as const) : content
-    const mark = message.mark ?? (isCurrent ? 'current' : null)
-    return (
-      <g
-        key={sent}
-        className={styles.message}
-        data-mark={mark}
-        transform={`translate(${x + dx * aside} ${y + dy * aside}) scale(${scale})`}
-        onClick={() => goTo(sent)}
-      >
-        <title>{`${placeName(cursor.scale, sent)}: ${message.name}, ${labelOf(message)}`}</title>
-        {mark !== null && <circle r="18" />}
-        <MessageGlyph message={drawn} heading={heading} />
-        {mark !== null && (
-          <text
-            x={dx * 24}
-            y={dy * 28 + 4}
-            fontSize={13 / scale}
-            textAnchor={dx > 0.4 ? 'start' : dx < -0.4 ? 'end' : 'middle'}
-          >
-            {cursor.scale.numberOf(sent)}
-            {isCurrent && current.length < 3 && !isTerse && `: ${labelOf(message)}`}
-          </text>
-        )}
-      </g>
-    )
-  })
 }

@@ -79,7 +79,7 @@ function restartInProof({ steps, verdict: { finding } }: TraceRun): readonly Tra
 }
 
 function isHeartbeat({ content, request }: TraceMessage): boolean {
-  if (content.type === 'AppendEntries') return content.entries.length === 0
+  if (content.type === 'AppendEntries') return content.entryCount === 0
   const isRefusal = content.type === 'AppendEntriesResponse' && !content.success
   return !isRefusal && request?.content.type === 'AppendEntries' && isHeartbeat(request)
 }

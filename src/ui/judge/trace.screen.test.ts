@@ -19,8 +19,8 @@ const verdictPanel = `div:has(> ${headline})`
 const notLoaded = 'a.jsonl could not be loaded from this site. If you have the file, drop it here.'
 const servers = () => attributesOf('[aria-label=Servers] [role=img]', 'aria-label')
 const messages = () =>
-  all('[aria-label=Servers] g:has(> title)').map(
-    (message) => `${message.querySelector('title')?.textContent} (${message.dataset['mark']})`,
+  all('[aria-label=Servers] [data-message]').map(
+    (message) => `${message.title} (${message.dataset['mark']})`,
   )
 const cells = () => rowsOf('td[data-entry]', 'aria-label', 'data-state')
 const shownView = () => textsOf('[aria-label=View] [aria-pressed=true]')
@@ -150,16 +150,16 @@ describe('the sample, in which n1 votes twice', () => {
     `)
     expect(messages()).toMatchInlineSnapshot(`
       [
-        "Line 39: RequestVoteReply, vote granted (proof)",
         "Line 44: RequestVoteReply, vote granted (forbidden)",
+        "Line 39: RequestVoteReply, vote granted (proof)",
       ]
     `)
     await app.press('line 39: n1 votes for n2 in term 2')
     await seesLine(39)
     expect(messages()).toMatchInlineSnapshot(`
       [
-        "Line 36: RequestVote, vote for me (undefined)",
         "Line 39: RequestVoteReply, vote granted (proof)",
+        "Line 36: RequestVote, vote for me (undefined)",
       ]
     `)
     await app.press('Go to 44')

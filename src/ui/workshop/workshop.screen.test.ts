@@ -190,8 +190,8 @@ describe('a repair', () => {
       ]
     `)
     expect(attributesOf('td[data-server=S1]', 'aria-label').slice(0, 3)).toEqual([
-      'S1, index 1, term 2, write, from move 15, announced as committed',
-      'S1, index 2, term 2, write, from move 15',
+      'S1, index 1, term 2, x=150, from move 15, announced as committed',
+      'S1, index 2, term 2, x=159, from move 15',
       'S1, index 3, no entry',
     ])
     expect(controls(/^Go to \d/u)).toEqual([])

@@ -1,9 +1,10 @@
-import { emptyConfiguration, logIndex, serverId, term } from '../../../core/raft/index'
-import { clientId, type Message } from '../../../core/server/messages'
+import type { ComponentProps } from 'react'
+
 import styles from '../../parts/Dialog.module.css'
 import { MarkGlyph, type MarkKind } from '../../parts/MarkGlyph'
-import { MessageGlyph } from '../../parts/MessageGlyph'
 import { RoleGlyph, type GlyphRole } from '../../parts/RoleGlyph'
+import { TaggedShape } from '../../picture/links/MessageShape'
+import { briefTitles, emptyTag } from '../../picture/links/tag'
 
 const roles: readonly (readonly [GlyphRole, string])[] = [
   ['leader', 'leader: solid, with a crown; the colour is the term'],
@@ -15,44 +16,19 @@ const roles: readonly (readonly [GlyphRole, string])[] = [
   ['down', 'crashed: a red cross'],
 ]
 
-const envelope = { from: serverId('S1'), to: serverId('S2'), term: term(3) }
-const zero = logIndex(0)
-const previous = { prevLogIndex: zero, prevLogTerm: term(0), leaderCommit: zero, round: 1 }
-const lastLog = { lastLogIndex: zero, lastLogTerm: term(0) }
-const noop = { type: 'noop', term: term(3) } as const
-
-const messages: readonly (readonly [Message, string])[] = [
+const messages: readonly (readonly [ComponentProps<typeof TaggedShape>, string])[] = [
   [
-    { type: 'RequestVote', ...envelope, ...lastLog, isTransfer: false },
+    { term: 3, isReply: false, tag: { ...emptyTag, title: briefTitles.RequestVote } },
     'a request is solid; this one asks for a vote',
   ],
   [
-    { type: 'AppendEntries', ...envelope, ...previous, entries: [noop, noop, noop] },
-    'AppendEntries: a cell for each entry',
+    { term: 3, isReply: false, tag: { ...emptyTag, cells: [{ term: 3, text: 'x=1' }] } },
+    'AppendEntries, with the entry that it carries',
   ],
-  [{ type: 'AppendEntries', ...envelope, ...previous, entries: [] }, 'heartbeat: a dot'],
+  [{ term: 3, isReply: false, tag: null }, 'heartbeat: a dot'],
+  [{ term: 3, isReply: true, tag: { ...emptyTag, isYes: true } }, 'a reply is pale, with ✓ or ✘'],
   [
-    { type: 'AppendEntriesResponse', ...envelope, success: true, matchIndex: zero, round: 1 },
-    'a reply is pale, with ✓ or ✘',
-  ],
-  [
-    {
-      type: 'InstallSnapshot',
-      ...envelope,
-      lastIncludedIndex: zero,
-      lastIncludedTerm: term(0),
-      configuration: emptyConfiguration,
-      checksum: 0,
-      offset: 0,
-      data: '',
-      done: true,
-      round: 1,
-    },
-    'InstallSnapshot',
-  ],
-  [{ type: 'TimeoutNow', ...envelope }, 'TimeoutNow'],
-  [
-    { type: 'ClientRead', from: clientId('C1'), to: envelope.to, serial: 1, key: 'x', mode: null },
+    { term: null, isReply: false, tag: { ...emptyTag, title: 'get x' } },
     'a client’s message is grey, because it has no term',
   ],
 ]
@@ -79,9 +55,9 @@ export function ShapeKey() {
       ))}
       {messages.map(([message, words]) => (
         <li key={words}>
-          <svg width="32" height="20" viewBox="-16 -10 32 20" aria-hidden="true">
-            <MessageGlyph message={message} />
-          </svg>
+          <small aria-hidden="true">
+            <TaggedShape {...message} />
+          </small>
           {words}
         </li>
       ))}

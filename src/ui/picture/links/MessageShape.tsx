@@ -5,38 +5,54 @@ import { usePicture } from '../../parts/picture-context'
 import { tintOf } from '../../parts/server-view'
 import { EntryCell } from '../logs/EntryCell'
 import styles from './Flights.module.css'
-import { briefTagOf, tagOf } from './tag'
+import { briefTagOf, tagOf, type Tag } from './tag'
 
 interface MessageShapeProps {
   readonly message: Message
-  /** The direction in which it flies, in degrees. */
-  readonly heading: number
+  /** The direction in which it flies, in degrees. In a list it has none, and no tip. */
+  readonly heading?: number | undefined
   /** named: with its name and term. brief: with what it carries. quiet: a dot, for a heartbeat, its reply, or a late reply to a client. */
   readonly form: 'named' | 'brief' | 'quiet'
 }
 
-/**
- * The one drawing of a message: a drop in the colour of its term, whose tip points where it goes. A request is solid
- * and a reply is pale. An entry in it is a cell of its own term.
- */
+/** A message of our own cluster. */
 export function MessageShape({ message, heading, form }: MessageShapeProps) {
   const { parts } = usePicture()
-  const hasTerms = parts.has('terms')
-  const own = termOf(message)
-  const tint = own === null ? 0 : tintOf(hasTerms ? own : 1)
-  const look = { 'data-tint': tint, 'data-reply': message.type.endsWith('Response') }
-  if (form === 'quiet') return <span className={styles.dot} {...look} />
+  const envelope = { term: termOf(message), isReply: message.type.endsWith('Response'), heading }
+  if (form === 'quiet') return <TaggedShape {...envelope} tag={null} />
   const tag = form === 'named' ? tagOf(message, parts) : briefTagOf(message)
+  return <TaggedShape {...envelope} tag={tag} />
+}
+
+interface TaggedShapeProps extends Pick<MessageShapeProps, 'heading'> {
+  /** Null for a client's message, or if a trace doesn't show the term. */
+  readonly term: number | null
+  readonly isReply: boolean
+  /** Null for a dot. */
+  readonly tag: Tag | null
+}
+
+/**
+ * The one drawing of a message: a drop in the colour of its term, whose tip points where it goes. A request is solid
+ * and a reply is pale. An entry in it is a cell of its own term. It takes plain values, so it serves traces too.
+ */
+export function TaggedShape({ term, isReply, tag, heading }: TaggedShapeProps) {
+  const hasTerms = usePicture().parts.has('terms')
+  const tint = term === null ? 0 : tintOf(hasTerms ? term : 1)
+  const look = { 'data-tint': tint, 'data-reply': isReply }
+  if (tag === null) return <span className={styles.dot} {...look} />
   return (
     <span className={styles.shape} {...look}>
-      <svg
-        className={styles.tip}
-        style={tipPlace(heading)}
-        viewBox="-8 -8 16 16"
-        aria-hidden="true"
-      >
-        <path transform={`rotate(${heading.toFixed()})`} d="M8 0-3-6v12z" />
-      </svg>
+      {heading !== undefined && (
+        <svg
+          className={styles.tip}
+          style={tipPlace(heading)}
+          viewBox="-8 -8 16 16"
+          aria-hidden="true"
+        >
+          <path transform={`rotate(${heading.toFixed()})`} d="M8 0-3-6v12z" />
+        </svg>
+      )}
       <span className={styles.content}>
         {tag.isYes !== null && <Icon name={tag.isYes ? 'ok' : 'bad'} />}
         {tag.title !== '' && (
@@ -45,11 +61,11 @@ export function MessageShape({ message, heading, form }: MessageShapeProps) {
             {tag.detail}
           </span>
         )}
-        {tag.cells.map(({ term, text }, i) => (
+        {tag.cells.map((cell, i) => (
           <EntryCell
             key={i}
-            term={hasTerms ? term : null}
-            text={text}
+            term={hasTerms ? cell.term : null}
+            text={cell.text}
             isCommitted={false}
             form="inline"
           />

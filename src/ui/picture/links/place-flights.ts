@@ -1,5 +1,6 @@
 import { offsetFrom, pointAt, type Lane, type Point } from '../layout/lane'
 import type { Box } from '../layout/place-notes'
+import type { StageLayout } from '../layout/stage-layout'
 import type { Size } from '../../parts/use-size'
 
 /** A message with its size, and the part of its lane that it has gone. */
@@ -58,6 +59,20 @@ export function placeFlights(flights: readonly FlightBox[], scene: Scene): reado
     earlier.push(box)
     return { x: box.x, y: box.y, isCramped: cost > crampedCost }
   })
+}
+
+/** The part of a disc's width and height that its name, its term and its crown take. */
+const wordsInDisc = { width: 0.76, height: 0.8 }
+
+export function sceneOf(
+  { size, disc, servers }: StageLayout,
+  labels: readonly Box[],
+  divide: readonly Point[],
+): Scene {
+  const inDiscs = ({ width, height }: Size) =>
+    [...servers.values()].map((at) => ({ ...at, width: width * disc, height: height * disc }))
+  const words = [...inDiscs(wordsInDisc), ...labels]
+  return { size, words, discs: inDiscs({ width: 0.9, height: 0.9 }), divide }
 }
 
 function bestPlace(

@@ -17,6 +17,8 @@ export interface Tag {
   readonly more: number
 }
 
+export const emptyTag: Tag = { title: '', detail: '', isYes: null, cells: [], more: 0 }
+
 /** More messages than this would cover each other with their names. */
 export const maxTags = { usual: 5, onLowStage: 2 }
 
@@ -38,44 +40,43 @@ export function tagOf(message: Message, parts: Parts): Tag {
 /** A message in motion: only what it carries or asks for. */
 export function briefTagOf(message: Message): Tag {
   const entries = message.type === 'AppendEntries' ? message.entries : []
-  const cells = entries
-    .slice(0, entries.length > maxCells ? 1 : maxCells)
-    .map((entry) => ({ term: entry.term, text: fitText(cellText(entry), cellRoom) }))
+  const cells = cellsOf(entries, cellText)
   const more = entries.length - cells.length
   return { title: briefTitle(message), detail: '', isYes: answerOf(message), cells, more }
 }
 
+/** The entries that fit into a message. */
+export function cellsOf<Entry extends { readonly term: number }>(
+  entries: readonly Entry[],
+  textOf: (entry: Entry) => string,
+): Tag['cells'] {
+  return entries
+    .slice(0, entries.length > maxCells ? 1 : maxCells)
+    .map((entry) => ({ term: entry.term, text: fitText(textOf(entry), cellRoom) }))
+}
+
+/** What is written in each message between servers, beside its mark or its entries. */
+export const briefTitles = {
+  RequestVote: 'vote?',
+  RequestVoteResponse: 'vote',
+  PreVote: 'pre-vote?',
+  PreVoteResponse: 'pre-vote',
+  AppendEntries: '',
+  AppendEntriesResponse: '',
+  InstallSnapshot: 'snapshot',
+  InstallSnapshotResponse: 'reply',
+  TimeoutNow: 'time out',
+  ReadIndex: 'read?',
+  ReadIndexResponse: 'reply',
+} as const
+
 function briefTitle(message: Message): string {
-  switch (message.type) {
-    case 'RequestVote':
-      return 'vote?'
-    case 'PreVote':
-      return 'pre-vote?'
-    case 'RequestVoteResponse':
-      return 'vote'
-    case 'PreVoteResponse':
-      return 'pre-vote'
-    case 'InstallSnapshot':
-      return 'snapshot'
-    case 'TimeoutNow':
-      return 'time out'
-    case 'ReadIndex':
-      return 'read?'
-    case 'ClientRead':
-      return fitText(`get ${message.key}`, cellRoom)
-    case 'ClientRequest': {
-      const command = decodeCommand(message.command)
-      if (command?.type !== 'operation') return 'session'
-      return fitText(shortOperation(command.operation), cellRoom)
-    }
-    case 'InstallSnapshotResponse':
-    case 'ReadIndexResponse':
-      return 'reply'
-    case 'AppendEntries':
-    case 'AppendEntriesResponse':
-    case 'ClientResponse':
-      return ''
-  }
+  if (message.type === 'ClientResponse') return ''
+  if (message.type === 'ClientRead') return fitText(`get ${message.key}`, cellRoom)
+  if (message.type !== 'ClientRequest') return briefTitles[message.type]
+  const command = decodeCommand(message.command)
+  if (command?.type !== 'operation') return 'session'
+  return fitText(shortOperation(command.operation), cellRoom)
 }
 
 function answerOf(message: Message): boolean | null {

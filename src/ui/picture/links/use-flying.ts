@@ -10,7 +10,7 @@ import { cutPart, isSwallowed, partGone, shownPerMille } from '../layout/detail'
 import { pointAt, type Lane, type Point } from '../layout/lane'
 import { useStage } from '../layout/stage-context'
 import type { StageLayout } from '../layout/stage-layout'
-import { crossingOf, placeFlights, type Scene } from './place-flights'
+import { crossingOf, placeFlights, sceneOf, type Scene } from './place-flights'
 
 /** With reduced motion a message doesn't move. It is drawn here, before the middle. */
 const calmPart = 0.38
@@ -100,21 +100,14 @@ function bodiesOf(
   })
 }
 
-/** The part of a disc's width and height that its name, its term and its crown take. */
-const wordsInDisc = { width: 0.76, height: 0.8 }
-
 /** What standing messages keep clear of. While time runs, labels change too often to be among it. */
 export function useScene(perMille: number): Scene {
   const { layout, notes, divide } = useStage()
   const labels = useFrameStore(notes, (boxes) => (perMille === 0 ? boxes : null))
-  return useMemo(() => {
-    const { size, disc, servers } = layout
-    const inDiscs = ({ width, height }: Size) =>
-      [...servers.values()].map((at) => ({ ...at, width: width * disc, height: height * disc }))
-    const words = [...inDiscs(wordsInDisc), ...(labels ?? [])]
-    const discs = inDiscs({ width: 0.9, height: 0.9 })
-    return { size, words, discs, divide: divide?.points ?? [] }
-  }, [layout, labels, divide])
+  return useMemo(
+    () => sceneOf(layout, labels ?? [], divide?.points ?? []),
+    [layout, labels, divide],
+  )
 }
 
 /** The size of the shape in a message's element. */

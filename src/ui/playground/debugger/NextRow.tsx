@@ -4,8 +4,9 @@ import type { World } from '../../../core/world/world'
 import { offerOf } from '../../actions/action'
 import { clusterActions } from '../../actions/cluster-actions'
 import type { Perform } from '../../actions/use-perform'
-import { MessageGlyph } from '../../parts/MessageGlyph'
 import { RoleGlyph } from '../../parts/RoleGlyph'
+import { isQuiet } from '../../picture/layout/detail'
+import { MessageShape } from '../../picture/links/MessageShape'
 import { NextActions, type NextActionsProps } from './NextActions'
 import styles from './NextSection.module.css'
 import { eventWords, untilWords } from './next-words'
@@ -94,9 +95,15 @@ const wholeCircle = fromMs(300)
 function NextGlyph({ choice, world }: { readonly choice: NextEvent; readonly world: World }) {
   const { kind, flying, at } = choice
   if (kind === 'server') return <RoleGlyph role="down" />
+  if (flying !== null) {
+    return (
+      <span className={styles.message} aria-hidden="true">
+        <MessageShape message={flying.message} form={isQuiet(flying, world) ? 'quiet' : 'brief'} />
+      </span>
+    )
+  }
   return (
     <svg className={styles.glyph} viewBox="-17 -12 34 24" aria-hidden="true">
-      {flying !== null && <MessageGlyph message={flying.message} />}
       {kind === 'timer' && <Arc part={(at - world.at) / wholeCircle} />}
       {kind === 'write' && (
         <path className={styles.disk} d="M-8-6c0-4 16-4 16 0v12c0 4-16 4-16 0zm0 0c0 4 16 4 16 0" />

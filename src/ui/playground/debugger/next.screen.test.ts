@@ -132,8 +132,8 @@ describe('what a row asks of the cluster', () => {
     await stores.cluster.request({ type: 'crash', server: s1, fault: null })
     await stores.press(/^S1 has crashed/u)
     await seesTexts('ol > li', [
-      'RequestVote, S1 to S2 step +13',
-      'RequestVote, S1 to S3 +13',
+      'vote? RequestVote, S1 to S2 step +13',
+      'vote? RequestVote, S1 to S3 +13',
       'S2 times out +204',
       'S3 times out +297',
       'S1 has crashed: no timer, no inbox Restart S1 has crashed: no timer, no inbox.',

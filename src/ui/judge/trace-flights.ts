@@ -1,0 +1,71 @@
+import { count } from '../../core/explain/words'
+import { serverId } from '../../core/raft/index'
+import type { Content, Mark, TraceMessage } from '../../judge/trace-run/trace-run'
+import { clip, commandText } from '../../judge/trace-run/trace-words'
+import type { Lane } from '../picture/layout/lane'
+import type { StageLayout } from '../picture/layout/stage-layout'
+import { briefTitles, cellsOf, emptyTag, type Tag } from '../picture/links/tag'
+import type { Cursor } from './use-cursor'
+
+/** A message of a trace on its link. */
+export interface TraceFlight {
+  readonly message: TraceMessage
+  readonly mark: Mark | 'current' | null
+  readonly lane: Lane
+  /** The part of the lane that it has gone. */
+  readonly part: number
+}
+
+/** The most messages that are drawn: in all, and in one direction of a link unless they are evidence. */
+const maxDrawn = { inAll: 40, onLane: 3 }
+
+const marksByImportance = ['forbidden', 'current', 'proof', null]
+
+/**
+ * The messages of the current steps. With them, at the verdict its evidence, and elsewhere the messages on their way.
+ * The most important come first.
+ */
+export function flightsAt(
+  { run, step, current }: Cursor,
+  layout: StageLayout,
+): readonly TraceFlight[] {
+  const isShown = ({ mark, sent, received: [first = 0] }: TraceMessage) =>
+    step.mark === 'forbidden' ? mark !== null : sent < step.event && first > step.event
+  const own = new Set(current.flatMap(({ message }) => message ?? []))
+  const others = run.messages.filter((each) => !own.has(each) && isShown(each))
+  const all = [...others.slice(-maxDrawn.inAll), ...own]
+  const flights = all.flatMap((message): TraceFlight | readonly [] => {
+    const { from, to } = message
+    const lane = from === to ? null : layout.lane(serverId(from), serverId(to))
+    const queue = all.filter((each) => each.from === from && each.to === to).slice(-maxDrawn.onLane)
+    const place = queue.indexOf(message)
+    if (lane === null || (place < 0 && message.mark === null)) return []
+    const isArriving = current.findLast((each) => each.message === message)?.type === 'recv'
+    const part = isArriving ? 0.95 : 0.5 + ((queue.length - 1) / 2 - place) * 0.3
+    return { message, lane, part, mark: message.mark ?? (own.has(message) ? 'current' : null) }
+  })
+  return marksByImportance.flatMap((mark) => flights.filter((flight) => flight.mark === mark))
+}
+
+/** What is written in a message, as in the sandbox. A heartbeat and its yes are dots, unless they are marked. */
+export function traceTagOf({ message, mark }: Pick<TraceFlight, 'message' | 'mark'>): Tag | null {
+  const { content, name, request } = message
+  if (content.type === 'other') return { ...emptyTag, title: clip(name, 10) }
+  const tag = { ...emptyTag, title: briefTitles[content.type] }
+  if (content.type === 'RequestVoteResponse') return { ...tag, isYes: content.voteGranted }
+  if (content.type === 'AppendEntriesResponse') {
+    const isQuiet = content.success && isHeartbeat(request?.content) && mark === null
+    return isQuiet ? null : { ...tag, isYes: content.success }
+  }
+  if (content.type !== 'AppendEntries') return tag
+  if (isHeartbeat(content)) return mark === null ? null : { ...tag, title: 'heartbeat' }
+  const cells = cellsOf(content.firstEntries, ({ command }) =>
+    clip(commandText(command ?? '?'), 60),
+  )
+  if (cells.length === 0) return { ...tag, title: count(content.entryCount, 'entry', 'entries') }
+  return { ...tag, cells, more: content.entryCount - cells.length }
+}
+
+function isHeartbeat(content: Content | undefined): boolean {
+  return content?.type === 'AppendEntries' && content.entryCount === 0
+}
