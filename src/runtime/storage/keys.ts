@@ -40,7 +40,7 @@ export const storageKeys = {
   workshopDrafts: shared('raft-workshop', schemas.workshopDraft, replace),
   /** Under `mapping`: the mapping that was last used for a trace. */
   traceMapping: shared('raft-trace', v.string(), replace),
-  /** Under the digest of the link that was open: the title and the note that were typed in Share. */
+  /** Under a digest of the site, the cluster and the open link: the title and the note that were typed in Share. */
   linkWords: { ...shared('raft-share', schemas.linkWords, replace), area: 'session' as const },
 
   // The rest is stored under a cluster's name. Only the tab that holds the cluster's lock writes it.

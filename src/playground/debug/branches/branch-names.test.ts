@@ -25,6 +25,7 @@ describe('the name of a branch', () => {
   it('that comes from elsewhere is told apart', () => {
     expect(freeName(named('main'), '(d)')).toBe('(d)')
     expect(freeName(named('(d)', '(d) (2)'), '(d)')).toBe('(d) (3)')
+    expect(freeName(named('main', 'main (2)'), 'main (2)')).toBe('main (3)')
   })
 
   it.each([

@@ -17,7 +17,8 @@ export function nextName(tree: Named, kind: string): string {
 
 /** The name of a branch that was opened, with a number if another branch has that name. */
 export function freeName(tree: Named, name: string): string {
-  return firstFree(namesOf(tree), name)
+  const taken = namesOf(tree)
+  return taken.has(name) ? firstFree(taken, name.replace(/ \(\d\d?\)$/u, '')) : name
 }
 
 /** Branches of earlier visits, numbered where their names repeat or are in use: every visit counts from 1. */

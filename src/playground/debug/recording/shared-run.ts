@@ -63,7 +63,7 @@ export function readName(value: unknown, most = maxNameLength): string | null {
 
 /** Whether the user gave this name. Other branches have a numbered one. */
 export function isGiven(name: string): boolean {
-  return !/^(main|(fork|run|opened) \d+)( \(\d+\))*$/.test(name)
+  return !/^(main|(fork|run|opened) \d+)( \(\d+\))?$/.test(name)
 }
 
 /** The last event of a branch beside a run. */

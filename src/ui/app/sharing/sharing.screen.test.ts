@@ -156,7 +156,7 @@ describe('the link of a run', () => {
     expect(await one('[aria-label="Title for the reader"]')).toHaveProperty('value', 'Week 6')
   })
 
-  it('keeps a typed title after a reload, apart from the one typed for an opened link', async () => {
+  it('keeps a typed title after a reload, apart from those of a link and of another cluster', async () => {
     const title = () => one('[aria-label="Title for the reader"]')
     const own = await openSharing()
     await share(own)
@@ -170,6 +170,11 @@ describe('the link of a run', () => {
     await reader.user.type(await title(), ', again')
     expect(await title()).toHaveProperty('value', 'Theirs, again')
     reader.close()
+
+    const other = await openSharing('?cluster=other#/sandbox')
+    await share(other)
+    expect(await title()).toHaveProperty('value', '')
+    other.close()
 
     await share(await openSharing())
     expect(await title()).toHaveProperty('value', 'Mine')

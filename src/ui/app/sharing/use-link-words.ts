@@ -15,7 +15,8 @@ export function useLinkWords(): readonly [Words, (words: Words) => void] {
   const { viewStore } = useStores()
   const { route } = viewStore.getState()
   const link = route.page === 'debug' ? (route.link ?? '') : ''
-  const draftName = String(digestText(link))
+  const cluster = new URLSearchParams(location.search).get('cluster') ?? 'main'
+  const draftName = String(digestText(`${location.pathname} ${cluster} ${link}`))
   const [words, setWords] = useState((): Words => {
     const { title, note } = wordsIn(link)
     return drafts.read(draftName) ?? { title: title ?? '', note: note ?? '' }
