@@ -287,7 +287,7 @@ export class Run implements Host {
     const value = type === 'write' ? { value: id } : {}
     this.waiting.set(client, { id, type })
     this.recorder.writeClient(client, server.id, { type, msg_id: id, key: 'x', ...value })
-    const isRefused = server.call('onCommand', [{ id, client, type, key: 'x', ...value }]) === false
+    const isRefused = server.call('onCommand', [{ id, client, type, ...value }]) === false
     if (isRefused && this.takesEffect()) this.answer(server.id, client, null)
   }
 
@@ -316,6 +316,6 @@ function describeAction(move: Move): string {
   if (move.type === 'restart') return `${server} crashes and starts again`
   if (move.type === 'deliver') return `${server} gets ${move.message} from ${move.from}`
   if (move.type === 'timeout') return `${server}'s ${move.timer} timer fires`
-  const operation = move.operation === 'write' ? `write x=${move.id}` : 'read x'
+  const operation = move.operation === 'write' ? `write ${move.id}` : 'read'
   return `A client asks ${server} to ${operation}`
 }

@@ -235,7 +235,7 @@ function addMessage(
   return added
 }
 
-/** A long trace would fill the memory with all entries of all its messages. */
+/** One more than a message draws, to tell that there are more. All entries of a long trace would fill the memory. */
 const keptEntries = 3
 
 function contentOf(message: Message, entries: readonly TraceEntry[]): Content {

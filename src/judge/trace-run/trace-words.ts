@@ -4,7 +4,7 @@ import type { RuleName, Verdict } from '../traces/verdict'
 import { shortOperation } from '../../core/explain/words'
 import type { Operation } from '../../core/kv/operation'
 import { parseJson } from '../../core/lib/json'
-import { isObject } from '../traces/trace'
+import { isObject, type JsonObject } from '../traces/trace'
 import { printable } from '../../core/lib/printable'
 import { resultOf } from './trace-result'
 import type { TraceMessage, TraceStep } from './trace-run'
@@ -73,7 +73,7 @@ export function shortNames(names: readonly string[], length: number): readonly s
 }
 
 /**
- * A command's JSON for a narrow cell: a string without its quotes, Maelstrom's operations as the sandbox writes them,
+ * A command's JSON for a narrow cell: a string without its quotes, Maelstrom's read and write as the sandbox writes them,
  * and another object by its `type` if it has one.
  */
 export function commandText(json: string): string {
@@ -84,14 +84,19 @@ export function commandText(json: string): string {
 
 function operationOf(command: unknown): Operation | null {
   if (!isObject(command)) return null
-  const [key, value, from, to] = [command.key, command.value, command.from, command.to].map(
-    exactText,
-  )
+  // Some Rafts keep the client's whole message in their log.
+  const fields = isObject(command.body) ? command.body : command
+  const key = isWorkshopCommand(fields) ? 'x' : exactText(fields.key)
+  const value = exactText(fields.value)
   if (key === undefined) return null
-  if (command.type === 'read') return { type: 'get', key }
-  if (command.type === 'write' && value !== undefined) return { type: 'put', key, value }
-  if (command.type !== 'cas' || from === undefined || to === undefined) return null
-  return { type: 'cas', key, expected: from, value: to }
+  if (fields.type === 'read') return { type: 'get', key }
+  return fields.type === 'write' && value !== undefined ? { type: 'put', key, value } : null
+}
+
+/** The workshop's commands have no key. Its clients and its verdicts call their one register x. */
+function isWorkshopCommand(fields: JsonObject): boolean {
+  const names = Object.keys(fields).filter((name) => name !== 'value')
+  return names.toSorted().join() === 'client,id,type'
 }
 
 /** Undefined for an object, and for a number that parsing may have rounded. */

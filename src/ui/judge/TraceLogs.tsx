@@ -46,7 +46,7 @@ export function TraceLogs({ cursor }: CursorProps) {
       <div className={logStyles.foot}>
         <h2>Logs</h2>
         <p className={logStyles.readout}>
-          {isStated(step) ? 'solid: up to its commitIndex' : 'as sent, or confirmed by a reply'}
+          {isStated(step) ? 'solid: up to commitIndex' : 'as sent, or confirmed by a reply'}
         </p>
         <MoveButton name="Earlier entries" sign="‹" onMove={onEarlier} />
         <MoveButton name="Later entries" sign="›" onMove={onLater} />

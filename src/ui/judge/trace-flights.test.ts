@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 
 import type { TraceMessage } from '../../judge/trace-run/trace-run'
 import { commandText } from '../../judge/trace-run/trace-words'
-import { traceTagOf, type TraceFlight } from './trace-flights'
+import { compactTagOf, traceTagOf, type TraceFlight } from './trace-flights'
 
 const append = (entryCount: number, firstEntries: object[] = []) => ({
   type: 'AppendEntries',
@@ -42,8 +42,19 @@ it('a heartbeat and its yes are dots, unless they are marked', () => {
 })
 
 it.each([
+  [{ ...append(2), prevLogIndex: 39 }, '#40–41'],
+  [{ type: 'RequestVote' }, '?'],
+  [{ type: 'RequestVoteResponse', voteGranted: true }, ''],
+  [{ type: 'InstallSnapshot' }, '…'],
+])('without room, %j has the title "%s"', (content, title) => {
+  expect(compactTagOf({ message: { content } as TraceMessage, mark: null })?.title).toBe(title)
+})
+
+it.each([
   ['{"key":"x","type":"read"}', 'get x'],
-  ['{"from":1,"key":0,"to":2,"type":"cas"}', '0=2 if 1'],
+  ['{"from":1,"key":0,"to":2,"type":"cas"}', 'cas'],
+  ['{"body":{"key":0,"type":"write","value":3},"src":"c1"}', '0=3'],
+  ['{"client":"c1","id":7,"type":"write","value":7}', 'x=7'],
   ['{"type":"write","value":7}', 'write'],
   ['{"key":"x","type":"write","value":9007199254740993}', 'write'],
 ])('the command %s is written as "%s"', (json, text) => {

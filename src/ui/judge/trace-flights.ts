@@ -5,6 +5,7 @@ import { clip, commandText } from '../../judge/trace-run/trace-words'
 import type { Lane } from '../picture/layout/lane'
 import type { StageLayout } from '../picture/layout/stage-layout'
 import { briefTitles, cellsOf, emptyTag, type Tag } from '../picture/links/tag'
+import { rangeText } from '../picture/logs/log-texts'
 import type { Cursor } from './use-cursor'
 
 /** A message of a trace on its link. */
@@ -17,7 +18,7 @@ export interface TraceFlight {
 }
 
 /** The most messages that are drawn: in all, and in one direction of a link unless they are evidence. */
-const maxDrawn = { inAll: 40, onLane: 3 }
+const maxDrawn = { inAll: 24, onLane: 3 }
 
 const marksByImportance = ['forbidden', 'current', 'proof', null]
 
@@ -64,6 +65,19 @@ export function traceTagOf({ message, mark }: Pick<TraceFlight, 'message' | 'mar
   )
   if (cells.length === 0) return { ...tag, title: count(content.entryCount, 'entry', 'entries') }
   return { ...tag, cells, more: content.entryCount - cells.length }
+}
+
+/** For a message that has no room for its words: only its answer, or the indexes of its entries. */
+export function compactTagOf(flight: Pick<TraceFlight, 'message' | 'mark'>): Tag | null {
+  const { content } = flight.message
+  const tag = traceTagOf(flight)
+  if (tag === null || isHeartbeat(content)) return null
+  if (tag.isYes !== null) return { ...emptyTag, isYes: tag.isYes }
+  if (content.type === 'AppendEntries' && content.prevLogIndex !== null) {
+    const { prevLogIndex, entryCount } = content
+    return { ...emptyTag, title: `#${rangeText(prevLogIndex + 1, prevLogIndex + entryCount)}` }
+  }
+  return { ...emptyTag, title: content.type === 'RequestVote' ? '?' : '…' }
 }
 
 function isHeartbeat(content: Content | undefined): boolean {

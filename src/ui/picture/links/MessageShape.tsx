@@ -11,8 +11,11 @@ interface MessageShapeProps {
   readonly message: Message
   /** The direction in which it flies, in degrees. In a list it has none, and no tip. */
   readonly heading?: number | undefined
-  /** named: with its name and term. brief: with what it carries. quiet: a dot, for a heartbeat, its reply, or a late reply to a client. */
-  readonly form: 'named' | 'brief' | 'quiet'
+  /**
+   * named: with its name and term. brief: with what it carries. listed: the same, for a narrow column. quiet: a dot,
+   * for a heartbeat, its reply, or a late reply to a client.
+   */
+  readonly form: 'named' | 'brief' | 'listed' | 'quiet'
 }
 
 /** A message of our own cluster. */
@@ -21,7 +24,13 @@ export function MessageShape({ message, heading, form }: MessageShapeProps) {
   const envelope = { term: termOf(message), isReply: message.type.endsWith('Response'), heading }
   if (form === 'quiet') return <TaggedShape {...envelope} tag={null} />
   const tag = form === 'named' ? tagOf(message, parts) : briefTagOf(message)
-  return <TaggedShape {...envelope} tag={tag} />
+  return <TaggedShape {...envelope} tag={form === 'listed' ? withOneCell(tag) : tag} />
+}
+
+/** Several entries are only counted. */
+function withOneCell(tag: Tag): Tag {
+  const count = tag.cells.length + tag.more
+  return count > 1 ? { ...tag, title: `${count} entries`, cells: [], more: 0 } : tag
 }
 
 interface TaggedShapeProps extends Pick<MessageShapeProps, 'heading'> {

@@ -98,7 +98,7 @@ function NextGlyph({ choice, world }: { readonly choice: NextEvent; readonly wor
   if (flying !== null) {
     return (
       <span className={styles.message} aria-hidden="true">
-        <MessageShape message={flying.message} form={isQuiet(flying, world) ? 'quiet' : 'brief'} />
+        <MessageShape message={flying.message} form={isQuiet(flying, world) ? 'quiet' : 'listed'} />
       </span>
     )
   }
