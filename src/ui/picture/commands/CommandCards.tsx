@@ -40,6 +40,9 @@ export function CommandCards() {
     pending +
     waiting.filter(({ client, endEvent }) => endEvent === null && !pageClients.includes(client))
       .length
+  const isCounted = count > Math.min(most, waiting.length) && count > 2
+  // The picture always shows that something waits: by the count, or else by a card.
+  const needed = isCounted ? undefined : waiting[0]
   const isCrowded = cards.length > 2 || servers.size > 5
   const isOnlyClient = (id: string) => pageClients.length === 1 && pageClients[0] === id
   return (
@@ -51,11 +54,11 @@ export function CommandCards() {
             key={`${card.client} ${card.serial}`}
             card={card}
             isNamed={!isOnlyClient(card.client)}
-            isOptional={isCrowded && pageClients.includes(card.client)}
+            isOptional={isCrowded && card !== needed && pageClients.includes(card.client)}
           />
         ))}
-      {count > Math.min(most, waiting.length) && count > 2 && (
-        <Note at={{ x: 0, y: size.height }} className={styles.more} isOptional>
+      {isCounted && (
+        <Note at={{ x: 0, y: size.height }} className={styles.more}>
           {`${count} commands wait`}
         </Note>
       )}

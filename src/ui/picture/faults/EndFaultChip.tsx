@@ -1,23 +1,25 @@
+import { count } from '../../../core/explain/words'
 import { offerOf } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'
+import type { ActiveFault } from '../../actions/active-faults'
 import { faultActions } from '../../actions/fault-actions'
 import { usePerform } from '../../actions/use-perform'
 import { Icon } from '../../parts/Icon'
+import { MenuButton, MenuItem } from '../../parts/MenuButton'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
-import { chipText, type FaultChipProps } from './FaultChip'
+import { chipText, type FaultChipProps, type FaultSummaryProps } from './FaultChip'
 import styles from './FaultChip.module.css'
 
 /** The name of a fault with ✕, as a button that ends it. */
 export function EndFaultChip({ fault }: FaultChipProps) {
-  const { perform } = usePerform('notice')
-  const isRunning = useFrameStore(useStores().clusterStore, ({ world }) => world?.perMille !== 0)
-  const offer = offerOf(faultActions.end, { fault, isRunning })
+  const { perform, offerToEnd } = useEndFault()
+  const offer = offerToEnd(fault)
   return (
     <ActionButton
       className={`${styles.chip} nopan`}
       aria-label={offer.searchLabel ?? undefined}
-      data-fault
+      data-fault={fault.place?.type ?? 'link'}
       offer={offer}
       perform={perform}
     >
@@ -25,4 +27,28 @@ export function EndFaultChip({ fault }: FaultChipProps) {
       <Icon name="close" />
     </ActionButton>
   )
+}
+
+/** The number of faults, as a menu that names each and ends it. */
+export function EndFaultMenu({ faults }: FaultSummaryProps) {
+  const { perform, offerToEnd } = useEndFault()
+  return (
+    <MenuButton name={count(faults.length, 'fault')}>
+      {faults.map((fault) => (
+        <MenuItem
+          key={fault.label}
+          label={fault.label}
+          note={fault.verb}
+          onChoose={() => perform(offerToEnd(fault))}
+        />
+      ))}
+    </MenuButton>
+  )
+}
+
+function useEndFault() {
+  const { perform } = usePerform('notice')
+  const isRunning = useFrameStore(useStores().clusterStore, ({ world }) => world?.perMille !== 0)
+  const offerToEnd = (fault: ActiveFault) => offerOf(faultActions.end, { fault, isRunning })
+  return { perform, offerToEnd }
 }

@@ -1,3 +1,4 @@
+import { count } from '../../../core/explain/words'
 import type { ActiveFault } from '../../actions/active-faults'
 import styles from './FaultChip.module.css'
 
@@ -8,8 +9,26 @@ export interface FaultChipProps {
 /** The name of a fault, where the reader can't end it. */
 export function FaultChip({ fault }: FaultChipProps) {
   return (
-    <span className={styles.chip} role="img" aria-label={fault.label} data-fault>
+    <span
+      className={styles.chip}
+      role="img"
+      aria-label={fault.label}
+      data-fault={fault.place?.type ?? 'link'}
+    >
       {chipText(fault)}
+    </span>
+  )
+}
+
+export interface FaultSummaryProps {
+  readonly faults: readonly ActiveFault[]
+}
+
+/** The number of faults, where the reader can't end them. */
+export function FaultCount({ faults }: FaultSummaryProps) {
+  return (
+    <span className={styles.chip} role="img" title={faults.map(({ label }) => label).join('; ')}>
+      {count(faults.length, 'fault')}
     </span>
   )
 }

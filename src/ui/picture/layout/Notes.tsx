@@ -10,15 +10,24 @@ import type { StoreApi } from 'zustand/vanilla'
 
 import type { Disc, Point } from './lane'
 import styles from './Notes.module.css'
-import { needsTie, placeNotes, type Box, type NoteWish } from './place-notes'
+import {
+  needsTie,
+  placeIfRoomy,
+  placeNotes,
+  type Box,
+  type Ground,
+  type NoteWish,
+} from './place-notes'
 import type { StageLayout } from './stage-layout'
 
-interface NotesProps {
+interface NotesProps extends Pick<Ground, 'mostFilled'> {
   readonly layout: StageLayout
   /** Is told the places of the notes whenever they change. */
   readonly places?: StoreApi<readonly Box[]>
   /** The points of lines that should stay in view. */
   readonly linePoints?: readonly Point[] | undefined
+  /** While this stays the same and is not null, notes keep their places and what has given way doesn't come back. */
+  readonly steadyKey?: string | null
   readonly children: ReactNode
 }
 
@@ -27,16 +36,49 @@ const LayoutContext = createContext<StageLayout | null>(null)
 const noPoints: readonly Point[] = []
 
 /**
- * The layer of everything that is written beside the picture. It measures each `Note` in it, and places them so that
- * nothing overprints. Earlier notes get the better places.
+ * What gives way on a crowded stage, in this order: the small lines of labels, the chips of links, the chips of
+ * servers, and the long form of cards and labels. The layer lists in `data-omit` as many as it takes, and the styles
+ * of the notes follow that.
  */
-export function Notes({ layout, places, linePoints = noPoints, children }: NotesProps) {
+const omissions = ['lines', 'link-chips', 'server-chips', 'long-forms']
+
+interface PlacedNote {
+  readonly element: HTMLElement
+  /** Its wish and its size as text. */
+  readonly key: string
+  /** Null if it is left out. */
+  readonly box: Box | null
+}
+
+interface Arrangement {
+  /** How many of `omissions` apply. */
+  readonly omitted: number
+  readonly notes: readonly PlacedNote[]
+}
+
+const fresh: Arrangement = { omitted: 0, notes: [] }
+
+/**
+ * The layer of everything that is written beside the picture. It measures each `Note` in it, and places them so that
+ * nothing overprints. Earlier notes get the better places, and are the last to be left out.
+ */
+export function Notes({
+  layout,
+  places,
+  linePoints = noPoints,
+  steadyKey = null,
+  mostFilled,
+  children,
+}: NotesProps) {
   const layer = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
     const { current } = layer
     if (current === null) return
+    let last = fresh
     const arrange = () => {
-      const boxes = arrangeNotes(current, layout, linePoints)
+      const ground = { ...groundOf(current, layout, linePoints), mostFilled }
+      last = arrangeNotes(current, ground, steadyKey === null ? fresh : last)
+      const boxes = last.notes.flatMap(({ box }) => box ?? [])
       places?.setState(boxes, true)
     }
     const observer = new MutationObserver(arrange)
@@ -50,7 +92,7 @@ export function Notes({ layout, places, linePoints = noPoints, children }: Notes
       observer.disconnect()
       fonts?.removeEventListener('loadingdone', arrange)
     }
-  }, [layout, linePoints, places])
+  }, [layout, linePoints, places, steadyKey, mostFilled])
   return (
     <div ref={layer} className={styles.layer}>
       <LayoutContext value={layout}>{children}</LayoutContext>
@@ -103,34 +145,51 @@ function outside({ x, y }: Point, { size, disc }: StageLayout): Point {
 /** The corner in which React Flow names itself. */
 const credit = { width: 150, height: 44 }
 
-function arrangeNotes(
+function groundOf(
   layer: HTMLElement,
   { servers, size, disc, font }: StageLayout,
   linePoints: readonly Point[],
-): readonly Box[] {
-  const elements = [...layer.querySelectorAll<HTMLElement>('[data-note]')]
-  const wishes = elements.map(({ dataset, offsetWidth, offsetHeight }): NoteWish => ({
-    ...(JSON.parse(dataset['note'] ?? '') as Omit<NoteWish, 'width' | 'height'>),
-    width: offsetWidth,
-    height: offsetHeight,
-  }))
+): Ground {
   // A timer runs around each disc.
-  const discs = [...servers.values()].map((at) => ({ ...at, radius: disc / 2 + 0.8 * font }))
+  const rim = 0.8 * font
+  const discs = [...servers.values()].map((at) => ({ ...at, radius: disc / 2 + rim }))
   const hasCredit = layer.closest('.react-flow') !== null
   const boxes = hasCredit ? [{ x: size.width, y: size.height, ...credit }] : []
-  const placed = placeNotes(wishes, { size, discs, boxes, linePoints })
-  placed.forEach((box, i) => {
-    const [element, wish] = [elements[i], wishes[i]]
-    if (element === undefined || wish === undefined) return
+  return { size, discs, rim, boxes, linePoints }
+}
+
+/** Goes on from the last arrangement, and omits more and more until the notes fit. */
+function arrangeNotes(layer: HTMLElement, ground: Ground, last: Arrangement): Arrangement {
+  const { omitted } = last
+  layer.dataset['omit'] = omissions.slice(0, omitted).join(' ')
+  const elements = [...layer.querySelectorAll<HTMLElement>('[data-note]')]
+  const measured = elements.map((element) => measure(element, last))
+  const wishes = measured.filter(({ isOut }) => !isOut)
+  const boxes = (omitted < omissions.length ? placeIfRoomy : placeNotes)(wishes, ground)
+  if (boxes === null) return arrangeNotes(layer, ground, { ...fresh, omitted: omitted + 1 })
+  const notes = measured.map((note) => ({ ...note, box: boxes[wishes.indexOf(note)] ?? null }))
+  for (const { element, anchor, box } of notes) {
     element.style.visibility = box === null ? '' : 'inherit'
-    if (box === null) return
-    element.style.left = `${Math.round(box.x - box.width / 2)}px`
-    element.style.top = `${Math.round(box.y - box.height / 2)}px`
-    element.toggleAttribute('data-needs-tie', needsTie(box, wish.anchor, discs))
+    if (box === null) continue
+    element.style.left = `${box.x - box.width / 2}px`
+    element.style.top = `${box.y - box.height / 2}px`
+    element.toggleAttribute('data-needs-tie', needsTie(box, anchor, ground.discs))
     for (const tail of element.querySelectorAll('[data-tail]'))
-      tail.setAttribute('d', tailOf(box, wish.anchor))
-  })
-  return placed.filter((box) => box !== null)
+      tail.setAttribute('d', tailOf(box, anchor))
+  }
+  return { omitted, notes }
+}
+
+/** The wish of a note. If the note hasn't changed since the last arrangement, it stays in its place, or stays out. */
+function measure(element: HTMLElement, last: Arrangement) {
+  const { dataset, offsetWidth: width, offsetHeight: height } = element
+  const wish = JSON.parse(dataset['note'] ?? '') as Omit<NoteWish, 'width' | 'height'>
+  const key = [dataset['note'], width, height].join()
+  const box = last.notes.find((note) => note.element === element && note.key === key)?.box
+  const isOut = width === 0 || (wish.isOptional && box === null)
+  // A menu that kept its place would push other notes away.
+  const kept = wish.isMenu || box === null ? undefined : box
+  return { ...wish, width, height, kept, element, key, isOut }
 }
 
 /** A path from the edge of a box to the edge of a disc, measured from the corner of the box. */

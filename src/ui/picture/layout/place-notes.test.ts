@@ -17,7 +17,7 @@ function lastPlace(discs: readonly Disc[], own: Disc, notes: readonly Partial<No
   const anchor = { ...own, radius: own.radius - 14 }
   const plain = { anchor, towards: own, width: 0, height: 0, isMenu: false, isOptional: false }
   const wishes = notes.map((note) => ({ ...plain, ...note }))
-  const places = placeNotes(wishes, { size, discs, boxes: [], linePoints: [] })
+  const places = placeNotes(wishes, { size, discs, rim: 14, boxes: [], linePoints: [] })
   return places.at(-1) ?? expect.fail('the note has no place')
 }
 
@@ -44,4 +44,28 @@ it.each([5, 7])('a card is nearest to its own server, in a ring of %i', (servers
       Math.min(...discs.map((disc) => gap(card, disc))),
     )
   }
+})
+
+it('a note without a free place is left out, and the earlier note stays', () => {
+  const anchor = { x: 0, y: 0, radius: 0 }
+  const plain = { anchor, towards: anchor, height: 300, isMenu: false, isOptional: false }
+  const wishes = [700, 400, 500, 100].map((width) => ({ ...plain, width }))
+  const places = placeNotes(wishes, { size, discs: [], rim: 0, boxes: [], linePoints: [] })
+  expect(places.map((box) => box?.width)).toEqual([undefined, 400, undefined, 100])
+})
+
+it.each([
+  { width: 100, stays: true },
+  { width: 400, stays: false },
+])('a note keeps its place beside a new one of width $width: $stays', ({ width, stays }) => {
+  const anchor = { x: 0, y: 0, radius: 0 }
+  const plain = { anchor, towards: anchor, height: 300, isMenu: false, isOptional: false }
+  const kept = { x: 320, y: 270, width: 100, height: 300 }
+  const wishes = [
+    { ...plain, width },
+    { ...plain, width: 100, kept },
+  ]
+  const places = placeNotes(wishes, { size, discs: [], rim: 0, boxes: [], linePoints: [] })
+  expect(places).not.toContain(null)
+  expect(places[1] === kept).toBe(stays)
 })

@@ -16,20 +16,28 @@ export interface NoteWish extends Size {
    * It covers another disc rather than stand far from its own.
    */
   readonly isMenu: boolean
-  /** Whether the note is left out if it finds no free place beside its anchor. */
+  /** An optional note is left out unless it finds a free place beside its anchor, and no note is shortened for it. */
   readonly isOptional: boolean
+  /** Its place from the last time on the same ground. It stays there unless another note then finds no place. */
+  readonly kept?: Box | undefined
 }
 
 /** What is on the stage before the notes. */
 export interface Ground {
   readonly size: Size
   readonly discs: readonly Disc[]
+  /** How far a note may reach into a disc if it has no other place: the outer part is only the room for a timer. */
+  readonly rim: number
+  /** The part of the stage that notes may fill before they give way; by default all that is free. */
+  readonly mostFilled?: number | undefined
   readonly boxes: readonly Box[]
   /** Points of a straight line. A note covers or crosses it only if it would otherwise be far from its anchor. */
   readonly linePoints: readonly Point[]
 }
 
 const stepPx = 6
+/** Notes are measured in whole pixels, so a corner may be this much further out. */
+const roundingPx = Math.SQRT1_2
 /** The space between two notes, and to the edge of the stage. */
 const margin = 3
 /** The space to the left and right edges that a note keeps if it can. A low stage has none to spare. */
@@ -46,38 +54,65 @@ const costs = {
   overlap: 2000,
   overlapPerPx: 200,
   farMenu: 100_000,
+  missing: 100_000,
   ownServer: 1_000_000,
 }
 
 /**
- * Places the notes in turn, each as near to its anchor as it can be without covering a disc or an earlier note. If
- * that leaves one without room or nearer to another server, the largest notes choose first. The place of a note that is left out is null.
+ * Places the notes in turn, each as near to its anchor as it can be. If that leaves one without room or nearer to
+ * another server, the largest notes choose first.
+ *
+ * Invariant: only a menu covers a disc or another note, or leaves the stage. Any other note without a free place is
+ * left out, and its place is null.
  */
 export function placeNotes(wishes: readonly NoteWish[], ground: Ground): readonly (Box | null)[] {
   const inTurn = placeInTurn(wishes, ground)
+  if (wishes.some(({ kept }) => kept)) {
+    const freed = wishes.map((wish) => ({ ...wish, kept: undefined }))
+    return isComplete(wishes, inTurn.boxes) ? inTurn.boxes : placeNotes(freed, ground)
+  }
   if (inTurn.cost < costs.overlap && !inTurn.hasMisplaced) return inTurn.boxes
   // A menu must not push other notes away.
   const areaOf = ({ width, height, isMenu }: NoteWish) => (isMenu ? 0 : width * height)
   const sorted = wishes.toSorted((a, b) => areaOf(b) - areaOf(a))
   const bySize = placeInTurn(sorted, ground)
   if (bySize.cost >= inTurn.cost) return inTurn.boxes
-  return wishes.map((wish) => bySize.boxes[sorted.indexOf(wish)] ?? null)
+  const boxes = wishes.map((wish) => bySize.boxes[sorted.indexOf(wish)] ?? null)
+  // If a note has to give way, the order decides which, and not the size.
+  return isComplete(wishes, boxes) ? boxes : inTurn.boxes
+}
+
+/** The places of the notes, or null if they fill too much or one that is not optional is left out. */
+export function placeIfRoomy(
+  wishes: readonly NoteWish[],
+  ground: Ground,
+): readonly (Box | null)[] | null {
+  const needed = wishes.filter(({ isMenu, isOptional }) => !isMenu && !isOptional)
+  const filled = needed.reduce((sum, { width, height }) => sum + width * height, 0)
+  if (filled > (ground.mostFilled ?? 1) * ground.size.width * ground.size.height) return null
+  const boxes = placeNotes(wishes, ground)
+  return isComplete(wishes, boxes) ? boxes : null
+}
+
+function isComplete(wishes: readonly NoteWish[], boxes: readonly (Box | null)[]): boolean {
+  return wishes.every((wish, i) => wish.isOptional || boxes[i] !== null)
 }
 
 function placeInTurn(wishes: readonly NoteWish[], ground: Ground) {
-  const boxes: (Box | null)[] = []
+  const boxes = wishes.map(({ kept }) => kept ?? null)
   let cost = 0
   let hasMisplaced = false
-  for (const wish of wishes) {
+  for (const [i, wish] of wishes.entries()) {
+    if (wish.kept) continue
     const best = bestPlace(
       wish,
       ground,
       boxes.filter((box) => box !== null),
     )
-    boxes.push(best.box)
+    boxes[i] = best.box
     if (wish.isMenu) continue
     const { box } = best
-    cost += box === null ? costs.overlap : best.cost
+    cost += box !== null ? best.cost : wish.isOptional ? costs.overlap : costs.missing
     hasMisplaced ||= box !== null && ground.discs.some((disc) => isNearer(box, disc, wish.anchor))
   }
   return { boxes, cost, hasMisplaced }
@@ -92,12 +127,16 @@ function bestPlace(wish: NoteWish, ground: Ground, notes: readonly Box[]): Place
   const { anchor, towards, width, height } = wish
   const most = wish.isOptional ? costs.leftOut + 2 * anchor.radius : Infinity
   let best: Place = { box: null, cost: most }
+  const isTooLarge = width + margin > ground.size.width || height + margin > ground.size.height
+  if (isTooLarge && !wish.isMenu) return best
+  const taken = [...ground.boxes, ...notes]
   const ys = stepsFrom(anchor.y, height, ground.size.height)
   for (const x of stepsFrom(anchor.x, width, ground.size.width)) {
     for (const y of ys) {
       const box = { x, y, width, height }
       const away = gapTo(box, anchor) + costs.direction * Math.hypot(x - towards.x, y - towards.y)
       if (away >= best.cost) continue
+      if (!wish.isMenu && !isFree(box, taken, ground)) continue
       const cost = away + coveringCost(box, wish, ground, notes)
       if (cost < best.cost) best = { box, cost }
     }
@@ -110,7 +149,23 @@ function stepsFrom(start: number, length: number, room: number): readonly number
   const [least, most] = [margin + length / 2, room - margin - length / 2]
   const steps = [least, Math.max(least, most)]
   for (let at = start % stepPx; at < most; at += stepPx) if (at > least) steps.push(at)
-  return steps.toSorted((a, b) => Math.abs(a - start) - Math.abs(b - start))
+  // A note begins at a whole pixel, so that its text is sharp.
+  return steps
+    .map((at) => Math.round(at - length / 2) + length / 2)
+    .toSorted((a, b) => Math.abs(a - start) - Math.abs(b - start))
+}
+
+function isFree(box: Box, taken: readonly Box[], { discs, rim }: Ground): boolean {
+  return (
+    taken.every((other) => overlapOf(box, other) <= -roundingPx) &&
+    discs.every((disc) => gapTo(box, disc) >= disc.radius - rim + roundingPx)
+  )
+}
+
+/** How deep two boxes overlap; negative if they are apart. */
+function overlapOf(a: Box, b: Box): number {
+  const across = (a.width + b.width) / 2 - Math.abs(a.x - b.x)
+  return Math.min(across, (a.height + b.height) / 2 - Math.abs(a.y - b.y))
 }
 
 function coveringCost(
@@ -131,14 +186,12 @@ function coveringCost(
   for (const disc of discs) {
     cost += overlapCost(disc.radius - gapTo(box, disc))
     if (isNearer(box, disc, anchor)) cost += costs.nearerDisc
-    if (anchor.radius > 0 && isBehind(box, disc, anchor)) cost += costs.behind
+    if (isBehind(box, disc, anchor)) cost += costs.behind
   }
   for (const other of [...boxes, ...notes]) {
-    const across = (box.width + other.width) / 2 - Math.abs(box.x - other.x)
-    const down = (box.height + other.height) / 2 - Math.abs(box.y - other.y)
     // A menu may cover a note for a moment, but what is fixed on the stage would print over it.
     const weight = isMenu && notes.includes(other) ? 0.02 : 1
-    cost += weight * overlapCost(Math.min(across, down) + margin)
+    cost += weight * overlapCost(overlapOf(box, other) + margin)
   }
   return cost
 }
@@ -161,9 +214,9 @@ function isNearer(box: Box, disc: Disc, anchor: Disc): boolean {
   return anchor.radius > 0 && gapTo(box, disc) < gapTo(box, anchor) - 1
 }
 
-/** Whether the shortest line from a box to its anchor crosses another disc. */
-function isBehind(box: Box, disc: Disc, anchor: Point): boolean {
-  if (disc.x === anchor.x && disc.y === anchor.y) return false
+/** Whether the shortest line from a box to its server crosses another disc. */
+function isBehind(box: Box, disc: Disc, anchor: Disc): boolean {
+  if (anchor.radius === 0 || (disc.x === anchor.x && disc.y === anchor.y)) return false
   const x = Math.max(box.x - box.width / 2, Math.min(box.x + box.width / 2, anchor.x))
   const y = Math.max(box.y - box.height / 2, Math.min(box.y + box.height / 2, anchor.y))
   return distance(nearestOn({ x, y }, anchor, disc), disc) < disc.radius
@@ -176,5 +229,7 @@ function sideOf(point: Point, line: readonly Point[]): number {
 /** The distance from the edge of a box to a point; 0 inside. */
 function gapTo({ x, y, width, height }: Box, point: Point): number {
   const across = Math.max(0, Math.abs(point.x - x) - width / 2)
-  return Math.hypot(across, Math.max(0, Math.abs(point.y - y) - height / 2))
+  const down = Math.max(0, Math.abs(point.y - y) - height / 2)
+  // This is the innermost loop, and Math.hypot is slow.
+  return Math.sqrt(across * across + down * down)
 }

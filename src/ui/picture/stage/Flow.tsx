@@ -5,7 +5,7 @@ import { useMemo, type TouchEvent } from 'react'
 import { select } from '../../../playground/store/selection-store'
 import { useStores } from '../../parts/stores'
 import { BusyLinks } from '../links/BusyLinks'
-import { EndFaultChip } from '../faults/EndFaultChip'
+import { EndFaultChip, EndFaultMenu } from '../faults/EndFaultChip'
 import { Flights } from '../links/Flights'
 import { Halves } from './Halves'
 import { Links } from '../links/Links'
@@ -65,7 +65,7 @@ export function Flow() {
           <Links />
           <Halves />
         </div>
-        <StageNotes sides={sides} Chip={EndFaultChip}>
+        <StageNotes sides={sides} Chip={EndFaultChip} Summary={EndFaultMenu}>
           <HealedDivide />
           <SelectionBar />
         </StageNotes>

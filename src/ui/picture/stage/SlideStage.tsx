@@ -1,6 +1,6 @@
 import { usePicture } from '../../parts/picture-context'
 import { useStores } from '../../parts/stores'
-import { FaultChip } from '../faults/FaultChip'
+import { FaultChip, FaultCount } from '../faults/FaultChip'
 import { useStage } from '../layout/stage-context'
 import { BusyLinks } from '../links/BusyLinks'
 import { Flights } from '../links/Flights'
@@ -39,7 +39,7 @@ function Layers() {
       {parts.has('links') && <Links />}
       {parts.has('members') && <Halves />}
       <StillServers Node={SlideServer} />
-      <StageNotes sides={sides} Chip={FaultChip} />
+      <StageNotes sides={sides} Chip={FaultChip} Summary={FaultCount} />
       <Flights />
     </>
   )

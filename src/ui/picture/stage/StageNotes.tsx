@@ -9,8 +9,11 @@ import { isCampaign, serverView } from '../../parts/server-view'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import { CommandCards } from '../commands/CommandCards'
-import type { FaultChipProps } from '../faults/FaultChip'
+import type { FaultChipProps, FaultSummaryProps } from '../faults/FaultChip'
+import faultStyles from '../faults/FaultChip.module.css'
+import { FaultMarks } from '../faults/FaultMarks'
 import { useFaults } from '../faults/use-faults'
+import { shownPerMille } from '../layout/detail'
 import { divideOf, type Divide } from '../layout/divide'
 import { pointAt, type Point } from '../layout/lane'
 import { Note, Notes } from '../layout/Notes'
@@ -25,12 +28,17 @@ import { labelWord, otherStandingText, slideNotes } from './slide-labels'
 interface StageNotesProps {
   readonly sides: readonly Side[]
   readonly Chip: ComponentType<FaultChipProps>
+  /** Stands for all faults on a stage that has no room for their chips. */
+  readonly Summary: ComponentType<FaultSummaryProps>
   /** More notes, which get their places last. */
   readonly children?: ReactNode
 }
 
+/** The rest of a stage is for servers, links and messages. A slide keeps all notes that fit, since its text needs them. */
+const mostFilled = 0.25
+
 /** Says each thing where it acts: roles and commands beside their servers, and faults on what they break. */
-export function StageNotes({ sides, Chip, children }: StageNotesProps) {
+export function StageNotes({ sides, Chip, Summary, children }: StageNotesProps) {
   const { layout, notes, isOnSlide } = useStage()
   const { parts } = usePicture()
   const divide = useMemo(() => divideOf(sides, layout), [sides, layout])
@@ -41,6 +49,8 @@ export function StageNotes({ sides, Chip, children }: StageNotesProps) {
       .filter(({ place }) => place?.type === 'server' && place.server === id)
       .map((fault) => <Chip key={fault.label} fault={fault} />)
   const others = faults.filter(({ place }) => place?.type !== 'server')
+  const isRunning = useFrameStore(useStores().clusterStore, (state) => shownPerMille(state) > 0)
+  const steadyKey = isRunning ? faults.map(({ label }) => label).join() : null
   return (
     <>
       {divide !== null && (
@@ -48,7 +58,18 @@ export function StageNotes({ sides, Chip, children }: StageNotesProps) {
           <path className={linkStyles.divide} d={divide.path} data-divide />
         </svg>
       )}
-      <Notes layout={layout} places={notes} linePoints={divide?.points}>
+      <Notes
+        layout={layout}
+        places={notes}
+        linePoints={divide?.points}
+        steadyKey={steadyKey}
+        mostFilled={isOnSlide ? undefined : mostFilled}
+      >
+        {faults.length > 0 && (
+          <Note at={{ x: 0, y: 0 }} className={`${faultStyles.summary} nopan nowheel`}>
+            <Summary faults={faults} />
+          </Note>
+        )}
         {[...layout.servers.keys()].map((id) => (
           <Label key={id} id={serverId(id)} chips={chipsOf(id)} />
         ))}
@@ -61,6 +82,7 @@ export function StageNotes({ sides, Chip, children }: StageNotesProps) {
         {parts.has('members') && <HalvesKey />}
         {children}
       </Notes>
+      <FaultMarks faults={faults} />
     </>
   )
 }
@@ -96,10 +118,10 @@ function Label({ id, chips }: { readonly id: ServerId; readonly chips: readonly 
     const isMissing = raft !== undefined && layout.disc < fullDisc && spec.parts.has('terms')
     return isMissing ? `term ${raft.currentTerm}` : ''
   })
-  const lines = [term, ...notes, otherStanding, isOut ? 'own window' : ''].filter(Boolean)
-  if (word === '' && lines.length === 0 && chips.length === 0) return null
+  const lines = [...notes, otherStanding, isOut ? 'own window' : ''].filter(Boolean)
+  if (word === '' && term === '' && lines.length === 0 && chips.length === 0) return null
   return (
-    <ServerLabel id={id} word={word} lines={lines}>
+    <ServerLabel id={id} word={word} term={term} lines={lines}>
       {chips}
     </ServerLabel>
   )

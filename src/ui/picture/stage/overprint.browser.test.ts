@@ -18,6 +18,7 @@ import { distance, type Point } from '../layout/lane'
 import { specOf } from '../slide/picture-spec'
 import { viewOf } from '../slide/SlidePicture'
 import { showAside, stillOf } from '../slide/still'
+import { pileUpFaults } from '../testing/many-faults'
 import { SlideStage } from './SlideStage'
 import { Stage } from './Stage'
 
@@ -30,10 +31,19 @@ const boxes = {
   frame: { width: 334, height: 214 },
 }
 
+/** The logs of many servers leave the stage less room on a phone. */
+const crowdedBoxes = { ...boxes, phone: { width: 390, height: 206 } }
+
 /** One picture in each box. */
-function framed(name: string, stores: Stores, stage: ReactNode, spec = usualSpec): ReactNode[] {
+function framed(
+  name: string,
+  stores: Stores,
+  stage: ReactNode,
+  spec = usualSpec,
+  sizes = boxes,
+): ReactNode[] {
   const picture = createElement(PictureContext, { value: spec }, stage)
-  return Object.entries(boxes).map(([screen, size]) =>
+  return Object.entries(sizes).map(([screen, size]) =>
     createElement(
       'div',
       { title: `${name}, ${screen}`, 'data-slide': true, style: { ...size, display: 'flex' } },
@@ -51,10 +61,17 @@ async function draw(pictures: readonly ReactNode[]) {
   await new Promise(requestAnimationFrame)
   const frames = [...element.querySelectorAll<HTMLElement>('[data-slide]')]
   const faults = frames.flatMap((frame) => faultsIn(frame).map((text) => `${frame.title}: ${text}`))
-  const words = frames.map((frame) => ({ title: frame.title, text: frame.innerText }))
+  const words = frames.map((frame) => ({
+    title: frame.title,
+    text: frame.innerText,
+    chips: [...frame.querySelectorAll('[data-fault]')].filter(isShown).length,
+  }))
   const crossed = frames.filter(hasCrossingTie).map(({ title }) => title)
+  const shortened = frames
+    .filter((frame) => frame.querySelector('[data-omit~=lines]'))
+    .map(({ title }) => title)
   remove()
-  return { faults, words, crossed }
+  return { faults, words, crossed, shortened }
 }
 
 function faultsIn(frame: HTMLElement): readonly string[] {
@@ -92,6 +109,8 @@ function faultsIn(frame: HTMLElement): readonly string[] {
 function strayLabelsIn(frame: HTMLElement): readonly string[] {
   const discs = [...frame.querySelectorAll<HTMLElement>('[data-server]')]
   return [...frame.querySelectorAll<HTMLElement>('[data-label]')].flatMap((label) => {
+    // All of its words have given way.
+    if (label.offsetWidth === 0) return []
     const isTied = [...label.querySelectorAll('[data-tail][d]')].some(isShown)
     const away = (disc: Element) => distance(middleOf(label), middleOf(disc))
     const [nearest] = discs.toSorted((a, b) => away(a) - away(b))
@@ -147,7 +166,9 @@ it.each(coreLessons)('nothing overprints on the stage of the lesson $name', asyn
     const { stores } = await rehearsed(step)
     pictures.push(...framed(`step ${step + 1}`, stores, createElement(SlideStage), spec))
   }
-  expect((await draw(pictures)).faults).toEqual([])
+  const { faults, shortened } = await draw(pictures)
+  expect(faults).toEqual([])
+  expect(shortened).toEqual([])
 })
 
 /** Five servers: a partition, a write on each side, the heal, and the replacement. */
@@ -212,7 +233,7 @@ it.each([6, 9])('each label of %i crashed servers can be told from the others', 
   const stores = openStores(openSimulatedCluster({ ...plainHeader, servers }), {})
   for (const server of servers) await stores.cluster.request({ type: 'crash', server, fault: null })
   const { faults } = await draw(framed('crashed', stillOf(stores, null), createElement(Stage)))
-  expect(faults.filter((fault) => fault.includes('the label of'))).toEqual([])
+  expect(faults).toEqual([])
 })
 
 it.each([5, 9])('nothing overprints among %i servers with many long commands', async (count) => {
@@ -248,4 +269,33 @@ it.each([5, 9])('nothing overprints among %i servers with many long commands', a
   const textOf = (name: string) => words.find(({ title }) => title === `${name}, laptop`)?.text
   expect(textOf('answered')?.match(/done/gu)).toHaveLength(1)
   expect(textOf('waiting')).toContain(`${2 * count} commands wait`)
+})
+
+it.each([
+  { count: 5, stage: Stage },
+  { count: 6, stage: Stage },
+  { count: 7, stage: SlideStage },
+  { count: 9, stage: Stage },
+])('nothing overprints and no fault is lost among $count servers', async ({ count, stage }) => {
+  const pictures: ReactNode[] = []
+  await pileUpFaults(count, (stores, faults) => {
+    if (faults % 4 === 3)
+      pictures.push(
+        ...framed(
+          `${faults} faults`,
+          stillOf(stores, null),
+          createElement(stage),
+          usualSpec,
+          crowdedBoxes,
+        ),
+      )
+  })
+  const { faults, words } = await draw(pictures)
+  expect(faults.filter((fault) => !fault.includes('the message'))).toEqual([])
+  for (const { title, text, chips } of words) {
+    const counted = /(\d+) faults/u.exec(text)?.[1]
+    expect.soft(Number(counted ?? chips), title).toBe(Number.parseInt(title))
+    expect.soft(text, title).toMatch(/put|commands wait/u)
+  }
+  expect(words.find(({ title }) => title === '3 faults, laptop')?.chips).toBe(3)
 })
