@@ -211,7 +211,7 @@ export function needsTie(box: Box, anchor: Disc, servers: readonly Point[]): boo
 
 /** A note that is nearer to another server than to its own would be read as that server's. */
 function isNearer(box: Box, disc: Disc, anchor: Disc): boolean {
-  return anchor.radius > 0 && gapTo(box, disc) < gapTo(box, anchor) - 1
+  return anchor.radius > 0 && gapTo(box, disc) < gapTo(box, anchor)
 }
 
 /** Whether the shortest line from a box to its server crosses another disc. */
