@@ -1,6 +1,6 @@
 import { lastIndex } from '../raft/index'
 import type { Disk } from '../server/disk'
-import { applyDiskFault, type DiskFault } from '../server/disk-fault'
+import { applyDiskFault, singleFaultsOf, type DiskFault } from '../server/disk-fault'
 import type { ServerSlot } from './world'
 
 const suffered = new WeakMap<ServerSlot, Disk>()
@@ -19,6 +19,11 @@ export function diskOf(slot: ServerSlot): Disk {
 
 /** A crashed server's fault, with the number of entries that it has really cost. Those in a snapshot are spared. */
 export function sufferedFault(slot: ServerSlot): DiskFault | null {
-  if (slot.fault?.type !== 'loseEntries') return slot.fault
-  return { ...slot.fault, count: lastIndex(slot.disk.log) - lastIndex(diskOf(slot).log) }
+  let { disk } = slot
+  const faults = singleFaultsOf(slot.fault).map((fault) => {
+    const before = lastIndex(disk.log)
+    disk = applyDiskFault(disk, fault) ?? disk
+    return fault.type === 'loseEntries' ? { ...fault, count: before - lastIndex(disk.log) } : fault
+  })
+  return faults.length > 1 ? { type: 'several', faults } : (faults[0] ?? null)
 }

@@ -27,7 +27,7 @@ export function afterCrash(before: Plot, world: World, record: CrashRecord): Plo
   const { count: event, servers } = world
   const slot = servers[server]
   if (slot === undefined) return before
-  const fault = slot.fault?.type === 'loseEntries' ? sufferedFault(slot) : record.fault
+  const fault = sufferedFault(slot)
   // A crash may lose the write in progress by itself, but a torn write is that write.
   const { log } = (isLeftToRecovery(fault) ? slot.writing : null) ?? slot.disk
   const areDisksWhole = Object.values(servers).every((each) => each.fault === null)

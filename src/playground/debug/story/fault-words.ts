@@ -3,7 +3,7 @@ import { optionNames } from '../../../core/explain/option-names'
 import { capital, count, listed, peerName } from '../../../core/explain/words'
 import { optionList, votersOf, type OptionName, type RaftOption } from '../../../core/raft/index'
 import { ruleNames, ruleWords } from '../../../core/raft/rule-table'
-import type { DiskFault } from '../../../core/server/disk-fault'
+import { singleFaultsOf, type DiskFault } from '../../../core/server/disk-fault'
 import type { Message } from '../../../core/server/messages'
 import type { EpisodeOf } from '../plot/episode'
 import { commandName } from './command-words'
@@ -60,12 +60,14 @@ export function restartWords(episode: EpisodeOf<'restart'>): StepWords {
   const restarts = doing(servers, 'restarts', 'restart')
   const words = (title: string, sentence: string) => ({ kind: 'repair', title, sentence }) as const
   const lost = lostWrite === null ? count(lostEntries, 'entry', 'entries') : commandName(lostWrite)
-  if (fault?.type === 'erase')
+  const has = (type: DiskFault['type']) => singleFaultsOf(fault).some((each) => each.type === type)
+  if (has('erase'))
     return words(
       `${restarts} with an empty disk`,
       `${restarts} with an empty disk. It has forgotten its term, its vote and its log.`,
     )
-  if (isDropped || (fault?.type === 'tearLast' && lostEntries > 0)) {
+  const isLossByTear = lostEntries === 0 || !has('loseEntries')
+  if (isLossByTear && (isDropped || (has('tearLast') && lostEntries > 0))) {
     const effect = lostEntries === 0 ? '' : `, so its log loses ${lost}`
     const title = `${restarts}, and drops ${lostEntries === 0 ? 'its last write' : lost}`
     return words(
@@ -83,7 +85,7 @@ export function restartWords(episode: EpisodeOf<'restart'>): StepWords {
     const forget = servers.length === 1 ? `forgets its ${what}` : `each forgets its ${what}`
     return words(`${restarts}, and ${forget}`, `${restarts}, and ${forget}, because a rule is off.`)
   }
-  if (fault?.type === 'loseVote')
+  if (has('loseVote'))
     return words(`${restarts} without its vote`, `${restarts}. Its disk has the term, but no vote.`)
   const rest =
     servers.length === 1

@@ -764,6 +764,18 @@ settle`)
       'opt disk=hand; put A x=2 @S1; crash S1 losevote; restart S1',
       'S1 restarts. Its disk has the term, but no vote. Terms and Votes is broken. S1 forgot that it voted for S1 in term 1.',
     ],
+    [
+      'snapshot S2; crash S2 lose=1 losevote',
+      'S2 crashes, and its disk loses no entries and loses its vote.',
+    ],
+    [
+      'snapshot S2; put A x=2 @S1; settle; crash S2 lose=2 losevote',
+      'S2 crashes, and its disk loses the last entry and loses its vote.',
+    ],
+    [
+      'snapshot S2; crash S2 lose=1 losevote; restart S2',
+      'S2 restarts. Its disk has the term, but no vote. Terms and Votes is broken. S2 forgot that it voted for S1 in term 1.',
+    ],
     ['crash S1 erase; crash S2 erase; crash S3', 'S3 crashes. No voter runs.'],
   ])('a disk fault is blamed only for what it has cost: %s', async (lines, sentence) => {
     expect(sentences(await storyAfter(lines)).at(-1)).toBe(sentence)
