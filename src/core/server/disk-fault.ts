@@ -50,12 +50,6 @@ export function applyDiskFault(disk: Disk, fault: DiskFault): Disk | null {
   }
 }
 
-/** The parts of a fault, in order. */
-export function singleFaultsOf(fault: DiskFault | null): readonly SingleDiskFault[] {
-  if (fault === null) return []
-  return fault.type === 'several' ? fault.faults : [fault]
-}
-
 /** Whether only recovery can tell what is left after a fault. */
 export function isLeftToRecovery(fault: DiskFault | null): boolean {
   if (fault?.type === 'several') return fault.faults.some(isLeftToRecovery)

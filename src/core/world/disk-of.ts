@@ -1,6 +1,5 @@
-import { lastIndex } from '../raft/index'
 import type { Disk } from '../server/disk'
-import { applyDiskFault, singleFaultsOf, type DiskFault } from '../server/disk-fault'
+import { applyDiskFault } from '../server/disk-fault'
 import type { ServerSlot } from './world'
 
 const suffered = new WeakMap<ServerSlot, Disk>()
@@ -15,15 +14,4 @@ export function diskOf(slot: ServerSlot): Disk {
   const known = suffered.get(slot) ?? applyDiskFault(disk, fault) ?? disk
   suffered.set(slot, known)
   return known
-}
-
-/** A crashed server's fault, with the number of entries that it has really cost. Those in a snapshot are spared. */
-export function sufferedFault(slot: ServerSlot): DiskFault | null {
-  let { disk } = slot
-  const faults = singleFaultsOf(slot.fault).map((fault) => {
-    const before = lastIndex(disk.log)
-    disk = applyDiskFault(disk, fault) ?? disk
-    return fault.type === 'loseEntries' ? { ...fault, count: before - lastIndex(disk.log) } : fault
-  })
-  return faults.length > 1 ? { type: 'several', faults } : (faults[0] ?? null)
 }

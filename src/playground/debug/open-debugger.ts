@@ -253,6 +253,7 @@ async function changeDisk(
   const { run } = world().header
   const incarnation = servers[request.server]?.incarnation
   parts.diskChanges.push({ branch: context.live(), event, request, run, incarnation })
+  context.tree.noteDisk(context.live(), request)
   context.change({})
   return result
 }

@@ -3,9 +3,9 @@ import { RequestError } from '../../../core/lib/request-error'
 import { worldHash } from '../../../core/world/hash'
 import type { RunHeader, WorldRecord } from '../../../core/world/record'
 import type { World } from '../../../core/world/world'
-import type { Branch } from '../debugger'
+import type { Branch, DiskChange } from '../debugger'
 import { loadOnce } from '../../../runtime/cluster/task-queue'
-import type { LazyPlot } from '../timeline/lazy-plot'
+import { plotWithDisk, type LazyPlot } from '../timeline/lazy-plot'
 import {
   extendTimeline,
   jumpTo,
@@ -44,6 +44,8 @@ export interface BranchTree {
   clear(): void
   addSteps(id: string, steps: readonly RecordedStep[]): void
   jump(id: string, world: World): void
+  /** Tells the story of a disk that was made slow, full or normal after the latest event. */
+  noteDisk(id: string, request: DiskChange['request']): void
   /** Earlier events can no longer be read. */
   setEarliest(id: string, event: number): void
   /** Records that an invariant was broken, unless the branch has broken it before. */
@@ -116,6 +118,7 @@ export function createBranchTree(): BranchTree {
       const timeline = jumpTo(jumped.branch.timeline, world)
       jumped.branch = { ...jumped.branch, length: world.count, timeline }
     },
+    noteDisk: (id, request) => noteDisk(stored(branches, id), request),
     setEarliest(id, event) {
       const found = stored(branches, id)
       // All its own events are still kept. Earlier ones belong to its parent.
@@ -221,6 +224,12 @@ function addSteps(target: StoredBranch, steps: readonly RecordedStep[]): void {
   freeWaitingEvents(timeline.plot)
   const length = target.log.last().count
   target.branch = { ...target.branch, length, timeline, divergence, isCompared }
+}
+
+function noteDisk(target: StoredBranch, request: DiskChange['request']): void {
+  const { timeline } = target.branch
+  const plot = plotWithDisk(timeline.plot, target.log.last(), request)
+  target.branch = { ...target.branch, timeline: { ...timeline, plot } }
 }
 
 function setWatched(target: StoredBranch, isWatched: boolean): void {

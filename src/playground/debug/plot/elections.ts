@@ -5,6 +5,7 @@ import {
   currentConfiguration,
   hasQuorum,
   isJoint,
+  isVoter,
   votersOf,
   type Decision,
   type RaftNode,
@@ -15,7 +16,7 @@ import type { ServerDecision } from '../../../core/server/step'
 import { leaderOf, membersOf, standingOf } from '../../../core/world/queries'
 import type { ServerSlot, World } from '../../../core/world/world'
 import type { Ballot, Candidacy, EpisodeOf } from './episode'
-import { advance, amend, begin, lastTold, type Plot } from './plot'
+import { advance, amend, begin, joinSums, lastTold, type Plot } from './plot'
 import { latestLeader, reachOf } from './reach'
 
 type Election = EpisodeOf<'election'>
@@ -36,10 +37,13 @@ export function followElections(
     case 'becamePreCandidate':
     case 'becameCandidate':
       return afterCandidacy(plot, world, raft, decision)
+    case 'transferStarted':
+    case 'transferGivenUp':
+      return afterTransfer(plot, event, raft, decision)
     case 'timeoutNowTaken': {
       if (!reachOf(world, id, electionRules(raft.rules)).isQuorum) return plot
       const term = decision.term + 1
-      const next = closeFailedVote(plot, term)
+      const next = closeFailedVote(withoutHandOver(plot, decision.from, id), term)
       const election = openElection(next) ?? newElection(next, event, term)
       return moveOn(next, { ...election, handOver: { from: decision.from, to: id, term } }, event)
     }
@@ -116,6 +120,29 @@ export function afterUnseenElection(plot: Plot, world: World): Plot {
 
 const granted: Ballot = { type: 'granted' }
 const counted: Ballot = { type: 'counted' }
+
+function afterTransfer(
+  plot: Plot,
+  event: number,
+  raft: RaftNode,
+  { type, to }: DecisionOf<'transferStarted' | 'transferGivenUp'>,
+): Plot {
+  const { id: server, role } = raft
+  if (type === 'transferStarted') {
+    const goesOn = role.type === 'leader' && role.transfer?.to === to
+    return goesOn ? begin(plot, event, { type: 'handOver', server, to }) : plot
+  }
+  const because = isVoter(currentConfiguration(raft), to) ? 'timeout' : 'noVoter'
+  const acceptsWrites = role.type === 'leader' && role.transfer === null
+  return begin(plot, event, { type: 'handOverGivenUp', server, to, because, acceptsWrites })
+}
+
+/** A handover and its election are one step, unless something was told between them. */
+function withoutHandOver(plot: Plot, from: ServerId, to: ServerId): Plot {
+  const last = lastTold(plot)
+  if (last?.type !== 'handOver' || last.server !== from || last.to !== to) return plot
+  return { ...plot, episodes: joinSums(plot.episodes.filter((each) => each !== last)) }
+}
 
 function afterCandidacy(
   plot: Plot,

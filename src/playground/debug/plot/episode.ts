@@ -13,6 +13,7 @@ import type { DiskFault } from '../../../core/server/disk-fault'
 import type { LinkRules } from '../../../core/server/links'
 import type { Message } from '../../../core/server/messages'
 import type { WorldRecord } from '../../../core/world/record'
+import type { Request } from '../../../core/world/request'
 import type { World } from '../../../core/world/world'
 
 /** The facts of one step of the story, without words. They describe the world at `event`. */
@@ -68,6 +69,17 @@ export type Facts =
       /** What a server does not read from its disk, because a rule is off. With the term, it forgets the vote too. */
       readonly forgets: 'term' | 'vote' | null
     }
+  /** A leader begins to hand over its leadership. If the successor campaigns at once, the election tells that. */
+  | { readonly type: 'handOver'; readonly server: ServerId; readonly to: ServerId }
+  | {
+      readonly type: 'handOverGivenUp'
+      readonly server: ServerId
+      readonly to: ServerId
+      readonly because: 'timeout' | 'noVoter'
+      readonly acceptsWrites: boolean
+    }
+  | ({ readonly type: 'disk'; readonly isByFork: boolean } & DiskSetting)
+  | { readonly type: 'diskMode'; readonly mode: World['disk'] }
   /** A record that says all that there is to tell. */
   | {
       readonly type: 'record'
@@ -138,6 +150,23 @@ export type Facts =
     }
 
 export type Settings = Pick<World, 'options' | 'rules'>
+
+/** How a running server's disk behaves. */
+export type DiskSetting = Omit<Extract<Request, { readonly type: 'disk' }>, 'type'>
+
+/** What the leader of a term has committed, although no majority has the last entry on disk. */
+export interface MinorityCommit {
+  readonly server: ServerId
+  readonly term: number
+  readonly fromIndex: number
+  readonly last: Position
+}
+
+/** If this invariant is found broken at this event, a commit on a minority is the cause. */
+export interface ViolationCause extends Pick<MinorityCommit, 'server' | 'term'> {
+  readonly event: number
+  readonly invariant: string
+}
 
 /** Some of the voters of a configuration, and whether they are enough to decide. */
 export interface Reach {

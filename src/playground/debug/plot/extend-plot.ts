@@ -9,6 +9,7 @@ import type { AppliedRecord } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
 import { afterClientStep, afterReplies, afterRequest, countWrite, followCommands } from './commands'
 import { changesAfterCommit } from './copies'
+import { afterDiskMode, afterFork, forgetDisk } from './disks'
 import { afterLoss, afterUnseenElection, followElections, withUnseenTerms } from './elections'
 import { afterCompaction, followEntries, withCommitted } from './entries'
 import {
@@ -19,6 +20,7 @@ import {
   afterOptions,
   afterReturn,
 } from './faults'
+import { followMinorityCommits } from './minority-commits'
 import { begin, emptyPlot, tally, type Plot } from './plot'
 import { latestLeader } from './reach'
 
@@ -32,6 +34,7 @@ export function newPlot(world: World): Plot {
     leader,
     lastExecuted: committed.index,
     hasAllRules: obeysAll(rules),
+    diskMode: world.disk,
     links,
     settings: { options, rules },
   }
@@ -40,16 +43,17 @@ export function newPlot(world: World): Plot {
 }
 
 /** Adds one event. For a heartbeat and other routine, the result is the same object. */
-export function extendPlot(plot: Plot, { record, applied }: AppliedRecord): Plot {
+export function extendPlot(told: Plot, { record, applied }: AppliedRecord): Plot {
   const { world, taken } = applied
   const { count: event } = world
+  const plot = afterFork(told, world)
   switch (record.type) {
     case 'step':
       return afterStep(plot, record, applied)
     case 'clientStep':
       return afterClientStep(plot, record, applied)
     case 'crash':
-      return afterCrash(plot, world, record)
+      return afterCrash(forgetDisk(plot, record.server), world, record)
     case 'boot': {
       // After a reload, a server brings a disk from before the run.
       const slots = record.disk === null ? [] : [world.servers[record.server]]
@@ -59,6 +63,8 @@ export function extendPlot(plot: Plot, { record, applied }: AppliedRecord): Plot
       return afterLinks(plot, world)
     case 'options':
       return afterOptions(plot, world)
+    case 'setDisk':
+      return afterDiskMode(plot, world)
     case 'discard':
       return taken.reduce((before, { message }) => {
         const next = afterLoss(before, event, message)
@@ -91,15 +97,16 @@ export function plotAfterJump(before: Plot, world: World, skipped: number): Plot
   const known = Math.max(0, ...Object.values(before.committed))
   const { index } = world.committed
   const caughtUp = withCommitted(before, committedLog(world), known + 1, index)
-  // An open command may have ended meanwhile.
+  // Meanwhile, an open command may have ended, and a commit may have reached a majority.
   const counting = {
     ...caughtUp,
     commands: [],
+    minorityCommits: [],
     isCounting: true,
     nextInLoad: null,
     lastExecuted: index,
   }
-  const changed = afterOptions(afterLinks(counting, world), world)
+  const changed = afterDiskMode(afterOptions(afterLinks(counting, world), world), world)
   const elected = withUnseenTerms(afterUnseenElection(changed, world), Object.values(world.servers))
   const plot = { ...elected, leader: latestLeader(elected, world) }
   const hasMissed = index > known && before.episodes.length > 0
@@ -124,6 +131,7 @@ function afterStep(before: Plot, { server, inputs }: StepReport, applied: Applie
     if (decision.type === 'applied') plot = countWrite(plot, world.count, decision)
     if (plot.commands.length > 0) plot = followCommands(plot, applied, raft, decision)
     plot = followEntries(plot, applied, raft, decision)
+    plot = followMinorityCommits(plot, applied, raft, decision)
   }
   for (const { message } of lost) plot = afterLoss(plot, world.count, message)
   return afterReplies(plot, applied)

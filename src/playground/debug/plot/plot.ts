@@ -2,7 +2,17 @@ import { definitionOf, type Operation } from '../../../core/kv/operation'
 import type { ClientResult } from '../../../core/client/client'
 import { allRules, defaultRaftOptions, type ServerId } from '../../../core/raft/index'
 import { defaultLinks, type LinkRules } from '../../../core/server/links'
-import type { Command, Counted, Counts, Episode, Facts, Settings } from './episode'
+import type { World } from '../../../core/world/world'
+import type {
+  Command,
+  Counted,
+  Counts,
+  Episode,
+  Facts,
+  MinorityCommit,
+  Settings,
+  ViolationCause,
+} from './episode'
 
 /** The episodes of a run so far, and what must be remembered to continue them. Its size is bounded. */
 export interface Plot {
@@ -32,6 +42,11 @@ export interface Plot {
   readonly unseenTerm: number
   /** Whether no rule has been off so far. */
   readonly hasAllRules: boolean
+  readonly minorityCommits: readonly MinorityCommit[]
+  readonly causes: readonly ViolationCause[]
+  /** The disks that are slow or full, each with the run in which it was set. */
+  readonly faultyDisks: readonly { readonly server: ServerId; readonly run: string }[]
+  readonly diskMode: World['disk']
   readonly links: LinkRules
   readonly settings: Settings
 }
@@ -74,6 +89,10 @@ export const emptyPlot: Plot = {
   unseenTerm: 0,
   leader: null,
   hasAllRules: true,
+  minorityCommits: [],
+  causes: [],
+  faultyDisks: [],
+  diskMode: 'auto',
   links: defaultLinks,
   settings: { options: defaultRaftOptions, rules: allRules },
 }
@@ -177,6 +196,10 @@ export function countsOf(episode: Episode): Counts {
       return episode.after.cuts.length > episode.before.cuts.length ? { faults: 1 } : {}
     case 'record':
       return episode.record.type === 'freeze' ? { faults: 1 } : {}
+    case 'disk':
+      return episode.isFull || episode.delayMs > 0 ? { faults: 1 } : {}
+    case 'diskMode':
+      return episode.mode === 'hand' ? { faults: 1 } : {}
     case 'members':
       // A change that waits is counted by the episode of its commit.
       return episode.obstacle === null ? { changes: 1 } : {}

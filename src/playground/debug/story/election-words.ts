@@ -271,6 +271,23 @@ export function stuckWords({ servers, isPreVote, reach }: EpisodeOf<'stuck'>): S
   }
 }
 
+export function handOverWords({ server, to }: EpisodeOf<'handOver'>): StepWords {
+  return {
+    kind: 'election',
+    title: `${server} begins a handover to ${to}`,
+    sentence: `${server} begins to hand over its leadership to ${to}. It accepts no new writes meanwhile.`,
+  }
+}
+
+export function handOverGivenUpWords(episode: EpisodeOf<'handOverGivenUp'>): StepWords {
+  const { server, to, because, acceptsWrites } = episode
+  const title = `${server} gives up the handover to ${to}`
+  const why =
+    because === 'timeout' ? 'its time has run out' : `it no longer counts ${to} as a voter`
+  const effect = acceptsWrites ? ` ${server} accepts writes again.` : ''
+  return { kind: 'election', title, sentence: `${title}, because ${why}.${effect}` }
+}
+
 export function stepDownWords(resignation: Resignation): StepWords {
   const title = `${resignation.server} steps down`
   return { kind: 'stepDown', title, sentence: resignationSentence(resignation) }

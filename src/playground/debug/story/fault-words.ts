@@ -3,8 +3,9 @@ import { optionNames } from '../../../core/explain/option-names'
 import { capital, count, listed, peerName } from '../../../core/explain/words'
 import { optionList, votersOf, type OptionName, type RaftOption } from '../../../core/raft/index'
 import { ruleNames, ruleWords } from '../../../core/raft/rule-table'
-import { singleFaultsOf, type DiskFault } from '../../../core/server/disk-fault'
+import type { DiskFault } from '../../../core/server/disk-fault'
 import type { Message } from '../../../core/server/messages'
+import { singleFaultsOf } from '../../../core/world/suffered-fault'
 import type { EpisodeOf } from '../plot/episode'
 import { commandName } from './command-words'
 import { doing, noMajority, reachText } from './reach-words'
@@ -117,6 +118,26 @@ export function recordWords({ record }: EpisodeOf<'record'>): StepWords {
       return { kind: 'fault', title, sentence }
     }
   }
+}
+
+export function diskWords({ server, delayMs, isFull, isByFork }: EpisodeOf<'disk'>): StepWords {
+  if (!isFull && delayMs === 0) {
+    const title = `${server}’s disk works normally`
+    const why = isByFork ? ' Its fault is not recorded, so it ends where a run branches off.' : ''
+    return { kind: 'repair', title, sentence: `${title}.${why}`, whyEvent: null }
+  }
+  const title = `${server}’s disk is ${isFull ? 'full' : 'slow'}`
+  const effect = isFull
+    ? `${server} runs on until a write fails`
+    : `It is set to take ${delayMs} ms longer for each write`
+  return { kind: 'fault', title, sentence: `${title}. ${effect}.`, whyEvent: null }
+}
+
+export function diskModeWords({ mode }: EpisodeOf<'diskMode'>): StepWords {
+  const title = `Disk writes are ${mode === 'hand' ? 'held' : 'no longer held'}`
+  if (mode === 'auto') return { kind: 'repair', title, sentence: `${title}.` }
+  const sentence = `${title}. While time is paused, each waits until it is completed by hand.`
+  return { kind: 'fault', title, sentence }
 }
 
 const handling = {

@@ -25,8 +25,8 @@ export interface StoryStep {
   readonly title: string
   /** What happened and why. */
   readonly sentence: string
-  /** The event whose decision explains the step, if that is not `event`. */
-  readonly whyEvent?: number
+  /** The event whose decision explains the step, if that is not `event`. Null if no event explains it. */
+  readonly whyEvent?: number | null
   /** The votes of an election, for each of its latest terms. */
   readonly votes?: readonly TermVotes[]
 }

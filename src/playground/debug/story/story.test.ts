@@ -2,8 +2,10 @@ import { readFileSync } from 'node:fs'
 
 import { beforeAll, describe, expect, it } from 'vitest'
 
+import { serverId } from '../../../core/raft/index'
 import { newWorld } from '../../../core/world/new-world'
 import { pausedIfForked, recordedStep, type RecordedStep } from '../../../core/world/recorded-step'
+import { plainHeader } from '../../../core/world/testing/header'
 import type { World } from '../../../core/world/world'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { parseScenario } from '../../../runtime/scenario/language/parse'
@@ -196,6 +198,44 @@ describe('the story of', () => {
       what: 'a change of leader on request',
       lines: 'transfer S1>S2; settle',
       told: ['S1 hands over its leadership, and S2 wins term 2 with 2 of 3 votes.'],
+    },
+    {
+      what: 'a handover that is given up',
+      lines: 'crash S2; transfer S1>S2; settle; put A x=2 @S1; abort S1',
+      told: [
+        'S2 crashes. 2 of 3 servers still run, which is a majority.',
+        'S1 begins to hand over its leadership to S2. It accepts no new writes meanwhile.',
+        'S1 refuses put x=2, because it is handing over its leadership.',
+        'S1 gives up the handover to S2, because its time has run out. S1 accepts writes again.',
+      ],
+    },
+    {
+      what: 'a disk that is full for a while',
+      lines: 'hb S1; disk S2 full; settle; disk S2 ok',
+      told: ['S2’s disk is full. S2 runs on until a write fails.', 'S2’s disk works normally.'],
+    },
+    {
+      what: 'a disk that is changed twice at one moment',
+      lines: 'hb S1; disk S2 full; disk S2 ok',
+      told: ['S2’s disk works normally.'],
+    },
+    {
+      what: 'a full disk in a new branch',
+      lines:
+        'hb S1; disk S2 full; settle; mark m; crash S3; fork m; hb S1; settle; put A x=2 @S1; settle',
+      told: [
+        'S2’s disk is full. S2 runs on until a write fails.',
+        'S2’s disk works normally. Its fault is not recorded, so it ends where a run branches off.',
+        'S1 stores x=2 on all 3 servers. A majority is enough, so it is committed.',
+      ],
+    },
+    {
+      what: 'writes that are held',
+      lines: 'opt disk=hand; opt disk=auto',
+      told: [
+        'Disk writes are held. While time is paused, each waits until it is completed by hand.',
+        'Disk writes are no longer held.',
+      ],
     },
     {
       what: 'a write whose leader crashes',
@@ -444,6 +484,47 @@ describe('the story of', () => {
   })
 
   const storyAfter = (lines: string) => storyOfScenario(`${led}; ${lines}`.replaceAll('; ', '\n'))
+
+  it('a slow disk has its delay', async () => {
+    const cluster = openDebugger(openSimulatedCluster(plainHeader))
+    await cluster.request({ type: 'step' })
+    await cluster.request({ type: 'disk', server: serverId('S2'), delayMs: 200, isFull: false })
+    const { timeline } = cluster.state().branches.at(-1) ?? expect.unreachable()
+    expect(sentences(storyOf(timeline)).at(-1)).toContain(
+      'S2’s disk is slow. It is set to take 200 ms longer for each write.',
+    )
+  })
+
+  const violationsAfter = async (lines: string) =>
+    sentences((await storyAfter(lines)).filter(({ kind }) => kind === 'violation'))
+  const byMinority = 'With a rule off, S1 committed without a majority in term 1.'
+
+  it('each violation after a commit on a minority names it, although the rule is on again', async () => {
+    const committed =
+      'part S1|S2,S3; opt majorityCommits=false; put A x=2 @S1; opt majorityCommits=true'
+    expect(
+      await violationsAfter(`${committed}; timeout S2; settle; put B x=3 @S2; settle`),
+    ).toEqual([
+      `Durability is broken. S1 committed entry 2, which only S1 has on disk. ${byMinority}`,
+      `Leader Completeness is broken. S2 led term 2 without what was committed up to entry 2 in term 1. ${byMinority}`,
+      `State Machine Safety is broken. S2 and S1 applied different entries at index 2. ${byMinority}`,
+    ])
+  })
+
+  it('a replaced leader that commits on a minority is the cause of all that breaks at once', async () => {
+    const replaced = 'part S1|S2,S3; timeout S2; settle; put B x=3 @S2; settle'
+    expect(await violationsAfter(`${replaced}; opt majorityCommits=false; put A x=2 @S1`)).toEqual([
+      expect.stringContaining(byMinority),
+    ])
+  })
+
+  it('a commit that has reached a majority since is not blamed for what a disk loses', async () => {
+    const committed = 'opt majorityCommits=false; crash S3; put A x=2 @S1; settle'
+    const lost = 'crash S1; crash S2 lose=1; restart S2; restart S3; timeout S3; settle'
+    expect((await violationsAfter(`${committed}; ${lost}`)).at(-1)).toBe(
+      'Leader Completeness is broken. S3 led term 2 without what was committed up to entry 2 in term 1.',
+    )
+  })
 
   it('a commit without a majority is told as that, although all servers get the entry later', async () => {
     const lines = `${led}; opt majorityCommits=false; put A x=2 @S1; settle; hb S1; settle`

@@ -1,13 +1,28 @@
 import { count } from '../../../core/explain/words'
 import { ellipsize } from '../../../core/lib/printable'
 import type { Episode } from '../plot/episode'
+import type { Plot } from '../plot/plot'
 import { foldPlot } from '../timeline/fold-plot'
 import type { Violation } from '../timeline/mark'
 import type { Timeline } from '../timeline/timeline-data'
 import { commandWords, sumWords } from './command-words'
-import { electionWords, stepDownWords, stuckWords } from './election-words'
+import {
+  electionWords,
+  handOverGivenUpWords,
+  handOverWords,
+  stepDownWords,
+  stuckWords,
+} from './election-words'
 import { catchUpWords, membersWords, replacementWords, snapshotWords } from './entry-words'
-import { byHandWords, crashWords, optionsWords, recordWords, restartWords } from './fault-words'
+import {
+  byHandWords,
+  crashWords,
+  diskModeWords,
+  diskWords,
+  optionsWords,
+  recordWords,
+  restartWords,
+} from './fault-words'
 import { bridgeWords, linksWords } from './links-words'
 import type { StepWords, StoryStep } from './story-step'
 import { violationWords } from './violation-words'
@@ -20,6 +35,7 @@ const longestJoined = 130
 
 interface Told {
   readonly violations: Timeline['violations']
+  readonly causes: Plot['causes']
   readonly steps: readonly StoryStep[]
 }
 
@@ -31,11 +47,11 @@ export function storyOf({
   plot,
   violations,
 }: Pick<Timeline, 'plot' | 'violations'>): readonly StoryStep[] {
-  const { episodes } = foldPlot(plot)
+  const { episodes, causes } = foldPlot(plot)
   const known = stories.get(episodes)
-  if (known?.violations === violations) return known.steps
+  if (known?.violations === violations && known.causes === causes) return known.steps
   const told = episodes.flatMap((episode) => splitAtViolation(episode, violations))
-  const all = [...told.map(stepOf), ...violationSteps(violations, episodes)]
+  const all = [...told.map(stepOf), ...violationSteps(violations, episodes, causes)]
   const moments = [...new Set(all.map(({ event }) => event))].toSorted((a, b) => a - b)
   const steps = moments.map((event, i) => {
     const step = joined(all.filter((each) => each.event === event))
@@ -46,7 +62,7 @@ export function storyOf({
     const marks = step.kind === 'replacement' && { changesFrom: step.from }
     return { ...step, ...marks, from: earliest }
   })
-  stories.set(episodes, { violations, steps })
+  stories.set(episodes, { violations, causes, steps })
   return steps
 }
 
@@ -84,6 +100,10 @@ function wordsOf(episode: Episode): StepWords {
       return sumWords(episode.counts)
     case 'election':
       return electionWords(episode)
+    case 'handOver':
+      return handOverWords(episode)
+    case 'handOverGivenUp':
+      return handOverGivenUpWords(episode)
     case 'stuck':
       return stuckWords(episode)
     case 'stepDown':
@@ -96,6 +116,10 @@ function wordsOf(episode: Episode): StepWords {
       return crashWords(episode)
     case 'restart':
       return restartWords(episode)
+    case 'disk':
+      return diskWords(episode)
+    case 'diskMode':
+      return diskModeWords(episode)
     case 'record':
       return recordWords(episode)
     case 'byHand':
@@ -117,12 +141,22 @@ function wordsOf(episode: Episode): StepWords {
 function violationSteps(
   violations: readonly Violation[],
   episodes: readonly Episode[],
+  causes: Plot['causes'],
 ): readonly StoryStep[] {
   return violations.flatMap((violation) => {
     const { event, invariant } = violation
     const together = violations.filter((each) => each.event === event)
     if (violation !== together[0]) return []
-    const words = violationWords(together, episodes, longestJoined)
+    const cause = causes.find(
+      (each) =>
+        each.event === event && together.some((broken) => broken.invariant === each.invariant),
+    )
+    const words = violationWords(
+      together,
+      episodes,
+      cause,
+      cause === undefined ? longestJoined : maxSentenceLength,
+    )
     const key = `violation ${event} ${invariant}`
     return [{ ...words, key, from: event, event, sentence: fitted(words.sentence) }]
   })
@@ -135,6 +169,7 @@ function joined(steps: readonly StoryStep[]): StoryStep {
     return {
       ...before,
       ...step,
+      whyEvent: step.whyEvent ?? before.whyEvent ?? step.event,
       key: before.key,
       from: Math.min(before.from, step.from),
       title:

@@ -16,7 +16,7 @@ import { drawPlan } from '../../../runtime/sim/draw-plan'
 import { runPlan } from '../../../runtime/sim/run-plan'
 import { headerOf } from '../../../runtime/sim/simulation'
 import { openDebugger } from '../open-debugger'
-import { memberActs, mixedActs, playActs } from '../testing/acted-run'
+import { handOverActs, memberActs, minorityActs, mixedActs, playActs } from '../testing/acted-run'
 import { checkStory } from '../testing/false-claims'
 import { linkedRun } from '../testing/linked-run'
 
@@ -169,6 +169,29 @@ it.each(Array.from({ length: 12 * rounds }, (_, i) => i + 1))(
     const { first, steps } = await playActs(memberActs(seed), seed, options)
     const { sentences, falseOnes } = checkStory(first, steps)
     expect(sentences).toContainEqual(expect.stringMatching(/^A partition splits/u))
+    expect(falseOnes).toEqual([])
+  },
+)
+
+const fewSeeds = Array.from({ length: 6 * rounds }, (_, i) => i + 1)
+
+it.each(fewSeeds)('the story of run %i with handovers says nothing false', async (seed) => {
+  const { first, steps } = await playActs(handOverActs(seed), seed, defaultRaftOptions)
+  const { sentences, falseOnes } = checkStory(first, steps)
+  expect(sentences).toContainEqual(expect.stringContaining('begins to hand over'))
+  expect(falseOnes).toEqual([])
+})
+
+it.each(fewSeeds)(
+  'the story of run %i blames a commit on a minority for what it breaks',
+  async (seed) => {
+    const { first, steps } = await playActs(minorityActs(seed), seed, paperOptions)
+    const { sentences, falseOnes } = checkStory(first, steps)
+    const broken = sentences.filter((each) =>
+      /Durability|Leader Completeness|State Machine Safety/u.test(each),
+    )
+    expect(broken).not.toEqual([])
+    expect(broken.filter((each) => !each.includes('committed without a majority'))).toEqual([])
     expect(falseOnes).toEqual([])
   },
 )

@@ -1,16 +1,17 @@
 import { listed, withoutRunIds } from '../../../core/explain/words'
-import type { Episode } from '../plot/episode'
+import type { Episode, ViolationCause } from '../plot/episode'
 import type { Violation } from '../timeline/mark'
 import { commandName } from './command-words'
 import type { StepWords } from './story-step'
 
 /**
  * Names all rules that are broken at one event. If their reasons make the sentence longer than `maxLength`, only the
- * first is given, which is also that of the alarm.
+ * first is given, which is also that of the alarm. A cause is always given, if need be without any reason.
  */
 export function violationWords(
   violations: readonly Violation[],
   episodes: readonly Episode[],
+  cause: ViolationCause | undefined,
   maxLength: number,
 ): StepWords {
   const names = violations.map(({ invariant }) => invariant)
@@ -18,9 +19,13 @@ export function violationWords(
   const reasons = violations.flatMap(({ invariant, detail }) =>
     detail === undefined ? [] : [withCommandName(withIndexWord(invariant, detail), episodes)],
   )
-  const parts = [`${title}.`, ...reasons]
-  const whole = parts.join(' ')
-  const sentence = whole.length <= maxLength ? whole : parts.slice(0, 2).join(' ')
+  const why =
+    cause === undefined
+      ? []
+      : [`With a rule off, ${cause.server} committed without a majority in term ${cause.term}.`]
+  const withReasons = (most: number) => [`${title}.`, ...reasons.slice(0, most), ...why].join(' ')
+  const fitting = [reasons.length, 1].map(withReasons).find(({ length }) => length <= maxLength)
+  const sentence = fitting ?? withReasons(cause === undefined ? 1 : 0)
   return { kind: 'violation', title, sentence }
 }
 

@@ -71,6 +71,7 @@ export const crashFollower: Act = (world) => ({
   server: follower(world),
   fault: null,
 })
+export const handOver: Act = (world) => ({ type: 'transfer', server: null, to: follower(world) })
 const cutOffTwo: Act = (world) => {
   const two = [leader(world), follower(world)]
   return { type: 'partition', groups: [two, servers.filter((id) => !two.includes(id))] }
@@ -133,6 +134,29 @@ export function memberActs(seed: number): readonly Act[] {
   const more = [...crashes, ...changes, ...commands.slice(0, 2), cutOneWay, restart]
   const start = [[isolateLeader, cutOffTwo], changes, more, [crashLeader]]
   return drawActs(seed, [...start, more, [heal, restart], more])
+}
+
+/** A leader hands over its leadership twice, perhaps to a server that it cannot reach. */
+export function handOverActs(seed: number): readonly Act[] {
+  const obstacles = [crashFollower, cutOneWay, link(50, 0)]
+  return drawActs(seed, [obstacles, [handOver], commands, mixedRepairs, [handOver]])
+}
+
+/** A minority may commit, and each side of a partition gets writes. */
+export function minorityActs(seed: number): readonly Act[] {
+  const ruleOff: Act = () => ({ type: 'setRule', rule: 'majorityCommits', isOn: false })
+  const writes = commands.slice(0, 2)
+  const toLatest: Act = (world) => ({
+    type: 'put',
+    key: 'y',
+    value: '2',
+    server: leader(world),
+    mode: null,
+    as: null,
+  })
+  const more = [...writes, toLatest, crashLeader, snapshot, add]
+  const start = [[ruleOff], writes, [cutOffTwo], [toLatest, snapshot, add]]
+  return drawActs(seed, [...start, writes.slice(1), more, [toLatest], [heal]])
 }
 
 function drawActs(seed: number, choices: readonly (readonly Act[])[]): readonly Act[] {

@@ -1,3 +1,4 @@
+import { createCheckedFold } from '../../../core/invariants/checked-fold'
 import {
   hasQuorum,
   isJoint,
@@ -20,7 +21,7 @@ import { commandAt } from '../plot/commands'
 import { commandName } from '../story/command-words'
 import { storyOf } from '../story/story'
 import type { StoryStep } from '../story/story-step'
-import { extendTimeline, newTimeline } from '../timeline/timeline'
+import { extendTimeline, newTimeline, withViolation } from '../timeline/timeline'
 import { about, decisionsOf, listOf, names, raftOf, type Claim, type Facts } from './claim'
 import { stateClaims } from './state-claims'
 
@@ -426,14 +427,20 @@ export function checkStory(
   steps: readonly RecordedStep[],
 ): { readonly sentences: readonly string[]; readonly falseOnes: readonly string[] } {
   const seen = new Map<string, StoryStep>()
+  const fold = createCheckedFold(first)
   let timeline = newTimeline(first)
   let story: readonly StoryStep[] = []
   for (const step of steps) {
     timeline = extendTimeline(timeline, step)
+    fold.check(step)
     const before = story
     story = storyOf(timeline)
     if (story !== before) for (const each of story) seen.set(`${each.event} ${each.sentence}`, each)
   }
+  // Violations come last, because their sentences may take the place of others.
+  for (const { event, invariant, detail } of fold.violations())
+    timeline = withViolation(timeline, event, invariant, detail)
+  for (const each of storyOf(timeline)) seen.set(`${each.event} ${each.sentence}`, each)
   const falseOnes = [...seen.values()].flatMap(({ event, sentence }) => {
     const past = steps.slice(0, event - first.count)
     const facts = { world: past.at(-1)?.applied.world ?? first, past }

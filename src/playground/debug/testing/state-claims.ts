@@ -1,9 +1,11 @@
-import { serverId, votersOf } from '../../../core/raft/index'
+import { isJoint, lastIndex, serverId, votersOf } from '../../../core/raft/index'
+import { isLeftToRecovery } from '../../../core/server/disk-fault'
+import { diskOf } from '../../../core/world/disk-of'
 import { configurationIn, placedOf, standingOf, type Standing } from '../../../core/world/queries'
 import type { World } from '../../../core/world/world'
 import { about, decisionsOf, listOf, raftOf, type Claim } from './claim'
 
-/** Claims about who runs, leads or is a member, and about links and snapshots. */
+/** Claims about who runs, leads or is a member, and about links, disks and snapshots. */
 export const stateClaims: readonly Claim[] = [
   [about('crash(?:es)?[.,]'), ({ world }, ids) => listOf(ids).every((id) => !raftOf(world, id))],
   [
@@ -13,6 +15,48 @@ export const stateClaims: readonly Claim[] = [
         ?.role.type === 'leader',
   ],
   [about('is frozen'), ({ world }, id) => statusOf(world, id) === 'frozen'],
+  [
+    /(S\d) crashes, and its disk .*loses (?:(no) entries|the last (?:entry|(\d+) entries))/u,
+    ({ world }, id, none, entries) => {
+      const slot = world.servers[serverId(id)]
+      if (slot === undefined) return false
+      const lost = lastIndex(slot.disk.log) - lastIndex(diskOf(slot).log)
+      return isLeftToRecovery(slot.fault) || lost === (none === '' ? Number(entries || 1) : 0)
+    },
+  ],
+  [
+    /Disk writes are (no longer )?held/u,
+    ({ world }, not) => (world.disk === 'hand') === (not === ''),
+  ],
+  [
+    /(S\d) begins to hand over its leadership to (S\d)/u,
+    ({ world }, id, to) => transferOf(world, id)?.to === to,
+  ],
+  [/(S\d) accepts writes again/u, ({ world }, id) => transferOf(world, id) === null],
+  [
+    /(S\d) gives up the handover to (S\d), because (its time)?/u,
+    ({ world, past }, id, to, time) => {
+      const record = past.at(-1)?.record
+      const isTimer =
+        record?.type === 'step' &&
+        record.inputs.some(({ type }) => type === 'wake' || type === 'timeout')
+      const ends = decisionsOf({ world, past: past.slice(-1) }, 'transferGivenUp', id)
+      return ends.some((each) => each.to === to) && isTimer === (time !== '')
+    },
+  ],
+  [
+    /With a rule off, (S\d) committed without a majority in term (\d+)/u,
+    ({ past }, id, term) =>
+      past.some((step) => {
+        const { world } = step.applied
+        const raft = raftOf(world, id)
+        if (raft?.currentTerm !== Number(term) || raft.rules.majorityCommits) return false
+        const hasHalves = raft.configurations.slice(-2).some((each) => isJoint(each.configuration))
+        return decisionsOf({ world, past: [step] }, 'committed', id).some(
+          ({ stored, voters }) => hasHalves || stored * 2 <= voters,
+        )
+      }),
+  ],
   [about('thaws'), ({ world }, id) => statusOf(world, id) === 'up'],
   [
     /Every voter still runs/u,
@@ -81,6 +125,12 @@ export const stateClaims: readonly Claim[] = [
       past.some(({ applied }) => applied.settled.some(({ result }) => result.type !== 'done')),
   ],
 ]
+
+/** Undefined unless the server leads. */
+function transferOf(world: World, id: string) {
+  const role = raftOf(world, id)?.role
+  return role?.type === 'leader' ? role.transfer : undefined
+}
 
 function statusOf({ servers }: World, id: string): string | undefined {
   return servers[serverId(id)]?.status

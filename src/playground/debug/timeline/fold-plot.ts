@@ -1,4 +1,5 @@
 import { append, emptyList, slice, type List } from '../../../core/lib/persistent-list'
+import { afterDiskChange } from '../plot/disks'
 import { extendPlot, newPlot, plotAfterJump } from '../plot/extend-plot'
 import { emptyPlot, type Plot } from '../plot/plot'
 import { lastOf } from './event-list'
@@ -26,7 +27,9 @@ function versionsAfter(versions: List<PlotVersion>, { event, state }: LazyPlot):
   const plot =
     state.type === 'step'
       ? extendPlot(before, state.step)
-      : plotAfterJump(before, state.world, event - state.before.event)
+      : state.type === 'disk'
+        ? afterDiskChange(before, state.world, state.setting)
+        : plotAfterJump(before, state.world, event - state.before.event)
   return plot === before ? versions : addVersion(versions, event, plot)
 }
 

@@ -2,7 +2,7 @@ import { useState } from 'react'
 
 import { count } from '../../../core/explain/words'
 import type { DiskFault } from '../../../core/server/disk-fault'
-import { sufferedFault } from '../../../core/world/disk-of'
+import { sufferedFault } from '../../../core/world/suffered-fault'
 import type { ServerSlot } from '../../../core/world/world'
 import { offerOf } from '../../actions/action'
 import { ActionButton } from '../../actions/ActionButton'

@@ -102,7 +102,7 @@ const Row = memo(function Row({ step, place, isTabStop }: RowProps) {
       >
         {title}
       </button>
-      {place === 'current' && (
+      {place === 'current' && whyEvent !== null && (
         <button
           type="button"
           className={styles.link}

@@ -1,0 +1,102 @@
+import type { Violation } from '../../../core/invariants/checker'
+import { logIndex, termAt, type Position, type RaftNode } from '../../../core/raft/index'
+import type { ServerDecision } from '../../../core/server/step'
+import type { Applied } from '../../../core/world/applied'
+import type { World } from '../../../core/world/world'
+import { atCommit, holds, isOnMajority } from './copies'
+import type { MinorityCommit } from './episode'
+import type { Plot } from './plot'
+
+type Range = Pick<Extract<ServerDecision, { readonly type: 'committed' }>, 'fromIndex' | 'toIndex'>
+
+/** A branch reports only the first violation of each invariant, so the first few causes are enough. */
+const limits = { commits: 32, causesPerInvariant: 8 }
+
+/** Follows what is committed on a minority while `majorityCommits` is off, and notes where that breaks an invariant. */
+export function followMinorityCommits(
+  plot: Plot,
+  { world, decisions }: Applied,
+  raft: RaftNode,
+  decision: ServerDecision,
+): Plot {
+  const { minorityCommits: commits } = plot
+  if (raft.rules.majorityCommits && commits.length === 0) return plot
+  switch (decision.type) {
+    case 'committed': {
+      const next = blameConflict(plot, world, raft, decision)
+      const last = positionAt(world, raft, decision.toIndex)
+      if (raft.rules.majorityCommits || last === null) return next
+      if (isOnMajority(world, atCommit(raft, decisions), last)) return next
+      // The leader may have taken a later term in the same step.
+      const term = raft.role.type === 'leader' ? raft.currentTerm : last.term
+      return afterCommit(next, world, {
+        server: raft.id,
+        term,
+        fromIndex: decision.fromIndex,
+        last,
+      })
+    }
+    case 'commitLearned':
+      return blameConflict(plot, world, raft, decision)
+    case 'becameLeader': {
+      const lost = commits.findLast(
+        ({ term, last }) => term < decision.term && !holds(raft.log, last),
+      )
+      return lost === undefined ? plot : blame(plot, world, 'Leader Completeness', lost)
+    }
+    case 'stored': {
+      // A commit that reaches a majority within its term is as safe as any other.
+      const open = commits.filter(
+        ({ term, last }) => term !== raft.currentTerm || !isOnMajority(world, raft, last),
+      )
+      return open.length === commits.length ? plot : { ...plot, minorityCommits: open }
+    }
+    default:
+      return plot
+  }
+}
+
+function afterCommit(before: Plot, world: World, commit: MinorityCommit): Plot {
+  const { server, term, fromIndex } = commit
+  const earlier = before.minorityCommits.find(
+    (each) => each.server === server && each.term === term,
+  )
+  const minorityCommits = [
+    ...before.minorityCommits.filter((each) => each !== earlier),
+    { ...commit, fromIndex: earlier?.fromIndex ?? fromIndex },
+  ].slice(-limits.commits)
+  let plot = blame({ ...before, minorityCommits }, world, 'Durability', commit)
+  if (term < plot.ledTerm) plot = blame(plot, world, 'Leader Completeness', commit)
+  const isIndexTaken = Object.entries(plot.committed).some(
+    ([other, index]) => Number(other) > term && index >= fromIndex,
+  )
+  return isIndexTaken ? blame(plot, world, 'State Machine Safety', commit) : plot
+}
+
+/** A server commits entries of a later term in the place of those that a minority has committed. */
+function blameConflict(plot: Plot, world: World, raft: RaftNode, range: Range): Plot {
+  const lost = plot.minorityCommits.find(({ fromIndex, last }) => {
+    const index = Math.min(range.toIndex, last.index)
+    const isShared = index >= Math.max(range.fromIndex, fromIndex)
+    return isShared && (positionAt(world, raft, index)?.term ?? 0) > last.term
+  })
+  return lost === undefined ? plot : blame(plot, world, 'State Machine Safety', lost)
+}
+
+/** A snapshot may have dropped the entry in this step, but the disk still has it. */
+function positionAt({ servers }: World, { id, log }: RaftNode, at: number): Position | null {
+  const index = logIndex(at)
+  const term = termAt(log, index) ?? termAt(servers[id]?.disk.log ?? log, index)
+  return term === null ? null : { index, term }
+}
+
+function blame(
+  plot: Plot,
+  { count: event }: World,
+  invariant: Violation['invariant'],
+  { server, term }: MinorityCommit,
+): Plot {
+  const { length } = plot.causes.filter((each) => each.invariant === invariant)
+  if (length >= limits.causesPerInvariant) return plot
+  return { ...plot, causes: [...plot.causes, { event, invariant, server, term }] }
+}
