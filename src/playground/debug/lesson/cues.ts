@@ -183,5 +183,14 @@ function essenceOf({ servers }: World, id: ServerId): number {
   const progress = role.type === 'leader' ? Object.values(role.progress) : []
   const leader = role.type === 'follower' ? role.leaderId : null
   const matches = progress.map(({ matchIndex }) => matchIndex)
-  return digest([role.type, leader, currentTerm, commitIndex, lastPosition(log), matches])
+  const successor = role.type === 'leader' ? (role.transfer?.to ?? null) : null
+  return digest([
+    role.type,
+    leader,
+    successor,
+    currentTerm,
+    commitIndex,
+    lastPosition(log),
+    matches,
+  ])
 }

@@ -12,6 +12,7 @@ import {
   crashFollower,
   crashLeader,
   disk,
+  handOver,
   keepNoEntries,
   leader,
   link,
@@ -98,6 +99,12 @@ describe('a lesson that is made from a run', () => {
     expect(await tellsStory(text, run)).toBe(true)
     expect(await tellsStory(text.replace(/^heal\n/mu, ''), run)).toBe(false)
     expect(await tellsStory(text.replace(/^(say ".*)replace/mu, '$1keep'), run)).toBe(false)
+  })
+
+  it('tells a handover that is given up in the short form', async () => {
+    const lesson = await trueLessonOf(await runOf([crashFollower, handOver, put('1')]))
+    expect(lesson).toMatchObject({ form: 'short', isWhole: true })
+    expect(lesson.text).toMatch(/^abort S\d$/mu)
   })
 
   it('tells each step once where a read waits at an old leader until the network heals', async () => {
