@@ -29,6 +29,7 @@ import {
   copiesAmong,
   copiesOf,
   isCommitWeak,
+  positionAt,
   tooFewCopiesOf,
 } from './copies'
 import type { Command, Counts, EpisodeOf, Obstacle, ReadBasis } from './episode'
@@ -372,10 +373,7 @@ function afterCommit(
 ): Plot {
   const open = find(plot, client, serial)
   if (open?.committedAt !== null || open.entry === null) return plot
-  // A snapshot may have dropped the entry in this step, but the disk still has it.
-  const stored = world.servers[raft.id]?.disk.log ?? raft.log
-  const term = termAt(raft.log, index) ?? termAt(stored, index) ?? raft.currentTerm
-  const entry = { index, term }
+  const entry = positionAt(world, raft, index) ?? { index, term: raft.currentTerm }
   const command = {
     ...open,
     server: raft.id,

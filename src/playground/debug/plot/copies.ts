@@ -1,6 +1,7 @@
 import {
   currentConfiguration,
   hasQuorum,
+  logIndex,
   termAt,
   votersOf,
   type Configuration,
@@ -128,6 +129,13 @@ function isOnDisk({ servers }: World, id: ServerId, entry: Position): boolean {
 /** Only the next start finds out what is left on a disk with damaged bytes. */
 function isDamaged({ server, fault }: ServerSlot): boolean {
   return server === null && isLeftToRecovery(fault)
+}
+
+/** A server's entry at an index. A snapshot may have dropped it in this step, but the disk still has it. */
+export function positionAt({ servers }: World, { id, log }: RaftNode, at: number): Position | null {
+  const index = logIndex(at)
+  const term = termAt(log, index) ?? termAt(servers[id]?.disk.log ?? log, index)
+  return term === null ? null : { index, term }
 }
 
 /** Whether a log has an entry, or a snapshot in its place. */

@@ -132,9 +132,9 @@ function afterTransfer(
     const goesOn = role.type === 'leader' && role.transfer?.to === to
     return goesOn ? begin(plot, event, { type: 'handOver', server, to }) : plot
   }
-  const because = isVoter(currentConfiguration(raft), to) ? 'timeout' : 'noVoter'
+  const isTimeout = isVoter(currentConfiguration(raft), to)
   const acceptsWrites = role.type === 'leader' && role.transfer === null
-  return begin(plot, event, { type: 'handOverGivenUp', server, to, because, acceptsWrites })
+  return begin(plot, event, { type: 'handOverGivenUp', server, to, isTimeout, acceptsWrites })
 }
 
 /** A handover and its election are one step, unless something was told between them. */

@@ -75,7 +75,8 @@ export type Facts =
       readonly type: 'handOverGivenUp'
       readonly server: ServerId
       readonly to: ServerId
-      readonly because: 'timeout' | 'noVoter'
+      /** Otherwise the successor is no longer a voter. */
+      readonly isTimeout: boolean
       readonly acceptsWrites: boolean
     }
   | ({ readonly type: 'disk'; readonly isByFork: boolean } & DiskSetting)

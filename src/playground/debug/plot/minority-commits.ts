@@ -1,16 +1,17 @@
 import type { Violation } from '../../../core/invariants/checker'
-import { logIndex, termAt, type Position, type RaftNode } from '../../../core/raft/index'
+import type { RaftNode } from '../../../core/raft/index'
 import type { ServerDecision } from '../../../core/server/step'
 import type { Applied } from '../../../core/world/applied'
 import type { World } from '../../../core/world/world'
-import { atCommit, holds, isOnMajority } from './copies'
+import { atCommit, holds, isOnMajority, positionAt } from './copies'
 import type { MinorityCommit } from './episode'
 import type { Plot } from './plot'
 
 type Range = Pick<Extract<ServerDecision, { readonly type: 'committed' }>, 'fromIndex' | 'toIndex'>
 
+const maxCommits = 32
 /** A branch reports only the first violation of each invariant, so the first few causes are enough. */
-const limits = { commits: 32, causesPerInvariant: 8 }
+const maxCausesPerInvariant = 8
 
 /** Follows what is committed on a minority while `majorityCommits` is off, and notes where that breaks an invariant. */
 export function followMinorityCommits(
@@ -64,7 +65,7 @@ function afterCommit(before: Plot, world: World, commit: MinorityCommit): Plot {
   const minorityCommits = [
     ...before.minorityCommits.filter((each) => each !== earlier),
     { ...commit, fromIndex: earlier?.fromIndex ?? fromIndex },
-  ].slice(-limits.commits)
+  ].slice(-maxCommits)
   let plot = blame({ ...before, minorityCommits }, world, 'Durability', commit)
   if (term < plot.ledTerm) plot = blame(plot, world, 'Leader Completeness', commit)
   const isIndexTaken = Object.entries(plot.committed).some(
@@ -83,13 +84,6 @@ function blameConflict(plot: Plot, world: World, raft: RaftNode, range: Range): 
   return lost === undefined ? plot : blame(plot, world, 'State Machine Safety', lost)
 }
 
-/** A snapshot may have dropped the entry in this step, but the disk still has it. */
-function positionAt({ servers }: World, { id, log }: RaftNode, at: number): Position | null {
-  const index = logIndex(at)
-  const term = termAt(log, index) ?? termAt(servers[id]?.disk.log ?? log, index)
-  return term === null ? null : { index, term }
-}
-
 function blame(
   plot: Plot,
   { count: event }: World,
@@ -97,6 +91,6 @@ function blame(
   { server, term }: MinorityCommit,
 ): Plot {
   const { length } = plot.causes.filter((each) => each.invariant === invariant)
-  if (length >= limits.causesPerInvariant) return plot
+  if (length >= maxCausesPerInvariant) return plot
   return { ...plot, causes: [...plot.causes, { event, invariant, server, term }] }
 }

@@ -280,10 +280,9 @@ export function handOverWords({ server, to }: EpisodeOf<'handOver'>): StepWords 
 }
 
 export function handOverGivenUpWords(episode: EpisodeOf<'handOverGivenUp'>): StepWords {
-  const { server, to, because, acceptsWrites } = episode
+  const { server, to, isTimeout, acceptsWrites } = episode
   const title = `${server} gives up the handover to ${to}`
-  const why =
-    because === 'timeout' ? 'its time has run out' : `it no longer counts ${to} as a voter`
+  const why = isTimeout ? 'its time has run out' : `it no longer counts ${to} as a voter`
   const effect = acceptsWrites ? ` ${server} accepts writes again.` : ''
   return { kind: 'election', title, sentence: `${title}, because ${why}.${effect}` }
 }

@@ -123,7 +123,7 @@ export function recordWords({ record }: EpisodeOf<'record'>): StepWords {
 export function diskWords({ server, delayMs, isFull, isByFork }: EpisodeOf<'disk'>): StepWords {
   if (!isFull && delayMs === 0) {
     const title = `${server}’s disk works normally`
-    const why = isByFork ? ' Its fault is not recorded, so it ends where a run branches off.' : ''
+    const why = isByFork ? ' The fault ends where the run branches.' : ''
     return { kind: 'repair', title, sentence: `${title}.${why}`, whyEvent: null }
   }
   const title = `${server}’s disk is ${isFull ? 'full' : 'slow'}`
@@ -136,7 +136,7 @@ export function diskWords({ server, delayMs, isFull, isByFork }: EpisodeOf<'disk
 export function diskModeWords({ mode }: EpisodeOf<'diskMode'>): StepWords {
   const title = `Disk writes are ${mode === 'hand' ? 'held' : 'no longer held'}`
   if (mode === 'auto') return { kind: 'repair', title, sentence: `${title}.` }
-  const sentence = `${title}. While time is paused, each waits until it is completed by hand.`
+  const sentence = `${title}. While time is paused, each waits until it is released.`
   return { kind: 'fault', title, sentence }
 }
 

@@ -225,7 +225,7 @@ describe('the story of', () => {
         'hb S1; disk S2 full; settle; mark m; crash S3; fork m; hb S1; settle; put A x=2 @S1; settle',
       told: [
         'S2’s disk is full. S2 runs on until a write fails.',
-        'S2’s disk works normally. Its fault is not recorded, so it ends where a run branches off.',
+        'S2’s disk works normally. The fault ends where the run branches.',
         'S1 stores x=2 on all 3 servers. A majority is enough, so it is committed.',
       ],
     },
@@ -233,7 +233,7 @@ describe('the story of', () => {
       what: 'writes that are held',
       lines: 'opt disk=hand; opt disk=auto',
       told: [
-        'Disk writes are held. While time is paused, each waits until it is completed by hand.',
+        'Disk writes are held. While time is paused, each waits until it is released.',
         'Disk writes are no longer held.',
       ],
     },
