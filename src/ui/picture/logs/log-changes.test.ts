@@ -144,6 +144,19 @@ it.each([
   )
 })
 
+it('a retry is outlined when its command is committed, and before that only beside the sessions', async () => {
+  const [waiting, retry] = [`${repaired}; put A y=1 @S1`, 'put A.2 y=1 @S1 seq=1']
+  const outlined = (step: string, spec = usualSpec) =>
+    piecesAfter(waiting, step, ({ isNew }) => isNew === true, spec)
+  const inLesson = { ...usualSpec, before: null }
+  expect(await outlined(`${retry}; crash S3`)).toEqual([])
+  expect(await outlined(`${retry}; crash S3`, inLesson)).toEqual([])
+  expect(await outlined(`${retry}; settle`, inLesson)).toContain('S1:4 y=1 again')
+  expect(await outlined(retry, { ...inLesson, parts: new Set(['sessions']) })).toEqual([
+    'S1:4 y=1 again',
+  ])
+})
+
 it('an entry whose write is unfinished has no ghost', async () => {
   const writing = `${repaired}; put A y=1 @S1; opt disk=hand; deliver AE S1>S3`
   const [was, is] = [await after(writing), await after(`${writing}; crash S3`)]

@@ -200,6 +200,7 @@ export function piecesOf(
  * that: if it shows sessions, or if it commits nothing new.
  */
 function isOutlined(piece: Piece, change: LogChange, view: LogsView, spec: PictureSpec): boolean {
+  if (isRetryInPassing(piece, change, view, spec)) return false
   const { first, last, text } = piece
   const [knew, knows] = change.committed
   const hasArrived = last >= change.firstNew
@@ -210,6 +211,23 @@ function isOutlined(piece: Piece, change: LogChange, view: LogsView, spec: Pictu
   if (last <= change.settled || isReplacement) return hasArrived
   const isInPassing = isSession(text) || (isQuiet(text) && last < lastIndex(view.reference))
   return (hasArrived || isCommitted) && !isInPassing
+}
+
+/**
+ * A waiting client retries whatever else happens. A step is only about a retry if it brings or commits the first attempt
+ * too, if the server catches up, or if a lesson shows what clients do.
+ */
+function isRetryInPassing(
+  piece: Piece,
+  change: LogChange,
+  view: LogsView,
+  { parts }: PictureSpec,
+): boolean {
+  const { first, last, retryOf: attempt = first } = piece
+  if (attempt === last || parts.has('sessions') || parts.has('history')) return false
+  const isCommittedNow = attempt > change.settled && attempt <= view.commitIndex
+  const isCatchUp = last >= change.firstNew && last <= change.settled
+  return attempt < change.firstNew && !isCommittedNow && !isCatchUp
 }
 
 /** How wide each column would like to be. `conflict` is the first index at which logs differ. */
