@@ -2,9 +2,11 @@ import { unreachable } from '../../core/lib/assert'
 import { digestText } from '../../core/lib/digest'
 import { draw, randomFrom } from '../../core/lib/random'
 import type { ServerId } from '../../core/raft/index'
+import { defaultLinkRule, defaultLinks, type LinkRules } from '../../core/server/links'
 import type { Predicate } from '../../core/world/predicate/predicate'
 import { parsePredicate } from '../../core/world/predicate/predicate-parse'
 import type { Request } from '../../core/world/request'
+import { changeLinks } from '../../runtime/cluster/links-change'
 import { parseScenario } from '../../runtime/scenario/language/parse'
 import { nameOfCode } from '../../runtime/scenario/language/pattern'
 import type { ScenarioError } from '../../runtime/scenario/language/reading'
@@ -68,6 +70,8 @@ export interface LessonStep {
   readonly was: readonly number[]
   /** The parts of the picture that are drawn. */
   readonly parts: ReadonlySet<PicturePart>
+  /** The faults that `label` lines give the links. Absent before the first such line. */
+  readonly linkLabels?: LinkRules | undefined
   /** What happened unseen on the way to this picture. The `skip` line is among the lines of the step before. */
   readonly skip: string | null
   readonly look: Target | null
@@ -167,6 +171,7 @@ export function goalOf({ lines }: Scenario): Goal | null {
 function stepsOf(scenario: Scenario): readonly LessonStep[] {
   const steps: LessonStep[] = []
   let parts: ReadonlySet<PicturePart> = new Set([...usualParts, ...legacyParts(scenario)])
+  let linkLabels: LinkRules | undefined
   let skip: string | null = null
   for (const line of scenario.lines) {
     const { statement } = line
@@ -175,19 +180,26 @@ function stepsOf(scenario: Scenario): readonly LessonStep[] {
     if (statement?.type === 'show') parts = new Set([...parts, ...statement.parts])
     if (statement?.type === 'hide')
       parts = new Set([...parts].filter((part) => !statement.parts.includes(part)))
+    if (statement?.type === 'label') {
+      const { which } = statement
+      const rule = statement.rule && { ...defaultLinkRule, ...statement.rule }
+      linkLabels = changeLinks(linkLabels ?? defaultLinks, { type: 'link', which, rule })
+    }
     if (statement?.type === 'say') {
       steps.push({
         say: statement,
         name: null,
         was: [],
         parts,
+        linkLabels,
         skip,
         look: null,
         question: null,
         lines: [],
       })
       skip = null
-    } else if (last !== undefined) steps[steps.length - 1] = withLine({ ...last, parts }, line)
+    } else if (last !== undefined)
+      steps[steps.length - 1] = withLine({ ...last, parts, linkLabels }, line)
   }
   return steps.map(withMixedAnswers)
 }
@@ -254,6 +266,7 @@ function withLine(step: LessonStep, line: ScenarioLine): LessonStep {
       return { ...step, name: statement.name, was: statement.was }
     case 'show':
     case 'hide':
+    case 'label':
       return step
     case 'look':
       return { ...step, look: statement.at }

@@ -1,5 +1,6 @@
 import { createContext, useContext } from 'react'
 
+import type { LinkRules } from '../../core/server/links'
 import type { World } from '../../core/world/world'
 import type { Target } from '../../runtime/scenario/language/syntax'
 import { usualParts, type PicturePart } from '../../runtime/scenario/language/picture-parts'
@@ -10,6 +11,8 @@ export type Parts = ReadonlySet<PicturePart>
 export interface PictureSpec {
   readonly parts: Parts
   readonly look: Target | null
+  /** The loss, copies and delay that the links are drawn with, instead of their own. */
+  readonly linkLabels?: LinkRules | undefined
   /** While a question is open, the picture draws no conclusions. */
   readonly isAsking: boolean
   /** Up to this term, an entry without a command only stands for its term, as in Figure 7. Later ones are no-ops. */
@@ -32,4 +35,9 @@ export const PictureContext = createContext(usualSpec)
 
 export function usePicture(): PictureSpec {
   return useContext(PictureContext)
+}
+
+/** A world with its links as the picture draws them. The cuts are always its own. */
+export function withLinkLabels(world: World, { linkLabels }: PictureSpec): World {
+  return linkLabels ? { ...world, links: { ...linkLabels, cuts: world.links.cuts } } : world
 }

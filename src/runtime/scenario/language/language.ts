@@ -245,6 +245,7 @@ const lessons: LanguageSection = {
     'A scenario becomes a lesson by the words in it. The lines between two `say` lines are one step, which is played when the learner goes on. `{S1.term}` in a text stands for the value at that moment; it can be any key of `expect`.',
     'The answers of a question follow it, each with its reason. The page mixes their order, unless they differ only in a number. A step has one question. An answer is a text, a log or something in the picture, which the learner can also click: a server, a link, an entry or a message in flight.',
     '`step`, `look`, `show` and `hide` stand behind the `say` line of their step. A named step keeps its address when steps are added or moved; `was` keeps the numbers in links that you have given out. `show` and `hide` last until the other one, and before the first `say` they count from the start. The parts of the picture are listed below.',
+    '`label` stands there, too. It draws links as faulty: those between `servers`, those to `clients`, or one direction, S1>S2. Only the picture changes, so write `drop` and `dup` lines for what happens to the messages. It lasts until the next `label` of the same links; one without settings ends it.',
     'A text without any `show`, `hide`, `step`, `skip` or `pick` line gets parts by itself: `tally`; `indexes` if a sentence or question says nextIndex or matchIndex; `history` if clients read or retry on up to three servers, except in a puzzle; or else `futures` if a sentence says “random futures” and the first step looks at an entry. The first of these five lines that you add switches all of this off, so add `show` for the parts that you want to keep.',
   ],
   lines: [
@@ -261,6 +262,10 @@ const lessons: LanguageSection = {
     { line: 'step who-leads was=4,5', does: 'its name in addresses, and its earlier numbers' },
     { line: 'show copies fields', does: 'draws these parts, from this step on' },
     { line: 'hide terms roles', does: 'leaves these parts out' },
+    {
+      line: 'label servers loss=25 dup=10 delay=40-120',
+      does: 'marks links: in percent, and in ms',
+    },
     { line: 'look S2', does: 'what they are about; or S1>S2, S1.log[2], or a message, RV S1>S2' },
     { line: 'ask "Which server leads?"', does: 'a question, before the answer is seen' },
     { line: 'right S2 "It has a majority."', does: 'the right answer, and why' },

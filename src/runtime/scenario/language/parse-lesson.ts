@@ -1,18 +1,30 @@
 import { findName } from '../../../core/lib/find-name'
 import { logIndex } from '../../../core/raft/index'
+import type { LinkRule } from '../../../core/server/links'
+import { maxDelayMs } from '../../../core/world/bounds'
 import { quantifiers, roleWords } from '../../../core/world/predicate/predicate'
 import { parsePredicate } from '../../../core/world/predicate/predicate-parse'
 import { clusterFieldNames, serverFieldSpellings } from '../../../core/world/predicate/state-fields'
+import type { LinkChoice } from '../../../core/world/request'
 import { picturePartNames } from './picture-parts'
 import { readStateKey } from './parse-expect'
 import { messageAliases, messageCodes } from './pattern'
-import { arrow, oneOf, readMessageCode, readPair, readServer, wholeFrom } from './readers'
+import {
+  arrow,
+  oneOf,
+  readMessageCode,
+  readPair,
+  readServer,
+  thousandthsFrom,
+  wholeFrom,
+} from './readers'
 import {
   blame,
   complete,
   expected,
   hasMore,
   offer,
+  settingOf,
   skipRest,
   take,
   takeAllAs,
@@ -22,7 +34,7 @@ import {
   type Reading,
 } from './reading'
 import type { LogAnswer, Statement, Target } from './syntax'
-import { part, split, type Word } from './words'
+import { part, split, splitOnce, type Word } from './words'
 
 /** `title "Split vote"` */
 export function parseText(
@@ -213,3 +225,37 @@ const readTarget: Reader<Target> = (reading, word) => {
   const found = readServer(reading, word)
   return found && { type: 'server', server: found }
 }
+
+/** `label servers loss=25`, `label S1>S2 dup=10 delay=40-120`, `label clients` */
+export function parseLabel(reading: Reading): Statement | undefined {
+  const which = takeAs(reading, readLinkChoice)
+  const faults = takeSettings(reading, labelReaders)
+  if (which === undefined || faults === undefined) return undefined
+  return { type: 'label', which, rule: faults.length === 0 ? null : Object.assign({}, ...faults) }
+}
+
+const linkGroups = ['servers', 'clients'] as const
+
+const readLinkChoice: Reader<LinkChoice> = (reading, word) => {
+  if (arrow.test(word.text)) {
+    const ends = readPair(reading, word)
+    return ends && { type: 'one', ...ends }
+  }
+  offer(reading, word, () => linkGroups)
+  const type = findName(word.text, linkGroups)
+  return type ? { type } : expected(reading, word, '`servers`, `clients` or a link such as S1>S2')
+}
+
+const readDelay: Reader<Partial<LinkRule>> = (reading, word) => {
+  const ends = splitOnce(word, /[-–]/) ?? [word, word]
+  const [min, max] = ends.map((end) => thousandthsFrom(0, maxDelayMs)(reading, end))
+  if (min === undefined || max === undefined) return undefined
+  if (min > max) return expected(reading, word, 'the shorter delay first')
+  return { delayMinMs: min / 1000, delayMaxMs: max / 1000 }
+}
+
+const labelReaders = new Map<string, Reader<Partial<LinkRule>>>([
+  settingOf('loss', thousandthsFrom(0, 100), (_, n) => ({ lossPercent: n / 1000 })),
+  settingOf('dup', thousandthsFrom(0, 100), (_, n) => ({ duplicatePercent: n / 1000 })),
+  ['delay', readDelay],
+])

@@ -19,6 +19,7 @@ import {
   parseAnswer,
   parseCount,
   parseGoal,
+  parseLabel,
   parseLook,
   parseParts,
   parseSay,
@@ -230,6 +231,7 @@ export const statementParsers: ReadonlyMap<string, StatementParser> = new Map<
   ['look', parseLook],
   ['step', parseStep],
   ...table(['show', 'hide'], parseParts),
+  ['label', parseLabel],
   ['skip', parseSkip],
   ...table(['right', 'wrong'], parseAnswer),
 ])

@@ -116,6 +116,22 @@ function printRun(statement: Extract<Statement, { readonly type: 'run' | 'seed' 
   return statement.type === 'run' ? `${statement.duration / 1_000_000}s` : String(statement.seed)
 }
 
+function printLabel({ which, rule }: Extract<Statement, { readonly type: 'label' }>): string[] {
+  const setting = (key: string, ...values: readonly (number | undefined)[]) => {
+    const texts = values.flatMap((n) =>
+      n === undefined ? [] : printThousandths(Math.round(n * 1000)),
+    )
+    return texts.length === 0 ? [] : [`${key}=${[...new Set(texts)].join('-')}`]
+  }
+  return [
+    'label',
+    which.type === 'one' ? `${which.from}>${which.to}` : which.type,
+    ...setting('loss', rule?.lossPercent),
+    ...setting('dup', rule?.duplicatePercent),
+    ...setting('delay', rule?.delayMinMs, rule?.delayMaxMs),
+  ]
+}
+
 function printLesson(statement: LessonStatement): readonly string[] {
   switch (statement.type) {
     case 'title':
@@ -147,6 +163,8 @@ function printLesson(statement: LessonStatement): readonly string[] {
     case 'show':
     case 'hide':
       return [statement.type, ...statement.parts]
+    case 'label':
+      return printLabel(statement)
     case 'look':
       return ['look', ...wordsOfTarget(statement.at)]
     case 'right':

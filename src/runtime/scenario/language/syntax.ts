@@ -1,6 +1,8 @@
 import type { Operation } from '../../../core/kv/operation'
 import type { Micros, ServerId } from '../../../core/raft/index'
+import type { LinkRule } from '../../../core/server/links'
 import type { About } from '../../../core/world/recorded-step'
+import type { LinkChoice } from '../../../core/world/request'
 import type { PicturePart } from './picture-parts'
 import type { Expectation, StateKey } from './expectation'
 import type { OptionSetting } from './options'
@@ -111,6 +113,8 @@ export type LessonStatement =
   | { readonly type: 'step'; readonly name: string; readonly was: readonly number[] }
   /** Switches parts of the picture on or off, from this step on. */
   | { readonly type: 'show' | 'hide'; readonly parts: readonly PicturePart[] }
+  /** Draws links as faulty, from this step on. It loses, copies and delays no message. A null rule ends the label. */
+  | { readonly type: 'label'; readonly which: LinkChoice; readonly rule: Partial<LinkRule> | null }
   /** The step's lines above this one run unseen. The text tells what they did. */
   | { readonly type: 'skip'; readonly text: string }
   /** A question about what happens next. Its answers follow, each on a line of its own. */

@@ -211,6 +211,7 @@ async function carryOut(run: Run, statement: Statement, line: ScenarioLine): Pro
     case 'ready':
     case 'say':
     case 'look':
+    case 'label':
     case 'step':
     case 'skip':
     case 'ask':

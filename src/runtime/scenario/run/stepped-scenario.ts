@@ -129,6 +129,7 @@ function isSpoken({ statement }: ScenarioLine): boolean {
     case 'moves':
     case 'say':
     case 'look':
+    case 'label':
     case 'step':
     case 'show':
     case 'hide':

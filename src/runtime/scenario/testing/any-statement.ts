@@ -84,6 +84,15 @@ export function anyPlainStatement(servers: readonly ServerId[]): fc.Arbitrary<St
       ],
     })),
     fc.record({ type: one(['show', 'hide'] as const), parts: some(picturePartNames) }),
+    fc.record({
+      type: is('label'),
+      which: fc.record({ type: one(['servers', 'clients'] as const) }),
+      rule: one([
+        null,
+        { lossPercent: 0.5 },
+        { duplicatePercent: 0, delayMinMs: 5, delayMaxMs: 90 },
+      ]),
+    }),
     anyTarget(servers).map((at): Statement => ({ type: 'look', at })),
   ]
   const amongPeers: fc.Arbitrary<Statement>[] =

@@ -7,6 +7,7 @@ const describing: ReadonlySet<Statement['type'] | undefined> = new Set([
   'step',
   'show',
   'hide',
+  'label',
   'look',
   'ask',
   'pick',

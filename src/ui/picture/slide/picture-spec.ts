@@ -10,6 +10,7 @@ export function specOf(lesson: Lesson, index: number, isAsking = true): PictureS
   return {
     parts: step.parts,
     look: step.look,
+    linkLabels: step.linkLabels,
     isAsking: isAsking && step.question !== null,
     before: null,
     hasWrites: lesson.scenario.lines.some(({ statement }) => statement?.type === 'write'),
