@@ -1,5 +1,6 @@
 import type { DiskChange } from '../../../playground/debug/debugger'
 import { activeFaults, type ActiveFault } from '../../actions/active-faults'
+import { usePicture, withLinkLabels } from '../../parts/picture-context'
 import { useStores } from '../../parts/stores'
 import { useDataStore } from '../../parts/use-data-store'
 import { useFrameStore } from '../../parts/use-frame-store'
@@ -8,9 +9,10 @@ import { logRestMs } from '../logs/log-view'
 /** The faults of the moment that is shown. */
 export function useFaults(): readonly ActiveFault[] {
   const disks = useDiskChanges()
+  const spec = usePicture()
   return useDataStore(
     useStores().clusterStore,
-    ({ world }) => (world === null ? [] : activeFaults(world, disks)),
+    ({ world }) => (world === null ? [] : activeFaults(withLinkLabels(world, spec), disks)),
     logRestMs,
   )
 }

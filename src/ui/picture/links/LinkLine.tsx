@@ -4,6 +4,7 @@ import { isCut, ruleOf } from '../../../core/server/links'
 import type { Peer } from '../../../core/server/messages'
 import { toggleMenu } from '../../../playground/store/selection-store'
 import type { World } from '../../../core/world/world'
+import { usePicture, withLinkLabels } from '../../parts/picture-context'
 import { useStores } from '../../parts/stores'
 import { useFrameStore } from '../../parts/use-frame-store'
 import styles from './LinkLine.module.css'
@@ -18,8 +19,11 @@ import type { Link } from '../layout/stage-layout'
 export const LinkLine = memo(function LinkLine({ a, b }: Link) {
   const { clusterStore, viewStore } = useStores()
   const { layout, focusedLink, sides } = useStage()
+  const spec = usePicture()
   const id = `${a}-${b}`
-  const state = useFrameStore(clusterStore, ({ world }) => linkState(world, a, b))
+  const state = useFrameStore(clusterStore, ({ world }) =>
+    linkState(world && withLinkLabels(world, spec), a, b),
+  )
   const isSelected = useFrameStore(viewStore, ({ selection }) => {
     if (selection?.type !== 'link') return false
     return (selection.a === a && selection.b === b) || (selection.a === b && selection.b === a)

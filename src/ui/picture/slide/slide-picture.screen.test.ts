@@ -67,3 +67,17 @@ it('marks a server that the step has restarted, and turns an earlier answer grey
   expect(picture.querySelector('[data-label=S2] b')?.textContent).toBe('restarted')
   expect(picture.querySelector<HTMLElement>('[data-client=A]')?.dataset['old']).toBe('true')
 })
+
+it.each([
+  [0, [], 0],
+  [1, ['25 % dropped, 40–120 ms delay between servers'], 3],
+  [2, ['25 % dropped, 40–120 ms delay between servers'], 3],
+  [3, ['S1 → S2: 50 % dropped, 10 % doubled'], 1],
+])('draws the labels of links in step %i', async (step, chips, dashed) => {
+  const all = 'say "Sound."; say "Lossy."; label servers loss=25 delay=40-120; say "Still."'
+  const picture = await draw(`${all}; say "One."; label servers; label S1>S2 loss=50 dup=10`, step)
+  expect([...picture.querySelectorAll('[data-fault]')].map((chip) => chip.textContent)).toEqual(
+    chips,
+  )
+  expect(picture.querySelectorAll('[data-state=lossy]').length).toBe(dashed)
+})
