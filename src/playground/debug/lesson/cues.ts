@@ -1,5 +1,4 @@
-import { digest } from '../../../core/lib/digest'
-import { lastPosition, type RaftNode, type ServerId } from '../../../core/raft/index'
+import type { RaftNode, ServerId } from '../../../core/raft/index'
 import { isServer } from '../../../core/server/links'
 import { addressOf } from '../../../core/server/messages'
 import type { RecordedStep } from '../../../core/world/recorded-step'
@@ -10,6 +9,7 @@ import {
   isRedirectInDoubt,
   type RequestWriter,
 } from '../../../runtime/scenario/from-run/from-run-requests'
+import { essenceOf } from '../../../runtime/scenario/from-run/idle-heartbeats'
 import {
   askedWith,
   isCommandCutOff,
@@ -174,23 +174,4 @@ export function routeOf({ message, from, to }: InFlight): Route | null {
 /** Whether a step did more to a server than to restart its timers. */
 function hasChanged(server: ServerId, { step, before }: Context): boolean {
   return essenceOf(before, server) !== essenceOf(step.applied.world, server)
-}
-
-function essenceOf({ servers }: World, id: ServerId): number {
-  const raft = servers[id]?.server?.raft
-  if (raft === undefined) return 0
-  const { role, currentTerm, commitIndex, log } = raft
-  const progress = role.type === 'leader' ? Object.values(role.progress) : []
-  const leader = role.type === 'follower' ? role.leaderId : null
-  const matches = progress.map(({ matchIndex }) => matchIndex)
-  const successor = role.type === 'leader' ? (role.transfer?.to ?? null) : null
-  return digest([
-    role.type,
-    leader,
-    successor,
-    currentTerm,
-    commitIndex,
-    lastPosition(log),
-    matches,
-  ])
 }

@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs'
+
 import { describe, expect, it } from 'vitest'
 
 import { defaultRaftOptions, paperOptions, serverId } from '../../../core/raft/index'
@@ -26,7 +28,7 @@ import {
   tear,
 } from '../testing/acted-run'
 import { drawnRun } from '../testing/drawn-run'
-import { linkedRun } from '../testing/linked-run'
+import { linkedRun, runOfLink } from '../testing/linked-run'
 import { exactFormOf } from './exact-form'
 import { sayLine } from './lesson-lines'
 import { narrate } from './narrate'
@@ -160,6 +162,30 @@ describe('a lesson that is made from a run', () => {
     expect(text).not.toContain('by hand')
   })
 
+  it.each([
+    ['a server takes a vote before it learns of a cut', 'vote-across-cut'],
+    ['a server discards a message before it learns of the repair', 'cut-after-heal'],
+    ['an ignored vote request is recorded late', 'late-vote-request'],
+    ['the leader’s own write commits an entry in the next step', 'removed-candidate'],
+    ['an election begins before all servers have started', 'slow-start'],
+  ])('is whole where %s', async (_, name) => {
+    expect((await trueLessonOf(await linkedRun(name))).isWhole).toBe(true)
+  })
+
+  it('needs no lines for the heartbeats of a long pause', async () => {
+    const pause = Array.from({ length: 20 }, () => () => ({ type: 'step' }) as const)
+    const run = await runOf([put('1'), ...pause, crashLeader], 1, defaultRaftOptions)
+    const { steps } = await exactFormOf(run, async () => {})
+    expect(steps.length).toBe(run.scenes.length)
+    expect(steps.flat().length).toBeLessThan(500)
+  })
+
+  it('labels faulty links from the step that tells of them until their repair', async () => {
+    const { text } = await trueLessonOf(await runOf([link(25, 10), put('1'), link(0, 0)]))
+    expect(text.match(/^label .*/gmu)).toEqual(['label servers loss=25 dup=10', 'label servers'])
+    expect(text).toMatch(/^say ".*25 % are lost.*\nlabel servers loss/mu)
+  })
+
   it('gives the reason of each violation, as the story does', async () => {
     const { text, isWhole } = await trueLessonOf(await linkedRun('lost-entry'))
     expect(isWhole).toBe(true)
@@ -194,6 +220,12 @@ describe('a lesson that is made from a run', () => {
     const { steps } = await exactFormOf(run, async () => {})
     expect(steps.length).toBe(run.scenes.length)
     expect(steps.flat().join('\n')).toMatch(/^opt disk=hand$[^]*^crash S2$[^]*^opt disk=auto$/mu)
+  })
+
+  it('goes on after a crash during a write that reaches the disk', async () => {
+    const links = readFileSync('src/playground/debug/testing/faults.links.txt', 'utf8').split('\n')
+    const { steps } = await exactFormOf(await runOfLink(links[3] ?? ''), async () => {})
+    expect(steps.flat()).toContain('crash S3')
   })
 
   it('repeats a write that a full disk refuses', async () => {

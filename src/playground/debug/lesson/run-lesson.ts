@@ -1,10 +1,11 @@
-import { listed } from '../../../core/explain/words'
+import { grouped, listed } from '../../../core/explain/words'
 import { RequestError } from '../../../core/lib/request-error'
+import { defaultLinks } from '../../../core/server/links'
 import { parseScenario } from '../../../runtime/scenario/language/parse'
-import { isTooLong } from '../../../runtime/scenario/language/words'
+import { isTooLong, limits } from '../../../runtime/scenario/language/words'
 import type { Draft } from './draft'
 import { exactFormOf } from './exact-form'
-import { headLines, sayLine } from './lesson-lines'
+import { headLines, labelLines, sayLine } from './lesson-lines'
 import { isTrue, matchOf } from './match'
 import { dropperIn, startRehearsal } from './rehearsal'
 import { shortFormOf } from './short-form'
@@ -69,7 +70,11 @@ function lessonFrom(draft: Draft, run: ToldRun): RunLesson {
   const { form, head, steps } = draft
   const ending = endingOf(draft, run)
   const notes = [...ending, ...formNotes(draft, run), ...draft.notes]
-  const lines = [...Object.values(headLines), ...head, ...steps.flat()]
+  const links = [run.first.links, ...run.scenes.map(({ world }) => world.links)]
+  const labelled = [head, ...steps].flatMap((step, i) =>
+    step.concat(labelLines(links[i - 1] ?? defaultLinks, links[i] ?? defaultLinks)),
+  )
+  const lines = [...Object.values(headLines), ...labelled]
   const text = [...notes.map(commentOf), ...lines, ...ending.map(commentOf), ''].join('\n')
   return { text, form, notes }
 }
@@ -82,7 +87,7 @@ function endingOf({ form, steps, differing }: Draft, { scenes }: ToldRun): reado
     differing.length > 0
       ? `a lesson can’t bring ${listed(differing)} into the state that the run has there`
       : form === 'exact'
-        ? 'a lesson can’t be longer'
+        ? `a lesson can’t have more than ${grouped(limits.lines)} lines or ${limits.bytes / 1024} KiB`
         : 'a lesson can’t follow the run any further'
   const share = `It has ${steps.length} of the run’s ${scenes.length} steps.`
   return [`The lesson ends before “${next.step.title}”, because ${why}. ${share}`]

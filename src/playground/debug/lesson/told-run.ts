@@ -3,6 +3,7 @@ import { logOf } from '../../../core/world/queries'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { InFlight, World } from '../../../core/world/world'
 import { queueOf } from '../../../runtime/cluster/paused'
+import { withLandedWrites } from '../../../runtime/scenario/from-run/failed-writes'
 import { bootedSlot } from '../../../runtime/scenario/from-run/from-run-head'
 import { byKind } from '../../../runtime/scenario/from-run/surplus'
 import type { Branch } from '../debugger'
@@ -24,7 +25,7 @@ export interface Scene {
   readonly step: StoryStep
   readonly world: World
   readonly story: readonly StoryStep[]
-  /** Whether the step only changes how links lose, copy or delay messages. No line of a scenario does that. */
+  /** Whether the step only changes how links lose, copy or delay messages. A lesson only labels them. */
   readonly isLinkRule: boolean
   /**
    * The first event, up to the next step, at which a command of this moment's logs is appended again in a higher term.
@@ -61,14 +62,18 @@ export function tellRun(
     const upToNext = steps.slice(place, placeOf(next?.event ?? Infinity) + 1)
     const retriedAt = upToNext.find(({ applied }) => hasRetry(applied.world))?.event ?? Infinity
     const during = steps.slice(place, placeOf(Math.min(retriedAt, next?.from ?? Infinity)))
-    const states = new Set(during.flatMap(({ applied }) => serverStates(applied.world, declared)))
+    const worlds = during.map(({ applied }) => applied.world)
+    const landed = withLandedWrites(world, steps.slice(place + 1))
+    const states = new Set([landed, ...worlds].flatMap((each) => serverStates(each, declared)))
+    // A lesson's servers all run from its start. Real ones take a while on a busy machine.
+    const isBooting = (id: ServerId) => world.servers[id]?.status === 'starting'
     const differing = (lesson: World) => {
       const shown = serverStates(lesson, declared)
       return Object.values(lesson.servers).flatMap(({ id }, n) =>
-        states.has(shown[n] ?? '') ? [] : [id],
+        states.has(shown[n] ?? '') || isBooting(id) ? [] : [id],
       )
     }
-    const surplus = surplusOver([world, ...during.map(({ applied }) => applied.world)])
+    const surplus = surplusOver([world, ...worlds])
     const before = steps[place - 1]?.applied.world ?? first
     const isLinkRule = changeOf(before.links, world.links) === 'rule'
     return [{ step, world, story: storyOf(then), isLinkRule, retriedAt, differing, surplus }]

@@ -8,8 +8,11 @@ import { openLink } from '../sharing/share-run'
 import { shownRun } from '../sharing/written-run'
 
 /** The run of a link in this folder, with its story. */
-export async function linkedRun(name: string): Promise<ToldRun> {
-  const link = readFileSync(`src/playground/debug/testing/${name}.link.txt`, 'utf8').trim()
+export function linkedRun(name: string): Promise<ToldRun> {
+  return runOfLink(readFileSync(`src/playground/debug/testing/${name}.link.txt`, 'utf8').trim())
+}
+
+export async function runOfLink(link: string): Promise<ToldRun> {
   const opened = await openLink(link)
   if (opened?.type !== 'opened') throw new Error('the link opens')
   const cluster = openDebugger(openSimulatedCluster(emptyHeader))

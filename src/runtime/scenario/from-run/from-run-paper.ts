@@ -1,6 +1,7 @@
 import type { RecordedStep } from '../../cluster/cluster'
 import { sentencesOf, sentenceText } from '../../../core/explain/sentences'
 import { grouped } from '../../../core/explain/words'
+import { utf8Length } from '../../../core/lib/utf8'
 import { printLine } from '../language/print'
 import type { Statement } from '../language/syntax'
 import { limits } from '../language/words'
@@ -51,7 +52,7 @@ export function createPaper(): Paper {
 
   function push(text: string): void {
     texts.push(text)
-    length += 3 * text.length + 1
+    length += utf8Length(text) + 1
   }
 
   function allNotes(): readonly string[] {
@@ -84,8 +85,8 @@ export function createPaper(): Paper {
       const last = texts.pop()
       if (last === undefined) return
       const says = worth === undefined ? '' : sentenceText(worth).replace(/\s+/g, ' ').slice(0, 200)
-      texts.push(says === '' ? last : `${last.padEnd(commentColumn)} # ${says}`)
-      length += 3 * says.length
+      length -= utf8Length(last) + 1
+      push(says === '' ? last : `${last.padEnd(commentColumn)} # ${says}`)
     },
     blank: () => push(''),
     expect(words) {

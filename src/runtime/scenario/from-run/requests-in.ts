@@ -264,9 +264,12 @@ function linkRequests(before: LinkRules, after: LinkRules): readonly Request[] {
   return [{ type: 'link', which: { type: 'servers' }, rule: after.servers }]
 }
 
-function ruleChoices(before: LinkRules, after: LinkRules): readonly Request[] {
+type RuleRequest = Extract<Request, { readonly type: 'link' }>
+
+/** The requests that change the loss, the copies and the delay of links. */
+export function ruleChoices(before: LinkRules, after: LinkRules): readonly RuleRequest[] {
   const isSame = (a: unknown, b: unknown) => digest(a) === digest(b)
-  const requests: Request[] = []
+  const requests: RuleRequest[] = []
   if (!isSame(before.servers, after.servers))
     requests.push({ type: 'link', which: { type: 'servers' }, rule: after.servers })
   if (!isSame(before.clients, after.clients))

@@ -4,7 +4,7 @@ import { queueOf } from '../../cluster/paused'
 import { shortened } from '../../../core/explain/words'
 import { emptyMap, entries, get, set } from '../../../core/lib/persistent-map'
 import { micros, serverId, type ServerId } from '../../../core/raft/index'
-import { isServer } from '../../../core/server/links'
+import { isCut, isServer } from '../../../core/server/links'
 import type { MessageId } from '../../../core/server/messages'
 import type { Request } from '../../../core/world/request'
 import type { InFlight, World } from '../../../core/world/world'
@@ -19,8 +19,10 @@ import { createPaper, type Paper } from './from-run-paper'
 import { createRequestWriter, isRedirectInDoubt, type RequestWriter } from './from-run-requests'
 import { createTextWriter } from './from-run-texts'
 import { failedWrites, type FailedWrite } from './failed-writes'
+import { noHeartbeats, type IdleHeartbeats } from './idle-heartbeats'
+import { voteWithheldFor, wasVoteWithheld } from './leader-contact'
 import { piecesOf, rename } from './rename'
-import { isCommandCutOff, requestReader } from './requests-in'
+import { askedWith, isCommandCutOff, requestReader } from './requests-in'
 import { surplusIn } from './surplus'
 
 /** A run as a scenario file, with notes on what the language cannot express. */
@@ -52,12 +54,21 @@ interface Repeated {
   readonly recorded: World
 }
 
+/** What a lesson wants to be written differently. */
+interface RepeatOptions {
+  /** These get no lines. */
+  readonly omitted?: IdleHeartbeats
+  /** The events whose disk write must take as long as it did in the run. */
+  readonly slowWrites?: ReadonlySet<number>
+}
+
 /** Writes and carries out the lines of each step, for as long as they fit and `goesOn` says so after a step. */
 export async function repeatRun(
   first: World,
   steps: readonly RecordedStep[],
   breathe: (done: number) => Promise<void>,
   goesOn: (repeated: Repeated) => boolean = () => true,
+  { omitted = noHeartbeats, slowWrites }: RepeatOptions = {},
 ): Promise<Repeated> {
   const paper = createPaper()
   const texts = createTextWriter(paper.noteRenamed)
@@ -72,6 +83,7 @@ export async function repeatRun(
     running,
     requests,
     taken: new Set(steps.flatMap(({ applied }) => applied.taken.map(({ id }) => id))),
+    omitted,
     stalled: new Map(),
     before: first,
     passed: 0,
@@ -85,8 +97,12 @@ export async function repeatRun(
       if (paper.isFull()) break
       if (i % stepsABreath === 0) await breathe(i)
       const length = paper.length()
+      await completeSlowWrite(writing, step)
+      if (step.record.type === 'step' && slowWrites?.has(step.event) === true)
+        await stall(writing, { server: step.record.server, isFull: false })
       await stall(writing, failed.get(i))
-      for (const request of read(step, writing.before)) await writeRequest(writing, request, step)
+      for (const request of inLogOrder(read(step, writing.before), step, writing.before))
+        await writeRequest(writing, request, step)
       await writeFates(writing, step)
       if (paper.length() > length) paper.comment(step)
       await endStall(writing, step)
@@ -109,12 +125,29 @@ interface Writing {
   readonly requests: RequestWriter
   /** The messages that arrive or are discarded at some step of the run. */
   readonly taken: ReadonlySet<MessageId>
-  /** The servers that wait for a write which will never reach their disk. */
+  readonly omitted: IdleHeartbeats
+  /** The servers that wait for a write which is slow, or will never reach their disk. */
   readonly stalled: Map<ServerId, FailedWrite>
   /** The recorded world before the step that is written now. */
   before: World
-  /** Microseconds that have passed in the recording since the last line. */
+  /** Microseconds that have passed in the recording since the last line. Negative if the scenario is ahead. */
   passed: number
+}
+
+/** A leader promotes a learner at the end of a batch, so that entry follows those of the batch's commands. */
+function inLogOrder(
+  requests: readonly Request[],
+  { applied }: RecordedStep,
+  before: World,
+): readonly Request[] {
+  if (!applied.decisions.some(({ type }) => type === 'configurationTaken')) return requests
+  const isReply = (request: Request) =>
+    request.type === 'deliver' &&
+    get(before.inFlight, request.message)?.message.type === 'AppendEntriesResponse'
+  const hasCommand = requests.some((request) => askedWith(request, before) !== null)
+  return hasCommand
+    ? requests.toSorted((a, b) => Number(isReply(a)) - Number(isReply(b)))
+    : requests
 }
 
 /** Writes a line if it can be carried out. */
@@ -143,6 +176,13 @@ async function completeOtherWrites(writing: Writing): Promise<void> {
   if (waiting !== undefined) await write(writing, { type: 'complete', server: waiting.id })
 }
 
+async function completeSlowWrite(writing: Writing, { record }: RecordedStep): Promise<void> {
+  if (record.type !== 'step' || !record.inputs.some(({ type }) => type === 'stored')) return
+  if (!writing.stalled.delete(record.server)) return
+  await completeOtherWrites(writing)
+  if (writing.stalled.size === 0) await writeDiskMode(writing, writing.before.disk)
+}
+
 async function endStall(writing: Writing, { record, applied }: RecordedStep): Promise<void> {
   if (record.type !== 'crash' || !writing.stalled.delete(record.server)) return
   if (writing.stalled.size === 0) await writeDiskMode(writing, applied.world.disk)
@@ -159,6 +199,48 @@ async function writeRequest(writing: Writing, request: Request, step: RecordedSt
     writing.passed += Math.round(request.ms * 1000)
     return
   }
+  const { events, checks, messages } = writing.omitted
+  if (
+    request.type === 'timeout' &&
+    (request.timer === 'quorumCheck' ? checks : events).has(step.event)
+  )
+    return
+  if ('message' in request && messages.has(request.message)) return
+  const flying = request.type === 'deliver' && get(writing.before.inFlight, request.message)
+  if (flying && isBetweenServers(flying)) return writeDelivery(writing, flying, step)
+  return writeLines(writing, request, step)
+}
+
+/**
+ * Real servers run in parallel, so a recording's order is not quite that of their clocks, and each learns of a cut a
+ * little later. A message must have the effect that it had in the run all the same.
+ */
+async function writeDelivery(
+  writing: Writing,
+  flying: InFlight,
+  step: RecordedStep,
+): Promise<void> {
+  const { id: message, from, to } = flying
+  const writeAs = (type: 'deliver' | 'drop') => writeLines(writing, { type, message }, step)
+  const isCutHere = isCut(stageWorld(writing.running).links, from, to)
+  const { record } = step
+  if (record.type === 'discard')
+    return writeAs(record.reason === 'cut' && !isCutHere ? 'drop' : 'deliver')
+  await writeWait(writing, step)
+  const wasWithheld = wasVoteWithheld(flying, step)
+  const left = voteWithheldFor(flying, stageWorld(writing.running))
+  // Here the server would vote, and time can't go back.
+  if (wasWithheld && left === 0) return writeAs('drop')
+  if (!wasWithheld && left !== null && left > 0) {
+    writing.passed -= left
+    await write(writing, { type: 'wait', duration: micros(left) })
+  }
+  if (isCutHere) await writeFor(writing, { type: 'heal', from, to })
+  await writeAs('deliver')
+  if (isCutHere) await writeFor(writing, { type: 'cut', from, to })
+}
+
+async function writeLines(writing: Writing, request: Request, step: RecordedStep): Promise<void> {
   if (request.type === 'deliver' || request.type === 'drop') {
     const meant = get(writing.before.inFlight, request.message)
     const pieces =
@@ -207,7 +289,7 @@ async function writeFor(writing: Writing, request: Request): Promise<void> {
 async function writeWait(writing: Writing, { applied }: RecordedStep): Promise<void> {
   const isByHand = applied.world.perMille === 0
   const duration = isByHand ? writing.passed : Math.floor(writing.passed / 1000) * 1000
-  if (duration === 0) return
+  if (duration <= 0) return
   writing.passed -= duration
   for (let left = duration; left > 0 && !writing.paper.isFull(); left -= maxAtOnce)
     await write(writing, { type: 'wait', duration: micros(Math.min(left, maxAtOnce)) })
@@ -295,7 +377,11 @@ async function dropStrays(writing: Writing, to: ServerId, recorded: World): Prom
     return renamed !== null && 'message' in renamed ? [renamed.message] : []
   })
   const waiting = queueOf(world).filter((flying) => flying.to === to)
-  const strays = waiting.filter(({ id }) => !kept.includes(id))
+  // A recorded server sends after its write, when the receiver is up. Here it has sent already.
+  const isEarly = ({ from }: InFlight) =>
+    recorded.servers[to]?.server != null &&
+    recorded.servers[serverId(from)]?.server?.writing != null
+  const strays = waiting.filter((flying) => !kept.includes(flying.id) && !isEarly(flying))
   if (strays.length > 0 && strays.length === waiting.length) {
     const link = { from: '*', to: [to] } as const
     return write(writing, { type: 'drop', pattern: { types: '*', link, nth: null } })
@@ -316,6 +402,7 @@ async function writeEach(
 }
 
 async function writeFate(writing: Writing, request: Request, flying: InFlight): Promise<void> {
+  if (writing.omitted.messages.has(flying.id)) return
   const sent = { ...writing.before, inFlight: only(flying) }
   const world = stageWorld(writing.running)
   const pieces = request.type === 'drop' ? piecesOf(flying, world) : []
