@@ -151,6 +151,8 @@ it('a retry is outlined when its command is committed, and before that only besi
   const inLesson = { ...usualSpec, before: null }
   expect(await outlined(`${retry}; crash S3`)).toEqual([])
   expect(await outlined(`${retry}; crash S3`, inLesson)).toEqual([])
+  const replaced = 'part S1|S2,S3; timeout S2; settle; put B y=2 @S2; settle'
+  expect(await outlined(`${retry}; ${replaced}`, inLesson)).toEqual(['S2:3 y=2', 'S3:3 y=2'])
   expect(await outlined(`${retry}; settle`, inLesson)).toContain('S1:4 y=1 again')
   expect(await outlined(retry, { ...inLesson, parts: new Set(['sessions']) })).toEqual([
     'S1:4 y=1 again',

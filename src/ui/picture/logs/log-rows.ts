@@ -1,4 +1,11 @@
-import { entryAt, lastIndex, logIndex, type Entry, type Log } from '../../../core/raft/index'
+import {
+  entryAt,
+  lastIndex,
+  logIndex,
+  termAt,
+  type Entry,
+  type Log,
+} from '../../../core/raft/index'
 import type { ServerSlot, World } from '../../../core/world/world'
 import type { PictureSpec } from '../../parts/picture-context'
 import { logChange, tearOf, type LogChange, type Tear } from './log-changes'
@@ -188,7 +195,9 @@ export function piecesOf(
         run?.isMixed === true ? ` ×${times}` : ` (${times} tries)`,
       )
       const piece: Piece = { ...plain, ...short, type: 'entry', first, last, retryOf, whole }
-      pieces.push({ ...piece, isNew: isOutlined(piece, row.change, view, spec) })
+      const isNew =
+        isOutlined(piece, row.change, view, spec) && !isRetryInPassing(piece, row, view, spec)
+      pieces.push({ ...piece, isNew })
     }
   })
   return pieces
@@ -200,7 +209,6 @@ export function piecesOf(
  * that: if it shows sessions, or if it commits nothing new.
  */
 function isOutlined(piece: Piece, change: LogChange, view: LogsView, spec: PictureSpec): boolean {
-  if (isRetryInPassing(piece, change, view, spec)) return false
   const { first, last, text } = piece
   const [knew, knows] = change.committed
   const hasArrived = last >= change.firstNew
@@ -219,14 +227,18 @@ function isOutlined(piece: Piece, change: LogChange, view: LogsView, spec: Pictu
  */
 function isRetryInPassing(
   piece: Piece,
-  change: LogChange,
+  { log, change }: Row,
   view: LogsView,
   { parts }: PictureSpec,
 ): boolean {
   const { first, last, retryOf: attempt = first } = piece
   if (attempt === last || parts.has('sessions') || parts.has('history')) return false
-  const isCommittedNow = attempt > change.settled && attempt <= view.commitIndex
-  const isCatchUp = last >= change.firstNew && last <= change.settled
+  // An old leader has other entries at the committed indexes.
+  const isCommitted = (index: number) =>
+    index <= view.commitIndex &&
+    termAt(log, logIndex(index)) === termAt(view.committed, logIndex(index))
+  const isCommittedNow = attempt > change.settled && isCommitted(attempt)
+  const isCatchUp = first > change.firstNew && last <= change.settled && isCommitted(last)
   return attempt < change.firstNew && !isCommittedNow && !isCatchUp
 }
 
