@@ -152,6 +152,8 @@ describe('the title of the stage', () => {
     expect(headlineOf(crashed).sentence).toBe('No leader. S1 and S3 ask for votes.')
     const erased = withSlot(crashed, 'S4', { fault: { type: 'erase' } })
     expect(headlineOf(erased).sentence).toBe('No leader. S1 and S3 ask for votes.')
+    const voteLost = withSlot(withVote(crashed, 'S2', null), 'S2', { incarnation: 2 })
+    expect(headlineOf(voteLost).sentence).toBe('No leader. S1 and S3 ask for votes.')
   })
 
   it('says that writes wait while nobody campaigns', () => {

@@ -178,10 +178,14 @@ export function splitVoteIn(world: World): SplitVote | null {
     }),
   )
   const candidates = slots.filter(({ id }) => votes.get(id) === id)
+  const mayHaveLostVote = ({ id, incarnation }: ServerSlot) =>
+    votes.get(id) === null && incarnation > 1
   const canWin = (candidate: ServerSlot) => {
     const mayVote = ({ id, server }: ServerSlot) =>
       votes.get(id) === null && server !== null && candidate.server !== null
-    const counted = slots.filter((slot) => votes.get(slot.id) === candidate.id || mayVote(slot))
+    const counted = slots.filter(
+      (slot) => votes.get(slot.id) === candidate.id || mayVote(slot) || mayHaveLostVote(slot),
+    )
     return hasQuorum(placedOf(candidate).configuration, (id) =>
       counted.some((slot) => slot.id === id),
     )
