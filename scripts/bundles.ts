@@ -41,6 +41,8 @@ const bundles = {
     'ui/app/sharing/OpenRun.tsx',
     'ui/controls/header/MenuItems.tsx',
   ],
+  // Figure 2 names the rules too, and must not wait for the story.
+  rules: ['core/raft/rule-table.ts'],
   logs: ['ui/picture/logs/LogGrid.tsx'],
   sandbox: [
     'ui/playground/screen/Screen.tsx',
