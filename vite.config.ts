@@ -151,7 +151,7 @@ function inNode(name: string, options: InlineConfig): TestProjectConfiguration {
       environment: 'node',
       isolate: false,
       execArgv,
-      setupFiles: ['scripts/seed-properties.ts'],
+      setupFiles: ['scripts/seed-properties.ts', 'scripts/settle-imports.ts'],
       ...options,
     },
   }
