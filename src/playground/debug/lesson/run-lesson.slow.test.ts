@@ -224,7 +224,10 @@ describe('a lesson that is made from a run', () => {
 
   it('goes on after a crash during a write that reaches the disk', async () => {
     const links = readFileSync('src/playground/debug/testing/faults.links.txt', 'utf8').split('\n')
-    const { steps } = await exactFormOf(await runOfLink(links[3] ?? ''), async () => {})
+    const whole = await runOfLink(links[3] ?? '')
+    // The story of the whole run is so long that it sums up its start, with this crash.
+    const start = tellRun(whole.first, whole.steps.slice(0, 1400), [])
+    const { steps } = await exactFormOf(start, async () => {})
     expect(steps.flat()).toContain('crash S3')
   })
 
