@@ -135,6 +135,11 @@ describe('the title of the stage', () => {
     )
   })
 
+  it('a vote is split although a server that was down all term has restarted before', () => {
+    const world = withSlot(splitVote(), 'S4', { incarnation: 2 })
+    expect(headlineOf(world).sentence).toBe('No leader: S1 and S3 split the votes of term 5.')
+  })
+
   it('a vote is not split while somebody can still win it', () => {
     const open = withVote(splitVote(), 'S5', null)
     expect(headlineOf(open).sentence).toBe('No leader. S1 and S3 ask for votes.')

@@ -178,8 +178,10 @@ export function splitVoteIn(world: World): SplitVote | null {
     }),
   )
   const candidates = slots.filter(({ id }) => votes.get(id) === id)
-  const mayHaveLostVote = ({ id, incarnation }: ServerSlot) =>
-    votes.get(id) === null && incarnation > 1
+  const mayHaveLostVote = (slot: ServerSlot) =>
+    votes.get(slot.id) === null &&
+    slot.incarnation > 1 &&
+    (slot.server !== null || slot.disk.currentTerm === latest)
   const canWin = (candidate: ServerSlot) => {
     const mayVote = ({ id, server }: ServerSlot) =>
       votes.get(id) === null && server !== null && candidate.server !== null
