@@ -6,7 +6,7 @@ import { startRehearsal } from './rehearsal'
 
 /** Lines that only say what the lesson is about and how the servers begin. */
 const sceneTypes = new Set<Statement['type']>([
-  ...(['cluster', 'spare', 'opt', 'node', 'ready', 'seed', 'show', 'hide'] as const),
+  ...(['cluster', 'spare', 'opt', 'node', 'ready', 'seed', 'show', 'hide', 'label'] as const),
   ...([
     'title',
     'about',

@@ -11,8 +11,10 @@ export function afterDiskChange(before: Plot, world: World, setting: DiskSetting
   const { server, delayMs, isFull } = setting
   // A full disk may have stopped its server already. The crash tells that.
   if (world.servers[server]?.server == null) return before
+  const isFaulty = isFull || delayMs > 0
+  if (!isFaulty && before.faultyDisks.every((disk) => disk.server !== server)) return before
   const plot = forgetDisk(afterFork(before, world), server)
-  const own = isFull || delayMs > 0 ? [{ server, run: world.header.run }] : []
+  const own = isFaulty ? [{ server, run: world.header.run }] : []
   const faultyDisks = [...plot.faultyDisks, ...own]
   return tell({ ...plot, faultyDisks }, world.count, { server, delayMs, isFull }, false)
 }

@@ -485,6 +485,21 @@ describe('the story of', () => {
 
   const storyAfter = (lines: string) => storyOfScenario(`${led}; ${lines}`.replaceAll('; ', '\n'))
 
+  it('a crash keeps its sentence and its kind when a disk is changed at the same moment', async () => {
+    const { sentence, kind } = (await storyAfter('crash S1')).at(-1) ?? expect.unreachable()
+    for (const lines of ['disk S2 full', 'disk S2 full; disk S2 ok']) {
+      const step = (await storyAfter(`crash S1; ${lines}`)).at(-1)
+      expect(step).toMatchObject({ kind, sentence: expect.stringContaining(sentence) })
+      expect(step?.title).toContain('S2’s disk')
+    }
+  })
+
+  it('a sound disk that is made normal has no step', async () => {
+    expect(sentences(await storyAfter('hb S1; disk S2 ok'))).toEqual(
+      sentences(await storyAfter('hb S1')),
+    )
+  })
+
   it('a slow disk has its delay', async () => {
     const cluster = openDebugger(openSimulatedCluster(plainHeader))
     await cluster.request({ type: 'step' })

@@ -166,17 +166,20 @@ function violationSteps(
 function joined(steps: readonly StoryStep[]): StoryStep {
   return steps.reduce((before, step, i) => {
     const both = `${before.sentence} ${step.sentence}`
+    // A change of a disk is no event, and must not hide the one whose moment it shares.
+    const main = step.whyEvent === null && before.whyEvent !== null ? before : step
     return {
       ...before,
       ...step,
       whyEvent: step.whyEvent ?? before.whyEvent ?? step.event,
+      kind: main.kind,
       key: before.key,
       from: Math.min(before.from, step.from),
       title:
         i < 3
           ? `${before.title}; ${step.title}`
           : `${steps[0]?.title}; ${step.title}, and ${count(i - 1, 'other step')}`,
-      sentence: both.length <= longestJoined ? both : step.sentence,
+      sentence: both.length <= longestJoined ? both : main.sentence,
     }
   })
 }
