@@ -383,7 +383,9 @@ export class Screen {
   async smallTargets(finger: number): Promise<readonly string[]> {
     return this.page.evaluate((least) => {
       return [...document.querySelectorAll('button')].flatMap((button) => {
-        const { width, height } = button.getBoundingClientRect()
+        const box = button.getBoundingClientRect()
+        // The box of a gliding message has rounding errors: 44 px may come out as 43.99999.
+        const [width, height] = [Number(box.width.toFixed(3)), Number(box.height.toFixed(3))]
         const hand = getComputedStyle(button, '::after')
         const grown = (of: string) =>
           hand.position === 'absolute' ? Number.parseFloat(of) || 0 : 0
