@@ -31,3 +31,17 @@ test('without random timeouts, no run finds a leader', async ({ raft }) => {
   await exam.randomExtra.press('Home')
   await expect(exam.elections).toContainText('No run finds a leader within 10 s.')
 })
+
+test('a slider that is moved before the servers have started stays where it is', async ({
+  raft,
+  learn,
+}) => {
+  const exam = new Exam(raft.page)
+  const startCluster = await learn.delayCluster()
+  await raft.visit('./?speed=0#/learn/timing/sliders')
+  await exam.randomExtra.press('Home')
+  await startCluster()
+  await learn.expectStep('Drag the sliders')
+  await expect(exam.randomExtra).toHaveAttribute('aria-valuetext', '0 ms')
+  await expect(exam.randomExtra).toBeFocused()
+})

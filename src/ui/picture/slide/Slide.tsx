@@ -53,7 +53,7 @@ export function Slide(props: SlideProps) {
         <PictureContext value={spec}>{bar}</PictureContext>
         <div className={styles.picture} data-covered={banner != null}>
           {/* A picture's animation is bound to the stores that it began with. */}
-          <StoresContext key={keyOf(still)} value={pictured}>
+          <StoresContext key={keyOf(still, spec)} value={pictured}>
             <SlidePicture {...{ spec, view, isMoving, futures }} isLive={still == null} />
           </StoresContext>
           {banner != null && <p className={styles.banner}>{banner}</p>}
@@ -79,7 +79,9 @@ export function Slide(props: SlideProps) {
   )
 }
 
-function keyOf(still: Stores | null | undefined): string {
+function keyOf(still: Stores | null | undefined, spec: PictureSpec): string {
+  // The sliders have no animation, and must keep their values when the servers take over from a still.
+  if (spec.parts.has('timing')) return 'timing'
   const world = still?.clusterStore.getState().world
   return world == null ? 'live' : `${world.header.run} ${world.count}`
 }
