@@ -70,7 +70,7 @@ function Link({ link: bare, words, onWords }: WordsProps & { readonly link: stri
       </div>
       <p className={styles.length}>
         {link.length > maxLinkLength
-          ? `${sizeText(link.length)}: some programs cut off links that are so long. The last part of the run is shorter, and a file always works.`
+          ? `${sizeText(link.length)}: some programs cut off links that are so long. A file always works.`
           : `${link.length} characters. Nothing is sent to a server: the run is in the link itself.`}
       </p>
       <Problem text={problem} />
