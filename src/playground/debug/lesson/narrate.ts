@@ -1,3 +1,4 @@
+import { hasStandInComment } from '../../../runtime/scenario/from-run/stand-in'
 import { printLine } from '../../../runtime/scenario/language/print'
 import type { Scenario, Statement } from '../../../runtime/scenario/language/syntax'
 import type { StoryStep } from '../story/story-step'
@@ -46,10 +47,11 @@ export async function narrate(
     reached = []
   }
   try {
-    for (const [i, { statement }] of lines.entries()) {
+    for (const [i, line] of lines.entries()) {
+      const { statement } = line
       if (i % linesABreath === 0) await breathe(i / lines.length)
       if (statement?.type === 'fork') tell()
-      if (statement !== null) await stage.play(statement)
+      if (statement !== null) await stage.play(statement, hasStandInComment(line))
       if (statement?.type === 'fork') begin = stage.world().count
       if (statement !== null && start >= 0 && i >= start)
         reached.push({ line: i, event: stage.world().count })

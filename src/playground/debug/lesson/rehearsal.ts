@@ -12,8 +12,11 @@ import { newWorld } from '../../../core/world/new-world'
 
 /** A scenario that runs in the simulator while it is written, with the story that it tells so far. */
 export interface Rehearsal {
-  /** Carries out a line. Returns false if that is not possible, or if an expectation fails. */
-  play(statement: Statement): Promise<boolean>
+  /**
+   * Carries out a line. Returns false if that is not possible, or if an expectation fails. Of a stand-in, the story
+   * tells only the effects.
+   */
+  play(statement: Statement, isStandIn?: boolean): Promise<boolean>
   /** The lines that were carried out. */
   lines(): readonly Statement[]
   world(): World
@@ -37,6 +40,8 @@ export function startRehearsal(
   const lineOf = (statement: Statement) => ({ number: 1, statement, columns: [], comment: null })
   const running = startScenario({ lines: declared.map(lineOf) }, cluster)
   const marks = new Map<string, Timeline>()
+  const standIns = new Set<Statement>()
+  let isInStandIn = false
   let lines: readonly Statement[] = []
   /** The first saved moment, with the number of lines before it. */
   let start: { readonly name: string; readonly length: number } | null = null
@@ -47,7 +52,7 @@ export function startRehearsal(
     if (event.type === 'records') {
       world = event.world
       const steps = dropper === 'user' ? event.steps : event.steps.map(asLoss)
-      timeline = steps.reduce(extendTimeline, timeline)
+      timeline = (isInStandIn ? steps.map(withoutUser) : steps).reduce(extendTimeline, timeline)
     }
     if (event.type === 'audit')
       for (const { event: at, invariant, detail } of event.audit.violations)
@@ -55,6 +60,7 @@ export function startRehearsal(
   })
 
   async function take(statement: Statement): Promise<boolean> {
+    isInStandIn = standIns.has(statement)
     const { failures } = await running.take(lineOf(statement))
     if (statement.type === 'mark') marks.set(statement.name, timeline)
     if (statement.type === 'fork') timeline = marks.get(statement.name) ?? timeline
@@ -69,7 +75,8 @@ export function startRehearsal(
   }
 
   return {
-    async play(statement) {
+    async play(statement, isStandIn = false) {
+      if (isStandIn) standIns.add(statement)
       if (findsTornWrite(statement, lines)) await playAgain()
       const isDone = await take(statement)
       if (isDone) lines = [...lines, statement]
@@ -99,6 +106,27 @@ export function dropperIn(steps: readonly RecordedStep[]): Dropper {
   return steps.some(({ record }) => record.type === 'discard' && record.reason === 'byHand')
     ? 'user'
     : 'network'
+}
+
+/** An event with the same effects, whose record has no act of the user. */
+function withoutUser(step: RecordedStep): RecordedStep {
+  const { record, applied } = step
+  switch (record.type) {
+    case 'setDisk':
+    case 'links':
+    case 'hold':
+    case 'release':
+    case 'duplicate':
+      return { ...step, record: { type: 'advance', at: applied.world.at } }
+    case 'step': {
+      const inputs = record.inputs.filter(
+        (input) => input.type !== 'ask' || input.ask.type !== 'snapshot',
+      )
+      return { ...step, record: { ...record, inputs } }
+    }
+    default:
+      return asLoss(step)
+  }
 }
 
 function asLoss(step: RecordedStep): RecordedStep {

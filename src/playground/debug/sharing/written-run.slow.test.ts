@@ -16,6 +16,7 @@ import type { Request } from '../../../core/world/request'
 import { plainHeader } from '../../../core/world/testing/header'
 import type { World } from '../../../core/world/world'
 import { openDebugger } from '../open-debugger'
+import { linkedRun } from '../testing/linked-run'
 import { writtenRun } from './written-run'
 
 const looks = (world: World) => looksOf(world).map((look) => Object.fromEntries(look))
@@ -178,4 +179,13 @@ describe('the run that is shown', () => {
     await rerun(text)
     await cluster.close()
   })
+})
+
+it('notes a vote request that is dropped because its receiver would no longer turn it down', async () => {
+  const { first, steps } = await linkedRun('late-vote-request')
+  const { text } = await scenarioOf(first, steps)
+  expect(text).toMatch(/^drop (RV|PV) /mu)
+  expect(text.match(/^# Note: .*/gmu) ?? []).toContainEqual(
+    expect.stringMatching(/A vote request from S\d to S\d is dropped/u),
+  )
 })

@@ -5,10 +5,11 @@ import { utf8Length } from '../../../core/lib/utf8'
 import { printLine } from '../language/print'
 import type { Statement } from '../language/syntax'
 import { limits } from '../language/words'
+import { standInComment } from './stand-in'
 
 /** Collects the lines of the scenario, and knows how many more fit. */
 export interface Paper {
-  line(statement: Statement): void
+  line(statement: Statement, isStandIn: boolean): void
   /** Adds a comment to the last line if the step had a notable result. */
   comment(step: RecordedStep): void
   blank(): void
@@ -71,9 +72,10 @@ export function createPaper(): Paper {
   }
 
   return {
-    line(statement) {
+    line(statement, isStandIn) {
       statements.push(statement)
-      push(printLine({ number: 0, statement, columns: [], comment: null }))
+      const text = printLine({ number: 0, statement, columns: [], comment: null })
+      push(isStandIn ? withComment(text, standInComment) : text)
       isFull = texts.length > limits.lines - spareLines || length > limits.bytes - spareBytes
     },
     comment(step) {
@@ -86,7 +88,7 @@ export function createPaper(): Paper {
       if (last === undefined) return
       const says = worth === undefined ? '' : sentenceText(worth).replace(/\s+/g, ' ').slice(0, 200)
       length -= utf8Length(last) + 1
-      push(says === '' ? last : `${last.padEnd(commentColumn)} # ${says}`)
+      push(says === '' ? last : withComment(last, says))
     },
     blank: () => push(''),
     expect(words) {
@@ -106,6 +108,10 @@ export function createPaper(): Paper {
       return { text: all.map((text) => `${text}\n`).join(''), notes: said }
     },
   }
+}
+
+function withComment(text: string, comment: string): string {
+  return `${text.padEnd(commentColumn)} # ${comment}`
 }
 
 function differenceNote(differences: readonly string[]): string {

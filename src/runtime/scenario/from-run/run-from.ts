@@ -23,6 +23,7 @@ import { noHeartbeats, type IdleHeartbeats } from './idle-heartbeats'
 import { voteWithheldFor, wasVoteWithheld } from './leader-contact'
 import { piecesOf, rename } from './rename'
 import { askedWith, isCommandCutOff, requestReader } from './requests-in'
+import { asksForSnapshot, isStandIn } from './stand-in'
 import { surplusIn } from './surplus'
 
 /** A run as a scenario file, with notes on what the language cannot express. */
@@ -85,6 +86,7 @@ export async function repeatRun(
     taken: new Set(steps.flatMap(({ applied }) => applied.taken.map(({ id }) => id))),
     omitted,
     stalled: new Map(),
+    record: null,
     before: first,
     passed: 0,
   }
@@ -96,6 +98,7 @@ export async function repeatRun(
     for (const [i, step] of steps.entries()) {
       if (paper.isFull()) break
       if (i % stepsABreath === 0) await breathe(i)
+      writing.record = step.record
       const length = paper.length()
       await completeSlowWrite(writing, step)
       if (step.record.type === 'step' && slowWrites?.has(step.event) === true)
@@ -128,6 +131,8 @@ interface Writing {
   readonly omitted: IdleHeartbeats
   /** The servers that wait for a write which is slow, or will never reach their disk. */
   readonly stalled: Map<ServerId, FailedWrite>
+  /** The record of the step that is written now; null during the declarations. */
+  record: RecordedStep['record'] | null
   /** The recorded world before the step that is written now. */
   before: World
   /** Microseconds that have passed in the recording since the last line. Negative if the scenario is ahead. */
@@ -154,8 +159,9 @@ function inLogOrder(
 async function write(writing: Writing, statement: Statement, wasRefused = false): Promise<void> {
   const { failures } = await writing.running.take(lineWith(statement))
   const [failure] = failures
-  if (failure === undefined) writing.paper.line(statement)
-  else if (!wasRefused) writing.paper.pass(failure.sentence)
+  const { paper, record } = writing
+  if (failure === undefined) paper.line(statement, record !== null && isStandIn(statement, record))
+  else if (!wasRefused) paper.pass(failure.sentence)
   if (failure === undefined && writing.stalled.size > 0) await completeOtherWrites(writing)
 }
 
@@ -230,7 +236,12 @@ async function writeDelivery(
   const wasWithheld = wasVoteWithheld(flying, step)
   const left = voteWithheldFor(flying, stageWorld(writing.running))
   // Here the server would vote, and time can't go back.
-  if (wasWithheld && left === 0) return writeAs('drop')
+  if (wasWithheld && left === 0) {
+    writing.paper.note(
+      `A vote request from ${from} to ${to} is dropped. In the run, ${to} got it too soon after a leader’s message or a restart to vote. Here it would arrive later.`,
+    )
+    return writeAs('drop')
+  }
   if (!wasWithheld && left !== null && left > 0) {
     writing.passed -= left
     await write(writing, { type: 'wait', duration: micros(left) })
@@ -457,10 +468,7 @@ function stageWorld(running: RunningScenario): World {
 }
 
 function isCompactedByItself({ record, applied }: RecordedStep): boolean {
-  const isAsked =
-    record.type === 'step' &&
-    record.inputs.some((input) => input.type === 'ask' && input.ask.type === 'snapshot')
-  return !isAsked && applied.decisions.some(({ type }) => type === 'compacted')
+  return !asksForSnapshot(record) && applied.decisions.some(({ type }) => type === 'compacted')
 }
 
 function snapshotIndex({ servers }: World, server: ServerId): number {
