@@ -16,15 +16,15 @@ export function afterDiskChange(before: Plot, world: World, setting: DiskSetting
   const plot = forgetDisk(afterFork(before, world), server)
   const own = isFaulty ? [{ server, run: world.header.run }] : []
   const faultyDisks = [...plot.faultyDisks, ...own]
-  return tell({ ...plot, faultyDisks }, world.count, { server, delayMs, isFull }, false)
+  return tell({ ...plot, faultyDisks }, world, { server, delayMs, isFull }, false)
 }
 
 /** Ends the slow and full disks that were set in another run than this world's. */
-export function afterFork(before: Plot, { header, count }: World): Plot {
+export function afterFork(before: Plot, world: World): Plot {
   let plot = before
   for (const { server, run } of before.faultyDisks)
-    if (run !== header.run)
-      plot = tell(forgetDisk(plot, server), count, { server, delayMs: 0, isFull: false }, true)
+    if (run !== world.header.run)
+      plot = tell(forgetDisk(plot, server), world, { server, delayMs: 0, isFull: false }, true)
   return plot
 }
 
@@ -38,7 +38,13 @@ export function afterDiskMode(plot: Plot, { count, disk: mode }: World): Plot {
   return begin({ ...plot, diskMode: mode }, count, { type: 'diskMode', mode })
 }
 
-function tell(plot: Plot, event: number, setting: DiskSetting, isByFork: boolean): Plot {
+function tell(
+  plot: Plot,
+  { count: event, servers }: World,
+  setting: DiskSetting,
+  isByFork: boolean,
+): Plot {
   const span = { key: `disk ${event} ${setting.server}`, from: event, event }
-  return advance(plot, { type: 'disk', ...span, ...setting, isByFork }, event)
+  const isFrozen = servers[setting.server]?.status === 'frozen'
+  return advance(plot, { type: 'disk', ...span, ...setting, isByFork, isFrozen }, event)
 }

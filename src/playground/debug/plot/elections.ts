@@ -45,7 +45,8 @@ export function followElections(
       const term = decision.term + 1
       const next = closeFailedVote(withoutHandOver(plot, decision.from, id), term)
       const election = openElection(next) ?? newElection(next, event, term)
-      return moveOn(next, { ...election, handOver: { from: decision.from, to: id, term } }, event)
+      const handOver = { from: decision.from, to: id, term, isLate: false }
+      return moveOn(next, { ...election, handOvers: [...election.handOvers, handOver] }, event)
     }
     case 'voteGranted':
     case 'voteRefused': {
@@ -122,12 +123,14 @@ const granted: Ballot = { type: 'granted' }
 const counted: Ballot = { type: 'counted' }
 
 function afterTransfer(
-  plot: Plot,
+  before: Plot,
   event: number,
   raft: RaftNode,
   { type, to }: DecisionOf<'transferStarted' | 'transferGivenUp'>,
 ): Plot {
   const { id: server, role } = raft
+  const successor = type === 'transferStarted' ? to : null
+  const plot = { ...before, successors: { ...before.successors, [server]: successor } }
   if (type === 'transferStarted') {
     const goesOn = role.type === 'leader' && role.transfer?.to === to
     return goesOn ? begin(plot, event, { type: 'handOver', server, to }) : plot
@@ -290,7 +293,11 @@ function withBallot(
 
 /** Moves an election's moment to this event, so that its sentence may tell of all answers so far. */
 function moveOn(plot: Plot, election: Election, event: number): Plot {
-  return advance(plot, { ...election, shown: election.candidacies }, event)
+  const handOvers = election.handOvers.map((each) => {
+    const successor = plot.successors[each.from]
+    return { ...each, isLate: successor !== undefined && successor !== each.to }
+  })
+  return advance(plot, { ...election, handOvers, shown: election.candidacies }, event)
 }
 
 /** Makes one episode of the last two if a sole candidate has lost both with the same answers. */
@@ -308,8 +315,8 @@ function foldRepeatedLoss(plot: Plot): Plot {
 
 /** The candidacy of an election that has had no other, and no effect. */
 function soleLossOf(election: Election): Candidacy | undefined {
-  const { candidacies, deposed, handOver } = election
-  const isAlone = candidacies.length === 1 && deposed === null && handOver === null
+  const { candidacies, deposed, handOvers } = election
+  const isAlone = candidacies.length === 1 && deposed === null && handOvers.length === 0
   return isAlone ? failedVoteOf(election)[0] : undefined
 }
 
@@ -338,6 +345,6 @@ function reopened(plot: Plot): Election | undefined {
 function newElection(plot: Plot, event: number, firstTerm: number): Election {
   const ledTerm = Math.max(plot.ledTerm, plot.unseenTerm)
   const span = { key: `election ${event}`, from: event, event }
-  const facts = { candidacies: [], shown: [], handOver: null, deposed: null, end: null }
+  const facts = { candidacies: [], shown: [], handOvers: [], deposed: null, end: null }
   return { type: 'election', firstTerm, ledTerm, ...span, ...facts }
 }

@@ -79,7 +79,11 @@ export type Facts =
       readonly isTimeout: boolean
       readonly acceptsWrites: boolean
     }
-  | ({ readonly type: 'disk'; readonly isByFork: boolean } & DiskSetting)
+  | ({
+      readonly type: 'disk'
+      readonly isByFork: boolean
+      readonly isFrozen: boolean
+    } & DiskSetting)
   | { readonly type: 'diskMode'; readonly mode: World['disk'] }
   /** A record that says all that there is to tell. */
   | {
@@ -296,12 +300,7 @@ interface ElectionFacts {
   readonly candidacies: readonly Candidacy[]
   /** The same at the episode's moment, without the answers that came later. */
   readonly shown: readonly Candidacy[]
-  /** A leader has asked a successor to campaign for this term. */
-  readonly handOver: {
-    readonly from: ServerId
-    readonly to: ServerId
-    readonly term: number
-  } | null
+  readonly handOvers: readonly HandOver[]
   /** The leader that stepped down for a candidate's term. */
   readonly deposed: { readonly server: ServerId; readonly term: number } | null
   /** Null while the election goes on. */
@@ -321,6 +320,15 @@ interface ElectionFacts {
     /** The votes were split or refused, or a leader has stepped down, and the next term is an episode of its own. */
     | { readonly type: 'failed' }
     | null
+}
+
+/** A successor campaigns for this term because a leader has asked it to. */
+export interface HandOver {
+  readonly from: ServerId
+  readonly to: ServerId
+  readonly term: number
+  /** Whether the leader has given up, or has chosen another successor, by the election's moment. */
+  readonly isLate: boolean
 }
 
 /** One server's attempt to win one term, with what became of its request to each voter. */

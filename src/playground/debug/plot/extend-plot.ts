@@ -97,10 +97,11 @@ export function plotAfterJump(before: Plot, world: World, skipped: number): Plot
   const known = Math.max(0, ...Object.values(before.committed))
   const { index } = world.committed
   const caughtUp = withCommitted(before, committedLog(world), known + 1, index)
-  // Meanwhile, an open command may have ended, and a commit may have reached a majority.
+  // Meanwhile, an open command or a handover may have ended, and a commit may have reached a majority.
   const counting = {
     ...caughtUp,
     commands: [],
+    successors: {},
     minorityCommits: [],
     isCounting: true,
     nextInLoad: null,

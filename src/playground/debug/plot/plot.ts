@@ -38,6 +38,8 @@ export interface Plot {
   /** The highest term that had a leader, and that server while it leads. */
   readonly ledTerm: number
   readonly leader: ServerId | null
+  /** The successor in each server's latest handover; null if the server has given that up. */
+  readonly successors: Readonly<Partial<Record<ServerId, ServerId | null>>>
   /** The highest term that began before the run, or in skipped events. Any term up to it may have had a leader. */
   readonly unseenTerm: number
   /** Whether no rule has been off so far. */
@@ -88,6 +90,7 @@ export const emptyPlot: Plot = {
   ledTerm: 0,
   unseenTerm: 0,
   leader: null,
+  successors: {},
   hasAllRules: true,
   minorityCommits: [],
   causes: [],
@@ -222,7 +225,7 @@ function shorten(episodes: readonly Episode[]): readonly Episode[] {
 /** Whether an episode follows from others, as opposed to an act of the user. */
 export function isAutomatic(episode: Episode): boolean {
   if (episode.type === 'snapshot') return !episode.isByHand
-  if (episode.type === 'election') return episode.handOver === null
+  if (episode.type === 'election') return episode.handOvers.length === 0
   return ['sum', 'stuck', 'stepDown', 'replacement', 'catchUp'].includes(episode.type)
 }
 

@@ -1,6 +1,6 @@
 import { capital, listed } from '../../../core/explain/words'
 import { failedVoteOf } from '../plot/elections'
-import type { Ballot, Candidacy, EpisodeOf, Resignation } from '../plot/episode'
+import type { Ballot, Candidacy, EpisodeOf, HandOver, Resignation } from '../plot/episode'
 import { doing, noMajority, reachText } from './reach-words'
 import type { StepWords, TermVotes, VoteAnswer } from './story-step'
 
@@ -36,7 +36,8 @@ function momentWords(election: Election): Words {
   const title = `${doing(servers, 'asks', 'ask')} ${wanted}`
   if (end?.type === 'won') {
     const won = `${end.server} wins term ${end.term} with ${votesText(end)}`
-    return { title: won, sentence: winSentence(election, end) }
+    const handOver = handOverTo(election, [end.server], end.term)
+    return { title: withHandOver(won, handOver), sentence: winSentence(election, end) }
   }
   if (end?.type === 'needless') {
     const refusal = refusalOf(askers)
@@ -50,17 +51,15 @@ function momentWords(election: Election): Words {
       rivals.length > 0 ? splitWords([loser, ...rivals], term, deposed) : lossWords(loser, deposed)
     return withStepDown(words, deposed)
   }
-  const handedOverBy = handedOverTo(election, servers, term)
+  const handOver = handOverTo(election, servers, term)
   const cause =
-    handedOverBy === null
-      ? failedTermsText(election, term)
-      : `${handedOverBy} hands over its leadership.`
+    handOver === undefined ? failedTermsText(election, term) : `${handOverText(handOver)}.`
   const asking =
     cause === null
       ? `${doing(servers, 'times out and asks', 'time out and ask')} ${wanted}.`
       : `${cause} ${title}.`
   const effect = deposed === null ? '' : ` ${deposed} steps down.`
-  return { title, sentence: `${asking}${effect}` }
+  return { title: withHandOver(title, handOver), sentence: `${asking}${effect}` }
 }
 
 /** A sole candidate that has every answer, with the main reasons. A deposed leader has a sentence of its own. */
@@ -199,27 +198,38 @@ function votesText({ votes, voters }: Won): string {
   return voters === 1 && votes === 1 ? 'the only vote' : `${votes} of ${voters} votes`
 }
 
-/** The leader that asked one of these servers to campaign for this term. A later try follows from a timeout. */
-function handedOverTo({ handOver }: Election, servers: readonly string[], term: number) {
-  return handOver?.term === term && servers.includes(handOver.to) ? handOver.from : null
+/** The handover that asked one of these servers to campaign for this term. A later try follows from a timeout. */
+function handOverTo({ handOvers }: Election, servers: readonly string[], term: number) {
+  return handOvers.findLast((each) => each.term === term && servers.includes(each.to))
+}
+
+function handOverText({ from, to, isLate }: HandOver): string {
+  return isLate
+    ? `${from}’s earlier request to take over still reached ${to}`
+    : `${from} hands over its leadership`
+}
+
+function withHandOver(title: string, handOver: HandOver | undefined): string {
+  if (handOver === undefined) return title
+  return `${handOver.isLate ? 'Late handover' : 'Handover'}: ${title}`
 }
 
 function winSentence(election: Election, won: Won): string {
   const { server, term, isMajority, oldLeader } = won
   const { candidacies } = election
   const deposed = election.deposed?.server ?? null
-  const handedOverBy = handedOverTo(election, [server], term)
+  const handOver = handOverTo(election, [server], term)
   const although = isMajority ? '' : ', although that is no majority'
   const wins = `wins term ${term} with ${votesText(won)}${although}`
   const rivals = candidacies.filter((each) => each.term === term && each.server !== server)
   const effect =
     oldLeader !== null
       ? ` ${oldLeader.server} ${oldLeader.isFrozen ? 'is frozen, and does not know' : 'does not know, and still acts as leader'}.`
-      : deposed !== null && deposed !== handedOverBy && deposed !== server
+      : deposed !== null && deposed !== server
         ? ` ${deposed} has stepped down.`
         : rivalsText(rivals)
-  if (handedOverBy !== null)
-    return `${handedOverBy} hands over its leadership, and ${server} ${wins}.`
+  if (handOver !== undefined)
+    return `${handOverText(handOver)}${handOver.isLate ? '.' : ', and'} ${server} ${wins}.`
   const failed = failedTermsText(election, term)
   if (failed !== null) return `${failed} ${server} ${wins}.${effect}`
   return !candidacies.some((each) => each.server === server && each.term === term)

@@ -120,7 +120,8 @@ export function recordWords({ record }: EpisodeOf<'record'>): StepWords {
   }
 }
 
-export function diskWords({ server, delayMs, isFull, isByFork }: EpisodeOf<'disk'>): StepWords {
+export function diskWords(episode: EpisodeOf<'disk'>): StepWords {
+  const { server, delayMs, isFull, isByFork, isFrozen } = episode
   if (!isFull && delayMs === 0) {
     const title = `${server}’s disk works normally`
     const why = isByFork ? ' The fault ends where the run branches.' : ''
@@ -128,7 +129,7 @@ export function diskWords({ server, delayMs, isFull, isByFork }: EpisodeOf<'disk
   }
   const title = `${server}’s disk is ${isFull ? 'full' : 'slow'}`
   const effect = isFull
-    ? `${server} runs on until a write fails`
+    ? `${server} ${isFrozen ? 'will crash when' : 'runs on until'} a write fails`
     : `It is set to take ${delayMs} ms longer for each write`
   return { kind: 'fault', title, sentence: `${title}. ${effect}.`, whyEvent: null }
 }

@@ -485,6 +485,31 @@ describe('the story of', () => {
 
   const storyAfter = (lines: string) => storyOfScenario(`${led}; ${lines}`.replaceAll('; ', '\n'))
 
+  const late = {
+    title: 'Late handover: S2 wins term 2 with 2 of 3 votes',
+    sentence:
+      'S1’s earlier request to take over still reached S2. S2 wins term 2 with 2 of 3 votes.',
+  }
+  const quick = {
+    title: 'Handover: S2 wins term 2 with 2 of 3 votes',
+    sentence: 'S1 hands over its leadership, and S2 wins term 2 with 2 of 3 votes.',
+  }
+
+  it.each([
+    ['settle', quick],
+    ['abort S1; transfer S1>S2; settle', quick],
+    ['crash S1; settle', quick],
+    ['abort S1; settle', late],
+    ['abort S1; crash S1; settle', late],
+    ['deliver TN S1>S2; abort S1; settle', late],
+    ['transfer S1>S3; settle', late],
+    ['deliver TN S1>S2; abort S1', { title: 'Handover: S2 asks for votes in term 2' }],
+    ['abort S1; deliver TN S1>S2', { title: 'Late handover: S2 asks for votes in term 2' }],
+  ])('a handover says whether the leader still wanted it: %s', async (lines, words) => {
+    const story = await storyAfter(`transfer S1>S2; ${lines}`)
+    expect(story.findLast(({ votes }) => votes !== undefined)).toMatchObject(words)
+  })
+
   it('a crash keeps its sentence and its kind when a disk is changed at the same moment', async () => {
     const { sentence, kind } = (await storyAfter('crash S1')).at(-1) ?? expect.unreachable()
     for (const lines of ['disk S2 full', 'disk S2 full; disk S2 ok']) {
@@ -492,6 +517,12 @@ describe('the story of', () => {
       expect(step).toMatchObject({ kind, sentence: expect.stringContaining(sentence) })
       expect(step?.title).toContain('S2’s disk')
     }
+  })
+
+  it('a frozen server with a full disk does not say that it runs', async () => {
+    expect(sentences(await storyAfter('freeze S2; hb S1; disk S2 full')).at(-1)).toBe(
+      'S2’s disk is full. S2 will crash when a write fails.',
+    )
   })
 
   it('a sound disk that is made normal has no step', async () => {

@@ -2,10 +2,13 @@ import fc from 'fast-check'
 import { expect, it } from 'vitest'
 
 import { sentencesOf } from '../../../core/explain/sentences'
+import { RequestError } from '../../../core/lib/request-error'
 import { defaultRaftOptions, paperOptions } from '../../../core/raft/index'
 import { ruleNames, type RuleName } from '../../../core/raft/rule-table'
 import { newWorld } from '../../../core/world/new-world'
 import { recordedStep } from '../../../core/world/recorded-step'
+import type { Request } from '../../../core/world/request'
+import { plainHeader } from '../../../core/world/testing/header'
 import { openSimulatedCluster } from '../../../runtime/cluster/simulated/simulated-cluster'
 import { parseScenario } from '../../../runtime/scenario/language/parse'
 import { ruleScenarios } from '../../../runtime/scenario/rules/rule-scenarios'
@@ -15,6 +18,7 @@ import { newCoverage } from '../../../runtime/sim/coverage'
 import { drawPlan } from '../../../runtime/sim/draw-plan'
 import { runPlan } from '../../../runtime/sim/run-plan'
 import { headerOf } from '../../../runtime/sim/simulation'
+import type { Debugger } from '../debugger'
 import { openDebugger } from '../open-debugger'
 import { handOverActs, memberActs, minorityActs, mixedActs, playActs } from '../testing/acted-run'
 import { checkStory } from '../testing/false-claims'
@@ -63,9 +67,13 @@ async function checkScenario(text: string) {
   if (parsed.type === 'bad') throw new Error(JSON.stringify(parsed.errors))
   const cluster = openDebugger(openSimulatedCluster(scenarioHeader))
   await runScenario(parsed.scenario, cluster)
+  return checkBranch(cluster)
+}
+
+async function checkBranch(cluster: Debugger) {
   const { id, earliest, length } = cluster.state().branches.at(-1) ?? expect.unreachable()
   const steps = await cluster.events(earliest + 1, length, id)
-  return checkStory(await cluster.worldAt(earliest, id), steps)
+  return checkStory(await cluster.worldAt(earliest, id), steps, cluster.diskChanges(id))
 }
 
 it.each(ruleNames)('the story of what breaks without %s says nothing false', async (rule) => {
@@ -193,5 +201,83 @@ it.each(fewSeeds)(
     expect(broken).not.toEqual([])
     expect(broken.filter((each) => !each.includes('committed without a majority'))).toEqual([])
     expect(falseOnes).toEqual([])
+  },
+)
+
+const anyServer = fc.constantFrom(...plainHeader.servers)
+const diskRequests: readonly Request[] = plainHeader.servers.flatMap((server): Request[] => [
+  { type: 'disk', server, delayMs: 0, isFull: true },
+  { type: 'disk', server, delayMs: 200, isFull: false },
+  { type: 'disk', server, delayMs: 0, isFull: false },
+  { type: 'crash', server, fault: null },
+  { type: 'transfer', server: null, to: server },
+])
+const anyRequest: fc.Arbitrary<Request> = fc.oneof(
+  { weight: 20, arbitrary: fc.constant({ type: 'step' } as const) },
+  { weight: 4, arbitrary: fc.constantFrom(...diskRequests) },
+  {
+    weight: 4,
+    arbitrary: fc.record({
+      type: fc.constantFrom('restart', 'restart', 'thaw', 'thaw', 'freeze', 'complete'),
+      server: anyServer,
+    }),
+  },
+  fc.record({ type: fc.constant('setDisk'), disk: fc.constantFrom('hand', 'auto', 'auto') }),
+)
+
+it('the stories of runs with slow, full and held disks say nothing false', async () => {
+  const anyRun = fc.array(anyRequest, { minLength: 200, maxLength: 200 })
+  const said: string[] = []
+  for (const requests of fc.sample(anyRun, { seed: 1, numRuns: 20 * rounds })) {
+    const cluster = openDebugger(openSimulatedCluster(plainHeader))
+    for (const request of requests)
+      await cluster.request(request).catch((error: unknown) => {
+        if (!(error instanceof RequestError)) throw error
+      })
+    const { sentences, falseOnes } = await checkBranch(cluster)
+    expect(falseOnes).toEqual([])
+    said.push(...sentences)
+  }
+  for (const words of [
+    '’s disk is full',
+    'is slow',
+    'works normally',
+    'are held',
+    'no longer held',
+  ])
+    expect(said).toContainEqual(expect.stringContaining(words))
+})
+
+it.each([
+  { sides: 'S1,S2|S3,S4,S5', voters: 'S1,S2,S3', isBlamed: true },
+  { sides: 'S1,S2,S3|S4,S5', voters: 'S1,S4,S5', isBlamed: true },
+  { sides: 'S1,S2,S3|S4,S5', voters: 'S1,S2,S3,S4', isBlamed: false },
+])(
+  'a joint change to $voters across $sides is blamed only if a half has no majority',
+  async ({ sides, voters, isBlamed }) => {
+    const elected = [`cluster ${servers.join(' ')}`, 'opt noop=true', 'timeout S1', 'settle']
+    const changed = [`part ${sides}`, 'opt majorityCommits=false', `joint S1 ${voters}`]
+    const lost = [
+      'crash S1',
+      'crash S2 erase',
+      'crash S3 erase',
+      'restart S2',
+      'restart S3',
+      'heal',
+    ]
+    const { sentences, falseOnes } = await checkScenario(
+      [
+        ...elected,
+        ...changed,
+        'settle',
+        'opt majorityCommits=true',
+        ...lost,
+        'timeout S5',
+        'settle',
+      ].join('\n'),
+    )
+    expect(falseOnes).toEqual([])
+    expect(sentences).toContainEqual(expect.stringContaining('Leader Completeness'))
+    expect(sentences.some((each) => each.includes('committed without a majority'))).toBe(isBlamed)
   },
 )

@@ -1,11 +1,14 @@
 import { serverId, type RaftNode } from '../../../core/raft/index'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
+import type { DiskChange } from '../debugger'
 
 /** What a sentence is compared with: the run up to its step's moment. */
 export interface Facts {
   readonly world: World
   readonly past: readonly RecordedStep[]
+  /** The changes of disks up to that moment. They are not among the events. */
+  readonly disks: readonly DiskChange[]
 }
 
 /** A claim as the story words it, and whether it is true. `parts` are the groups of the pattern. */
@@ -29,7 +32,7 @@ type Decision = RecordedStep['applied']['decisions'][number]
 
 /** The decisions of one type so far, of one server or of all. */
 export function decisionsOf<Type extends Decision['type']>(
-  { past }: Facts,
+  { past }: Pick<Facts, 'past'>,
   type: Type,
   id?: string,
 ): readonly Extract<Decision, { type: Type }>[] {

@@ -17,10 +17,12 @@ import { isLinked } from '../../../core/world/partition'
 import { configurationIn, logOf, placedOf, serversOf } from '../../../core/world/queries'
 import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
+import type { DiskChange } from '../debugger'
 import { commandAt } from '../plot/commands'
 import { commandName } from '../story/command-words'
 import { storyOf } from '../story/story'
 import type { StoryStep } from '../story/story-step'
+import { plotWithDisk } from '../timeline/lazy-plot'
 import { extendTimeline, newTimeline, withViolation } from '../timeline/timeline'
 import { about, decisionsOf, listOf, names, raftOf, type Claim, type Facts } from './claim'
 import { stateClaims } from './state-claims'
@@ -64,6 +66,16 @@ const claims: readonly Claim[] = [
       decisionsOf(facts, 'timeoutNowTaken', to).some(
         (each) => each.from === from && each.term === Number(term) - 1,
       ),
+  ],
+  [
+    /(S\d) hands over its leadership(?:, and|\.) (S\d) (?:wins|asks)/u,
+    (facts, from, to) => !hasGivenUp(facts, from, to),
+  ],
+  [
+    /(S\d)’s earlier request to take over still reached (S\d)/u,
+    (facts, from, to) =>
+      decisionsOf(facts, 'timeoutNowTaken', to).some((each) => each.from === from) &&
+      hasGivenUp(facts, from, to),
   ],
   [
     /(S\d) times out, asks for votes and wins term (\d+)/u,
@@ -425,6 +437,7 @@ const claims: readonly Claim[] = [
 export function checkStory(
   first: World,
   steps: readonly RecordedStep[],
+  diskChanges: readonly DiskChange[] = [],
 ): { readonly sentences: readonly string[]; readonly falseOnes: readonly string[] } {
   const seen = new Map<string, StoryStep>()
   const fold = createCheckedFold(first)
@@ -432,6 +445,9 @@ export function checkStory(
   let story: readonly StoryStep[] = []
   for (const step of steps) {
     timeline = extendTimeline(timeline, step)
+    for (const { event, request } of diskChanges)
+      if (event === step.event)
+        timeline = { ...timeline, plot: plotWithDisk(timeline.plot, step.applied.world, request) }
     fold.check(step)
     const before = story
     story = storyOf(timeline)
@@ -443,7 +459,8 @@ export function checkStory(
   for (const each of storyOf(timeline)) seen.set(`${each.event} ${each.sentence}`, each)
   const falseOnes = [...seen.values()].flatMap(({ event, sentence }) => {
     const past = steps.slice(0, event - first.count)
-    const facts = { world: past.at(-1)?.applied.world ?? first, past }
+    const disks = diskChanges.filter((each) => each.event <= event)
+    const facts = { world: past.at(-1)?.applied.world ?? first, past, disks }
     return claims.flatMap(([pattern, isTrue]) => {
       const parts = pattern
         .exec(sentence)
@@ -453,6 +470,15 @@ export function checkStory(
     })
   })
   return { sentences: [...seen.values()].map(({ sentence }) => sentence), falseOnes }
+}
+
+/** Whether a leader has given up its latest handover, or has chosen another successor. */
+function hasGivenUp({ past }: Facts, from: string, to: string): boolean {
+  const last = past
+    .filter(({ record }) => record.type === 'step' && record.server === from)
+    .flatMap(({ applied }) => applied.decisions)
+    .findLast(({ type }) => type === 'transferStarted' || type === 'transferGivenUp')
+  return last?.type !== 'transferStarted' || last.to !== to
 }
 
 /** The voters in each log that has all committed entries. Other logs may have members that are out of date. */

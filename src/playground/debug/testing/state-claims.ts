@@ -1,9 +1,17 @@
-import { isJoint, lastIndex, serverId, votersOf } from '../../../core/raft/index'
+import {
+  hasQuorum,
+  lastIndex,
+  serverId,
+  termAt,
+  votersOf,
+  type RaftNode,
+} from '../../../core/raft/index'
 import { isLeftToRecovery } from '../../../core/server/disk-fault'
 import { diskOf } from '../../../core/world/disk-of'
 import { configurationIn, placedOf, standingOf, type Standing } from '../../../core/world/queries'
+import type { RecordedStep } from '../../../core/world/recorded-step'
 import type { World } from '../../../core/world/world'
-import { about, decisionsOf, listOf, raftOf, type Claim } from './claim'
+import { about, decisionsOf, listOf, raftOf, type Claim, type Facts } from './claim'
 
 /** Claims about who runs, leads or is a member, and about links, disks and snapshots. */
 export const stateClaims: readonly Claim[] = [
@@ -24,6 +32,20 @@ export const stateClaims: readonly Claim[] = [
       return isLeftToRecovery(slot.fault) || lost === (none === '' ? Number(entries || 1) : 0)
     },
   ],
+  [/(S\d)’s disk is full/u, (facts, id) => diskSettingOf(facts, id) === 'full'],
+  [/(S\d) runs on until a write fails/u, ({ world }, id) => statusOf(world, id) === 'up'],
+  [
+    /(S\d)’s disk is slow\. It is set to take (\d+) ms/u,
+    (facts, id, ms) => diskSettingOf(facts, id) === Number(ms),
+  ],
+  [
+    /(S\d)’s disk works normally/u,
+    (facts, id) =>
+      diskSettingOf(facts, id) === 0 &&
+      facts.disks.some(
+        (_, i) => diskSettingOf({ ...facts, disks: facts.disks.slice(0, i) }, id) !== 0,
+      ),
+  ],
   [
     /Disk writes are (no longer )?held/u,
     ({ world }, not) => (world.disk === 'hand') === (not === ''),
@@ -35,12 +57,12 @@ export const stateClaims: readonly Claim[] = [
   [/(S\d) accepts writes again/u, ({ world }, id) => transferOf(world, id) === null],
   [
     /(S\d) gives up the handover to (S\d), because (its time)?/u,
-    ({ world, past }, id, to, time) => {
+    ({ past }, id, to, time) => {
       const record = past.at(-1)?.record
       const isTimer =
         record?.type === 'step' &&
         record.inputs.some(({ type }) => type === 'wake' || type === 'timeout')
-      const ends = decisionsOf({ world, past: past.slice(-1) }, 'transferGivenUp', id)
+      const ends = decisionsOf({ past: past.slice(-1) }, 'transferGivenUp', id)
       return ends.some((each) => each.to === to) && isTimer === (time !== '')
     },
   ],
@@ -51,10 +73,7 @@ export const stateClaims: readonly Claim[] = [
         const { world } = step.applied
         const raft = raftOf(world, id)
         if (raft?.currentTerm !== Number(term) || raft.rules.majorityCommits) return false
-        const hasHalves = raft.configurations.slice(-2).some((each) => isJoint(each.configuration))
-        return decisionsOf({ world, past: [step] }, 'committed', id).some(
-          ({ stored, voters }) => hasHalves || stored * 2 <= voters,
-        )
+        return commitsOnMinority(step, raft)
       }),
   ],
   [about('thaws'), ({ world }, id) => statusOf(world, id) === 'up'],
@@ -125,6 +144,37 @@ export const stateClaims: readonly Claim[] = [
       past.some(({ applied }) => applied.settled.some(({ result }) => result.type !== 'done')),
   ],
 ]
+
+/** The delay of a disk in milliseconds, unless it is full. A setting ends when its server stops. */
+function diskSettingOf({ world, disks }: Facts, id: string): number | 'full' {
+  const slot = world.servers[serverId(id)]
+  const last = disks.findLast(({ request }) => request.server === id)
+  if (slot?.server == null || last?.incarnation !== slot.incarnation) return 0
+  return last.request.isFull ? 'full' : last.request.delayMs
+}
+
+/** Whether a step commits an entry that no majority has on disk. In joint consensus, each half needs its own. */
+function commitsOnMinority(
+  { applied: { world, decisions } }: RecordedStep,
+  raft: RaftNode,
+): boolean {
+  return decisions.some((decision, i) => {
+    if (decision.type !== 'committed') return false
+    const { toIndex } = decision
+    const change = decisions.slice(i).find((each) => each.type === 'configurationTaken')
+    const members = raft.configurations.findLast(({ index }) => index < (change?.index ?? Infinity))
+    const term = termAt(raft.log, toIndex) ?? raft.currentTerm
+    const holders = Object.values(world.servers).filter((slot) => {
+      if (slot.server === null && isLeftToRecovery(slot.fault)) return false
+      const { log } = diskOf(slot)
+      return toIndex < log.baseIndex || termAt(log, toIndex) === term
+    })
+    return (
+      members !== undefined &&
+      !hasQuorum(members.configuration, (id) => holders.some((slot) => slot.id === id))
+    )
+  })
+}
 
 /** Undefined unless the server leads. */
 function transferOf(world: World, id: string) {
