@@ -307,7 +307,7 @@ export function resignationSentence({ server, term, because, sender }: Resignati
     case 'higherTerm':
       return `${server} hears of term ${term} from ${sender}, and steps down.`
     case 'leaderOfTerm':
-      return `${server} steps down, because ${sender} also leads term ${term}.`
+      return `${server} steps down, because ${sender} leads term ${term}.`
     case 'quorumLost':
       return `${server} steps down, because no majority has replied for an election timeout.`
     case 'removed':

@@ -908,6 +908,18 @@ settle`)
     expect(sentences(await storyAfter(lines)).at(-1)).toBe(sentence)
   })
 
+  it('a violation keeps its cause where both sentences are too long', async () => {
+    expect(sentences(await storyAfter('crash S3 erase; restart S3')).at(-1)).toBe(
+      'S3 restarts with an empty disk. Terms and Votes is broken. S3 went back from term 1 to 0.',
+    )
+  })
+
+  it('a leader that yields to the leader of a later term is not said to lead that term', async () => {
+    const replaced = 'opt stepDownOnHigherTerm=false; part S1|S2,S3; timeout S2; settle'
+    const story = await storyAfter(`${replaced}; heal; hb S2; settle`)
+    expect(sentences(story).join(' ')).toContain('S1 steps down, because S2 leads term 2.')
+  })
+
   it('a sentence that is too long is cut after a word', async () => {
     const story = await storyAfter('opt tail=1000000 answerOwnEntry=false')
     expect(sentences(story).at(-1)).toMatch(/“A client gets the answer to its own entry, not to…$/u)

@@ -165,7 +165,10 @@ function violationSteps(
 /** Steps with the same moment are one. It has the last one's kind, the cause first in its title, and as many sentences as fit. */
 function joined(steps: readonly StoryStep[]): StoryStep {
   return steps.reduce((before, step, i) => {
-    const both = `${before.sentence} ${step.sentence}`
+    const both = [`${before.sentence} ${step.sentence}`]
+    // A restart from a damaged disk is the cause of its violation, so at least its title stays.
+    if (before.kind === 'repair' && step.kind === 'violation')
+      both.push(`${before.title}. ${step.sentence}`)
     // A change of a disk is no event, and must not hide the one whose moment it shares.
     const main = step.whyEvent === null && before.whyEvent !== null ? before : step
     return {
@@ -179,7 +182,7 @@ function joined(steps: readonly StoryStep[]): StoryStep {
         i < 3
           ? `${before.title}; ${step.title}`
           : `${steps[0]?.title}; ${step.title}, and ${count(i - 1, 'other step')}`,
-      sentence: both.length <= longestJoined ? both : main.sentence,
+      sentence: both.find(({ length }) => length <= longestJoined) ?? main.sentence,
     }
   })
 }
