@@ -97,6 +97,23 @@ it('goes to the past moment that was shown, and keeps what came after it', async
   expect((await liveWorld(cluster)).count).toBeGreaterThanOrEqual(count)
 })
 
+it('keeps what was done before a long idle time, unless a later moment matters', async () => {
+  const { cluster, leave } = openPage('first')
+  await write(cluster, '1')
+  const length = () => cluster.state().branches[0]?.length ?? 0
+  while (length() < 11_000) await cluster.request({ type: 'step' })
+  const next = openPage('second').cluster
+  await continueRun(next, last(leave()))
+  expect(next.state().branches[1]).toMatchObject({ name: 'before reload', earliest: 0 })
+  expect((await liveWorld(next)).committed).toEqual((await liveWorld(cluster)).committed)
+
+  await cluster.goTo(10_500)
+  expect(last(leave())).toMatchObject({ shown: 10_500, length: length() })
+  await cluster.backToPresent()
+  await cluster.request({ type: 'crash', server: s3, fault: null })
+  expect(last(leave()).length).toBe(length())
+})
+
 it('keeps a fork that runs, with the run that it left', async () => {
   const { cluster, leave } = openPage('first')
   await makeScene(cluster)

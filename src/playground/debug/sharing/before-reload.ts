@@ -1,4 +1,5 @@
 import type { KeptBranch } from '../../../runtime/adapters/branches-indexeddb'
+import { apply } from '../../../core/world/apply'
 import { parentOf } from '../../../core/world/new-world'
 import type { WorldRecord } from '../../../core/world/record'
 import type { World } from '../../../core/world/world'
@@ -18,11 +19,20 @@ export interface LeftRun extends KeptBranch {
 const maxLength = 2_000_000
 /** How long the page must keep up before the events that it skipped are read, in milliseconds. */
 const refillDelayMs = 1000
+/** A cluster is idle after so many events without a commit or an act of the user. */
+const idleEvents = 1000
 
 /** Consecutive parts of a branch's recording, oldest first, and the world after them. */
-interface Tape {
+interface Stretch {
   parts: (Recorded & { readonly records: WorldRecord[] })[]
   last: World
+}
+
+interface Tape extends Stretch {
+  /** The event of the last commit, or of the user's last act. */
+  lastChange: number
+  /** While the cluster is idle: the events before that, which the heartbeats would push out. */
+  beforeIdle: Stretch | null
 }
 
 /**
@@ -54,7 +64,12 @@ export function recordForReload(
   let begun: World | null = null
 
   function start(id: string, world: World, delayMs: number): void {
-    const tape = { parts: [partFrom(world)], last: world }
+    const tape = {
+      parts: [partFrom(world)],
+      last: world,
+      lastChange: world.count,
+      beforeIdle: null,
+    }
     for (const other of tapes.keys()) if (other !== cluster.state().own) tapes.delete(other)
     tapes.set(id, tape)
     clearTimeout(timer)
@@ -89,9 +104,27 @@ function append(tape: Tape | undefined, records: readonly WorldRecord[], world: 
   const part = tape?.parts.at(-1)
   if (tape === undefined || part === undefined) return
   for (const record of records) part.records.push(record)
+  const hasActed = records.some((record) => isByUser(record) && !passesTime(record))
+  if (hasActed || world.committed.index !== tape.last.committed.index) {
+    tape.lastChange = world.count
+    tape.beforeIdle = null
+  }
   tape.last = world
-  if (part.records.length >= maxEvents)
-    tape.parts = [...(sizeOf(world) > maxLength ? [] : [part]), partFrom(world)]
+  if (part.records.length < maxEvents) return
+  if (world.count - tape.lastChange >= idleEvents)
+    tape.beforeIdle ??= { parts: tape.parts, last: world }
+  tape.parts = [...(sizeOf(world) > maxLength ? [] : [part]), partFrom(world)]
+}
+
+/** Leaves out an idle end, unless it has the event that is shown. The speed stays that of the end. */
+function withoutIdleEnd(tape: Tape, shownEvent: number): Stretch {
+  if (tape.beforeIdle === null || shownEvent > tape.beforeIdle.last.count) return tape
+  const { parts, last } = tape.beforeIdle
+  const speed = { type: 'speed', perMille: tape.last.perMille, at: last.at } as const
+  return {
+    parts: [...parts, { ...partFrom(last), records: [speed] }],
+    last: apply(last, speed).world,
+  }
 }
 
 /** Whether a record is a fault or a command. The page also pauses and sets the speed by itself. */
@@ -105,6 +138,12 @@ function isByUser(record: WorldRecord): boolean {
     default:
       return !['boot', 'clientBoot', 'hash', 'refused', 'speed'].includes(record.type)
   }
+}
+
+/** Stepping through heartbeats changes as little as waiting does. */
+function passesTime(record: WorldRecord): boolean {
+  if (record.type !== 'step') return record.type === 'advance'
+  return record.inputs.every((input) => input.type === 'timeout' && input.timer !== 'election')
 }
 
 function leftRuns(
@@ -126,12 +165,13 @@ function leftRuns(
   return ids.flatMap((id) => {
     const [tape, branch] = [tapes.get(id), branches.find((each) => each.id === id)]
     if (tape === undefined || branch === undefined || sizeOf(tape.last) > maxLength) return []
-    const kept = { id, name: id === own ? beforeReload : branch.name, length: tape.last.count }
+    const past = moment?.branch === id ? { shown: moment.event } : {}
+    const stretch = id === live ? withoutIdleEnd(tape, past.shown ?? 0) : tape
+    const kept = { id, name: id === own ? beforeReload : branch.name, length: stretch.last.count }
     // A run that is too long loses its oldest part. At worst, only its last world is left.
-    for (const parts = [...tape.parts, partFrom(tape.last)]; parts[0]; parts.shift()) {
+    for (const parts = [...stretch.parts, partFrom(stretch.last)]; parts[0]; parts.shift()) {
       const records = parts.flatMap((part) => part.records)
       const text = encodeRunFile({ ...keptRun({ ...parts[0], records }, kept), breakpoints })
-      const past = moment?.branch === id ? { shown: moment.event } : {}
       if (text.length <= maxLength) return [{ ...kept, ...past, at: Date.now(), text }]
     }
     return []
