@@ -120,7 +120,7 @@ function tallyOf({ servers }: World, slot: ServerSlot): string {
 function noteOf(world: World, slot: ServerSlot): string {
   const { status, id, server } = slot
   if (status === 'frozen') return `${count(waitingFor(world, id), 'message')} waiting`
-  if (status === 'refused') return 'see the inspector'
+  if (status === 'refused') return 'unreadable disk'
   if (status === 'down')
     return isLeftToRecovery(slot.fault) ? 'damaged disk' : `term ${currentTermOf(slot)} on disk`
   const role = server?.raft.role

@@ -122,7 +122,9 @@ function commitWords({ command, isOutcome, waiting }: EpisodeOf<'command'>, copi
   const done = isOutcome ? `${full} is committed` : `${full} goes to ${server}, and is committed`
   const title = reply?.type === 'expired' ? `${full} is committed, but not executed` : done
   const committed = commitText(command, copies)
-  const again = command.isSentAgain ? `The client has sent ${name} again. ` : ''
+  // An inherited entry needs the room for its own reason.
+  const again =
+    command.isSentAgain && !command.isInherited ? `The client has sent ${name} again. ` : ''
   return { title, sentence: `${again}${committed}${afterCommitText(operation, result, waiting)}` }
 }
 

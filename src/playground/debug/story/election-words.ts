@@ -205,7 +205,7 @@ function handOverTo({ handOvers }: Election, servers: readonly string[], term: n
 
 function handOverText({ from, to, isLate }: HandOver): string {
   return isLate
-    ? `${from}’s earlier request to take over still reached ${to}`
+    ? `${from}’s earlier request to take over still counts for ${to}`
     : `${from} hands over its leadership`
 }
 

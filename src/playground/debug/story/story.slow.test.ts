@@ -2,7 +2,15 @@ import { describe, expect, it } from 'vitest'
 
 import { pageClientOptions } from '../../../core/client/client'
 import type { Operation } from '../../../core/kv/operation'
-import { allRules, fromMs, paperOptions, type RaftOptions } from '../../../core/raft/index'
+import {
+  allRules,
+  emptyLog,
+  fromMs,
+  lastIndex,
+  paperOptions,
+  type RaftOptions,
+  type ServerId,
+} from '../../../core/raft/index'
 import { defaultLinks } from '../../../core/server/links'
 import { clientId } from '../../../core/server/messages'
 import { s1, s2, s3 } from '../../../core/server/testing/servers'
@@ -96,6 +104,29 @@ describe('a command to any server', () => {
       `put b=2 goes to ${leaderOf(simulation.world())}, and is committed`,
     )
     expect(check().falseOnes).toEqual([])
+  })
+
+  it('is told to the end of its sentence if a third leader commits it', () => {
+    const { simulation, send, story, leader } = afterFirstWrite()
+    const isolate = (server: ServerId | null) => {
+      if (server === null) throw new Error('no leader')
+      const others = [s1, s2, s3].filter((id) => id !== server)
+      simulation.setLinks({
+        cuts: others.flatMap((id) => [`${server}>${id}`, `${id}>${server}`] as const),
+      })
+    }
+    isolate(leader)
+    simulation.run(2000)
+    const second = leaderOf(simulation.world())
+    const third = [s1, s2, s3].find((id) => id !== leader && id !== second) ?? s1
+    const logOfThird = () => simulation.world().servers[third]?.server?.raft.log ?? emptyLog
+    const length = lastIndex(logOfThird())
+    send({ type: 'increment', key: 'counter', by: 1 })
+    simulation.runUntil(() => lastIndex(logOfThird()) > length, 5000)
+    isolate(second)
+    simulation.run(3000)
+    const told = story().find(({ sentence }) => sentence.includes('from an earlier term'))
+    expect(told?.sentence).toContain('only together with a newer entry.')
   })
 
   it('is committed by the new leader, and the old one replaces only a copy', () => {

@@ -488,7 +488,7 @@ describe('the story of', () => {
   const late = {
     title: 'Late handover: S2 wins term 2 with 2 of 3 votes',
     sentence:
-      'S1’s earlier request to take over still reached S2. S2 wins term 2 with 2 of 3 votes.',
+      'S1’s earlier request to take over still counts for S2. S2 wins term 2 with 2 of 3 votes.',
   }
   const quick = {
     title: 'Handover: S2 wins term 2 with 2 of 3 votes',

@@ -72,7 +72,7 @@ const claims: readonly Claim[] = [
     (facts, from, to) => !hasGivenUp(facts, from, to),
   ],
   [
-    /(S\d)’s earlier request to take over still reached (S\d)/u,
+    /(S\d)’s earlier request to take over still counts for (S\d)/u,
     (facts, from, to) =>
       decisionsOf(facts, 'timeoutNowTaken', to).some((each) => each.from === from) &&
       hasGivenUp(facts, from, to),

@@ -159,6 +159,13 @@ it('a retry is outlined when its command is committed, and before that only besi
   ])
 })
 
+it('a retry is outlined when it is all that a server catches up on', async () => {
+  const committed = `${repaired}; put A y=1 @S1; settle; ${repaired}`
+  const missed = `${committed}; part S1,S2|S3; put A.2 y=1 @S1 seq=1; settle; ${repaired}`
+  const outlined = await piecesAfter(missed, `heal; ${repaired}`, ({ isNew }) => isNew === true)
+  expect(outlined).toEqual(['S3:3 y=1'])
+})
+
 it('an entry whose write is unfinished has no ghost', async () => {
   const writing = `${repaired}; put A y=1 @S1; opt disk=hand; deliver AE S1>S3`
   const [was, is] = [await after(writing), await after(`${writing}; crash S3`)]

@@ -238,7 +238,7 @@ function isRetryInPassing(
     index <= view.commitIndex &&
     termAt(log, logIndex(index)) === termAt(view.committed, logIndex(index))
   const isCommittedNow = attempt > change.settled && isCommitted(attempt)
-  const isCatchUp = first > change.firstNew && last <= change.settled && isCommitted(last)
+  const isCatchUp = last >= change.firstNew && last <= change.settled && isCommitted(last)
   return attempt < change.firstNew && !isCommittedNow && !isCatchUp
 }
 

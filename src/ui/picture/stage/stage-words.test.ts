@@ -159,6 +159,9 @@ describe('the title of the stage', () => {
     expect(headlineOf(erased).sentence).toBe('No leader. S1 and S3 ask for votes.')
     const voteLost = withSlot(withVote(crashed, 'S2', null), 'S2', { incarnation: 2 })
     expect(headlineOf(voteLost).sentence).toBe('No leader. S1 and S3 ask for votes.')
+    const blank = { ...disk, currentTerm: term(0), votedFor: null }
+    const downAgain = withSlot(voteLost, 'S2', { status: 'down', server: null, disk: blank })
+    expect(headlineOf(downAgain).sentence).toBe('No leader. S1 and S3 ask for votes.')
   })
 
   it('says that writes wait while nobody campaigns', () => {

@@ -181,7 +181,7 @@ export function splitVoteIn(world: World): SplitVote | null {
   const mayHaveLostVote = (slot: ServerSlot) =>
     votes.get(slot.id) === null &&
     slot.incarnation > 1 &&
-    (slot.server !== null || slot.disk.currentTerm === latest)
+    (slot.server !== null || [0, latest].includes(slot.disk.currentTerm))
   const canWin = (candidate: ServerSlot) => {
     const mayVote = ({ id, server }: ServerSlot) =>
       votes.get(id) === null && server !== null && candidate.server !== null
