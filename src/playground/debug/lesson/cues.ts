@@ -18,6 +18,7 @@ import {
 import { settingsBetween } from '../../../runtime/scenario/language/options'
 import { codeOf, type MessageCode } from '../../../runtime/scenario/language/pattern'
 import type { Statement } from '../../../runtime/scenario/language/syntax'
+import { lateRetries } from './client-replies'
 
 /** Something in a run that a lesson may have to repeat. `before` is the world in which it happened. */
 export type Cue = { readonly event: number; readonly before: World } & CueContent
@@ -51,7 +52,7 @@ export interface Route {
   readonly to: ServerId
 }
 
-/** What happened in a run, without idle heartbeats and without a client's retries at the same leader. */
+/** What happened in a run, without idle heartbeats and without a client's retries that are late or go to the same leader. */
 export function cuesOf(
   first: World,
   steps: readonly RecordedStep[],
@@ -59,12 +60,16 @@ export function cuesOf(
 ): readonly Cue[] {
   const read = requestReader()
   const asked = new Set<string>()
+  const late = lateRetries(steps)
   return steps.flatMap((step, i) => {
     if (isCommandCutOff(step)) return []
     const before = steps[i - 1]?.applied.world ?? first
     const context = { step, before, writer, asked }
     const lost = step.applied.lost.flatMap((flying) => messageCue('drop', flying, false))
-    return [...read(step, before).flatMap((request) => cuesFor(request, context)), ...lost].map(
+    const requests = read(step, before).filter(
+      (request) => request.type !== 'deliver' || !late.has(request.message),
+    )
+    return [...requests.flatMap((request) => cuesFor(request, context)), ...lost].map(
       (content) => ({ ...content, event: step.event, before }),
     )
   })

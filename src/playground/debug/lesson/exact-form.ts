@@ -5,13 +5,14 @@ import {
   type IdleHeartbeats,
 } from '../../../runtime/scenario/from-run/idle-heartbeats'
 import { repeatRun } from '../../../runtime/scenario/from-run/run-from'
+import { lateRetries } from './client-replies'
 import { print, type Draft } from './draft'
 import { openingLine, sayLine } from './lesson-lines'
 import type { ToldRun } from './told-run'
 
 /**
  * Writes a run with a line for each message, and each sentence of its story at the event of that step. It leaves out idle
- * heartbeats, unless the servers then differ from those of the run.
+ * heartbeats and late retries, unless the servers then differ from those of the run.
  */
 export async function exactFormOf(
   run: ToldRun,
@@ -19,7 +20,8 @@ export async function exactFormOf(
 ): Promise<Draft> {
   const moments = run.scenes.map((_, i) => momentOf(run, i))
   const idle = idleHeartbeats(run.first, run.steps, new Set(moments))
-  const brief = await write(run, moments, idle, breathe)
+  const messages = new Set([...idle.messages, ...lateRetries(run.steps)])
+  const brief = await write(run, moments, { ...idle, messages }, breathe)
   if (brief.differing.length === 0) return brief
   const full = await write(run, moments, noHeartbeats, breathe)
   return full.steps.length > brief.steps.length ? full : brief

@@ -11,6 +11,7 @@ import { changeOf } from '../plot/faults'
 import { storyOf } from '../story/story'
 import type { StoryStep } from '../story/story-step'
 import { extendTimeline, newTimeline, withViolation } from '../timeline/timeline'
+import { withRepliesInOrder } from './client-replies'
 import { retryDetector, serverStates } from './server-state'
 
 /** The events of a run, and the steps of its story. */
@@ -44,7 +45,7 @@ export function tellRun(
   violations: Branch['violations'],
 ): ToldRun {
   let timeline = newTimeline(first)
-  const timelines = steps.map((step) => {
+  const timelines = withRepliesInOrder(steps).map((step) => {
     timeline = extendTimeline(timeline, step)
     for (const { event, invariant, detail } of violations)
       if (event === step.event) timeline = withViolation(timeline, event, invariant, detail)

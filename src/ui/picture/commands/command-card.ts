@@ -1,6 +1,7 @@
 import type { ClientResult } from '../../../core/client/client'
 import { canSend, canTalk } from '../../../core/explain/contact'
 import type { Operation } from '../../../core/kv/operation'
+import { get } from '../../../core/lib/persistent-map'
 import type { ReadMode, ServerId } from '../../../core/raft/index'
 import { clientId } from '../../../core/server/messages'
 import type { World } from '../../../core/world/world'
@@ -48,7 +49,6 @@ export function cardOf(command: CommandState, world: World, spec: PictureSpec): 
   const { client, serial, server, event, endEvent, operation } = command
   const text = requestText(operation, spec.parts.has('sessions') ? serial : null)
   const request = command.readMode === 'local' ? `${text} (local)` : text
-  const wrongWord = operation?.type === 'get' ? 'stale' : 'wrong'
   return {
     client,
     serial,
@@ -56,9 +56,23 @@ export function cardOf(command: CommandState, world: World, spec: PictureSpec): 
     event,
     endEvent,
     request,
-    wrongWord: command.result?.type !== 'done' || showsNoValue(operation) ? null : wrongWord,
+    wrongWord: wrongWordOf(command, world),
     ...outcomeOf(command, world, spec),
   }
+}
+
+/** A read of the newest value is not stale. It can still be wrong, for example after a command has run twice. */
+function wrongWordOf({ operation, result }: CommandState, world: World): CommandCard['wrongWord'] {
+  if (result?.type !== 'done' || showsNoValue(operation)) return null
+  if (operation?.type !== 'get' || result.reply.type !== 'ok') return 'wrong'
+  const newest = new Set(
+    Object.values(world.servers).flatMap(({ server }) =>
+      server?.lastApplied === world.committed.index
+        ? [get(server.store.values, operation.key) ?? null]
+        : [],
+    ),
+  )
+  return newest.size === 1 && newest.has(result.reply.value) ? 'wrong' : 'stale'
 }
 
 /** A put or delete returns the value before it, which the card doesn't show. */
