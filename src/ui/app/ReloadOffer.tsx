@@ -1,5 +1,8 @@
+import { grouped } from '../../core/explain/words'
 import { beforeReload } from '../../playground/debug/branches/branch-names'
 import { continueRun } from '../../playground/debug/sharing/continue-run'
+import { addNotice } from '../../playground/store/cluster-store'
+import { shownBranch } from '../../playground/store/debug-store'
 import { reloadStore } from '../../playground/store/reload-store'
 import { Icon } from '../parts/Icon'
 import { useStores } from '../parts/stores'
@@ -11,7 +14,7 @@ const dismiss = () => reloadStore.setState({ offer: null })
 
 /** After a reload, offers to continue the run that was on the screen before it. */
 export function ReloadOffer() {
-  const { cluster, debugStore } = useStores()
+  const { cluster, clusterStore, debugStore } = useStores()
   const { run } = useRequest('notice')
   const { offer, next } = useFrameStore(reloadStore, (state) => state)
   const { recording, isOwnLive } = useFrameStore(debugStore, ({ own, shown, live }) => ({
@@ -23,6 +26,11 @@ export function ReloadOffer() {
     dismiss()
     run(async () => {
       await continueRun(cluster, offer)
+      const { earliest } = shownBranch(cluster.state())
+      if (earliest > 0) {
+        const gone = `The steps before event ${grouped(earliest)} are no longer stored.`
+        addNotice(clusterStore, `A reload keeps only the end of a long run. ${gone}`)
+      }
       reloadStore.setState({ offer: next, next: null })
     })
   }

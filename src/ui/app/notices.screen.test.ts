@@ -2,13 +2,16 @@ import { createElement } from 'react'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 
 import { s1, s2 } from '../../core/server/testing/servers'
+import { parentOf } from '../../core/world/new-world'
 import { plainHeader } from '../../core/world/testing/header'
+import { keptRun } from '../../playground/debug/branches/kept-branches'
 import { encodeRunFile } from '../../playground/debug/recording/run-file'
 import { addNotice } from '../../playground/store/cluster-store'
 import { shownBranch } from '../../playground/store/debug-store'
 import { reloadStore } from '../../playground/store/reload-store'
 import { speak } from '../../playground/store/spoken-store'
 import { sharedFrom, shownNow, type Shown } from '../playground/sharing/shared-from'
+import { StoryList } from '../playground/story/StoryList'
 import { Announcer } from './Announcer'
 import { Notices } from './Notices'
 import { drawn } from './testing/clock'
@@ -115,6 +118,25 @@ describe('the offer after a reload', () => {
     await becomes(() => shownBranch(app.debugStore.getState()).name, 'continued')
     expect(app.clusterStore.getState().world?.servers[s2]?.server?.raft.role.type).toBe('candidate')
     await seesTexts('p', [])
+  })
+
+  it('says that the start of a long run is gone', async () => {
+    const before = await openApp('#/sandbox', { header: { ...plainHeader, run: 'old' }, only: '' })
+    await before.cluster.request({ type: 'timeout', server: s2, timer: 'election' })
+    const { length } = shownBranch(before.debugStore.getState())
+    const image = await before.cluster.worldAt(length, 'old')
+    before.close()
+    const header = { ...image.header, parent: parentOf(image), image }
+    const kept = { id: 'old', name: 'before reload', length }
+    const text = encodeRunFile(keptRun({ header, records: [], stood: [] }, kept))
+    reloadStore.setState({ offer: { ...kept, at: 0, text } })
+    const only = [Notices, StoryList].map((part, key) => createElement(part, { key }))
+    const app = await openApp('#/sandbox', { header: plainHeader, only })
+    await app.press('Continue where I was')
+    await sees(
+      `A reload keeps only the end of a long run. The steps before event ${length} are no longer stored.`,
+    )
+    await sees(`The story before event ${length} is no longer stored.`)
   })
 
   it('offers the own cluster’s run when the user returns from the continued branch', async () => {

@@ -1,6 +1,8 @@
 import { memo, useLayoutEffect, useRef, useState, type ReactNode } from 'react'
 
+import { grouped } from '../../../core/explain/words'
 import type { StoryStep } from '../../../playground/debug/story/story-step'
+import { shownBranch } from '../../../playground/store/debug-store'
 import { lookAtEvent } from '../../../playground/store/selection-store'
 import { useStory } from '../../actions/playback/use-story'
 import { rove } from '../../parts/roving'
@@ -48,11 +50,17 @@ export function StoryList() {
 function Steps({ end }: { readonly end: ReactNode }) {
   const { steps, current } = useStory()
   const isLive = useFrameStore(useStores().debugStore, ({ moment }) => moment === null)
+  const earliest = useFrameStore(useStores().debugStore, (state) => shownBranch(state).earliest)
   const { paneProps } = useFollow(isLive, isLive ? steps : steps[current]?.key)
   return (
     <div className={styles.pane} {...paneProps}>
       {steps.length === 0 ? (
-        <p className={styles.empty}>Nothing has happened yet. Send a command, or crash a server.</p>
+        <p className={styles.empty}>
+          {earliest > 0
+            ? `The story before event ${grouped(earliest)} is no longer stored.`
+            : 'Nothing has happened yet.'}{' '}
+          Send a command, or crash a server.
+        </p>
       ) : (
         <ol aria-label="Story" onKeyDown={(pressed) => rove(pressed, pressed.currentTarget)}>
           {steps.map((step, i) => (
