@@ -192,6 +192,18 @@ test('Figure 8 (d) beside (e) is handed on as it is compared, in one link', asyn
     await sameComparison()
   })
 
+  await test.step('a phone opens it at its verdict, and gives it the room of the logs', async () => {
+    const { page } = elsewhere
+    await page.goto('about:blank')
+    await page.setViewportSize({ width: 390, height: 844 })
+    await elsewhere.share.openAt(link)
+    await expect(elsewhere.debug.verdictOfCompare()).toBeInViewport({ ratio: 1 })
+    await page.setViewportSize({ width: 844, height: 390 })
+    await expect
+      .poll(async () => (await elsewhere.debug.compare.boundingBox())?.width)
+      .toBeGreaterThan(550)
+  })
+
   async function sameComparison(): Promise<void> {
     const there = elsewhere.debug
     await expect(there.compare).toContainText(`They split after event ${parting.event}.`)

@@ -137,6 +137,10 @@ export class Debug {
     return this.tree.getByRole('button', { name })
   }
 
+  verdictOfCompare(): Locator {
+    return this.compare.locator('[data-outcome]')
+  }
+
   /** The terms of a server's log at the end of the left or the right branch. */
   endOf(server: string, side: 'left' | 'right'): Locator {
     const place = side === 'left' ? 'a' : 'b'

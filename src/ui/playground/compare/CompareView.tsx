@@ -7,6 +7,7 @@ import { CompareEvents } from './CompareEvents'
 import { CompareStates } from './CompareStates'
 import styles from './CompareView.module.css'
 import { headline } from './compare-words'
+import type { Compared } from './read-comparison'
 import { useComparison, comparedPair, isComparedAtEnds } from './use-comparison'
 
 /** The columns that a narrow screen shows. */
@@ -94,31 +95,57 @@ function Both({ a, b, names }: BothProps) {
     ['both', 'Both'],
   ]
   return (
-    <div className={styles.body} data-side={side}>
-      <p className={styles.outcome} data-outcome>
-        {headline(compared, names)}
-      </p>
-      {canSwitch && (
-        <p className={styles.ends}>
-          <button
-            type="button"
-            className="btn"
-            onClick={() => viewStore.setState({ comparedAtEnds: wantsEnds ? [] : [a, b] })}
-          >
-            {wantsEnds ? 'Show both at the same time' : 'Show each at its end'}
-          </button>
+    <>
+      <div className={styles.body} data-side={side}>
+        <p className={styles.outcome} data-outcome>
+          {headline(compared, names)}
         </p>
-      )}
-      <div className={styles.sides} role="group" aria-label="Which branch">
-        {sides.map(([id, words]) => (
-          <button key={id} type="button" aria-pressed={id === side} onClick={() => setSide(id)}>
-            {words}
-          </button>
-        ))}
+        {canSwitch && (
+          <p className={styles.ends}>
+            <button
+              type="button"
+              className="btn"
+              onClick={() => viewStore.setState({ comparedAtEnds: wantsEnds ? [] : [a, b] })}
+            >
+              {wantsEnds ? 'Show both at the same time' : 'Show each at its end'}
+            </button>
+          </p>
+        )}
+        <div className={styles.sides} role="group" aria-label="Which branch">
+          {sides.map(([id, words]) => (
+            <button key={id} type="button" aria-pressed={id === side} onClick={() => setSide(id)}>
+              {words}
+            </button>
+          ))}
+        </div>
+        <CompareStates compared={compared} names={names} />
+        <CompareEvents compared={compared} names={names} side={side} />
       </div>
-      <CompareStates compared={compared} names={names} />
-      <CompareEvents compared={compared} names={names} side={side} />
-    </div>
+      <OtherMoment compared={compared} />
+    </>
+  )
+}
+
+/** Warns that the time bar's sentence is about another moment than the compared servers. */
+function OtherMoment({ compared: { a, b, ends } }: { readonly compared: Compared }) {
+  const { debugStore, viewStore } = useStores()
+  const event = useFrameStore(debugStore, ({ moment }) => {
+    if (moment === null) return null
+    const isAt = (branch: string, end: number) => moment.branch === branch && moment.event === end
+    return isAt(a, ends.a) || isAt(b, ends.b) ? null : moment.event
+  })
+  if (event === null) return null
+  return (
+    <p className={styles.otherMoment} data-other-moment>
+      Compare doesn’t follow the time bar. The sentence below is about event {event}.
+      <button
+        type="button"
+        className={styles.filter}
+        onClick={() => viewStore.setState({ stage: 'ring' })}
+      >
+        Show it in the ring
+      </button>
+    </p>
   )
 }
 

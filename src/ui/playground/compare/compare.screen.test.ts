@@ -143,6 +143,21 @@ describe('two branches side by side', () => {
     await one('[data-outcome]', 'the shorter branch')
   })
 
+  it('say that they don’t follow the time bar, unless it is at the compared event', async () => {
+    await open(bothEnds, CompareView)
+    await one(`${view} th`, 'fork 1 after event 143')
+    const note = `${view} [data-other-moment]`
+    await stores.cluster.goTo(77)
+    await one(note, 'Compare doesn’t follow the time bar. The sentence below is about event 77.')
+    await stores.cluster.goTo(143, stores.cluster.state().live)
+    await waitFor(() => expect(texts(note)).toEqual([]))
+    await stores.cluster.goTo(100)
+    await one(note, 'event 100.')
+    stores.viewStore.setState({ stage: 'compare' })
+    await stores.press('Show it in the ring')
+    expect(stores.viewStore.getState().stage).toBe('ring')
+  })
+
   it('follow what comes to the one that lives', async () => {
     await open(shortFork, CompareView)
     await one(`${view} tr[data-row]`)

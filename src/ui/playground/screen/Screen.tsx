@@ -1,4 +1,4 @@
-import type { CSSProperties } from 'react'
+import { useEffect, useRef, type CSSProperties } from 'react'
 
 import { serversOf } from '../../../core/world/queries'
 import { chaosStoreOf } from '../../../playground/store/chaos-store'
@@ -44,6 +44,11 @@ export function Screen() {
   const panel = useFrameStore(viewStore, ({ route }) => panelOf(route))
   const servers = useFrameStore(clusterStore, ({ world }) => serversOf(world).length)
   const variables: CSSProperties & Record<'--servers', number> = { '--servers': servers }
+  const main = useRef<HTMLElement>(null)
+  // Compare opens at its verdict, although a phone has scrolled down to the panel's tab.
+  useEffect(() => {
+    if (view === 'compare') main.current?.scrollTo(0, 0)
+  }, [view])
   useShortcuts()
   return (
     <HealthContext value={healthOf(cluster)}>
@@ -53,6 +58,7 @@ export function Screen() {
           <Transport size={isPresenting ? 'present' : 'usual'} />
         </Region>
         <main
+          ref={main}
           className={styles.main}
           style={variables}
           data-view={view}
