@@ -114,6 +114,25 @@ it('keeps what was done before a long idle time, unless a later moment matters',
   expect(last(leave()).length).toBe(length())
 })
 
+it('does not take elections for idle time', async () => {
+  const cluster = openDebugger(openSimulatedCluster(plainHeader))
+  // Stepping fires the timers by hand. While time runs, they wake the servers.
+  const subscribe: Debugger['subscribe'] = (listener) =>
+    cluster.subscribe((event) => {
+      if (event.type !== 'records') return listener(event)
+      const steps = event.steps.map(({ record, ...step }) => ({
+        ...step,
+        record: record.type === 'step' ? { ...record, inputs: [] } : record,
+      }))
+      listener({ ...event, steps })
+    })
+  const leave = recordForReload({ ...cluster, subscribe }, () => false)
+  for (const server of [s2, s3]) await cluster.request({ type: 'crash', server, fault: null })
+  const length = () => cluster.state().branches[0]?.length ?? 0
+  while (length() < 5500) await cluster.request({ type: 'step' })
+  expect(last(leave()).length).toBe(length())
+})
+
 it('keeps a fork that runs, with the run that it left', async () => {
   const { cluster, leave } = openPage('first')
   await makeScene(cluster)

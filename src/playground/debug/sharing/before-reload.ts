@@ -1,4 +1,5 @@
 import type { KeptBranch } from '../../../runtime/adapters/branches-indexeddb'
+import { lastIndex } from '../../../core/raft/index'
 import { apply } from '../../../core/world/apply'
 import { parentOf } from '../../../core/world/new-world'
 import type { WorldRecord } from '../../../core/world/record'
@@ -19,7 +20,7 @@ export interface LeftRun extends KeptBranch {
 const maxLength = 2_000_000
 /** How long the page must keep up before the events that it skipped are read, in milliseconds. */
 const refillDelayMs = 1000
-/** A cluster is idle after so many events without a commit or an act of the user. */
+/** A cluster is idle after so many events without an act of the user or a change of a role, a term or a log. */
 const idleEvents = 1000
 
 /** Consecutive parts of a branch's recording, oldest first, and the world after them. */
@@ -29,7 +30,7 @@ interface Stretch {
 }
 
 interface Tape extends Stretch {
-  /** The event of the last commit, or of the user's last act. */
+  /** The last event at which the cluster was not idle. */
   lastChange: number
   /** While the cluster is idle: the events before that, which the heartbeats would push out. */
   beforeIdle: Stretch | null
@@ -105,21 +106,36 @@ function append(tape: Tape | undefined, records: readonly WorldRecord[], world: 
   if (tape === undefined || part === undefined) return
   for (const record of records) part.records.push(record)
   const hasActed = records.some((record) => isByUser(record) && !passesTime(record))
-  if (hasActed || world.committed.index !== tape.last.committed.index) {
+  if (hasActed || summaryOf(world) !== summaryOf(tape.last)) {
     tape.lastChange = world.count
     tape.beforeIdle = null
   }
   tape.last = world
-  if (part.records.length < maxEvents) return
   if (world.count - tape.lastChange >= idleEvents)
-    tape.beforeIdle ??= { parts: tape.parts, last: world }
-  tape.parts = [...(sizeOf(world) > maxLength ? [] : [part]), partFrom(world)]
+    tape.beforeIdle ??= {
+      parts: tape.parts.with(-1, { ...part, records: [...part.records] }),
+      last: world,
+    }
+  if (part.records.length >= maxEvents)
+    tape.parts = [...(sizeOf(world) > maxLength ? [] : [part]), partFrom(world)]
 }
 
-/** Leaves out an idle end, unless it has the event that is shown. The speed stays that of the end. */
+/** What heartbeats leave as it is. */
+function summaryOf({ servers }: World): string {
+  return Object.values(servers)
+    .map(({ server }) => {
+      if (server === null) return 'down'
+      const { role, currentTerm, log, commitIndex } = server.raft
+      return `${role.type} ${currentTerm} ${lastIndex(log)} ${commitIndex}`
+    })
+    .join()
+}
+
+/** Leaves out an idle end that has pushed out earlier events, unless it has the shown one. The speed stays that of the end. */
 function withoutIdleEnd(tape: Tape, shownEvent: number): Stretch {
-  if (tape.beforeIdle === null || shownEvent > tape.beforeIdle.last.count) return tape
+  if (tape.beforeIdle === null) return tape
   const { parts, last } = tape.beforeIdle
+  if (shownEvent > last.count || parts[0]?.header === tape.parts[0]?.header) return tape
   const speed = { type: 'speed', perMille: tape.last.perMille, at: last.at } as const
   return {
     parts: [...parts, { ...partFrom(last), records: [speed] }],
