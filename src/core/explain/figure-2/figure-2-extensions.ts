@@ -50,7 +50,7 @@ function transfers(substep: Substep): RuleBox | null {
   if (started !== null) {
     const { to, matchIndex } = started
     const end = lastIndex(substep.before.log)
-    lines.push(holds(stops, `${to} has all entries up to index ${matchIndex}, of ${end}`, true))
+    lines.push(holds(stops, `${to} has confirmed up to index ${matchIndex}, of ${end}`, true))
   }
   if (sent !== null)
     lines.push(holds(lets, `${sent.to} has all through index ${sent.lastIndex}: asked`, true))

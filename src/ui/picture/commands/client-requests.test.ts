@@ -117,3 +117,9 @@ it('keeps a command without an answer while its client only retries another one'
     '2 redirected',
   ])
 })
+
+it('does not call a write failed if only its retry is refused', async () => {
+  const stored = ['cluster S1 S2 S3', 'timeout S1', 'settle', 'put C x=1 @S1', 'transfer S1>S2']
+  expect(await commandsAfter([...stored, 'put C.2 x=1 @S1 seq=1'])).toEqual(['1 unknown'])
+  expect(await commandsAfter([...stored, 'put C.2 x=2 @S1'])).toEqual(['1 waits', '2 failed'])
+})

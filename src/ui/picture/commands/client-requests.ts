@@ -79,7 +79,11 @@ function isReplacedIn(world: World, id: string, { server, entry, result }: LastR
   if (entry === null || slot === undefined || result?.type === 'done') return false
   const log = logOf(slot)
   const isGone = entry.index > log.baseIndex && termAt(log, entry.index) !== entry.term
-  return isGone && !Object.values(world.servers).some((each) => commandsIn(logOf(each)).has(id))
+  return isGone && !isInSomeLog(world, id)
+}
+
+function isInSomeLog({ servers }: World, id: string): boolean {
+  return Object.values(servers).some((slot) => commandsIn(logOf(slot)).has(id))
 }
 
 export function lastRequestOf({ recent }: Recent, id: string): LastRequest | null {
@@ -124,7 +128,7 @@ function fold(requests: Map<string, LastRequest>, { record, applied, event }: Re
       const id = commandId(message.to, message.serial)
       const request = requests.get(id)
       if (request === undefined || !isTaken(request, message)) continue
-      const result = resultOf(message.outcome)
+      const result = resultOf(message.outcome, isInSomeLog(applied.world, id))
       requests.set(id, { ...request, server: message.from, result, event })
     }
   }
@@ -176,7 +180,9 @@ function readModeOf(request: ClientRequest | ClientRead, { options }: World): Re
   return request.type === 'ClientRead' ? (request.mode ?? options.reads) : null
 }
 
-function resultOf(outcome: ClientOutcome): ClientResult {
+function resultOf(outcome: ClientOutcome, isStored: boolean): ClientResult {
   if (outcome.type === 'redirect') return { type: 'redirected', leaderId: outcome.leaderId }
+  // A retry is refused, but an earlier try may still be committed.
+  if (outcome.type !== 'done' && isStored) return { type: 'unknown' }
   return outcome.type === 'malformed' ? { type: 'overloaded' } : outcome
 }
