@@ -103,6 +103,8 @@ async function reopen(cluster: Debugger, { id, event }: SavedBranch): Promise<vo
   const { openFile } = await import('../debug/sharing/share-run')
   const opened = await openFile(new File([text], id), () => {})
   if (opened.type === 'refused') return
+  // The user may have continued the branch while it was read.
+  if (cluster.state().branches.some((branch) => branch.id === id)) return
   const { run } = opened
   // A long branch is stored without its beginning.
   const isStored = event !== null && event <= run.moment && event >= firstEventOf(run.header)

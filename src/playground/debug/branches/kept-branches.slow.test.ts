@@ -8,6 +8,7 @@ import { hashText, worldHash } from '../../../core/world/hash'
 import { plainHeader } from '../../../core/world/testing/header'
 import type { Debugger } from '../debugger'
 import { openDebugger } from '../open-debugger'
+import { continueRun } from '../sharing/continue-run'
 import { openFile } from '../sharing/share-run'
 import { keepBranches, keepOwnName, maxBranches, maxEvents } from './kept-branches'
 
@@ -175,6 +176,22 @@ describe('a branch that is kept', () => {
     await flush()
     const forks = Array.from({ length: maxBranches - 1 }, (_, i) => `fork ${maxBranches + 1 - i}`)
     expect(kept.map(({ name }) => name)).toEqual([...forks, 'mine'])
+  })
+
+  it('is not evicted by the copies of one that is continued after each reload', async () => {
+    await debug.request({ type: 'timeout', server: s1, timer: 'election' })
+    await debug.fork()
+    await steps(2)
+    await debug.fork()
+    await flush()
+    for (let i = 0; i < maxBranches; i++) {
+      const [left = expect.unreachable()] = kept
+      openPage(`page ${i}`)
+      await continueRun(debug, { ...left, text: files.get(left.id) ?? '' })
+      await steps(1)
+      await flush()
+    }
+    expect(kept.map(({ name }) => name)).toEqual(['continued (2)', 'fork 2', 'fork 1'])
   })
 
   it.each(['chaos 7', 'entry 2 lost'])(

@@ -88,11 +88,11 @@ export function keepBranches(
   }
 
   async function write(branch: Branch): Promise<void> {
-    const { id, name, length, formerIds } = branch
+    const { id, name, length } = branch
     written.set(id, stamp(branch))
     const text = await textOf(cluster, branch)
     if (text === null) return
-    await putBranch(store, { id, name, length, at: Date.now() }, text, formerIds)
+    await putBranch(store, { id, name, length, at: Date.now() }, text, replacedBy(cluster, branch))
     onChange(await store.list())
   }
 
@@ -119,6 +119,23 @@ export async function putBranch(
   await store.put(kept, text, [...formerIds, ...deleted.map(({ id }) => id)])
 }
 
+/**
+ * The ids of the stored branches that this one makes needless. Each reload continues a branch in a new one, and the
+ * links of that chain must not push out other branches.
+ */
+function replacedBy(cluster: Debugger, branch: Branch): readonly string[] {
+  const { formerIds = [], parent, length } = branch
+  const before = cluster.state().branches.find(({ id }) => id === parent?.branch)
+  if (before === undefined || before.length !== parent?.event) return formerIds
+  const isChain = [branch, before].every(({ name }) => /^continued( \(\d+\))?$/u.test(name))
+  return isChain && firstKept(length) <= before.earliest ? [...formerIds, before.id] : formerIds
+}
+
+/** The event from which a branch of this length is stored. */
+function firstKept(length: number): number {
+  return Math.max(0, Math.floor((length - maxEvents) / cutInterval) * cutInterval)
+}
+
 function isBeforeReload({ name }: Pick<Branch, 'name'>): boolean {
   return name.replace(/ \(\d+\)$/u, '') === beforeReload
 }
@@ -134,8 +151,7 @@ function stamp({ name, length }: Branch): string {
 
 /** The file of a branch; null if it is too large. */
 async function textOf(cluster: Debugger, { id, name, length }: Branch): Promise<string | null> {
-  const cut = Math.max(0, Math.floor((length - maxEvents) / cutInterval) * cutInterval)
-  const recorded = await cluster.recording(length, id, length - cut)
+  const recorded = await cluster.recording(length, id, length - firstKept(length))
   const { image } = recorded.header
   if (image !== null && sizeOf(image) > maxLetters) return null
   const text = (await inSlices(writeRunFile(keptRun(recorded, { id, name, length })))).join('')
