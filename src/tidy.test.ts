@@ -77,6 +77,7 @@ const packages: Readonly<Record<string, RegExp>> = {
   '@xstate/react': /^src\/ui\//,
   '@xyflow/react': /^src\/ui\//,
   acorn: /^src\/workshop\/sandbox\//,
+  'acorn-walk': /^src\/workshop\/sandbox\//,
   comlink: /^workers\/|^src\/runtime\/cluster\/(live|windows)\//,
   'fake-indexeddb': tests,
   'fast-check': tests,

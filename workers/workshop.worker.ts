@@ -1,5 +1,5 @@
 import type { Job, Program } from '../src/workshop/protocol'
-import { runJob } from '../src/workshop/run-job'
+import { runJob } from '../src/workshop/job/run-job'
 
 /* The end of the script that runs a learner's file. `src/workshop/sandbox/watch-job.ts` puts these two before it. */
 declare const workshopProgram: Program

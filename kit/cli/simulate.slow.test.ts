@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 
-import { withMistake } from '../../src/workshop/exercises'
+import { withMistake } from '../../src/workshop/exercise-rafts'
 import { limits } from '../../src/workshop/protocol'
 import { correctRaft } from '../../src/workshop/stages'
 import { runCode } from '../../src/workshop/testing/run-code'

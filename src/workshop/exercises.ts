@@ -1,4 +1,11 @@
 import type { Stage } from './protocol'
+import {
+  batchingRaft,
+  readIndexRaft,
+  settersRaft,
+  startingOverRaft,
+  withMistake,
+} from './exercise-rafts'
 import { raftUpTo } from './stages'
 
 /** Our Raft with one wrong line. */
@@ -8,16 +15,11 @@ export interface Exercise {
   readonly title: string
   readonly stage: Stage
   readonly code: string
+  /** The same code with the line mended. */
+  readonly solution: string
   readonly hint: string
   /** A seed that fails and shrinks to a short run. */
   readonly seed: number
-}
-
-/** Replaces a text that the code has exactly once. */
-export function withMistake(code: string, right: string, wrong: string): string {
-  const parts = code.split(right)
-  if (parts.length !== 2) throw new Error(`The code has "${right}" ${parts.length - 1} times.`)
-  return parts.join(wrong)
 }
 
 const exercise = (
@@ -27,16 +29,18 @@ const exercise = (
   title: string,
   [right, wrong]: readonly [string, string],
   hint: string,
+  solution = raftUpTo(stage),
 ): Exercise => ({
   name,
   title,
   stage,
-  code: withMistake(raftUpTo(stage), right, wrong),
+  code: withMistake(solution, right, wrong),
+  solution,
   hint,
   seed,
 })
 
-/** In the order of the course. */
+/** A repair's number is its place here, so new ones go to the end. */
 export const exercises: readonly Exercise[] = [
   exercise(
     'nobody-wins',
@@ -57,7 +61,7 @@ export const exercises: readonly Exercise[] = [
   exercise(
     'an-easy-victory',
     1,
-    4,
+    6,
     'An easy victory',
     ['Math.floor((peers.length + 1) / 2) + 1', 'Math.ceil((peers.length + 1) / 2)'],
     'Any two majorities must share a server. Work out what the code takes for a majority of 3, 4 and 5.',
@@ -128,6 +132,7 @@ export const exercises: readonly Exercise[] = [
     'A follower runs ahead',
     ['Math.min(leaderCommit, prevLogIndex + entries.length)', 'leaderCommit'],
     'The leader may have committed more than this request brings. A follower commits only what it knows to match.',
+    startingOverRaft,
   ),
   exercise(
     'committed-but-not-safe',
@@ -160,5 +165,35 @@ export const exercises: readonly Exercise[] = [
     'An empty promise',
     ['if (entries.length > 0) save()', 'if (entries.length > 1) save()'],
     'A follower’s yes tells the leader that the entries will survive a crash, however few they are.',
+  ),
+  exercise(
+    'old-news',
+    3,
+    102,
+    'Old news',
+    [
+      'if (request.round >= read.round) read.confirmedBy.add(from)',
+      'if (reply.success) read.confirmedBy.add(from)',
+    ],
+    'A reply can be older than the read. Only the reply to a request that was sent after the read shows that this server still led then.',
+    readIndexRaft,
+  ),
+  exercise(
+    'a-second-chance',
+    4,
+    1,
+    'A second chance',
+    ['    votedFor = null\n    role', '    setVote(null)\n    role'],
+    'A crash can come between two saves. The new term and the empty vote must reach the disk together.',
+    settersRaft,
+  ),
+  exercise(
+    'an-entry-from-nowhere',
+    2,
+    1,
+    'An entry from nowhere',
+    ["if (role !== 'leader' || commands.length === 0) return", 'if (commands.length === 0) return'],
+    'onCommand has checked the role, but other events are handled before the timer fires. A check holds only in the step that makes it.',
+    batchingRaft,
   ),
 ]

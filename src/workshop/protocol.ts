@@ -1,3 +1,5 @@
+import type { RuleName } from '../judge/traces/verdict'
+
 /** 1 election, 2 replication, 3 commit, 4 persistence. Each stage includes those before it. */
 export type Stage = 1 | 2 | 3 | 4
 
@@ -14,6 +16,10 @@ export const limits = {
   messagesIn100Ms: 1000,
   /** A longer timer never fires, so setting one cancels the timer. */
   timerMs: 60_000,
+  /** Of one server at a time. */
+  timers: 1000,
+  /** Of a timer's name or a message's type. */
+  nameCharacters: 100,
   /** Of `console.log` in one run. Further output is left out, and the trace says so. */
   consoleLines: 500,
   consoleLineCharacters: 300,
@@ -99,29 +105,64 @@ export interface Coverage {
   conflicts: number
   committed: number
   crashes: number
+  /** Each situation that the stage can have, with the number of runs that reached it. */
+  situations: Record<string, number>
+}
+
+/** A departure from Figure 2 that can't break safety. */
+export interface Note {
+  readonly text: string
+  readonly codeLine: number | null
+}
+
+/** Where a run first goes wrong, and what follows from it. Move 0 is the start of the servers. */
+export interface Explanation {
+  readonly rule: RuleName
+  readonly text: string
+  readonly move: number
+  /** The lines that did or decided what is wrong, the most telling first. */
+  readonly codeLines: readonly number[]
+  readonly harm: { readonly move: number; readonly text: string } | null
+  /** For the moves near the mistake. */
+  readonly details: readonly MoveDetail[]
+}
+
+export interface MoveDetail {
+  readonly move: number
+  readonly ranLines: readonly number[]
+  /** The server's top-level variables and its timers, as text. Null stands for one that is not set. */
+  readonly variables: readonly {
+    readonly name: string
+    readonly before: string | null
+    readonly after: string | null
+  }[]
 }
 
 /** Plain data. `verdictOf` in `verdict.ts` says what it means. */
 export type Outcome =
-  | { readonly type: 'passed'; readonly coverage: Coverage }
+  | { readonly type: 'passed'; readonly coverage: Coverage; readonly notes: readonly Note[] }
   | {
       readonly type: 'failed'
       /** The shrunk schedule. The caller passes it to the next job as `replay`. */
       readonly schedule: Schedule
       /** JSON lines: docs/reference/traces.md. */
       readonly trace: string
+      readonly stage: Stage
+      readonly explanation: Explanation
       readonly isReplay: boolean
       /** How many seeds passed before. */
       readonly passed: number
     }
   /** The file can't be run: its top-level code throws at the first start, or a name is missing. */
   | { readonly type: 'error'; readonly message: string; readonly line: number | null }
+  /** The file does something that the workshop can't run or check. It may be a correct Raft. */
+  | { readonly type: 'limit'; readonly message: string; readonly line: number | null }
 
 /** The engine's one entry, `runJob` in `run-job.ts`. It is synchronous, and needs neither the DOM nor Node. */
 export type RunJob = (start: Program, job: Job, report: (progress: Progress) => void) => Outcome
 
 /** The names that the learner's file can use. The last five replace globals that would make runs differ. */
-const apiNames = [
+export const apiNames = [
   ...(['me', 'peers', 'saved', 'send', 'persist', 'apply', 'setTimer', 'console'] as const),
   ...(['Math', 'Date', 'performance', 'setTimeout', 'setInterval'] as const),
 ] as const
@@ -140,21 +181,25 @@ export type Definitions = Readonly<Record<(typeof definedNames)[number], unknown
 /** The value of the expression that `wrapSource` writes. */
 export interface Program {
   /** Runs the file's top-level code for one life of one server. The result has a getter for each name, which throws if the file lacks it. */
-  readonly boot: (api: ServerApi) => Definitions
+  readonly boot: (api: ServerApi, probe: Probe) => Definitions
   /** Made on the file's first line and on the line after its last, so their stacks tell which frames are the file's. */
   readonly first: Error
   readonly last: Error
+  /** The file as the learner wrote it. */
+  readonly lines: readonly string[]
+  /** The lines of shared functions that only do what their caller says, such as `save()`. */
+  readonly helperLines: readonly number[]
 }
 
-/** The learner's file as one JavaScript expression. It adds no line before the file's first, and one after its last. */
-export function wrapSource(code: string): string {
-  const getters = definedNames.map((name) => `get ${name}() { return ${name} }`)
-  const before = `({ first: new Error(), boot: ({ ${apiNames.join(', ')} }) => (() => { 'use strict'; `
-  const after = `;return { ${getters.join(', ')} } })(), last: new Error() })`
-  return `${before}${withoutShebang(code)}\n${after}`
-}
-
-/** A `#!` line is only allowed at the very start of a script, so it becomes a comment. */
-export function withoutShebang(code: string): string {
-  return code.replace(/^\uFEFF?#!/, '//')
+/** What the learner's file calls as it runs. `sandbox/wrap-source.ts` adds the calls. */
+export interface Probe {
+  /** Gives a getter for each top-level variable. */
+  watch(variables: Readonly<Record<string, unknown>>): void
+  /** Called before and after each statement. */
+  enter(firstLine: number, lastLine: number): void
+  leave(firstLine: number): void
+  /** The statement leaves work to a promise. */
+  defers(line: number): void
+  /** An async function has thrown. */
+  rejects(error: unknown): void
 }

@@ -1,74 +1,86 @@
-import { type ExplainedHistory, explainHistory } from '../judge/linearizability/explain-history'
-import { readTrace } from '../judge/trace-run/read-trace'
-import { noHistory, resultOf } from '../judge/trace-run/trace-result'
-import type { TraceRun } from '../judge/trace-run/trace-run'
-import { headlineOf } from '../judge/trace-run/trace-words'
 import { count } from '../core/explain/words'
-import { rules } from '../judge/traces/rules'
 import { printable } from '../core/lib/printable'
 import { reasonOf } from '../core/lib/reason-of'
-import type { Coverage, Outcome } from './protocol'
+import { readTrace } from '../judge/trace-run/read-trace'
+import type { TraceRun } from '../judge/trace-run/trace-run'
+import { headlineOfRule, rules } from '../judge/traces/rules'
+import type { RuleName } from '../judge/traces/verdict'
+import { causeInStage } from './causes'
+import type { Coverage, Explanation, Note, Outcome } from './protocol'
 
 export type WorkshopVerdict = { readonly title: string; readonly text: string } & (
-  | { readonly result: 'passed' }
-  | { readonly result: 'error'; readonly codeLine: number | null }
   | {
+      readonly result: 'passed'
+      /** The situations that some run had, and those that none had. */
+      readonly reached: readonly string[]
+      readonly missed: readonly string[]
+      readonly notes: readonly Note[]
+    }
+  | { readonly result: 'error'; readonly codeLine: number | null }
+  | (Pick<Explanation, 'codeLines' | 'harm' | 'details'> & {
       readonly result: 'failed'
-      /** The judge's rule, or `not-linearizable`. */
-      readonly rule: string
+      readonly rule: RuleName
       readonly run: TraceRun
-      readonly history: ExplainedHistory
       /** The event of the step that fails. */
       readonly event: number
+      /** The first of `codeLines`. */
       readonly codeLine: number | null
-      /** How many moves lead to that step. */
+      /** The number of the move that fails. */
       readonly moves: number
-    }
+      /** Null for an exception, which breaks no rule of Raft. */
+      readonly why: Readonly<Record<'statement' | 'section' | 'lesson' | 'cause', string>> | null
+    })
 )
 
-/**
- * The verdict that both the page and `simulate` show. The verdict of a failure comes from its trace alone, so the trace
- * page and `judge` agree with it.
- */
+/** No run has these, whatever the code does. */
+const neverTried = ['a client sends a command twice']
+
+/** The verdict that both the page and `simulate` show. */
 export function verdictOf(outcome: Outcome): WorkshopVerdict {
   if (outcome.type === 'error') return cannotRun(outcome.message, outcome.line)
-  if (outcome.type === 'passed')
-    return {
-      result: 'passed',
-      title: `No failure in ${count(outcome.coverage.runs, 'run')}`,
-      text: describeCoverage(outcome.coverage),
-    }
+  if (outcome.type === 'limit')
+    return { ...cannotRun(outcome.message, outcome.line), title: 'A limit of the workshop' }
+  if (outcome.type === 'passed') return passOf(outcome)
   try {
-    return verdictOfTrace(outcome.trace)
+    return failureOf(outcome)
   } catch (error) {
     return cannotRun(`The trace of the run can't be read. ${reasonOf(error)}`)
   }
 }
 
-function verdictOfTrace(trace: string): WorkshopVerdict {
+function passOf({ coverage, notes }: Outcome & { type: 'passed' }): WorkshopVerdict {
+  const situations = (isReached: boolean) =>
+    Object.entries(coverage.situations)
+      .filter(([, runs]) => runs > 0 === isReached)
+      .map(([name]) => printable(name))
+  return {
+    result: 'passed',
+    title: `No failure in ${count(coverage.runs, 'run')}`,
+    text: describeCoverage(coverage),
+    reached: situations(true),
+    missed: [...situations(false), ...(coverage.committed > 0 ? neverTried : [])],
+    notes: notes.map((note) => ({ ...note, text: sentence(note.text) })),
+  }
+}
+
+function failureOf({ explanation, trace, stage }: Outcome & { type: 'failed' }): WorkshopVerdict {
+  const { rule, text, move, codeLines, harm, details } = explanation
   const run = readWholeTrace(trace)
-  const { finding, result, problems } = run.verdict
-  const history = run.clients.operations.length === 0 ? noHistory : explainHistory(run.clients)
-  const overall = resultOf(result, history.verdict)
-  if (overall !== 'forbidden' && overall !== 'not linearizable')
-    return cannotRun(
-      problems[0] ??
-        'A run failed, but not when it was repeated. Does the code keep anything outside its own variables?',
-    )
-  const wrongAnswer = history.operations[history.contradiction.at(-1) ?? -1]
-  const step = run.steps.find(({ mark, event }) =>
-    finding === null ? event === wrongAnswer?.response?.at : mark === 'forbidden',
-  )
+  const { statement, section, lesson, cause } = rules[rule]
+  const why = { statement, section, lesson, cause: causeInStage(rule, stage) ?? cause }
   return {
     result: 'failed',
-    title: headlineOf(result, history.verdict, finding?.rule).text,
-    text: finding === null ? history.sentence : sentence(finding.text),
-    rule: finding?.rule ?? 'not-linearizable',
+    title: headlineOfRule(rule),
+    text: sentence(text),
+    rule,
     run,
-    history,
-    event: step?.event ?? run.lines.length,
-    codeLine: step?.codeLine ?? null,
-    moves: step?.move ?? 0,
+    event: run.verdict.finding?.line ?? run.lines.length,
+    codeLine: codeLines[0] ?? null,
+    codeLines,
+    moves: move,
+    why: rule === 'exception' ? null : why,
+    harm: harm && { ...harm, text: sentence(harm.text) },
+    details,
   }
 }
 
@@ -79,13 +91,17 @@ function readWholeTrace(trace: string): TraceRun {
   return slice.value
 }
 
-const sentence = (text: string): string => (/[.?…]$/.test(text) ? text : `${text}.`)
+const maxSentenceLength = 1000
+
+function sentence(text: string): string {
+  return printable(/[.?…]$/.test(text) ? text : `${text}.`, maxSentenceLength)
+}
 
 function cannotRun(message: string, codeLine: number | null = null): WorkshopVerdict {
   return {
     result: 'error',
     title: 'The code can’t be run',
-    text: sentence(printable(message)),
+    text: sentence(message),
     codeLine,
   }
 }
@@ -115,20 +131,42 @@ const maxListedMoves = 40
 
 /** A verdict for a terminal, with the moves that lead to a failure. */
 export function verdictLines(verdict: WorkshopVerdict): readonly string[] {
-  if (verdict.result === 'passed') return [`${verdict.title}. ${verdict.text}`]
-  const place = verdict.codeLine === null ? '' : ` at line ${verdict.codeLine}`
-  const head = `${verdict.title}${place}: ${verdict.text}`
+  if (verdict.result === 'passed') {
+    const { title, text, notes, reached, missed } = verdict
+    return [
+      `${title}. ${text}`,
+      ...notes.map((note) => `Note${placeOf(note.codeLine)}: ${note.text}`),
+      ...(reached.length > 0 ? [`Reached: ${reached.join('; ')}.`] : []),
+      ...(missed.length > 0 ? [`Never reached: ${missed.join('; ')}.`] : []),
+    ]
+  }
+  const head = `${verdict.title}${placeOf(verdict.codeLine)}: ${verdict.text}`
   if (verdict.result === 'error') return [head]
-  const { finding } = verdict.run.verdict
-  const rule = finding && rules[finding.rule]
-  const moves = verdict.run.moves
-    .slice(1, verdict.moves + 1)
-    .map(({ text }, at) => `${String(at + 1).padStart(4)}  ${text}`)
+  const { run, moves: guilty, harm, why, rule, codeLines } = verdict
+  const first = Math.max(1, guilty - maxListedMoves + 1)
+  const moves = run.moves.slice(first, (harm?.move ?? guilty) + 1).map(({ text }, at) => {
+    const number = first + at
+    return `${String(number).padStart(4)}  ${text}${number === guilty ? '  ← here' : ''}`
+  })
+  const others = codeLines.slice(1)
   return [
     head,
-    ...(moves.length > maxListedMoves ? ['   …', ...moves.slice(-maxListedMoves)] : moves),
-    ...(rule
-      ? [`Rule ${verdict.rule} (${rule.section}): ${rule.statement}`, `Usual cause: ${rule.cause}`]
+    ...(others.length > 0
+      ? [`See also ${others.length === 1 ? 'line' : 'lines'} ${others.join(', ')}.`]
+      : []),
+    ...(first > 1 ? ['   …'] : []),
+    ...moves,
+    ...(harm
+      ? [
+          `${harm.move === guilty ? 'In the same move' : `Later, in move ${harm.move}`}: ${harm.text}`,
+        ]
+      : []),
+    ...(why
+      ? [`Rule ${rule} (${why.section}): ${why.statement}`, `Usual cause: ${why.cause}`]
       : []),
   ]
+}
+
+function placeOf(codeLine: number | null): string {
+  return codeLine === null ? '' : ` at line ${codeLine}`
 }

@@ -1,5 +1,6 @@
+import { stateRules } from './rule-names'
 import type { JsonObject } from './trace'
-import { type Finding, type RuleName, stateRules } from './verdict'
+import type { Finding, RuleName } from './verdict'
 
 /**
  * Something that was not read or understood and could change the verdict. A trace with a doubt doesn't pass, and a

@@ -66,6 +66,7 @@ export class TraceJudge {
   /** Counts the lines of servers between their crash and their boot. */
   private whileDown = 0
   private isOrdered = true
+  private isOverruled = false
   private hasMatchIndex = false
   /** Remarks about the last run, and about fields that were taken as 0. Only a pass shows them. */
   private runRemarks: Verdict['remarks'] = []
@@ -102,11 +103,6 @@ export class TraceJudge {
 
   write(text: string): void {
     this.reader.write(text)
-  }
-
-  /** For a recorder in the same process, this is faster than `write`. The keys must be spelt as the format does. */
-  writeEvent(json: JsonObject): void {
-    this.reader.writeEvent(json)
   }
 
   end(): Verdict {
@@ -167,7 +163,27 @@ export class TraceJudge {
     }
     if (event.ev === 'send') this.takeMessage(event)
     this.order.take(event)
-    observe(this.run, event)
+    if (event.ev === 'finding' && event.faultyLine !== null && this.run.isSimulated)
+      this.overrule(event, event.faultyLine)
+    else observe(this.run, event)
+  }
+
+  /** A simulator knows more than its messages show. Its finding takes the place of the judge's own in that run. */
+  private overrule(
+    { rule, node, index, text }: TraceEvent & { ev: 'finding' },
+    line: number,
+  ): void {
+    if (this.isOverruled || (this.finding !== null && this.finding.line < this.runLine)) return
+    this.finding = {
+      rule,
+      line: Math.min(Math.max(line, this.runLine), this.line),
+      node,
+      index,
+      text: printable(text),
+      proof: [],
+    }
+    this.later.clear()
+    this.isOverruled = true
   }
 
   private takeMessage(event: SendEvent): void {
@@ -192,7 +208,7 @@ export class TraceJudge {
   ): void {
     const { line, actor: node } = this
     // Once a message is unreadable, the others may have been misread.
-    if (node === null || this.isUnreadable) return
+    if (node === null || this.isUnreadable || this.isOverruled) return
     this.actor = null
     if (this.finding !== null) {
       const later = this.later.get(rule) ?? put(this.later, rule, { rule, line, count: 0 })
@@ -218,6 +234,7 @@ export class TraceJudge {
    * place where doubts change the verdict. A finding before line `from` belongs to an earlier run, and stays.
    */
   private weigh(doubts: readonly Doubt[], from = 0, mapping = this.reader.mapping): void {
+    if (this.isOverruled) return
     const { finding, problems } = this
     const undermining = doubts.filter(
       (doubt) => finding !== null && finding.line >= from && undermines(doubt, finding),

@@ -9,14 +9,14 @@ import { LineReader } from './line-reader'
 import { type Mapping, parseMapping } from './mapping'
 import { readMessage } from './read-message'
 import { readState } from './read-state'
+import { reportedRules, type RuleName } from './rule-names'
+import { ruleNames } from './rules'
 import { normalize } from './spellings'
 import {
   checkLimit,
   isReply,
   type JsonObject,
   type Message,
-  type ReportedRule,
-  reportedRules,
   type Sent,
   type TraceEvent,
   type Reading,
@@ -64,11 +64,6 @@ export class TraceReader {
     this.text.write(text)
     if (this.waiting.length > 0) this.waitingCharacters += text.length
     if (this.waitingCharacters > maxWaiting.characters) this.stopWaiting()
-  }
-
-  /** Takes the next line as the object that it would be parsed to. */
-  writeEvent(json: JsonObject): void {
-    this.takeEvent(json, ++this.text.lines)
   }
 
   end(): void {
@@ -119,7 +114,8 @@ export class TraceReader {
     if (ev === 'start') return this.readStart(json, t)
     if (ev === 'recv') return this.readRecv(json, t)
     const isState = ev === 'state' && this.run.hasStates
-    const rule = ev === 'finding' ? reportedRules.find((each) => each === json.rule) : undefined
+    const known = integer(json.line) === null ? reportedRules : ruleNames
+    const rule = ev === 'finding' ? known.find((each) => each === json.rule) : undefined
     if (isState || rule !== undefined) return this.readReport(json, t, rule)
     if (this.run.hasStates && (ev === 'move' || ev === 'console'))
       return { ev: 'other', line, t, json }
@@ -160,7 +156,7 @@ export class TraceReader {
   }
 
   /** A `state` line, or a `finding` of this rule. */
-  private readReport(json: JsonObject, t: number | null, rule?: ReportedRule): TraceEvent {
+  private readReport(json: JsonObject, t: number | null, rule?: RuleName): TraceEvent {
     const { line, run } = this
     const node = nameOf(json.node)
     if (node === null) return this.gap(`${rule === undefined ? 'state' : 'finding'} has no node`)
@@ -170,7 +166,12 @@ export class TraceReader {
     if (rule === undefined)
       return { ev: 'state', line, t, node, change: readState(json, line, run.servers) }
     const text = nameOf(json.text) ?? `${node} fails`
-    return { ev: 'finding', line, t, node, rule, text, codeLine: integer(json.codeLine) }
+    const places = {
+      faultyLine: integer(json.line),
+      index: integer(json.index),
+      codeLine: integer(json.codeLine),
+    }
+    return { ev: 'finding', line, t, node, rule, text, ...places }
   }
 
   private readStart(json: JsonObject, t: number | null): TraceEvent {

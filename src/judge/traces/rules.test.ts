@@ -2,8 +2,7 @@ import { describe, expect, it } from 'vitest'
 
 import { rules } from './rules'
 import { replicated, TraceBuilder } from './testing/trace-builder'
-import { reportedRules } from './trace'
-import { type RuleName, stateRules } from './verdict'
+import { reportedRules, type RuleName, simulatorRules, stateRules } from './rule-names'
 
 // The lines of `replicated`, with which every case begins.
 const [vote, entries, ack] = [4, 6, 8]
@@ -199,7 +198,7 @@ describe('forbidden', () => {
   })
 
   it('every rule has a case', () => {
-    const elsewhere = [...stateRules, ...reportedRules]
+    const elsewhere = [...stateRules, ...reportedRules, ...simulatorRules]
     expect(new Set([...violations.map(([rule]) => rule), ...elsewhere])).toEqual(
       new Set(Object.keys(rules)),
     )

@@ -183,6 +183,48 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
       'A change of currentTerm, votedFor or the log is not saved, or is saved after the message is sent.',
     lesson: 'lost-vote',
   },
+  misstates: {
+    statement: 'A message states the term, the log and the commitIndex of its sender truly.',
+    section: '§5.3, Figure 2',
+    cause: 'A field has a fixed value, comes from the wrong variable, or is off by one.',
+    lesson: 'consistency-check',
+  },
+  'accepts-without-storing': {
+    statement: 'A follower says yes only when the entries of the request are in its log.',
+    section: '§5.3',
+    cause:
+      'The entries are not added, a conflicting entry stays, or a copy of the log is changed instead of the log.',
+    lesson: 'consistency-check',
+  },
+  'appends-without-leading': {
+    statement: 'Only the leader of a term creates entries of that term.',
+    section: '§5.3',
+    cause: 'The role is not checked, or is checked in an earlier step than the one that appends.',
+    lesson: 'five-properties',
+  },
+  'applies-wrong-entry': {
+    statement: 'A server applies only committed entries, each with its own index and command.',
+    section: '§5.3',
+    cause: 'The index is off by one, or the loop goes on beyond commitIndex.',
+    lesson: 'one-order',
+  },
+  'wrong-answer': {
+    headline: 'Wrong answer',
+    statement:
+      'A write is answered only once it is committed, and refused only if it never will be.',
+    section: '§8',
+    cause:
+      'The answer is sent when the entry is appended, or when another entry is applied at its index. Or onCommand returns false after appending.',
+    lesson: 'minority-leader',
+  },
+  'not-linearizable': {
+    headline: 'Not linearizable',
+    statement: 'A read sees every write that was answered before it began.',
+    section: '§8',
+    cause:
+      'The result is not that of apply. Or a read skips the log, although the leader has not committed an entry of its term, or has not heard from a majority in reply to requests sent after the read.',
+    lesson: 'readindex',
+  },
   'no-progress': {
     headline: 'Stuck',
     statement:
@@ -207,6 +249,8 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
     lesson: 'late-message',
   },
 }
+
+export const ruleNames = Object.keys(rules) as readonly RuleName[]
 
 /** What a finding of this rule is called. */
 export const headlineOfRule = (rule: RuleName): string => rules[rule].headline ?? 'Forbidden'

@@ -1,4 +1,5 @@
 import { CannotJudge } from '../../core/lib/cannot-judge'
+import type { RuleName } from './rule-names'
 import type { Field } from './spellings'
 
 /**
@@ -38,7 +39,10 @@ export type TraceEvent = {
   | {
       readonly ev: 'finding'
       readonly node: string
-      readonly rule: ReportedRule
+      readonly rule: RuleName
+      /** The line that is at fault. A simulator that names it has checked the real state, and so overrules the judge. */
+      readonly faultyLine: number | null
+      readonly index: number | null
       readonly text: string
       readonly codeLine: number | null
     }
@@ -47,10 +51,6 @@ export type TraceEvent = {
   /** An event that the judge has no use for, such as a tester's fault. */
   | { readonly ev: 'other'; readonly json: JsonObject }
 )
-
-export const reportedRules = ['no-progress', 'too-many-messages', 'exception'] as const
-
-export type ReportedRule = (typeof reportedRules)[number]
 
 export type SendEvent = Extract<TraceEvent, { ev: 'send' }>
 

@@ -1,38 +1,7 @@
-import type { JsonObject, ReportedRule } from './trace'
+import type { RuleName } from './rule-names'
+import type { JsonObject } from './trace'
 
-export type RuleName = TrafficRule | StateRule | ReportedRule
-
-/** These need `state` lines. */
-export const stateRules = [
-  'vote-changes',
-  'deletes-without-conflict',
-  'match-unproven',
-  'commits-unmatched',
-  'commits-too-early',
-  'commits-differently',
-  'unsaved',
-] as const
-
-type StateRule = (typeof stateRules)[number]
-
-type TrafficRule =
-  | 'two-votes'
-  | 'vote-for-stale-log'
-  | 'accepts-older-term'
-  | 'term-falls'
-  | 'two-leaders'
-  | 'leads-unelected'
-  | 'leader-rewrites'
-  | 'leader-lacks-committed'
-  | 'entry-differs'
-  | 'malformed'
-  | 'commit-without-majority'
-  | 'commit-of-older-term'
-  | 'accepts-mismatch'
-  | 'acks-too-much'
-  | 'forgets-entries'
-  | 'applies-out-of-order'
-  | 'applies-differently'
+export type { RuleName }
 
 /** A sentence about a line of the trace, without a full stop and without control characters. */
 export interface Citation {

@@ -1,9 +1,10 @@
 import * as v from 'valibot'
 
+import { ruleNames } from '../../judge/traces/rules'
 import { limits, type Outcome, type Progress } from '../protocol'
 
 const count = v.pipe(v.number(), v.integer(), v.minValue(0))
-const name = v.pipe(v.string(), v.maxLength(100))
+const name = v.pipe(v.string(), v.maxLength(limits.nameCharacters))
 const sentence = v.pipe(
   v.string(),
   v.transform((text) => text.slice(0, 1000)),
@@ -44,23 +45,43 @@ const progress = v.object({
   ),
 })
 
-const coverage = v.object(
-  v.entriesFromList(
+const coverage = v.object({
+  ...v.entriesFromList(
     ['runs', 'moves', 'leaders', 'lost', 'duplicated', 'conflicts', 'committed', 'crashes'],
     count,
   ),
-)
+  situations: v.pipe(v.record(name, count), v.maxEntries(100)),
+})
+
+/** A list that the page shows whole. */
+const shortList = <Item extends v.GenericSchema>(item: Item) =>
+  v.pipe(v.array(item), v.maxLength(100))
+
+const notes = shortList(v.object({ text: sentence, codeLine: v.nullable(count) }))
+const value = v.nullable(sentence)
+const variables = shortList(v.object({ name: sentence, before: value, after: value }))
+
+const explanation = v.object({
+  rule: v.picklist(ruleNames),
+  text: sentence,
+  move: count,
+  codeLines: shortList(count),
+  harm: v.nullable(v.object({ move: count, text: sentence })),
+  details: v.array(v.object({ move: count, ranLines: v.array(count), variables })),
+})
 
 const outcome = v.variant('type', [
-  v.object({ type: v.literal('passed'), coverage }),
+  v.object({ type: v.literal('passed'), coverage, notes }),
   v.object({
     type: v.literal('failed'),
     schedule: scheduleSchema,
     trace: v.pipe(v.string(), v.maxLength(limits.traceCharacters)),
+    stage: v.picklist([1, 2, 3, 4]),
+    explanation,
     isReplay: v.boolean(),
     passed: count,
   }),
-  v.object({ type: v.literal('error'), message: sentence, line: v.nullable(count) }),
+  v.object({ type: v.picklist(['error', 'limit']), message: sentence, line: v.nullable(count) }),
 ])
 
 const report = v.pipe(

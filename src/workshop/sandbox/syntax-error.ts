@@ -1,6 +1,7 @@
 import { parse } from 'acorn'
 
-import { type Outcome, withoutShebang } from '../protocol'
+import type { Outcome } from '../protocol'
+import { withoutShebang } from './wrap-source'
 
 /** The first syntax error of a learner's file, or null. Firefox doesn't say why a worker's script fails to parse. */
 export function syntaxErrorIn(code: string): Outcome | null {

@@ -1,8 +1,9 @@
 // oxlint-disable-next-line import/default -- The build answers with the text of the bundled script.
 import engine from '../../../workers/workshop.worker.ts?script'
-import { limits, wrapSource, type Job, type Outcome, type Progress } from '../protocol'
+import { limits, type Job, type Outcome, type Progress } from '../protocol'
 import { readReport } from './read-report'
 import { syntaxErrorIn } from './syntax-error'
+import { wrapSource } from './wrap-source'
 
 /** Runs a script where it can be ended at any time. Returns a function that ends it. */
 export type StartThread = (script: string, onEvent: (event: ThreadEvent) => void) => () => void

@@ -1,7 +1,8 @@
 import { runInThisContext } from 'node:vm'
 
-import { type Job, type Outcome, type Program, type Stage, wrapSource } from '../protocol'
-import { runJob } from '../run-job'
+import type { Job, Outcome, Program, Stage } from '../protocol'
+import { runJob } from '../job/run-job'
+import { wrapSource } from '../sandbox/wrap-source'
 
 export const compile = (code: string): Program =>
   runInThisContext(wrapSource(code), { filename: 'raft.js' }) as Program

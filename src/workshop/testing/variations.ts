@@ -1,13 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs'
 
-import { withMistake } from '../exercises'
+import { type Edit, edited } from '../exercise-rafts'
 import type { Stage } from '../protocol'
 import { correctRaft, raftUpTo } from '../stages'
-
-type Edit = readonly [from: string, to: string]
-
-export const edited = (code: string, ...edits: readonly Edit[]): string =>
-  edits.reduce((text, [from, to]) => withMistake(text, from, to), code)
 
 const hearsLeader = "  role = 'follower'\n  resetElectionTimer()\n"
 const conflict = 'index < log.length && log[index].term !== entry.term'

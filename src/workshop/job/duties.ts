@@ -1,12 +1,16 @@
-import type { RaftMessage, State } from './learner-values'
-import { crashes, type Run, type Step } from './run'
-import type { MissedGoal } from './schedule'
+import type { Clue } from '../checks/finding'
+import type { MissedGoal } from '../search/calm'
+import type { Run } from '../search/run'
+import type { State } from '../server/learner-values'
+import type { MessageOf, RaftMessage } from '../server/messages'
+import type { Step } from '../server/step'
 
 /** A step at which a server left undone what Figure 2 asks of it. */
 export interface Omission {
   readonly step: Step
   /** A sentence without its subject, which is the server's name. */
   readonly text: string
+  readonly clue?: Clue
 }
 
 /**
@@ -17,20 +21,38 @@ export function findOmission(run: Run, missed: MissedGoal): Omission | null {
   // For each connected server, its steps since it last started.
   const histories = missed.connected.map((id) => {
     const steps = run.steps.filter(({ move }) => move.server === id)
-    return steps.slice(steps.findLastIndex(({ move }) => crashes(move)))
+    return steps.slice(steps.findLastIndex(({ isBoot }) => isBoot))
   })
   if (missed.goal === 'replicated' && missed.server === missed.leader) {
     const step = run.steps.find(
       ({ move, before }) =>
         move.type === 'command' && move.at >= missed.from && before.role === 'leader',
     )
-    return step ? { step, text: 'leads, but does not append { term, command } to its log' } : null
+    return step
+      ? {
+          step,
+          text: 'leads, but does not append { term, command } to its log',
+          clue: { variable: 'log' },
+        }
+      : null
+  }
+  if (missed.goal === 'read') {
+    const step = run.steps.find(
+      ({ call }) => call?.type === 'read' && call.id > (missed.command ?? 0),
+    )
+    return step
+      ? {
+          step,
+          text: 'leads and gets a read, but never sends its result',
+          clue: { pattern: /\b(read|write)\b/ },
+        }
+      : null
   }
   const context = { run, missed }
   for (const duty of duties[missed.goal]) {
     const omissions = histories.flatMap((steps) => lastingOmission(duty, steps, context) ?? [])
-    const [first] = omissions.sort((a, b) => a.step.lines - b.step.lines)
-    if (first !== undefined) return first
+    const [first] = omissions.sort((a, b) => a.step.index - b.step.index)
+    if (first !== undefined) return { clue: clues.get(duty) ?? {}, ...first }
   }
   return null
 }
@@ -68,7 +90,9 @@ function lastingOmission(duty: Duty, steps: readonly Step[], context: Context): 
   let lasts = false
   for (const [at, step] of steps.entries()) {
     const earlier = () => steps.slice(Math.max(0, at - maxEarlierSteps), at)
-    const result = duty(step, earlier, context)
+    // A message of the learner's own may do any duty.
+    const hasOwnWay = step.sent.some(({ message }) => !('term' in message))
+    const result = hasOwnWay && duty !== keepsTimer ? 'done' : duty(step, earlier, context)
     if (result === 'done') first = null
     else if (result !== null) {
       first ??= result
@@ -79,16 +103,16 @@ function lastingOmission(duty: Duty, steps: readonly Step[], context: Context): 
   return first.step.move.at <= middle ? first : null
 }
 
-type MessageOf<Type> = Extract<RaftMessage, { type: Type }>
-
 /** The message that a step handles, if it is of this type and not stale. A reply is stale if its request is. */
 function currentMessage<Type extends RaftMessage['type']>(
   { received, before }: Step,
   type: Type,
 ): MessageOf<Type> | null {
   if (received?.message.type !== type) return null
-  const { term } = (received.request ?? received).message
-  return term >= before.currentTerm ? (received.message as MessageOf<Type>) : null
+  const { message } = received.request ?? received
+  return 'term' in message && message.term >= before.currentTerm
+    ? (received.message as MessageOf<Type>)
+    : null
 }
 
 function sends({ sent }: Step, type: RaftMessage['type'], to?: string): boolean {
@@ -150,9 +174,11 @@ const adoptsTerm: Duty = (step, earlier) => {
   const { received, before, after } = step
   if (received === null) return null
   const { message, request } = received
-  if (message.term <= before.currentTerm) return null
+  if (!('term' in message) || message.term <= before.currentTerm) return null
+  // A field of the learner's own may mark a pre-vote.
+  if (message.type.startsWith('RequestVote') && received.unread.length > 0) return null
   // A server may drop the reply to a request of an earlier term without reading it.
-  if (request !== null && request.message.term < before.currentTerm) return null
+  if (request !== null && currentMessage(step, message.type) === null) return null
   if (after.currentTerm >= message.term) return 'done'
   if (message.type === 'RequestVote' && hasLeader(step, earlier())) return null
   const text = `stays in term ${after.currentTerm}, although the message has term ${message.term}`
@@ -165,7 +191,7 @@ const becomesFollower: Duty = (step) => {
   if (received === null) return null
   const mustStepDown = after.currentTerm > before.currentTerm || hearsFromLeader(step)
   if (!mustStepDown) return null
-  const text = `stays a ${after.role}, although it hears from ${received.from} in term ${received.message.term}`
+  const text = `stays a ${after.role}, although it hears from ${received.from} in term ${after.currentTerm}`
   return { step, text }
 }
 
@@ -184,7 +210,10 @@ const startsElection: Duty = (step) => {
   // Granting a vote restarts the wait. That matters for a Raft that counts ticks, whose timer fires many times.
   if (saysYes(step)) return 'done'
   if (step.move.type !== 'timeout') return null
-  return { step, text: 'has no leader, but does not start an election in a new term' }
+  return {
+    step,
+    text: `has no leader when its '${step.move.timer}' timer fires, but does not start an election in a new term`,
+  }
 }
 
 /** A candidate may ask later, so an election is checked only when the next one starts. */
@@ -254,7 +283,7 @@ const followerWaits: Duty = (step, earlier, { run, missed }) => {
     return { step: heard, text }
   }
   const leaderSteps = stepsInTerm(run.steps, before.currentTerm).filter(
-    (each) => each.after.role === 'leader' && each.lines < step.lines,
+    (each) => each.after.role === 'leader' && each.index < step.index,
   )
   const lastContact =
     leaderSteps.findLast((each) => sends(each, 'AppendEntries', move.server)) ?? leaderSteps[0]
@@ -327,14 +356,14 @@ const sendsEntries: Duty = (step, earlier, { run, missed }) => {
   if (earlyEnough.some((request) => lastIndexOf(request) >= needed)) return 'done'
   if (earlyEnough.length > 0)
     return { step, text: `does not send entry ${needed}, which ${follower} needs next` }
-  const wasRefused = stepsInTerm(earlier(), step.after.currentTerm).some(
+  const refusal = stepsInTerm(earlier(), step.after.currentTerm).findLast(
     (each) =>
       each.received?.from === follower &&
       currentMessage(each, 'AppendEntriesReply')?.success === false,
   )
-  if (!wasRefused) return null
+  if (refusal === undefined) return null
   const text = `does not go back to entry ${needed}, although ${follower} has refused later ones`
-  return { step, text }
+  return { step: refusal, text, clue: { variable: 'nextIndex' } }
 }
 
 const raisesMatchIndex: Duty = (step, _, { missed }) => {
@@ -394,8 +423,31 @@ const applies: Duty = (step, _, { missed }) => {
   return { step, text }
 }
 
+const settingTimer = { pattern: /\bsetTimer\b/ }
+
+/** Where to look in the code when a duty is left undone. */
+const clues = new Map<Duty, Clue>([
+  [adoptsTerm, { pattern: /term\b.*\bcurrentTerm\b/ }],
+  [becomesFollower, { pattern: /\b(role|currentTerm) ?=/ }],
+  [asksForVotes, { variable: 'currentTerm' }],
+  [grantsVote, { pattern: /\b(votedFor|lastLogTerm|voteGranted =)/ }],
+  [becomesLeader, { pattern: /votes|majority|quorum|candidate/i }],
+  [leaderStays, { variable: 'role' }],
+  [followerWaits, settingTimer],
+  [startsElection, { variable: 'currentTerm', pattern: /election['"]\s*[)&]/ }],
+  [timeoutsDiffer, settingTimer],
+  [answersLeader, { variable: 'log', pattern: /\bif\b.*\b(return|prevLog)/ }],
+  [acknowledges, { pattern: /\bfalse\b|\bsuccess\b/ }],
+  [sendsEntries, { pattern: /\b(entries|prevLogIndex) ?[:=]/ }],
+  [raisesMatchIndex, { variable: 'matchIndex' }],
+  [commits, { pattern: /majority|quorum|matchIndex.*>|commitIndex/i }],
+  [announcesCommit, { pattern: /\bleaderCommit\b/ }],
+  [followsCommit, { variable: 'commitIndex', pattern: /\bleaderCommit\b/ }],
+  [applies, { pattern: /\bapply\(|\.client\b|lastApplied.*commitIndex/ }],
+])
+
 /** The duties that each goal needs. A cause is listed before its effects, because the first omission is reported. */
-const duties: Readonly<Record<MissedGoal['goal'], readonly Duty[]>> = {
+const duties: Readonly<Record<Exclude<MissedGoal['goal'], 'read'>, readonly Duty[]>> = {
   leader: [
     adoptsTerm,
     becomesFollower,

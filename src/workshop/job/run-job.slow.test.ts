@@ -1,15 +1,16 @@
 import { describe, expect, it } from 'vitest'
 
-import { judgeTrace } from '../judge/traces/judge'
-import { figure2Lines } from '../course/lesson/figure-2'
-import { codeLineOf } from './code-line'
-import { exercises } from './exercises'
-import { limits, type Progress, type Stage } from './protocol'
+import { judgeTrace } from '../../judge/traces/judge'
+import { figure2Lines } from '../../course/lesson/figure-2'
+import { codeLinesOf } from '../server/code-line'
+import { edited } from '../exercise-rafts'
+import { exercises } from '../exercises'
+import { limits, type Progress, type Stage } from '../protocol'
 import { runJob } from './run-job'
-import { correctRaft, raftUpTo, stages } from './stages'
-import { compile, runCode } from './testing/run-code'
-import { correctRafts, edited } from './testing/variations'
-import { verdictOf } from './verdict'
+import { correctRaft, raftUpTo, stages } from '../stages'
+import { compile, runCode } from '../testing/run-code'
+import { correctRafts } from '../testing/variations'
+import { verdictOf } from '../verdict'
 
 const verdict = (code: string, stage: Stage, seeds = 10) => verdictOf(runCode(code, stage, seeds))
 const election = raftUpTo(1)
@@ -31,13 +32,13 @@ it.each(stages)(
 
 it.each(exercises)(
   'exercise $name fails in a short run, which passes when repaired',
-  ({ code, stage, seed }) => {
+  ({ code, solution, stage, seed }) => {
     const outcome = runCode(code, stage, 0, { seeds: { from: seed, to: seed } })
     const found = verdictOf(outcome)
     if (outcome.type !== 'failed' || found.result !== 'failed') throw new Error(found.title)
     expect(found.moves).toBeLessThanOrEqual(30)
-    expect(judgeTrace(outcome.trace).finding?.rule ?? 'not-linearizable').toBe(found.rule)
-    expect(runCode(raftUpTo(stage), stage, 0, { replay: outcome.schedule }).type).toBe('passed')
+    expect(judgeTrace(outcome.trace).finding?.rule).toBe(found.rule)
+    expect(runCode(solution, stage, 0, { replay: outcome.schedule }).type).toBe('passed')
   },
 )
 
@@ -168,6 +169,6 @@ it.each([
       stack: lines.map((line) => frame('blob:null/1f', line)).join('\n'),
     })
   const program = { ...compile(''), first: errorAt(3), last: errorAt(50) }
-  expect(codeLineOf(errorAt(900, 12, 30), program)).toBe(10)
-  expect(codeLineOf(errorAt(900, 50), program)).toBeNull()
+  expect(codeLinesOf(errorAt(900, 12, 30), program)).toEqual([10, 28])
+  expect(codeLinesOf(errorAt(900, 50), program)).toEqual([])
 })

@@ -1,5 +1,5 @@
-import { dropParts } from '../core/lib/delta-debug'
-import type { Move, Schedule } from './protocol'
+import { dropParts } from '../../core/lib/delta-debug'
+import type { Move, Schedule } from '../protocol'
 import type { Setting } from './run'
 import { replay, type Result } from './schedule'
 
@@ -14,7 +14,8 @@ const smallestCluster = 3
 /** A schedule with fewer moves and servers that fails in the same way. `onRun` is called before each try. */
 export function shrink(
   setting: Setting,
-  { failure, schedule }: Result,
+  schedule: Schedule,
+  failsAlike: (result: Result) => boolean,
   onRun: () => void,
 ): Schedule {
   let best = schedule
@@ -26,7 +27,7 @@ export function shrink(
     onRun()
     const result = replay(setting, { ...best, ...changes, moves })
     movesSpent += result.run.steps.length
-    const stillFails = result.failure === failure
+    const stillFails = failsAlike(result)
     if (stillFails) best = result.schedule
     return stillFails
   }

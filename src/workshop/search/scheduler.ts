@@ -1,6 +1,6 @@
-import type { Action, Move } from './protocol'
+import type { Action, Move } from '../protocol'
 import type { Run } from './run'
-import type { Envelope } from './server'
+import type { Envelope } from '../server/step'
 
 /** Decides what becomes of each message and each move. */
 export interface Network {
@@ -8,8 +8,8 @@ export interface Network {
   delays(): readonly number[]
   /** Asked when a message arrives, so a partition also drops the messages that are in flight. */
   connects(from: string, to: string): boolean
-  /** The next move's `crashAfter`. */
-  crashAfter(): number | undefined
+  /** The next move's `crashAfter`. It gets the message that the move delivers. */
+  crashAfter(envelope?: Envelope): number | undefined
 }
 
 interface Timeout {
@@ -37,23 +37,31 @@ export class Scheduler {
     // The servers' starts have negative ids.
     this.lastMoveId = Math.max(0, id)
     // A list of moves doesn't say which messages are still in flight after it, so all earlier messages count as lost.
-    // Only a run without moves keeps those that the servers sent as they started.
+    // Only a run without moves keeps those that the servers sent as they started, and one that goes on after a mistake
+    // keeps those of its last move.
     const hasMoves = this.lastMoveId > 0
-    this.posted = hasMoves ? run.sent.length : 0
+    const kept = run.mistake === null ? 0 : (run.steps.at(-1)?.sent.length ?? 0)
+    this.posted = hasMoves ? run.sent.length - kept : 0
   }
 
   /** Performs an action at a server now. Returns the id of the move. */
-  act(server: string, action: Action): number {
+  act(server: string, action: Action, envelope?: Envelope): number {
     const move: Move = { id: ++this.lastMoveId, at: this.now, server, ...action }
-    const crashAfter = action.type === 'restart' ? undefined : this.network.crashAfter()
+    const crashAfter = action.type === 'restart' ? undefined : this.network.crashAfter(envelope)
     this.run.perform(crashAfter === undefined ? move : { ...move, crashAfter })
     return move.id
   }
 
-  /** Lets time pass. It ends early if the run violates a rule. */
+  /** Delivers any message of the run now, as if it had been on its way since before a partition. */
+  deliver(envelope: Envelope): void {
+    const { from, to, name, cause, nth } = envelope
+    this.act(to, { type: 'deliver', from, message: name, cause, nth }, envelope)
+  }
+
+  /** Lets time pass. It ends early if the run is over. */
   advance(ms: number, afterEvent?: () => void): void {
     const end = this.now + ms
-    while (this.run.violatedRule === null && this.playNextEvent(end)) afterEvent?.()
+    while (!this.run.isOver && this.playNextEvent(end)) afterEvent?.()
   }
 
   /** Returns false if nothing happens before `end`. A message comes before a timer of the same time. */
@@ -90,9 +98,7 @@ export class Scheduler {
 
   private deliverNext(): void {
     const envelope = this.inFlight.pop()?.envelope
-    if (envelope === undefined) return
-    const { from, to, message, cause, nth } = envelope
-    if (this.network.connects(from, to))
-      this.act(to, { type: 'deliver', from, message: message.type, cause, nth })
+    if (envelope !== undefined && this.network.connects(envelope.from, envelope.to))
+      this.deliver(envelope)
   }
 }

@@ -1,14 +1,13 @@
-import type { Program } from './protocol'
+import type { Program } from '../protocol'
 
-/** The innermost line of the learner's file in an error's stack. Null if the stack has none. */
-export function codeLineOf(error: unknown, { first, last }: Program): number | null {
+/** The lines of the learner's file in an error's stack, the innermost first. */
+export function codeLinesOf(error: unknown, { first, last }: Program): readonly number[] {
   const start = framesOf(first)[0]
   const end = framesOf(last)[0]
-  if (start === undefined || end === undefined) return null
-  const frame = framesOf(error).find(
-    ({ file, line }) => file === start.file && line >= start.line && line < end.line,
-  )
-  return frame === undefined ? null : frame.line - start.line + 1
+  if (start === undefined || end === undefined) return []
+  return framesOf(error)
+    .filter(({ file, line }) => file === start.file && line >= start.line && line < end.line)
+    .map(({ line }) => line - start.line + 1)
 }
 
 /** V8 writes `at name (file:line:column)` or `at file:line:column`. Firefox and WebKit write `name@file:line:column`. */

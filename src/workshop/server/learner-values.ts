@@ -1,28 +1,21 @@
-import { isObject, type JsonObject } from '../judge/traces/trace'
-import { ellipsize } from '../core/lib/printable'
-import { type Definitions, definedNames, limits, type Stage } from './protocol'
+import { isObject, type JsonObject } from '../../judge/traces/trace'
+import { ellipsize } from '../../core/lib/printable'
+import { type Definitions, definedNames, limits, type Stage } from '../protocol'
 
 /** The learner's code has used the interface wrongly. The message says how to do it right. */
 export class Misuse extends Error {}
 
+/** The learner's code does something that the workshop can't run or check. It may be right all the same. */
+export class Limit extends Error {}
+
+/** A client's command, or what the learner has put into an entry in its place. */
+export type Command =
+  { readonly id?: unknown; readonly type?: unknown; readonly value?: unknown } | null | undefined
+
 export interface Entry {
   readonly term: number
-  readonly command?: { readonly id?: unknown } | null | undefined
+  readonly command?: Command
 }
-
-/** Figure 2's fields. */
-export type RaftMessage = { readonly term: number } & (
-  | { readonly type: 'RequestVote'; readonly lastLogIndex: number; readonly lastLogTerm: number }
-  | { readonly type: 'RequestVoteReply'; readonly voteGranted: boolean }
-  | {
-      readonly type: 'AppendEntries'
-      readonly prevLogIndex: number
-      readonly prevLogTerm: number
-      readonly entries: readonly Entry[]
-      readonly leaderCommit: number
-    }
-  | { readonly type: 'AppendEntriesReply'; readonly success: boolean }
-)
 
 export interface Saved {
   readonly currentTerm: number
@@ -59,8 +52,9 @@ export function show(value: unknown, maxLength = 80): string {
   }
 }
 
-/** JSON would show a Map or a Set as `{}`. */
+/** JSON would show a Map or a Set as `{}`, and NaN as null. */
 function expandCollections(_key: string, value: unknown): unknown {
+  if (typeof value === 'number' && !Number.isFinite(value)) return String(value)
   if (value instanceof Map) return Object.fromEntries(value)
   return value instanceof Set ? [...value] : value
 }
@@ -78,7 +72,7 @@ export function toJson(what: string, value: unknown): string {
     throw new Misuse(`${what} must be plain data that JSON can hold`)
   }
   if (json.length <= limits.messageCharacters) return json
-  throw new Misuse(
+  throw new Limit(
     `${what} has more than ${limits.messageCharacters} characters, which is the limit`,
   )
 }
@@ -89,7 +83,7 @@ export function wholeNumber(what: string, value: unknown): number {
   return value
 }
 
-function entryOf(what: string, value: unknown): Entry {
+export function entryOf(what: string, value: unknown): Entry {
   if (!isObject(value)) misuse(what, 'an entry { term, command }', value)
   return {
     term: wholeNumber(`${what}.term`, value.term),
@@ -97,42 +91,19 @@ function entryOf(what: string, value: unknown): Entry {
   }
 }
 
-const fields: Readonly<Record<string, readonly string[]>> = {
-  RequestVote: ['term', 'lastLogIndex', 'lastLogTerm'],
-  RequestVoteReply: ['term', 'voteGranted'],
-  AppendEntries: ['term', 'prevLogIndex', 'prevLogTerm', 'entries', 'leaderCommit'],
-  AppendEntriesReply: ['term', 'success'],
+export function isSameCommand(a: Command, b: Command): boolean {
+  return a?.id === b?.id && a?.type === b?.type && (a?.type !== 'write' || a.value === b?.value)
 }
 
-/** Figure 2's fields of a message, without those that the learner has added. */
-export function raftMessage(sent: JsonObject): RaftMessage {
-  const type = String(sent.type)
-  const names = Object.hasOwn(fields, type) ? fields[type] : undefined
-  if (names === undefined)
-    misuse("The message's type", `one of ${Object.keys(fields).join(', ')}`, sent.type)
-  const message: Record<string, unknown> = { type }
-  for (const name of names) message[name] = readField(name, `${name} in ${type}`, sent[name])
-  return message as RaftMessage
+export function isSameEntry(a: Entry | undefined, b: Entry | undefined): boolean {
+  return a?.term === b?.term && isSameCommand(a?.command, b?.command)
 }
 
-function readField(name: string, what: string, value: unknown): unknown {
-  if (name === 'entries') {
-    if (!Array.isArray(value)) misuse(what, 'an array', value)
-    return value.map((entry, at) => entryOf(`entries[${at}]`, entry))
-  }
-  if (name === 'success' || name === 'voteGranted') {
-    if (typeof value !== 'boolean') misuse(what, 'true or false', value)
-    return value
-  }
-  return wholeNumber(what, value)
-}
-
-/** The first index at which two logs differ. */
+/** The first index at which `b` differs from `a`, or the length of `a`. */
 export function firstDifference(a: readonly Entry[], b: readonly (Entry | undefined)[]): number {
-  const isSame = (at: number): boolean =>
-    a[at]?.term === b[at]?.term && a[at]?.command?.id === b[at]?.command?.id
+  if (a === b) return a.length
   let index = 0
-  while (index < a.length && isSame(index)) index++
+  while (index < a.length && isSameEntry(a[index], b[index])) index++
   return index
 }
 
@@ -155,9 +126,35 @@ export function readSaved(
   const copy = old.log.slice(0, from)
   for (let index = from; index < log.length; index++) {
     const what = `${prefix}log[${index}]`
+    refuseOtherShape(log[index])
     copy.push(JSON.parse(toJson(what, entryOf(what, log[index]))) as Entry)
   }
   return { currentTerm, votedFor: vote, log: copy }
+}
+
+/** The checks find a client's command only as an entry's `command`. */
+function refuseOtherShape(entry: unknown): void {
+  if (!isObject(entry) || typeof entry.term !== 'number') return
+  if (isObject(entry.command) && 'id' in entry.command) return
+  const json = show(entry, limits.messageCharacters)
+  if (/"client":"c\d/.test(json) && /"id":\d/.test(json))
+    throw new Limit(
+      `The workshop reads an entry only as { term, command }, with one command as onCommand got it. This one is ${show(entry)}`,
+    )
+}
+
+/** Throws if the log begins at a committed entry. `now` is the code's commitIndex, which may be ahead of the state's. */
+export function refuseCompaction(
+  log: unknown,
+  { log: old, commitIndex }: State,
+  now: unknown,
+): void {
+  if (!Array.isArray(log) || !(log[0]?.term > 0)) return
+  const committed = old.slice(1, Math.max(commitIndex, Number(now)) + 1)
+  if (committed.some(({ term }) => term === log[0].term))
+    throw new Limit(
+      'The workshop has no snapshots: log must keep all its entries, from { term: 0 } on',
+    )
 }
 
 type Name = keyof Definitions
@@ -206,9 +203,9 @@ export function readState(
 ): State {
   const read = (name: keyof State): unknown =>
     missing.includes(name) ? blankState[name] : code[name]
-  const { role, currentTerm, votedFor } = code
-  if (role !== 'follower' && role !== 'candidate' && role !== 'leader')
-    misuse('role', "'follower', 'candidate' or 'leader'", role)
+  const { currentTerm, votedFor } = code
+  const role = readRole(code.role)
+  refuseCompaction(read('log'), old, read('commitIndex'))
   const saved = readSaved({ currentTerm, votedFor, log: read('log') }, old, servers)
   const table = role === 'leader' ? read('matchIndex') : null
   const matchIndex: Record<string, number> = {}
@@ -225,6 +222,13 @@ export function readState(
     commitIndex: wholeNumber('commitIndex', read('commitIndex')),
     matchIndex: isSame ? old.matchIndex : matchIndex,
   }
+}
+
+function readRole(role: unknown): State['role'] {
+  if (role === 'follower' || role === 'candidate' || role === 'leader') return role
+  // A server that asks for pre-votes has not left its term.
+  if (typeof role === 'string' && /^pre.?(candidate|vot)/i.test(role)) return 'follower'
+  return misuse('role', "'follower', 'candidate' or 'leader'", role)
 }
 
 /** The learner may keep a table in a Map or in an object. */

@@ -1,0 +1,81 @@
+import { listed } from '../../core/explain/words'
+import { accuse, type Finding } from '../checks/finding'
+import { limits } from '../protocol'
+import type { MissedGoal } from '../search/calm'
+import type { Run } from '../search/run'
+import type { Result } from '../search/schedule'
+import type { Step } from '../server/step'
+import { findOmission, type Omission } from './duties'
+
+/** Without a known cause, a run is shown with its faults up to this step, and then for `afterFaults` more steps. */
+const shownSteps = { maxOfFaults: 500, afterFaults: 60 } as const
+/** A timer that is shorter than this, and keeps firing, is taken for the cause of a flood. */
+const minTimerMs = 5
+
+/** No single step shows that a run is stuck or floods. This finds the one that is most to blame. */
+export function explainEndlessRun({ run, missedGoal, schedule }: Result): Finding {
+  const rule = missedGoal === null ? 'too-many-messages' : 'no-progress'
+  const symptom =
+    missedGoal === null
+      ? `The servers go on to send more than ${limits.messagesIn100Ms} messages in 100 ms, or ${limits.messagesPerRun} in all`
+      : describeMissedGoal(missedGoal)
+  const cause =
+    findShortTimer(run) ?? (missedGoal === null ? findEcho(run) : findOmission(run, missedGoal))
+  if (cause !== null) return accuse(cause.step, rule, `${cause.text}. ${symptom}`, cause.clue ?? {})
+  const faults = Math.min(run.ids.length + schedule.moves.length, shownSteps.maxOfFaults)
+  const step = run.steps.slice(0, faults + shownSteps.afterFaults).at(-1)
+  if (step === undefined) throw new Error('A run has no steps.')
+  return { step, rule, text: symptom, clue: {} }
+}
+
+/** A timer in seconds, or one that is far too short. */
+function findShortTimer({ steps, isFlooded }: Run): Omission | null {
+  const shortTimer = ({ effects }: Step, name: string) =>
+    effects
+      .filter((each) => each.type === 'timer')
+      .find((each) => each.name === name && each.ms < minTimerMs)
+  const repeated = steps
+    .slice(-limits.messagesIn100Ms / 10)
+    .find(
+      (step) =>
+        step.move.type === 'timeout' && step.sent.length > 0 && shortTimer(step, step.move.timer),
+    )
+  if (repeated?.move.type !== 'timeout' || (!isFlooded && repeated.move.timer !== 'election'))
+    return null
+  const name = repeated.move.timer
+  const step = steps.find((each) => shortTimer(each, name)) ?? repeated
+  const effect = shortTimer(step, name)
+  const text = `sets its ${name} timer to ${Number(effect?.ms.toFixed(2))} ms: setTimer counts in milliseconds`
+  return { step, text, clue: { stack: effect?.stack ?? [] } }
+}
+
+/** A reply after which the same request is sent again, if that goes on to the end of the run. */
+function findEcho({ steps }: Run): Omission | null {
+  const echoIn = ({ effects, received }: Step) =>
+    effects.find(
+      (each) =>
+        each.type === 'send' &&
+        each.envelope.to === received?.from &&
+        each.envelope.json === received.request?.json,
+    )
+  const last = steps.slice(-limits.messagesIn100Ms).filter(echoIn)
+  if (last.length < limits.messagesIn100Ms / 10) return null
+  const step = steps.find(
+    (each) => each.received?.json === last.at(-1)?.received?.json && echoIn(each),
+  )
+  if (step === undefined) return null
+  const text = `answers ${step.received?.from}'s reply with the very same ${step.received?.request?.name}, so the exchange never ends`
+  return { step, text, clue: { effect: echoIn(step), variable: 'nextIndex' } }
+}
+
+function describeMissedGoal({ goal, server, connected, from, to }: MissedGoal): string {
+  const symptoms = {
+    leader: 'they have no lasting leader that all follow',
+    replicated: `a new command is not in ${server}'s log`,
+    applied: `${server} has not applied a new command`,
+    answered: 'a new command has no answer',
+    read: 'a read has no answer',
+  }
+  const names = listed(connected)
+  return `After ${Math.round((to - from) / 1000)} s in which ${names} hear each other, ${symptoms[goal]}`
+}

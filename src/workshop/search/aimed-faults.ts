@@ -1,0 +1,185 @@
+import type { Dice } from '../../core/lib/dice'
+import { firstStageWith } from '../protocol'
+import type { Server } from '../server/server'
+import type { Envelope } from '../server/step'
+import { timeScaleOf } from './random-faults'
+import type { Run } from './run'
+import { type Network, Scheduler } from './scheduler'
+
+/** The numbers of the aimed faults. A seed picks one value from each list. */
+const aim = {
+  /** A round elects a leader, feeds it, and cuts it off. */
+  rounds: [2, 3, 4, 5],
+  maxDelayMs: 20,
+  lossPercents: [0, 0, 10],
+  /** The most commands that a leader gets at once. */
+  bursts: [1, 2, 4, 8],
+  operations: ['write', 'write', 'read'],
+  /** Of the messages that bring a server a new term, or ask for its vote. */
+  crashPercents: [0, 0, 10, 30],
+  maxCallsBeforeCrash: 3,
+  /** Of the changes of role. Old messages then arrive, or the election timer fires. */
+  surprisePercents: [0, 20, 50],
+  /** Of the refusals of entries. They then arrive several times. */
+  heapPercents: [0, 0, 50],
+
+  // For each round:
+  rivalPercent: 35,
+  /** The leader is cut off before it has reached all its followers. */
+  shortReignPercent: 25,
+  healPercent: 70,
+  /** In a cluster of five. */
+  isolateTwoPercent: 50,
+  maxElectionMs: 1000,
+  maxReignMs: 120,
+  maxHealMs: 200,
+
+  /** The most old messages at once, and in a run. Each may start an exchange, and too many would flood a correct Raft. */
+  maxLateAtOnce: 6,
+  maxLateInRun: 60,
+} as const
+
+/** Aims at the moments in which Rafts go wrong: a leader is cut off and fed, another is elected, and old messages arrive. */
+export function playAimedFaults(run: Run, dice: Dice): void {
+  const faults = new AimedFaults(run, dice)
+  for (let left = dice.pick(aim.rounds); left > 0 && !run.isOver; left--) faults.playRound()
+}
+
+class AimedFaults implements Network {
+  private readonly run: Run
+  private readonly dice: Dice
+  private readonly scheduler: Scheduler
+  private readonly timeScale: number
+  private readonly rates: Readonly<Record<'loss' | 'burst' | 'crash' | 'surprise' | 'heap', number>>
+  /** These servers reach only each other. */
+  private isolated: readonly string[] = []
+  private lateLeft: number = aim.maxLateInRun
+  /** How many of the run's steps have had their chance of a reaction. */
+  private seenSteps = 0
+
+  constructor(run: Run, dice: Dice) {
+    this.run = run
+    this.dice = dice
+    this.scheduler = new Scheduler(run, this)
+    this.timeScale = timeScaleOf(run)
+    this.rates = {
+      loss: dice.pick(aim.lossPercents),
+      burst: run.stage >= firstStageWith.commands ? dice.pick(aim.bursts) : 0,
+      crash: run.stage >= firstStageWith.crashes ? dice.pick(aim.crashPercents) : 0,
+      surprise: dice.pick(aim.surprisePercents),
+      heap: dice.pick(aim.heapPercents),
+    }
+  }
+
+  delays(): readonly number[] {
+    return this.dice.chance(this.rates.loss) ? [] : [this.dice.integer(1, aim.maxDelayMs)]
+  }
+
+  connects(from: string, to: string): boolean {
+    return this.isolated.includes(from) === this.isolated.includes(to)
+  }
+
+  crashAfter(envelope?: Envelope): number | undefined {
+    if (envelope === undefined || !('term' in envelope.message)) return undefined
+    const { type, term } = envelope.message
+    const receiver = this.run.servers.find(({ id }) => id === envelope.to)
+    const isCritical = type === 'RequestVote' || term > (receiver?.state.currentTerm ?? 0)
+    if (!isCritical || !this.dice.chance(this.rates.crash)) return undefined
+    return this.dice.integer(1, aim.maxCallsBeforeCrash)
+  }
+
+  playRound(): void {
+    const { run, dice } = this
+    const leader = this.elect()
+    if (leader === undefined) return
+    this.feed(leader)
+    if (dice.chance(aim.shortReignPercent)) this.wait(dice.integer(0, aim.maxDelayMs))
+    else {
+      this.wait(dice.integer(aim.maxDelayMs, aim.maxReignMs) * this.timeScale)
+      const replaced = run.servers.filter((each) => each !== leader && each.state.role === 'leader')
+      for (const server of replaced) this.mislead(server)
+      if (dice.chance(aim.healPercent)) this.heal(leader)
+    }
+    const takesSecond = run.ids.length === 5 && dice.chance(aim.isolateTwoPercent)
+    this.isolated = takesSecond ? [leader.id, dice.oneOf(run.ids) ?? ''] : [leader.id]
+    this.feed(leader)
+  }
+
+  /** Waits until the majority has a leader of its highest term. */
+  private elect(): Server | undefined {
+    const { run, dice, scheduler } = this
+    const majority = run.servers.filter(({ id }) => !this.isolated.includes(id))
+    for (let left = dice.chance(aim.rivalPercent) ? 2 : 1; left > 0; left--)
+      scheduler.act(dice.oneOf(majority)?.id ?? '', { type: 'timeout', timer: 'election' })
+    const end = scheduler.now + aim.maxElectionMs * this.timeScale
+    while (scheduler.now < end && !run.isOver) {
+      const leader = run.newestLeader(majority)
+      const term = leader?.state.currentTerm ?? -1
+      if (majority.every(({ state }) => state.currentTerm <= term)) return leader
+      this.wait(aim.maxDelayMs / 4)
+    }
+    return undefined
+  }
+
+  private feed({ id }: Server): void {
+    for (let left = this.dice.integer(0, this.rates.burst); left > 0; left--)
+      this.scheduler.act(id, { type: 'command', operation: this.dice.pick(aim.operations) })
+  }
+
+  /** A leader that has been replaced gets a read, and then replies from the time when it had followers. */
+  private mislead({ id, state }: Server): void {
+    this.scheduler.act(id, { type: 'command', operation: 'read' })
+    this.deliverLate(id, ({ from, message }) => {
+      const isYes =
+        message.type === 'AppendEntriesReply' &&
+        message.success &&
+        message.term === state.currentTerm
+      return (isYes || message.type === 'own') && !this.connects(from, id)
+    })
+  }
+
+  private heal(leader: Server): void {
+    const { run, dice } = this
+    this.isolated = []
+    this.wait(dice.integer(aim.maxDelayMs, aim.maxHealMs) * this.timeScale)
+    if (dice.chance(this.rates.heap)) this.deliverLate(leader.id, isRefusal)
+    if (dice.chance(this.rates.surprise)) this.deliverLate(dice.oneOf(run.ids) ?? '', () => true)
+  }
+
+  private wait(ms: number): void {
+    this.scheduler.advance(ms, () => this.react())
+  }
+
+  /** Follows up the last step with what is most awkward after it. */
+  private react(): void {
+    const { run, dice, rates } = this
+    const step = run.steps.at(-1)
+    if (step === undefined || step.index < this.seenSteps) return
+    const { move, before, after, received } = step
+    if (step.isBoot)
+      this.deliverLate(
+        move.server,
+        ({ message }) => message.type === 'RequestVote' && message.term === after.currentTerm,
+      )
+    else if (after.role !== before.role && dice.chance(rates.surprise)) {
+      if (after.role === 'follower')
+        this.scheduler.act(move.server, { type: 'timeout', timer: 'election' })
+      else this.deliverLate(move.server, ({ request }) => request !== null)
+    } else if (received !== null && isRefusal(received) && dice.chance(rates.heap))
+      this.deliverLate(move.server, (each) => each === received)
+    this.seenSteps = run.steps.length
+  }
+
+  /** Delivers some of the messages that were ever sent to a server, whether they have arrived before or not. */
+  private deliverLate(to: string, isWanted: (envelope: Envelope) => boolean): void {
+    const old = this.run.sent.filter((envelope) => envelope.to === to && isWanted(envelope))
+    for (let left = this.dice.integer(1, aim.maxLateAtOnce); left > 0; left--) {
+      const envelope = this.dice.oneOf(old)
+      if (envelope !== undefined && this.lateLeft-- > 0) this.scheduler.deliver(envelope)
+    }
+  }
+}
+
+function isRefusal({ message }: Envelope): boolean {
+  return message.type === 'AppendEntriesReply' && !message.success
+}

@@ -1,0 +1,61 @@
+import { createDice } from '../../core/lib/dice'
+import { findWrongRead } from '../checks/client-history'
+import type { Finding } from '../checks/finding'
+import type { Schedule } from '../protocol'
+import { playAimedFaults } from './aimed-faults'
+import { type MissedGoal, playCalm } from './calm'
+import { playRandomFaults } from './random-faults'
+import { Run, type Setting } from './run'
+
+export interface Result {
+  readonly run: Run
+  /** The name of the violated rule or of the missed goal. Two runs fail in the same way if it is equal. Null for a pass. */
+  readonly failure: string | null
+  /** Each of these two is null unless it is the failure. */
+  readonly mistake: Finding | null
+  readonly missedGoal: MissedGoal | null
+  /** Repeats the run. It lists the moves of the calm too, unless the failure needs the whole calm. */
+  readonly schedule: Schedule
+}
+
+const clusterSizes = [3, 3, 3, 3, 4, 5, 5] as const
+/** Random faults find what they can in the first seeds. After those, only one seed in `oneIn` has them. */
+const randomSeeds = { first: 100, oneIn: 4 } as const
+
+/** Plays the faults that a seed draws, and then a calm: a time without faults, in which the cluster must make progress. */
+export function runSeed(setting: Setting, seed: number): Result {
+  const dice = createDice(seed, 'schedule')
+  const run = new Run(setting, seed, dice.pick(clusterSizes))
+  const calm = dice.pick(['all', 'majority'] as const)
+  if (seed <= randomSeeds.first || seed % randomSeeds.oneIn === 0) playRandomFaults(run, dice)
+  else playAimedFaults(run, dice)
+  return finish(run, seed, calm)
+}
+
+export function replay(setting: Setting, { seed, servers, moves, calm }: Schedule): Result {
+  const run = new Run(setting, seed, servers)
+  for (const move of moves) run.perform(move)
+  return finish(run, seed, calm)
+}
+
+function finish(run: Run, seed: number, calm: Schedule['calm']): Result {
+  const movesBeforeCalm = [...run.moves]
+  const missedGoal = calm === null ? null : playCalm(run, calm)
+  const mistake = run.mistake ?? findWrongRead(run.steps)
+  const cluster = { seed, servers: run.ids.length }
+  if (mistake !== null) {
+    const moves = run.mistake === null ? run.moves.slice(0, mistake.step.number) : run.moves
+    return {
+      run,
+      failure: mistake.rule,
+      mistake,
+      missedGoal: null,
+      schedule: { ...cluster, moves, calm: null },
+    }
+  }
+  // A stuck or flooding cluster shows only over time, so its schedule keeps the calm.
+  const schedule = { ...cluster, moves: movesBeforeCalm, calm }
+  if (run.isFlooded)
+    return { run, failure: 'too-many-messages', mistake, missedGoal: null, schedule }
+  return { run, failure: missedGoal?.goal ?? null, mistake, missedGoal, schedule }
+}

@@ -1,0 +1,280 @@
+import { meantField } from '../../core/lib/cannot-judge'
+import { isObject, type JsonObject } from '../../judge/traces/trace'
+import {
+  type Definitions,
+  firstStageWith,
+  limits,
+  type Program,
+  type ServerApi,
+  type Stage,
+} from '../protocol'
+import { Inspector } from './inspector'
+import { createConsole } from './learner-console'
+import {
+  blankState,
+  type Command,
+  Limit,
+  missingNames,
+  Misuse,
+  misuse,
+  readSaved,
+  readState,
+  refuseCompaction,
+  type Saved,
+  type State,
+  toJson,
+  wholeNumber,
+} from './learner-values'
+import { isName, type Reading, readMessage } from './messages'
+import type { Effect, Envelope } from './step'
+
+/** What a server needs from its run. */
+export interface Host {
+  readonly program: Program
+  readonly stage: Stage
+  readonly ids: readonly string[]
+  /** Simulated milliseconds. */
+  readonly now: number
+  /** Counts a call with an effect outside the server. False if the server has crashed before it. */
+  takesEffect(): boolean
+  record(effect: Effect): void
+  send(from: Server, to: string, reading: Reading, json: string, request: Envelope | null): void
+  answer(from: Server, client: string, answer: JsonObject): void
+  print(from: Server, text: () => string): void
+  random(): number
+}
+
+/** Stands in for `Date` and `performance`. */
+function noClock(): never {
+  throw new Limit('Time is simulated here, so there is no clock. Use setTimer(name, ms)')
+}
+noClock.now = noClock
+
+function noTimeout(): never {
+  throw new Misuse('There is no setTimeout or setInterval here. Use setTimer(name, ms)')
+}
+
+/** Raft's timers, each with the names that are taken for a slip and not for a timer of the learner's own. */
+const raftTimers = {
+  election: ['electionTimer', 'electionTimeout'],
+  heartbeat: ['heartbeatTimer', 'heartbeatTimeout'],
+}
+
+const maxShownTimers = 20
+
+/** One server of a run: the learner's code, and the timers, disk and state machine that it is given. */
+export class Server {
+  readonly id: string
+  state: State = blankState
+  /** By name: when it fires, and when it was set. */
+  readonly timers = new Map<string, { readonly at: number; readonly setAt: number }>()
+  readonly inspector: Inspector
+  /** Raft's part of `disk`. Null in the stages without crashes. */
+  saved: Saved | null
+  /** The ids of the commands that it has applied since its start. */
+  readonly applied = new Set<unknown>()
+  private readonly host: Host
+  private code: Definitions | null = null
+  /** The names that the file doesn't define, and need not in this stage. */
+  private missing: readonly (keyof Definitions)[] = []
+  /** The last argument of `persist`, as JSON. */
+  private disk = 'null'
+  /** The longest times of Raft's timers and of the learner's own. */
+  private readonly longest = { raft: 0, own: 0 }
+  private hasElectionTimer = false
+  /** The requests whose handlers sent no reply. */
+  private readonly unanswered = new Set<Envelope>()
+  private hasReplied = false
+  /** The state machine has one register. */
+  private value: unknown = null
+  /** The message that `onMessage` is handling. */
+  private handling: Envelope | null = null
+  /** Counts the current handler's calls of the API. */
+  private calls = 0
+
+  constructor(id: string, host: Host) {
+    this.id = id
+    this.host = host
+    this.inspector = new Inspector(host.program)
+    this.saved = host.stage < firstStageWith.crashes ? null : blankState
+  }
+
+  /** About as long as its election timeout, in milliseconds. */
+  get longestTimer(): number {
+    const { raft, own } = this.longest
+    return this.hasElectionTimer ? raft : Math.max(raft, own)
+  }
+
+  /** Runs the file's top-level code. Like `call`, it throws what the code throws. */
+  boot(): void {
+    const { program, stage } = this.host
+    this.timers.clear()
+    this.applied.clear()
+    this.value = null
+    this.handling = null
+    this.calls = 0
+    this.state = blankState
+    this.code = program.boot(this.createApi(), this.inspector)
+    this.missing = missingNames(this.code, stage)
+  }
+
+  call(
+    name: 'onMessage' | 'onTimeout' | 'onCommand',
+    values: readonly unknown[],
+    received: Envelope | null = null,
+  ): unknown {
+    this.handling = received
+    this.calls = 0
+    const handler = this.code?.[name] as (...values: unknown[]) => unknown
+    this.hasReplied = false
+    const result = handler(...values)
+    if (received?.request === null && !this.hasReplied) this.unanswered.add(received)
+    if (isObject(result) && typeof result.then === 'function')
+      throw new Limit(`${name} must finish its work before it returns, so it can't be async`)
+    return result
+  }
+
+  /** Copies the code's variables into `state`. Throws if they are not as the interface says. */
+  readState(): void {
+    if (this.code !== null)
+      this.state = readState(this.code, this.missing, this.state, this.host.ids)
+  }
+
+  /** All its variables and timers as text, by name. */
+  variables(): ReadonlyMap<string, string> {
+    const values = this.inspector.values()
+    for (const [name, { at }] of [...this.timers].slice(0, maxShownTimers)) {
+      const left = Math.round(at - this.host.now)
+      values.set(`${name} timer`, left > 0 ? `in ${left} ms` : 'due')
+    }
+    return values
+  }
+
+  private createApi(): ServerApi {
+    const { id, host } = this
+    const counted =
+      (call: (a: unknown, b: unknown) => unknown) =>
+      (a: unknown, b: unknown): unknown => {
+        if (++this.calls <= limits.callsPerHandler) return call(a, b)
+        throw new Misuse(
+          `One event causes more than ${limits.callsPerHandler} calls of send, persist, apply or setTimer. Is this an endless loop?`,
+        )
+      }
+    return {
+      me: id,
+      peers: host.ids.filter((other) => other !== id),
+      saved: JSON.parse(this.disk),
+      send: counted((to, message) => this.send(to, message)),
+      persist: counted((value) => this.persist(value)),
+      apply: counted((index, command) => this.apply(index, command)),
+      setTimer: counted((name, ms) => this.setTimer(name, ms)),
+      console: createConsole((text) => host.print(this, text)),
+      Math: Object.create(Math, { random: { value: () => host.random() } }),
+      Date: noClock,
+      performance: noClock,
+      setTimeout: noTimeout,
+      setInterval: noTimeout,
+    }
+  }
+
+  private send(to: unknown, value: unknown): void {
+    const { id, host } = this
+    const isClient = typeof to === 'string' && /^c\d+$/.test(to)
+    const isPeer = typeof to === 'string' && host.ids.includes(to)
+    if (to === id) throw new Limit('A server can send to its peers here, but not to itself')
+    if (!isClient && !isPeer)
+      misuse('The first argument of send', "one of peers, or a command's client", to)
+    const json = toJson('The message', value)
+    const sent = value as JsonObject
+    if (isClient) {
+      if (!('id' in sent && 'result' in sent))
+        misuse('An answer to a client', '{ id: command.id, result }', sent)
+      if (host.takesEffect()) host.answer(this, to, JSON.parse(json) as JsonObject)
+      return
+    }
+    // Entries are copied through JSON, so that the commands in the trace don't change with the learner's log.
+    const hasEntries = Array.isArray(sent.entries) && sent.entries.length > 0
+    const reading = readMessage(hasEntries ? (JSON.parse(json) as JsonObject) : sent, [id, to])
+    const request = this.requestFor(reading, to)
+    const isPreVote = request?.message.type === 'preVote'
+    if (host.takesEffect())
+      host.send(
+        this,
+        to,
+        isPreVote ? { ...reading, message: request.message } : reading,
+        json,
+        request,
+      )
+  }
+
+  /** The request that a message answers, or null if it is no reply. */
+  private requestFor({ name, message }: Reading, to: string): Envelope | null {
+    if (!name.endsWith('Reply')) return null
+    const requestName = name.slice(0, -'Reply'.length)
+    const isAnswered = (each: Envelope | null) => each?.from === to && each.name === requestName
+    if (isAnswered(this.handling)) {
+      this.hasReplied = true
+      return this.handling
+    }
+    if (message.type === 'own') return null
+    if ([...this.unanswered].some(isAnswered))
+      throw new Limit(
+        `${name} can be sent only while onMessage handles its request. For a later answer, use a message type of your own`,
+      )
+    throw new Misuse(
+      `${name} must go to the sender of the ${requestName} that onMessage is handling`,
+    )
+  }
+
+  private persist(value: unknown): void {
+    const json = toJson('The argument of persist', value)
+    const values = value as JsonObject
+    if (this.saved === null) return
+    if (!('currentTerm' in values && 'votedFor' in values && 'log' in values))
+      misuse('The argument of persist', '{ currentTerm, votedFor, log }', value)
+    refuseCompaction(values.log, this.state, this.code?.commitIndex)
+    const saved = readSaved(values, this.saved, this.host.ids, 'In persist, ')
+    if (!this.host.takesEffect()) return
+    this.disk = json
+    this.host.record({ type: 'persist', old: this.saved, saved, stack: this.inspector.stack() })
+    this.saved = saved
+  }
+
+  private apply(at: unknown, value: unknown): unknown {
+    const index = wholeNumber('The first argument of apply', at)
+    // A no-op may have any simple value as its command.
+    const isSimple = typeof value !== 'object' || value === null
+    const command = (
+      isSimple ? value : JSON.parse(toJson('The second argument of apply', value))
+    ) as Command
+    if (isObject(command) && 'command' in command)
+      misuse('The second argument of apply', "the entry's command, as onCommand got it", value)
+    if (this.host.takesEffect())
+      this.host.record({ type: 'apply', index, command, stack: this.inspector.stack() })
+    this.applied.add(command?.id)
+    if (command?.type === 'write') this.value = command.value
+    return this.value
+  }
+
+  private setTimer(name: unknown, ms: unknown): void {
+    if (!isName(name)) misuse("The timer's name", "a text such as 'election' or 'heartbeat'", name)
+    // A name such as heartbeatS2 is no slip.
+    const meant = /\d/.test(name) ? null : meantField(name, raftTimers)
+    if (meant !== null) misuse("The timer's name", `'${meant}'`, name)
+    if (typeof ms !== 'number' || Number.isNaN(ms) || ms < 0)
+      misuse('The second argument of setTimer', 'a number of milliseconds', ms)
+    if (ms > limits.timerMs) {
+      this.timers.delete(name)
+      return
+    }
+    const { now } = this.host
+    // A timer takes at least 1 ms, or a handler that sets it again would keep time from passing.
+    this.timers.set(name, { at: now + Math.max(1, ms), setAt: now })
+    if (this.timers.size > limits.timers)
+      throw new Limit(`A server has more than ${limits.timers} timers, which is the limit`)
+    this.host.record({ type: 'timer', name, ms, stack: this.inspector.stack() })
+    const kind = Object.hasOwn(raftTimers, name) ? 'raft' : 'own'
+    this.longest[kind] = Math.max(this.longest[kind], ms)
+    this.hasElectionTimer ||= name === 'election'
+  }
+}
