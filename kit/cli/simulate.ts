@@ -62,6 +62,8 @@ function reportOf(ending: Ending, job: Job): Report {
   if (ending.type === 'blocked' || ending.type === 'stopped')
     throw new Error('The run was stopped.')
   const verdict = verdictOf(ending)
+  if (ending.type === 'limit')
+    throw new CannotJudge(ending.line, `${verdict.title}: ${verdict.text}`)
   if (verdict.result === 'error') throw new CannotJudge(verdict.codeLine, verdict.text)
   const { result, title, text } = verdict
   const json = { result, ...job, title, text }
@@ -70,16 +72,29 @@ function reportOf(ending: Ending, job: Job): Report {
     return {
       exitCode: 0,
       lines,
-      json: { ...json, coverage: 'coverage' in ending ? ending.coverage : undefined },
+      json: {
+        ...json,
+        ...(ending.type === 'passed' && { coverage: ending.coverage, notes: ending.notes }),
+      },
     }
   const { seed, servers } = ending.schedule
-  const { rule, codeLine: line, moves } = verdict
+  const { rule, codeLine: line, codeLines, moves, harm } = verdict
   return {
     exitCode: 1,
     lines: [
       ...lines,
       `Seed ${seed}, ${servers} servers. See it with --stage ${job.stage} --seeds ${seed} --open.`,
     ],
-    json: { ...json, rule, line, seed, servers, moves, trace: ending.trace },
+    json: {
+      ...json,
+      rule,
+      line,
+      lines: codeLines,
+      seed,
+      servers,
+      moves,
+      harm,
+      trace: ending.trace,
+    },
   }
 }

@@ -198,6 +198,8 @@ export interface Probe {
   /** Called before and after each statement. */
   enter(firstLine: number, lastLine: number): void
   leave(firstLine: number): void
+  /** The statement is a `return` inside an `if`. */
+  returnsEarly(line: number): void
   /** The statement leaves work to a promise. */
   defers(line: number): void
   /** An async function has thrown. */

@@ -222,7 +222,7 @@ export const rules: Readonly<Record<RuleName, Rule>> = {
     statement: 'A read sees every write that was answered before it began.',
     section: '§8',
     cause:
-      'The result is not that of apply. Or a read skips the log, although the leader has not committed an entry of its term, or has not heard from a majority in reply to requests sent after the read.',
+      'The result is not that of apply. Or a read skips the log, although the leader has not committed an entry of its term, or has not heard from a majority in reply to requests sent after the read. A lease needs exact timers, and these may fire early or late.',
     lesson: 'readindex',
   },
   'no-progress': {

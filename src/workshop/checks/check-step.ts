@@ -34,6 +34,12 @@ export function checkStep(facts: Facts, step: Step): Finding | null {
     : finding
 }
 
+/** A handler that throws leaves its work half done. These mistakes are certain all the same. */
+export function causeOfException(facts: Facts, step: Step): Finding | null {
+  const ofLog = checkLogChange(facts, step)
+  return ofLog?.rule === 'appends-without-leading' ? ofLog : checkCommitInLog(step)
+}
+
 /** A cause is checked before its effects. */
 function firstFinding(facts: Facts, step: Step): Finding | null {
   return (
@@ -96,11 +102,14 @@ function checkReplyTerm(facts: Facts, step: Step, effect: EffectOf<'send'>): Fin
   )
 }
 
-function recordState(facts: Facts, { move, before, after, disk, received }: Step): void {
+function recordState(facts: Facts, step: Step): void {
+  const { move, before, after, disk, received } = step
   const server = facts.of(move.server)
   const { currentTerm: term, votedFor } = after
   server.log = (disk ?? after).log
   server.logs.set(term, server.log)
+  for (let index = before.log.length; index < after.log.length; index++)
+    server.appendedIn.set(index, step)
   if (votedFor !== null && (votedFor !== before.votedFor || term !== before.currentTerm))
     server.backed.set(term, new Set(server.backed.get(term)).add(votedFor))
   const message = received?.message

@@ -64,13 +64,11 @@ export function checkCommit(facts: Facts, step: Step): Finding | null {
     const text = `${raises} in term ${currentTerm}, although that entry has term ${log[index]?.term}, and no entry of term ${currentTerm} is on a majority`
     return accuse(step, 'commit-of-older-term', text, clue)
   }
-  if (holders.length + 1 === facts.majority && !holders.includes(step.move.server))
-    return accuse(
-      step,
-      'commits-too-early',
-      `${raises} by counting its own copy of that entry, which it has not saved`,
-      clue,
-    )
+  if (holders.length + 1 === facts.majority && !holders.includes(step.move.server)) {
+    const appending = facts.of(step.move.server).appendedIn.get(index) ?? step
+    const text = `appends entry ${index} without saving it, and counts that copy when it commits the entry in move ${step.number}`
+    return accuse(appending, 'commits-too-early', text, { variable: 'log', index })
+  }
   const who =
     holders.length === 0
       ? 'no server has'

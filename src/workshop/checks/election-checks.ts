@@ -152,12 +152,9 @@ export function checkElection(facts: Facts, step: Step): Finding | null {
   })
   const clue = { variable: 'role' }
   if (voters.length < facts.majority) {
-    const names = voters.map((id) => (id === server ? 'itself' : id))
-    const votes =
-      voters.length === 0
-        ? 'no vote'
-        : `only the ${voters.length === 1 ? 'vote' : 'votes'} of ${listed(names)}`
-    const text = `becomes the leader of term ${term} with ${votes}. It needs ${facts.majority} of ${facts.ids.length}${describeVoidVote(step)}`
+    const votes = voters.map((id) => (id === server ? 'its own' : `${id}'s`))
+    const whose = votes.length === 0 ? '' : `: ${listed(votes)}`
+    const text = `becomes the leader of term ${term} with ${votes.length} of the ${facts.majority} votes that it needs${whose}${describeVoidVote(step)}`
     return accuse(step, 'leads-unelected', text, clue)
   }
   if (known !== undefined)
@@ -172,7 +169,7 @@ export function checkElection(facts: Facts, step: Step): Finding | null {
     facts.of(server).votes.set(term, { candidate: server, step })
   const lacking = facts.committed.findIndex((entry, index) => entry.term !== after.log[index]?.term)
   // A candidate may hear of its votes after a later leader has committed more.
-  if (lacking < 0 || (facts.committed.at(-1)?.term ?? 0) > term) return null
+  if (lacking < 0 || facts.commitTerm > term) return null
   const text = `becomes the leader of term ${term} without the committed entry ${lacking}`
   return accuse(step, 'leader-lacks-committed', text, clue)
 }

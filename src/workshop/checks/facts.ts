@@ -6,7 +6,7 @@ import type { Finding } from './finding'
 
 export type Log = readonly Entry[]
 
-/** What one server has really done. The maps are keyed by term. */
+/** What one server has really done. Most maps are keyed by term. */
 export class ServerFacts {
   /** Its vote, once it has told the candidate, has asked for votes itself, or leads. */
   readonly votes = new Map<number, { readonly candidate: string; readonly step: Step }>()
@@ -18,6 +18,8 @@ export class ServerFacts {
   readonly logs = new Map<number, Log>()
   /** The highest index that the leader's requests, or its own replies, have named. */
   readonly matched = new Map<number, number>()
+  /** By index: the last step in which its log grew to there. */
+  readonly appendedIn = new Map<number, Step>()
   /** The highest index that it has said yes to before the current step. */
   acknowledged = 0
   /** The log that would survive a crash. */
@@ -39,6 +41,8 @@ export class Facts {
   readonly doubts = new Map<Envelope, Finding>()
   /** The entries that some server has rightly taken as committed. */
   committed: Log = blankState.log
+  /** The highest term in which `committed` has grown. */
+  commitTerm = 0
   hasOwnTypes = false
   private readonly servers = new Map<string, ServerFacts>()
 
@@ -69,8 +73,10 @@ export class Facts {
     const isCommitted =
       (ofTerm > 0 && this.holders(log, ofTerm, term).length >= this.majority) ||
       this.ids.every((id) => this.of(id).log[index]?.term === entry.term)
-    if (isCommitted) this.committed = log.slice(0, index + 1)
-    return isCommitted
+    if (!isCommitted) return false
+    this.committed = log.slice(0, index + 1)
+    this.commitTerm = Math.max(this.commitTerm, term)
+    return true
   }
 
   /** Returns the finding about a message, unless a field of the learner's own could excuse it. Then it becomes a doubt. */

@@ -20,11 +20,13 @@ export interface Finding extends Incident {
 /** What in a step is wrong. `job/suspect-lines.ts` finds the lines of code for it. */
 export interface Clue {
   /** A variable that has changed wrongly, or should have changed. */
-  readonly variable?: string
+  readonly variable?: string | undefined
   readonly effect?: Effect | undefined
   /** Matches further lines that bear on it, if they ran. */
   readonly pattern?: RegExp
-  /** Where an error was thrown. */
+  /** Something is left undone, so an early `return` is suspect. */
+  readonly isOmission?: true
+  /** A line that is known to be at fault, and its callers. */
   readonly stack?: Stack
   /** The entry that it is about. */
   readonly index?: number

@@ -72,7 +72,8 @@ function checkCopies(
     return accuse(step, 'appends-without-leading', text, clue)
   }
   const where = `at index ${index}, where the leader ${leader.id} has ${entryName(leader.log[index])}`
-  const act = index < firstNew ? `stores entry ${firstNew}, but keeps` : 'stores'
+  const isKept = isSameEntry(step.before.log[index], log[index])
+  const act = isKept ? `stores entry ${firstNew}, but keeps` : 'stores'
   return accuse(step, 'entry-differs', `${act} ${entryName(log[index])} ${where}`, clue)
 }
 
@@ -94,7 +95,9 @@ export function checkAppendRequest(
   }
   if (leader?.id !== from) {
     const text = `sends AppendEntries in term ${term}, although it is a ${role}`
-    return accuse(step, 'leads-unelected', text, { stack: effect.stack.toReversed(), effect })
+    return accuse(step, 'leads-unelected', text, {
+      stack: effect.stack.slice(effect.stack.length > 1 ? 1 : 0),
+    })
   }
   if (
     disk !== null &&

@@ -246,7 +246,7 @@ const grantsVote: Duty = (step, earlier) => {
   const text = keepsOldVote
     ? `${refusal} ${received.from} in term ${request.term}, and still has votedFor ${after.votedFor} from term ${before.currentTerm}`
     : `${refusal} ${received.from}, although it has not voted in term ${request.term} and ${received.from}'s log is up to date`
-  return { step, text }
+  return keepsOldVote ? { step, text, clue: { variable: 'currentTerm' } } : { step, text }
 }
 
 /** A candidate may count its votes later, so they are checked only when its candidacy ends. */
@@ -294,8 +294,19 @@ const followerWaits: Duty = (step, earlier, { run, missed }) => {
   if (!isInCalm) return null
   const silence = Math.round(move.at - lastContact.move.at)
   if (silence >= minElectionTimeoutMs) {
+    const beat = leaderSteps.find(
+      (each) =>
+        each.index > lastContact.index &&
+        each.move.type === 'timeout' &&
+        each.move.timer !== 'election',
+    )
+    const clue = { pattern: /heartbeat|peers/i }
+    if (beat?.move.type === 'timeout') {
+      const text = `leads, but sends ${move.server} no AppendEntries when its '${beat.move.timer}' timer fires, so ${move.server} starts an election`
+      return { step: beat, text, clue }
+    }
     const text = `leads, but sends ${move.server} no AppendEntries in the next ${silence} ms, so ${move.server} starts an election`
-    return { step: lastContact, text }
+    return { step: lastContact, text, clue }
   }
   if (heard === undefined) return null
   return {

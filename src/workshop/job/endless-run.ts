@@ -20,12 +20,31 @@ export function explainEndlessRun({ run, missedGoal, schedule }: Result): Findin
       ? `The servers go on to send more than ${limits.messagesIn100Ms} messages in 100 ms, or ${limits.messagesPerRun} in all`
       : describeMissedGoal(missedGoal)
   const cause =
-    findShortTimer(run) ?? (missedGoal === null ? findEcho(run) : findOmission(run, missedGoal))
+    findShortTimer(run) ?? (missedGoal === null ? findEcho(run) : findLapse(run, missedGoal))
   if (cause !== null) return accuse(cause.step, rule, `${cause.text}. ${symptom}`, cause.clue ?? {})
   const faults = Math.min(run.ids.length + schedule.moves.length, shownSteps.maxOfFaults)
   const step = run.steps.slice(0, faults + shownSteps.afterFaults).at(-1)
   if (step === undefined) throw new Error('A run has no steps.')
   return { step, rule, text: symptom, clue: {} }
+}
+
+function findLapse(run: Run, missedGoal: MissedGoal): Omission | null {
+  const omission = findOmission(run, missedGoal) ?? findIgnoredType(run)
+  return omission && { ...omission, clue: { ...omission.clue, isOmission: true } }
+}
+
+/** A pre-vote or a message of the learner's own type, if none of its kind ever has an effect that can be seen. */
+function findIgnoredType({ steps }: Run): Omission | null {
+  const deliveries = steps.filter(
+    ({ received }) => received !== null && !('term' in received.message),
+  )
+  const hasEffect = ({ effects, before, after }: Step) =>
+    effects.some(({ type }) => type !== 'print') || JSON.stringify(before) !== JSON.stringify(after)
+  const heeded = new Set(deliveries.filter(hasEffect).map(({ received }) => received?.name))
+  const step = deliveries.find(({ received }) => !heeded.has(received?.name))
+  if (step === undefined) return null
+  const text = `gets ${step.received?.name}, but no such message ever makes a server send anything, set a timer or change a variable of Figure 2`
+  return { step, text }
 }
 
 /** A timer in seconds, or one that is far too short. */
@@ -46,7 +65,7 @@ function findShortTimer({ steps, isFlooded }: Run): Omission | null {
   const step = steps.find((each) => shortTimer(each, name)) ?? repeated
   const effect = shortTimer(step, name)
   const text = `sets its ${name} timer to ${Number(effect?.ms.toFixed(2))} ms: setTimer counts in milliseconds`
-  return { step, text, clue: { stack: effect?.stack ?? [] } }
+  return { step, text, clue: { stack: effect?.stack.slice(0, 1) ?? [] } }
 }
 
 /** A reply after which the same request is sent again, if that goes on to the end of the run. */

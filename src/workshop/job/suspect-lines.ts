@@ -12,8 +12,8 @@ export function suspectLines(
   { inspection }: Step,
   clue: Clue,
 ): readonly number[] {
-  const { variable, effect, pattern, stack } = clue
-  if (stack !== undefined) return stack.slice(0, 1)
+  const { variable, effect, pattern, stack = [], isOmission } = clue
+  const earlyReturn = isOmission && inspection?.earlyReturn
   const ran = [...(inspection?.ranLines ?? [])]
   const textOf = (line: number): string => program.lines[line - 1]?.replace(/\/\/.*/, '') ?? ''
   const matching = (wanted: RegExp) =>
@@ -45,20 +45,23 @@ export function suspectLines(
   )
   const isUnchanged = variable !== undefined && changes.length === 0
   const lines = new Set([
+    ...(earlyReturn === undefined ? [] : [earlyReturn]),
     ...(pattern === undefined ? [] : matching(pattern)),
     ...changed,
     ...(isUnchanged ? matching(writing(variable)) : []),
     ...authorOf(effect?.stack ?? []),
+    ...stack.slice(0, 1),
   ])
   // The loop also visits the lines that it adds.
   for (const line of lines)
     if (lines.size < maxLines) for (const each of constantsIn(line)) lines.add(each)
+  for (const caller of stack.slice(1, 2)) lines.add(caller)
   return [...lines].slice(0, maxLines)
 }
 
-/** Matches the lines that look as if they changed a variable. */
+/** Matches the lines that look as if they changed a variable: an assignment, or a statement that calls its method. */
 function writing(variable: string): RegExp {
-  return new RegExp(
-    `\\b${variable}(\\[.*?\\]|\\.length)?\\s*([-+?|]*=(?!=)|\\+\\+|--|\\.(push|concat|splice|slice|set)\\b)`,
-  )
+  const assignment = String.raw`\b${variable}(\[.*?\]|\.length)?\s*([-+?|]*=(?!=)|\+\+|--)`
+  const call = String.raw`(^|[){;]|else)\s*${variable}\.\w+\(`
+  return new RegExp(`${assignment}|${call}`)
 }

@@ -62,10 +62,14 @@ function probesIn(tree: AnyNode): readonly Insertion[] {
     const first = lineOf(node)
     const last = compound.has(node) ? first : node.loc?.end.line
     for (const outer of path) compound.add(outer)
-    const defers = deferring.has(node) ? `${probe}.defers(${first});` : ''
+    const isConditional = path.slice(-3).some(({ type }) => type === 'IfStatement')
+    let calls = `${probe}.enter(${first},${last});`
+    if (deferring.has(node)) calls += `${probe}.defers(${first});`
+    if (node.type === 'ReturnStatement' && isConditional)
+      calls += `${probe}.returnsEarly(${first});`
     const [open, close] = isStatementList(parent) ? ['', ''] : ['{', '}']
     insertions.push(
-      { at: node.start, text: `${open}${probe}.enter(${first},${last});${defers}`, isStart: true },
+      { at: node.start, text: open + calls, isStart: true },
       { at: node.end, text: `;${probe}.leave(${first});${close}` },
     )
   })

@@ -1,7 +1,6 @@
 import { createDice, type Dice } from '../../core/lib/dice'
 import type { JsonObject } from '../../judge/traces/trace'
-import { checkStep } from '../checks/check-step'
-import { checkCommitInLog } from '../checks/commit-checks'
+import { causeOfException, checkStep } from '../checks/check-step'
 import { Facts } from '../checks/facts'
 import type { Finding } from '../checks/finding'
 import {
@@ -298,20 +297,18 @@ export class Run implements Host {
   }
 
   private recordError(step: Step, error: unknown): void {
-    const isLimit = error instanceof Limit
-    const isOurs = isLimit || error instanceof Misuse
+    const isOurs = error instanceof Misuse
     const message = isOurs ? error.message : show(error, maxErrorLength)
-    this.thrown = { message, isLimit }
+    this.thrown = { message, isLimit: error instanceof Limit }
     const stack = codeLinesOf(error, this.program)
-    // An error about a variable is thrown after the handler, so its stack has no line of the code.
-    const variable = /\b(role|currentTerm|votedFor|commitIndex)\b/.exec(message)?.[0] ?? 'log'
+    const variable = isOurs ? error.variable : undefined
     const exception: Finding = {
       step,
       rule: 'exception',
       text: `${step.move.server} ${isOurs ? 'stops' : 'throws'}: ${message.replace(/\.$/, '')}`,
-      clue: isOurs && stack.length === 0 ? { variable } : { stack },
+      clue: { variable, stack },
     }
-    const cause = isOurs || step.isBoot ? null : checkCommitInLog(step)
+    const cause = isOurs || step.isBoot ? null : causeOfException(this.facts, step)
     this.mistake ??= cause === null ? exception : { ...cause, consequence: exception }
   }
 

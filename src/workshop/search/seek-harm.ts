@@ -1,8 +1,8 @@
-import { createDice } from '../../core/lib/dice'
+import { createDice, type Dice } from '../../core/lib/dice'
 import type { RuleName } from '../../judge/traces/verdict'
 import type { Incident } from '../checks/finding'
 import { findHarm } from '../checks/harm'
-import type { Schedule } from '../protocol'
+import { firstStageWith, type Schedule } from '../protocol'
 import { playAimedFaults } from './aimed-faults'
 import { playRandomFaults } from './random-faults'
 import type { Run, Setting } from './run'
@@ -13,6 +13,9 @@ import { shrink } from './shrink'
 const maxSteps = 40_000
 const maxTries = 300
 const enoughRuns = 5
+/** Of the tries. A save that comes too late costs something only if the server crashes in that very move. */
+const crashPercent = 30
+const maxCallsBeforeCrash = 3
 /** A harm that takes more moves than this after the mistake would teach little. */
 const maxExtraMoves = 25
 
@@ -43,9 +46,10 @@ export function seekHarm(
   let stepsLeft = maxSteps
   for (let nth = 0; nth < maxTries && stepsLeft > 0 && found.length < enoughRuns; nth++) {
     onRun()
-    const { run } = replay(setting, schedule)
-    if (run.isOver) return null
     const dice = createDice(schedule.seed, `harm ${nth}`)
+    const crashes = setting.stage >= firstStageWith.crashes && dice.chance(crashPercent)
+    const { run, failure } = replay(setting, crashes ? withCrashAtEnd(schedule, dice) : schedule)
+    if (run.isOver || failure !== mistake.rule) continue
     if (nth % 2 === 0) playAimedFaults(run, dice)
     else playRandomFaults(run, dice)
     stepsLeft -= run.steps.length
@@ -59,4 +63,11 @@ export function seekHarm(
   const failsAlike = ({ failure, run }: Result) => failure === mistake.rule && harmIn(run) !== null
   const shrunk = shrink(setting, shortest, failsAlike, onRun)
   return shrunk.moves.length <= schedule.moves.length + maxExtraMoves ? shrunk : null
+}
+
+function withCrashAtEnd(schedule: Schedule, dice: Dice): Schedule {
+  const last = schedule.moves.at(-1)
+  if (last === undefined) return schedule
+  const crashAfter = dice.integer(1, maxCallsBeforeCrash)
+  return { ...schedule, moves: schedule.moves.with(-1, { ...last, crashAfter }) }
 }

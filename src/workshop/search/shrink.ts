@@ -67,6 +67,12 @@ export function shrink(
   } while (best.moves.length < lengthBefore)
   for (const { id, crashAfter } of best.moves)
     if (crashAfter !== undefined) tryMoves(withoutCrash(best.moves, id))
+  // A lost write is easier to see than a lost read.
+  for (const move of best.moves)
+    if (move.type === 'command' && move.operation === 'read')
+      tryMoves(
+        best.moves.map((each) => (each.id === move.id ? { ...move, operation: 'write' } : each)),
+      )
   for (let servers = smallestCluster; servers < best.servers; servers++)
     tryMoves(best.moves, { servers })
   if (best.calm === 'majority') tryMoves(best.moves, { calm: 'all' })

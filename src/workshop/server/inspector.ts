@@ -80,6 +80,10 @@ export class Inspector implements Probe {
     this.trace(stack, stack)
   }
 
+  returnsEarly(line: number): void {
+    if (this.inspection !== null) this.inspection.earlyReturn = line
+  }
+
   defers(line: number): void {
     this.deferredAt ??= line
   }

@@ -3,10 +3,18 @@ import { ellipsize } from '../../core/lib/printable'
 import { type Definitions, definedNames, limits, type Stage } from '../protocol'
 
 /** The learner's code has used the interface wrongly. The message says how to do it right. */
-export class Misuse extends Error {}
+export class Misuse extends Error {
+  /** The variable whose value is wrong, if it is about one. */
+  readonly variable: string | undefined
+
+  constructor(message: string, variable?: string) {
+    super(message)
+    this.variable = variable
+  }
+}
 
 /** The learner's code does something that the workshop can't run or check. It may be right all the same. */
-export class Limit extends Error {}
+export class Limit extends Misuse {}
 
 /** A client's command, or what the learner has put into an entry in its place. */
 export type Command =
@@ -60,7 +68,8 @@ function expandCollections(_key: string, value: unknown): unknown {
 }
 
 export function misuse(what: string, expected: string, value: unknown): never {
-  throw new Misuse(`${what} must be ${expected}, but is ${show(value)}`)
+  const variable = /\b(role|currentTerm|votedFor|log|commitIndex)\b/.exec(what)?.[0]
+  throw new Misuse(`${what} must be ${expected}, but is ${show(value)}`, variable)
 }
 
 export function toJson(what: string, value: unknown): string {
@@ -140,6 +149,7 @@ function refuseOtherShape(entry: unknown): void {
   if (/"client":"c\d/.test(json) && /"id":\d/.test(json))
     throw new Limit(
       `The workshop reads an entry only as { term, command }, with one command as onCommand got it. This one is ${show(entry)}`,
+      'log',
     )
 }
 
@@ -154,6 +164,7 @@ export function refuseCompaction(
   if (committed.some(({ term }) => term === log[0].term))
     throw new Limit(
       'The workshop has no snapshots: log must keep all its entries, from { term: 0 } on',
+      'log',
     )
 }
 

@@ -1,4 +1,3 @@
-import { meantField } from '../../core/lib/cannot-judge'
 import type { JsonObject } from '../../judge/traces/trace'
 import { limits } from '../protocol'
 import { type Entry, entryOf, misuse, wholeNumber } from './learner-values'
@@ -36,29 +35,12 @@ const fields: Readonly<Record<string, readonly string[]>> = {
   AppendEntriesReply: ['term', 'success'],
 }
 
-/** Raft's types, each with the names that are taken for a slip and not for a type of the learner's own. */
-const spellings = {
-  RequestVote: ['VoteRequest', 'RequestVoteRequest'],
-  RequestVoteReply: ['RequestVoteResponse', 'RequestVoteResult', 'VoteReply', 'VoteResponse'],
-  AppendEntries: ['AppendEntry', 'AppendEntriesRequest'],
-  AppendEntriesReply: [
-    'AppendEntriesResponse',
-    'AppendEntriesResult',
-    'AppendEntryReply',
-    'AppendReply',
-  ],
-}
-
 /** Checks a message. A field that only names one of `ends`, its sender and its receiver, counts as read. */
 export function readMessage(sent: JsonObject, ends: readonly unknown[]): Reading {
   const name = sent.type
   if (!isName(name)) misuse("The message's type", "a name such as 'RequestVote'", name)
   const names = Object.hasOwn(fields, name) ? fields[name] : undefined
-  if (names === undefined) {
-    const meant = meantField(name, spellings)
-    if (meant !== null) misuse("The message's type", `'${meant}'`, name)
-    return { name, message: { type: 'own' }, unread: [] }
-  }
+  if (names === undefined) return { name, message: { type: 'own' }, unread: [] }
   const message: Record<string, unknown> = { type: name }
   for (const field of names) message[field] = readField(field, name, sent[field])
   if (sent.preVote === true && name === 'RequestVote')

@@ -1,4 +1,3 @@
-import { meantField } from '../../core/lib/cannot-judge'
 import { isObject, type JsonObject } from '../../judge/traces/trace'
 import {
   type Definitions,
@@ -26,6 +25,7 @@ import {
   wholeNumber,
 } from './learner-values'
 import { isName, type Reading, readMessage } from './messages'
+import { refuseMisspeltTimer, refuseMisspeltType } from './misspelt-names'
 import type { Effect, Envelope } from './step'
 
 /** What a server needs from its run. */
@@ -54,12 +54,6 @@ function noTimeout(): never {
   throw new Misuse('There is no setTimeout or setInterval here. Use setTimer(name, ms)')
 }
 
-/** Raft's timers, each with the names that are taken for a slip and not for a timer of the learner's own. */
-const raftTimers = {
-  election: ['electionTimer', 'electionTimeout'],
-  heartbeat: ['heartbeatTimer', 'heartbeatTimeout'],
-}
-
 const maxShownTimers = 20
 
 /** One server of a run: the learner's code, and the timers, disk and state machine that it is given. */
@@ -85,6 +79,8 @@ export class Server {
   /** The requests whose handlers sent no reply. */
   private readonly unanswered = new Set<Envelope>()
   private hasReplied = false
+  /** The learner's own types and timers whose spelling has been checked. */
+  private readonly ownNames = new Set<string>()
   /** The state machine has one register. */
   private value: unknown = null
   /** The message that `onMessage` is handling. */
@@ -195,6 +191,8 @@ export class Server {
     // Entries are copied through JSON, so that the commands in the trace don't change with the learner's log.
     const hasEntries = Array.isArray(sent.entries) && sent.entries.length > 0
     const reading = readMessage(hasEntries ? (JSON.parse(json) as JsonObject) : sent, [id, to])
+    if (reading.message.type === 'own' && this.isNewName(reading.name))
+      refuseMisspeltType(reading.name, host.program)
     const request = this.requestFor(reading, to)
     const isPreVote = request?.message.type === 'preVote'
     if (host.takesEffect())
@@ -205,6 +203,12 @@ export class Server {
         json,
         request,
       )
+  }
+
+  private isNewName(name: string): boolean {
+    const isNew = !this.ownNames.has(name)
+    this.ownNames.add(name)
+    return isNew
   }
 
   /** The request that a message answers, or null if it is no reply. */
@@ -258,9 +262,8 @@ export class Server {
 
   private setTimer(name: unknown, ms: unknown): void {
     if (!isName(name)) misuse("The timer's name", "a text such as 'election' or 'heartbeat'", name)
-    // A name such as heartbeatS2 is no slip.
-    const meant = /\d/.test(name) ? null : meantField(name, raftTimers)
-    if (meant !== null) misuse("The timer's name", `'${meant}'`, name)
+    const kind = name === 'election' || name === 'heartbeat' ? 'raft' : 'own'
+    if (kind === 'own' && this.isNewName(name)) refuseMisspeltTimer(name, this.host.program)
     if (typeof ms !== 'number' || Number.isNaN(ms) || ms < 0)
       misuse('The second argument of setTimer', 'a number of milliseconds', ms)
     if (ms > limits.timerMs) {
@@ -273,7 +276,6 @@ export class Server {
     if (this.timers.size > limits.timers)
       throw new Limit(`A server has more than ${limits.timers} timers, which is the limit`)
     this.host.record({ type: 'timer', name, ms, stack: this.inspector.stack() })
-    const kind = Object.hasOwn(raftTimers, name) ? 'raft' : 'own'
     this.longest[kind] = Math.max(this.longest[kind], ms)
     this.hasElectionTimer ||= name === 'election'
   }

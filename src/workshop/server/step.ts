@@ -70,6 +70,8 @@ export interface ClientCall {
 export interface Inspection {
   /** In the order in which they first ran. */
   readonly ranLines: Set<number>
+  /** The last line that has left a function early. */
+  earlyReturn?: number
   /** The variables and timers as text, by name. */
   readonly before: ReadonlyMap<string, string>
   after: ReadonlyMap<string, string>
