@@ -43,6 +43,7 @@ process.stdin
     const lines = (unfinished + String(chunk)).split('\n')
     unfinished = lines.pop() ?? ''
     lines.forEach(receive)
+    handling = undefined
   })
   .on('end', () => {
     receive(unfinished)
@@ -107,7 +108,8 @@ function send(dest, message) {
     return print({ src: me, dest, body: { ...message.result, in_reply_to } })
   }
   noteLeader(me, message)
-  const in_reply_to = message.type.endsWith('Reply') ? handling?.body.msg_id : undefined
+  const isReply = handling?.src === dest && message.type === `${handling.body.type}Reply`
+  const in_reply_to = isReply ? handling?.body.msg_id : undefined
   print({ src: me, dest, body: { ...message, msg_id: ++lastMessageId, in_reply_to } })
   if (in_reply_to === undefined) requests.set(lastMessageId, JSON.stringify(message))
   requests.delete(lastMessageId - 100_000)
@@ -116,6 +118,8 @@ function send(dest, message) {
 /** @param {string} name @param {number} ms */
 function setTimer(name, ms) {
   clearTimeout(timers.get(name))
+  // As in the workshop, a timer of over a minute never fires.
+  if (ms > 60_000) return
   timers.set(
     name,
     setTimeout(() => raft.onTimeout(name), name === 'election' ? ms * electionFactor : ms),

@@ -96,10 +96,11 @@ function checkReplyTerm(facts: Facts, step: Step, effect: EffectOf<'send'>): Fin
   if (request === null || !('term' in message)) return null
   if (message.term === 0 || message.term >= step.before.currentTerm) return null
   const text = `replies with term ${message.term}, but its currentTerm is ${step.after.currentTerm}`
-  return facts.unlessExcused(
-    effect.envelope,
-    accuse(step, 'misstates', text, fieldClue(effect, 'term')),
-  )
+  const finding = accuse(step, 'misstates', text, fieldClue(effect, 'term'))
+  // The reply to a pre-vote may repeat the term of its request.
+  return message.type === 'RequestVoteReply'
+    ? facts.unlessExcused(effect.envelope, finding)
+    : finding
 }
 
 function recordState(facts: Facts, step: Step): void {

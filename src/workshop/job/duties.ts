@@ -36,18 +36,7 @@ export function findOmission(run: Run, missed: MissedGoal): Omission | null {
         }
       : null
   }
-  if (missed.goal === 'read') {
-    const step = run.steps.find(
-      ({ call }) => call?.type === 'read' && call.id > (missed.command ?? 0),
-    )
-    return step
-      ? {
-          step,
-          text: 'leads and gets a read, but never sends its result',
-          clue: { pattern: /\b(read|write)\b/ },
-        }
-      : null
-  }
+  if (missed.goal === 'read') return findUnansweredRead(run, missed)
   const context = { run, missed }
   for (const duty of duties[missed.goal]) {
     const omissions = histories.flatMap((steps) => lastingOmission(duty, steps, context) ?? [])
@@ -55,6 +44,21 @@ export function findOmission(run: Run, missed: MissedGoal): Omission | null {
     if (first !== undefined) return { clue: clues.get(duty) ?? {}, ...first }
   }
   return null
+}
+
+/** The step at which the leader applies the read of the calm, or else the one at which it gets it. */
+function findUnansweredRead({ steps, answers }: Run, { command }: MissedGoal): Omission | null {
+  const asked = steps.find(({ call }) => call?.type === 'read' && call.id > (command ?? 0))
+  if (asked === undefined) return null
+  const { id, server } = asked.move
+  if (answers.get(id) === 'refused') return { step: asked, text: 'leads, but refuses a read' }
+  const applied = steps.find(
+    ({ move, effects }) =>
+      move.server === server &&
+      effects.some((each) => each.type === 'apply' && each.command?.id === id),
+  )
+  const text = `${applied ? 'applies' : 'leads and gets'} a read, but never sends its result`
+  return { step: applied ?? asked, text, clue: { pattern: /\b(read|write)\b|\.client\b/ } }
 }
 
 interface Context {
@@ -159,8 +163,9 @@ function hasLeader({ before }: Step, earlier: readonly Step[]): boolean {
 /** If the step handles a successful reply of the current term, the index up to which that reply acknowledges. */
 function acknowledgedIndex(step: Step): number | null {
   const request = step.received?.request?.message
-  const isSuccess = currentMessage(step, 'AppendEntriesReply')?.success === true
-  return isSuccess && request?.type === 'AppendEntries' ? lastIndexOf(request) : null
+  const reply = currentMessage(step, 'AppendEntriesReply')
+  if (reply?.success !== true || request?.type !== 'AppendEntries') return null
+  return Math.min(lastIndexOf(request), reply.matchIndex ?? Infinity)
 }
 
 /** Whether a candidate's log is at least as up to date as the voter's (§5.4.1). */
@@ -339,7 +344,8 @@ const answersLeader: Duty = (step, _, { missed }) => {
   const offset = request.entries.findIndex(
     ({ term }, at) => after.log[firstIndex + at]?.term !== term,
   )
-  if (offset < 0) return 'done'
+  // A follower may take only a part.
+  if (offset < 0 || after.log !== before.log) return 'done'
   const text = `does not store entry ${firstIndex + offset}, although the request fits its log`
   return { step, text }
 }

@@ -4,12 +4,14 @@ import { judgeTrace } from '../../judge/traces/judge'
 import { figure2Lines } from '../../course/lesson/figure-2'
 import { codeLinesOf } from '../server/code-line'
 import { edited } from '../exercise-rafts'
-import { exercises } from '../exercises'
+import { type Exercise, exercises } from '../exercises'
 import { limits, type Progress, type Stage } from '../protocol'
+import { runSeed } from '../search/schedule'
 import { runJob } from './run-job'
 import { correctRaft, raftUpTo, stages } from '../stages'
 import { compile, runCode } from '../testing/run-code'
 import { correctRafts } from '../testing/variations'
+import { wrongRepairs } from '../testing/wrong-repairs'
 import { verdictOf } from '../verdict'
 
 const verdict = (code: string, stage: Stage, seeds = 10) => verdictOf(runCode(code, stage, seeds))
@@ -18,7 +20,9 @@ const lineOf = (code: string, text: string): number =>
   code.split('\n').findIndex((line) => line.includes(text)) + 1
 
 it.each(correctRafts)('accepts a correct Raft: $name', ({ code }) => {
-  expect(verdict(code, 4, 8).title).toBe('No failure in 8 runs')
+  // These seeds have random faults and aimed ones.
+  const outcome = runCode(code, 4, 0, { seeds: { from: 91, to: 130 } })
+  expect(verdictOf(outcome).text).toMatch(/^They had/)
 })
 
 it.each(stages)(
@@ -41,6 +45,38 @@ it.each(exercises)(
     expect(runCode(solution, stage, 0, { replay: outcome.schedule }).type).toBe('passed')
   },
 )
+
+const wrongLineOf = ({ code, solution }: Exercise): number =>
+  code.split('\n').findIndex((line, at) => line !== solution.split('\n')[at]) + 1
+
+it.each(exercises)('exercise $name marks its wrong line, or one close to it', (exercise) => {
+  const { code, stage, seed } = exercise
+  const found = verdictOf(runCode(code, stage, 0, { seeds: { from: seed, to: seed } }))
+  const marked = found.result === 'failed' ? found.codeLines : []
+  expect(
+    Math.min(...marked.map((line) => Math.abs(line - wrongLineOf(exercise)))),
+  ).toBeLessThanOrEqual(2)
+})
+
+it.each(exercises)('exercise $name refuses the tempting wrong answers', (exercise) => {
+  const { name, code, solution, stage } = exercise
+  const fails = (text: string, seeds: number) => {
+    const setting = { program: compile(text), stage }
+    return Array.from({ length: seeds }).some((_, at) => runSeed(setting, at + 1).failure !== null)
+  }
+  const passing = wrongRepairs[name]?.filter(
+    (answer) =>
+      !fails(
+        code
+          .split('\n')
+          .with(wrongLineOf(exercise) - 1, answer)
+          .join('\n'),
+        500,
+      ),
+  )
+  expect(passing).toEqual([])
+  expect(fails(solution, 120)).toBe(false)
+})
 
 it('gives the same outcome again, and replays the last failure before any seed', () => {
   const code = edited(election, [' && isFree', ''])
@@ -107,13 +143,17 @@ describe('mistakes in using the interface', () => {
     ],
     ["setTimer('heartbeat', 50)", 'setTimeout(sendHeartbeats, 50)', 'Use setTimer(name, ms)'],
     ["setTimer('heartbeat', 50)", "for (;;) setTimer('heartbeat', 50)", 'Is this an endless loop?'],
-    ['candidateId: me,', "note: 'x'.repeat(2e5),", 'which is the limit'],
+    ["setTimer('heartbeat', 50)", "setTimer('heartBeat', 50)", "must be 'heartbeat'"],
+    ["type: 'RequestVoteReply'", "type: 'RequestVoteResponse'", "must be 'RequestVoteReply'"],
+    ["  role = 'leader'", "  role = 'Leader'", "role must be 'follower'"],
+    ['votes.add(from)', '(async () => vote.add(from))()', 'ReferenceError: vote is not defined'],
   ])('%s as %s', (from, to, text) => {
     const code = edited(election, [from, to])
     expect(verdict(code, 1)).toMatchObject({
       title: 'Exception',
       text: expect.stringContaining(text),
       codeLine: lineOf(election, from),
+      why: null,
     })
   })
 

@@ -47,8 +47,59 @@ export const mistakes = mistakeEdits.map(([name, stage, ...edits]) => ({
   code: edited(raftUpTo(stage), ...edits),
 }))
 
+const handlesMessage = 'function onMessage(from, message, request) {\n'
+const acknowledged = 'request.prevLogIndex + request.entries.length'
+
+/** Pre-Vote (thesis §9.6), with a timer for the time in which a server believes in its leader. The texts mark a request and its reply. */
+function preVote(request: string, reply: string, isPreVote: string): readonly Edit[] {
+  const handler = `let heardLeader = false
+let preVotes = new Set()
+function askForPreVotes() {
+  role = 'precandidate'
+  preVotes = new Set([me])
+  const last = { lastLogIndex: log.length - 1, lastLogTerm: log.at(-1).term }
+  for (const peer of peers) send(peer, { ${request}, term: currentTerm + 1, ...last })
+}
+${handlesMessage}  if (${isPreVote} && !request) {
+    const isUpToDate = (message.lastLogTerm - log.at(-1).term || message.lastLogIndex + 1 - log.length) >= 0
+    const voteGranted = message.term > currentTerm && isUpToDate && !heardLeader && role !== 'leader'
+    return send(from, { ${reply}, term: currentTerm, voteGranted })
+  }
+  if (${isPreVote} && message.term <= currentTerm) {
+    const counts = message.voteGranted && role === 'precandidate' && request.term === currentTerm + 1
+    if (counts && preVotes.add(from).size >= majority) startElection()
+    return
+  }
+`
+  return [
+    [handlesMessage, handler],
+    [
+      "!== 'leader') startElection()",
+      "!== 'leader') askForPreVotes()\n  if (name === 'contact') heardLeader = false",
+    ],
+    [hearsLeader, `${hearsLeader}  heardLeader = true\n  setTimer('contact', 150)\n`],
+  ]
+}
+
+/** A follower stores one entry of each request, and says so in this field. */
+function partialYes(field: string): readonly Edit[] {
+  return [
+    [hearsLeader, `${hearsLeader}  entries = entries.slice(0, 1)\n`],
+    ['currentTerm, success }', `currentTerm, success, ${field}: prevLogIndex + entries.length }`],
+    [acknowledged, `reply.${field}`],
+  ]
+}
+
 // prettier-ignore
 const styleEdits: Readonly<Record<string, readonly Edit[]>> = {
+  'Pre-Vote with preVote': preVote("type: 'RequestVote', preVote: true", "type: 'RequestVoteReply'", '(request ?? message).preVote'),
+  'Pre-Vote with a field of its own': preVote("type: 'RequestVote', poll: 1", "type: 'RequestVoteReply'", '(request ?? message).poll'),
+  'Pre-Vote with types of its own': preVote("type: 'PreVote'", "type: 'PreVoteReply'", "message.type.startsWith('PreVote')"),
+  'a partial yes with matchIndex': partialYes('matchIndex'),
+  'a partial yes with a field of its own': partialYes('upTo'),
+  "etcd's yes to a request below commitIndex": [[hearsLeader, `${hearsLeader}  if (prevLogIndex < commitIndex) return send(from, { type: 'AppendEntriesReply', term, success: true, matchIndex: commitIndex })\n`], [acknowledged, `reply.matchIndex ?? ${acknowledged}`]],
+  'a no-op that is a string': [['  sendHeartbeats()\n}', "  log.push({ term: currentTerm, command: 'noop' })\n  save()\n  sendHeartbeats()\n}"], ['asked?.id === command.id', 'asked && asked.id === command.id']],
+  'term and vote in two saves, in the safe order': [['    votedFor = null\n', '    save()\n    votedFor = null\n']],
   'term saved only with a yes': [['    // Save the new term.\n    save()\n', ''], [savesEntries, '  save()\n']],
   'no-op on election': [['  sendHeartbeats()\n}', '  log.push({ term: currentTerm })\n  save()\n  sendHeartbeats()\n}'], ['asked?.id === command.id', 'asked && asked.id === command?.id']],
   'sends while saving': [[ownEntry, ''], ['sendAppendEntries(peer)\n}\n\nfunction reset', 'sendAppendEntries(peer)\n  save()\n}\n\nfunction reset'], ['  // Save the term and the vote.\n  save()\n', ''], ['...last })\n', '...last })\n  save()\n']],

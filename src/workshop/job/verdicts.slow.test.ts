@@ -1,0 +1,156 @@
+import { describe, expect, it } from 'vitest'
+
+import { judgeTrace } from '../../judge/traces/judge'
+import { type Edit, edited, readIndexRaft } from '../exercise-rafts'
+import type { Stage } from '../protocol'
+import { correctRaft, raftUpTo } from '../stages'
+import { runCode } from '../testing/run-code'
+import { correctRafts, mistakes } from '../testing/variations'
+import { verdictLines, verdictOf } from '../verdict'
+
+const variation = (name: string) => correctRafts.find((each) => each.name === name)?.code ?? ''
+const lineAt = (code: string, line: number | null) => code.split('\n')[(line ?? 0) - 1]
+
+function failureOf(code: string, stage: Stage) {
+  const verdict = verdictOf(runCode(code, stage, 500))
+  if (verdict.result !== 'failed') throw new Error(`${verdict.title}: ${verdict.text}`)
+  return verdict
+}
+
+describe('a slip is told at its move and its line', () => {
+  // prettier-ignore
+  it.each<[RegExp, Stage, ...Edit]>([
+    [/says yes to S\d, but has not stored entry 1/, 2, 'log.push(entry)', 'log.concat([entry])'],
+    [/lastLogIndex 1, but the last index of its log is 0/, 2, 'lastLogIndex: log.length - 1', 'lastLogIndex: log.length'],
+    [/lastLogTerm 1, but log\[0\] has term 0/, 2, 'lastLogTerm: log.at(-1).term', 'lastLogTerm: currentTerm'],
+    [/prevLogTerm 1, but log\[0\] has term 0/, 2, 'prevLogTerm: log[prevLogIndex].term', 'prevLogTerm: currentTerm'],
+    [/entries\[0\] must be log\[1\]/, 2, 'log.slice(prevLogIndex + 1,', 'log.slice(prevLogIndex,'],
+    [/leaderCommit 1, but its commitIndex is 0/, 3, 'leaderCommit: commitIndex', 'leaderCommit: log.length - 1'],
+    [/stores an entry of term 1 without a command at index 1/, 2, 'log.push(entry)', 'log.push({ term: entry.term })'],
+    [/gives its new entry 1 the term 0/, 2, '{ term: currentTerm, command }', '{ term: 0, command }'],
+    [/calls apply with index 0 and x=\d+, but log\[0\] has no command/, 3, 'apply(lastApplied,', 'apply(lastApplied - 1,'],
+    [/grants S\d its vote in term 1, but its votedFor is null/, 1, 'votedFor = from\n', 'votedFor = votedFor\n'],
+    [/replies with term 1, but its currentTerm is 2/, 1, 'term: currentTerm, success }', 'term: 1, success, hint: 0 }'],
+    [/sets its election timer to 0\.\d+ ms/, 1, '150 + Math.random() * 150', '0.15 + Math.random() * 0.15'],
+    [/leads, but does not append/, 2, "!== 'leader') return false", "!== 'Leader') return false"],
+    [/saves a log without entry \d+, which it has acknowledged/, 4, 'if (entries.length > 0) save()', 'persist({ currentTerm, votedFor, log: log.slice(0, prevLogIndex + 1) }); save()'],
+    [/answers a read with 'ok', which no client has written/, 3, 'id: asked.id, result', "id: asked.id, result: 'ok'"],
+    [/applies a read, but never sends its result/, 3, 'asked?.id === command.id', "asked?.id === command.id && command.type === 'write'"],
+  ])('%s', (text, stage, from, to) => {
+    const code = edited(raftUpTo(stage), [from, to])
+    const verdict = failureOf(code, stage)
+    expect(verdict.text).toMatch(text)
+    expect(lineAt(code, verdict.codeLine)).toContain(to.trim())
+  })
+})
+
+const harmless = ['commit past last new entry', 'refused vote resets timer']
+
+it.each(mistakes.filter(({ name }) => !harmless.includes(name)))(
+  'the verdict on “$name” names nothing that its stage lacks',
+  ({ code, stage }) => {
+    const text = verdictLines(failureOf(code, stage))
+      .filter((line) => !line.startsWith('Rule'))
+      .join('\n')
+    expect(text).not.toMatch(/snapshot|thread|\block\b|\(line/)
+    if (stage < 4) expect(text).not.toMatch(/save|disk|crash/)
+  },
+)
+
+it('shows the variables around the guilty move', () => {
+  const { moves, details } = failureOf(edited(raftUpTo(1), ['new Set([me])', 'new Set(me)']), 1)
+  expect(details.find(({ move }) => move === moves)?.variables).toEqual(
+    expect.arrayContaining([
+      { name: 'role', before: "'candidate'", after: "'leader'" },
+      { name: 'heartbeat timer', before: null, after: 'in 50 ms' },
+      expect.objectContaining({
+        name: 'votes',
+        before: expect.stringMatching(/^Set \{'S', '\d'\}$/),
+      }),
+    ]),
+  )
+})
+
+it('goes on to the harm', () => {
+  const { moves, harm, run } = failureOf(edited(raftUpTo(1), [' && isFree', '']), 1)
+  expect(harm).toEqual({
+    move: run.moves.length - 1,
+    text: expect.stringContaining('second leader'),
+  })
+  expect(harm?.move).toBeGreaterThan(moves)
+})
+
+it('blames a yes with a field of the learner’s own only once the leader relies on it', () => {
+  const code = edited(variation('a partial yes with a field of its own'), [
+    'log.push(entry)',
+    'log.concat(entry)',
+  ])
+  expect(failureOf(code, 2).text).toMatch(/has not stored entry 1.* does not read your field upTo/)
+})
+
+it('the judge agrees about the trace of a Raft whose messages it would misread', () => {
+  const code = edited(variation('Pre-Vote with a field of its own'), [
+    'apply(lastApplied,',
+    'apply(0,',
+  ])
+  const outcome = runCode(code, 4, 20)
+  const trace = outcome.type === 'failed' ? outcome.trace : ''
+  expect(judgeTrace(trace).finding?.rule).toBe('applies-wrong-entry')
+  const withoutFinding = trace.replace(/^\{"ev":"finding".*\n/m, '')
+  expect(judgeTrace(withoutFinding).finding?.rule).toBe('unsaved')
+})
+
+it('aims at a new leader that reads before it has committed an entry', () => {
+  const code = edited(readIndexRaft, [' && log[commitIndex].term === currentTerm', ''])
+  expect(failureOf(code, 3).text).toMatch(
+    /answers a read with .* in move \d+, before that read began/,
+  )
+})
+
+describe('a pass', () => {
+  // prettier-ignore
+  it.each<[string, ...Edit]>([
+    ['when it refuses a vote', '  if (voteGranted) {', '  resetElectionTimer(); if (voteGranted) {'],
+    ['AppendEntries of an older term', '  if (term < currentTerm)', '  resetElectionTimer(); if (term < currentTerm)'],
+    ['lowers its commitIndex', '  commitUpTo(Math.min(', '  commitIndex = 0; commitUpTo(Math.min('],
+  ])('has the note “%s” with its line', (text, from, to) => {
+    const code = edited(correctRaft, [from, to])
+    const codeLine = code.split('\n').findIndex((line) => line.includes(to)) + 1
+    expect(verdictOf(runCode(code, 4, 40))).toMatchObject({
+      result: 'passed',
+      notes: [{ text: expect.stringContaining(text), codeLine }],
+    })
+  })
+
+  it('of our Raft has no note, and names what it has reached', () => {
+    const rare = 'a second candidate asks a voter after its crash'
+    const inOneRun = verdictOf(runCode(correctRaft, 4, 0, { seeds: { from: 2, to: 2 } }))
+    expect(inOneRun).toMatchObject({ missed: expect.arrayContaining([rare]) })
+    expect(verdictOf(runCode(correctRaft, 4, 130))).toMatchObject({
+      notes: [],
+      reached: expect.arrayContaining([rare]),
+    })
+  })
+
+  it('may use all of console', () => {
+    const names =
+      'assert clear count countReset debug dir dirxml error group groupCollapsed groupEnd info log table time timeEnd timeLog trace warn'
+    const calls = names.split(' ').map((name) => `console.${name}(false)\n`)
+    expect(runCode(calls.join('') + correctRaft, 4, 1).type).toBe('passed')
+  })
+})
+
+// prettier-ignore
+it.each<[string, ...Edit]>([
+  ['which is the limit', 'candidateId: me,', "note: 'x'.repeat(2e5),"],
+  ['one command as onCommand got it', 'term: currentTerm, command }', 'term: currentTerm, command: [command] }'],
+  ['no snapshots', 'waiting.delete(lastApplied)', 'log = log.slice(1)'],
+  ['not to itself', "send(peer, { type: 'RequestVote'", "send(me, { type: 'RequestVote'"],
+  ['no clock', 'votes.add(from)', 'votes.add(from, Date.now())'],
+  ['waits for a promise', '>= majority) becomeLeader()', '>= majority) new Promise(() => {}).then(becomeLeader)'],
+])('calls it a limit of the workshop: %s', (text, from, to) => {
+  const code = edited(correctRaft, [from, to])
+  const verdict = verdictOf(runCode(code, 4, 20))
+  expect(verdict).toMatchObject({ title: 'A limit of the workshop', text: expect.stringContaining(text) })
+  expect(verdict.result === 'error' && lineAt(code, verdict.codeLine)).toContain(to)
+})
