@@ -96,7 +96,7 @@ export const exercises: readonly Exercise[] = [
   exercise(
     'a-follower-agrees-too-much',
     2,
-    1,
+    2,
     'A follower agrees too much',
     ['log[prevLogIndex]?.term !== prevLogTerm', 'prevLogIndex >= log.length'],
     'Having an entry at prevLogIndex is not enough. It must be the same entry as the leader’s.',
@@ -104,7 +104,7 @@ export const exercises: readonly Exercise[] = [
   exercise(
     'left-behind',
     2,
-    1,
+    11,
     'Left behind',
     ['Math.min(before, request.prevLogIndex)', 'Math.min(before, request.prevLogIndex + 1)'],
     'After a refusal, the leader must try an earlier place in the log than the one that was refused.',
@@ -112,7 +112,7 @@ export const exercises: readonly Exercise[] = [
   exercise(
     'the-vanishing-entry',
     2,
-    4,
+    6,
     'The vanishing entry',
     ['index < log.length && log[index].term !== entry.term', 'index < log.length'],
     'A request may arrive late or twice. A follower deletes entries only where one conflicts with the leader’s.',
@@ -128,7 +128,7 @@ export const exercises: readonly Exercise[] = [
   exercise(
     'a-follower-runs-ahead',
     3,
-    1,
+    11,
     'A follower runs ahead',
     ['Math.min(leaderCommit, prevLogIndex + entries.length)', 'leaderCommit'],
     'The leader may have committed more than this request brings. A follower commits only what it knows to match.',
@@ -169,7 +169,7 @@ export const exercises: readonly Exercise[] = [
   exercise(
     'old-news',
     3,
-    102,
+    103,
     'Old news',
     [
       'if (request.round >= read.round) read.confirmedBy.add(from)',
