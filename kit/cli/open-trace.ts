@@ -6,7 +6,9 @@ import { basename } from 'node:path'
 import { Readable, pipeline } from 'node:stream'
 import { buffer } from 'node:stream/consumers'
 
-import { formatLink, formatRoute, tracePage } from '../../src/route'
+import { formatLink, formatRoute, tracePage, workshopPage } from '../../src/route'
+import type { Outcome, Stage } from '../../src/workshop/protocol'
+import { stages } from '../../src/workshop/stages'
 import { serveSiteWith } from '../site'
 import type { Command } from './command'
 import { readChunks } from './input'
@@ -40,11 +42,16 @@ export async function openTrace(path: string, mapping?: unknown): Promise<void> 
   )
 }
 
-export async function openTraceText(text: string): Promise<void> {
+/** Shows code in the workshop. The page gets the outcome too, so it shows the same failure without running the code. */
+export async function openFailure(
+  stage: Stage,
+  failure: { code: string; outcome: Outcome },
+): Promise<void> {
+  const task = stages.find((each) => each.stage === stage)?.name
   await showFile(
-    'trace.jsonl',
-    () => Readable.from(text),
-    (file) => formatRoute(tracePage(null, file)),
+    'failure.json',
+    () => Readable.from(JSON.stringify(failure)),
+    (file) => formatRoute(workshopPage(task, null, null, file)),
   )
 }
 

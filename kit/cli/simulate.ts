@@ -2,13 +2,13 @@ import { Option } from 'commander'
 
 import { readText, withoutFence } from '../../src/runtime/adapters/decode-text'
 import { CannotJudge } from '../../src/core/lib/cannot-judge'
-import { defaultSeeds, type Job, type Stage } from '../../src/workshop/protocol'
+import { defaultSeeds, type Job, type Outcome, type Stage } from '../../src/workshop/protocol'
 import type { Ending } from '../../src/workshop/sandbox/watch-job'
 import { verdictLines, verdictOf } from '../../src/workshop/verdict'
 import { isAddress } from '../../src/route'
 import { parseSeeds, type Command } from './command'
 import { readChunks, reportEachFile, type Report } from './input'
-import { openTraceText } from './open-trace'
+import { openFailure } from './open-trace'
 import { printError } from './output'
 import { runInProcess } from './run-in-process'
 
@@ -36,16 +36,17 @@ export const simulate: Command<SimulateOptions> = {
     const { json, open } = options
     if (open && files.length > 1) throw new Error('--open takes one file.')
     const job = { stage: Number(options.stage) as Stage, seeds: parseSeeds(options.seeds) }
-    const traces: string[] = []
+    const failures: { code: string; outcome: Outcome }[] = []
     const exitCode = await reportEachFile(files, { json }, async (file, { progress }) => {
-      const ending = await runInProcess(await readCode(file), job, {
+      const code = await readCode(file)
+      const ending = await runInProcess(code, job, {
         onProgress: ({ phase, passed }) =>
           progress(phase, passed / (job.seeds.to - job.seeds.from + 1)),
       })
-      if (ending.type === 'failed') traces.push(ending.trace)
+      if (ending.type === 'failed') failures.push({ code, outcome: ending })
       return reportOf(ending, job)
     })
-    if (open && traces[0] !== undefined) await openTraceText(traces[0])
+    if (open && failures[0] !== undefined) await openFailure(job.stage, failures[0])
     else if (open) printError('No run has failed, so there is nothing to open.')
     return exitCode
   },

@@ -20,7 +20,7 @@ import { drafts, type TaskCode } from './tasks'
 
 interface CodePaneProps extends TaskCode, Pick<TextEditorProps, 'editor' | 'onOpen'> {
   readonly isShown: boolean
-  /** Undefined until the code is first edited or run. */
+  /** Undefined until the code is first edited. */
   readonly isSaved: boolean | undefined
   readonly result: Result | null
   readonly cursor: Cursor | null

@@ -10,7 +10,8 @@ import { useStores } from '../parts/stores'
 import { useRequest } from '../parts/use-request'
 import styles from './Workshop.module.css'
 import { packCode } from './code-transfer'
-import { drafts, lastStageOf, openCodeFile, originWords, type TaskCode } from './tasks'
+import { earlierCode } from './task-code'
+import { drafts, openCodeFile, originWords, type TaskCode } from './tasks'
 
 /** What can be done with the code as a whole, and the task's other drafts. */
 export function FileMenu({ task, id, text }: TaskCode) {
@@ -26,6 +27,7 @@ export function FileMenu({ task, id, text }: TaskCode) {
     if (changesNothing) return null
     return (
       <Item
+        key={label}
         label={label}
         onChoose={() => {
           drafts.replaceOwn(task.name, code)
@@ -34,7 +36,6 @@ export function FileMenu({ task, id, text }: TaskCode) {
       />
     )
   }
-  const last = lastStageOf(task, all)
   return (
     <>
       <button type="button" popoverTarget="code-file">
@@ -54,8 +55,9 @@ export function FileMenu({ task, id, text }: TaskCode) {
         {id !== null && replaceItem('Make this my code', text)}
         {id === null && replaceItem('Reset to our code', task.code)}
         {id === null &&
-          last !== null &&
-          replaceItem(`Start from my stage ${last.stage}`, last.text)}
+          earlierCode(task, all).map((each) =>
+            replaceItem(`Start from my stage ${each.stage}`, each.text),
+          )}
         <OtherDrafts task={task} id={id} onChoose={show} />
       </div>
       <input

@@ -19,7 +19,14 @@ import styles from './Workshop.module.css'
 import { draftKey } from './drafts'
 import { moveCursor } from './move-cursor'
 import { notRun, runStore, startRun, stopRun, updateRun } from './runs'
-import { completesTask, firstTab, isUneditedExercise, jobOf, openedCode } from './task-code'
+import {
+  completesTask,
+  firstTab,
+  isUneditedExercise,
+  jobOf,
+  openedCode,
+  type OpenedCode,
+} from './task-code'
 import { addressOf, drafts, markDone, originWords, type Task, type TaskCode } from './tasks'
 
 const tabs = [
@@ -36,7 +43,7 @@ interface TaskPageProps {
 
 /** The code beside its result. On a narrow screen, the code is one more tab. */
 export function TaskPage({ task, draftId }: TaskPageProps) {
-  const { code, isSaved, inheritedStage } = openedCode(task, draftId, useStore(drafts.store))
+  const { code, isSaved, ...source } = openedCode(task, draftId, useStore(drafts.store))
   const isWide = useMedia('(min-width: 960px)')
   const [chosen, setTab] = useState(() => firstTab(code, hasResult(code)))
   const tab = isWide && chosen === 'code' ? 'result' : chosen
@@ -65,7 +72,7 @@ export function TaskPage({ task, draftId }: TaskPageProps) {
         <FileMenu {...code} />
         <RunButton isRunning={progress !== null} onRun={run} />
       </PageBar>
-      <Brief {...code} inheritedStage={inheritedStage} />
+      <Brief {...code} {...source} />
       {!isWide && tabList}
       <CodePane
         {...code}
@@ -140,8 +147,8 @@ function useRun(code: TaskCode, onRun: () => void) {
   }
 
   function run(): void {
-    // The code is saved first, because a run that takes all memory can crash the tab.
-    drafts.save({ ...code, task: task.name })
+    // A save that was refused is tried again, because a run that takes all memory can crash the tab.
+    if (drafts.store.getState()[key]?.isSaved === false) drafts.save({ ...code, task: task.name })
     onRun()
     start()
   }
@@ -167,9 +174,7 @@ function useRun(code: TaskCode, onRun: () => void) {
   return { progress, result, cursor, run }
 }
 
-interface BriefProps extends TaskCode {
-  readonly inheritedStage: number | undefined
-}
+type BriefProps = TaskCode & Pick<OpenedCode, 'inheritedStage' | 'newer'>
 
 function Brief(props: BriefProps) {
   const { task } = props
@@ -187,12 +192,22 @@ function Brief(props: BriefProps) {
 }
 
 /** Says where the code comes from, or else what to do with it. */
-function Introduction({ task, id, origin, inheritedStage }: BriefProps) {
+function Introduction({ task, id, origin, inheritedStage, newer }: BriefProps) {
   if (id !== null)
     return (
       <p>
         <b>{originWords[origin]}.</b> It is a separate draft, and runs only when you press Run.{' '}
         <a href={addressOf(task.name)}>Back to your code</a>
+      </p>
+    )
+  if (newer !== undefined)
+    return (
+      <p>
+        <b>Your code of stage {newer.stage} is newer than this.</b>{' '}
+        <button type="button" onClick={() => drafts.replaceOwn(task.name, newer.text)}>
+          Use the newer code
+        </button>
+        . This version then stays under File.
       </p>
     )
   if (inheritedStage === undefined) return <p>{task.brief}</p>

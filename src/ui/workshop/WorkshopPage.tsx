@@ -11,20 +11,26 @@ import { TaskPage } from './TaskPage'
 import styles from './Workshop.module.css'
 import { unpackCode } from './code-transfer'
 import { draftKey } from './drafts'
+import { runStore } from './runs'
+import { loadServedFailure } from './served-failure'
 import { addressOf, drafts, parts, progressName, tasks, type Task } from './tasks'
 
 /** The last chapter of Learn: the list of its tasks, or one of them. */
 export function WorkshopPage({ route }: { readonly route: WorkshopRoute }) {
   const done = useDone()
+  useFailureAfterReload(route)
   const key = draftKey(route.task ?? '', route.draft)
   const hasDraft = useStore(drafts.store, (all) => Object.hasOwn(all, key))
   const task = tasks.find(({ name }) => name === route.task)
   const inPart = tasks.filter(({ part }) => part === route.task)
   const next = inPart.find(({ name }) => !done.includes(progressName(name))) ?? inPart[0]
-  if (task === undefined && next !== undefined) return <Forward task={next} code={null} />
+  if (task === undefined && next !== undefined)
+    return <Forward task={next} code={null} file={null} />
   if (task === undefined)
     return <TaskList>{route.task && 'There is no task at this address.'}</TaskList>
-  if (route.code !== null) return <Forward key={route.code} task={task} code={route.code} />
+  const { code, file } = route
+  if (code !== null || (file !== null && !hasDraft))
+    return <Forward key={code ?? file} task={task} code={code} file={file} />
   if (route.draft !== null && !hasDraft)
     return (
       <TaskList>
@@ -34,21 +40,37 @@ export function WorkshopPage({ route }: { readonly route: WorkshopRoute }) {
   return <TaskPage key={key} task={task} draftId={route.draft} />
 }
 
+/** A draft outlasts a reload, but its result doesn't. If `simulate --open` has ended, the draft is shown without one. */
+function useFailureAfterReload({ task, draft, file }: WorkshopRoute): void {
+  useEffect(() => {
+    if (task === null || draft === null || file === null) return
+    if (runStore.getState()[draftKey(task, draft)] === undefined)
+      loadServedFailure(task, draft, file).catch(() => {})
+  }, [task, draft, file])
+}
+
 function useDone(): readonly string[] {
   return useStore(useStores().viewStore, ({ lessonsDone }) => lessonsDone)
 }
 
-/** Redirects to a task. If the address carries code, it saves the code as a draft, and redirects to that. */
-function Forward({ task, code }: { readonly task: Task; readonly code: string | null }) {
+/** Redirects to a task. If the address carries or names code, it saves the code as a draft, and redirects to that. */
+function Forward({
+  task,
+  code,
+  file,
+}: { readonly task: Task } & Pick<WorkshopRoute, 'code' | 'file'>) {
   const [problem, setProblem] = useState<string | null>(null)
   useEffect(() => {
     const { hash } = location
     async function open(): Promise<void> {
-      const id = code === null ? null : drafts.add(task.name, 'link', await unpackCode(code))
-      if (location.hash === hash) location.replace(formatRoute(workshopPage(task.name, id)))
+      let id: string | null = null
+      if (code !== null) id = drafts.add(task.name, 'link', await unpackCode(code))
+      else if (file !== null) id = await loadServedFailure(task.name, null, file)
+      if (location.hash === hash)
+        location.replace(formatRoute(workshopPage(task.name, id, null, file)))
     }
     open().catch((error: unknown) => setProblem(problemText(error)))
-  }, [task, code])
+  }, [task, code, file])
   return problem !== null && <TaskList>{problem}</TaskList>
 }
 

@@ -26,7 +26,7 @@ export async function unpackCode(field: string): Promise<string> {
   if (found.type === 'tooMuch') throw new RequestError(tooLong)
   if (found.type === 'foreign' || checksum(found.bytes) !== field.slice(0, 8))
     throw new RequestError('This link is damaged or cut off. Ask for the whole link, or the file.')
-  return checked(new TextDecoder().decode(found.bytes))
+  return checkedCode(new TextDecoder().decode(found.bytes))
 }
 
 /** The code in a file, in any common encoding. Rejects with a sentence for the user. */
@@ -37,11 +37,11 @@ export async function readCodeFile(file: Blob): Promise<string> {
   const kind = kindOfInput(text)
   if (kind === 'empty') throw new RequestError('This file is empty.')
   if (kind === 'binary') throw new RequestError('This is not a text file. Open a JavaScript file.')
-  return checked(withoutFence(text))
+  return checkedCode(withoutFence(text))
 }
 
 /** Checks the length, and converts line ends to the editor's, so that line numbers agree everywhere. */
-function checked(text: string): string {
+export function checkedCode(text: string): string {
   const code = text.replaceAll(/\r\n?/gu, '\n')
   if (isTooLong(code)) throw new RequestError(tooLong)
   return code

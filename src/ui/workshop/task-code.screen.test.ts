@@ -37,6 +37,43 @@ describe('the code of a task', () => {
     })
   })
 
+  // The drafts are listed from the oldest to the newest.
+  it.each([
+    ['skips a stage without code', { election: 'one' }, 'one', undefined],
+    ['takes the newest code', { replication: 'two', election: 'one' }, 'one', undefined],
+    [
+      'skips a stored starter',
+      { replication: 'two', election: taskNamed('election').code },
+      'two',
+      undefined,
+    ],
+    [
+      'drops a stored copy',
+      { election: 'one', commit: 'one', replication: 'two' },
+      'two',
+      undefined,
+    ],
+    [
+      'drops its stored starter',
+      { commit: taskNamed('commit').code, replication: 'two' },
+      'two',
+      undefined,
+    ],
+    [
+      'keeps a reset',
+      { replication: 'two', commit: taskNamed('commit').code },
+      taskNamed('commit').code,
+      undefined,
+    ],
+    ['keeps edits, and offers newer code', { commit: 'three', replication: 'two' }, 'three', 'two'],
+  ])('stage 3 %s', (_, texts, shown, offered) => {
+    const stored = Object.entries(texts).map(
+      ([name, text], savedAt) => [name, { ...draft(name, text), savedAt }] as const,
+    )
+    const { code, newer } = openedCode(taskNamed('commit'), null, Object.fromEntries(stored))
+    expect([code.text, newer?.text]).toEqual([shown, offered])
+  })
+
   it.each([
     ['an unedited repair', codeOf('a-surprise-win'), 'result', 1, 51],
     ['an edited repair', codeOf('a-surprise-win', { text: '' }), 'code', 1, 1],

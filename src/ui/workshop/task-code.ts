@@ -1,34 +1,65 @@
-import { defaultSeeds, type Job } from '../../workshop/protocol'
+import { defaultSeeds, type Job, type Stage } from '../../workshop/protocol'
 import { draftKey, type Draft } from './drafts'
-import { lastStageOf, type Task, type TaskCode } from './tasks'
+import { tasks, type Task, type TaskCode } from './tasks'
 
 type TaskTab = 'code' | 'result' | 'task' | 'api'
 
-interface OpenedCode {
+type AllDrafts = Readonly<Record<string, Draft>>
+
+/** The code that the learner wrote in a stage. */
+type StageDraft = Draft & { readonly stage: Stage }
+
+export interface OpenedCode {
   readonly code: TaskCode
-  /** Undefined until the code is first edited or run. */
+  /** Undefined until the code is first edited. */
   readonly isSaved: boolean | undefined
-  /** Set if the code is the learner's own of the stage before. */
-  readonly inheritedStage: number | undefined
+  /** Set if the code is the learner's own of an earlier stage. */
+  readonly inheritedStage?: Stage | undefined
+  /** Set if the learner has edited an earlier stage since they last edited this one. */
+  readonly newer?: StageDraft | undefined
 }
 
-/** What the editor shows: the draft, or else the learner's code of the stage before, or else ours. */
-export function openedCode(
-  task: Task,
-  id: string | null,
-  drafts: Readonly<Record<string, Draft>>,
-): OpenedCode {
+/**
+ * What the editor shows: the draft, or else the learner's newest code of an earlier stage, or else ours. A draft that
+ * is only a copy gives way to newer code.
+ */
+export function openedCode(task: Task, id: string | null, drafts: AllDrafts): OpenedCode {
   const draft = drafts[draftKey(task.name, id)]
+  const [newest] = id === null ? earlierCode(task, drafts) : []
   if (draft !== undefined) {
-    const { origin, text, isSaved } = draft
-    return { code: { task, id, origin, text }, isSaved, inheritedStage: undefined }
+    const { origin, text, isSaved, savedAt } = draft
+    const newer = newest !== undefined && newest.savedAt > savedAt ? newest : undefined
+    if (newer === undefined || !isCopy(task, text, drafts))
+      return { code: { task, id, origin, text }, isSaved, newer }
   }
-  const inherited = lastStageOf(task, drafts)
   return {
-    code: { task, id, origin: 'own', text: inherited?.text ?? task.code },
+    code: { task, id, origin: 'own', text: newest?.text ?? task.code },
     isSaved: undefined,
-    inheritedStage: inherited?.stage,
+    inheritedStage: newest?.stage,
   }
+}
+
+/** What the learner wrote in the stages before this one, the newest first. */
+export function earlierCode(task: Task, drafts: AllDrafts): readonly StageDraft[] {
+  return stagesBefore(task)
+    .flatMap((each) => {
+      const draft = drafts[each.name]
+      const isEdited = draft !== undefined && !isCopy(each, draft.text, drafts)
+      return isEdited ? [{ ...draft, stage: each.stage }] : []
+    })
+    .toSorted((a, b) => b.savedAt - a.savedAt || b.stage - a.stage)
+}
+
+function stagesBefore({ part, stage }: Task): readonly Task[] {
+  return part === 'write' ? tasks.filter((each) => each.part === part && each.stage < stage) : []
+}
+
+/** Whether a stage's text is a starter, or the code of an earlier stage. */
+function isCopy(task: Task, text: string, drafts: AllDrafts): boolean {
+  return (
+    text === task.code ||
+    stagesBefore(task).some(({ name, code }) => text === code || text === drafts[name]?.text)
+  )
 }
 
 /** Whether this is a repair exactly as we wrote it. No other code runs without a click. */

@@ -96,16 +96,6 @@ export const originWords: Readonly<Record<Draft['origin'], string>> = {
   file: 'Code from a file',
 }
 
-/** The learner's own code of the stage before this one, if they have worked on it. */
-export function lastStageOf(
-  { part, stage }: Task,
-  all: Readonly<Record<string, Draft>>,
-): { readonly stage: Stage; readonly text: string } | null {
-  const last = tasks.find((each) => each.part === 'write' && each.stage === stage - 1)
-  const draft = part === 'write' && last !== undefined ? all[last.name] : undefined
-  return last === undefined || draft === undefined ? null : { stage: last.stage, text: draft.text }
-}
-
 /** Opens a file as a separate draft of the task that is shown, or else with all checks. */
 export async function openCodeFile(file: Blob, view: ViewStore): Promise<void> {
   const { route } = view.getState()

@@ -83,6 +83,10 @@ describe('the list of tasks', () => {
       'election/abc',
       'This draft is stored in another browser. To pass code on, use “Copy link” under “File”.',
     ],
+    [
+      'election?file=data:,1',
+      'This site has no failure at this address. Run simulate --open again.',
+    ],
     ['election?code=abc', 'This link is damaged or cut off. Ask for the whole link, or the file.'],
   ])('is shown with its marks instead of %s, and says why', async (address, reason) => {
     await openApp(`#/learn/workshop/${address}`, { view })
@@ -208,6 +212,7 @@ describe('a stage', () => {
     expect(textsOf('#pane-panel > div > p, #pane-panel h2')).toMatchInlineSnapshot(`
       [
         "Clients send commands. Get each into every log, repair logs that differ, and vote only for a log that is up to date.",
+        "To do",
         "State · On every server, saved to disk before it replies",
         "State · On a leader, for each follower, new after every election",
         "RequestVote RPC · A candidate sends",
@@ -237,6 +242,25 @@ describe('a stage', () => {
     expect(textsOf('#pane-panel')).toEqual([
       'Press Run to try this code on up to 500 clusters that lose and delay messages.',
     ])
+  })
+
+  it('does not pin code that was only run, and offers newer code beside its own', async () => {
+    const own = { task: 'election', id: null, origin: 'own' } as const
+    drafts.save({ ...own, text: '// first' })
+    const app = await openTask('commit')
+    await app.press('Run')
+    await one(headline)
+    drafts.save({ ...own, text: '// second' })
+    await becomes(code, '// second')
+
+    type('// stage 3')
+    const newer = { ...own, text: '// third', savedAt: Date.now() + 1, isSaved: true }
+    drafts.store.setState({ election: newer })
+    await sees('Your code of stage 1 is newer than this.')
+    await app.press('Use the newer code')
+    await becomes(code, '// third')
+    await app.press(/^Your earlier code, /u)
+    await becomes(code, '// stage 3')
   })
 
   it('runs on Ctrl Enter, underlines an error, and is not done', async () => {

@@ -1,0 +1,40 @@
+import * as v from 'valibot'
+
+import { RequestError } from '../../core/lib/request-error'
+import { readReport } from '../../workshop/sandbox/read-report'
+import { loadTrace } from '../judge/trace-source'
+import { checkedCode } from './code-transfer'
+import { draftKey } from './drafts'
+import { resultOf, runStore, updateRun } from './runs'
+import { drafts } from './tasks'
+
+const servedSchema = v.pipe(
+  v.string(),
+  v.parseJson(),
+  v.object({ code: v.string(), outcome: v.unknown() }),
+)
+
+/**
+ * Loads the code and the failure that `simulate --open` serves, and runs nothing. The failure becomes the result of the
+ * draft `draftId`, or else of a separate draft with that code. Returns the draft's id.
+ */
+export async function loadServedFailure(
+  task: string,
+  draftId: string | null,
+  file: string,
+): Promise<string> {
+  const source = await loadTrace({ id: null, file }).catch(() => null)
+  const served = v.safeParse(servedSchema, source?.text)
+  const report = served.success
+    ? readReport(JSON.stringify({ outcome: served.output.outcome }))
+    : null
+  const outcome = report !== null && 'outcome' in report ? report.outcome : null
+  if (!served.success || outcome?.type !== 'failed')
+    throw new RequestError('This site has no failure at this address. Run simulate --open again.')
+  const code = checkedCode(served.output.code)
+  const id = draftId ?? drafts.add(task, 'file', code)
+  const key = draftKey(task, id)
+  if (draftId === null || runStore.getState()[key] === undefined)
+    updateRun(key, { result: resultOf(code, outcome), move: null, replay: outcome.schedule })
+  return id
+}
