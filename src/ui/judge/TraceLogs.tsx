@@ -16,6 +16,7 @@ import { isStated, type Cursor, type CursorProps, type Scale } from './use-curso
 
 /** The letters of a command in a cell. The workshop has short commands, and little room. */
 const commandLengths = { line: 7, move: 5 }
+const flatRowHeights = { line: 28, move: 22 }
 
 /** The entries that the servers have sent or acknowledged, around the index that the current message is about. */
 export function TraceLogs({ cursor }: CursorProps) {
@@ -144,7 +145,8 @@ function Axis({ indexes }: Pick<RowProps, 'indexes'>) {
 /** The columns that fit. They follow the cursor, until the user pages. */
 function useColumns({ run, step, scale }: Cursor, width: number) {
   const [paged, setPaged] = useState({ step, by: 0 })
-  const isFlat = useMedia('(max-height: 879px)') || run.servers.length > 5
+  const isFlat =
+    useMedia('(max-height: 879px)') || run.servers.length > (scale.unit === 'move' ? 3 : 5)
   const servers = run.servers.map((name) => step.servers.get(name) ?? unobserved)
   const names = shortNames(run.servers, 6)
   const content = (step.message?.request ?? step.message)?.content
@@ -160,7 +162,7 @@ function useColumns({ run, step, scale }: Cursor, width: number) {
   const plain = logLayout(
     { rows: 0, termLength, valuesLength: 0, notesLength: 0, head: 'name' },
     13,
-    isFlat ? 28 : 42,
+    isFlat ? flatRowHeights[scale.unit] : 42,
   )
   const longest = { text: ' '.repeat(commandLengths[scale.unit]), isQuiet: false }
   const head = 44 + 9 * Math.max(...names.map(({ length }) => length))

@@ -103,18 +103,13 @@ function Forbidden({ cursor, finding }: CursorProps & { readonly finding: Findin
       >
         {finding.text}
       </LineButton>
-      <Reasons cursor={cursor} finding={finding} showsCause />
+      <Reasons cursor={cursor} finding={finding} />
     </>
   )
 }
 
-interface ReasonsProps extends CursorProps {
-  readonly finding: Finding
-  readonly showsCause: boolean
-}
-
 /** The rule that a finding breaks, its proof, and its lesson. */
-export function Reasons({ cursor, finding, showsCause }: ReasonsProps) {
+function Reasons({ cursor, finding }: CursorProps & { readonly finding: Finding }) {
   const { statement, section, cause, lesson } = rules[finding.rule]
   return (
     <>
@@ -138,12 +133,8 @@ export function Reasons({ cursor, finding, showsCause }: ReasonsProps) {
           </ol>
         </>
       )}
-      {showsCause && (
-        <>
-          <h3>Usual cause</h3>
-          <p>{cause}</p>
-        </>
-      )}
+      <h3>Usual cause</h3>
+      <p>{cause}</p>
       <a href={lessonLink(lesson)}>See the lesson on this rule</a>
     </>
   )

@@ -3,18 +3,18 @@ import { javascriptLanguage, localCompletionSource } from '@codemirror/lang-java
 import { bracketMatching, indentOnInput, syntaxHighlighting } from '@codemirror/language'
 import { EditorView, keymap } from '@codemirror/view'
 import { tagHighlighter, tags } from '@lezer/highlight'
-import { useEffect, useEffectEvent } from 'react'
+import { useEffect, useEffectEvent, type ReactNode } from 'react'
 
 import { addNotice } from '../../playground/store/cluster-store'
 import { TextEditor, type TextEditorProps } from '../parts/editor/TextEditor'
-import { keepInSight, markLines } from '../parts/editor/editor-marks'
+import { centerLine, markLines } from '../parts/editor/editor-marks'
 import type { EditorLanguage } from '../parts/editor/text-editor'
 import { useStores } from '../parts/stores'
-import type { Cursor } from '../judge/use-cursor'
 import { given, messageFields } from './Reference'
 import styles from './Workshop.module.css'
 import { codeMarks } from './code-marks'
 import { isTooLong, tooLong } from './code-transfer'
+import type { MoveCursor } from './move-cursor'
 import type { Result } from './runs'
 import { drafts, type TaskCode } from './tasks'
 
@@ -23,18 +23,22 @@ interface CodePaneProps extends TaskCode, Pick<TextEditorProps, 'editor' | 'onOp
   /** Undefined until the code is first edited. */
   readonly isSaved: boolean | undefined
   readonly result: Result | null
-  readonly cursor: Cursor | null
+  readonly cursor: MoveCursor | null
+  /** Shown below the editor. */
+  readonly children: ReactNode
 }
 
 /** The editor, with the line of an error and the lines that the shown move went through. */
 export function CodePane(props: CodePaneProps) {
   const { task, id, origin, text, editor, isShown, isSaved, result, cursor } = props
   const { clusterStore } = useStores()
-  const { mistakes, ranLines } = codeMarks(text, result, cursor)
-  const mark = useEffectEvent((view: EditorView) => markLines(view, mistakes, ranLines))
+  const { mistakes, blamedLines, ranLines } = codeMarks(text, result, cursor)
+  const mark = useEffectEvent((view: EditorView) =>
+    markLines(view, mistakes, blamedLines, ranLines),
+  )
   const scroll = useEffectEvent((view: EditorView) => {
-    const line = ranLines.at(-1) ?? mistakes[0]?.line
-    if (line !== undefined) keepInSight(view, line)
+    const line = blamedLines[0] ?? ranLines.at(-1) ?? mistakes[0]?.line
+    if (line !== undefined) centerLine(view, line)
   })
   useEffect(() => {
     if (editor !== null) mark(editor)
@@ -58,7 +62,7 @@ export function CodePane(props: CodePaneProps) {
       <p id="code-state">
         <span>
           {cursor !== null && ranLines.length > 0
-            ? `› ran in move ${cursor.scale.numberOf(cursor.step.event)}. A mistake may be elsewhere.`
+            ? `Shaded lines ran in move ${cursor.number}.${blamedLines.length > 0 ? ' Look at › first.' : ''}`
             : 'Ctrl Enter runs the code. Tab leaves the editor.'}
         </span>
         {isSaved === true && <span>Saved</span>}
@@ -68,6 +72,7 @@ export function CodePane(props: CodePaneProps) {
           </b>
         )}
       </p>
+      {props.children}
     </section>
   )
 }
@@ -106,6 +111,12 @@ const language: EditorLanguage = {
       filterStrict: true,
       // Enter begins a new line unless the user has chosen a word.
       selectOnOpen: false,
+    }),
+    EditorView.theme({
+      '.cm-content .cm-line.next, .cm-gutter .cm-gutterElement.next': {
+        backgroundColor: 'var(--highlight)',
+      },
+      '.cm-content .cm-line.next': { boxShadow: 'inset 3px 0 var(--bad)' },
     }),
     // The page runs the code with this key.
     keymap.of([{ key: 'Mod-Enter', run: () => true }]),

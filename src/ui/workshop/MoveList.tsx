@@ -2,10 +2,11 @@ import { useLayoutEffect } from 'react'
 
 import { lineOf, type TraceRun, type TraceStep } from '../../judge/trace-run/trace-run'
 import { clip, describeStep } from '../../judge/trace-run/trace-words'
+import type { JsonObject } from '../../judge/traces/trace'
 import { useSize } from '../parts/use-size'
-import type { CursorProps } from '../judge/use-cursor'
 import styles from './Workshop.module.css'
 import { followLine } from './follow-line'
+import type { MoveCursor } from './move-cursor'
 import { sentFields } from './sent-fields'
 
 export interface CodeLines {
@@ -20,9 +21,14 @@ export interface CodeLines {
 const reach = 100
 
 /** The moves of a run. The current move lists all that its server did. The others list only what it printed. */
-export function MoveList({ cursor, lines }: CursorProps & { readonly lines: CodeLines }) {
-  const { run, timeline, step, current, scale, goTo } = cursor
-  const number = scale.numberOf(step.event)
+export function MoveList({
+  cursor,
+  lines,
+}: {
+  readonly cursor: MoveCursor
+  readonly lines: CodeLines
+}) {
+  const { run, failure, number, current, goTo } = cursor
   const from = Math.max(0, number - reach)
   const printed = run.steps.filter(({ type }) => type === 'console')
   const [list, size] = useSize<HTMLOListElement>()
@@ -36,16 +42,20 @@ export function MoveList({ cursor, lines }: CursorProps & { readonly lines: Code
   }, [list, size, number, from])
   return (
     <ol ref={list} className={styles.moves} aria-label="Moves">
-      {run.moves.slice(from, number + reach).map(({ text, first, last }, i) => {
+      {run.moves.slice(from, number + reach).map(({ text, first }, i) => {
         const isCurrent = from + i === number
         const shown = isCurrent
-          ? current.filter((each) => isListed(each, first))
+          ? current.filter((each) => isListed(each, first) && !isShownElsewhere(each, cursor))
           : printed.filter(({ move }) => move === from + i)
-        const isFailure = timeline.violations.some(({ event }) => first <= event && event <= last)
+        const isHarm = from + i === failure.harm?.move
+        const tag = from + i === failure.moves ? 'mistake' : isHarm ? 'harm' : null
         return (
-          <li key={first} aria-current={isCurrent} data-mark={isFailure ? 'forbidden' : null}>
+          <li key={first} aria-current={isCurrent} data-mark={tag && 'forbidden'}>
             <button type="button" tabIndex={isCurrent ? 0 : -1} onClick={() => goTo(first)}>
-              <b>{from + i}</b> {text}
+              <b>{from + i}</b>{' '}
+              <span>
+                {text} {tag !== null && <strong>{tag}</strong>}
+              </span>
             </button>
             {shown.length > 0 && (
               <ul>
@@ -65,6 +75,12 @@ export function MoveList({ cursor, lines }: CursorProps & { readonly lines: Code
 function isListed({ type, message }: TraceStep, moveStart: number): boolean {
   const isOwnAnswer = type === 'recv' && message !== null && message.sent >= moveStart
   return type !== 'move' && !isOwnAnswer
+}
+
+/** The verdict says what is wrong, and the variables show the server's state, though not its disk. */
+function isShownElsewhere({ event }: TraceStep, { run, details }: MoveCursor): boolean {
+  const { ev, saved } = JSON.parse(run.lines[lineOf(event) - 1] ?? '{}') as JsonObject
+  return ev === 'finding' || (ev === 'state' && saved !== true && details !== undefined)
 }
 
 function Step({
@@ -94,15 +110,17 @@ function Step({
 }
 
 /** Goes to a line of the code that ran, wherever edits have moved it. A line that was changed is quoted instead. */
-export function CodeLine({ ran, edited, line, onLine }: CodeLines & { readonly line: number }) {
+export function CodeLine({
+  ran,
+  edited,
+  line,
+  onLine,
+  isQuoted = false,
+}: CodeLines & { readonly line: number; readonly isQuoted?: boolean }) {
+  const quote = <code>{clip(ran.split('\n')[line - 1]?.trim() ?? '', 120)}</code>
   const now = followLine(ran, edited, line)
   if (now === null)
-    return (
-      <span className="muted">
-        from a line that has changed since:{' '}
-        <code>{clip(ran.split('\n')[line - 1]?.trim() ?? '', 120)}</code>
-      </span>
-    )
+    return <span className="muted">from a line that has changed since: {quote}</span>
   return (
     <button
       type="button"
@@ -110,7 +128,8 @@ export function CodeLine({ ran, edited, line, onLine }: CodeLines & { readonly l
       title="Go to this line of the code"
       onClick={() => onLine(now)}
     >
-      line {now}
+      <u>line {now}</u>
+      {isQuoted && <> {quote}</>}
     </button>
   )
 }

@@ -1,6 +1,7 @@
-import { useState } from 'react'
+import { useState, type ReactNode } from 'react'
 import { useStore } from 'zustand'
 
+import { lessonLink } from '../../route'
 import { defaultSeeds } from '../../workshop/protocol'
 import paneStyles from '../parts/Panes.module.css'
 import { Icon } from '../parts/Icon'
@@ -11,20 +12,30 @@ import { TraceLogs } from '../judge/TraceLogs'
 import { TraceRing } from '../judge/TraceRing'
 import { TraceSpaceTime } from '../judge/TraceSpaceTime'
 import { TraceTimeBar } from '../judge/TraceTimeBar'
-import { Reasons } from '../judge/VerdictPanel'
-import { useCursorKeys, type Cursor } from '../judge/use-cursor'
+import { useCursorKeys } from '../judge/use-cursor'
 import { CodeLine, MoveList, type CodeLines } from './MoveList'
 import styles from './Workshop.module.css'
-import type { Result, RunState } from './runs'
+import type { MoveCursor } from './move-cursor'
+import type { Pass, Result, RunState } from './runs'
 import { addressOf, tasks, type TaskCode } from './tasks'
 
 interface ResultPaneProps extends TaskCode, Pick<RunState, 'progress' | 'result'> {
-  readonly cursor: Cursor | null
+  readonly cursor: MoveCursor | null
+  /** Shown below the verdict. */
+  readonly children?: ReactNode
   readonly onLine: (line: number) => void
 }
 
 /** Shows the progress of a search, and then its verdict with the run that failed. */
-export function ResultPane({ task, text, progress, result, cursor, onLine }: ResultPaneProps) {
+export function ResultPane({
+  task,
+  text,
+  progress,
+  result,
+  cursor,
+  onLine,
+  children,
+}: ResultPaneProps) {
   if (progress !== null) return <Searching {...progress} />
   if (result === null)
     return (
@@ -34,22 +45,20 @@ export function ResultPane({ task, text, progress, result, cursor, onLine }: Res
     )
   const lines = { ran: result.code, edited: text, onLine }
   const isStale = result.code !== text
-  const finding = cursor?.run.verdict.finding ?? null
   const next = tasks[tasks.indexOf(task) + 1]
   return (
     <>
       <section className={`${traceStyles.prose} ${styles.verdict}`} aria-label="Verdict">
         <Headline result={result} isStale={isStale} />
-        <p>
-          {result.text} {result.codeLine !== null && <CodeLine {...lines} line={result.codeLine} />}
-        </p>
-
-        {cursor !== null && finding !== null && (
-          <details>
-            <summary>Why this is wrong</summary>
-            <Reasons cursor={cursor} finding={finding} showsCause={task.part !== 'fix'} />
-          </details>
+        {cursor === null ? (
+          <p>
+            {result.text}{' '}
+            {result.codeLine !== null && <CodeLine {...lines} line={result.codeLine} />}
+          </p>
+        ) : (
+          <Mistake cursor={cursor} lines={lines} showsCause={task.part !== 'fix'} />
         )}
+        {result.pass !== undefined && <PassDetails pass={result.pass} lines={lines} />}
         {result.state === 'passed' && !isStale && next !== undefined && (
           <div className={traceStyles.buttons}>
             <a className="btn" href={addressOf(next.name)}>
@@ -58,7 +67,99 @@ export function ResultPane({ task, text, progress, result, cursor, onLine }: Res
           </div>
         )}
       </section>
+      {children}
       {cursor !== null && <FailedRun cursor={cursor} lines={lines} hasLogs={task.stage > 1} />}
+    </>
+  )
+}
+
+interface MistakeProps {
+  readonly cursor: MoveCursor
+  readonly lines: CodeLines
+  readonly showsCause: boolean
+}
+
+/** What went wrong and in which lines, the harm that it did, and the rule. */
+function Mistake({ cursor: { failure, scale, goTo }, lines, showsCause }: MistakeProps) {
+  const { text, moves, codeLines, harm, why } = failure
+  const moveButton = (move: number, words: string) => (
+    <button type="button" className={styles.moveLink} onClick={() => goTo(scale.eventOf(move))}>
+      {words}
+    </button>
+  )
+  return (
+    <>
+      <p>
+        {moveButton(moves, `Move ${moves}`)}: {text}
+      </p>
+      {codeLines.length > 0 && (
+        <ul className={styles.quotes} aria-label="Lines to look at">
+          {codeLines.map((line) => (
+            <li key={line}>
+              <CodeLine {...lines} line={line} isQuoted />
+            </li>
+          ))}
+        </ul>
+      )}
+      {harm !== null && (
+        <p>
+          {moveButton(
+            harm.move,
+            harm.move === moves ? 'In the same move' : `Later, in move ${harm.move}`,
+          )}
+          : {harm.text}
+        </p>
+      )}
+      {why !== null && (
+        <details className={styles.why}>
+          <summary>Why this is wrong</summary>
+          <p>
+            {why.statement} <span className="muted">({why.section})</span>
+          </p>
+          {showsCause && why.cause && (
+            <p>
+              <b>Usual cause:</b> {why.cause}
+            </p>
+          )}
+          <a href={lessonLink(why.lesson)}>See the lesson on this rule</a>
+        </details>
+      )}
+    </>
+  )
+}
+
+function PassDetails({
+  pass: { notes, missed, reached },
+  lines,
+}: {
+  readonly pass: Pass
+  readonly lines: CodeLines
+}) {
+  return (
+    <>
+      {notes.length > 0 && (
+        <>
+          <h3>Harmless departures from Figure 2</h3>
+          <ul className={styles.bullets} aria-label="Notes">
+            {notes.map(({ text, codeLine }) => (
+              <li key={text}>
+                {text} {codeLine !== null && <CodeLine {...lines} line={codeLine} />}
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+      {missed.length > 0 && (
+        <>
+          <h3>Never reached, so not tested</h3>
+          <ul className={styles.bullets} aria-label="Never reached">
+            {missed.map((situation) => (
+              <li key={situation}>{situation}</li>
+            ))}
+          </ul>
+        </>
+      )}
+      {reached.length > 0 && <p className="muted">Reached: {reached.join('; ')}.</p>}
     </>
   )
 }
@@ -105,7 +206,7 @@ const views = [
 ] as const
 
 interface FailedRunProps {
-  readonly cursor: Cursor
+  readonly cursor: MoveCursor
   readonly lines: CodeLines
   readonly hasLogs: boolean
 }

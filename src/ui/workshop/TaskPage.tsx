@@ -15,6 +15,7 @@ import { Api, TaskRules } from './Reference'
 import { CodePane } from './CodePane'
 import { FileMenu } from './FileMenu'
 import { ResultPane } from './ResultPane'
+import { Variables } from './Variables'
 import styles from './Workshop.module.css'
 import { draftKey } from './drafts'
 import { moveCursor } from './move-cursor'
@@ -56,6 +57,7 @@ export function TaskPage({ task, draftId }: TaskPageProps) {
     if (editor !== null) goToPlace(editor, line, Infinity)
   }
 
+  const variables = cursor !== null && <Variables cursor={cursor} />
   const tabList = (
     <Tabs
       name="pane"
@@ -78,11 +80,12 @@ export function TaskPage({ task, draftId }: TaskPageProps) {
         {...code}
         isSaved={isSaved}
         editor={editor}
-        result={result}
-        cursor={cursor}
+        {...outcome}
         isShown={isWide || tab === 'code'}
         onOpen={setEditor}
-      />
+      >
+        {isWide && variables}
+      </CodePane>
       {isWide && tabList}
       <div
         id="pane-panel"
@@ -92,7 +95,11 @@ export function TaskPage({ task, draftId }: TaskPageProps) {
         className={styles.pane}
         key={tab}
       >
-        {tab === 'result' && <ResultPane {...code} {...outcome} onLine={showLine} />}
+        {tab === 'result' && (
+          <ResultPane {...code} {...outcome} onLine={showLine}>
+            {!isWide && variables}
+          </ResultPane>
+        )}
         {tab === 'task' && <TaskRules task={task} />}
         {tab === 'api' && <Api />}
       </div>

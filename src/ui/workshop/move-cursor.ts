@@ -1,20 +1,29 @@
 import type { Timeline } from '../../playground/debug/timeline/timeline-data'
-import { stepIndexAt, type TraceRun } from '../../judge/trace-run/trace-run'
+import { stepIndexAt } from '../../judge/trace-run/trace-run'
+import type { WorkshopVerdict } from '../../workshop/verdict'
 import { targetOf, type Cursor, type Scale } from '../judge/use-cursor'
 
-export interface Failure {
-  readonly run: TraceRun
+export type Failure = Extract<WorkshopVerdict, { result: 'failed' }> & {
   readonly timeline: Timeline
-  /** The event at which the run fails. */
-  readonly event: number
 }
 
-/** A cursor that covers one move, and shows the servers after it. If `move` is null, it covers the move that fails. */
+export type MoveDetails = Failure['details'][number]
+
+export interface MoveCursor extends Cursor {
+  readonly failure: Failure
+  /** The number of the move. */
+  readonly number: number
+  /** A long run lacks them for some moves. */
+  readonly details: MoveDetails | undefined
+}
+
+/** A cursor that covers one move, and shows the servers after it. If `move` is null, it covers the move with the mistake. */
 export function moveCursor(
-  { run, timeline, event }: Failure,
+  failure: Failure,
   move: number | null,
   onMove: (move: number) => void,
-): Cursor | null {
+): MoveCursor | null {
+  const { run, timeline } = failure
   const { steps, moves } = run
   const scale: Scale = {
     unit: 'move',
@@ -25,7 +34,7 @@ export function moveCursor(
       return moves[nearest]?.first ?? 0
     },
   }
-  const number = move ?? scale.numberOf(event)
+  const number = move ?? failure.moves
   const current = steps.filter((step) => (step.move ?? 0) === number)
   const last = current.at(-1)
   if (last === undefined) return null
@@ -38,6 +47,9 @@ export function moveCursor(
     current.find(({ message }) => message !== null) ??
     last
   return {
+    failure,
+    number,
+    details: failure.details.find((each) => each.move === number),
     run,
     timeline,
     index,

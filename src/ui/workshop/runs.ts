@@ -4,7 +4,7 @@ import { traceTimeline } from '../judge/trace-timeline'
 import type { Job, Progress, Schedule } from '../../workshop/protocol'
 import { runInFrame } from '../../workshop/sandbox/run-in-frame'
 import type { Ending } from '../../workshop/sandbox/watch-job'
-import { verdictOf } from '../../workshop/verdict'
+import { verdictOf, type WorkshopVerdict } from '../../workshop/verdict'
 import type { Failure } from './move-cursor'
 
 /** What the page says about one version of the code. */
@@ -16,7 +16,10 @@ export interface Result {
   /** The line that failed, if one did. */
   readonly codeLine: number | null
   readonly failure: Failure | null
+  readonly pass?: Pass
 }
+
+export type Pass = Extract<WorkshopVerdict, { result: 'passed' }>
 
 export interface RunState {
   /** Not null while the code runs. */
@@ -80,15 +83,18 @@ export function resultOf(code: string, ending: Exclude<Ending, { type: 'stopped'
     return { ...plain, state: 'failed', title: 'It never ends', text: ending.message }
   const verdict = verdictOf(ending)
   const { title, text } = verdict
-  if (verdict.result === 'passed') return { ...plain, state: 'passed', title, text }
+  if (verdict.result === 'passed') return { ...plain, state: 'passed', title, text, pass: verdict }
   const { codeLine } = verdict
   if (verdict.result === 'error') return { ...plain, state: 'none', title, text, codeLine }
-  const { event } = verdict
+  const { event, harm, rule } = verdict
   // Servers that set no timer make no move at all.
   const start = { text: 'The servers start', node: null, first: 1, last: event }
   const run = verdict.run.moves.length > 0 ? verdict.run : { ...verdict.run, moves: [start] }
-  // The failure is set here, because the judge marks no step for a wrong answer to a client.
-  const violations = [{ type: 'violation', event, invariant: verdict.rule }] as const
-  const failure = { run, event, timeline: { ...traceTimeline(run), violations } }
+  const harmEvent =
+    harm !== null && harm.move > verdict.moves ? run.moves[harm.move]?.last : undefined
+  const violations = [event, harmEvent]
+    .filter((each) => each !== undefined)
+    .map((each) => ({ type: 'violation', event: each, invariant: rule }) as const)
+  const failure = { ...verdict, run, timeline: { ...traceTimeline(run), violations } }
   return { code, state: 'failed', title, text, codeLine, failure }
 }

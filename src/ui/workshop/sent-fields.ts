@@ -5,9 +5,12 @@ const maxLength = 300
 
 /** The fields of the message in a trace's `send` line, as the learner's code wrote them, without its type. */
 export function sentFields(traceLine: string): string {
-  const { body } = JSON.parse(traceLine) as { readonly body?: unknown }
+  const { body, extra } = JSON.parse(traceLine) as {
+    readonly body?: unknown
+    readonly extra?: unknown
+  }
   if (!isObject(body)) return ''
-  const fields = Object.entries(body)
+  const fields = Object.entries({ ...body, ...(isObject(extra) && extra) })
     .filter(([name]) => name !== 'type')
     .map(([name, value]) => `${name}: ${valueText(name, value)}`)
   return clip(fields.join(', '), maxLength)

@@ -129,3 +129,7 @@ it.each([
 ])('the message %j is listed as “%s”', (body, text) => {
   expect(sentFields(JSON.stringify({ ev: 'send', body }))).toBe(text)
 })
+
+it('a message is listed with its own fields', () => {
+  expect(sentFields('{"body":{"term":1},"extra":{"hint":4}}')).toBe('term: 1, hint: 4')
+})

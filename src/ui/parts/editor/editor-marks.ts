@@ -14,11 +14,12 @@ export interface Mistake {
   readonly sentence: string
 }
 
-/** Underlines mistakes, marks their lines, and highlights the lines that a run is at. */
+/** Underlines mistakes, marks their lines, and highlights the lines that a run is at, and faintly those that `ran`. */
 export function markLines(
   view: EditorView,
   mistakes: readonly Mistake[],
   current: readonly number[],
+  ran: readonly number[] = [],
 ): void {
   const { doc } = view.state
   const diagnostics = mistakes.map(({ line, column, sentence }) => {
@@ -28,7 +29,7 @@ export function markLines(
   })
   const wrong = new Set(mistakes.map(({ line }) => line))
   view.dispatch(setDiagnostics(view.state, diagnostics), {
-    effects: setLines.of(markedLines(doc, wrong, new Set(current))),
+    effects: setLines.of(markedLines(doc, wrong, new Set(current), ran)),
   })
 }
 
@@ -44,6 +45,12 @@ export function keepInSight(view: EditorView, line: number): void {
   const { scrollTop, clientHeight } = view.scrollDOM
   const isSeen = top >= scrollTop && bottom <= scrollTop + clientHeight
   if (!isSeen) view.scrollDOM.scrollTop = Math.max(0, top - clientHeight / 2)
+}
+
+/** Scrolls a line to the middle. The editor does this once it has measured the wrapped lines above it. */
+export function centerLine(view: EditorView, line: number): void {
+  const place = offsetOf(view.state.doc, line, 1)
+  view.dispatch({ effects: EditorView.scrollIntoView(place, { y: 'center' }) })
 }
 
 interface MarkedLines {
@@ -74,19 +81,24 @@ function markedLines(
   doc: Text,
   wrong: ReadonlySet<number>,
   next: ReadonlySet<number>,
+  ran: readonly number[],
 ): MarkedLines {
   const marked = new Set([...wrong, ...next])
   const markers = Array.from(marked, (line) =>
     new NumberMarker(line, wrong.has(line), next.has(line)).range(offsetOf(doc, line, 1)),
   )
   const lit = Array.from(next, (line) => nextLine.range(offsetOf(doc, line, 1)))
+  const faint = ran
+    .filter((line) => !next.has(line))
+    .map((line) => ranLine.range(offsetOf(doc, line, 1)))
   return {
     isWrong: wrong.size > 0,
     numbers: RangeSet.of(markers, true),
-    next: Decoration.set(lit, true),
+    next: Decoration.set([...lit, ...faint], true),
   }
 }
 
+const ranLine = Decoration.line({ class: 'ran' })
 const nextLine = Decoration.line({ class: 'next' })
 
 /** The number of a line that is wrong or next. */
