@@ -1,3 +1,10 @@
+import { spawn } from 'node:child_process'
+import { join } from 'node:path'
+
+import { runnerImport } from 'vite'
+
+import { root } from '../scripts/install.mjs'
+import type { Exercise } from '../src/workshop/exercises'
 import { expect, test } from './pages/test'
 import { Workshop } from './pages/workshop'
 
@@ -54,5 +61,70 @@ test('no message covers a word, in any move of a failure', async ({ page, share 
     await expect(workshop.move).toHaveValue(String(move))
     await expect.poll(async () => (await workshop.messages()).covering).toEqual([])
     await page.keyboard.press('ArrowLeft')
+  }
+})
+
+/** Vite loads them, because they import our Raft as text. */
+async function loadExercises(): Promise<readonly Exercise[]> {
+  const path = join(root, 'src/workshop/exercises.ts')
+  return (await runnerImport<{ exercises: readonly Exercise[] }>(path)).module.exercises
+}
+
+test('at least 12 of the first 14 repairs open with the wrong line in view', async ({ page }) => {
+  const workshop = new Workshop(page)
+  await page.setViewportSize({ width: 1280, height: 720 })
+  const hidden: string[] = []
+  for (const { name, title, code, solution } of (await loadExercises()).slice(0, 14)) {
+    await page.goto(`./?speed=0#/learn/workshop/${name}`)
+    await expect(workshop.main).toContainText(title)
+    await expect(workshop.variables).toBeInViewport({ ratio: 0.99 })
+    const right = solution.split('\n')
+    const wrongLine = 1 + code.split('\n').findIndex((line, i) => line !== right[i])
+    if (!(await workshop.linesInView()).includes(wrongLine)) hidden.push(name)
+  }
+  expect(hidden.length, `Out of view: ${hidden.join(', ')}`).toBeLessThanOrEqual(2)
+})
+
+test('simulate --open shows the longest code with its failure, and runs it only after a click', async ({
+  page,
+}) => {
+  const { code = '' } =
+    (await loadExercises()).find(({ name }) => name === 'a-generous-voter') ?? {}
+  const args =
+    'scripts/run-typescript.mjs kit/cli/main.ts simulate --open --json --stage 1 --seeds 7000..7500 -'
+  const command = spawn(process.execPath, args.split(' '), {
+    cwd: root,
+    env: { ...process.env, BROWSER: 'none' },
+  })
+  const printed = { stdout: '', stderr: '' }
+  for (const name of ['stdout', 'stderr'] as const)
+    command[name].setEncoding('utf8').on('data', (text: string) => (printed[name] += text))
+  command.stdin.end(code.padEnd(100_000, '\n'))
+  try {
+    await expect.poll(() => printed.stderr).toContain('Ctrl C')
+    await expect.poll(() => printed.stdout).toMatch(/\n\}\n$/)
+    const { moves, text } = JSON.parse(printed.stdout) as { moves: number; text: string }
+    const { origin, hash } = new URL(/http\S+/.exec(printed.stderr)?.[0] ?? '')
+    // Run from its source, the command serves only the file, and not the site.
+    await page.route('**/failure.json', async (route) => {
+      const url = origin + new URL(route.request().url()).pathname
+      await route.fulfill({ response: await route.fetch({ url }) })
+    })
+    let runs = 0
+    page.on('frameattached', () => runs++)
+    const workshop = new Workshop(page)
+    const seesFailure = () => expect(workshop.verdict).toContainText(`Move ${moves}: ${text}`)
+    await page.goto(`./${hash}`)
+    await seesFailure()
+    await expect(workshop.main).toContainText(/Stage 1.*Code from a file/)
+    await expect(workshop.code).toContainText('votedFor !== me')
+    await page.reload()
+    await seesFailure()
+    expect(runs).toBe(0)
+    await workshop.runButton.press('Enter')
+    await expect.poll(() => runs).toBe(1)
+    await seesFailure()
+  } finally {
+    command.kill()
   }
 })

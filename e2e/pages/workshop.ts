@@ -3,10 +3,11 @@ import type { Locator, Page } from '@playwright/test'
 /** The page on which the learner writes a Raft. */
 export class Workshop {
   readonly code: Locator
-  /** The lines of the code that the shown move went through. */
+  /** The lines of the code that did or decided the mistake. */
   readonly highlighted: Locator
   readonly headline: Locator
   readonly verdict: Locator
+  readonly variables: Locator
   readonly move: Locator
   readonly runButton: Locator
   readonly main: Locator
@@ -18,6 +19,7 @@ export class Workshop {
     this.highlighted = page.locator('.cm-line.next')
     this.headline = page.getByTestId('workshop-verdict')
     this.verdict = page.getByRole('region', { name: 'Verdict' })
+    this.variables = page.getByRole('region', { name: 'Variables' })
     this.move = page.getByLabel('Go to move')
     this.runButton = page.getByTitle('Ctrl Enter')
     this.main = page.getByRole('main')
@@ -46,6 +48,22 @@ export class Workshop {
         ),
       )
       return { count: messages.length, covering: covering.map(({ title }) => title) }
+    })
+  }
+
+  /** The numbers of the lines that are wholly in the editor's view, once it has scrolled. */
+  linesInView(): Promise<number[]> {
+    return this.page.locator('.cm-scroller').evaluate(async (scroller) => {
+      await document.fonts.ready
+      // The editor measures and scrolls in the frame after a change.
+      for (let i = 0; i < 2; i++) await new Promise(requestAnimationFrame)
+      const view = scroller.getBoundingClientRect()
+      return [...scroller.querySelectorAll('.cm-lineNumbers .cm-gutterElement')]
+        .filter((number) => {
+          const { top, bottom, height } = number.getBoundingClientRect()
+          return height > 0 && top >= view.top && bottom <= view.bottom
+        })
+        .map(({ textContent }) => Number(textContent.replaceAll(/\D/g, '')))
     })
   }
 

@@ -98,14 +98,14 @@ const toDos: Readonly<Record<Stage, readonly string[]>> = {
     'In `onMessage(from, message)`, take on a higher term, answer RequestVote and AppendEntries, and count votes.',
   ],
   2: [
-    'Add `log = [{ term: 0 }]`, `nextIndex = {}` and `matchIndex = {}`. A new leader sets both for each peer.',
-    'Add `onCommand(command)`. A leader appends `{ term: currentTerm, command }`. Other servers return false.',
+    'You need `log = [{ term: 0 }]`, `nextIndex = {}` and `matchIndex = {}`. A new leader sets both for each peer.',
+    'Write `onCommand(command)`. A leader appends `{ term: currentTerm, command }`. Other servers return false.',
     'Send each peer the entries from its nextIndex on. The follower checks `prevLogIndex` and `prevLogTerm`, and stores them.',
-    'Take a third argument: `onMessage(from, message, request)`. With an AppendEntriesReply, `request` is what it answers. Move nextIndex and matchIndex by it.',
+    'Use the third argument of `onMessage(from, message, request)`. With an AppendEntriesReply, `request` is what it answers. Move nextIndex and matchIndex by it.',
     'Put the real `lastLogIndex` and `lastLogTerm` into RequestVote, and compare them before you vote.',
   ],
   3: [
-    'Add `commitIndex = 0` and `lastApplied = 0`.',
+    'You need `commitIndex = 0` and `lastApplied = 0`.',
     'As the leader, raise commitIndex by `matchIndex`, and send it as `leaderCommit`. As a follower, follow it.',
     'On every server, call `apply(index, log[index].command)` for each committed entry, in order.',
     'The server that took the command answers with what apply returned: `send(command.client, { id: command.id, result })`.',

@@ -9,7 +9,7 @@ export const editorTheme = EditorView.theme({
   '.cm-scroller': { font: '400 13px/20px var(--mono)' },
   '.cm-content': { padding: '8px 0', caretColor: 'var(--text)', tabSize: '4' },
   '.cm-line': { padding: '0 8px' },
-  '.cm-line.ran': { backgroundColor: 'color-mix(in srgb, var(--select) 45%, transparent)' },
+  '.cm-line.ran': { backgroundColor: 'color-mix(in srgb, var(--select) 70%, transparent)' },
   '.cm-line.next': { backgroundColor: 'var(--select)' },
 
   '.cm-gutters': { backgroundColor: 'var(--inset)', color: 'var(--muted)', border: '0' },
