@@ -1,9 +1,11 @@
 import { spawn } from 'node:child_process'
+import { symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 
-import { runnerImport } from 'vite'
+import { build, runnerImport } from 'vite'
 
 import { root } from '../scripts/install.mjs'
+import { scriptText } from '../scripts/script-text.mjs'
 import type { Exercise } from '../src/workshop/exercises'
 import { expect, test } from './pages/test'
 import { Workshop } from './pages/workshop'
@@ -85,15 +87,29 @@ test('at least 12 of the first 14 repairs open with the wrong line in view', asy
   expect(hidden.length, `Out of view: ${hidden.join(', ')}`).toBeLessThanOrEqual(2)
 })
 
+/** Builds the command line beside a link to the site, as in the package, and returns its path. */
+async function buildCommand(): Promise<string> {
+  const outDir = test.info().outputPath('package')
+  symlinkSync(join(root, 'dist'), test.info().outputPath('dist'), 'junction')
+  const output = { entryFileNames: 'cli.mjs', codeSplitting: false }
+  await build({
+    root,
+    configFile: false,
+    publicDir: false,
+    logLevel: 'error',
+    plugins: [scriptText()],
+    build: { ssr: 'kit/cli/main.ts', outDir, rolldownOptions: { output } },
+  })
+  return join(outDir, 'cli.mjs')
+}
+
 test('simulate --open shows the longest code with its failure, and runs it only after a click', async ({
   page,
 }) => {
   const { code = '' } =
     (await loadExercises()).find(({ name }) => name === 'a-generous-voter') ?? {}
-  const args =
-    'scripts/run-typescript.mjs kit/cli/main.ts simulate --open --json --stage 1 --seeds 7000..7500 -'
-  const command = spawn(process.execPath, args.split(' '), {
-    cwd: root,
+  const args = 'simulate --open --json --stage 1 --seeds 7000..7500 -'
+  const command = spawn(process.execPath, [await buildCommand(), ...args.split(' ')], {
     env: { ...process.env, BROWSER: 'none' },
   })
   const printed = { stdout: '', stderr: '' }
@@ -104,17 +120,11 @@ test('simulate --open shows the longest code with its failure, and runs it only 
     await expect.poll(() => printed.stderr).toContain('Ctrl C')
     await expect.poll(() => printed.stdout).toMatch(/\n\}\n$/)
     const { moves, text } = JSON.parse(printed.stdout) as { moves: number; text: string }
-    const { origin, hash } = new URL(/http\S+/.exec(printed.stderr)?.[0] ?? '')
-    // Run from its source, the command serves only the file, and not the site.
-    await page.route('**/failure.json', async (route) => {
-      const url = origin + new URL(route.request().url()).pathname
-      await route.fulfill({ response: await route.fetch({ url }) })
-    })
     let runs = 0
     page.on('frameattached', () => runs++)
     const workshop = new Workshop(page)
     const seesFailure = () => expect(workshop.verdict).toContainText(`Move ${moves}: ${text}`)
-    await page.goto(`./${hash}`)
+    await page.goto(/http\S+/.exec(printed.stderr)?.[0] ?? '')
     await seesFailure()
     await expect(workshop.main).toContainText(/Stage 1.*Code from a file/)
     await expect(workshop.code).toContainText('votedFor !== me')

@@ -54,7 +54,8 @@ export function TraceRing({ cursor }: CursorProps) {
       <p className={styles.legend}>
         {step.mark === 'forbidden' &&
           step.message !== null &&
-          `The forbidden message and the earlier ones of its proof, with the ${cursor.scale.unit}s that sent them. `}
+          cursor.scale.unit === 'line' &&
+          'The forbidden message and the earlier ones of its proof, with the lines that sent them. '}
         {isStated(step)
           ? `The servers’ state after this ${cursor.scale.unit}.`
           : 'Each server is shown as its own messages last showed it.'}

@@ -18,7 +18,7 @@ export function TraceSpaceTime({ cursor }: CursorProps) {
     scale,
     goTo,
   } = cursor
-  const hasProof = run.steps.some(({ mark }) => mark !== null)
+  const hasProof = scale.unit === 'line' && run.steps.some(({ mark }) => mark !== null)
   const [filter, setFilter] = useState<TraceFilter>(
     scale.unit === 'move' ? 'all' : hasProof ? 'proof' : 'withoutHeartbeats',
   )

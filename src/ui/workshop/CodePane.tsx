@@ -62,7 +62,7 @@ export function CodePane(props: CodePaneProps) {
       <p id="code-state">
         <span>
           {cursor !== null && ranLines.length > 0
-            ? `Shaded lines ran in move ${cursor.number}.${blamedLines.length > 0 ? ' Look at › first.' : ''}`
+            ? `Grey lines ran in move ${cursor.number}.${blamedLines.length > 0 ? ' Look at › first.' : ''}`
             : 'Ctrl Enter runs the code. Tab leaves the editor.'}
         </span>
         {isSaved === true && <span>Saved</span>}

@@ -1,6 +1,7 @@
 import { useState, type ReactNode } from 'react'
 import { useStore } from 'zustand'
 
+import { count } from '../../core/explain/words'
 import { lessonLink } from '../../route'
 import { defaultSeeds } from '../../workshop/protocol'
 import paneStyles from '../parts/Panes.module.css'
@@ -116,7 +117,7 @@ function Mistake({ cursor: { failure, scale, goTo }, lines, showsCause }: Mistak
           <p>
             {why.statement} <span className="muted">({why.section})</span>
           </p>
-          {showsCause && why.cause && (
+          {showsCause && (
             <p>
               <b>Usual cause:</b> {why.cause}
             </p>
@@ -159,7 +160,16 @@ function PassDetails({
           </ul>
         </>
       )}
-      {reached.length > 0 && <p className="muted">Reached: {reached.join('; ')}.</p>}
+      {reached.length > 0 && (
+        <details>
+          <summary>Reached {count(reached.length, 'situation')}</summary>
+          <ul className={styles.bullets}>
+            {reached.map((situation) => (
+              <li key={situation}>{situation}</li>
+            ))}
+          </ul>
+        </details>
+      )}
     </>
   )
 }

@@ -1,7 +1,8 @@
+import type { MoveDetail } from '../../workshop/protocol'
 import styles from './Workshop.module.css'
-import type { MoveCursor, MoveDetails } from './move-cursor'
+import type { MoveCursor } from './move-cursor'
 
-type Variable = MoveDetails['variables'][number]
+type Variable = MoveDetail['variables'][number]
 
 const isChanged = ({ before, after }: Variable) => before !== after
 

@@ -1,5 +1,6 @@
 import type { Timeline } from '../../playground/debug/timeline/timeline-data'
 import { stepIndexAt } from '../../judge/trace-run/trace-run'
+import type { MoveDetail } from '../../workshop/protocol'
 import type { WorkshopVerdict } from '../../workshop/verdict'
 import { targetOf, type Cursor, type Scale } from '../judge/use-cursor'
 
@@ -7,14 +8,12 @@ export type Failure = Extract<WorkshopVerdict, { result: 'failed' }> & {
   readonly timeline: Timeline
 }
 
-export type MoveDetails = Failure['details'][number]
-
 export interface MoveCursor extends Cursor {
   readonly failure: Failure
   /** The number of the move. */
   readonly number: number
   /** A long run lacks them for some moves. */
-  readonly details: MoveDetails | undefined
+  readonly details: MoveDetail | undefined
 }
 
 /** A cursor that covers one move, and shows the servers after it. If `move` is null, it covers the move with the mistake. */

@@ -21,6 +21,7 @@ import { drafts, tasks } from './tasks'
 
 const headline = '[data-testid=workshop-verdict]'
 const verdict = '[aria-label=Verdict] > p'
+const quotes = '[aria-label="Lines to look at"]'
 const currentMove = '[aria-label=Moves] > [aria-current=true]'
 const fileItems = '[aria-label=File] button'
 
@@ -36,11 +37,11 @@ const code = () => editor().state.doc.toString()
 const caretLine = () => editor().state.doc.lineAt(editor().state.selection.main.head).number
 const doneIn = ({ viewStore }: OpenedApp) => viewStore.getState().lessonsDone
 
-function highlightedLines(): readonly number[] {
+function markedLines(mark: 'next' | 'ran'): readonly number[] {
   const { state } = editor()
   const lines: number[] = []
-  state.field(lineMarks).next.between(0, state.doc.length, (from) => {
-    lines.push(state.doc.lineAt(from).number)
+  state.field(lineMarks).next.between(0, state.doc.length, (from, _, { spec }) => {
+    if (spec.class === mark) lines.push(state.doc.lineAt(from).number)
   })
   return lines
 }
@@ -98,37 +99,52 @@ describe('the list of tasks', () => {
 describe('a repair', () => {
   it('opens at its failure, is not done, and can be stepped through', async () => {
     const app = await openTask('a-generous-voter')
-    await seesMove('4 S1 gets RequestVote from S2')
+    await seesMove('4 S2 gets RequestVote from S3 mistake')
     expect(textsOf('h1')).toEqual(['Repair 2: A generous voter'])
     expect(rowsOf(headline, 'data-state')).toEqual(['failed'])
     expect(textsOf('[aria-label=Verdict]')).toMatchInlineSnapshot(`
       [
-        "Forbidden S1 votes for S2 in term 1, after voting for S3. line 62 Why this is wrong A server votes for at most one candidate in a term. (two-votes, §5.2) Proof move 2: S1 votes for S3 in term 1 See the lesson on this rule",
+        "Forbidden Move 4 : S2 votes for S3 in term 1, after voting for S1 in move 3. line 62 send(from, { type: 'RequestVoteReply', term: currentTerm, voteGranted }) line 57 const voteGranted = term === currentTerm && isFree && isUpToDate line 55 const isFree = votedFor === null || votedFor !== me line 56 const isUpToDate = true Later, in move 6 : Term 1 gets a second leader: first S3, and now S1. Why this is wrong A server votes for at most one candidate in a term. (§5.2) See the lesson on this rule",
       ]
     `)
     expect(textsOf('[aria-label=Moves] > li')).toMatchInlineSnapshot(`
       [
         "0 The servers start",
         "1 S3's election timer fires",
-        "2 S1 gets RequestVote from S3",
-        "3 S2's election timer fires",
-        "4 S1 gets RequestVote from S2 term: 1, lastLogIndex: 0, lastLogTerm: 0 S1 sends RequestVoteReply to S2 line 62 term: 1, voteGranted: true S1 has votedFor S2",
+        "2 S1's election timer fires",
+        "3 S2 gets RequestVote from S1",
+        "4 S2 gets RequestVote from S3 mistake term: 1, lastLogIndex: 0, lastLogTerm: 0, candidateId: "S3" S2 sends RequestVoteReply to S3 line 62 term: 1, voteGranted: true",
+        "5 S3 gets RequestVoteReply from S2",
+        "6 S1 gets RequestVoteReply from S2 harm",
       ]
     `)
-    expect(textsOf('[aria-label=Moves] > [data-mark=forbidden] > button b')).toEqual(['4'])
+    expect(textsOf('[aria-label=Moves] > [data-mark=forbidden] > button b')).toEqual(['4', '6'])
     expect(attributesOf('[aria-label=Servers] [role=img]', 'aria-label')).toEqual([
-      'S1, follower, term 1, voted for S2',
-      'S2, candidate, term 1, voted for S2',
+      'S1, candidate, term 1, voted for S1',
+      'S2, follower, term 1, voted for S3',
       'S3, candidate, term 1, voted for S3',
     ])
-    expect(textsOf('#code-state')).toEqual(['› ran in move 4. A mistake may be elsewhere.'])
+    expect(textsOf('#code-state')).toEqual(['Grey lines ran in move 4. Look at › first.'])
     expect(editor().contentDOM.getAttribute('aria-invalid')).toBe('false')
-    await becomes(highlightedLines, [62])
+    await becomes(() => markedLines('next'), [55, 56, 57, 62])
+    expect(markedLines('ran')).toEqual([26, 31, 32, 33, 41, 58, 59, 60])
+    expect(textsOf('[aria-label=Variables] :is(h2, li)').slice(0, 4)).toMatchInlineSnapshot(`
+  [
+    "S2 in move 4",
+    "votedFor 'S1' → 'S3'",
+    "election timer in 155 ms → in 177 ms",
+    "majority 2",
+  ]
+`)
     expect(all('[aria-label=Logs]')).toEqual([])
     expect(doneIn(app)).toEqual([])
 
+    await app.press('Later, in move 6')
+    await seesMove('6 S1 gets RequestVoteReply from S2 harm')
+    await becomes(() => markedLines('next'), [])
+    await app.press('Move 4')
     await app.press('Previous move')
-    await seesMove("3 S2's election timer fires")
+    await seesMove('3 S2 gets RequestVote from S1')
     await app.user.keyboard('{Home}')
     await seesMove('0 The servers start')
     await app.press('Next move')
@@ -139,29 +155,30 @@ describe('a repair', () => {
       'S3, candidate, term 1, voted for S3',
     ])
     await app.press('Go to 4')
-    await seesMove('4 S1 gets RequestVote from S2')
+    await seesMove('4 S2 gets RequestVote from S3 mistake')
     await app.user.clear(await one('#go-to-event'))
     await app.user.keyboard('2{Enter}')
-    await seesMove('2 S1 gets RequestVote from S3')
-    await app.press("3 S2's election timer fires")
-    await seesMove("3 S2's election timer fires")
+    await seesMove("2 S1's election timer fires")
+    await app.press('3 S2 gets RequestVote from S1')
+    await seesMove('3 S2 gets RequestVote from S1')
     await app.press('Space-time')
-    await seesTexts('[aria-label="Space-time diagram"] > div > p', ['Moves 1 to 4'])
+    await seesTexts('[aria-label="Space-time diagram"] > div > p', ['Moves 1 to 6'])
 
-    await app.press('line 62')
+    await app.press(/^line 62 send/u)
     expect(caretLine()).toBe(62)
     type(`// A new line\n${code()}`)
-    await seesTexts(verdict, ['S1 votes for S2 in term 1, after voting for S3. line 63'])
+    await seesTexts(`${quotes} u`, ['line 63', 'line 58', 'line 56', 'line 57'])
     expect(textsOf(headline)).toEqual(['Forbidden Before your last edit. Run it again.'])
     expect(rowsOf(headline, 'data-state')).toEqual(['stale'])
     expect(doneIn(app)).toEqual([])
 
     type(code().replace('voteGranted })', 'voteGranted }) // edited'))
-    await seesTexts(`${verdict} code`, [
+    await seesTexts(`${quotes} .muted code`, [
       "send(from, { type: 'RequestVoteReply', term: currentTerm, voteGranted })",
     ])
-    // Move 3 sent from line 51, which the new first line has moved down.
-    await becomes(highlightedLines, [52])
+    // The new first line has moved the lines of move 4 down, and the edited one is no longer marked.
+    await app.press('Move 4')
+    await becomes(() => markedLines('next'), [56, 57, 58])
     await app.press('Task')
     expect(textsOf('#pane-panel > div > p')).toEqual([
       'This Raft must follow these lines of Figure 2.',
@@ -182,20 +199,19 @@ describe('a repair', () => {
 
   it('shows a wrong answer at its move, with the logs of that moment', async () => {
     await openTask('a-broken-promise')
-    await seesMove('15 S1 gets AppendEntries from S3')
-    expect(textsOf(headline)).toEqual(['Not linearizable'])
+    await seesMove('13 S1 gets AppendEntries from S3 mistake')
+    expect(textsOf(headline)).toEqual(['Wrong answer'])
     expect(textsOf(`${currentMove} li`)).toMatchInlineSnapshot(`
       [
-        "term: 2, prevLogIndex: 0, prevLogTerm: 0, entries: [term 2, term 2], leaderCommit: 1",
+        "term: 2, prevLogIndex: 0, prevLogTerm: 0, entries: [term 2], leaderCommit: 1, leaderId: "S3"",
         "S1 applies 1",
-        "S1 sends read_ok to c1 line 160 value: 150, in_reply_to: 189",
+        "S1 sends write_ok to c1 line 160 in_reply_to: 93",
         "S1 sends AppendEntriesReply to S3 line 112 term: 2, success: true",
-        "S1 has role follower, currentTerm 2, votedFor null, commitIndex 1, a log up to index 2",
       ]
     `)
     expect(attributesOf('td[data-server=S1]', 'aria-label').slice(0, 3)).toEqual([
-      'S1, index 1, term 2, x=150, from move 15, announced as committed',
-      'S1, index 2, term 2, x=159, from move 15',
+      'S1, index 1, term 2, x=80, from move 13, announced as committed',
+      'S1, index 2, no entry',
       'S1, index 3, no entry',
     ])
     expect(controls(/^Go to \d/u)).toEqual([])
@@ -320,6 +336,27 @@ it.each([
   await openApp('#/learn/workshop', { only })
   await seesTexts('label', [text])
   expect(attributesOf('progress', 'value')).toEqual([value])
+})
+
+it('a pass shows its notes, and what it never reached', async () => {
+  const app = await openTask('what-if')
+  type(correctRaft.replace('const isFree', 'resetElectionTimer()\nconst isFree'))
+  await app.press('Run')
+  await seesTexts(headline, ['No failure in 3 runs'])
+  expect(textsOf('[aria-label=Notes] li')).toEqual([
+    expect.stringMatching(/refuses a vote.* line 73$/u),
+  ])
+  expect(textsOf('[aria-label="Never reached"] li')).toContain('a client sends a command twice')
+})
+
+it('an exception is said once, and without a rule of Raft', async () => {
+  const app = await openTask('election')
+  type(raftUpTo(1).replace('currentTerm += 1', 'missing()'))
+  await app.press('Run')
+  await one(currentMove)
+  const shown = textOf(await one('#pane-panel'))
+  expect(shown.match(/missing is not defined/gu)).toHaveLength(1)
+  expect(shown).not.toContain('Why this is wrong')
 })
 
 it('code that could not be saved says so', async () => {
