@@ -134,6 +134,8 @@ test('simulate --open shows the longest code with its failure, and runs it only 
     await workshop.runButton.press('Enter')
     await expect.poll(() => runs).toBe(1)
     await seesFailure()
+    await page.goto(new URL('#/learn/workshop/commit?code=./gone.json', page.url()).href)
+    await expect(workshop.main).toContainText('Run simulate --open again.')
   } finally {
     command.kill()
   }

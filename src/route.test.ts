@@ -41,7 +41,6 @@ it.each<[string, Page]>([
   ['#/learn/workshop', workshopPage()],
   ['#/learn/workshop/what-if/', workshopPage('what-if')],
   ['#/learn/workshop/what-if/k3f9', workshopPage('what-if', 'k3f9')],
-  ['#/learn/workshop/commit?file=a%2Fb', workshopPage('commit', null, null, 'a/b')],
   ['#/learn/workshop/what-if?code=a-b_c', workshopPage('what-if', null, 'a-b_c')],
   ['#/edit', { page: 'edit', name: null, step: null }],
   ['#/edit/figure-8', { page: 'edit', name: 'figure-8', step: null }],

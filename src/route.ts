@@ -84,10 +84,8 @@ export interface WorkshopPage {
   readonly task: string | null
   /** A draft other than the learner's own code for this task. */
   readonly draft: string | null
-  /** The packed code of a shared link, which is being opened. */
+  /** The packed code of a shared link, which is being opened, or the path from `./` at which `simulate --open` serves code. */
   readonly code: string | null
-  /** The address on this site at which `simulate --open` serves code with its failure. */
-  readonly file: string | null
 }
 
 /** A link that is being opened. The page of its run then takes its place. */
@@ -221,7 +219,7 @@ const pages: {
     mode: 'learn',
     parse({ path, query }) {
       const match = /^(?:learn\/)?workshop(?:\/([\w-]+)(?:\/(\w+))?)?$/u.exec(path)
-      return match && workshopPage(match[1], match[2], query?.get('code'), query?.get('file'))
+      return match && workshopPage(match[1], match[2], query?.get('code'))
     },
   },
   exam: {
@@ -322,7 +320,6 @@ export function formatRoute(route: Page): string {
     }
     case 'workshop': {
       const path = ['#/learn/workshop', route.task, route.draft].filter(Boolean).join('/')
-      if (route.file !== null) return `${path}?file=${encodeURIComponent(route.file)}`
       return route.code === null ? path : `${path}?code=${route.code}`
     }
     case 'exam': {
@@ -433,9 +430,8 @@ export function workshopPage(
   task: string | null = null,
   draft: string | null = null,
   code: string | null = null,
-  file: string | null = null,
 ): WorkshopPage {
-  return { page: 'workshop', task, draft, code, file }
+  return { page: 'workshop', task, draft, code }
 }
 
 /** The address of a lesson, or of one of its steps. */

@@ -51,7 +51,7 @@ export async function openFailure(
   await showFile(
     'failure.json',
     () => Readable.from(JSON.stringify(failure)),
-    (file) => formatRoute(workshopPage(task, null, null, file)),
+    (file) => formatRoute(workshopPage(task, null, `./${file}`)),
   )
 }
 

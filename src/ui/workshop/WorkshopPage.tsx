@@ -12,7 +12,7 @@ import styles from './Workshop.module.css'
 import { unpackCode } from './code-transfer'
 import { draftKey } from './drafts'
 import { runStore } from './runs'
-import { loadServedFailure } from './served-failure'
+import { isServed, loadServedFailure } from './served-failure'
 import { addressOf, drafts, parts, progressName, tasks, type Task } from './tasks'
 
 /** The last chapter of Learn: the list of its tasks, or one of them. */
@@ -24,13 +24,12 @@ export function WorkshopPage({ route }: { readonly route: WorkshopRoute }) {
   const task = tasks.find(({ name }) => name === route.task)
   const inPart = tasks.filter(({ part }) => part === route.task)
   const next = inPart.find(({ name }) => !done.includes(progressName(name))) ?? inPart[0]
-  if (task === undefined && next !== undefined)
-    return <Forward task={next} code={null} file={null} />
+  if (task === undefined && next !== undefined) return <Forward task={next} code={null} />
   if (task === undefined)
     return <TaskList>{route.task && 'There is no task at this address.'}</TaskList>
-  const { code, file } = route
-  if (code !== null || (file !== null && !hasDraft))
-    return <Forward key={code ?? file} task={task} code={code} file={file} />
+  const { code } = route
+  if (code !== null && !(isServed(code) && route.draft !== null && hasDraft))
+    return <Forward key={code} task={task} code={code} />
   if (route.draft !== null && !hasDraft)
     return (
       <TaskList>
@@ -41,12 +40,12 @@ export function WorkshopPage({ route }: { readonly route: WorkshopRoute }) {
 }
 
 /** A draft outlasts a reload, but its result doesn't. If `simulate --open` has ended, the draft is shown without one. */
-function useFailureAfterReload({ task, draft, file }: WorkshopRoute): void {
+function useFailureAfterReload({ task, draft, code }: WorkshopRoute): void {
   useEffect(() => {
-    if (task === null || draft === null || file === null) return
+    if (task === null || draft === null || code === null || !isServed(code)) return
     if (runStore.getState()[draftKey(task, draft)] === undefined)
-      loadServedFailure(task, draft, file).catch(() => {})
-  }, [task, draft, file])
+      loadServedFailure(task, draft, code).catch(() => {})
+  }, [task, draft, code])
 }
 
 function useDone(): readonly string[] {
@@ -54,23 +53,19 @@ function useDone(): readonly string[] {
 }
 
 /** Redirects to a task. If the address carries or names code, it saves the code as a draft, and redirects to that. */
-function Forward({
-  task,
-  code,
-  file,
-}: { readonly task: Task } & Pick<WorkshopRoute, 'code' | 'file'>) {
+function Forward({ task, code }: { readonly task: Task; readonly code: string | null }) {
   const [problem, setProblem] = useState<string | null>(null)
   useEffect(() => {
     const { hash } = location
     async function open(): Promise<void> {
+      const path = code !== null && isServed(code) ? code : null
       let id: string | null = null
-      if (code !== null) id = drafts.add(task.name, 'link', await unpackCode(code))
-      else if (file !== null) id = await loadServedFailure(task.name, null, file)
-      if (location.hash === hash)
-        location.replace(formatRoute(workshopPage(task.name, id, null, file)))
+      if (path !== null) id = await loadServedFailure(task.name, null, path)
+      else if (code !== null) id = drafts.add(task.name, 'link', await unpackCode(code))
+      if (location.hash === hash) location.replace(formatRoute(workshopPage(task.name, id, path)))
     }
     open().catch((error: unknown) => setProblem(problemText(error)))
-  }, [task, code, file])
+  }, [task, code])
   return problem !== null && <TaskList>{problem}</TaskList>
 }
 

@@ -38,3 +38,8 @@ export async function loadServedFailure(
     updateRun(key, { result: resultOf(code, outcome), move: null, replay: outcome.schedule })
   return id
 }
+
+/** Whether the `code` of an address is a path on this site. Packed code has no slash. */
+export function isServed(code: string): boolean {
+  return code.startsWith('./')
+}

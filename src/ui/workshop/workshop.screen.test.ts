@@ -84,10 +84,7 @@ describe('the list of tasks', () => {
       'election/abc',
       'This draft is stored in another browser. To pass code on, use “Copy link” under “File”.',
     ],
-    [
-      'election?file=data:,1',
-      'This site has no failure at this address. Run simulate --open again.',
-    ],
+
     ['election?code=abc', 'This link is damaged or cut off. Ask for the whole link, or the file.'],
   ])('is shown with its marks instead of %s, and says why', async (address, reason) => {
     await openApp(`#/learn/workshop/${address}`, { view })
