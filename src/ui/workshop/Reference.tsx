@@ -87,7 +87,7 @@ const unsupported = [
   'Several commands in one entry, another shape of entry, or a compacted log.',
   'A message from a server to itself.',
   'Reading a clock, async handlers, and waiting for a promise.',
-  `More than ${grouped(limits.codeCharacters)} characters of code, ${grouped(limits.messageCharacters)} in a message, or ${grouped(limits.callsPerHandler)} calls in a handler.`,
+  `More than ${grouped(limits.codeCharacters)} characters of code, ${grouped(limits.messageCharacters)} in a message, or ${grouped(limits.timers)} timers.`,
 ]
 
 /** What each stage adds. These name only the API and Figure 2, so that they fit anyone's code. */
@@ -156,8 +156,9 @@ export function Api() {
         <Bullets items={unsupported} />
       </section>
       <p className="muted">
-        A run shows {limits.consoleLines} lines of output. The code runs in this browser, without
-        network or storage.
+        Over {grouped(limits.callsPerHandler)} calls in a handler count as an endless loop. A run
+        shows {limits.consoleLines} lines of output. The code runs in this browser, without network
+        or storage.
       </p>
     </div>
   )

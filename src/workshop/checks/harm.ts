@@ -30,8 +30,11 @@ export function findHarm(
         step.after.currentTerm < term && !isSameEntry(entry, after.log[at + 1]),
     )
     if (lost === undefined) return null
-    const claim = `${lost.step.move.server} ${hasCommits ? 'committed' : 'counted on a majority'}`
-    return `${server} becomes the leader without ${entryName(lost.entry)}, which ${claim} at index ${committed.indexOf(lost) + 1} in move ${lost.step.number}`
+    const owner = lost.step.move.server
+    const claim = hasCommits
+      ? `${owner} committed it`
+      : `By ${owner}'s matchIndex, a majority had it`
+    return `${server} becomes the leader without entry ${committed.indexOf(lost) + 1}, ${entryName(lost.entry)}. ${claim} in move ${lost.step.number}`
   }
 
   function harmOfApply(step: Step): string | null {

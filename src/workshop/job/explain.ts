@@ -1,3 +1,4 @@
+import { ellipsize } from '../../core/lib/printable'
 import type { Departure } from '../checks/departures'
 import type { Finding } from '../checks/finding'
 import type { Explanation, MoveDetail, Note, Schedule } from '../protocol'
@@ -13,6 +14,7 @@ import { writeTrace } from './write-trace'
 const stepsAfterOmission = 30
 /** So many steps to each side of the finding have their lines of code, variables and output. */
 const reach = 200
+const maxValueLength = 200
 
 /** Runs a failing schedule twice: to find the step that is to blame, and to look into it. Null if it does not fail again. */
 export function explainFailure(
@@ -58,12 +60,23 @@ function detailsOf(steps: readonly Step[], guilty: Step): readonly MoveDetail[] 
     const { after } = boot?.inspection ?? inspection
     const variables = [...new Set([...after.keys(), ...before.keys()])].map((name) => ({
       name,
-      before: before.get(name) ?? null,
-      after: after.get(name) ?? null,
+      ...excerpts(before.get(name), after.get(name)),
     }))
     const ranLines = [...inspection.ranLines, ...(boot?.inspection?.ranLines ?? [])]
     return { move: number, ranLines, variables }
   })
+}
+
+/** Two values, shortened so that their first difference stays in sight. */
+function excerpts(before?: string, after?: string): Record<'before' | 'after', string | null> {
+  let same = 0
+  while (before !== after && before?.[same] === after?.[same]) same++
+  const start = same > maxValueLength / 2 ? same - maxValueLength / 4 : 0
+  const excerpt = (text?: string) =>
+    text === undefined
+      ? null
+      : ellipsize((start > 0 ? '…' : '') + text.slice(start), maxValueLength)
+  return { before: excerpt(before), after: excerpt(after) }
 }
 
 /** Runs a passing schedule again, to find the line at which a step departs from Figure 2. */

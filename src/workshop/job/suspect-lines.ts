@@ -38,6 +38,13 @@ export function suspectLines(
     })
   }
 
+  /** The condition just above a line, if it ran and could have kept that line from running. */
+  function guardOf(line: number): readonly number[] {
+    const isGuard = (each: number) =>
+      ran.includes(each) && /\bif\b.*(\breturn\b|\{\s*$)/.test(textOf(each))
+    return [line - 1, line - 2].filter(isGuard).slice(0, 1)
+  }
+
   const changes = inspection?.changes.filter(({ name }) => name === variable) ?? []
   // A change of role is mostly decided by the caller of a function such as becomeLeader.
   const changed = changes.flatMap((each) =>
@@ -52,6 +59,7 @@ export function suspectLines(
     ...authorOf(effect?.stack ?? []),
     ...stack.slice(0, 1),
   ])
+  for (const guard of [...lines].flatMap(guardOf)) lines.add(guard)
   // The loop also visits the lines that it adds.
   for (const line of lines)
     if (lines.size < maxLines) for (const each of constantsIn(line)) lines.add(each)

@@ -71,6 +71,20 @@ it('shows the variables around the guilty move', () => {
   )
 })
 
+it('shows the part of a long value that has changed', () => {
+  const code = edited(
+    raftUpTo(1),
+    ['let role', 'const long = Array(150).fill(0)\nlet role'],
+    ['votes.add(from)', '{ long.push(7); throw 0 }'],
+  )
+  const { moves, details } = failureOf(code, 1)
+  expect(details.find(({ move }) => move === moves)?.variables).toContainEqual({
+    name: 'long',
+    before: expect.stringMatching(/^….*0, 0\]$/),
+    after: expect.stringMatching(/^….*0, 7\]$/),
+  })
+})
+
 it('goes on to the harm', () => {
   const { moves, harm, run } = failureOf(edited(raftUpTo(1), [' && isFree', '']), 1)
   expect(harm).toEqual({

@@ -1,11 +1,9 @@
-import { ellipsize } from '../../core/lib/printable'
 import type { Probe, Program } from '../protocol'
 import { codeLinesOf } from './code-line'
 import { literalOf } from './literal'
 import type { Inspection, Stack } from './step'
 
 const maxVariables = 60
-const maxValueLength = 200
 /** Tracing reads all variables at each statement, so it ends after so many. */
 const maxTracedStatements = 1000
 /** After a mistake, code may loop for ever on a state that it does not expect. That must not hide the mistake. */
@@ -33,7 +31,7 @@ export class Inspector implements Probe {
   begin(inspection: Inspection | null, isTraced: boolean): void {
     this.inspection = inspection
     this.statements = 0
-    this.traced = isTraced ? { values: this.values(Infinity), stack: [] } : null
+    this.traced = isTraced ? { values: this.values(), stack: [] } : null
   }
 
   end(): void {
@@ -43,13 +41,13 @@ export class Inspector implements Probe {
   }
 
   /** The variables that have a value which is no function. */
-  values(maxLength = maxValueLength): Map<string, string> {
+  values(): Map<string, string> {
     const values = new Map<string, string>()
     for (const name of Object.keys(this.variables)) {
       try {
         const value = this.variables[name]
         if (typeof value !== 'function' && values.size < maxVariables)
-          values.set(name, ellipsize(literalOf(value), maxLength))
+          values.set(name, literalOf(value))
       } catch {
         // Its declaration has not run yet.
       }
@@ -94,7 +92,7 @@ export class Inspector implements Probe {
 
   /** Ascribes the changes since the last statement to `author`. */
   private trace(author: Stack, stack: Stack): void {
-    const values = this.values(Infinity)
+    const values = this.values()
     for (const [name, value] of values)
       if (value !== this.traced?.values.get(name))
         this.inspection?.changes.push({ name, stack: author })

@@ -10,9 +10,7 @@ const silent = 'groupEnd clear time timeLog timeEnd timeStamp profile profileEnd
 export function createConsole(output: (text: () => string) => void): object {
   const counts = new Map<unknown, number>()
   const print = (...values: unknown[]): void => output(() => format(values))
-  return {
-    ...Object.fromEntries(printing.map((name) => [name, print])),
-    ...Object.fromEntries(silent.map((name) => [name, () => {}])),
+  const methods: Record<string, unknown> = {
     assert(condition: unknown, ...values: unknown[]): void {
       if (!condition) output(() => `Assertion failed. ${format(values)}`.trim())
     },
@@ -24,6 +22,9 @@ export function createConsole(output: (text: () => string) => void): object {
       counts.delete(label)
     },
   }
+  for (const name of printing) methods[name] = print
+  for (const name of silent) methods[name] = () => {}
+  return methods
 }
 
 function format(values: readonly unknown[]): string {

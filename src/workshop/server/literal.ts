@@ -41,7 +41,7 @@ export function literalOf(whole: unknown): string {
   return textOf(whole, 0)
 }
 
-export function isClientCommand(command: Command): boolean {
+function isClientCommand(command: Command): boolean {
   return isObject(command) && (command.type === 'read' || command.type === 'write')
 }
 
