@@ -85,7 +85,7 @@ const sections: Readonly<Record<string, Rows>> = {
 const unsupported = [
   'A reply to RequestVote or AppendEntries after its handler has returned.',
   'Several commands in one entry, another shape of entry, or a compacted log.',
-  'A message from a server to itself.',
+  'A message from a server to itself, or another name for one of Figure 2’s, such as VoteReply.',
   'Reading a clock, async handlers, and waiting for a promise.',
   `More than ${grouped(limits.codeCharacters)} characters of code, ${grouped(limits.messageCharacters)} in a message, or ${grouped(limits.timers)} timers.`,
 ]

@@ -48,10 +48,10 @@ function firstFinding(facts: Facts, step: Step): Finding | null {
     checkEffects(facts, step, 'send', checkStored) ??
     checkCommitInLog(step) ??
     checkCommit(facts, step) ??
+    checkEffects(facts, step, 'persist', checkSave) ??
     checkEffects(facts, step, 'send', checkVoteRequest) ??
     checkEffects(facts, step, 'send', checkAppendRequest) ??
     checkEffects(facts, step, 'send', checkReplyTerm) ??
-    checkEffects(facts, step, 'persist', checkSave) ??
     checkEffects(facts, step, 'apply', checkApply) ??
     checkEffects(facts, step, 'answer', checkAnswer) ??
     checkEffects(facts, step, 'refusal', checkAnswer)
@@ -74,7 +74,16 @@ function checkBoot(facts: Facts, step: Step): Finding | null {
   const disk = step.effects.find((effect) => effect.type === 'persist')?.old ?? step.disk
   if (step.number === 0 || disk === null) return checkElection(facts, step)
   forgetUnsaved(facts, step.move.server, disk)
-  return checkRestart(facts, step, disk) ?? checkElection(facts, step)
+  const { role, currentTerm, log } = step.after
+  const leader = facts.leaders.get(currentTerm)
+  // A leader may go on after a crash, if it has lost only entries that it never sent.
+  if (role === 'leader' && leader?.id === step.move.server && leader.sentUpTo < log.length)
+    leader.log = log
+  return (
+    checkRestart(facts, step, disk) ??
+    checkElection(facts, step) ??
+    (role === 'leader' ? checkLogChange(facts, step) : null)
+  )
 }
 
 function checkEffects<Type extends Effect['type']>(
@@ -94,7 +103,10 @@ function checkEffects<Type extends Effect['type']>(
 function checkReplyTerm(facts: Facts, step: Step, effect: EffectOf<'send'>): Finding | null {
   const { message, request } = effect.envelope
   if (request === null || !('term' in message)) return null
-  if (message.term === 0 || message.term >= step.before.currentTerm) return null
+  const asked = 'term' in request.message ? request.message.term : 0
+  const isTooHigh = message.term > Math.max(asked, step.after.currentTerm)
+  const isTooLow = message.term > 0 && message.term < step.before.currentTerm
+  if (!isTooHigh && !isTooLow) return null
   const text = `replies with term ${message.term}, but its currentTerm is ${step.after.currentTerm}`
   const finding = accuse(step, 'misstates', text, fieldClue(effect, 'term'))
   // The reply to a pre-vote may repeat the term of its request.

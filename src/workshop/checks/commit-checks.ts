@@ -47,7 +47,7 @@ export function checkCommit(facts: Facts, step: Step): Finding | null {
   if (index <= step.before.commitIndex) return null
   const isCommitted = facts.confirmCommit(log, index, currentTerm)
   // The crash may have prevented the save that this commit counts on.
-  if (step.isCut && role === 'leader') return null
+  if (step.isCut && firstDifference(log, step.disk?.log ?? log) < log.length) return null
   const clue = { variable: 'commitIndex', index }
   const raises = `raises commitIndex to ${index}`
   if (role !== 'leader') {

@@ -2,7 +2,7 @@ import { listed } from '../../core/explain/words'
 import { isMoreUpToDate, type Position } from '../../judge/traces/trace'
 import type { MessageOf } from '../server/messages'
 import type { EffectOf, Step } from '../server/step'
-import { type Facts, type Log, unreadFields } from './facts'
+import type { Facts, Log } from './facts'
 import { accuse, type Clue, fieldClue, type Finding } from './finding'
 
 /** A term never falls, and a vote stays for its term. */
@@ -64,7 +64,9 @@ export function checkVote(facts: Facts, step: Step, effect: EffectOf<'send'>): F
   const isYes = message.type === 'RequestVoteReply' && message.voteGranted
   if (!isYes || request?.type !== 'RequestVote') return null
   const { term } = request
-  if (!holdsVote(step, to, term) && unreadFields(envelope).length > 0)
+  const isNewVote = step.after.votedFor === to && step.before.votedFor !== to
+  const mayBePreVote = envelope.request?.unread.length !== 0 && !isNewVote
+  if (mayBePreVote && !holdsVote(step, to, term))
     return facts.unlessExcused(envelope, unkeptVote(step, to, term))
   if (term < step.before.currentTerm) {
     const text = `votes for ${to} in term ${term}, although it has reached term ${step.before.currentTerm}`
@@ -164,7 +166,7 @@ export function checkElection(facts: Facts, step: Step): Finding | null {
       `becomes the leader of term ${term}, which ${known.id} has won`,
       clue,
     )
-  facts.leaders.set(term, { id: server, log: before.log })
+  facts.leaders.set(term, { id: server, log: before.log, sentUpTo: 0 })
   if (!facts.of(server).votes.has(term))
     facts.of(server).votes.set(term, { candidate: server, step })
   const lacking = facts.committed.findIndex((entry, index) => entry.term !== after.log[index]?.term)

@@ -35,8 +35,8 @@ export class Facts {
   readonly majority: number
   /** False in the stage without commands, where the fields about logs have no meaning yet. */
   readonly hasLogs: boolean
-  /** By term: its leader, with the last log that it had as that. */
-  readonly leaders = new Map<number, { readonly id: string; log: Log }>()
+  /** By term: its leader, with the last log that it had as that, and the highest index that it has sent. */
+  readonly leaders = new Map<number, { readonly id: string; log: Log; sentUpTo: number }>()
   /** Messages that look wrong, but may mean something else. One is a mistake once its receiver has relied on it. */
   readonly doubts = new Map<Envelope, Finding>()
   /** The entries that some server has rightly taken as committed. */
@@ -91,7 +91,7 @@ export class Facts {
 }
 
 /** The learner's own fields in a message, and in the request that it answers. */
-export function unreadFields({ unread, request }: Envelope): readonly string[] {
+function unreadFields({ unread, request }: Envelope): readonly string[] {
   if (request === null || request.unread.length === 0) return unread
   return [...new Set([...unread, ...request.unread])]
 }

@@ -119,6 +119,7 @@ export function checkAppendRequest(
       consequence: leads,
     }
   }
+  leader.sentUpTo = Math.max(leader.sentUpTo, message.prevLogIndex + message.entries.length)
   let flaw = facts.hasLogs ? flawOf(message, leader.log) : null
   if (leaderCommit > commitIndex && !facts.confirmCommit(leader.log, leaderCommit, term))
     flaw ??= ['leaderCommit', `leaderCommit ${leaderCommit}, but its commitIndex is ${commitIndex}`]

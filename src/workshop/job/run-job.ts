@@ -52,13 +52,13 @@ function addNotes(notes: Map<Departure, Note>, setting: Setting, { run, schedule
 }
 
 /** The outcome of a failed run that says nothing about the Raft, or null. */
-function refusalOf(setting: Setting, { run, schedule }: Result): Outcome | null {
+function refusalOf(setting: Setting, { run, schedule, missedGoal }: Result): Outcome | null {
   const { thrown, servers, moves } = run
   if (thrown === null) {
     const line = servers.map(({ inspector }) => inspector.deferredAt).find((each) => each !== null)
     const message =
       'A handler must finish its work before it returns. What waits for a promise never runs here'
-    return line === undefined ? null : { type: 'limit', message, line }
+    return line === undefined || missedGoal === null ? null : { type: 'limit', message, line }
   }
   if (!thrown.isLimit && moves.length > 0) return null
   const line = explainFailure(setting, schedule)?.explanation.codeLines[0] ?? null

@@ -31,6 +31,7 @@ describe('a slip is told at its move and its line', () => {
     [/calls apply with index 0 and x=\d+, but log\[0\] has no command/, 3, 'apply(lastApplied,', 'apply(lastApplied - 1,'],
     [/grants S\d its vote in term 1, but its votedFor is null/, 1, 'votedFor = from\n', 'votedFor = votedFor\n'],
     [/replies with term 1, but its currentTerm is 2/, 1, 'term: currentTerm, success }', 'term: 1, success, hint: 0 }'],
+    [/replies with term 3, but its currentTerm is 2/, 1, 'term: currentTerm, success }', 'term: currentTerm + !success, success }'],
     [/sets its election timer to 0\.\d+ ms/, 1, '150 + Math.random() * 150', '0.15 + Math.random() * 0.15'],
     [/leads, but does not append/, 2, "!== 'leader') return false", "!== 'Leader') return false"],
     [/saves a log without entry \d+, which it has acknowledged/, 4, 'if (entries.length > 0) save()', 'persist({ currentTerm, votedFor, log: log.slice(0, prevLogIndex + 1) }); save()'],
@@ -100,6 +101,31 @@ it('blames a yes with a field of the learner’s own only once the leader relies
     'log.concat(entry)',
   ])
   expect(failureOf(code, 2).text).toMatch(/has not stored entry 1.* does not read your field upTo/)
+})
+
+describe('a field of the learner’s own in a reply does not hide', () => {
+  it('a yes that comes before its save', () => {
+    const late = mistakes.find(({ name }) => name === 'replies, then saves')?.code ?? ''
+    const code = edited(late, [
+      'currentTerm, success }',
+      'currentTerm, success, conflictIndex: 1 }',
+    ])
+    expect(verdictOf(runCode(code, 4, 3)).text).toMatch(/says yes to S\d before it has saved entry/)
+  })
+
+  it('a vote in an older term', () => {
+    const code = edited(
+      raftUpTo(1),
+      ['term === currentTerm && ', ''],
+      ['voteGranted })', 'voteGranted, why: 1 })'],
+    )
+    expect(failureOf(code, 1).rule).toBe('accepts-older-term')
+  })
+})
+
+it('a promise that does no work of Raft neither fails a run nor hides a mistake', () => {
+  const aside = 'async function debug() { throw 1 }\ndebug().catch(() => {}).then(() => {})\n'
+  expect(failureOf(aside + edited(raftUpTo(1), [' && isFree', '']), 1).rule).toBe('two-votes')
 })
 
 it('the judge agrees about the trace of a Raft whose messages it would misread', () => {

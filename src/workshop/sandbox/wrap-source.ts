@@ -54,9 +54,10 @@ function probesIn(tree: AnyNode): readonly Insertion[] {
   const insertions: Insertion[] = []
   const compound = new Set<AnyNode>()
   const deferring = new Set<AnyNode | undefined>()
+  const catches = handlesRejections(tree)
   fullAncestor(tree, (node, _, path) => {
     if (defersWork(node)) deferring.add(path.findLast((each, i) => isStatement(each, path[i - 1])))
-    if (isFunction(node) && node.async) insertions.push(...catchRejection(node))
+    if (isFunction(node) && node.async && !catches) insertions.push(...catchRejection(node))
     const parent = path.at(-2)
     if (!isStatement(node, parent)) return
     const first = lineOf(node)
@@ -74,6 +75,16 @@ function probesIn(tree: AnyNode): readonly Insertion[] {
     )
   })
   return insertions
+}
+
+function handlesRejections(tree: AnyNode): boolean {
+  let handles = false
+  fullAncestor(tree, (node, _, path) => {
+    const awaitsInTry =
+      node.type === 'AwaitExpression' && path.some(({ type }) => type === 'TryStatement')
+    handles ||= awaitsInTry || calledName(node) === 'catch'
+  })
+  return handles
 }
 
 /** Without this, an error in an async function would only reject a promise that nobody waits for. */

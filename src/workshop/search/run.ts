@@ -97,6 +97,11 @@ export class Run implements Host {
     return firstOfBurst !== undefined && this.now - firstOfBurst.at < 100
   }
 
+  /** The messages that look wrong, although nobody has relied on them. */
+  get doubts(): ReadonlyMap<Envelope, Finding> {
+    return this.facts.doubts
+  }
+
   /** The leader of the highest term among these servers. */
   newestLeader(servers = this.servers): Server | undefined {
     let newest: Server | undefined

@@ -1,7 +1,7 @@
 import { createDice } from '../../core/lib/dice'
 import { findWrongRead } from '../checks/client-history'
 import type { Finding } from '../checks/finding'
-import type { Schedule } from '../protocol'
+import type { Move, Schedule } from '../protocol'
 import { playAimedFaults } from './aimed-faults'
 import { type MissedGoal, playCalm } from './calm'
 import { playRandomFaults } from './random-faults'
@@ -29,7 +29,30 @@ export function runSeed(setting: Setting, seed: number): Result {
   const calm = dice.pick(['all', 'majority'] as const)
   if (seed <= randomSeeds.first || seed % randomSeeds.oneIn === 0) playRandomFaults(run, dice)
   else playAimedFaults(run, dice)
-  return finish(run, seed, calm)
+  const result = finish(run, seed, calm)
+  return result.failure === null ? (tryDoubt(setting, result) ?? result) : result
+}
+
+/** A yes before its save may mean less than it seems. This crashes its sender right after it, to see whether the leader relies on it. */
+function tryDoubt(setting: Setting, { run, schedule }: Result): Result | null {
+  const doubt = [...run.doubts].find(([, { rule }]) => rule === 'unsaved')
+  if (doubt === undefined) return null
+  const [{ from, to, name, cause, nth }, { step, clue }] = doubt
+  const calls = step.effects.filter(({ type }) => type !== 'timer' && type !== 'print')
+  const crash = { ...step.move, crashAfter: calls.findIndex((each) => each === clue.effect) + 1 }
+  const delivery: Move = {
+    id: crash.id + 1,
+    at: crash.at,
+    server: to,
+    type: 'deliver',
+    from,
+    message: name,
+    cause,
+    nth,
+  }
+  const moves = [...run.moves.slice(0, step.number - 1), crash, delivery]
+  const result = replay(setting, { ...schedule, moves, calm: null })
+  return result.failure === null ? null : result
 }
 
 export function replay(setting: Setting, { seed, servers, moves, calm }: Schedule): Result {

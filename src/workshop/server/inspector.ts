@@ -3,7 +3,7 @@ import { codeLinesOf } from './code-line'
 import { literalOf } from './literal'
 import type { Inspection, Stack } from './step'
 
-const maxVariables = 60
+const maxVariables = 40
 /** Tracing reads all variables at each statement, so it ends after so many. */
 const maxTracedStatements = 1000
 /** After a mistake, code may loop for ever on a state that it does not expect. That must not hide the mistake. */

@@ -29,9 +29,13 @@ export function literalOf(whole: unknown): string {
     if (Array.isArray(value)) return `[${list(value, inner)}]`
     if (value instanceof Set) return `Set {${list(value, inner)}}`
     if (value instanceof Map) return `Map {${list(value, pair)}}`
-    const fields = Object.entries(Object.getOwnPropertyDescriptors(value))
-      .filter(([, field]) => 'value' in field)
-      .map(([name, field]): [string, unknown] => [name, field.value])
+    if (ArrayBuffer.isView(value)) return `${value.byteLength} bytes`
+    const fields = Object.keys(value)
+      .slice(0, maxParts)
+      .flatMap((name): [string, unknown][] => {
+        const field = Object.getOwnPropertyDescriptor(value, name) ?? {}
+        return 'value' in field ? [[name, field.value]] : []
+      })
     const data = Object.fromEntries(fields)
     if ('client' in data && isClientCommand(data)) return commandName(data)
     const isEntry = fields.length === 2 && 'term' in data && 'command' in data

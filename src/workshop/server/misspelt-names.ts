@@ -32,7 +32,10 @@ export function refuseMisspeltType(name: string, { lines }: Program): void {
 export function refuseMisspeltTimer(name: string, { lines }: Program): void {
   // A name such as heartbeatS2 is no slip.
   const meant = /\d/.test(name) ? null : meantField(name, timers)
-  if (meant !== null && isComparedIn(lines, meant) && !isComparedIn(lines, name))
+  const matchesByPart = lines.some((line) =>
+    /(startsWith|includes)\(.(election|heartbeat)/.test(line),
+  )
+  if (meant !== null && !matchesByPart && isComparedIn(lines, meant) && !isComparedIn(lines, name))
     misuse("The timer's name", `'${meant}'`, name)
 }
 
@@ -40,6 +43,6 @@ export function refuseMisspeltTimer(name: string, { lines }: Program): void {
 function isComparedIn(lines: readonly string[], name: string): boolean {
   return lines.some((line) => {
     const rest = line.replace(/\/\/.*/, '').replaceAll(/(type:|setTimer\()\s*['"`][^'"`]*./g, '')
-    return rest.split(/['"`]/).includes(name)
+    return rest.split(/['"`]/).includes(name) || rest.split(/\W/).includes(name)
   })
 }

@@ -54,7 +54,7 @@ function noTimeout(): never {
   throw new Misuse('There is no setTimeout or setInterval here. Use setTimer(name, ms)')
 }
 
-const maxShownTimers = 20
+const maxShownTimers = 10
 
 /** One server of a run: the learner's code, and the timers, disk and state machine that it is given. */
 export class Server {
